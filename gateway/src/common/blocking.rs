@@ -21,6 +21,14 @@ impl BlockingPool {
         Self { permits }
     }
 
+    /// A pool that runs one task at a time.
+    pub(crate) fn serial(work: HeavyWork) -> Self {
+        Self::new(match work {
+            HeavyWork::Pool(_) => HeavyWork::Pool(1),
+            HeavyWork::Inline => HeavyWork::Inline,
+        })
+    }
+
     /// Whether more work would have to wait.
     pub(crate) fn is_busy(&self) -> bool {
         self.permits.as_ref().is_some_and(|permits| permits.available_permits() == 0)

@@ -3,8 +3,7 @@
 use super::language;
 use super::problem::Problem;
 use super::session::{self, Session, buyer_cookie, cookie, clear_organiser_cookie, set_cookie};
-use crate::services::AppState;
-use crate::services::identity::{SignInContext, IssuedSession};
+use crate::services::{AppState, IssuedSession, SignInContext};
 use crate::common::idempotency::IdempotencyKey;
 use crate::tokens::Caller;
 use http::{HeaderMap, HeaderValue, header};
@@ -46,9 +45,9 @@ pub(crate) async fn sign_in_context(
     key: IdempotencyKey,
     is_page: bool,
 ) -> Result<SignInContext, Problem> {
-    let site = app.site();
+    let site = app.ctx.site();
     let before = match session::bearer(headers)? {
-        Some(token) => match app.authenticate(token, false).await {
+        Some(token) => match app.sessions.authenticate(token, false).await {
             Err(error) if error.is_server_error() => return Err(error.into()),
             verified => verified.ok(),
         },
@@ -64,24 +63,24 @@ pub(crate) async fn after_sign_in(app: &AppState, entered: &IssuedSession) -> Re
     if entered.strength != AuthLevel::Half {
         return after_authentication(app, entered.caller()).await;
     }
-    let token = app.tokens.issue_for_caller(Caller { by_cookie: true, ..entered.caller() }, PENDING_SECS, None).await?;
-    Ok(vec![set_cookie("pending", &token, PENDING_SECS, &app.site())?])
+    let token = app.ctx.tokens.issue_for_caller(Caller { by_cookie: true, ..entered.caller() }, PENDING_SECS, None).await?;
+    Ok(vec![set_cookie("pending", &token, PENDING_SECS, &app.ctx.site())?])
 }
 
 /// The browser's session that is awaiting a second factor, if any.
 pub(crate) async fn pending_session(app: &AppState, headers: &HeaderMap) -> Option<Caller> {
-    let verified = app.tokens.verify(&cookie(headers, "pending", &app.site())?).await.ok()?;
+    let verified = app.ctx.tokens.verify(&cookie(headers, "pending", &app.ctx.site())?).await.ok()?;
     Some(verified.caller).filter(|caller| caller.session().is_ok())
 }
 
 /// The cookies to set once a session has passed all required factors.
 pub(crate) async fn after_authentication(app: &AppState, caller: Caller) -> Result<Vec<HeaderValue>, Problem> {
-    Ok(vec![buyer_cookie(app, caller).await?, set_cookie("pending", "", 0, &app.site())?])
+    Ok(vec![buyer_cookie(app, caller).await?, set_cookie("pending", "", 0, &app.ctx.site())?])
 }
 
 /// Clears cookies on sign-out, so that the browser's next user sees nothing of the previous one.
 pub(crate) fn signed_out(app: &AppState) -> Result<Vec<HeaderValue>, Problem> {
-    let site = app.site();
+    let site = app.ctx.site();
     let removed =
         ["session", "pending", "queues", "links", "typed"].into_iter().map(|name| set_cookie(name, "", 0, &site));
     removed.chain([clear_organiser_cookie(&site)]).collect()
@@ -89,11 +88,11 @@ pub(crate) fn signed_out(app: &AppState) -> Result<Vec<HeaderValue>, Problem> {
 
 /// The cookie that stores sign-in state during a redirect to an identity provider. An empty value removes it.
 pub(crate) fn login_state_cookie(app: &AppState, kept: &str) -> Result<HeaderValue, Problem> {
-    set_cookie("login", kept, if kept.is_empty() { 0 } else { PENDING_SECS }, &app.site())
+    set_cookie("login", kept, if kept.is_empty() { 0 } else { PENDING_SECS }, &app.ctx.site())
 }
 
 /// Remembers the sale that a buyer registered for, for the lifetime of the email confirmation link.
 pub(crate) fn intended_sale_cookie(app: &AppState, sale: Option<vestibule_engine::ShowtimeId>) -> Result<HeaderValue, Problem> {
     let (value, lives_secs) = sale.map_or((String::new(), 0), |sale| (sale.to_string(), 24 * 60 * 60));
-    set_cookie("wanted", &value, lives_secs, &app.site())
+    set_cookie("wanted", &value, lives_secs, &app.ctx.site())
 }

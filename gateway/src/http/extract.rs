@@ -61,7 +61,7 @@ impl<T: DeserializeOwned> FromRequest<Arc<AppState>> for Body<T> {
     type Rejection = Problem;
 
     async fn from_request(request: Request, app: &Arc<AppState>) -> Result<Self, Problem> {
-        read_json(&read_body(request, app, app.config.body_len_max).await?).map(Self)
+        read_json(&read_body(request, app, app.ctx.config.body_len_max).await?).map(Self)
     }
 }
 
@@ -72,7 +72,7 @@ impl<T: DeserializeOwned + Default> FromRequest<Arc<AppState>> for OptionalBody<
     type Rejection = Problem;
 
     async fn from_request(request: Request, app: &Arc<AppState>) -> Result<Self, Problem> {
-        let body = read_body(request, app, app.config.body_len_max).await?;
+        let body = read_body(request, app, app.ctx.config.body_len_max).await?;
         if body.is_empty() { Ok(Self(T::default())) } else { read_json(&body).map(Self) }
     }
 }
@@ -102,7 +102,7 @@ pub(crate) async fn read_body(request: Request, app: &AppState, len_max: usize) 
         return Err(too_large());
     }
     let body = Limited::new(request.into_body(), len_max).collect();
-    match tokio::time::timeout(app.config.body_timeout, body).await {
+    match tokio::time::timeout(app.ctx.config.body_timeout, body).await {
         Ok(Ok(body)) => Ok(body.to_bytes()),
         Ok(Err(error)) if error.is::<LengthLimitError>() => Err(too_large()),
         Ok(Err(error)) => Err(Problem::malformed(format!("the body was interrupted: {error}"))),

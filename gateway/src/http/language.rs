@@ -34,7 +34,7 @@ impl FromRequestParts<Arc<AppState>> for ReaderLanguage {
     type Rejection = Infallible;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Infallible> {
-        Ok(Self(negotiate(parts.uri.query().unwrap_or_default(), &parts.headers, &app.site())))
+        Ok(Self(negotiate(parts.uri.query().unwrap_or_default(), &parts.headers, &app.ctx.site())))
     }
 }
 

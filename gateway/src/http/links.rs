@@ -14,9 +14,9 @@ pub(crate) async fn place_link(
     grant: PlaceGrant,
     order: Option<OrderId>,
 ) -> Result<(String, Timestamp), ServiceError> {
-    let (token, ends_at) = app.tokens.issue_place(grant).await?;
+    let (token, ends_at) = app.ctx.tokens.issue_place(grant).await?;
     let query = order.map(|order| format!("?order={order}")).unwrap_or_default();
-    Ok((app.site().url(&format!("/place/{token}{query}")), ends_at))
+    Ok((app.ctx.site().url(&format!("/place/{token}{query}")), ends_at))
 }
 
 /// The path of the short link with this code.

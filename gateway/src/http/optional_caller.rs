@@ -25,7 +25,7 @@ impl OptionalCaller {
     /// Records the caller as active in this showtime.
     pub(crate) fn record_presence(&self, app: &AppState, showtime: ShowtimeId) {
         if let Some(caller) = self.0.filter(|caller| caller.covers_showtime(showtime)) {
-            app.presence.record_request(showtime, caller.user);
+            app.queue.presence.record_request(showtime, caller.user);
         }
     }
 }
@@ -48,7 +48,7 @@ impl FromRequestParts<Arc<AppState>> for StreamCaller {
             return Ok(Self(caller));
         };
         // The stream is public, so it opens with an invalid token too.
-        let verified = app.tokens.verify(token).await;
+        let verified = app.ctx.tokens.verify(token).await;
         let (Ok(verified), Ok(params)) = (verified, RawPathParams::from_request_parts(parts, app).await) else {
             return Ok(Self(OptionalCaller(None)));
         };
@@ -60,6 +60,6 @@ impl StreamCaller {
     /// Marks the caller as present until the guard is dropped.
     pub(crate) fn track_presence(&self, app: &AppState, showtime: ShowtimeId) -> Option<PresenceGuard> {
         let caller = self.0.0.filter(|caller| caller.covers_showtime(showtime))?;
-        Some(app.presence.track_stream(showtime, caller.user))
+        Some(app.queue.presence.track_stream(showtime, caller.user))
     }
 }

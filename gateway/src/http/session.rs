@@ -98,7 +98,7 @@ impl Session {
             None => self.own(app).await?,
         };
         let Some(Verified { caller, .. }) = verified else { return Ok(None) };
-        Ok(Some(app.resolve_acting_user(caller, ResourceId::Showtime(showtime)).await?))
+        Ok(Some(app.sessions.resolve_acting_user(caller, ResourceId::Showtime(showtime)).await?))
     }
 
     /// The caller, for a request with these path parameters.
@@ -116,7 +116,7 @@ impl Session {
 
 /// Verifies a cookie's token. An invalid token is treated as absent, because the browser cannot fix it.
 async fn verify_cookie(app: &AppState, token: &str, is_change: bool) -> Result<Option<Verified>, Problem> {
-    match app.authenticate(token, is_change).await {
+    match app.sessions.authenticate(token, is_change).await {
         Ok(verified) => Ok(Some(Verified { caller: Caller { by_cookie: true, ..verified.caller }, ..verified })),
         Err(error) if error.is_server_error() => Err(error.into()),
         Err(_) => Ok(None),
@@ -139,8 +139,8 @@ fn path_resource(params: &RawPathParams) -> Option<ResourceId> {
 pub(crate) async fn showtime_of(app: &AppState, params: &RawPathParams) -> Result<Option<ShowtimeId>, ServiceError> {
     match path_resource(params) {
         Some(ResourceId::Showtime(showtime) | ResourceId::Ticket(TicketId { showtime, .. })) => Ok(Some(showtime)),
-        Some(ResourceId::Hold(hold)) => app.showtime_of_hold(hold).await,
-        Some(ResourceId::Order(order)) => app.showtime_of_order(order).await,
+        Some(ResourceId::Hold(hold)) => app.checkout.showtime_of_hold(hold).await,
+        Some(ResourceId::Order(order)) => app.checkout.showtime_of_order(order).await,
         None => Ok(None),
     }
 }
@@ -149,7 +149,7 @@ pub(crate) async fn showtime_of(app: &AppState, params: &RawPathParams) -> Resul
 pub(super) async fn resolve_owner(app: &AppState, caller: Caller, params: &RawPathParams) -> Result<Caller, Problem> {
     let resource = if matches!(caller.via, AuthSource::Session(..)) { path_resource(params) } else { None };
     let Some(resource) = resource else { return Ok(caller) };
-    Ok(Box::pin(app.resolve_acting_user(caller, resource)).await?)
+    Ok(Box::pin(app.sessions.resolve_acting_user(caller, resource)).await?)
 }
 
 impl FromRequestParts<Arc<AppState>> for Caller {
@@ -163,14 +163,14 @@ impl FromRequestParts<Arc<AppState>> for Caller {
         let missing = || Problem::new(Code::TokenRequired, "this needs a token: Authorization: Bearer …");
         if parts.headers.contains_key(header::AUTHORIZATION) {
             let token = bearer(&parts.headers)?.ok_or_else(missing)?;
-            let caller = app.authenticate(token, !parts.method.is_safe()).await?.caller;
+            let caller = app.sessions.authenticate(token, !parts.method.is_safe()).await?.caller;
             if caller.via == AuthSource::Token {
                 return Ok(caller);
             }
             let params = RawPathParams::from_request_parts(parts, app).await;
             return resolve_owner(app, caller, &params.map_err(|error| Problem::malformed(error.body_text()))?).await;
         }
-        let site = app.site();
+        let site = app.ctx.site();
         let session = Session::read(&parts.headers, &site);
         if session.own.is_none() && session.places.is_empty() {
             return Err(missing());
@@ -204,14 +204,14 @@ impl FromRequestParts<Arc<AppState>> for OptionalOrganiser {
 /// The organiser who is signed in here, and a new cookie if theirs is due for renewal. `None` if the request has a
 /// token, which takes precedence.
 pub(crate) async fn organiser(app: &AppState, parts: &Parts) -> Result<Option<(Caller, Option<HeaderValue>)>, Problem> {
-    let site = app.site();
+    let site = app.ctx.site();
     let token = cookie(&parts.headers, ORGANISER_COOKIE, &site);
     let Some(token) = token.filter(|_| !parts.headers.contains_key(header::AUTHORIZATION)) else { return Ok(None) };
     let Some(verified) = verify_cookie(app, &token, !parts.method.is_safe()).await? else { return Ok(None) };
     if !parts.method.is_safe() {
         require_same_origin(&site, &parts.headers)?;
     }
-    let is_old = app.tokens.now_secs() >= verified.issued_at.saturating_add(RENEW_SECS);
+    let is_old = app.ctx.tokens.now_secs() >= verified.issued_at.saturating_add(RENEW_SECS);
     let cookie = match verified.signed_in_at {
         Some(signed_in_at) if is_old => organiser_cookie(app, verified.caller, signed_in_at).await?,
         _ => None,
@@ -225,13 +225,13 @@ pub(crate) async fn organiser_cookie(
     caller: Caller,
     signed_in_at: u64,
 ) -> Result<Option<HeaderValue>, Problem> {
-    let left = signed_in_at.saturating_add(SIGNED_IN_SECS_MAX).saturating_sub(app.tokens.now_secs());
+    let left = signed_in_at.saturating_add(SIGNED_IN_SECS_MAX).saturating_sub(app.ctx.tokens.now_secs());
     if left == 0 {
         return Ok(None);
     }
     let ttl_secs = left.min(IDLE_SECS_MAX);
-    let token = app.tokens.issue_for_caller(caller, ttl_secs, Some(signed_in_at)).await?;
-    strict_cookie(ORGANISER_COOKIE, &token, ttl_secs, &app.site()).map(Some)
+    let token = app.ctx.tokens.issue_for_caller(caller, ttl_secs, Some(signed_in_at)).await?;
+    strict_cookie(ORGANISER_COOKIE, &token, ttl_secs, &app.ctx.site()).map(Some)
 }
 
 /// A cookie that signs the organiser out.
@@ -260,14 +260,14 @@ pub(crate) fn require_same_origin(site: &Site, headers: &HeaderMap) -> Result<()
 
 /// The cookie with an access token of `user`, who is a guest.
 pub(crate) async fn guest_cookie(app: &AppState, user: UserId) -> Result<HeaderValue, Problem> {
-    let token = app.tokens.guest_cookie(SESSION_SECS, user).await?;
-    set_cookie("session", &token, SESSION_SECS, &app.site())
+    let token = app.ctx.tokens.guest_cookie(SESSION_SECS, user).await?;
+    set_cookie("session", &token, SESSION_SECS, &app.ctx.site())
 }
 
 /// The session cookie of a buyer who signed in or was authenticated by a shop.
 pub(crate) async fn buyer_cookie(app: &AppState, caller: Caller) -> Result<HeaderValue, Problem> {
     let (caller, ttl_secs) = (Caller { by_cookie: true, ..caller.as_customer() }, ACCOUNT_SESSION_TTL.0 / 1_000);
-    set_cookie("session", &app.tokens.issue_for_caller(caller, ttl_secs, None).await?, ttl_secs, &app.site())
+    set_cookie("session", &app.ctx.tokens.issue_for_caller(caller, ttl_secs, None).await?, ttl_secs, &app.ctx.site())
 }
 
 /// Renews a session cookie whose signing key was rotated, or a guest's cookie after half its lifetime.
@@ -275,7 +275,7 @@ pub(crate) async fn buyer_cookie(app: &AppState, caller: Caller) -> Result<Heade
 /// Last year's buyers all return at once for the next sale with such tokens. Until only a tenth of the lifetime is
 /// left, renewal therefore happens only if the signing pool has spare capacity.
 pub(crate) async fn renew_cookie(app: &AppState, own: &Verified) -> Result<Option<HeaderValue>, Problem> {
-    if own.has_rotated_key && !app.blocking_pool.is_busy() {
+    if own.has_rotated_key && !app.ctx.blocking_pool.is_busy() {
         return match own.caller.via {
             AuthSource::Session(..) => buyer_cookie(app, own.caller).await.map(Some),
             _ if own.caller.is_guest => guest_cookie(app, own.caller.user).await.map(Some),
@@ -283,9 +283,9 @@ pub(crate) async fn renew_cookie(app: &AppState, own: &Verified) -> Result<Optio
         };
     }
     let lives = own.expires_at.saturating_sub(own.issued_at);
-    let left = own.expires_at.saturating_sub(app.tokens.now_secs());
+    let left = own.expires_at.saturating_sub(app.ctx.tokens.now_secs());
     let is_guest = matches!(own.caller.grant, Grant::Access { role: Role::Guest, .. });
-    if !is_guest || left > lives / 2 || (left > lives / 10 && app.blocking_pool.is_busy()) {
+    if !is_guest || left > lives / 2 || (left > lives / 10 && app.ctx.blocking_pool.is_busy()) {
         return Ok(None);
     }
     guest_cookie(app, own.caller.user).await.map(Some)
@@ -298,15 +298,15 @@ pub(crate) fn place_cookie(
     token: &str,
     expires_at: u64,
 ) -> Result<HeaderValue, Problem> {
-    let ttl_secs = expires_at.saturating_sub(app.tokens.now_secs());
-    set_cookie(&format!("place-{showtime}"), token, ttl_secs, &app.site())
+    let ttl_secs = expires_at.saturating_sub(app.ctx.tokens.now_secs());
+    set_cookie(&format!("place-{showtime}"), token, ttl_secs, &app.ctx.site())
 }
 
 /// The cookie for a channel access code. It expires with the code.
 pub(crate) fn code_cookie(app: &AppState, showtime: ShowtimeId, code: &str, ends_at: u64) -> Result<HeaderValue, Problem> {
-    let ttl_secs = ends_at.saturating_sub(app.tokens.now_secs()).min(SESSION_SECS);
+    let ttl_secs = ends_at.saturating_sub(app.ctx.tokens.now_secs()).min(SESSION_SECS);
     // The name of a channel may hold characters that a cookie may not.
-    set_cookie(&format!("code-{showtime}"), &BASE64_URL_SAFE_NO_PAD.encode(code), ttl_secs, &app.site())
+    set_cookie(&format!("code-{showtime}"), &BASE64_URL_SAFE_NO_PAD.encode(code), ttl_secs, &app.ctx.site())
 }
 
 /// The channel codes in a request's cookies, by showtime.
@@ -325,7 +325,7 @@ impl FromRequestParts<Arc<AppState>> for CodeCookies {
     type Rejection = Infallible;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Infallible> {
-        Ok(Self(read_code_cookies(&parts.headers, &app.site())))
+        Ok(Self(read_code_cookies(&parts.headers, &app.ctx.site())))
     }
 }
 

@@ -106,7 +106,7 @@ async fn guard(
     if let Some((organisation, number)) = audit_entry {
         effects.has_changed |=
             response.status().as_u16() < 400 && action.is_some_and(|action| STATELESS_ACTIONS.contains(&action));
-        app.complete_audit_entry(organisation, number, effects).await;
+        app.organisations.complete_audit_entry(organisation, number, effects).await;
     }
     response.headers_mut().extend(cookie.map(|cookie| (http::header::SET_COOKIE, cookie)));
     Ok(response)
@@ -121,13 +121,13 @@ async fn begin_audit(
 ) -> Result<Option<(vestibule_engine::OrganisationId, u64)>, Problem> {
     let params =
         RawPathParams::from_request_parts(parts, app).await.map_err(|error| Problem::malformed(error.body_text()))?;
-    app.check_api_key_showtime(caller, session::showtime_of(app, &params)).await?;
+    app.sessions.check_api_key_showtime(caller, session::showtime_of(app, &params)).await?;
     let Some(action) = action else { return Ok(None) };
     let organisation = match caller.organiser()?.organisation() {
         Ok(organisation) => organisation,
         // An operator acts for the organisation that owns the showtime.
         _ => match session::showtime_of(app, &params).await? {
-            Some(id) => match app.cache.showtime(id).await {
+            Some(id) => match app.ctx.cache.showtime(id).await {
                 Ok(showtime) => showtime.info.organisation,
                 Err(_) => return Ok(None),
             },
@@ -140,5 +140,5 @@ async fn begin_audit(
             && value.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_')
     };
     let subjects = params.iter().map(|(_, value)| value).filter(is_id).map(str::to_owned).collect();
-    Ok(app.begin_audit_entry(caller, organisation, action, subjects).await?.map(|number| (organisation, number)))
+    Ok(app.organisations.begin_audit_entry(caller, organisation, action, subjects).await?.map(|number| (organisation, number)))
 }

@@ -36,7 +36,7 @@ pub(crate) async fn watch(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let open = app.streams.try_open("queue")?;
-    let showtime = app.cache.showtime(id).await?;
+    let showtime = app.ctx.cache.showtime(id).await?;
     let updates = showtime.broadcasters.queue.subscribe(|readers| drop(tokio::spawn(publish(Arc::clone(&showtime), readers))));
     let status = showtime.status().await?;
     let last_id = headers.get("last-event-id").and_then(|id| id.to_str().ok()?.parse().ok());
@@ -63,7 +63,7 @@ pub(crate) async fn watch(
 
 /// The SSE `retry` field, with jitter because all clients may lose their streams at once.
 fn retry(app: &AppState) -> Bytes {
-    let millis = RETRY_MS + app.ids.draw() % app.streams.reconnect_window().as_millis();
+    let millis = RETRY_MS + app.ctx.ids.draw() % app.streams.reconnect_window().as_millis();
     format!("retry: {millis}\n\n").into()
 }
 

@@ -55,7 +55,7 @@ pub(crate) async fn watch(
         Problem::new(Code::UpgradeRequired, detail)
     })?;
     let open = app.streams.try_open("seats")?;
-    let showtime = app.cache.seats(id).await?;
+    let showtime = app.ctx.cache.seats(id).await?;
     let changes = showtime.broadcasters.seats.subscribe(|readers| {
         showtime.begin_live();
         tokio::spawn(publish(Arc::clone(&showtime), readers));

@@ -44,7 +44,7 @@ impl Visit {
         if let Some(name) = cached_event.text(of, PICTURE_FIELD).and_then(PictureName::parse) {
             let (small, large) = (name.path(event, "small"), name.path(event, "large"));
             let (url, text) =
-                (self.app.site().url(&large), cached_event.text(of, "pictureText").unwrap_or_default().to_owned());
+                (self.app.ctx.site().url(&large), cached_event.text(of, "pictureText").unwrap_or_default().to_owned());
             self.details.about.pictures.insert(event.to_string(), Picture { small, large, url, text });
         }
     }
@@ -93,7 +93,7 @@ pub(super) async fn get_picture(
 ) -> Result<Response, Problem> {
     let missing = || Problem::new(Code::NotFound, "there is no such picture");
     let event: EventId = event.parse().map_err(|_| missing())?;
-    let shown = app.get_picture(event).await?.ok_or_else(missing)?;
+    let shown = app.catalogue.get_picture(event).await?.ok_or_else(missing)?;
     let file = match size.as_str() {
         "small.jpg" => shown.small,
         "large.jpg" => shown.large,

@@ -29,10 +29,10 @@ static PAGE: LazyLock<Result<SharedBody, String>> = LazyLock::new(|| {
 
 /// `GET /api/docs`
 pub(super) async fn show_api_docs(State(app): State<Arc<AppState>>, headers: HeaderMap) -> Result<Response, Problem> {
-    let page = app.blocking_pool.run(|| PAGE.as_ref()).await?.map_err(Problem::internal)?;
-    let gzip = page.gzip_for(accepts_gzip(&headers), &app.blocking_pool).await?;
+    let page = app.ctx.blocking_pool.run(|| PAGE.as_ref()).await?.map_err(Problem::internal)?;
+    let gzip = page.gzip_for(accepts_gzip(&headers), &app.ctx.blocking_pool).await?;
     let is_gzip = gzip.is_some();
-    let mut response = html(StatusCode::OK, gzip.unwrap_or_else(|| page.plain().clone()), app.site().is_https());
+    let mut response = html(StatusCode::OK, gzip.unwrap_or_else(|| page.plain().clone()), app.ctx.site().is_https());
     if is_gzip {
         response.headers_mut().insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
     }

@@ -32,7 +32,7 @@ pub(super) async fn show(
     let (body, content_type) = file;
     let is_current_hash = vestibule_web::assets_url().rsplit('/').next() == Some(&hash);
     let cache = if is_current_hash { "public, max-age=31536000, immutable" } else { "no-cache" };
-    let mut response = body.respond_as(&headers, &app.blocking_pool, content_type, cache).await?;
+    let mut response = body.respond_as(&headers, &app.ctx.blocking_pool, content_type, cache).await?;
     response.headers_mut().insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
     Ok(response)
 }

@@ -47,10 +47,10 @@ pub(super) async fn home(mut visit: Visit, query: Query) -> Result<Response, Pro
         after: query.parsed("cursor").ok().flatten(),
         limit: PAGE_LEN,
     };
-    let now = app.clock.now();
+    let now = app.ctx.clock.now();
     let calendar = DateOptions::new([Some(&filters.from), Some(&filters.to)], Some(now));
-    let EventsFound { events, next, .. } = app.list_events_by_calendar(filter, calendar).await?;
-    let cached_events = join_all(events.iter().map(|event| app.cached_event(event.event))).await;
+    let EventsFound { events, next, .. } = app.ctx.list_events_by_calendar(filter, calendar).await?;
+    let cached_events = join_all(events.iter().map(|event| app.ctx.cached_event(event.event))).await;
     let cached_events: Vec<_> = cached_events.into_iter().flatten().collect();
     let mut cards = Vec::with_capacity(cached_events.len());
     for (card, offer) in join_all(cached_events.iter().map(|cached_event| card(&app, cached_event, now, calendar))).await {
@@ -65,7 +65,7 @@ pub(super) async fn home(mut visit: Visit, query: Query) -> Result<Response, Pro
     if next.is_none() && query.text("cursor").is_none() {
         visit.add_common_seller(&cached_events);
     }
-    let [cities, categories] = app.event_facets();
+    let [cities, categories] = app.catalogue.event_facets();
     // Needed when the results came from the directory instead of the cache.
     cards.sort_by_key(|card| card.next_at.as_ref().map_or(i64::MAX, |at| at.millis));
     let view = Home { filters, cities, categories, events: cards, next: next.map(|next| next_page_url(&visit.path, next)) };
@@ -102,7 +102,7 @@ async fn card(
         |showtime: &&ShowtimeRecord| showtime.starts_at > now && first.is_none_or(|first| day(showtime) >= first);
     let details = &cached_event.event.details;
     let later: Vec<&ShowtimeRecord> = cached_event.on_offer().filter(is_later).collect();
-    let summaries = join_all(later.iter().take(SUMMARIES_MAX).map(|showtime| app.showtime_summary(showtime))).await;
+    let summaries = join_all(later.iter().take(SUMMARIES_MAX).map(|showtime| app.catalogue.showtime_summary(showtime))).await;
     let is_on = |at: &usize| summaries.get(*at).is_none_or(|summary| summary.cancellation.is_none());
     let on: Vec<usize> = (0..later.len()).filter(is_on).collect();
     let offer = match on.iter().all(|&at| summaries.get(at).is_some_and(|summary| summary.is_sold_out)) {
@@ -136,20 +136,20 @@ fn price_range(prices: &[vestibule_engine::Money]) -> Option<(Money, Money)> {
 /// `GET /events/{event}`
 pub(super) async fn event(Id(id): Id<EventId>, mut visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let cached_event = app.cached_event(id).await?;
-    let now = app.clock.now();
+    let cached_event = app.ctx.cached_event(id).await?;
+    let now = app.ctx.clock.now();
     let (mut showtimes, mut notice) = (Vec::new(), None);
     // Past showtimes come last.
     let (later, earlier): (Vec<_>, Vec<_>) = cached_event.on_offer().partition(|showtime| showtime.starts_at > now);
     for record in later.into_iter().chain(earlier).take(SHOWTIMES_MAX) {
         let Some((row, status)) = row(&app, &cached_event, record).await else { continue };
-        let Ok(showtime) = app.cache.showtime(record.showtime).await else { continue };
+        let Ok(showtime) = app.ctx.cache.showtime(record.showtime).await else { continue };
         visit.add_schedule_change(&showtime, Some(&cached_event));
         if showtimes.is_empty() {
             visit.details.about.way = venue_directions(&cached_event, &showtime);
         }
         if let Some(status) = &status
-            && app.is_only_accessible_left(&showtime, status).await
+            && app.sales.is_only_accessible_left(&showtime, status).await
         {
             visit.details.only_accessible.push(record.showtime.to_string());
         }
@@ -160,7 +160,7 @@ pub(super) async fn event(Id(id): Id<EventId>, mut visit: Visit) -> Result<Respo
     visit.add_picture(&cached_event);
     let about = &mut visit.details.about;
     (about.seller, about.facts) = (Some(seller(&cached_event)), event_facts(&cached_event));
-    about.url = Some(app.site().url(&format!("/events/{id}")));
+    about.url = Some(app.ctx.site().url(&format!("/events/{id}")));
     let details = &cached_event.event.details;
     let view = EventPage {
         event: id.to_string(),
@@ -176,7 +176,7 @@ pub(super) async fn event(Id(id): Id<EventId>, mut visit: Visit) -> Result<Respo
 /// Builds a showtime's row on the event page, and returns the status used for it. Without a status, the row omits the
 /// sale's state.
 async fn row(app: &AppState, cached_event: &CachedEvent, record: &ShowtimeRecord) -> Option<(ShowtimeRow, Option<Status>)> {
-    let showtime = app.cache.showtime(record.showtime).await.ok()?;
+    let showtime = app.ctx.cache.showtime(record.showtime).await.ok()?;
     let status = showtime.status().await.ok();
     let opens_at = record.sale.opens_at.map(|at| moment(at, cached_event.zone(record.venue)));
     let state = match &status {

@@ -48,7 +48,7 @@ pub(super) async fn checkout(
 async fn prefilled_form(visit: &Visit) -> Pay {
     let mut pay = blank_form(visit);
     if let Some(caller) = visit.caller.filter(|caller| caller.session().is_ok() && visit.saved_buyer.is_none())
-        && let Ok(Ok((.., account))) = timeout(ACCOUNT_TIMEOUT, Box::pin(visit.app.get_own_account(caller))).await
+        && let Ok(Ok((.., account))) = timeout(ACCOUNT_TIMEOUT, Box::pin(visit.app.sessions.get_own_account(caller))).await
     {
         (pay.name.value, pay.email.value) = (account.wishes.name, account.email.unwrap_or_default());
     }
@@ -92,10 +92,10 @@ pub(super) fn pay_form(refused: Option<(&Form, &Problem)>, email: Option<&str>) 
 
 /// Adds the showtime's payment methods to a payment form.
 pub(super) async fn add_payment_methods(visit: &mut Visit, pay: &mut Pay, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
-    let abilities = visit.app.provider_capabilities(showtime.info.organisation);
+    let abilities = visit.app.payments.provider_capabilities(showtime.info.organisation);
     pay.cards = abilities.test_cards.iter().map(|&(token, pays)| TestCard { token: token.to_owned(), pays }).collect();
     // If this fails, the other payment methods are still offered.
-    let deadline = visit.app.bank_transfer_deadline(showtime).await.ok().flatten();
+    let deadline = visit.app.payments.bank_transfer_deadline(showtime).await.ok().flatten();
     let transfer_by = deadline.map(|at| moment(at, cached_event.and_then(|cached_event| cached_event.zone(showtime.info.venue))));
     visit.details.pay.ways = Some(PaymentOptions { has_page: abilities.has_page, is_test: abilities.is_test, transfer_by });
 }

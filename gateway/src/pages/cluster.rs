@@ -54,8 +54,8 @@ async fn render_page(
     status: StatusCode,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let seen = app.get_cluster_overview().await?;
-    let cluster = change(cluster(&seen, app.may_change_cluster()));
+    let seen = app.operations.get_cluster_overview().await?;
+    let cluster = change(cluster(&seen, app.operations.may_change_cluster()));
     visit.path = PATH.to_owned();
     let (overview, details) = (&seen.overview, &mut visit.details.cluster);
     details.zones = overview.answers().filter(|it| !it.zone.is_empty()).map(|it| (it.node, it.zone.clone())).collect();
@@ -73,7 +73,7 @@ async fn render_page(
 pub(crate) async fn change(visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
     if !form.text("rebalance").is_empty() {
-        return match app.rebalance().await {
+        return match app.operations.rebalance().await {
             Ok(_) => visit.redirect(&format!("{PATH}?did=rebalance"), None, None),
             Err(error) => render_error(visit, None, error.into()).await,
         };
@@ -83,9 +83,9 @@ pub(crate) async fn change(visit: Visit, form: Form) -> Result<Response, Problem
     let (order, node): (NodeAction, u64) = given.ok_or_else(missing)?;
     let force = form.text("force") == "true";
     let changed = match order {
-        NodeAction::Drain => app.drain_node(node, force).await,
-        NodeAction::Activate => app.activate_node(node).await,
-        NodeAction::Remove => app.remove_node(node, force).await,
+        NodeAction::Drain => app.operations.drain_node(node, force).await,
+        NodeAction::Activate => app.operations.activate_node(node).await,
+        NodeAction::Remove => app.operations.remove_node(node, force).await,
     };
     match changed {
         // An undo cannot itself be undone.

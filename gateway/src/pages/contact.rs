@@ -39,7 +39,7 @@ pub(super) async fn save(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> Re
         forms.wrong.insert(if form.has("email") { "email" } else { "phone" }.to_owned(), "needed");
         return render_page(ticket, visit, forms, None).await;
     }
-    let problem = match with_retry(|| app.set_queue_contact(caller, ticket, &form.key, ways, visit.language)).await {
+    let problem = match with_retry(|| app.queue.set_queue_contact(caller, ticket, &form.key, ways, visit.language)).await {
         Ok(done) => return visit.redirect(&format!("{}&done=1", path(ticket)), Some((id.group(), done.index)), None),
         Err(problem) => problem,
     };
@@ -58,16 +58,16 @@ async fn render_page(
     problem: Option<Problem>,
 ) -> Result<Response, Problem> {
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
-    let contact = with_retry(|| app.get_queue_contact(caller, ticket)).await?;
+    let contact = with_retry(|| app.queue.get_queue_contact(caller, ticket)).await?;
     let ways = contact.into_iter().flat_map(|contact| [("email", contact.email), ("phone", contact.phone)]);
     forms.saved = ways.filter_map(|(name, way)| Some((name.to_owned(), way?))).collect();
     if forms.values.is_empty() {
         forms.values.clone_from(&forms.saved);
     }
-    let showtime = app.cache.showtime(ticket.showtime).await?;
+    let showtime = app.ctx.cache.showtime(ticket.showtime).await?;
     let cached_event = load_event(&app, &showtime).await;
     visit.add_showtime_info(&showtime, cached_event.as_deref());
-    (visit.path, visit.details.relayed) = (path(ticket), app.cached_relay_capabilities(showtime.group()).await);
+    (visit.path, visit.details.relayed) = (path(ticket), app.notifications.cached_relay_capabilities(showtime.group()).await);
     let usual = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
     let page = NotificationsPage::Contact { show: show(&showtime, cached_event.as_deref()), ticket: ticket.to_string(), forms };
     let settings = FrameSettings { notice: problem.as_ref().and_then(error_notice), ..FrameSettings::default() };

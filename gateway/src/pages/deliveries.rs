@@ -18,7 +18,7 @@ const PATH: &str = "/cluster/deliveries";
 
 /// `GET /cluster/deliveries`
 pub(super) async fn show_page(visit: Visit, query: Query) -> Result<Response, Problem> {
-    let (body, now) = (dead_letters_body(visit.app.list_dead_letters().await?), visit.app.clock.now());
+    let (body, now) = (dead_letters_body(visit.app.notifications.list_dead_letters().await?), visit.app.ctx.clock.now());
     let sink = |SinkBody { sink, waiting_since, parked, given_up }| SinkRow {
         name: sink,
         delay: waiting_since.map_or(0, |since| now.0.saturating_sub(since.0.0) / 1_000),
@@ -46,10 +46,10 @@ pub(super) async fn apply_dead_letter_action(visit: Visit, form: Form) -> Result
     let (app, sink) = (visit.app.clone(), form.text("sink"));
     let lane: Option<DeadLetterLaneId> = form.has("lane").then(|| form.text("lane").parse()).transpose()?;
     let (what, count) = match (form.text("do"), lane) {
-        ("retry", _) => ("retried", app.retry_or_drop_dead_letters(sink, lane, DeadLetterAction::Retry).await?),
-        ("drop", _) => ("dropped", app.retry_or_drop_dead_letters(sink, lane, DeadLetterAction::Drop).await?),
-        ("skip", Some(name)) => ("dropped", app.retry_or_drop_dead_letters(sink, lane, DeadLetterAction::Skip(name.first)).await?),
-        ("remove", None) => ("removed", app.remove_sink(sink).await.map(|()| 1)?),
+        ("retry", _) => ("retried", app.notifications.retry_or_drop_dead_letters(sink, lane, DeadLetterAction::Retry).await?),
+        ("drop", _) => ("dropped", app.notifications.retry_or_drop_dead_letters(sink, lane, DeadLetterAction::Drop).await?),
+        ("skip", Some(name)) => ("dropped", app.notifications.retry_or_drop_dead_letters(sink, lane, DeadLetterAction::Skip(name.first)).await?),
+        ("remove", None) => ("removed", app.notifications.remove_sink(sink).await.map(|()| 1)?),
         _ => return Err(Problem::malformed("invalid `do`: expected retry, drop, skip (with `lane`) or remove (without `lane`)")),
     };
     visit.redirect(&format!("{PATH}?{what}={count}"), None, None)

@@ -25,23 +25,23 @@ const VALID_AFTER_START: Millis = Millis(24 * 60 * 60_000);
 
 /// Builds the link to a queue position. `None` if the signing keys are unavailable.
 pub(super) async fn link(app: &AppState, grant: PlaceGrant) -> Option<PlaceLink> {
-    let until = grant.starts_at.max(app.clock.now()) + VALID_AFTER_START;
-    let secret = match app.tokens.ring().await.ok()?.place_code(&grant, until) {
+    let until = grant.starts_at.max(app.ctx.clock.now()) + VALID_AFTER_START;
+    let secret = match app.ctx.tokens.ring().await.ok()?.place_code(&grant, until) {
         Some(code) => code,
-        None => app.tokens.issue_place(grant).await.ok()?.0,
+        None => app.ctx.tokens.issue_place(grant).await.ok()?.0,
     };
     let path = format!("/place/{secret}");
-    Some(PlaceLink { url: app.site().url(&path), picture: Some(format!("{path}/code.svg")) })
+    Some(PlaceLink { url: app.ctx.site().url(&path), picture: Some(format!("{path}/code.svg")) })
 }
 
 /// `GET /place/{token}`
 pub(super) async fn show_link(Path(token): Path<String>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (id, verified, _) = verify_link(&app, &token).await?;
-    let showtime = app.cache.showtime(id).await?;
+    let showtime = app.ctx.cache.showtime(id).await?;
     let cached_event = load_event(&app, &showtime).await;
     let status = showtime.status().await?;
-    let standing = app.get_buyer_state(verified.caller, &showtime, &status, visit.index_min(id.group())).await?;
+    let standing = app.queue.get_buyer_state(verified.caller, &showtime, &status, visit.index_min(id.group())).await?;
     let ticket = standing.ticket.as_ref();
     let show = show(&showtime, cached_event.as_deref());
     let ends_at = Timestamp(verified.expires_at.saturating_mul(1_000));
@@ -73,7 +73,7 @@ fn linked_order(query: &Query, showtime: ShowtimeId) -> Option<OrderId> {
 /// `GET /place/{token}/code.svg`: the link as a QR code.
 pub(super) async fn get_qr_code(State(app): State<Arc<AppState>>, Path(token): Path<String>) -> Result<Response, Problem> {
     verify_link(&app, &token).await?;
-    let picture = vestibule_web::qr_svg(&app.site().url(&format!("/place/{token}")));
+    let picture = vestibule_web::qr_svg(&app.ctx.site().url(&format!("/place/{token}")));
     let picture = picture.ok_or_else(|| Problem::internal("the link is too long for a QR code"))?;
     let headers = [
         (header::CONTENT_TYPE, HeaderValue::from_static("image/svg+xml")),
@@ -86,15 +86,15 @@ pub(super) async fn get_qr_code(State(app): State<Arc<AppState>>, Path(token): P
 /// Verifies a link's token or short code. Returns the showtime, the owner of the queue position, and the token.
 async fn verify_link(app: &AppState, secret: &str) -> Result<(ShowtimeId, Verified, String), Problem> {
     let over = |detail: &str| Problem::new(Code::LinkOver, detail);
-    let token = match app.tokens.ring().await?.verify_place_code(secret) {
-        Some((_, until)) if until <= app.clock.now() => return Err(over("the show is over")),
+    let token = match app.ctx.tokens.ring().await?.verify_place_code(secret) {
+        Some((_, until)) if until <= app.ctx.clock.now() => return Err(over("the show is over")),
         Some((grant, _)) => {
-            let starts_at = app.showtime_start(grant.ticket.showtime).await;
-            app.tokens.issue_place(PlaceGrant { starts_at, ..grant }).await?.0
+            let starts_at = app.queue.showtime_start(grant.ticket.showtime).await;
+            app.ctx.tokens.issue_place(PlaceGrant { starts_at, ..grant }).await?.0
         }
         None => secret.to_owned(),
     };
-    let verified = app.tokens.verify(&token).await.map_err(|error| match error.code() {
+    let verified = app.ctx.tokens.verify(&token).await.map_err(|error| match error.code() {
         Code::TokenExpired => over("the show is over"),
         Code::InvalidToken => Problem::new(Code::NotFound, "invalid link"),
         _ => error.into(),

@@ -20,9 +20,9 @@ use vestibule_web::views::{DrawPage, DrawState, Entrants, MovedDraw, MyNumber, R
 /// `GET /showtimes/{id}/draw`
 pub(super) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let showtime = app.cache.showtime(id).await?;
+    let showtime = app.ctx.cache.showtime(id).await?;
     let is_drawn = showtime.status().await?.view.method() == Method::Draw;
-    let draw = app.get_draw(&showtime).await?;
+    let draw = app.queue.get_draw(&showtime).await?;
     if !is_drawn && draw.lots_until.is_none() {
         return Err(Problem::new(Code::NoDraw, "this queue has no draw"));
     }
@@ -61,7 +61,7 @@ async fn ticket_of(visit: &Visit, showtime: &Arc<Showtime>) -> Result<Option<Tic
     let Some(caller) = visit.caller else { return Ok(None) };
     let status = showtime.status().await?;
     let index_min = visit.index_min(showtime.group());
-    Ok(visit.app.get_buyer_state(caller, showtime, &status, index_min).await?.ticket.clone())
+    Ok(visit.app.queue.get_buyer_state(caller, showtime, &status, index_min).await?.ticket.clone())
 }
 
 fn state(draw: &PublicDraw) -> DrawState {

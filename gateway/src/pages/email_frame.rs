@@ -15,8 +15,8 @@ const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; img-src dat
 
 /// Renders an email as a standalone HTML document.
 pub(super) async fn render_email_frame(app: &AppState, letter: Email) -> Result<Response, Problem> {
-    let page = app.notification_state.render_pool.run(move || letter.html_alone()).await?.map_err(ServiceError::from)?;
-    let mut response = html(StatusCode::OK, page, app.site().is_https());
+    let page = app.notifications.render_pool.run(move || letter.html_alone()).await?.map_err(ServiceError::from)?;
+    let mut response = html(StatusCode::OK, page, app.ctx.site().is_https());
     response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(POLICY));
     Ok(response)
 }

@@ -23,7 +23,7 @@ pub(super) fn requirements_view(app: &AppState, gate: &Gate) -> EntryRequirement
         SaleAudience::Confirmed => ("confirmed", ""),
         SaleAudience::Invited => ("invited", ""),
         SaleAudience::Provider(name) => {
-            ("provider", app.identity_state.providers().iter().find(|it| it.name == *name).map_or(&**name, |it| &it.label))
+            ("provider", app.sessions.providers().iter().find(|it| it.name == *name).map_or(&**name, |it| &it.label))
         }
         SaleAudience::Shop => ("shop", ""),
     };
@@ -33,7 +33,7 @@ pub(super) fn requirements_view(app: &AppState, gate: &Gate) -> EntryRequirement
 impl Visit {
     /// Adds the sale's entry requirements to the page, unless this browser has already met them.
     pub(super) async fn add_entry_requirements(&mut self, id: ShowtimeId) {
-        let Ok(Ok(view)) = tokio::time::timeout(TIMEOUT, self.app.get_gate(id, false)).await else { return };
+        let Ok(Ok(view)) = tokio::time::timeout(TIMEOUT, self.app.queue.get_gate(id, false)).await else { return };
         if view.gate != Gate::default() && self.passed_gate != Some(format!("{id}.{}", view.version)) {
             self.details.asks = Some(requirements_view(&self.app, &view.gate));
         }
@@ -41,8 +41,8 @@ impl Visit {
 
     /// Records in a cookie that the visitor passed the gate. The cookie only hides the hint; it grants no access.
     pub(super) async fn record_gate_passed(&mut self, id: ShowtimeId) -> Result<(), Problem> {
-        let passed = format!("{id}.{}", self.app.get_gate(id, false).await?.version);
-        self.add_cookie(session::set_cookie("passed", &passed, PASSED_COOKIE_TTL_SECS, &self.app.site())?);
+        let passed = format!("{id}.{}", self.app.queue.get_gate(id, false).await?.version);
+        self.add_cookie(session::set_cookie("passed", &passed, PASSED_COOKIE_TTL_SECS, &self.app.ctx.site())?);
         self.passed_gate = Some(passed);
         Ok(())
     }

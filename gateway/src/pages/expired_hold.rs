@@ -52,7 +52,7 @@ pub(super) fn end_reason(form: &Form, now: Timestamp) -> Option<Loss> {
 /// Holds the seats named in the form. Returns the log index of the change.
 pub(super) async fn hold_again(visit: &Visit, id: ShowtimeId, form: &Form) -> Result<u64, Problem> {
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
-    let channel = app.channel_from_cookie(id, visit.code_for(id)).await?;
+    let channel = app.inventory.channel_from_cookie(id, visit.code_for(id)).await?;
     let labels = form.all("seats");
     // A buyer who held a wheelchair space has already confirmed that they need it.
     let seats = (!labels.is_empty()).then_some(SeatRequest::Seats { labels, accessible: true });
@@ -61,7 +61,7 @@ pub(super) async fn hold_again(visit: &Visit, id: ShowtimeId, form: &Form) -> Re
     let mut index = None;
     for (step, wanted) in wanted.into_iter().enumerate() {
         let key = form.key.step(&step.to_string());
-        index = Some(with_retry(|| app.add_to_basket(caller, id, wanted.clone(), channel.clone(), &key)).await?);
+        index = Some(with_retry(|| app.checkout.add_to_basket(caller, id, wanted.clone(), channel.clone(), &key)).await?);
     }
     index.ok_or_else(|| Problem::new(Code::NothingChosen, "no seats were chosen"))
 }
@@ -73,7 +73,7 @@ fn areas(form: &Form) -> impl Iterator<Item = (&str, u32)> {
 
 /// Whether the cache shows any of these seats or standing places as unavailable.
 async fn is_any_taken(app: &AppState, context: &ShowtimeContext, places: &Places) -> bool {
-    let Ok(showtime) = app.cache.seats(context.showtime.id()).await else { return false };
+    let Ok(showtime) = app.ctx.cache.seats(context.showtime.id()).await else { return false };
     showtime.wait_for_feed(Some(Since::new(context.status.history, context.status.view.sequence))).await;
     let Some(now) = showtime.seats_view() else { return false };
     let is_free = |seat: &SeatId| {

@@ -72,7 +72,7 @@ impl Form {
             return Ok((Self::from_request(request, app).await?, Bytes::new()));
         }
         let (kind, path) = (kind.to_owned(), request.uri().path().to_owned());
-        let body = read_body(request, app, app.config.plan_len_max).await?;
+        let body = read_body(request, app, app.ctx.config.plan_len_max).await?;
         let parts =
             parse_multipart(&kind, body).await.ok_or_else(|| Problem::malformed("invalid multipart/form-data body"))?;
         let file = parts.iter().find(|part| part.is_file).map(|part| part.bytes.clone()).unwrap_or_default();
@@ -127,7 +127,7 @@ impl Visit {
     /// Saves the buyer's name and email address in a cookie, to prefill the next checkout.
     pub(super) fn save_buyer_details(&mut self, form: &Form) -> Result<(), Problem> {
         let typed = SavedBuyer::new(form.text("name"), form.text("email"));
-        self.add_cookie(typed.cookie(&self.app.site())?);
+        self.add_cookie(typed.cookie(&self.app.ctx.site())?);
         self.saved_buyer = Some(typed);
         Ok(())
     }
@@ -135,14 +135,14 @@ impl Visit {
     /// Clears the cookie with the buyer's name and email address.
     pub(super) fn clear_buyer_details(&mut self) -> Result<(), Problem> {
         if self.saved_buyer.take().is_some() {
-            self.add_cookie(SavedBuyer::removal_cookie(&self.app.site())?);
+            self.add_cookie(SavedBuyer::removal_cookie(&self.app.ctx.site())?);
         }
         Ok(())
     }
 
     /// The user who will submit the forms of the page being rendered.
     pub(super) fn expected_submitter(&mut self) -> UserId {
-        let key = self.key.insert(hex(&self.app.ids.draw().to_be_bytes()));
+        let key = self.key.insert(hex(&self.app.ctx.ids.draw().to_be_bytes()));
         self.caller.map_or_else(|| derive_guest_id(key), |caller| caller.user)
     }
 
@@ -152,7 +152,7 @@ impl Visit {
         if let Some(caller) = self.caller {
             return Ok(caller);
         }
-        if !self.app.config.guests {
+        if !self.app.ctx.config.guests {
             return Err(ServiceError::from(TokenError::Guest).into());
         }
         let user = derive_guest_id(&form.page_key);

@@ -43,7 +43,7 @@ pub(super) async fn change(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Resu
 /// Adds the requested seats to the basket, or redirects to a suggested alternative.
 async fn choose_seats(id: ShowtimeId, caller: Caller, visit: Visit, query: &Query, form: &Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let channel = app.channel_from_cookie(id, visit.code_for(id)).await?;
+    let channel = app.inventory.channel_from_cookie(id, visit.code_for(id)).await?;
     let shopper = BasketRequest { caller, showtime: id, channel: channel.as_ref(), key: &form.key };
     match with_retry(|| fill_basket(&app, shopper, form)).await {
         Ok(SeatSearchOutcome::Held(index)) => visit.redirect(&preferences::path_after(id, form, None), Some((id.group(), index)), None),
@@ -62,16 +62,16 @@ async fn fill_basket(app: &AppState, shopper: BasketRequest<'_>, form: &Form) ->
     let accessible = !form.text("accessible").is_empty();
     let ticked = [form.all("seats"), form.all("add")].concat();
     let wanted = match form.text("do") {
-        "find" => return Ok(app.find_and_hold_seats(shopper, &wished()?).await?),
-        "beside" => return Ok(app.add_adjacent_seat(shopper, form.parsed("held").ok_or_else(nothing)?).await?),
-        "swap" => return Ok(SeatSearchOutcome::Held(app.replace_basket_seats(shopper, &named(form.all("offered"))?, accessible).await?)),
+        "find" => return Ok(app.checkout.find_and_hold_seats(shopper, &wished()?).await?),
+        "beside" => return Ok(app.checkout.add_adjacent_seat(shopper, form.parsed("held").ok_or_else(nothing)?).await?),
+        "swap" => return Ok(SeatSearchOutcome::Held(app.checkout.replace_basket_seats(shopper, &named(form.all("offered"))?, accessible).await?)),
         "accept" => SeatRequest::Seats { labels: named(form.all("offered"))?, accessible },
         action if action == "keep" || !ticked.is_empty() => SeatRequest::Seats { labels: named(ticked)?, accessible },
         _ if form.text("area").is_empty() => SeatRequest::Best(to_best_seats(&wished()?)),
         _ => SeatRequest::Area { area: form.text("area").to_owned(), quantity: wished()?.quantity },
     };
     let BasketRequest { caller, showtime, channel, key } = shopper;
-    Ok(SeatSearchOutcome::Held(app.add_to_basket(caller, showtime, wanted, channel.cloned(), key).await?))
+    Ok(SeatSearchOutcome::Held(app.checkout.add_to_basket(caller, showtime, wanted, channel.cloned(), key).await?))
 }
 
 /// Parses the items to remove: the named seats, or one standing place in an area.
@@ -92,7 +92,7 @@ async fn remove_from_hold(
     back: SeatRequest,
     form: &Form,
 ) -> Result<(u64, Option<Confirmation>), Problem> {
-    let is_all = match with_retry(|| app.get_hold(caller, id)).await {
+    let is_all = match with_retry(|| app.checkout.get_hold(caller, id)).await {
         Ok(HoldWithShowtime { hold, showtime }) => match &back {
             SeatRequest::Seats { labels: back, .. } => {
                 let is_back =
@@ -112,17 +112,17 @@ async fn remove_from_hold(
         Err(problem) => problem.code() == Code::HoldGone,
     };
     if is_all {
-        let released = with_retry(|| app.release_hold(caller, id, &form.key)).await;
+        let released = with_retry(|| app.checkout.release_hold(caller, id, &form.key)).await;
         return released.map(|written| (written.index, Some(Confirmation::Released)));
     }
-    with_retry(|| app.change_hold(caller, id, None, Some(back.clone()), &form.key)).await.map(|written| (written.index, None))
+    with_retry(|| app.checkout.change_hold(caller, id, None, Some(back.clone()), &form.key)).await.map(|written| (written.index, None))
 }
 
 /// `POST /holds/{hold}/extend`
 pub(super) async fn extend(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Result<Response, Problem> {
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     let showtime = visit.showtime_of(id).await?;
-    match with_retry(|| app.extend_hold(caller, id, &form.key)).await {
+    match with_retry(|| app.checkout.extend_hold(caller, id, &form.key)).await {
         Ok(written) => {
             // Return to the page from which the form was submitted.
             let path = if form.text("pay").is_empty() { path_of(showtime) } else { pay_path_of(showtime) };
@@ -136,7 +136,7 @@ pub(super) async fn extend(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Resu
 pub(super) async fn release(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Result<Response, Problem> {
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     let showtime = visit.showtime_of(id).await?;
-    match with_retry(|| app.release_hold(caller, id, &form.key)).await {
+    match with_retry(|| app.checkout.release_hold(caller, id, &form.key)).await {
         Ok(written) => {
             let path = preferences::path_after(showtime, &form, None);
             visit.redirect(&path, Some((id.group(), written.index)), Some(Confirmation::Released))

@@ -37,7 +37,7 @@ impl FromRequestParts<Arc<AppState>> for LocalMailbox {
         let is_here = named.as_ref().or(parts.uri.authority()).is_some_and(|named| is_loopback(named.host()));
         let is_forwarded =
             ["forwarded", "x-forwarded-for", "x-real-ip"].iter().any(|name| parts.headers.contains_key(*name));
-        app.notification_state.mailbox.get().filter(|_| is_here && !is_forwarded).cloned().map(Self).ok_or_else(email_not_found)
+        app.notifications.mailbox.get().filter(|_| is_here && !is_forwarded).cloned().map(Self).ok_or_else(email_not_found)
     }
 }
 
@@ -62,7 +62,7 @@ pub(super) async fn show_part(
     if part == "html" {
         return render_email_frame(&app, Email::clone(&letter)).await;
     }
-    let files = app.notification_state.render_pool.run(move || letter.attachments()).await?.map_err(ServiceError::from)?;
+    let files = app.notifications.render_pool.run(move || letter.attachments()).await?.map_err(ServiceError::from)?;
     download(files.into_iter().find(|file| file.name == part).ok_or_else(email_not_found)?)
 }
 

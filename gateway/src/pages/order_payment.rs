@@ -17,9 +17,9 @@ pub(super) async fn load_status(visit: &Visit, here: &OrderWithShowtime, is_leav
     if order.state == OrderState::Completed && order.refund_due.amount == 0 {
         return Ok(None);
     }
-    let found = match with_retry(|| app.get_order_payment_status(here, false)).await {
+    let found = match with_retry(|| app.bank_transfers.get_order_payment_status(here, false)).await {
         Ok(found) if !is_leaving && matches!(stage(&found), Some(PaymentStage::Redirect(_))) => {
-            with_retry(|| app.get_order_payment_status(here, true)).await
+            with_retry(|| app.bank_transfers.get_order_payment_status(here, true)).await
         }
         found => found,
     };
@@ -74,7 +74,7 @@ async fn unfulfilled_reason(visit: &Visit, found: &OrderPaymentStatus) -> Option
     if order.state == OrderState::Completed || payment_history.transactions.is_empty() {
         return None;
     }
-    let notes = visit.app.list_order_notes(order).await.ok()?;
+    let notes = visit.app.back_office.list_order_notes(order).await.ok()?;
     let had_tickets = notes.iter().any(|note| matches!(note.change, OrderChanged::Refunded { .. }));
     (!had_tickets).then_some(if payment_history.was_canceled { "canceled" } else { "late" })
 }

@@ -49,7 +49,7 @@ pub(super) enum OrderAccess {
 /// `GET /orders/{order}`
 pub(super) async fn show_order(Id(id): Id<OrderId>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
-    let here = with_retry(|| app.get_order(caller, id)).await?;
+    let here = with_retry(|| app.checkout.get_order(caller, id)).await?;
     if let Some(payment) = visit.unknown_payment_for(id)
         && here.order.state == State::PendingPayment
         && !is_known(&here.order, payment)
@@ -92,7 +92,7 @@ pub(super) async fn render_order_error(
     visit.path = order_path(id);
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     // If the order cannot be read, the problem is all that can be shown.
-    let here = with_retry(|| app.get_order(caller, id)).await.map_err(|_| problem.clone())?;
+    let here = with_retry(|| app.checkout.get_order(caller, id)).await.map_err(|_| problem.clone())?;
     order_page(visit, &here, OrderAccess::ByOwner, Some((form, &problem))).await
 }
 
@@ -112,7 +112,7 @@ pub(super) async fn order_page(
     // Reading the status refreshes the cancellation state. The tickets are shown even if the read fails.
     let _ = showtime.status().await;
     visit.add_showtime_info(showtime, cached_event.as_deref());
-    visit.details.relayed = app.cached_relay_capabilities(showtime.group()).await;
+    visit.details.relayed = app.notifications.cached_relay_capabilities(showtime.group()).await;
     add_ticket_info(&mut visit, here, cached_event.as_deref());
     let mut unfinished = None;
     let is_cancelled = showtime.terms().cancellation.is_some();
@@ -140,7 +140,7 @@ pub(super) async fn order_page(
             add_payment_methods(&mut visit, &mut pay, showtime, cached_event.as_deref()).await;
             let details = &mut visit.details.pay;
             details.ways.iter_mut().filter(|_| details.awaited.is_some()).for_each(|ways| ways.transfer_by = None);
-            OrderState::ToPay { pay, left: secs_until(order.pay_by, app.clock.now()) }
+            OrderState::ToPay { pay, left: secs_until(order.pay_by, app.ctx.clock.now()) }
         }
         State::Completed => OrderState::Paid { passes: passes(&mut visit, here, opened).await },
         State::Canceled => OrderState::Canceled,
@@ -216,8 +216,8 @@ async fn passes(visit: &mut Visit, here: &OrderWithShowtime, opened: OrderAccess
             visit.details.ticket.by_link = true;
             (Some(code), passes)
         }
-        (_, Some(caller)) => match with_retry(|| app.get_order_passes(caller, id)).await {
-            Ok((_, passes)) => (app.ticket_link_code_for_order(here).await.ok(), passes),
+        (_, Some(caller)) => match with_retry(|| app.checkout.get_order_passes(caller, id)).await {
+            Ok((_, passes)) => (app.checkout.ticket_link_code_for_order(here).await.ok(), passes),
             Err(problem) => {
                 tracing::warn!(code = %problem.code(), "failed to load the passes of an order");
                 (None, Vec::new())
@@ -233,14 +233,14 @@ async fn passes(visit: &mut Visit, here: &OrderWithShowtime, opened: OrderAccess
         flags => (flags & SEAT_COMPANION != 0).then_some("companion"),
     };
     visit.details.ticket.marks = passes.iter().map(mark).collect();
-    visit.details.ticket.link = code.map(|code| (app.site().url(&short_link(&code)), code));
+    visit.details.ticket.link = code.map(|code| (app.ctx.site().url(&short_link(&code)), code));
     passes.into_iter().map(|pass| view_models::pass(pass, here)).collect()
 }
 
 /// Adds the order number, the doors-open time and the venue directions to the tickets.
 fn add_ticket_info(visit: &mut Visit, OrderWithShowtime { order, showtime, .. }: &OrderWithShowtime, cached_event: Option<&CachedEvent>) {
     let ticket = &mut visit.details.ticket;
-    (ticket.number, ticket.keep_seconds) = (order_number(order.order), offline_ttl_secs(showtime, visit.app.clock.now()));
+    (ticket.number, ticket.keep_seconds) = (order_number(order.order), offline_ttl_secs(showtime, visit.app.ctx.clock.now()));
     let Some(cached_event) = cached_event else { return };
     let doors_at = |minutes| Timestamp(showtime.starts_at().0.saturating_sub(u64::from(minutes) * 60_000));
     let doors = event_facts(cached_event).doors.filter(|minutes| *minutes > 0);

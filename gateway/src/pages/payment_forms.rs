@@ -33,7 +33,7 @@ pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     let (place, pay) = (form.key.step("order"), form.key.step("pay"));
     // Another tab may have changed the seats since the buyer saw them.
-    let here = if form.has("seen") { with_retry(|| app.get_hold(caller, id)).await.ok() } else { None };
+    let here = if form.has("seen") { with_retry(|| app.checkout.get_hold(caller, id)).await.ok() } else { None };
     let has_changed = here.as_ref().is_some_and(|here| hold_fingerprint(&here.hold) != form.text("seen"));
     // The organiser may also have rescheduled the showtime.
     let starts = here.map(|here| here.showtime.starts_at().0);
@@ -45,7 +45,7 @@ pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
         Ok(_) if has_unconfirmed_email_typo(&form) => Err(out_of_bounds("email", "the address looks mistyped").into()),
         Ok(_) => {
             with_retry(|| {
-                app.place_order(caller, id, (form.text("email"), Some(form.text("name"))), visit.language, &place)
+                app.checkout.place_order(caller, id, (form.text("email"), Some(form.text("name"))), visit.language, &place)
             })
             .await
         }
@@ -65,7 +65,7 @@ pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
     // The hold was already ordered, perhaps in another tab with a different email address. Redirect to that order,
     // where any payment due can be made.
     if matches!(problem.status(), StatusCode::GONE | StatusCode::CONFLICT)
-        && let Some(order) = with_retry(|| app.order_of_hold(caller, id)).await?
+        && let Some(order) = with_retry(|| app.queue.order_of_hold(caller, id)).await?
     {
         return visit.redirect(&order_path(order), None, None);
     }
@@ -90,11 +90,11 @@ pub(super) async fn handle_checkout_action(Id(id): Id<ShowtimeId>, mut visit: Vi
         return render_checkout_error(id, visit, no_such_hold().into(), &form).await;
     };
     let written = match form.text("go") {
-        "more" => with_retry(|| app.extend_hold(caller, hold, &form.key))
+        "more" => with_retry(|| app.checkout.extend_hold(caller, hold, &form.key))
             .await
             .map(|written| (Some(written.index), Some(Confirmation::Extended))),
         "again" => expired_hold::hold_again(&visit, id, &form).await.map(|index| (Some(index), None)),
-        _ => with_retry(|| app.get_hold(caller, hold)).await.map(|_| (None, None)),
+        _ => with_retry(|| app.checkout.get_hold(caller, hold)).await.map(|_| (None, None)),
     };
     match written {
         Ok((index, confirmation)) => {
@@ -129,7 +129,7 @@ pub(super) async fn pay(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result
 /// `POST /orders/{order}/cancel`
 pub(super) async fn cancel(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result<Response, Problem> {
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
-    match with_retry(|| app.cancel_order(caller, id, &form.key)).await {
+    match with_retry(|| app.checkout.cancel_order(caller, id, &form.key)).await {
         Ok(written) => {
             let change = Some((id.group(), written.index));
             visit.redirect(&order_path(id), change, Some(Confirmation::Canceled))
@@ -143,7 +143,7 @@ async fn charge(visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) ->
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     match parse_payment_method(form) {
         Ok("page") => redirect_to_provider(visit, id, form, key).await,
-        Ok("transfer") => match with_retry(|| app.await_transfer(caller, id)).await {
+        Ok("transfer") => match with_retry(|| app.bank_transfers.await_transfer(caller, id)).await {
             Ok(written) => visit.redirect(&order_path(id), Some((id.group(), written.index)), None),
             Err(problem) => render_order_error(visit, id, problem, form).await,
         },
@@ -154,7 +154,7 @@ async fn charge(visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) ->
 
 /// Times out a provider call shortly before the request's deadline, so that there is always time to render a page.
 async fn with_provider_deadline<T>(visit: &Visit, late: ServiceError, work: impl Future<Output = Result<T, Problem>>) -> Result<T, Problem> {
-    let until = visit.started_at + visit.app.config.request_timeout * 7 / 8;
+    let until = visit.started_at + visit.app.ctx.config.request_timeout * 7 / 8;
     tokio::time::timeout_at(until, work).await.unwrap_or_else(|_| Err(late.into()))
 }
 
@@ -162,7 +162,7 @@ async fn with_provider_deadline<T>(visit: &Visit, late: ServiceError, work: impl
 /// another site.
 async fn redirect_to_provider(visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
-    let sent = with_provider_deadline(&visit, ServiceError::ProviderUnavailable, with_retry(|| app.start_hosted_payment(caller, id, key))).await;
+    let sent = with_provider_deadline(&visit, ServiceError::ProviderUnavailable, with_retry(|| app.payments.start_hosted_payment(caller, id, key))).await;
     // Redirect even on failure, because a retry needs a new page's idempotency key. The reason goes in the URL because
     // the payment script loads the page twice.
     let query = match sent {
@@ -179,12 +179,12 @@ async fn redirect_to_provider(visit: Visit, id: OrderId, form: &Form, key: &Idem
 
 async fn charge_card(mut visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {
     let (app, caller, card) = (visit.app.clone(), visit.require_caller()?, form.text("card"));
-    match with_provider_deadline(&visit, ServiceError::ProviderTimeout, with_retry(|| app.pay_by_card(caller, id, card, key))).await {
+    match with_provider_deadline(&visit, ServiceError::ProviderTimeout, with_retry(|| app.payments.pay_by_card(caller, id, card, key))).await {
         Ok(written) => visit.redirect(&order_path(id), Some((id.group(), written.index)), None),
         Err(problem) if is_transient(&problem) => {
             // The payment must be reconciled even if this browser never comes back.
-            app.retry_payment(caller, id, card.to_owned(), key.clone());
-            visit.record_unknown_payment(id, app.payment_id_for_key(id, key)?)?;
+            app.payments.retry_payment(caller, id, card.to_owned(), key.clone());
+            visit.record_unknown_payment(id, app.payments.payment_id_for_key(id, key)?)?;
             render_payment_unknown(visit, id, StatusCode::SERVICE_UNAVAILABLE).await
         }
         Err(problem) => render_order_error(visit, id, problem, form).await,

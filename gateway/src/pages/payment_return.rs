@@ -23,14 +23,14 @@ pub(super) async fn handle_return(
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     if let Some(caller) = visit.caller {
-        match with_retry(|| app.get_order(caller, id)).await {
+        match with_retry(|| app.checkout.get_order(caller, id)).await {
             Ok(_) => return visit.redirect(&order_path(id), None, None),
             Err(problem) if problem.status().is_server_error() => return Err(problem),
             Err(_) => {}
         }
     }
     let payment = payment.parse().map_err(|_| no_such_order())?;
-    let state = match with_retry(|| app.handle_payment_return(id, payment)).await? {
+    let state = match with_retry(|| app.payments.handle_payment_return(id, payment)).await? {
         PaymentStage::Finished(PaymentOutcome::Succeeded) => "paid",
         PaymentStage::Pending => "pending",
         PaymentStage::Finished(PaymentOutcome::Failed) | PaymentStage::Redirect(_) => "unpaid",

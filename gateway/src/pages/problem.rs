@@ -38,7 +38,7 @@ pub(crate) async fn render_error_page(
     headers: &HeaderMap,
     request_id: &str,
 ) -> Option<Response> {
-    let site = app.site();
+    let site = app.ctx.site();
     let is_for_organisers = uri.path().starts_with("/organiser") || uri.path().starts_with("/cluster");
     let view = match problem.status() {
         StatusCode::UNAUTHORIZED if is_for_organisers => View::SignIn(SignIn { code: None, over: false }),
@@ -53,7 +53,7 @@ pub(crate) async fn render_error_page(
     };
     let query = uri.query().unwrap_or_default();
     let language = language::negotiate(query, headers, &site);
-    let key = hex(&app.ids.draw().to_be_bytes());
+    let key = hex(&app.ctx.ids.draw().to_be_bytes());
     let frame = Frame::new(language, language::without_settings(uri.path(), query), key);
     let mut details = Details::default();
     // Load the queue banner only for client errors, to avoid extra work on an overloaded or failing gateway.

@@ -58,12 +58,12 @@ pub(super) async fn view(
         (Some(ticket), _) if ticket.state == TicketState::Expired => {
             let id = TicketId { showtime: ticket.showtime, number: ticket.number };
             let waiting = status.joined.saturating_sub(status.cursor);
-            let waiting = (!app.keeps_queue_position(id).await?).then_some(waiting);
+            let waiting = (!app.queue.keeps_queue_position(id).await?).then_some(waiting);
             (QueueViewState::Missed { rejoin: true, waiting, left: Some(available_count(status)) }, None)
         }
         _ => not_queued_state(context),
     };
-    let link = match caller.zip(ticket).map(|(caller, ticket)| app.queue_position_grant(caller, ticket, &context.showtime)) {
+    let link = match caller.zip(ticket).map(|(caller, ticket)| app.queue.queue_position_grant(caller, ticket, &context.showtime)) {
         Some(Ok(grant)) => super::device_link::link(app, grant).await,
         _ => None,
     };
@@ -242,11 +242,11 @@ async fn alternative_showtimes(app: &AppState, context: &ShowtimeContext) -> Vec
     let showtimes = context.cached_event.iter().flat_map(|cached_event| &cached_event.showtimes);
     let later = showtimes.filter(|other| other.showtime != context.showtime.id() && other.starts_at > context.now);
     for other in later.take(2 * OTHERS_MAX) {
-        let Ok(showtime) = app.cache.showtime(other.showtime).await else { continue };
+        let Ok(showtime) = app.ctx.cache.showtime(other.showtime).await else { continue };
         let Ok(status) = showtime.status().await else { continue };
         let left = available_count(&status.view);
         let sells = status.view.state != QueueState::Closed && status.stale_age().is_none();
-        if left > 0 && sells && others.len() < OTHERS_MAX && !app.is_only_accessible_left(&showtime, &status).await {
+        if left > 0 && sells && others.len() < OTHERS_MAX && !app.sales.is_only_accessible_left(&showtime, &status).await {
             let starts_at = moment(other.starts_at, context.cached_event.as_ref().and_then(|cached_event| cached_event.zone(other.venue)));
             others.push(OtherShowtime { showtime: other.showtime.to_string(), starts_at, left });
         }
@@ -258,7 +258,7 @@ async fn alternative_showtimes(app: &AppState, context: &ShowtimeContext) -> Vec
 /// known one.
 pub(super) async fn render_unavailable(visit: Visit, showtime: &Showtime, show: Show) -> Result<Response, Problem> {
     let retry_after = visit.retry_secs();
-    let last = visit.caller.and_then(|caller| visit.app.cached_buyer_state(caller, showtime.id()));
+    let last = visit.caller.and_then(|caller| visit.app.queue.cached_buyer_state(caller, showtime.id()));
     let last = last.and_then(|(standing, at)| {
         let ticket = standing.ticket.as_ref()?;
         let (place, ahead) = (ticket.place?, ticket.ahead?);

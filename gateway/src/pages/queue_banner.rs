@@ -44,14 +44,14 @@ pub(super) async fn load_queue_statuses(
 
 async fn load_queue_status(app: &AppState, session: &Session, id: ShowtimeId, index_min: u64) -> Result<Option<Turn>, Problem> {
     let Some(caller) = session.caller_in(app, id).await? else { return Ok(None) };
-    let showtime = app.cache.showtime(id).await?;
+    let showtime = app.ctx.cache.showtime(id).await?;
     let status = showtime.status().await?;
     if showtime.terms().cancellation.is_some() {
         return Ok(None);
     }
-    let standing = app.get_buyer_state(caller, &showtime, &status, index_min).await?;
+    let standing = app.queue.get_buyer_state(caller, &showtime, &status, index_min).await?;
     let show = show(&showtime, load_event(app, &showtime).await.as_deref());
-    let left = |until: Option<_>| until.map_or(0, |until| secs_until(until, app.clock.now()));
+    let left = |until: Option<_>| until.map_or(0, |until| secs_until(until, app.ctx.clock.now()));
     if let Some(hold) = standing.holds.last() {
         // An order has its own page and deadline.
         return Ok(hold.order.is_none().then(|| Turn::Inside { show, holds: true, left: left(Some(hold.expires_at)) }));

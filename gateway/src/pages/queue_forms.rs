@@ -22,12 +22,12 @@ pub(crate) const ADMISSION_COOKIE: &str = "admitted";
 pub(super) async fn join(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
     let caller = visit.caller_or_new_guest(&form).await?;
     let app = visit.app.clone();
-    match with_retry(|| app.join_queue(caller, id, &form.key)).await {
+    match with_retry(|| app.queue.join_queue(caller, id, &form.key)).await {
         Ok(WriteResult { value: QueueJoinResult { ticket, .. }, mut index, .. }) => {
             if form.has("enter") && ticket.state == TicketState::Called {
                 let ticket = TicketId { showtime: id, number: ticket.number };
                 // If the claim fails, the next page has a button to retry it.
-                if let Ok(done) = app.claim_admission(caller, ticket, &form.key.step("claim")).await {
+                if let Ok(done) = app.queue.claim_admission(caller, ticket, &form.key.step("claim")).await {
                     index = done.index;
                     set_admission_cookie(&mut visit, caller, ticket, done.value).await;
                 }
@@ -43,7 +43,7 @@ pub(super) async fn join(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -
 /// `POST /showtimes/{id}/claim`
 pub(super) async fn claim(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
     let (app, caller, ticket) = (visit.app.clone(), visit.require_caller()?, parse_ticket_id(id, &form)?);
-    match with_retry(|| app.claim_admission(caller, ticket, &form.key)).await {
+    match with_retry(|| app.queue.claim_admission(caller, ticket, &form.key)).await {
         Ok(done) => {
             set_admission_cookie(&mut visit, caller, ticket, done.value).await;
             visit.redirect(&path_of(id), Some((id.group(), done.index)), None)
@@ -55,7 +55,7 @@ pub(super) async fn claim(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) 
 /// `POST /showtimes/{id}/leave`
 pub(super) async fn leave(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> Result<Response, Problem> {
     let (app, caller, ticket) = (visit.app.clone(), visit.require_caller()?, parse_ticket_id(id, &form)?);
-    match with_retry(|| app.leave_queue(caller, ticket, &form.key)).await {
+    match with_retry(|| app.queue.leave_queue(caller, ticket, &form.key)).await {
         Ok(done) => visit.redirect(&path_of(id), Some((id.group(), done.index)), Some(Confirmation::Left)),
         Err(problem) => render_form_error(id, visit, &Query::default(), RejectedForm { problem, form: &form }).await,
     }
@@ -64,7 +64,7 @@ pub(super) async fn leave(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> R
 /// `POST /showtimes/{id}/stay`: extends the time for choosing seats.
 pub(super) async fn extend_session(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
     let (app, caller, ticket) = (visit.app.clone(), visit.require_caller()?, parse_ticket_id(id, &form)?);
-    match with_retry(|| app.extend_session(caller, ticket, &form.key)).await {
+    match with_retry(|| app.queue.extend_session(caller, ticket, &form.key)).await {
         Ok(done) => {
             set_admission_cookie(&mut visit, caller, ticket, done.value).await;
             visit.redirect(&path_of(id), Some((id.group(), done.index)), Some(Confirmation::SessionExtended))
@@ -76,9 +76,9 @@ pub(super) async fn extend_session(Id(id): Id<ShowtimeId>, mut visit: Visit, for
 /// Sets the [`ADMISSION_COOKIE`]. The visitor stays admitted even if that fails.
 async fn set_admission_cookie(visit: &mut Visit, caller: Caller, ticket: TicketId, until: Timestamp) {
     let app = visit.app.clone();
-    let lives_secs = until.0.saturating_sub(app.clock.now().0).div_ceil(1_000);
-    if let Ok(token) = app.tokens.issue_admission(caller, ticket.showtime, ticket.number, until).await
-        && let Ok(cookie) = set_cookie(ADMISSION_COOKIE, &token, lives_secs, &app.site())
+    let lives_secs = until.0.saturating_sub(app.ctx.clock.now().0).div_ceil(1_000);
+    if let Ok(token) = app.ctx.tokens.issue_admission(caller, ticket.showtime, ticket.number, until).await
+        && let Ok(cookie) = set_cookie(ADMISSION_COOKIE, &token, lives_secs, &app.ctx.site())
     {
         visit.add_cookie(cookie);
     }

@@ -26,13 +26,13 @@ pub(super) async fn choose(Path(reference): Path<String>, visit: Visit, form: Fo
     let [notices, refunds] = ["notices", "refunds"].map(|name| Some(form.text(name)).filter(|text| !text.is_empty()));
     let choice = Choice::named(form.text("action"), notices, refunds);
     let choice = choice.map_err(|field| Problem::malformed(format!("{field}: the sandbox has no such choice")))?;
-    let found = with_retry(|| visit.app.visit_sandbox_payment(&reference, Some(choice))).await?;
+    let found = with_retry(|| visit.app.payments.visit_sandbox_payment(&reference, Some(choice))).await?;
     let own = format!("{PAGES}{}-{}", found.order, found.payment);
     visit.redirect(&if form.has("stay") { own } else { return_path(found.order, found.payment) }, None, None)
 }
 
 async fn render_page(reference: &str, visit: Visit, asked: Option<&Form>) -> Result<Response, Problem> {
-    let found = with_retry(|| visit.app.visit_sandbox_payment(reference, None)).await?;
+    let found = with_retry(|| visit.app.payments.visit_sandbox_payment(reference, None)).await?;
     let [notices, refunds] = ["notices", "refunds"].map(|name| asked.map_or("", |form| form.text(name)).to_owned());
     let step = match (&found.status, asked) {
         (Status::Open, None) => "open",

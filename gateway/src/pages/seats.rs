@@ -25,7 +25,7 @@ pub(super) async fn view(
     query: &Query,
     refused: Option<&Form>,
 ) -> Result<Seats, Problem> {
-    let showtime = app.cache.seats(context.showtime.id()).await?;
+    let showtime = app.ctx.cache.seats(context.showtime.id()).await?;
     showtime.wait_for_feed(None).await;
     let seats = showtime.seats_view();
     let mut seats = seats.ok_or_else(|| Problem::new(Code::Unavailable, "the seats are not loaded yet"))?;
@@ -94,7 +94,7 @@ pub(super) async fn view(
             None => views::Code::Useless,
         },
         opened: context.channel_seats.iter().map(|seat| seat.0).collect(),
-        asks_need: app.requires_accessibility_confirmation(&context.showtime).await?,
+        asks_need: app.sales.requires_accessibility_confirmation(&context.showtime).await?,
         best: preferences::search_form(context, query, refused, max_seats),
         hold: held.map(|hold| hold_view(context, hold)),
         pay_href: pay_path_of(context.showtime.id()),

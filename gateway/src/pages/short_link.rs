@@ -30,7 +30,7 @@ pub(super) async fn open(
     query: Query,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (bought, code) = match with_retry(|| app.open_ticket_link(&typed)).await {
+    let (bought, code) = match with_retry(|| app.checkout.open_ticket_link(&typed)).await {
         Ok(opened) => opened,
         Err(problem) if matches!(problem.status(), StatusCode::NOT_FOUND | StatusCode::GONE) => {
             let typed = typed.chars().take(CODE_INPUT_LEN_MAX).collect();
@@ -45,8 +45,8 @@ pub(super) async fn open(
     }
     let others = remembered_link_codes(&visit, &headers).into_iter().filter(|other| *other != code);
     let all: Vec<String> = std::iter::once(code.clone()).chain(others).take(LINKS_MAX).collect();
-    visit.add_cookie(set_cookie(COOKIE, &all.join("."), COOKIE_SECS, &app.site())?);
-    let (here, passes) = with_retry(|| app.with_passes((*bought).clone())).await?;
+    visit.add_cookie(set_cookie(COOKIE, &all.join("."), COOKIE_SECS, &app.ctx.site())?);
+    let (here, passes) = with_retry(|| app.checkout.with_passes((*bought).clone())).await?;
     visit.details.ticket.gift = query.text("gift").is_some();
     order_page(visit, &here, OrderAccess::ByLink { code, passes }, None).await
 }
@@ -63,8 +63,8 @@ pub(super) async fn download_file(
         "calendar.ics" => OrderDocumentKind::Calendar,
         _ => return Err(Problem::new(Code::NotFound, "there is no such file")),
     };
-    let (bought, _) = with_retry(|| visit.app.open_ticket_link(&code)).await?;
-    download(with_retry(|| visit.app.render_order_document(&bought, paper, visit.language)).await?)
+    let (bought, _) = with_retry(|| visit.app.checkout.open_ticket_link(&code)).await?;
+    download(with_retry(|| visit.app.checkout.render_order_document(&bought, paper, visit.language)).await?)
 }
 
 /// `GET /t?code=`: a code that was typed, or a whole link that was pasted.
@@ -78,6 +78,6 @@ pub(super) async fn open_entered_code(visit: Visit, query: Query) -> Result<Resp
 /// `POST /orders/{order}/link`: the buyer replaces the link.
 pub(super) async fn renew(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result<Response, Problem> {
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
-    let written = with_retry(|| app.renew_ticket_link(caller, id, &form.key)).await?;
+    let written = with_retry(|| app.checkout.renew_ticket_link(caller, id, &form.key)).await?;
     visit.redirect(&format!("{}?renewed=1#link", order_path(id)), Some((id.group(), written.index)), None)
 }

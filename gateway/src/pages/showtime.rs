@@ -10,8 +10,7 @@ use super::orders::order_path;
 use super::showtime_context::{ShowtimeContext, stale_notice, load_event, available_count, path_of, pay_path_of};
 use super::visit::{FrameSettings, Visit, is_transient, error_notice};
 use super::{checkout, expired_hold, queue, seats, queue_banner, view_models};
-use crate::services::is_unused;
-use crate::services::quantity;
+use crate::services::{is_unused, quantity};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::http::session::code_cookie;
@@ -37,7 +36,7 @@ pub(super) struct RejectedForm<'a> {
 pub(super) async fn show(Id(id): Id<ShowtimeId>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
     let Some(code) = query.text("code") else { return render_page(id, visit, &query, None, None).await };
     let app = Arc::clone(&visit.app);
-    match app.channel_code_expiry(id, code).await.map_err(Problem::from) {
+    match app.inventory.channel_code_expiry(id, code).await.map_err(Problem::from) {
         Ok(until) => {
             visit.add_cookie(code_cookie(&app, id, code, until.0 / 1_000)?);
             visit.redirect(&path_of(id), None, None)
@@ -75,7 +74,7 @@ async fn render_page(
     notice: Option<Notice>,
 ) -> Result<Response, Problem> {
     let app = Arc::clone(&visit.app);
-    let showtime = app.cache.showtime(id).await?;
+    let showtime = app.ctx.cache.showtime(id).await?;
     visit.current_showtime = Some(id);
     let cached_event = load_event(&app, &showtime).await;
     let show = view_models::show(&showtime, cached_event.as_deref());
@@ -89,16 +88,16 @@ async fn render_page(
     let seen = async {
         let status = status?;
         let standing = match visit.caller {
-            Some(caller) => app.get_buyer_state(caller, &showtime, &status, visit.index_min(id.group())).await?,
+            Some(caller) => app.queue.get_buyer_state(caller, &showtime, &status, visit.index_min(id.group())).await?,
             None => Arc::default(),
         };
         if status.stale_age().is_some() && standing.ticket.is_some() {
             // A queued visitor gets the page that says that their position is safe.
             return Err(Problem::new(Code::Unavailable, "the queue is unavailable"));
         }
-        let channel = app.channel_from_cookie(id, visit.code_for(id)).await?;
+        let channel = app.inventory.channel_from_cookie(id, visit.code_for(id)).await?;
         let opened = match &channel {
-            Some(channel) => app.list_channel_seats(id, channel).await?,
+            Some(channel) => app.inventory.list_channel_seats(id, channel).await?,
             None => Vec::new(),
         };
         let mut bypasses_queue = !opened.is_empty() && available_count(&status.view) == 0;
@@ -113,7 +112,7 @@ async fn render_page(
         Err(problem) if is_transient(&problem) => return queue::render_unavailable(visit, &showtime, show).await,
         Err(problem) => return Err(problem),
     };
-    let context = ShowtimeContext { showtime, status, cached_event, show, standing, channel, channel_seats: opened, bypasses_queue, now: app.clock.now() };
+    let context = ShowtimeContext { showtime, status, cached_event, show, standing, channel, channel_seats: opened, bypasses_queue, now: app.ctx.clock.now() };
 
     // The submitted checkout form, if any, and the hold that it showed.
     let of_checkout = refused.as_ref().and_then(|refused| Some((refused.form, refused.form.parsed::<HoldId>("hold")?)));
@@ -124,7 +123,7 @@ async fn render_page(
     // Do not redirect to an order that awaits a bank transfer: that takes days, and the buyer may want more seats
     // meanwhile.
     if let Some(order) = context.standing.orders.iter().rev().find(is_due)
-        && (of_checkout.is_some() || !app.is_awaiting_transfer(order.order).await)
+        && (of_checkout.is_some() || !app.bank_transfers.is_awaiting_transfer(order.order).await)
     {
         return visit.redirect(&order_path(order.order), None, None);
     }
@@ -137,7 +136,7 @@ async fn render_page(
         Some((form, _)) if held.is_none() && visit.caller.is_some() => expired_hold::view(&visit, &context, form).await,
         _ => None,
     };
-    if app.is_only_accessible_left(&context.showtime, &context.status).await {
+    if app.sales.is_only_accessible_left(&context.showtime, &context.status).await {
         visit.details.only_accessible.push(id.to_string());
     }
     let wants_to_pay = query.text("pay").is_some() || !context.accepts_holds();
@@ -176,7 +175,7 @@ async fn render_page(
     if is_new && context.status.stale_age().is_none() && context.status.view.state != QueueState::Closed {
         Box::pin(visit.add_entry_requirements(id)).await;
     }
-    visit.details.relayed = app.cached_relay_capabilities(id.group()).await;
+    visit.details.relayed = app.notifications.cached_relay_capabilities(id.group()).await;
     visit.details.seats = seats::details(&app, &context, &view, query).await?;
     let status = refused.as_ref().map_or(StatusCode::OK, |refused| refused.problem.status());
     let notice = notice.or_else(|| {

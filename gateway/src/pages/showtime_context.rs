@@ -80,7 +80,7 @@ pub(super) fn stale_notice(status: &Status, now: Timestamp, zone: Option<&str>) 
 
 /// The event of a showtime. `None` if the directory is unavailable; pages then still render, without a title.
 pub(super) async fn load_event(app: &AppState, showtime: &Showtime) -> Option<Arc<CachedEvent>> {
-    app.cached_event(showtime.info.event).await.ok()
+    app.ctx.cached_event(showtime.info.event).await.ok()
 }
 
 /// The number of seats and places that are free.

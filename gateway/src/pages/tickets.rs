@@ -32,12 +32,12 @@ pub(super) async fn show_all(visit: Visit, headers: HeaderMap) -> Result<Respons
 pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCode) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (mut holdings, mut is_complete) = match visit.caller {
-        Some(caller) => with_retry(|| app.get_buyer_holdings(caller)).await?,
+        Some(caller) => with_retry(|| app.ctx.get_buyer_holdings(caller)).await?,
         None => (BuyerHoldings::default(), true),
     };
     if let Some(caller) = visit.caller.filter(|caller| caller.session().is_ok()) {
         // The rest of the list is shown even if the account's group is unavailable.
-        let (found, has_all) = Box::pin(app.list_orders_by_email(caller)).await.unwrap_or_default();
+        let (found, has_all) = Box::pin(app.accounts.list_orders_by_email(caller)).await.unwrap_or_default();
         is_complete &= has_all;
         for (order, code) in found.into_iter().map(|found| (found.order, found.code)) {
             if let Some(code) = code.filter(|_| holdings.orders.iter().all(|own| own.order != order.order)) {
@@ -47,7 +47,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         }
     }
     let codes = remembered_link_codes(&visit, headers);
-    for opened in join_all(codes.iter().map(|code| app.open_ticket_link(code))).await {
+    for opened in join_all(codes.iter().map(|code| app.checkout.open_ticket_link(code))).await {
         match opened {
             Ok((bought, _)) if holdings.orders.iter().any(|own| own.order == bought.order.order) => {}
             Ok((bought, code)) => {
@@ -58,11 +58,11 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         }
     }
 
-    let (mut waiting, mut cards, mut cached_events, now) = (BTreeSet::new(), Vec::new(), Vec::new(), app.clock.now());
+    let (mut waiting, mut cards, mut cached_events, now) = (BTreeSet::new(), Vec::new(), Vec::new(), app.ctx.clock.now());
     // Orders that were never paid are not shown.
     for order in holdings.orders.iter().filter(|order| !matches!(order.state, OrderState::Canceled | OrderState::Expired))
     {
-        let Ok(showtime) = app.cache.showtime(order.showtime).await else { continue };
+        let Ok(showtime) = app.ctx.cache.showtime(order.showtime).await else { continue };
         let cached_event = load_event(&app, &showtime).await;
         // Reading the status refreshes the cancellation state.
         is_complete &= showtime.status().await.is_ok();
@@ -88,7 +88,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
     cards.sort_by_key(|(starts_at, _)| (*starts_at < now, *starts_at));
     let mut tickets = MyTickets { orders: cards.into_iter().map(|(_, card)| card).collect(), ..MyTickets::default() };
     for id in holdings.places.iter().filter(|id| !waiting.contains(id)) {
-        let Ok(showtime) = app.cache.showtime(*id).await else { continue };
+        let Ok(showtime) = app.ctx.cache.showtime(*id).await else { continue };
         let cached_event = load_event(&app, &showtime).await;
         let is_off = showtime.status().await.is_ok() && showtime.terms().cancellation.is_some();
         tickets.places.extend((!is_off).then(|| show(&showtime, cached_event.as_deref())));
@@ -105,7 +105,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
 
 /// The codes of the links that this browser has opened.
 pub(super) fn remembered_link_codes(visit: &Visit, headers: &HeaderMap) -> Vec<String> {
-    let codes = cookie(headers, COOKIE, &visit.app.site()).unwrap_or_default();
+    let codes = cookie(headers, COOKIE, &visit.app.ctx.site()).unwrap_or_default();
     let is_code = |code: &&str| {
         (1..=CODE_INPUT_LEN_MAX).contains(&code.len())
             && code.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')

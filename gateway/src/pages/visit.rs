@@ -126,7 +126,7 @@ impl FromRequestParts<Arc<AppState>> for Visit {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Problem> {
-        let (site, began) = (app.site(), Instant::now());
+        let (site, began) = (app.ctx.site(), Instant::now());
         let mut cookies = Vec::new();
         let mut session = Session::default();
         let caller = if parts.headers.contains_key(header::AUTHORIZATION) {
@@ -225,7 +225,7 @@ impl Visit {
     /// Records in a cookie that a payment's outcome is unknown, so that every gateway sees this until the order ends.
     pub(super) fn record_unknown_payment(&mut self, order: OrderId, payment: PaymentId) -> Result<(), Problem> {
         let value = format!("{order}.{payment}");
-        self.cookies.push(session::set_cookie("unsure", &value, UNKNOWN_PAYMENT_TTL_SECS, &self.app.site())?);
+        self.cookies.push(session::set_cookie("unsure", &value, UNKNOWN_PAYMENT_TTL_SECS, &self.app.ctx.site())?);
         Ok(())
     }
 
@@ -242,7 +242,7 @@ impl Visit {
     /// The showtime to return to after a form about this hold.
     pub(super) async fn showtime_of(&self, hold: HoldId) -> Result<ShowtimeId, Problem> {
         let gone = || Problem::new(Code::HoldGone, "the hold has ended");
-        let showtime = with_retry(|| self.app.showtime_of_hold(hold)).await?;
+        let showtime = with_retry(|| self.app.checkout.showtime_of_hold(hold)).await?;
         showtime.or(self.referring_showtime.filter(|showtime| showtime.group() == hold.group())).ok_or_else(gone)
     }
 
@@ -258,8 +258,8 @@ impl Visit {
         view: &View,
         settings: FrameSettings,
     ) -> Result<Response, Problem> {
-        let key = self.key.take().unwrap_or_else(|| hex(&self.app.ids.draw().to_be_bytes()));
-        let site = self.app.site();
+        let key = self.key.take().unwrap_or_else(|| hex(&self.app.ctx.ids.draw().to_be_bytes()));
+        let site = self.app.ctx.site();
         if self.confirmation.is_some() {
             // A flash message is shown only once.
             self.cookies.push(session::set_cookie("said", "", 0, &site)?);
@@ -280,7 +280,7 @@ impl Visit {
             View::GuestList(_) => {
                 let view = view.clone();
                 let render = move || vestibule_web::render_with(&view, &frame, &self.details).map(PageBody::Private);
-                self.app.file_pool.run(render).await?
+                self.app.ctx.file_pool.run(render).await?
             }
             view => self.app.pages.render(view, frame, &self.details),
         };
@@ -290,7 +290,7 @@ impl Visit {
             PageBody::Public(body) => (body, self.takes_gzip),
             PageBody::Private(page) => (SharedBody::new(page), self.takes_gzip && matches!(view, View::Seats(_))),
         };
-        let gzip = body.gzip_for(takes_gzip, &self.app.blocking_pool).await?;
+        let gzip = body.gzip_for(takes_gzip, &self.app.ctx.blocking_pool).await?;
         let is_gzip = gzip.is_some();
         let mut response = html(status, gzip.unwrap_or_else(|| body.plain().clone()), site.is_https());
         if is_gzip {
@@ -310,9 +310,9 @@ impl Visit {
     /// Renders only the queue status banner.
     pub(super) async fn render_banner(mut self) -> Result<Response, Problem> {
         self.load_queue_banner().await?;
-        let frame = Frame::new(self.language, self.path, hex(&self.app.ids.draw().to_be_bytes()));
+        let frame = Frame::new(self.language, self.path, hex(&self.app.ctx.ids.draw().to_be_bytes()));
         let banner = vestibule_web::render_turns(&frame, &self.details).map_err(Problem::internal)?;
-        Ok(with_cookies(html(StatusCode::OK, banner, self.app.site().is_https()), self.cookies, self.clears_storage))
+        Ok(with_cookies(html(StatusCode::OK, banner, self.app.ctx.site().is_https()), self.cookies, self.clears_storage))
     }
 
     /// Loads the queue banner, and removes finished queues from the cookie.
@@ -324,7 +324,7 @@ impl Visit {
         }
         self.details.line.turns = Some(turns.into_iter().flatten().collect());
         if self.have_queues_changed {
-            self.cookies.push(session::queues_cookie(&self.queues, &self.app.site())?);
+            self.cookies.push(session::queues_cookie(&self.queues, &self.app.ctx.site())?);
         }
         Ok(())
     }
@@ -337,10 +337,10 @@ impl Visit {
         confirmation: Option<Confirmation>,
     ) -> Result<Response, Problem> {
         if let Some((name, _)) = CONFIRMATIONS.iter().find(|(_, other)| confirmation == Some(*other)) {
-            self.cookies.push(session::set_cookie("said", name, CONFIRMATION_SECS, &self.app.site())?);
+            self.cookies.push(session::set_cookie("said", name, CONFIRMATION_SECS, &self.app.ctx.site())?);
         }
         if let Some((group, index)) = change {
-            self.cookies.push(session::seen_cookie(group, index, &self.app.site())?);
+            self.cookies.push(session::seen_cookie(group, index, &self.app.ctx.site())?);
         }
         let location = HeaderValue::from_str(path).map_err(Problem::internal)?;
         let headers = [(header::LOCATION, location), (header::CACHE_CONTROL, HeaderValue::from_static("no-store"))];
@@ -352,7 +352,7 @@ impl Visit {
 async fn staff_member_view(app: &AppState, caller: Caller) -> CurrentMember {
     let mut colleague = CurrentMember::default();
     colleague.scopes = caller.scopes.names();
-    if let Ok((Actor::Person(_, name), Some(rank))) = app.audit_actor(caller).await {
+    if let Ok((Actor::Person(_, name), Some(rank))) = app.organisations.audit_actor(caller).await {
         colleague.who = Some((name, rank.as_str()));
     }
     colleague

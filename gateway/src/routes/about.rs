@@ -18,11 +18,11 @@ use vestibule_engine::{EventId, ProfileOf, VenueId};
 
 /// `GET /events/{id}/about`
 pub(super) async fn show(State(app): State<Arc<AppState>>, Id(id): Id<EventId>) -> Result<Response, Problem> {
-    let cached = app.cached_event(id).await?;
+    let cached = app.ctx.cached_event(id).await?;
     let of_event = |name| cached.text(ProfileOf::Event(id), name);
     let of_seller = |name| cached.text(ProfileOf::Organisation(cached.event.organisation), name);
     let number = |name| of_event(name)?.parse().ok();
-    let url = |name: PictureName, size| app.site().url(&name.path(id, size));
+    let url = |name: PictureName, size| app.ctx.site().url(&name.path(id, size));
     let picture = of_event(PICTURE_FIELD).and_then(PictureName::parse);
     let venues = cached.venues().map(|venue| VenueAboutBody {
         venue_id: venue.venue.to_string(),
@@ -65,7 +65,7 @@ pub(super) async fn set_facts(
     key: IdempotencyKey,
     Body(input): Body<FactsInput>,
 ) -> Result<Response, Problem> {
-    Ok(no_content(&app.update_event_profile(app.get_own_event(caller, id).await?, &key, &input.texts()).await?))
+    Ok(no_content(&app.catalogue.update_event_profile(app.catalogue.get_own_event(caller, id).await?, &key, &input.texts()).await?))
 }
 
 /// `POST /events/{id}/picture`: the file is the body.
@@ -76,9 +76,9 @@ pub(super) async fn set_picture(
     key: IdempotencyKey,
     request: Request,
 ) -> Result<Response, Problem> {
-    let event = app.get_own_event(caller, id).await?;
+    let event = app.catalogue.get_own_event(caller, id).await?;
     let file = read_body(request, &app, vestibule_picture::FILE_LEN_MAX).await?;
-    Ok(no_content(&app.put_picture(event, &key, Some(file)).await?))
+    Ok(no_content(&app.catalogue.put_picture(event, &key, Some(file)).await?))
 }
 
 /// `DELETE /events/{id}/picture`
@@ -89,7 +89,7 @@ pub(super) async fn remove_picture(
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    Ok(no_content(&app.put_picture(app.get_own_event(caller, id).await?, &key, None).await?))
+    Ok(no_content(&app.catalogue.put_picture(app.catalogue.get_own_event(caller, id).await?, &key, None).await?))
 }
 
 /// `PATCH /venues/{id}`
@@ -101,7 +101,7 @@ pub(super) async fn change_venue(
     Body(input): Body<VenuePatch>,
 ) -> Result<Response, Problem> {
     let change = VenueChange { texts: input.texts(), name: input.name, city: input.city, time_zone: input.time_zone };
-    Ok(no_content(&app.update_venue(caller, id, &key, change).await?))
+    Ok(no_content(&app.catalogue.update_venue(caller, id, &key, change).await?))
 }
 
 /// `PATCH /seller`
@@ -112,7 +112,7 @@ pub(super) async fn change_seller(
     Body(input): Body<SellerInput>,
 ) -> Result<Response, Problem> {
     let organisation = caller.organiser()?.organisation()?;
-    Ok(no_content(&app.update_seller_profile(caller, organisation, &key, &input.texts()).await?))
+    Ok(no_content(&app.catalogue.update_seller_profile(caller, organisation, &key, &input.texts()).await?))
 }
 
 fn no_content(written: &WriteResult<()>) -> Response {

@@ -1,8 +1,7 @@
 //! API handlers for the caller's account.
 
 use super::orders::order_body;
-use crate::services::AppState;
-use crate::services::identity::SecondFactorId;
+use crate::services::{AppState, SecondFactorId};
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::responses::json;
@@ -59,17 +58,17 @@ fn session_bodies(account: &Account, own: u64) -> Vec<SessionBody> {
 }
 
 async fn membership_bodies(app: &AppState, user: UserId) -> Result<Vec<MembershipBody>, ServiceError> {
-    let organisations = app.list_memberships(user).await?.into_iter();
+    let organisations = app.organisations.list_memberships(user).await?.into_iter();
     Ok(organisations
         .map(|(organisation, name, rank)| MembershipBody { organisation_id: organisation.to_string(), name, role: rank.as_str() })
         .collect())
 }
 
 async fn order_list(app: &AppState, caller: Caller) -> Result<OwnOrderList, ServiceError> {
-    let ((orders, complete), mut items) = (app.list_own_orders(caller).await?, Vec::new());
+    let ((orders, complete), mut items) = (app.accounts.list_own_orders(caller).await?, Vec::new());
     for own in orders {
-        let tickets_url = own.code.as_deref().map(|code| app.site().url(&short_link(code)));
-        items.push(OwnOrderBody { order: order_body(&app.load_account_order(own).await?), tickets_url });
+        let tickets_url = own.code.as_deref().map(|code| app.ctx.site().url(&short_link(code)));
+        items.push(OwnOrderBody { order: order_body(&app.accounts.load_account_order(own).await?), tickets_url });
     }
     Ok(OwnOrderList { items, complete })
 }
@@ -80,7 +79,7 @@ fn no_content() -> Response {
 
 /// `GET /account`
 pub(super) async fn show(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
-    let (user, _, account) = app.get_own_account(caller).await?;
+    let (user, _, account) = app.sessions.get_own_account(caller).await?;
     json(StatusCode::OK, &user_body(user, &account))
 }
 
@@ -92,7 +91,7 @@ pub(super) async fn change(State(app): State<Arc<AppState>>, caller: Caller, Bod
             .find(|it| it.code() == code)
             .ok_or_else(|| out_of_bounds("language", "expected en or de"))
     };
-    app.update_preferences(
+    app.accounts.update_preferences(
         caller,
         input.name.as_deref(),
         input.language.map(named).transpose()?,
@@ -104,7 +103,7 @@ pub(super) async fn change(State(app): State<Arc<AppState>>, caller: Caller, Bod
 
 /// `DELETE /account`
 pub(super) async fn close(State(app): State<Arc<AppState>>, caller: Caller, _: NoBody) -> HandlerResult {
-    Ok(app.close_account(caller).await.map(|()| no_content())?)
+    Ok(app.accounts.close_account(caller).await.map(|()| no_content())?)
 }
 
 /// `GET /account/orders`
@@ -114,7 +113,7 @@ pub(super) async fn orders(State(app): State<Arc<AppState>>, caller: Caller) -> 
 
 /// `GET /account/export`
 pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
-    let ((user, own, account), orders) = (app.get_own_account(caller).await?, order_list(&app, caller).await?);
+    let ((user, own, account), orders) = (app.sessions.get_own_account(caller).await?, order_list(&app, caller).await?);
     if !orders.complete {
         return Err(Problem::new(
             Code::Unavailable,
@@ -126,7 +125,7 @@ pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> 
         sessions: session_bodies(&account, own),
         memberships: membership_bodies(&app, user).await?,
         orders: orders.items,
-        queues: app.get_buyer_holdings(caller).await?.0.places.iter().map(ToString::to_string).collect(),
+        queues: app.ctx.get_buyer_holdings(caller).await?.0.places.iter().map(ToString::to_string).collect(),
     };
     let mut response = json(StatusCode::OK, &body)?;
     response
@@ -137,7 +136,7 @@ pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> 
 
 /// `GET /account/sessions`
 pub(super) async fn sessions(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
-    let (_, own, account) = app.get_own_account(caller).await?;
+    let (_, own, account) = app.sessions.get_own_account(caller).await?;
     json(StatusCode::OK, &SessionList { items: session_bodies(&account, own) })
 }
 
@@ -149,8 +148,8 @@ pub(super) async fn end_session(
     _: NoBody,
 ) -> HandlerResult {
     match u64::from_str_radix(&name, 16) {
-        Ok(id) => app.end_session(caller, Some(id)).await?,
-        Err(_) if name == "others" => app.end_other_sessions(caller).await?,
+        Ok(id) => app.sessions.end_session(caller, Some(id)).await?,
+        Err(_) if name == "others" => app.sessions.end_other_sessions(caller).await?,
         Err(_) => return Err(Problem::new(Code::NotFound, "there is no such session")),
     }
     Ok(no_content())
@@ -158,7 +157,7 @@ pub(super) async fn end_session(
 
 /// `POST /account/confirmation`
 pub(super) async fn request_confirmation(State(app): State<Arc<AppState>>, caller: Caller, _: NoBody) -> HandlerResult {
-    Ok(app.resend_confirmation_email(caller).await.map(|()| StatusCode::ACCEPTED.into_response())?)
+    Ok(app.accounts.resend_confirmation_email(caller).await.map(|()| StatusCode::ACCEPTED.into_response())?)
 }
 
 /// `POST /account/password`
@@ -167,7 +166,7 @@ pub(super) async fn set_password(
     caller: Caller,
     Body(input): Body<PasswordInput>,
 ) -> HandlerResult {
-    Ok(app.set_password(caller, &input.password).await.map(|()| no_content())?)
+    Ok(app.accounts.set_password(caller, &input.password).await.map(|()| no_content())?)
 }
 
 /// `POST /account/email`
@@ -176,7 +175,7 @@ pub(super) async fn request_email_change(
     caller: Caller,
     Body(input): Body<AddressInput>,
 ) -> HandlerResult {
-    Ok(app.request_email_change(caller, &input.email).await.map(|()| StatusCode::ACCEPTED.into_response())?)
+    Ok(app.accounts.request_email_change(caller, &input.email).await.map(|()| StatusCode::ACCEPTED.into_response())?)
 }
 
 /// `POST /account/email/confirm`
@@ -185,13 +184,13 @@ pub(super) async fn confirm_email_change(
     caller: Caller,
     Body(input): Body<TokenInput>,
 ) -> HandlerResult {
-    app.confirm_email_change(caller, &input.token).await?;
+    app.accounts.confirm_email_change(caller, &input.token).await?;
     show(State(app), caller).await
 }
 
 /// `POST /account/proof`
 pub(super) async fn reauthenticate(State(app): State<Arc<AppState>>, caller: Caller, Body(input): Body<ProofInput>) -> HandlerResult {
-    Ok(app.reauthenticate(caller, &input.secret).await.map(|()| no_content())?)
+    Ok(app.accounts.reauthenticate(caller, &input.secret).await.map(|()| no_content())?)
 }
 
 /// `POST /account/authenticator`
@@ -203,13 +202,13 @@ pub(super) async fn set_authenticator(
 ) -> HandlerResult {
     json(
         StatusCode::OK,
-        &RecoveryBody { recovery_codes: app.set_authenticator(caller, &input.secret, &input.code, &key).await? },
+        &RecoveryBody { recovery_codes: app.accounts.set_authenticator(caller, &input.secret, &input.code, &key).await? },
     )
 }
 
 /// `DELETE /account/authenticator`
 pub(super) async fn remove_authenticator(State(app): State<Arc<AppState>>, caller: Caller, _: NoBody) -> HandlerResult {
-    Ok(app.remove_factor(caller, SecondFactorId::Authenticator).await.map(|()| no_content())?)
+    Ok(app.accounts.remove_factor(caller, SecondFactorId::Authenticator).await.map(|()| no_content())?)
 }
 
 /// `GET /account/memberships`
@@ -219,7 +218,7 @@ pub(super) async fn memberships(State(app): State<Arc<AppState>>, caller: Caller
 
 /// `POST /account/memberships`
 pub(super) async fn accept_invitation(State(app): State<Arc<AppState>>, caller: Caller, Body(input): Body<TokenInput>) -> HandlerResult {
-    let invited = app.accept_invitation(caller, &input.token).await?;
+    let invited = app.organisations.accept_invitation(caller, &input.token).await?;
     let (organisation_id, role) = (invited.organisation.to_string(), invited.invitation.rank.as_str());
     json(StatusCode::CREATED, &MembershipBody { organisation_id, name: invited.organisation_name, role })
 }
@@ -231,5 +230,5 @@ pub(super) async fn leave_organisation(
     caller: Caller,
     _: NoBody,
 ) -> HandlerResult {
-    Ok(app.leave_organisation(caller, organisation).await.map(|()| no_content())?)
+    Ok(app.organisations.leave_organisation(caller, organisation).await.map(|()| no_content())?)
 }

@@ -28,13 +28,13 @@ fn force(query: &Query) -> Result<bool, Problem> {
 
 /// `GET /admin/cluster`
 pub(super) async fn cluster(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
-    let seen = app.get_cluster_overview().await?;
-    json(StatusCode::OK, &cluster_body(&seen, app.may_change_cluster()))
+    let seen = app.operations.get_cluster_overview().await?;
+    json(StatusCode::OK, &cluster_body(&seen, app.operations.may_change_cluster()))
 }
 
 /// `POST /admin/nodes`
 pub(super) async fn add(State(app): State<Arc<AppState>>, Body(input): Body<NodeInput>) -> Result<Response, Problem> {
-    json(StatusCode::CREATED, &WantedNode::from(app.add_node(input.id, &input.address).await?))
+    json(StatusCode::CREATED, &WantedNode::from(app.operations.add_node(input.id, &input.address).await?))
 }
 
 /// `DELETE /admin/nodes/{id}`
@@ -43,7 +43,7 @@ pub(super) async fn remove(
     Path(id): Path<String>,
     query: Query,
 ) -> Result<Response, Problem> {
-    json(StatusCode::OK, &WantedNode::from(app.remove_node(parse_node_id(&id)?, force(&query)?).await?))
+    json(StatusCode::OK, &WantedNode::from(app.operations.remove_node(parse_node_id(&id)?, force(&query)?).await?))
 }
 
 /// `POST /admin/nodes/{id}/drain`
@@ -53,17 +53,17 @@ pub(super) async fn drain(
     query: Query,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    json(StatusCode::OK, &WantedNode::from(app.drain_node(parse_node_id(&id)?, force(&query)?).await?))
+    json(StatusCode::OK, &WantedNode::from(app.operations.drain_node(parse_node_id(&id)?, force(&query)?).await?))
 }
 
 /// `DELETE /admin/nodes/{id}/drain`
 pub(super) async fn activate(State(app): State<Arc<AppState>>, Path(id): Path<String>) -> Result<Response, Problem> {
-    json(StatusCode::OK, &WantedNode::from(app.activate_node(parse_node_id(&id)?).await?))
+    json(StatusCode::OK, &WantedNode::from(app.operations.activate_node(parse_node_id(&id)?).await?))
 }
 
 /// `POST /admin/rebalance`
 pub(super) async fn rebalance(State(app): State<Arc<AppState>>, _: NoBody) -> Result<Response, Problem> {
-    let written = app.rebalance().await?;
+    let written = app.operations.rebalance().await?;
     let groups = written.changed.iter().map(|record| MovedGroup { id: record.group.0, wanted: voters(record) }).collect();
     json(StatusCode::OK, &RebalancedBody { groups, left_out: written.left_out })
 }
@@ -76,6 +76,6 @@ pub(super) async fn transfer(
 ) -> Result<Response, Problem> {
     let number = id.strip_prefix('g').unwrap_or(&id).parse();
     let group = number.map_err(|_| Problem::new(Code::NoSuchGroup, "invalid group id: expected a number such as 3 or g3"))?;
-    app.transfer_leadership(GroupId(group), input.to).await?;
+    app.operations.transfer_leadership(GroupId(group), input.to).await?;
     json(StatusCode::OK, &TransferredBody { id: group, leader: input.to })
 }

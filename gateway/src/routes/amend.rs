@@ -23,8 +23,8 @@ pub(super) async fn cancel(
     key: IdempotencyKey,
     Body(input): Body<CancelInput>,
 ) -> Result<Response, Problem> {
-    let written = app.cancel_showtime(caller, id, &key, input.reason.trim()).await?;
-    let body = RepaymentBody::new(&*app.get_refund_progress(caller, id).await?);
+    let written = app.sales.cancel_showtime(caller, id, &key, input.reason.trim()).await?;
+    let body = RepaymentBody::new(&*app.sales.get_refund_progress(caller, id).await?);
     Ok(replayed(json(StatusCode::ACCEPTED, &body)?, written.replayed))
 }
 
@@ -34,7 +34,7 @@ pub(super) async fn repayment(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    json(StatusCode::OK, &RepaymentBody::new(&*app.get_refund_progress(caller, id).await?))
+    json(StatusCode::OK, &RepaymentBody::new(&*app.sales.get_refund_progress(caller, id).await?))
 }
 
 /// `POST /showtimes/{id}/move`
@@ -46,7 +46,7 @@ pub(super) async fn reschedule(
     Body(MoveInput { starts_at, reason, alongside }): Body<MoveInput>,
 ) -> Result<Response, Problem> {
     let start = RescheduleRequest { starts_at: starts_at.0, reason: reason.trim().to_owned(), alongside };
-    let written = app.move_showtime(caller, id, &key, start).await?;
+    let written = app.sales.move_showtime(caller, id, &key, start).await?;
     current_showtime_response(&app, id, written.replayed).await
 }
 
@@ -58,7 +58,7 @@ pub(super) async fn change_prices(
     key: IdempotencyKey,
     Body(input): Body<PricesInput>,
 ) -> Result<Response, Problem> {
-    let written = app.update_prices(caller, id, &key, amounts(input.prices)).await?;
+    let written = app.sales.update_prices(caller, id, &key, amounts(input.prices)).await?;
     current_showtime_response(&app, id, written.replayed).await
 }
 

@@ -19,7 +19,7 @@ pub(super) async fn list(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let items = app.list_areas(caller, id).await?.into_iter().map(|StandingAreaStatus { name, size, counts }| AreaFigures {
+    let items = app.inventory.list_areas(caller, id).await?.into_iter().map(|StandingAreaStatus { name, size, counts }| AreaFigures {
         area: name,
         capacity: size.capacity,
         kept_back: size.kept_back,
@@ -38,6 +38,6 @@ pub(super) async fn change(
     key: IdempotencyKey,
     Body(input): Body<AreaChange>,
 ) -> Result<Response, Problem> {
-    let written = app.size_area(caller, id, &input.area, [input.capacity, input.kept_back], &key).await?;
+    let written = app.inventory.size_area(caller, id, &input.area, [input.capacity, input.kept_back], &key).await?;
     Ok(replayed(list(State(app), Id(id), caller).await?, written.replayed))
 }

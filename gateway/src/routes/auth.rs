@@ -19,13 +19,13 @@ use vestibule_engine::{Role, UserId};
 
 /// `POST /auth/guest`
 pub(super) async fn guest(State(app): State<Arc<AppState>>, key: IdempotencyKey, _: NoBody) -> Result<Response, Problem> {
-    if !app.config.guests {
+    if !app.ctx.config.guests {
         return Err(ServiceError::from(TokenError::Guest).into());
     }
     // Anyone with the idempotency key can obtain this guest's token, so only an unguessable key is used.
     let is_secret = key.required().is_ok_and(|key| key.bytes().filter(u8::is_ascii_hexdigit).count() >= 32);
-    let user = if is_secret { key.step("guest").request_id(&*app.ids, UserId(0)).0 } else { app.ids.draw() };
-    let (access_token, expires_in) = app.tokens.issue_access(UserId(user), Role::Guest, None).await?;
+    let user = if is_secret { key.step("guest").request_id(&*app.ctx.ids, UserId(0)).0 } else { app.ctx.ids.draw() };
+    let (access_token, expires_in) = app.ctx.tokens.issue_access(UserId(user), Role::Guest, None).await?;
     json(StatusCode::CREATED, &GuestToken { access_token, expires_in })
 }
 
@@ -35,20 +35,20 @@ pub(super) async fn renew(State(app): State<Arc<AppState>>, caller: Caller, _: N
     if !matches!(caller.grant, Grant::Access { role: Role::Guest, .. }) || caller.by_cookie {
         return Err(Problem::new(Code::WrongRole, "this needs the access token of a guest"));
     }
-    let (access_token, expires_in) = app.tokens.issue_access(caller.user, Role::Guest, None).await?;
+    let (access_token, expires_in) = app.ctx.tokens.issue_access(caller.user, Role::Guest, None).await?;
     json(StatusCode::OK, &GuestToken { access_token, expires_in })
 }
 
 /// `GET /.well-known/jwks.json`
 pub(super) async fn jwks(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
-    let ring = app.tokens.ring().await?;
-    let body = Bytes::from(ring.jwks(app.clock.now()));
+    let ring = app.ctx.tokens.ring().await?;
+    let body = Bytes::from(ring.jwks(app.ctx.clock.now()));
     Ok(json_bytes(StatusCode::OK, body, HeaderValue::from_static("public, max-age=60")))
 }
 
 /// `GET /.well-known/pass-keys.json`: the keys that check the codes of passes. They are separate from the token keys,
 /// so that a signature of one kind is never accepted for the other.
 pub(super) async fn pass_keys(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
-    let body = Bytes::from(app.pass_keys().await?.jwks().to_string());
+    let body = Bytes::from(app.checkout.pass_keys().await?.jwks().to_string());
     Ok(json_bytes(StatusCode::OK, body, HeaderValue::from_static("public, max-age=60")))
 }

@@ -20,7 +20,7 @@ pub(super) async fn list(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let (showtime, blocks) = app.list_seat_blocks(caller, id).await?;
+    let (showtime, blocks) = app.inventory.list_seat_blocks(caller, id).await?;
     let items = blocks.iter().map(|block| BlockBody {
         reason: &block.reason,
         channel: block.channel.as_deref(),
@@ -37,13 +37,13 @@ pub(super) async fn block(
     key: IdempotencyKey,
     Body(input): Body<BlockInput>,
 ) -> Result<Response, Problem> {
-    let (_, showtime) = app.get_own_showtime(caller, id).await?;
+    let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
     let seats = seat_ids(&input.seats, &showtime.layout)?;
-    let others = app.find_conflicting_blocks(caller, id, &seats, (&input.reason, input.channel.as_deref())).await?;
+    let others = app.inventory.find_conflicting_blocks(caller, id, &seats, (&input.reason, input.channel.as_deref())).await?;
     let how = (input.reason, input.channel);
     let written = match input.only_free {
-        true => app.block_free_seats(caller, id, seats, how, &key).await?,
-        false => app.block_seats(caller, id, seats, how, &key).await?,
+        true => app.inventory.block_free_seats(caller, id, seats, how, &key).await?,
+        false => app.inventory.block_seats(caller, id, seats, how, &key).await?,
     };
     let label = |&seat: &SeatId| showtime.layout.index.label(seat).map(str::to_owned);
     let taken: Vec<String> = written.value.taken.iter().filter_map(label).collect();
@@ -63,9 +63,9 @@ pub(super) async fn unblock(
     key: IdempotencyKey,
     Body(input): Body<UnblockInput>,
 ) -> Result<Response, Problem> {
-    let (_, showtime) = app.get_own_showtime(caller, id).await?;
+    let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
     let seats = seat_ids(&input.seats, &showtime.layout)?;
-    let written = app.unblock_seats(caller, id, seats, &key).await?;
+    let written = app.inventory.unblock_seats(caller, id, seats, &key).await?;
     Ok(replayed(
         json(StatusCode::OK, &SeatsNamed { seats: input.seats, taken: Vec::new(), moved: BTreeMap::new() })?,
         written.replayed,

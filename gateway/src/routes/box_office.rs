@@ -34,7 +34,7 @@ pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query
         limit: query.parsed("limit")?.unwrap_or(DEFAULT_PAGE_SIZE),
         cursor: query.text("cursor").map(str::to_owned),
     };
-    let found = app.search_orders(caller, &search).await?;
+    let found = app.back_office.search_orders(caller, &search).await?;
     let items = found.orders.iter().map(order_body).collect();
     json(StatusCode::OK, &OrderList { items, next_cursor: found.next })
 }
@@ -47,7 +47,7 @@ pub(super) async fn update_buyer(
     key: IdempotencyKey,
     Body(input): Body<OrderChange>,
 ) -> Result<Response, Problem> {
-    let written = app.update_order_buyer(caller, id, (input.email.as_deref(), input.name.as_deref()), &key).await?;
+    let written = app.back_office.update_order_buyer(caller, id, (input.email.as_deref(), input.name.as_deref()), &key).await?;
     Ok(replayed(json(StatusCode::OK, &order_body(&written.value))?, written.replayed))
 }
 
@@ -58,6 +58,6 @@ pub(super) async fn link(
     caller: Caller,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let (url, expires_at) = place_link(&app, app.share_order(caller, id).await?, Some(id)).await?;
+    let (url, expires_at) = place_link(&app, app.back_office.share_order(caller, id).await?, Some(id)).await?;
     json(StatusCode::OK, &LinkBody { url, expires_at: Time(expires_at) })
 }

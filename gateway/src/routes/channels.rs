@@ -23,8 +23,8 @@ pub(super) async fn create_code(
     caller: Caller,
     OptionalBody(input): OptionalBody<CodeInput>,
 ) -> Result<Response, Problem> {
-    let (_, showtime) = app.get_own_showtime(caller, id).await?;
-    let made = app.create_channel_code(&showtime, &channel, input.expires_at.map(|at| at.0)).await?;
+    let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
+    let made = app.inventory.create_channel_code(&showtime, &channel, input.expires_at.map(|at| at.0)).await?;
     let body = CodeBody { code: made.code, channel, expires_at: Time(made.until), url: made.url };
     json(StatusCode::CREATED, &body)
 }

@@ -57,8 +57,8 @@ pub(super) async fn create(
 ) -> Result<Response, Problem> {
     let (change, event) = parse_input(input)?;
     let mut outline = Outline { has_pace: true, ..Outline::default() };
-    app.apply_draft_change(caller, &mut outline, change).await?;
-    let written = app.create_draft(caller, &key, event, &outline).await?;
+    app.sales.apply_draft_change(caller, &mut outline, change).await?;
+    let written = app.sales.create_draft(caller, &key, event, &outline).await?;
     Ok(replayed(json(StatusCode::CREATED, &MadeShowtime::new(written.value, Some(true)))?, written.replayed))
 }
 
@@ -72,11 +72,11 @@ pub(super) async fn change(
     Body(input): Body<DraftInput>,
 ) -> Result<Response, Problem> {
     let (change, event) = parse_input(input)?;
-    let mut draft = app.get_unpublished_draft(caller, id).await?;
-    app.apply_draft_change(caller, &mut draft.outline, change).await?;
+    let mut draft = app.sales.get_unpublished_draft(caller, id).await?;
+    app.sales.apply_draft_change(caller, &mut draft.outline, change).await?;
     draft.event = event.or(draft.event);
     let written = save(&app, caller, &key, &headers, draft).await?;
-    Ok(replayed(draft_response(&app, &app.get_own_draft(caller, id).await?).await?, written.replayed))
+    Ok(replayed(draft_response(&app, &app.sales.get_own_draft(caller, id).await?).await?, written.replayed))
 }
 
 /// Saves changes. If the draft was changed by somebody else meanwhile, the response shows it as it is now.
@@ -88,9 +88,9 @@ async fn save(
     mut draft: Draft,
 ) -> Result<WriteResult<ShowtimeId>, Problem> {
     draft.version = expected_version(headers, draft.version)?.unwrap_or(draft.version);
-    match app.save_draft(caller, key, &draft).await {
+    match app.sales.save_draft(caller, key, &draft).await {
         Err(error) if error.code() == Code::VersionMismatch => {
-            let now = app.get_own_draft(caller, draft.id).await?;
+            let now = app.sales.get_own_draft(caller, draft.id).await?;
             Err(Problem::from(error)
                 .with("current", serde_json::to_value(draft_body(app, &now).await?).map_err(Problem::internal)?))
         }
@@ -135,7 +135,7 @@ pub(super) async fn discard(
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let written = app.delete_draft(caller, &key, id).await?;
+    let written = app.sales.delete_draft(caller, &key, id).await?;
     Ok(replayed(StatusCode::NO_CONTENT.into_response(), written.replayed))
 }
 
@@ -147,13 +147,13 @@ pub(super) async fn copy(
     key: IdempotencyKey,
     Body(input): Body<CopyInput>,
 ) -> Result<Response, Problem> {
-    let written = app.copy_sale(caller, &key, id, input.starts_at.into_list()).await?;
+    let written = app.sales.copy_sale(caller, &key, id, input.starts_at.into_list()).await?;
     Ok(replayed(json(StatusCode::CREATED, &MadeShowtime::new(written.value, Some(true)))?, written.replayed))
 }
 
 /// `GET /drafts`: the drafts of the caller's organisation, most recently changed first.
 pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> Result<Response, Problem> {
-    let drafts = app.list_drafts(caller.organiser()?.organisation()?).await?;
+    let drafts = app.sales.list_drafts(caller.organiser()?.organisation()?).await?;
     let read = |text: &str| {
         let (changed_at, id) = text.split_once('.')?;
         Some((Reverse(Timestamp(changed_at.parse().ok()?)), id.parse::<ShowtimeId>().ok()?))
@@ -174,8 +174,8 @@ pub(super) async fn draft_response(app: &AppState, draft: &Draft) -> Result<Resp
 
 async fn draft_body(app: &AppState, draft: &Draft) -> Result<DraftBody, Problem> {
     let outline = &draft.outline;
-    let layout = app.draft_layout(outline).await?;
-    let gaps = outline.publish_blockers(draft.event.is_none(), layout.as_deref(), app.clock.now());
+    let layout = app.sales.draft_layout(outline).await?;
+    let gaps = outline.publish_blockers(draft.event.is_none(), layout.as_deref(), app.ctx.clock.now());
     let missing = gaps.iter().map(|gap: &PublishBlocker| MissingBody { field: gap.field(), detail: gap.detail() });
     let dates: Vec<Time> = outline.dates.iter().map(|&date| Time(date)).collect();
     Ok(DraftBody {

@@ -1,8 +1,7 @@
 //! API handlers for order documents, queue contact details, email templates and messages to buyers.
 
 use super::queue::require_ticket_in;
-use crate::services::AppState;
-use crate::services::{WriteResult, OrderDocumentKind, ContactMethods, validate_email_template};
+use crate::services::{AppState, ContactMethods, OrderDocumentKind, WriteResult, validate_email_template};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::responses::{download, json, replayed};
 use crate::http::extract::{Body, Id, NoBody, Query};
@@ -38,7 +37,7 @@ pub(super) async fn pdf(
     query: Query,
 ) -> HandlerResult {
     let paper = if query.parsed("gift")? == Some(true) { OrderDocumentKind::Gift } else { OrderDocumentKind::Tickets };
-    download(app.get_order_document(caller, id, paper, language).await?)
+    download(app.checkout.get_order_document(caller, id, paper, language).await?)
 }
 
 /// `GET /orders/{id}/calendar.ics`
@@ -48,7 +47,7 @@ pub(super) async fn calendar(
     caller: Caller,
     ReaderLanguage(language): ReaderLanguage,
 ) -> HandlerResult {
-    download(app.get_order_document(caller, id, OrderDocumentKind::Calendar, language).await?)
+    download(app.checkout.get_order_document(caller, id, OrderDocumentKind::Calendar, language).await?)
 }
 
 fn contact_response(contact: Option<Contact>) -> HandlerResult {
@@ -65,7 +64,7 @@ pub(super) async fn contact(
     Id(ticket): Id<TicketId>,
     caller: Caller,
 ) -> HandlerResult {
-    contact_response(app.get_queue_contact(caller, require_ticket_in(showtime, ticket)?).await?)
+    contact_response(app.queue.get_queue_contact(caller, require_ticket_in(showtime, ticket)?).await?)
 }
 
 /// `POST /showtimes/{id}/queue/entries/{ticketId}/contact`
@@ -79,20 +78,20 @@ pub(super) async fn set_contact(
     Body(input): Body<ContactInput>,
 ) -> HandlerResult {
     let ways = ContactMethods { email: input.email.as_deref(), phone: input.phone.as_deref(), push: input.push.as_deref() };
-    let written = app.set_queue_contact(caller, require_ticket_in(showtime, ticket)?, &key, ways, language).await?;
+    let written = app.queue.set_queue_contact(caller, require_ticket_in(showtime, ticket)?, &key, ways, language).await?;
     Ok(replayed(contact_response(written.value)?, written.replayed))
 }
 
 /// `GET /mails`
 pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
-    let organisation = app.get_notification_settings(caller).await?;
+    let organisation = app.notifications.get_notification_settings(caller).await?;
     let body = |kind: EmailKind, language: Language| {
         let (EmailTemplate { subject, text }, own) =
             (organisation.wording(kind, language), organisation.own_wording(kind, language).is_some());
         WordingBody { kind: kind.name(), language: language.code(), subject, text, own }
     };
     let items = EmailKind::ALL.into_iter().flat_map(|kind| Language::OFFERED.map(|language| body(kind, language))).collect();
-    let sent = app.fetch_relay_capabilities(app.organisation_home_group(organisation.id).await?).await?.mail;
+    let sent = app.notifications.fetch_relay_capabilities(app.ctx.organisation_home_group(organisation.id).await?).await?.mail;
     json(StatusCode::OK, &MailsBody { sent, colour: colour_text(organisation.colour), items })
 }
 
@@ -103,7 +102,7 @@ pub(super) async fn set_colour(
     key: IdempotencyKey,
     Body(input): Body<ColourInput>,
 ) -> HandlerResult {
-    empty_response(StatusCode::NO_CONTENT, &app.update_brand_colour(caller, &key, &input.colour).await?)
+    empty_response(StatusCode::NO_CONTENT, &app.notifications.update_brand_colour(caller, &key, &input.colour).await?)
 }
 
 /// `POST /mails/{kind}/{language}`
@@ -115,7 +114,7 @@ pub(super) async fn set_template(
     Body(input): Body<WordingInput>,
 ) -> HandlerResult {
     let wording = validate_email_template(Some(which.0), &input.subject, &input.text)?;
-    empty_response(StatusCode::NO_CONTENT, &app.update_email_template(caller, which, &key, Some(&wording)).await?)
+    empty_response(StatusCode::NO_CONTENT, &app.notifications.update_email_template(caller, which, &key, Some(&wording)).await?)
 }
 
 /// `DELETE /mails/{kind}/{language}`
@@ -126,7 +125,7 @@ pub(super) async fn reset_template(
     key: IdempotencyKey,
     _: NoBody,
 ) -> HandlerResult {
-    empty_response(StatusCode::NO_CONTENT, &app.update_email_template(caller, which, &key, None).await?)
+    empty_response(StatusCode::NO_CONTENT, &app.notifications.update_email_template(caller, which, &key, None).await?)
 }
 
 /// `POST /mails/{kind}/{language}/test`
@@ -137,7 +136,7 @@ pub(super) async fn test(
     key: IdempotencyKey,
     Body(input): Body<TrialMailInput>,
 ) -> HandlerResult {
-    empty_response(StatusCode::ACCEPTED, &app.send_test_email(caller, which, &key, &input.email).await?)
+    empty_response(StatusCode::ACCEPTED, &app.notifications.send_test_email(caller, which, &key, &input.email).await?)
 }
 
 /// `GET /showtimes/{id}/messages`
@@ -145,7 +144,7 @@ pub(super) async fn messages(State(app): State<Arc<AppState>>, Id(id): Id<Showti
     let body = |HolderMessage { at, subject, text }| HolderMessageBody { at: Time(at), subject, text };
     json(
         StatusCode::OK,
-        &HolderMessageList { items: app.list_announcements(caller, id).await?.into_iter().map(body).collect() },
+        &HolderMessageList { items: app.notifications.list_announcements(caller, id).await?.into_iter().map(body).collect() },
     )
 }
 
@@ -158,7 +157,7 @@ pub(super) async fn send_message(
     Body(input): Body<WordingInput>,
 ) -> HandlerResult {
     let wording = validate_email_template(None, &input.subject, &input.text)?;
-    empty_response(StatusCode::ACCEPTED, &app.write_to_holders(caller, id, &key, &wording).await?)
+    empty_response(StatusCode::ACCEPTED, &app.notifications.write_to_holders(caller, id, &key, &wording).await?)
 }
 
 /// `POST /orders/{id}/resend`
@@ -169,11 +168,11 @@ pub(super) async fn resend(
     key: IdempotencyKey,
     _: NoBody,
 ) -> HandlerResult {
-    empty_response(StatusCode::ACCEPTED, &app.resend_tickets(caller, id, &key).await?)
+    empty_response(StatusCode::ACCEPTED, &app.notifications.resend_tickets(caller, id, &key).await?)
 }
 
 /// `GET /orders/{id}/bounces`
 pub(super) async fn bounces(State(app): State<Arc<AppState>>, Id(id): Id<OrderId>, caller: Caller) -> HandlerResult {
     let body = |(at, email, reason)| BounceBody { at: Time(at), email, reason };
-    json(StatusCode::OK, &BounceList { items: app.list_bounces(caller, id).await?.into_iter().map(body).collect() })
+    json(StatusCode::OK, &BounceList { items: app.notifications.list_bounces(caller, id).await?.into_iter().map(body).collect() })
 }

@@ -1,7 +1,6 @@
 //! API handlers for a sale's entry rules, invitation codes and proof of work.
 
-use crate::services::AppState;
-use crate::services::identity::GateProofs;
+use crate::services::{AppState, GateProofs};
 use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::responses::json;
@@ -30,8 +29,8 @@ fn body(Gate { admits, needs_work }: Gate) -> EntryBody {
 
 /// `GET /showtimes/{id}/entry`
 pub(super) async fn show(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> HandlerResult {
-    app.cache.showtime(id).await?;
-    json(StatusCode::OK, &body(app.get_gate(id, false).await?.gate))
+    app.ctx.cache.showtime(id).await?;
+    json(StatusCode::OK, &body(app.queue.get_gate(id, false).await?.gate))
 }
 
 /// `PATCH /showtimes/{id}/entry`
@@ -41,7 +40,7 @@ pub(super) async fn change(
     caller: Caller,
     Body(input): Body<EntryInput>,
 ) -> HandlerResult {
-    let before = app.get_gate(id, true).await?.gate;
+    let before = app.queue.get_gate(id, true).await?.gate;
     let admits = match (input.admits, input.provider) {
         (Some(AdmitsName::Provider), Some(name)) => SaleAudience::Provider(name),
         (Some(AdmitsName::Provider), None) | (_, Some(_)) => {
@@ -54,7 +53,7 @@ pub(super) async fn change(
         (None, _) => before.admits,
     };
     let gate = Gate { admits, needs_work: input.proof_of_work.unwrap_or(before.needs_work) };
-    json(StatusCode::OK, &body(app.set_gate(caller, id, gate).await?.gate))
+    json(StatusCode::OK, &body(app.queue.set_gate(caller, id, gate).await?.gate))
 }
 
 /// `POST /showtimes/{id}/entry`
@@ -64,14 +63,14 @@ pub(super) async fn request_entry(
     caller: Caller,
     OptionalBody(input): OptionalBody<PassInput>,
 ) -> HandlerResult {
-    app.pass_gate(caller, id, GateProofs { code: input.code.as_deref(), altcha: input.altcha.as_deref() }).await?;
+    app.queue.pass_gate(caller, id, GateProofs { code: input.code.as_deref(), altcha: input.altcha.as_deref() }).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
 /// `GET /showtimes/{id}/challenge`
 pub(super) async fn challenge(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>, caller: Caller) -> HandlerResult {
-    app.cache.showtime(id).await?;
-    json(StatusCode::OK, &app.create_proof_of_work_challenge(id, caller.buyer()?).await?)
+    app.ctx.cache.showtime(id).await?;
+    json(StatusCode::OK, &app.queue.create_proof_of_work_challenge(id, caller.buyer()?).await?)
 }
 
 /// `POST /showtimes/{id}/invitation-codes`
@@ -84,13 +83,13 @@ pub(super) async fn add_codes(
 ) -> HandlerResult {
     let own: Vec<&str> = input.codes.iter().map(String::as_str).collect();
     let (codes, gate) =
-        (app.add_invitation_codes(caller, id, &own, input.count as usize, &key).await?, app.get_gate(id, true).await?);
+        (app.queue.add_invitation_codes(caller, id, &own, input.count as usize, &key).await?, app.queue.get_gate(id, true).await?);
     json(StatusCode::CREATED, &CodesBody { codes, total: gate.codes, used: gate.codes_used })
 }
 
 /// `GET /showtimes/{id}/invitation-codes`
 pub(super) async fn count_codes(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>, caller: Caller) -> HandlerResult {
-    app.get_own_showtime(caller, id).await?;
-    let gate = app.get_gate(id, true).await?;
+    app.ctx.get_own_showtime(caller, id).await?;
+    let gate = app.queue.get_gate(id, true).await?;
     json(StatusCode::OK, &CodesBody { codes: Vec::new(), total: gate.codes, used: gate.codes_used })
 }

@@ -28,7 +28,7 @@ pub(super) async fn create(
     key: IdempotencyKey,
     Body(input): Body<EventInput>,
 ) -> Result<Response, Problem> {
-    let written = app.create_event(caller, &key, input.into()).await?;
+    let written = app.catalogue.create_event(caller, &key, input.into()).await?;
     let (event, version) = written.value;
     let body = MadeEvent { event_id: event.to_string(), version };
     Ok(replayed(with_version(json(StatusCode::CREATED, &body)?, version), written.replayed))
@@ -43,11 +43,11 @@ pub(super) async fn update(
     headers: HeaderMap,
     Body(patch): Body<EventPatch>,
 ) -> Result<Response, Problem> {
-    let event = app.get_own_event(caller, id).await?;
+    let event = app.catalogue.get_own_event(caller, id).await?;
     let expected = expected_version(&headers, event.version)?;
     let EventPatch { title, description, category, city, performers } = patch;
     let written = app
-        .update_event(event, &key, expected, EventChange { title, description, category, city, performers })
+        .catalogue.update_event(event, &key, expected, EventChange { title, description, category, city, performers })
         .await?;
     let response = json(StatusCode::OK, &EventBody::new(&written.value))?;
     Ok(replayed(with_version(response, written.value.version), written.replayed))
@@ -62,9 +62,9 @@ pub(super) async fn delete(
     headers: HeaderMap,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let event = app.get_own_event(caller, id).await?;
+    let event = app.catalogue.get_own_event(caller, id).await?;
     let expected = expected_version(&headers, event.version)?;
-    let written = app.delete_event(event, &key, expected).await?;
+    let written = app.catalogue.delete_event(event, &key, expected).await?;
     Ok(replayed(StatusCode::NO_CONTENT.into_response(), written.replayed))
 }
 
@@ -84,11 +84,11 @@ pub(super) async fn list(State(app): State<Arc<AppState>>, query: Query, headers
     };
     let next_after = match query.text("order") {
         None | Some("made") => None,
-        Some("next") => Some(app.clock.now()),
+        Some("next") => Some(app.ctx.clock.now()),
         Some(_) => return Err(Problem::malformed("order: expected made or next").with("field", "order")),
     };
     let calendar = DateOptions::new([query.text("from"), query.text("to")], next_after);
-    let EventsFound { events, json, next, age } = app.list_events_by_calendar(filter, calendar).await?;
+    let EventsFound { events, json, next, age } = app.ctx.list_events_by_calendar(filter, calendar).await?;
     let body = match json.get() {
         Some(body) => body,
         None => {
@@ -98,7 +98,7 @@ pub(super) async fn list(State(app): State<Arc<AppState>>, query: Query, headers
             json.get_or_init(|| body)
         }
     };
-    let mut response = body.respond(&headers, &app.blocking_pool, Media::Json, "no-store").await?;
+    let mut response = body.respond(&headers, &app.ctx.blocking_pool, Media::Json, "no-store").await?;
     if age.as_secs() > 0 {
         response.headers_mut().insert(header::AGE, HeaderValue::from(age.as_secs()));
     }
@@ -111,7 +111,7 @@ pub(super) async fn show(
     Id(id): Id<EventId>,
     OptionalOrganiser(asked_by): OptionalOrganiser,
 ) -> Result<Response, Problem> {
-    let (event, showtimes) = app.get_event(id, asked_by).await?;
+    let (event, showtimes) = app.catalogue.get_event(id, asked_by).await?;
     let showtimes = showtimes.iter().map(|showtime| ShowtimeOfEvent {
         showtime_id: showtime.showtime.to_string(),
         venue_id: showtime.venue.to_string(),

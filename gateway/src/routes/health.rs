@@ -18,20 +18,20 @@ pub(super) async fn live() -> Result<Response, Problem> {
 /// `GET /health/ready`: the readiness probe. The token keys are loaded, and the directory has a leader with a quorum.
 pub(super) async fn ready(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
     let unreached_nodes =
-        app.readiness().await.map_err(|why| Problem::new(Code::NotReady, format!("not ready: {why}")))?;
+        app.operations.readiness().await.map_err(|why| Problem::new(Code::NotReady, format!("not ready: {why}")))?;
     json(StatusCode::OK, &HealthBody { status: HealthStatus::Ready, unreached_nodes })
 }
 
 /// `GET /health/serving`: checks only for failures local to this gateway.
 pub(super) async fn serving(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
     let unreached_nodes =
-        app.gateway_health().await.map_err(|why| Problem::new(Code::NotReady, format!("not serving: {why}")))?;
+        app.operations.gateway_health().await.map_err(|why| Problem::new(Code::NotReady, format!("not serving: {why}")))?;
     json(StatusCode::OK, &HealthBody { status: HealthStatus::Serving, unreached_nodes })
 }
 
 /// `GET /metrics`, in the text format of Prometheus.
 pub(super) async fn metrics(State(app): State<Arc<AppState>>) -> Response {
-    app.update_gauges();
+    app.operations.update_gauges();
     let kind = "application/openmetrics-text; version=1.0.0; charset=utf-8";
-    ([(header::CONTENT_TYPE, kind)], app.metrics.render()).into_response()
+    ([(header::CONTENT_TYPE, kind)], app.ctx.metrics.render()).into_response()
 }

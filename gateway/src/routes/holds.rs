@@ -25,10 +25,10 @@ pub(super) async fn create(
 ) -> Result<Response, Problem> {
     let channel = match (input.channel.take(), input.code.take()) {
         // Page scripts send neither field, because the browser has the code in a cookie.
-        (None, None) if caller.by_cookie => app.channel_from_cookie(id, codes.get(&id)).await?,
-        (channel, code) => app.authorise_channel(caller, id, channel, code.as_deref()).await?,
+        (None, None) if caller.by_cookie => app.inventory.channel_from_cookie(id, codes.get(&id)).await?,
+        (channel, code) => app.inventory.authorise_channel(caller, id, channel, code.as_deref()).await?,
     };
-    let written = app.hold_seats(caller, id, parse_seat_request(input)?, channel, &key).await?;
+    let written = app.checkout.hold_seats(caller, id, parse_seat_request(input)?, channel, &key).await?;
     let response = hold_response(StatusCode::CREATED, &written)?;
     with_seen_cookie(&app, caller, (id.group(), written.index), response)
 }
@@ -39,7 +39,7 @@ pub(super) async fn show(
     Id(id): Id<HoldId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    json(StatusCode::OK, &hold_body(&app.get_hold(caller, id).await?))
+    json(StatusCode::OK, &hold_body(&app.checkout.get_hold(caller, id).await?))
 }
 
 /// `PATCH /holds/{id}`
@@ -58,7 +58,7 @@ pub(super) async fn change(
         wanted.transpose().map_err(|problem| problem.with("field", field))
     };
     let (add, remove) = (read("add", input.add)?, read("remove", input.remove)?);
-    let written = app.change_hold(caller, id, add, remove, &key).await?;
+    let written = app.checkout.change_hold(caller, id, add, remove, &key).await?;
     let response = hold_response(StatusCode::OK, &written)?;
     with_seen_cookie(&app, caller, (id.group(), written.index), response)
 }
@@ -71,7 +71,7 @@ pub(super) async fn extend(
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let written = app.extend_hold(caller, id, &key).await?;
+    let written = app.checkout.extend_hold(caller, id, &key).await?;
     let response = hold_response(StatusCode::OK, &written)?;
     with_seen_cookie(&app, caller, (id.group(), written.index), response)
 }
@@ -84,7 +84,7 @@ pub(super) async fn release(
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let written = app.release_hold(caller, id, &key).await?;
+    let written = app.checkout.release_hold(caller, id, &key).await?;
     let response = replayed(StatusCode::NO_CONTENT.into_response(), written.replayed);
     with_seen_cookie(&app, caller, (id.group(), written.index), response)
 }
@@ -105,7 +105,7 @@ fn with_seen_cookie(
     mut response: Response,
 ) -> Result<Response, Problem> {
     if caller.by_cookie {
-        response.headers_mut().append(header::SET_COOKIE, seen_cookie(group, index, &app.site())?);
+        response.headers_mut().append(header::SET_COOKIE, seen_cookie(group, index, &app.ctx.site())?);
     }
     Ok(response)
 }

@@ -27,8 +27,8 @@ pub(super) async fn show(
     query: Query,
 ) -> Result<Response, Problem> {
     let ([zone, way], kind) = (["timeZone", "way"].map(|name| query.text(name).map(str::to_owned)), parse_format(&query)?);
-    let ledger = app.get_ledger(caller, &LedgerSelection { from: query.day("from")?, to: query.day("to")?, zone, method: way }).await?;
-    let Some(kind) = kind else { return app.file_pool.run(move || json(StatusCode::OK, &body(&ledger))).await? };
+    let ledger = app.back_office.get_ledger(caller, &LedgerSelection { from: query.day("from")?, to: query.day("to")?, zone, method: way }).await?;
+    let Some(kind) = kind else { return app.ctx.file_pool.run(move || json(StatusCode::OK, &body(&ledger))).await? };
     let name = slug(&format!("{} {} {}", export_text("ledger", "file", language), ledger.from, ledger.to));
     export_response(&app, move || ledger.table(language), kind, &name).await
 }
@@ -69,8 +69,8 @@ pub(super) async fn import_statement(
 ) -> Result<Response, Problem> {
     let default_currency = Currency::new(query.text("currency").unwrap_or("EUR"));
     let default_currency = default_currency.ok_or_else(|| Problem::malformed("currency must be an ISO 4217 code such as EUR").with("field", "currency"))?;
-    let file = read_body(request, &app, app.config.plan_len_max).await?;
-    let loaded = app.import_bank_statement(caller, file, default_currency).await?;
+    let file = read_body(request, &app, app.ctx.config.plan_len_max).await?;
+    let loaded = app.bank_transfers.import_bank_statement(caller, file, default_currency).await?;
     let items = loaded.lines.into_iter().map(|line| StatementLineBody {
         line_id: line.id,
         day: line.credit.day.to_string(),
@@ -89,8 +89,8 @@ pub(super) async fn compare_payout(
     caller: Caller,
     request: Request,
 ) -> Result<Response, Problem> {
-    let file = read_body(request, &app, app.config.plan_len_max).await?;
-    let payout: PayoutReconciliation = app.compare_payout(caller, file).await?;
+    let file = read_body(request, &app, app.ctx.config.plan_len_max).await?;
+    let payout: PayoutReconciliation = app.back_office.compare_payout(caller, file).await?;
     let items = payout.compared().map(|(row, result, ours)| PayoutLineBody {
         line: row.line as u64,
         label: row.label.clone(),

@@ -254,8 +254,8 @@ pub fn openapi() -> serde_json::Result<String> {
 async fn get_openapi(State(app): State<Arc<AppState>>, headers: HeaderMap) -> Result<Response, Problem> {
     static BODY: LazyLock<serde_json::Result<TaggedBody>> =
         LazyLock::new(|| serde_json::to_vec(&*DOCUMENT).map(TaggedBody::new));
-    let body = app.blocking_pool.run(|| BODY.as_ref()).await?.map_err(Problem::internal)?;
-    body.respond(&headers, &app.blocking_pool, Media::Json, "public, max-age=60").await
+    let body = app.ctx.blocking_pool.run(|| BODY.as_ref()).await?.map_err(Problem::internal)?;
+    body.respond(&headers, &app.ctx.blocking_pool, Media::Json, "public, max-age=60").await
 }
 
 #[cfg(test)]

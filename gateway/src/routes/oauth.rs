@@ -39,12 +39,12 @@ impl Parameters {
 /// `GET /.well-known/openid-configuration`
 pub(super) async fn configuration(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
     // The issuer depends on the key set, so load the keys first.
-    app.tokens.ring().await?;
-    let (site, scopes) = (app.site(), Scope::ALL.into_iter().filter(|scope| *scope != Scope::Team).map(Scope::as_str));
+    app.ctx.tokens.ring().await?;
+    let (site, scopes) = (app.ctx.site(), Scope::ALL.into_iter().filter(|scope| *scope != Scope::Team).map(Scope::as_str));
     json(
         StatusCode::OK,
         &json!({
-            "issuer": app.tokens.issuer(),
+            "issuer": app.ctx.tokens.issuer(),
             "jwks_uri": site.url("/.well-known/jwks.json"),
             "authorization_endpoint": site.url("/api/v1/auth/authorize"),
             "token_endpoint": site.url("/api/v1/auth/token"),
@@ -67,9 +67,9 @@ pub(super) async fn configuration(State(app): State<Arc<AppState>>) -> Result<Re
 /// `GET` and `POST /auth/authorize`
 pub(super) async fn authorize(State(app): State<Arc<AppState>>, request: Request) -> Result<Response, Problem> {
     let parameters = Parameters::of(request, &app).await?;
-    let asked = app.parse_authorization_request(|name| parameters.text(name)).await?;
+    let asked = app.organisations.parse_authorization_request(|name| parameters.text(name)).await?;
     let next = match asked.error {
-        Some(_) => app.authorization_redirect_url(&asked, None).await?,
+        Some(_) => app.organisations.authorization_redirect_url(&asked, None).await?,
         None => format!(
             "/account/authorize?{}",
             form_urlencoded::Serializer::new(String::new()).extend_pairs(&parameters.0).finish()
@@ -90,10 +90,10 @@ pub(super) async fn token(State(app): State<Arc<AppState>>, request: Request) ->
     let parameters = Parameters::of(request, &app).await?;
     let posted = ["client_id", "client_secret"].map(|name| parameters.text(name).unwrap_or_default()).into();
     let client = basic.as_ref().map_or(posted, |(id, secret)| (id.as_str(), secret.as_str()));
-    json(StatusCode::OK, &app.issue_oauth_token(client, |name| parameters.text(name)).await?)
+    json(StatusCode::OK, &app.organisations.issue_oauth_token(client, |name| parameters.text(name)).await?)
 }
 
 /// `GET /auth/userinfo`
 pub(super) async fn user_info(State(app): State<Arc<AppState>>, headers: HeaderMap) -> Result<Response, Problem> {
-    json(StatusCode::OK, &app.get_oidc_user_info(bearer(&headers)?.unwrap_or_default()).await?)
+    json(StatusCode::OK, &app.organisations.get_oidc_user_info(bearer(&headers)?.unwrap_or_default()).await?)
 }

@@ -29,7 +29,7 @@ pub(super) async fn create(
 ) -> Result<Response, Problem> {
     key.required()?;
     let hold = input.hold_id.parse().map_err(|_| no_such_hold())?;
-    let written = app.place_order(caller, hold, (&input.email, input.name.as_deref()), language, &key).await?;
+    let written = app.checkout.place_order(caller, hold, (&input.email, input.name.as_deref()), language, &key).await?;
     order_response(StatusCode::CREATED, &written.value, written.replayed)
 }
 
@@ -39,7 +39,7 @@ pub(super) async fn show(
     Id(id): Id<OrderId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let value = app.get_order(caller, id).await?;
+    let value = app.checkout.get_order(caller, id).await?;
     order_response(StatusCode::OK, &value, false)
 }
 
@@ -49,7 +49,7 @@ pub(super) async fn passes(
     Id(id): Id<OrderId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let (here, passes) = app.get_order_passes(caller, id).await?;
+    let (here, passes) = app.checkout.get_order_passes(caller, id).await?;
     let body = |pass| pass_body(pass, &here);
     json(StatusCode::OK, &PassList { items: passes.into_iter().map(body).collect() })
 }
@@ -62,7 +62,7 @@ pub(super) async fn cancel(
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let written = app.cancel_order(caller, id, &key).await?;
+    let written = app.checkout.cancel_order(caller, id, &key).await?;
     order_response(StatusCode::OK, &written.value, written.replayed)
 }
 
@@ -75,12 +75,12 @@ pub(super) async fn refund(
     Body(input): Body<RefundInput>,
 ) -> Result<Response, Problem> {
     let (part, keeps_places, reason) = parse_refund(input)?;
-    let written = app.refund_order(caller, id, part, keeps_places, reason, &key).await?;
+    let written = app.payments.refund_order(caller, id, part, keeps_places, reason, &key).await?;
     let order = order_body(&written.value);
     // The refund has succeeded, so a failed read must not fail the request.
-    let by_hand = match app.get_order_payment_status(&written.value, false).await.ok().and_then(|money| money.repayment) {
+    let by_hand = match app.bank_transfers.get_order_payment_status(&written.value, false).await.ok().and_then(|money| money.repayment) {
         Some(repayment) => matches!(repayment, NextRefundStatus::Manual(_)),
-        None => !app.provider_capabilities(written.value.showtime.info.organisation).refunds,
+        None => !app.payments.provider_capabilities(written.value.showtime.info.organisation).refunds,
     };
     let paid_back_by = if by_hand { Payer::Organizer } else { Payer::Provider };
     Ok(replayed(json(StatusCode::ACCEPTED, &RefundedBody { order, paid_back_by })?, written.replayed))

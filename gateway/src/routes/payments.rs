@@ -36,15 +36,15 @@ pub(super) async fn pay(
     key.required()?;
     match input.method {
         PaymentMethod::Card { token: Some(card) } => {
-            let written = app.pay_by_card(caller, id, &card, &key).await?;
+            let written = app.payments.pay_by_card(caller, id, &card, &key).await?;
             Ok(replayed(paid_response(&written.value)?, written.replayed))
         }
         PaymentMethod::Card { token: None } => {
-            let HostedPayment { payment, stage, loaded: here } = app.start_hosted_payment(caller, id, &key).await?;
+            let HostedPayment { payment, stage, loaded: here } = app.payments.start_hosted_payment(caller, id, &key).await?;
             let (status, redirect_url) = match stage {
                 PaymentStage::Finished(outcome) => return paid_response(&CardPaymentResult { payment, outcome, loaded: here }),
                 PaymentStage::Redirect(path) if path.starts_with('/') => {
-                    (PaymentProgress::RequiresAction, Some(app.site().url(&path)))
+                    (PaymentProgress::RequiresAction, Some(app.ctx.site().url(&path)))
                 }
                 PaymentStage::Redirect(url) => (PaymentProgress::RequiresAction, Some(url)),
                 PaymentStage::Pending => (PaymentProgress::Pending, None),
@@ -52,8 +52,8 @@ pub(super) async fn pay(
             json(StatusCode::ACCEPTED, &PaymentUnderWayBody { redirect_url, ..pending_body(&here, Some(payment), status) })
         }
         PaymentMethod::Transfer {} => {
-            let here = app.await_transfer(caller, id).await?.value;
-            let transfer = app.get_order_payment_status(&here, false).await?.transfer.and_then(transfer_body);
+            let here = app.bank_transfers.await_transfer(caller, id).await?.value;
+            let transfer = app.bank_transfers.get_order_payment_status(&here, false).await?.transfer.and_then(transfer_body);
             json(
                 StatusCode::ACCEPTED,
                 &PaymentUnderWayBody { transfer, ..pending_body(&here, None, PaymentProgress::AwaitingTransfer) },
@@ -97,8 +97,8 @@ pub(super) async fn transactions(
     Id(id): Id<OrderId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let here = app.get_order(caller, id).await?;
-    let (money, is_staff) = (app.get_order_payment_status(&here, false).await?, caller.is_staff_of(here.showtime.info.organisation));
+    let here = app.checkout.get_order(caller, id).await?;
+    let (money, is_staff) = (app.bank_transfers.get_order_payment_status(&here, false).await?, caller.is_staff_of(here.showtime.info.organisation));
     let items = money.view.dealings.transactions.iter().map(|it| TransactionBody::new(it, is_staff)).collect();
     json(StatusCode::OK, &TransactionList { items, transfer: money.transfer.and_then(transfer_body) })
 }
@@ -114,7 +114,7 @@ pub(super) async fn confirm_transfer(
     key.required()?;
     let day = input.day.map(|text| day("day", &text)).transpose()?;
     let moved = ManualTransaction { amount: input.amount.into(), day, note: input.note.unwrap_or_default() };
-    let written = app.confirm_transfer(caller, id, (moved, input.line_id.as_deref()), &key).await?;
+    let written = app.bank_transfers.confirm_transfer(caller, id, (moved, input.line_id.as_deref()), &key).await?;
     order_response(StatusCode::OK, &written.value, written.replayed)
 }
 
@@ -133,7 +133,7 @@ pub(super) async fn record_manual_refund(
         OwnWay::Transfer => BY_TRANSFER,
         OwnWay::Cash => "cash",
     };
-    let written = app.record_manual_refund(caller, id, (moved, way), &key).await?;
+    let written = app.bank_transfers.record_manual_refund(caller, id, (moved, way), &key).await?;
     order_response(StatusCode::OK, &written.value, written.replayed)
 }
 
@@ -143,7 +143,7 @@ pub(super) async fn transfer_terms(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let (terms, _) = app.get_transfer_terms(caller, id).await?;
+    let (terms, _) = app.bank_transfers.get_transfer_terms(caller, id).await?;
     json(StatusCode::OK, &TransferTermsBody { days: terms.map(|it| it.days), until: terms.map(|it| Time(it.until)) })
 }
 
@@ -156,7 +156,7 @@ pub(super) async fn offer_transfer(
     Body(input): Body<TransferTermsInput>,
 ) -> Result<Response, Problem> {
     let terms = TransferTerms { days: input.days, until: input.until.0 };
-    Ok(no_content(&app.offer_transfer(caller, id, &key, Some(terms)).await?))
+    Ok(no_content(&app.bank_transfers.offer_transfer(caller, id, &key, Some(terms)).await?))
 }
 
 /// `DELETE /showtimes/{id}/transfer`
@@ -167,7 +167,7 @@ pub(super) async fn stop_transfers(
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    Ok(no_content(&app.offer_transfer(caller, id, &key, None).await?))
+    Ok(no_content(&app.bank_transfers.offer_transfer(caller, id, &key, None).await?))
 }
 
 fn no_content(written: &WriteResult<()>) -> Response {
@@ -181,10 +181,10 @@ pub(super) async fn receive_webhook(
     request: Request,
 ) -> Result<Response, Problem> {
     let headers = request.headers().clone();
-    let body = read_body(request, &app, WEBHOOK_LEN_MAX.min(app.config.body_len_max)).await?;
+    let body = read_body(request, &app, WEBHOOK_LEN_MAX.min(app.ctx.config.body_len_max)).await?;
     let headers: Vec<_> =
         headers.iter().filter_map(|(name, value)| Some((name.as_str(), value.to_str().ok()?))).collect();
-    app.handle_provider_webhook(&name, &headers, &body).await?;
+    app.payments.handle_provider_webhook(&name, &headers, &body).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
@@ -197,12 +197,12 @@ pub(super) async fn simulate_payment(
     let choice = Choice::named(&input.action, input.notices.as_deref(), input.refunds.as_deref());
     let choice = choice
         .map_err(|field| Problem::malformed(format!("{field}: unknown sandbox option")).with("field", field))?;
-    let found = app.visit_sandbox_payment(&reference, Some(choice)).await?;
+    let found = app.payments.visit_sandbox_payment(&reference, Some(choice)).await?;
     let status = match found.status {
         Status::Paid { .. } => "paid",
         Status::Failed => "failed",
         Status::Expired => "expired",
         Status::Unknown | Status::Open | Status::Pending => "pending",
     };
-    json(StatusCode::OK, &SandboxBody { status, return_url: app.site().url(&return_path(found.order, found.payment)) })
+    json(StatusCode::OK, &SandboxBody { status, return_url: app.ctx.site().url(&return_path(found.order, found.payment)) })
 }

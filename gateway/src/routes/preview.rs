@@ -38,8 +38,8 @@ pub(super) async fn show(
     let answers = Answer::list(query.text("answers").unwrap_or_default());
     let answers = answers.map_err(|why| Problem::malformed(format!("answers: {why}")).with("field", "answers"))?;
     let is_csv = media.starts_with("text/csv");
-    let body = read_body(request, &app, app.config.plan_len_max).await?;
-    let understood = app.file_pool.run(move || render_preview(&parse_venue_file(&body, is_csv, &answers)?)).await??;
+    let body = read_body(request, &app, app.ctx.config.plan_len_max).await?;
+    let understood = app.ctx.file_pool.run(move || render_preview(&parse_venue_file(&body, is_csv, &answers)?)).await??;
     Ok(json_bytes(StatusCode::OK, understood.into(), HeaderValue::from_static("no-store")))
 }
 

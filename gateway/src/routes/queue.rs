@@ -26,13 +26,13 @@ pub(super) async fn status(
     Id(id): Id<ShowtimeId>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let status = app.cache.showtime(id).await?.status().await?;
-    Ok(with_age(status.body.respond(&headers, &app.blocking_pool, Media::Json, CACHE_ONE_SECOND).await?, &status))
+    let status = app.ctx.cache.showtime(id).await?.status().await?;
+    Ok(with_age(status.body.respond(&headers, &app.ctx.blocking_pool, Media::Json, CACHE_ONE_SECOND).await?, &status))
 }
 
 /// Like [`status`], but returns `None` unless the response can be served from the cache immediately.
 pub(crate) fn cached_status_response(app: &AppState, id: ShowtimeId, headers: &HeaderMap) -> Option<Response> {
-    app.cache.cached_showtime(id)?.cached_status()?.try_respond(headers, Media::Json.name(), CACHE_ONE_SECOND)
+    app.ctx.cache.cached_showtime(id)?.cached_status()?.try_respond(headers, Media::Json.name(), CACHE_ONE_SECOND)
 }
 
 /// `POST /showtimes/{id}/queue/entries`
@@ -44,11 +44,11 @@ pub(super) async fn join(
     _: NoBody,
 ) -> Result<Response, Problem> {
     let WriteResult { value: QueueJoinResult { ticket, joined }, replayed: was_replayed, index } =
-        app.join_queue(caller, showtime, &key).await?;
+        app.queue.join_queue(caller, showtime, &key).await?;
     let id = TicketId { showtime, number: ticket.number };
-    let token = app.tokens.issue_ticket(caller, id, index, app.showtime_start(showtime).await).await?;
+    let token = app.ctx.tokens.issue_ticket(caller, id, index, app.queue.showtime_start(showtime).await).await?;
     let status = if joined { StatusCode::CREATED } else { StatusCode::OK };
-    let body = TicketBody::new(&ticket, app.time_until_opening(&ticket).await, Some(token));
+    let body = TicketBody::new(&ticket, app.queue.time_until_opening(&ticket).await, Some(token));
     Ok(replayed(json(status, &body)?, was_replayed))
 }
 
@@ -59,8 +59,8 @@ pub(super) async fn show(
     Id(ticket): Id<TicketId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let ticket = app.get_queue_ticket(caller, require_ticket_in(showtime, ticket)?).await?;
-    json(StatusCode::OK, &TicketBody::new(&ticket, app.time_until_opening(&ticket).await, None))
+    let ticket = app.queue.get_queue_ticket(caller, require_ticket_in(showtime, ticket)?).await?;
+    json(StatusCode::OK, &TicketBody::new(&ticket, app.queue.time_until_opening(&ticket).await, None))
 }
 
 /// `POST /showtimes/{id}/queue/entries/{ticketId}/claim`
@@ -72,13 +72,13 @@ pub(super) async fn claim(
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let written = app.claim_admission(caller, require_ticket_in(showtime, ticket)?, &key).await?;
+    let written = app.queue.claim_admission(caller, require_ticket_in(showtime, ticket)?, &key).await?;
     admission_response(&app, caller, ticket, written).await
 }
 
 /// Responds with an admission token that expires with the shopping session.
 async fn admission_response(app: &AppState, caller: Caller, ticket: TicketId, written: WriteResult<Timestamp>) -> Result<Response, Problem> {
-    let admission_token = app.tokens.issue_admission(caller, ticket.showtime, ticket.number, written.value).await?;
+    let admission_token = app.ctx.tokens.issue_admission(caller, ticket.showtime, ticket.number, written.value).await?;
     let body = AdmissionGrant { admission_token, expires_at: Time(written.value) };
     Ok(replayed(json(StatusCode::OK, &body)?, written.replayed))
 }
@@ -92,7 +92,7 @@ pub(super) async fn extend(
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let written = app.extend_session(caller, require_ticket_in(showtime, ticket)?, &key).await?;
+    let written = app.queue.extend_session(caller, require_ticket_in(showtime, ticket)?, &key).await?;
     admission_response(&app, caller, ticket, written).await
 }
 
@@ -105,7 +105,7 @@ pub(super) async fn leave(
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let written = app.leave_queue(caller, require_ticket_in(showtime, ticket)?, &key).await?;
+    let written = app.queue.leave_queue(caller, require_ticket_in(showtime, ticket)?, &key).await?;
     Ok(replayed(StatusCode::NO_CONTENT.into_response(), written.replayed))
 }
 
@@ -119,7 +119,7 @@ pub(super) async fn link(
     _: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let grant = app.share_queue_ticket(caller, require_ticket_in(showtime, ticket)?).await?;
+    let grant = app.queue.share_queue_ticket(caller, require_ticket_in(showtime, ticket)?).await?;
     let (url, expires_at) = place_link(&app, grant, None).await?;
     json(StatusCode::OK, &LinkBody { url, expires_at: Time(expires_at) })
 }
@@ -127,8 +127,8 @@ pub(super) async fn link(
 /// `GET /showtimes/{id}/queue/draw`: the commitment, plus the entrants once they are fixed, plus the result after the
 /// draw.
 pub(super) async fn draw(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> Result<Response, Problem> {
-    let showtime = app.cache.showtime(id).await?;
-    let body = serde_json::to_vec(&DrawBody::from(app.get_draw(&showtime).await?)).map_err(Problem::internal)?;
+    let showtime = app.ctx.cache.showtime(id).await?;
+    let body = serde_json::to_vec(&DrawBody::from(app.queue.get_draw(&showtime).await?)).map_err(Problem::internal)?;
     Ok(json_bytes(StatusCode::OK, body.into(), HeaderValue::from_static(CACHE_ONE_SECOND)))
 }
 
@@ -139,7 +139,7 @@ pub(super) async fn receipt(
     Id(ticket): Id<TicketId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let DrawInclusionProof { inclusion, place } = app.get_draw_proof(caller, require_ticket_in(showtime, ticket)?).await?;
+    let DrawInclusionProof { inclusion, place } = app.queue.get_draw_proof(caller, require_ticket_in(showtime, ticket)?).await?;
     json(StatusCode::OK, &ReceiptBody::new(*inclusion, place))
 }
 

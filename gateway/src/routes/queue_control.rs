@@ -32,7 +32,7 @@ pub(super) async fn open(
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    app.bring_draw_forward(caller, id, &key).await?;
+    app.sales.bring_draw_forward(caller, id, &key).await?;
     apply(&app, id, caller, key, QueueControl::Open).await
 }
 
@@ -65,7 +65,7 @@ async fn apply(
     key: IdempotencyKey,
     action: QueueControl,
 ) -> Result<Response, Problem> {
-    let written = app.control_queue(caller, id, &key, action).await?;
+    let written = app.sales.control_queue(caller, id, &key, action).await?;
     let body = written.value.body.plain().clone();
     Ok(replayed(json_bytes(StatusCode::OK, body, HeaderValue::from_static("no-store")), written.replayed))
 }

@@ -31,8 +31,8 @@ pub(super) async fn sale_report(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let (report, calls) = futures::try_join!(app.get_showtime_report(caller, id), app.get_queue_call_history(id))?;
-    let now = app.clock.now();
+    let (report, calls) = futures::try_join!(app.sales.get_showtime_report(caller, id), app.back_office.get_queue_call_history(id))?;
+    let now = app.ctx.clock.now();
     let let_in = calls.map(|calls| LetInReport {
         last_minute: calls.in_last_minute(now),
         since: Time(calls.since),
@@ -72,7 +72,7 @@ pub(super) async fn demand(
     query: Query,
 ) -> Result<Response, Problem> {
     let kind = parse_format(&query)?;
-    let found = app.get_demand_report(caller, id).await?;
+    let found = app.back_office.get_demand_report(caller, id).await?;
     let Some(kind) = kind else { return json(StatusCode::OK, &stats_body(&found)) };
     let name = export_file_name(&app, "figures", language, &found.showtime).await;
     export_response(&app, move || DemandReport::table(&[found], language), kind, &name).await
@@ -90,16 +90,16 @@ pub(super) async fn compare(
         Some(ids) => ids.split(',').map(|id| id.trim().parse()).collect::<Result<_, _>>().map_err(|_| {
             Problem::malformed("showtimeIds: expected comma-separated showtime ids").with("field", "showtimeIds")
         })?,
-        None => app.list_upcoming_showtimes(organisation).await?.into_iter().take(COMPARED_MAX).map(|(id, _)| id).collect(),
+        None => app.back_office.list_upcoming_showtimes(organisation).await?.into_iter().take(COMPARED_MAX).map(|(id, _)| id).collect(),
     };
-    let found = app.compare_demand(caller, ids).await?;
+    let found = app.back_office.compare_demand(caller, ids).await?;
     let Some(kind) = kind else {
         return json(StatusCode::OK, &FiguresList { items: found.iter().map(stats_body).collect() });
     };
     let name = slug(&format!(
         "{} {}",
         export_text("figures", "file", language),
-        time_zones::day(app.clock.now(), &time_zones::named(None))
+        time_zones::day(app.ctx.clock.now(), &time_zones::named(None))
     ));
     export_response(&app, move || DemandReport::table(&found, language), kind, &name).await
 }
@@ -141,7 +141,7 @@ pub(super) async fn sales(
     query: Query,
 ) -> Result<Response, Problem> {
     let kind = parse_format(&query)?;
-    let movements = app.get_revenue_report(caller, id).await?;
+    let movements = app.back_office.get_revenue_report(caller, id).await?;
     if let Some(kind) = kind {
         let name = export_file_name(&app, "sales", language, &movements.showtime).await;
         return export_response(&app, move || movements.table(language), kind, &name).await;
@@ -151,7 +151,7 @@ pub(super) async fn sales(
         MoneyOfDay { day: day.to_string(), gross, returned, net }
     });
     let days = days.collect();
-    let sales = app.get_sales_report(caller, id).await?;
+    let sales = app.back_office.get_sales_report(caller, id).await?;
     let categories = &sales.showtime.layout.map.categories;
     let items = sales.sold.iter().map(|sold| SoldBody {
         day: sold.day.to_string(),
@@ -177,12 +177,12 @@ pub(super) async fn guests(
     query: Query,
 ) -> Result<Response, Problem> {
     let kind = parse_format(&query)?;
-    let guests = app.get_guest_list(caller, id).await?;
+    let guests = app.back_office.get_guest_list(caller, id).await?;
     if let Some(kind) = kind {
         let name = export_file_name(&app, "guests", language, &guests.showtime).await;
         return export_response(&app, move || guests.table(language), kind, &name).await;
     }
-    app.file_pool.run(move || guest_list_response(&guests)).await?
+    app.ctx.file_pool.run(move || guest_list_response(&guests)).await?
 }
 
 fn guest_list_response(guests: &ShowtimeGuestList) -> Result<Response, Problem> {
@@ -217,7 +217,7 @@ pub(super) fn parse_format(query: &Query) -> Result<Option<ExportFormat>, Proble
 /// The name of a file about a showtime, such as `sales-hamlet-2026-12-24-1930`.
 async fn export_file_name(app: &AppState, export: &str, language: Language, showtime: &Showtime) -> String {
     let (what, info) = (export_text(export, "file", language), &showtime.info);
-    let named = app.cached_event(info.event).await.ok().and_then(|cached| {
+    let named = app.ctx.cached_event(info.event).await.ok().and_then(|cached| {
         let at = time_zones::local(showtime.starts_at(), &time_zones::named(cached.zone(info.venue)))?;
         let title: String = cached.event.details.title.chars().take(TITLE_LEN_MAX).collect();
         Some(format!("{title} {} {:02}{:02}", at.date(), at.hour(), at.minute()))
@@ -239,8 +239,8 @@ pub(super) async fn export_response(
     kind: ExportFormat,
     name: &str,
 ) -> Result<Response, Problem> {
-    let now = app.clock.now();
-    let bytes = app.file_pool.run(move || table().write(kind, now)).await??;
+    let now = app.ctx.clock.now();
+    let bytes = app.ctx.file_pool.run(move || table().write(kind, now)).await??;
     let name = format!("attachment; filename=\"{name}.{}\"", kind.as_str());
     let headers = [
         (header::CONTENT_TYPE, HeaderValue::from_static(kind.content_type())),

@@ -27,11 +27,11 @@ pub(super) async fn show(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let since: Option<Since> = query.parsed("since")?;
-    let showtime = app.cache.seats(id).await?;
+    let showtime = app.ctx.cache.seats(id).await?;
     caller.record_presence(&app, id);
     showtime.wait_for_feed(since).await;
     let media = negotiate_media(&headers, Media::CompactSeats);
     let rendered = showtime.render_seats(media, since);
     let rendered = rendered.ok_or_else(|| Problem::new(Code::Unavailable, "the seats are not loaded yet"))?;
-    rendered.body.respond(&headers, &app.blocking_pool, media, "no-cache").await
+    rendered.body.respond(&headers, &app.ctx.blocking_pool, media, "no-cache").await
 }

@@ -1,8 +1,7 @@
 //! API handlers for registration, sign-in and token refresh.
 
 use super::accounts::user_body;
-use crate::services::AppState;
-use crate::services::identity::IssuedSession;
+use crate::services::{AppState, IssuedSession};
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::account_cookies::sign_in_context;
@@ -26,12 +25,12 @@ pub(super) const ACCESS_TOKEN_TTL_SECS: u64 = 15 * 60;
 /// If an organisation id is given, switches the caller to their membership in it.
 async fn select_organisation(app: &AppState, caller: Caller, organisation: Option<&str>) -> Result<Caller, ServiceError> {
     let Some(organisation) = organisation else { return Ok(caller) };
-    Ok(app.begin_staff_session(caller, organisation.parse().map_err(|_| ServiceError::WrongOrganisation)?).await?.0)
+    Ok(app.organisations.begin_staff_session(caller, organisation.parse().map_err(|_| ServiceError::WrongOrganisation)?).await?.0)
 }
 
 async fn signed_in_response(app: &AppState, status: StatusCode, entered: IssuedSession, caller: Caller) -> HandlerResult {
     let (user, access_token) =
-        (user_body(entered.user, &entered.account), app.tokens.issue_for_caller(caller, ACCESS_TOKEN_TTL_SECS, None).await?);
+        (user_body(entered.user, &entered.account), app.ctx.tokens.issue_for_caller(caller, ACCESS_TOKEN_TTL_SECS, None).await?);
     json(status, &SignedInBody { user, access_token, refresh_token: entered.refresh_token, expires_in: ACCESS_TOKEN_TTL_SECS })
 }
 
@@ -43,7 +42,7 @@ pub(super) async fn register(
     Body(input): Body<RegisterInput>,
 ) -> HandlerResult {
     let entered =
-        app.register_account(&input.email, &input.password, &input.name, &sign_in_context(&app, &headers, key, false).await?).await?;
+        app.sessions.register_account(&input.email, &input.password, &input.name, &sign_in_context(&app, &headers, key, false).await?).await?;
     let caller = entered.caller();
     signed_in_response(&app, StatusCode::CREATED, entered, caller).await
 }
@@ -56,12 +55,12 @@ pub(super) async fn login(
     Body(input): Body<LoginInput>,
 ) -> HandlerResult {
     let arrival = sign_in_context(&app, &headers, key, false).await?;
-    let entered = app.log_in_by_password(&input.email, &input.password, input.code.as_deref(), &arrival).await?;
+    let entered = app.sessions.log_in_by_password(&input.email, &input.password, input.code.as_deref(), &arrival).await?;
     match select_organisation(&app, entered.caller(), input.organisation_id.as_deref()).await {
         Ok(caller) => signed_in_response(&app, StatusCode::OK, entered, caller).await,
         Err(error) => {
             // The client never received this session's tokens.
-            let _ = app.end_session(entered.caller(), None).await;
+            let _ = app.sessions.end_session(entered.caller(), None).await;
             Err(error.into())
         }
     }
@@ -75,7 +74,7 @@ pub(super) async fn login_by_link(
     Body(input): Body<LinkInput>,
 ) -> HandlerResult {
     let entered =
-        app.log_in_by_magic_link(&input.token, input.code.as_deref(), &sign_in_context(&app, &headers, key, false).await?).await?;
+        app.sessions.log_in_by_magic_link(&input.token, input.code.as_deref(), &sign_in_context(&app, &headers, key, false).await?).await?;
     let caller = entered.caller();
     signed_in_response(&app, StatusCode::OK, entered, caller).await
 }
@@ -88,14 +87,14 @@ pub(super) async fn refresh(
 ) -> HandlerResult {
     // Check the membership first, so that a rejection does not consume the refresh token.
     let caller =
-        select_organisation(&app, app.peek_refresh_token(&input.refresh_token).await?, input.organisation_id.as_deref()).await?;
-    signed_in_response(&app, StatusCode::OK, app.rotate_refresh_token(&input.refresh_token, &key).await?, caller).await
+        select_organisation(&app, app.sessions.peek_refresh_token(&input.refresh_token).await?, input.organisation_id.as_deref()).await?;
+    signed_in_response(&app, StatusCode::OK, app.sessions.rotate_refresh_token(&input.refresh_token, &key).await?, caller).await
 }
 
 /// `POST /auth/logout`
 pub(super) async fn logout(State(app): State<Arc<AppState>>, Body(input): Body<LogoutInput>) -> HandlerResult {
-    match app.peek_refresh_token(&input.refresh_token).await {
-        Ok(caller) => app.end_session(caller, None).await?,
+    match app.sessions.peek_refresh_token(&input.refresh_token).await {
+        Ok(caller) => app.sessions.end_session(caller, None).await?,
         Err(error) if error.is_server_error() => return Err(error.into()),
         Err(_) => {}
     }
@@ -104,7 +103,7 @@ pub(super) async fn logout(State(app): State<Arc<AppState>>, Body(input): Body<L
 
 /// `POST /auth/mail`
 pub(super) async fn request_link(State(app): State<Arc<AppState>>, Body(input): Body<MailInput>) -> HandlerResult {
-    app.request_email_link(
+    app.sessions.request_email_link(
         &input.email,
         if matches!(input.purpose, MailPurpose::Reset) { Purpose::Reset } else { Purpose::SignIn },
     )
@@ -119,12 +118,12 @@ pub(super) async fn confirm(
     Body(input): Body<ConfirmInput>,
 ) -> HandlerResult {
     let caller = sign_in_context(&app, &headers, IdempotencyKey::new(None), false).await?.previous_caller;
-    app.confirm_email(&input.token, caller, input.password.as_deref()).await?;
+    app.accounts.confirm_email(&input.token, caller, input.password.as_deref()).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
 /// `POST /auth/reset`
 pub(super) async fn reset(State(app): State<Arc<AppState>>, Body(input): Body<ResetInput>) -> HandlerResult {
-    app.reset_password(&input.token, &input.password).await?;
+    app.accounts.reset_password(&input.token, &input.password).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }

@@ -20,7 +20,7 @@ pub(super) async fn show(
     Id(id): Id<OrderId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    link_response(&app, app.get_ticket_link_code(caller, id).await?)
+    link_response(&app, app.checkout.get_ticket_link_code(caller, id).await?)
 }
 
 /// `POST /orders/{id}/short-link`
@@ -31,10 +31,10 @@ pub(super) async fn renew(
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let written = app.renew_ticket_link(caller, id, &key).await?;
+    let written = app.checkout.renew_ticket_link(caller, id, &key).await?;
     Ok(replayed(link_response(&app, written.value)?, written.replayed))
 }
 
 fn link_response(app: &AppState, code: String) -> Result<Response, Problem> {
-    json(StatusCode::OK, &ShortLinkBody { url: app.site().url(&short_link(&code)), code })
+    json(StatusCode::OK, &ShortLinkBody { url: app.ctx.site().url(&short_link(&code)), code })
 }

@@ -30,7 +30,7 @@ pub(super) async fn create(
     key: IdempotencyKey,
     request: Request,
 ) -> Result<Response, Problem> {
-    let body = read_body(request, &app, app.config.body_len_max).await?;
+    let body = read_body(request, &app, app.ctx.config.body_len_max).await?;
     if drafts::is_draft(&body) {
         return drafts::create(&app, caller, key, read_json(&body)?).await;
     }
@@ -45,7 +45,7 @@ pub(super) async fn create(
         crowd: ExpectedDemand { expected_buyers: input.expected_buyers, own_group: input.own_group },
     };
 
-    let written = app.put_on_sale(caller, &key, new).await?;
+    let written = app.sales.put_on_sale(caller, &key, new).await?;
 
     let body = MadeShowtime::new(written.value.showtime, None);
     Ok(replayed(json(StatusCode::CREATED, &body)?, written.replayed))
@@ -59,7 +59,7 @@ pub(super) async fn show(
 ) -> Result<Response, Problem> {
     match (showtime_response(&app, id).await, asked_by) {
         (Err(problem), Some(caller)) if problem.code().is_absence() => {
-            drafts::draft_response(&app, &app.get_own_draft(caller, id).await?).await
+            drafts::draft_response(&app, &app.sales.get_own_draft(caller, id).await?).await
         }
         (answer, _) => answer,
     }
@@ -67,7 +67,7 @@ pub(super) async fn show(
 
 /// Responds with a published showtime.
 pub(super) async fn showtime_response(app: &AppState, id: ShowtimeId) -> Result<Response, Problem> {
-    let showtime = app.cache.showtime(id).await?;
+    let showtime = app.ctx.cache.showtime(id).await?;
     let status = showtime.status().await?;
     let (info, billing, terms) = (&showtime.info, showtime.schedule(), showtime.terms());
     let body = ShowtimeBody {
@@ -78,7 +78,7 @@ pub(super) async fn showtime_response(app: &AppState, id: ShowtimeId) -> Result<
         seat_map_version: info.seat_map_version,
         starts_at: Time(billing.starts_at),
         prices: price_list(&showtime.layout.map, &terms.prices),
-        sale: sale_body(&app.get_sale_settings(&showtime, &status).await?),
+        sale: sale_body(&app.sales.get_sale_settings(&showtime, &status).await?),
         state: status.view.state.as_str(),
         seats: showtime.layout.index.seat_count(),
         group: showtime.group().0,
@@ -104,10 +104,10 @@ pub(super) async fn update_sale(
 ) -> Result<Response, Problem> {
     let change = SaleChange::from(input);
     change.check()?;
-    if app.get_own_showtime(caller, id).await.is_err_and(|error| error.is_not_found()) {
-        return drafts::update_sale(&app, caller, key, &headers, app.get_own_draft(caller, id).await?, change).await;
+    if app.ctx.get_own_showtime(caller, id).await.is_err_and(|error| error.is_not_found()) {
+        return drafts::update_sale(&app, caller, key, &headers, app.sales.get_own_draft(caller, id).await?, change).await;
     }
-    let written = app.update_sale_settings(caller, id, &key, change).await?;
+    let written = app.sales.update_sale_settings(caller, id, &key, change).await?;
     Ok(replayed(json(StatusCode::OK, &sale_body(&written.value))?, written.replayed))
 }
 
@@ -126,12 +126,12 @@ pub(super) async fn publish(
 ) -> Result<Response, Problem> {
     let named = drafts::parse_overlaps(input.alongside.as_deref(), &input.replaces)?;
     // A published showtime has no draft version to compare.
-    let draft = app.get_own_draft(caller, id).await.ok();
+    let draft = app.sales.get_own_draft(caller, id).await.ok();
     let seen = draft.as_ref().map(|draft| expected_version(&headers, draft.version)).transpose()?;
     // If the opening time was already past when the draft was saved, the organiser intends to open immediately.
     let is_meant = |draft: &Draft| draft.outline.sale.opens_at.is_some_and(|at| at <= draft.changed_at);
     let answers = PublishOptions { opens_now: input.open_now || draft.as_ref().is_some_and(is_meant), overlaps: named };
-    let written = app.publish_draft(caller, &key, id, seen.flatten(), &answers).await?;
+    let written = app.sales.publish_draft(caller, &key, id, seen.flatten(), &answers).await?;
     Ok(replayed(showtime_response(&app, written.value).await?, written.replayed))
 }
 
@@ -141,7 +141,7 @@ pub(super) async fn get_dedicated_group(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    group_response(app.get_dedicated_group(caller, id).await?)
+    group_response(app.sales.get_dedicated_group(caller, id).await?)
 }
 
 /// `POST /showtimes/{id}/group`
@@ -152,7 +152,7 @@ pub(super) async fn set_dedicated_group(
     key: IdempotencyKey,
     Body(OwnGroupInput { own }): Body<OwnGroupInput>,
 ) -> Result<Response, Problem> {
-    group_response(app.set_dedicated_group(caller, id, &key, own).await?)
+    group_response(app.sales.set_dedicated_group(caller, id, &key, own).await?)
 }
 
 fn group_response(DedicatedGroupStatus { showtime, until, others, .. }: DedicatedGroupStatus) -> Result<Response, Problem> {

@@ -1,8 +1,7 @@
 //! API handlers for team members, API keys, the audit log and data retention, and for operators managing organisations.
 
 use super::sessions::ACCESS_TOKEN_TTL_SECS;
-use crate::services::AppState;
-use crate::services::identity::{OrganisationRow, KeyId, ApiKeyParams};
+use crate::services::{ApiKeyParams, AppState, KeyId, OrganisationRow};
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::responses::json;
@@ -26,13 +25,13 @@ use vestibule_engine::{
 type HandlerResult = Result<Response, Problem>;
 
 async fn change(app: &AppState, caller: Caller, change: TeamChange) -> HandlerResult {
-    app.change_team(caller, change).await?;
+    app.organisations.change_team(caller, change).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
 /// `GET /members`
 pub(super) async fn members(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
-    let team = app.get_team(caller).await?;
+    let team = app.organisations.get_team(caller).await?;
     let member = |(user, Member { name, email, rank, since, .. }): (UserId, Member)| MemberBody {
         member_id: user.to_string(),
         name,
@@ -75,14 +74,14 @@ pub(super) async fn invite_to(
     Body(InvitationInput { email, role }): Body<InvitationInput>,
 ) -> HandlerResult {
     let rank = MemberRole::from(role);
-    let invitation_id = format!("{:016x}", app.invite_member(caller, organisation, (&email, rank), language, &key).await?);
+    let invitation_id = format!("{:016x}", app.organisations.invite_member(caller, organisation, (&email, rank), language, &key).await?);
     json(
         StatusCode::CREATED,
         &InvitationBody {
             invitation_id,
             email,
             role: rank.as_str(),
-            expires_at: Time(app.clock.now() + INVITATION_TTL),
+            expires_at: Time(app.ctx.clock.now() + INVITATION_TTL),
         },
     )
 }
@@ -142,13 +141,13 @@ pub(super) async fn add_key(
     let (showtimes, ApiKeyInput { name, scopes, expires_at, redirect_uris, .. }) =
         (showtimes.collect::<Result<_, _>>()?, input);
     let (id, text) =
-        app.create_api_key(caller, ApiKeyParams { name, scopes, showtimes, redirect_uris, ends_at: expires_at.0 }, &key).await?;
-    json(StatusCode::CREATED, &ApiKeyBody { key: Some(text), ..key_body(app.get_api_key(caller, &id.to_string()).await?) })
+        app.organisations.create_api_key(caller, ApiKeyParams { name, scopes, showtimes, redirect_uris, ends_at: expires_at.0 }, &key).await?;
+    json(StatusCode::CREATED, &ApiKeyBody { key: Some(text), ..key_body(app.organisations.get_api_key(caller, &id.to_string()).await?) })
 }
 
 /// `GET /api-keys`
 pub(super) async fn keys(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
-    let (organisation, keys) = (caller.organiser()?.organisation()?, app.get_team(caller).await?.keys);
+    let (organisation, keys) = (caller.organiser()?.organisation()?, app.organisations.get_team(caller).await?.keys);
     json(
         StatusCode::OK,
         &ApiKeyList { items: keys.into_iter().map(|(id, key)| key_body((KeyId(organisation, id), key))).collect() },
@@ -157,7 +156,7 @@ pub(super) async fn keys(State(app): State<Arc<AppState>>, caller: Caller) -> Ha
 
 /// `GET /api-keys/{id}`
 pub(super) async fn show_key(State(app): State<Arc<AppState>>, Path(name): Path<String>, caller: Caller) -> HandlerResult {
-    json(StatusCode::OK, &key_body(app.get_api_key(caller, &name).await?))
+    json(StatusCode::OK, &key_body(app.organisations.get_api_key(caller, &name).await?))
 }
 
 /// `DELETE /api-keys/{id}`
@@ -167,14 +166,14 @@ pub(super) async fn remove_key(
     caller: Caller,
     _: NoBody,
 ) -> HandlerResult {
-    Ok(app.revoke_api_key(caller, &name).await.map(|()| StatusCode::NO_CONTENT.into_response())?)
+    Ok(app.organisations.revoke_api_key(caller, &name).await.map(|()| StatusCode::NO_CONTENT.into_response())?)
 }
 
 /// `POST /buyers`
 pub(super) async fn create_buyer_token(State(app): State<Arc<AppState>>, caller: Caller, Body(input): Body<VouchInput>) -> HandlerResult {
     let showtime = input.showtime_id.map(|id| id.parse().map_err(|_| no_such_showtime())).transpose()?;
-    let (buyer, url) = app.create_shop_handover(caller, &input.subject, showtime).await?;
-    let access_token = app.tokens.issue_for_caller(buyer, ACCESS_TOKEN_TTL_SECS, None).await?;
+    let (buyer, url) = app.organisations.create_shop_handover(caller, &input.subject, showtime).await?;
+    let access_token = app.ctx.tokens.issue_for_caller(buyer, ACCESS_TOKEN_TTL_SECS, None).await?;
     json(
         StatusCode::CREATED,
         &VouchedBody { user_id: buyer.user.to_string(), access_token, expires_in: ACCESS_TOKEN_TTL_SECS, url },
@@ -187,7 +186,7 @@ pub(super) async fn list_audit_log(State(app): State<Arc<AppState>>, caller: Cal
     if !(1..=200).contains(&limit) {
         return Err(Problem::malformed("limit is not between 1 and 200").with("field", "limit"));
     }
-    let entries = app.list_audit_entries(organisation, query.parsed("cursor")?, query.text("subject").map(str::to_owned), limit).await?;
+    let entries = app.organisations.list_audit_entries(organisation, query.parsed("cursor")?, query.text("subject").map(str::to_owned), limit).await?;
     let next_cursor = entries.last().filter(|_| entries.len() == limit as usize).map(|(number, _)| number.to_string());
     let body = |(_, AuditEntry { at, by, action, subjects, detail, is_done, .. })| {
         let (actor_type, actor_id, actor_name) = match by {
@@ -202,7 +201,7 @@ pub(super) async fn list_audit_log(State(app): State<Arc<AppState>>, caller: Cal
 
 /// `GET /retention`
 pub(super) async fn retention(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
-    json(StatusCode::OK, &RetentionBody { months: app.get_team(caller).await?.retention_months })
+    json(StatusCode::OK, &RetentionBody { months: app.organisations.get_team(caller).await?.retention_months })
 }
 
 /// `POST /retention`
@@ -211,13 +210,13 @@ pub(super) async fn set_retention(
     caller: Caller,
     Body(RetentionInput { months }): Body<RetentionInput>,
 ) -> HandlerResult {
-    app.change_team(caller, TeamChange::SetRetention(months)).await?;
+    app.organisations.change_team(caller, TeamChange::SetRetention(months)).await?;
     json(StatusCode::OK, &RetentionBody { months })
 }
 
 /// `POST /erasures`
 pub(super) async fn erase(State(app): State<Arc<AppState>>, caller: Caller, Body(input): Body<AddressInput>) -> HandlerResult {
-    let (orders, complete) = app.erase_person(caller, &input.email).await?;
+    let (orders, complete) = app.accounts.erase_person(caller, &input.email).await?;
     json(StatusCode::OK, &ErasedBody { orders, complete })
 }
 
@@ -227,7 +226,7 @@ fn organisation_body(OrganisationRow { id, name, members, is_closed }: Organisat
 
 /// `GET /admin/organisations`
 pub(super) async fn list_organisations(State(app): State<Arc<AppState>>) -> HandlerResult {
-    json(StatusCode::OK, &OrganisationList { items: app.list_organisations().await?.into_iter().map(organisation_body).collect() })
+    json(StatusCode::OK, &OrganisationList { items: app.organisations.list_organisations().await?.into_iter().map(organisation_body).collect() })
 }
 
 /// `POST /admin/organisations`
@@ -237,7 +236,7 @@ pub(super) async fn add_organisation(
     key: IdempotencyKey,
     Body(input): Body<OrganisationInput>,
 ) -> HandlerResult {
-    json(StatusCode::CREATED, &organisation_body(app.get_organisation(app.create_organisation(caller, &input.name, &key).await?).await?))
+    json(StatusCode::CREATED, &organisation_body(app.organisations.get_organisation(app.organisations.create_organisation(caller, &input.name, &key).await?).await?))
 }
 
 /// `PATCH /admin/organisations/{id}`
@@ -247,17 +246,17 @@ pub(super) async fn change_organisation(
     caller: Caller,
     Body(input): Body<OrganisationPatch>,
 ) -> HandlerResult {
-    app.get_organisation(organisation).await?;
+    app.organisations.get_organisation(organisation).await?;
     if let Some(name) = &input.name {
-        app.rename_organisation(caller, organisation, name).await?;
+        app.organisations.rename_organisation(caller, organisation, name).await?;
     }
     if let Some(is_closed) = input.closed {
-        app.set_organisation_closed(organisation, is_closed).await?;
+        app.organisations.set_organisation_closed(organisation, is_closed).await?;
     }
-    json(StatusCode::OK, &organisation_body(app.get_organisation(organisation).await?))
+    json(StatusCode::OK, &organisation_body(app.organisations.get_organisation(organisation).await?))
 }
 
 /// `POST /admin/sign-outs`
 pub(super) async fn sign_account_out(State(app): State<Arc<AppState>>, Body(input): Body<AddressInput>) -> HandlerResult {
-    Ok(app.end_sessions_by_email(&input.email).await.map(|()| StatusCode::NO_CONTENT.into_response())?)
+    Ok(app.sessions.end_sessions_by_email(&input.email).await.map(|()| StatusCode::NO_CONTENT.into_response())?)
 }

@@ -41,9 +41,9 @@ pub(super) async fn create(
     request: Request,
 ) -> Result<Response, Problem> {
     caller.organiser()?.organisation()?;
-    let body = read_body(request, &app, app.config.plan_len_max).await?;
+    let body = read_body(request, &app, app.ctx.config.plan_len_max).await?;
     let (new, read) = app
-        .file_pool
+        .ctx.file_pool
         .run(move || {
             let input: VenueInput = read_json(decode_body_text(&body)?.as_bytes())?;
             let VenueInput { name, city, country, plan, areas, time_zone } = input;
@@ -54,7 +54,7 @@ pub(super) async fn create(
         })
         .await??;
     let (map, zone) = (Arc::new(read.map), new.time_zone.clone());
-    let written = app.create_venue(caller, &key, new, Arc::clone(&map)).await?;
+    let written = app.catalogue.create_venue(caller, &key, new, Arc::clone(&map)).await?;
     let (venue, version) = written.value;
     let body = MadeVenue {
         venue_id: venue.to_string(),
@@ -71,7 +71,7 @@ pub(super) async fn create(
 /// `GET /venues`: the venues of the caller's organisation.
 pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> Result<Response, Problem> {
     let read = |text: &str| text.parse::<VenueId>().ok();
-    let (venues, next) = paginate(app.list_own_venues(caller).await?, &query, read, |venue| venue.venue)?;
+    let (venues, next) = paginate(app.catalogue.list_own_venues(caller).await?, &query, read, |venue| venue.venue)?;
     let items = venues.iter().map(|venue| VenueBody {
         venue_id: venue.venue.to_string(),
         name: &venue.name,
@@ -88,7 +88,7 @@ pub(super) async fn seat_map(
     Id(id): Id<VenueId>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let layout = app.cache.layout(id).await?;
+    let layout = app.ctx.cache.layout(id).await?;
     let media = negotiate_media(&headers, Media::CompactSeatMap);
-    layout.body(media).respond(&headers, &app.blocking_pool, media, "public, max-age=60").await
+    layout.body(media).respond(&headers, &app.ctx.blocking_pool, media, "public, max-age=60").await
 }

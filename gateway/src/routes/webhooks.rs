@@ -1,7 +1,6 @@
 //! API handlers for an organisation's webhook endpoints, and for the operators' dead-letter queue.
 
-use crate::services::AppState;
-use crate::services::{EndpointChange, DeadLetterLaneId, WebhookLogEntry};
+use crate::services::{AppState, DeadLetterLaneId, EndpointChange, WebhookLogEntry};
 use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::responses::{json, replayed};
@@ -33,7 +32,7 @@ fn body(app: &AppState, endpoint: &Endpoint) -> EndpointBody {
         disabled_because: endpoint.off.map(DisabledReason::name),
         created_at: Time(endpoint.created_at),
         secret: None,
-        former_secret_until: endpoint.former_until(app.clock.now()).map(Time),
+        former_secret_until: endpoint.former_until(app.ctx.clock.now()).map(Time),
     }
 }
 
@@ -53,19 +52,19 @@ pub(super) async fn add(
     key: IdempotencyKey,
     Body(input): Body<EndpointInput>,
 ) -> HandlerResult {
-    let written = app.create_webhook_endpoint(caller, &key, &input.url, input.events).await?;
+    let written = app.notifications.create_webhook_endpoint(caller, &key, &input.url, input.events).await?;
     Ok(replayed(json(StatusCode::CREATED, &with_secret(&app, &written.value))?, written.replayed))
 }
 
 /// `GET /webhook-endpoints`
 pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
-    let items = app.get_notification_settings(caller).await?.endpoints.iter().map(|endpoint| body(&app, endpoint)).collect();
+    let items = app.notifications.get_notification_settings(caller).await?.endpoints.iter().map(|endpoint| body(&app, endpoint)).collect();
     json(StatusCode::OK, &EndpointList { items })
 }
 
 /// `GET /webhook-endpoints/{id}`
 pub(super) async fn show(State(app): State<Arc<AppState>>, Path(name): Path<String>, caller: Caller) -> HandlerResult {
-    json(StatusCode::OK, &body(&app, &app.get_webhook_endpoint(caller, &name).await?))
+    json(StatusCode::OK, &body(&app, &app.notifications.get_webhook_endpoint(caller, &name).await?))
 }
 
 /// `PATCH /webhook-endpoints/{id}`
@@ -75,7 +74,7 @@ pub(super) async fn change(
     caller: Caller,
     Body(EndpointPatch { url, events, enabled }): Body<EndpointPatch>,
 ) -> HandlerResult {
-    let endpoint = app.update_webhook_endpoint(caller, &name, EndpointChange { url, events, is_on: enabled }).await?;
+    let endpoint = app.notifications.update_webhook_endpoint(caller, &name, EndpointChange { url, events, is_on: enabled }).await?;
     json(StatusCode::OK, &body(&app, &endpoint))
 }
 
@@ -86,7 +85,7 @@ pub(super) async fn remove(
     caller: Caller,
     _: NoBody,
 ) -> HandlerResult {
-    app.delete_webhook_endpoint(caller, &name).await?;
+    app.notifications.delete_webhook_endpoint(caller, &name).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
@@ -98,7 +97,7 @@ pub(super) async fn rotate_secret(
     key: IdempotencyKey,
     OptionalBody(input): OptionalBody<SecretInput>,
 ) -> HandlerResult {
-    let written = app.rotate_webhook_secret(caller, &name, &key, input.end_former).await?;
+    let written = app.notifications.rotate_webhook_secret(caller, &name, &key, input.end_former).await?;
     Ok(replayed(json(StatusCode::OK, &with_secret(&app, &written.value))?, written.replayed))
 }
 
@@ -110,14 +109,14 @@ pub(super) async fn test(
     key: IdempotencyKey,
     _: NoBody,
 ) -> HandlerResult {
-    let written = app.send_test_webhook(caller, &name, &key).await?;
+    let written = app.notifications.send_test_webhook(caller, &name, &key).await?;
     let response = written.value.map(|logged| json(StatusCode::OK, &delivery_body(logged))).transpose()?;
     Ok(replayed(response.unwrap_or_else(|| StatusCode::ACCEPTED.into_response()), written.replayed))
 }
 
 /// `GET /webhook-endpoints/{id}/deliveries`
 pub(super) async fn deliveries(State(app): State<Arc<AppState>>, Path(name): Path<String>, caller: Caller) -> HandlerResult {
-    let (log, lanes) = app.list_webhook_deliveries(&app.get_webhook_endpoint(caller, &name).await?).await?;
+    let (log, lanes) = app.notifications.list_webhook_deliveries(&app.notifications.get_webhook_endpoint(caller, &name).await?).await?;
     let waiting = lanes.iter().map(|lane| lane.len).sum();
     json(StatusCode::OK, &DeliveryList { items: log.into_iter().map(delivery_body).collect(), waiting })
 }
@@ -130,13 +129,13 @@ pub(super) async fn replay(
     key: IdempotencyKey,
     _: NoBody,
 ) -> HandlerResult {
-    let written = app.redeliver_webhook(caller, &name, &delivery, &key).await?;
+    let written = app.notifications.redeliver_webhook(caller, &name, &delivery, &key).await?;
     Ok(replayed(StatusCode::ACCEPTED.into_response(), written.replayed))
 }
 
 /// `GET /admin/sinks`
 pub(super) async fn sinks(State(app): State<Arc<AppState>>) -> HandlerResult {
-    json(StatusCode::OK, &dead_letters_body(app.list_dead_letters().await?))
+    json(StatusCode::OK, &dead_letters_body(app.notifications.list_dead_letters().await?))
 }
 
 /// `POST /admin/sinks/{sink}/dead-letters`
@@ -151,11 +150,11 @@ pub(super) async fn resolve_dead_letters(
         DeadLetterActionName::Drop => DeadLetterAction::Drop,
         DeadLetterActionName::Skip => DeadLetterAction::Skip(lane.ok_or_else(|| out_of_bounds("laneId", "required when action is skip"))?.first),
     };
-    json(StatusCode::OK, &DeadLetterActionBody { count: app.retry_or_drop_dead_letters(&sink, lane, action).await? })
+    json(StatusCode::OK, &DeadLetterActionBody { count: app.notifications.retry_or_drop_dead_letters(&sink, lane, action).await? })
 }
 
 /// `DELETE /admin/sinks/{sink}`
 pub(super) async fn remove_sink(State(app): State<Arc<AppState>>, Path(sink): Path<String>, _: NoBody) -> HandlerResult {
-    app.remove_sink(&sink).await?;
+    app.notifications.remove_sink(&sink).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }

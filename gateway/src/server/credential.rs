@@ -15,7 +15,7 @@ pub(super) enum Credential {
 /// Returns the bearer token or, without an `OAuthAuthorizationRequest` header, the cookie called `name`.
 pub(super) fn extract_credential(app: &AppState, headers: &HeaderMap, name: &str) -> Option<Credential> {
     let Some(value) = headers.get(header::AUTHORIZATION) else {
-        return cookie(headers, name, &app.site()).map(Credential::Token);
+        return cookie(headers, name, &app.ctx.site()).map(Credential::Token);
     };
     let (_, token) =
         value.to_str().ok()?.split_once(' ').filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer"))?;

@@ -51,10 +51,10 @@ impl Edge {
         Self {
             limits: OnceLock::new(),
             subjects: SubjectLimits::default(),
-            slots: Slots::new(app.config.requests_max),
-            reserve: ReservedSlots::new(app.config.requests_max),
+            slots: Slots::new(app.ctx.config.requests_max),
+            reserve: ReservedSlots::new(app.ctx.config.requests_max),
             cors: OnceLock::new(),
-            ids: RequestIds::new(app.ids.draw()),
+            ids: RequestIds::new(app.ctx.ids.draw()),
             fast_path_metrics: OnceLock::new(),
             app,
         }
@@ -116,7 +116,7 @@ pub(super) async fn edge_middleware(State(edge): State<Arc<Edge>>, request: Requ
         cors.add_headers(response.headers_mut());
     }
     let (status, took) = (response.status(), started.elapsed());
-    app.metrics.record_response(method.as_str(), &route, status.as_u16(), took);
+    app.ctx.metrics.record_response(method.as_str(), &route, status.as_u16(), took);
     let _entered = span.enter();
     if status.is_server_error() {
         tracing::info!(status = status.as_u16(), micros = took.as_micros() as u64, "answered");
@@ -130,7 +130,7 @@ async fn handle(Edge { app, limits, subjects, slots, reserve, .. }: &Edge, reque
     if is_head_too_large(&request) {
         return head_too_large().into_response();
     }
-    let _counted = app.metrics.in_flight();
+    let _counted = app.ctx.metrics.in_flight();
     let mut slot = slots.take(request.uri().path());
     if let Err(full) = slot {
         // Boxed, so that this future does not enlarge the future of every request.
@@ -140,7 +140,7 @@ async fn handle(Edge { app, limits, subjects, slots, reserve, .. }: &Edge, reque
     let _slot = match slot {
         Ok(slot) => slot,
         Err(full) => {
-            app.metrics.shed(full);
+            app.ctx.metrics.shed(full);
             let detail = match full {
                 ShedReason::Gateway => "too many requests are in flight",
                 ShedReason::Share => "too many requests for this showtime are in flight; other showtimes are unaffected",
@@ -149,7 +149,7 @@ async fn handle(Edge { app, limits, subjects, slots, reserve, .. }: &Edge, reque
         }
     };
     let answer = AssertUnwindSafe(apply_rate_limits(app, limits.get(), subjects, request, next)).catch_unwind();
-    match tokio::time::timeout(app.config.request_timeout, answer).await {
+    match tokio::time::timeout(app.ctx.config.request_timeout, answer).await {
         Ok(Ok(response)) => ensure_problem(response),
         Ok(Err(panic)) => {
             let what = panic.downcast_ref::<&str>().copied().map(str::to_owned);

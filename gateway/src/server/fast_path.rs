@@ -32,7 +32,7 @@ impl Edge {
         if let Some(sharing) = self.cors.get().and_then(|cors| cors.evaluate(request)) {
             sharing.add_headers(response.headers_mut());
         }
-        self.fast_path_metrics.get_or_init(|| self.app.metrics.for_route("GET", ROUTE, 200)).record(took);
+        self.fast_path_metrics.get_or_init(|| self.app.ctx.metrics.for_route("GET", ROUTE, 200)).record(took);
         Some(response)
     }
 }

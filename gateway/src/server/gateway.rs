@@ -87,7 +87,7 @@ impl Gateway {
     ) -> Self {
         let app = Arc::new(AppState::new(config, cluster, clock, ids));
         if payments.takes_money() {
-            app.set_payment_accounts(Accounts::only(DIRECT_ACCOUNT, Arc::new(Direct(payments))));
+            app.payments.set_payment_accounts(Accounts::only(DIRECT_ACCOUNT, Arc::new(Direct(payments))));
         }
         let edge = Arc::new(Edge::new(Arc::clone(&app)));
         Self { app, edge, drand: Arc::default() }
@@ -97,17 +97,17 @@ impl Gateway {
     /// Fails if [`GatewayConfig::request_timeout`] is too short for provider calls.
     pub fn with_accounts(self, accounts: Accounts) -> Result<Self, GatewayError> {
         self.app
-            .config
+            .ctx.config
             .check()
             .map_err(|detail| GatewayError { code: "invalid_request_timeout".to_owned(), detail })?;
-        self.app.set_payment_accounts(accounts);
+        self.app.payments.set_payment_accounts(accounts);
         Ok(self)
     }
 
     /// Like [`with_accounts`](Self::with_accounts), but adds the sandbox provider and its checkout page. The sandbox
     /// moves no money, and serves every organisation without a payment account.
     pub fn with_sandbox(self, mut accounts: Accounts) -> Result<Self, GatewayError> {
-        self.app.add_sandbox(&mut accounts);
+        self.app.payments.add_sandbox(&mut accounts);
         self.with_accounts(accounts)
     }
 
@@ -118,13 +118,13 @@ impl Gateway {
         if site.is_insecure() {
             tracing::warn!(url, "public URL is not HTTPS: session cookies can be intercepted");
         }
-        self.app.set_site(site);
+        self.app.ctx.set_site(site);
         Ok(self)
     }
 
     /// Uses the listening socket's URL when no public URL is configured. Browsers may then use any host name.
     pub fn listening_at(self, url: &str) -> Result<Self, GatewayError> {
-        self.app.set_site(Site::listening(url).map_err(invalid_public_url)?);
+        self.app.ctx.set_site(Site::listening(url).map_err(invalid_public_url)?);
         Ok(self)
     }
 
@@ -144,7 +144,7 @@ impl Gateway {
     pub fn with_address_limit<S: AsRef<str>>(self, per_minute: u32, proxies: &[S]) -> Result<Self, GatewayError> {
         let proxies = TrustedProxies::new(proxies)
             .map_err(|error| GatewayError { code: "invalid_proxy".to_owned(), detail: error.to_string() })?;
-        let salt = self.app.ids.draw() as u64;
+        let salt = self.app.ctx.ids.draw() as u64;
         self.edge.limits.get_or_init(|| AddressLimits::new(per_minute, proxies, salt));
         Ok(self)
     }
@@ -160,33 +160,33 @@ impl Gateway {
     /// nodes accept changes only from operators. Without `changes`, error responses name the CLI command to run
     /// instead.
     pub fn with_admin(self, reads: Admin, changes: Option<Admin>) -> Self {
-        self.app.set_admin_client(reads, changes);
+        self.app.operations.set_admin_client(reads, changes);
         self
     }
 
     /// Allows these non-public hosts as webhook targets. Relays need the same setting.
     pub fn with_webhook_hosts(self, hosts: vestibule_notifications::PrivateHostAllowlist) -> Self {
-        self.app.notification_state.own_hosts.get_or_init(|| hosts);
+        self.app.notifications.own_hosts.get_or_init(|| hosts);
         self
     }
 
     /// Serves this mailbox at `/mailbox` to any request addressed to a loopback host. This exposes every buyer's
     /// tickets, so use it only on a gateway that no other machine can reach.
     pub fn with_mailbox(self, mailbox: Arc<vestibule_notifications::Mailbox>) -> Self {
-        self.app.notification_state.mailbox.get_or_init(|| mailbox);
+        self.app.notifications.mailbox.get_or_init(|| mailbox);
         self
     }
 
     /// Exports the expiry times of `connector`'s certificates as a metric under `name`.
     pub fn with_certificates(self, name: &'static str, connector: Arc<dyn Connector>) -> Self {
-        self.app.metrics.certificates().add(name, connector);
+        self.app.ctx.metrics.certificates().add(name, connector);
         self
     }
 
     /// Spawns the task that fetches drand rounds for waiting queues, if [URLs](Self::with_drand) are set.
     pub(crate) fn spawn_drand_fetcher(&self) {
         if let Some(sources) = self.drand.lock().take() {
-            tokio::spawn(run_beacon_delivery(Arc::downgrade(&self.app), sources));
+            tokio::spawn(run_beacon_delivery(Arc::downgrade(&self.app.queue), sources));
         }
     }
 
@@ -199,7 +199,7 @@ impl Gateway {
     /// pays due refunds. [`serve`](crate::serve) runs this task; callers that serve the [`router`](Self::router)
     /// themselves must run it too.
     pub async fn reconcile_payments(&self) {
-        self.app.run_reconciler().await;
+        self.app.payments.run_reconciler().await;
     }
 
     /// An alias of [`reconcile_payments`](Self::reconcile_payments).
@@ -211,12 +211,12 @@ impl Gateway {
     /// Never returns. [`serve`](crate::serve) runs this task; it is optional for callers that serve the
     /// [`router`](Self::router) themselves. If no gateway reports, no buyer counts as idle.
     pub async fn report_presence(&self) {
-        self.app.run_presence_reporter().await;
+        self.app.queue.run_presence_reporter().await;
     }
 
     /// Starts to load the token keys, so that the first request need not wait for them. Retries until they are loaded.
     pub(crate) fn load_keys(&self) {
-        let tokens = Arc::downgrade(&self.app.tokens);
+        let tokens = Arc::downgrade(&self.app.ctx.tokens);
         tokio::spawn(async move {
             let mut pause = Duration::from_millis(50);
             while let Some(tokens) = tokens.upgrade() {
@@ -236,8 +236,8 @@ impl Gateway {
     /// Intended for operators (`demo`, `ctl token`): no credentials are checked. The configured timeouts apply.
     pub async fn organizer_token(&self, name: &str) -> Result<OrganizerToken, GatewayError> {
         let user = organiser_user_id(name);
-        let organisation = self.app.find_or_create_organisation(name, user).await?;
-        let (token, secs) = self.app.tokens.issue_access(user, Role::Organizer, Some(organisation)).await?;
+        let organisation = self.app.sessions.find_or_create_organisation(name, user).await?;
+        let (token, secs) = self.app.ctx.tokens.issue_access(user, Role::Organizer, Some(organisation)).await?;
         Ok(OrganizerToken { token, expires_in: Duration::from_secs(secs), organisation })
     }
 
@@ -247,9 +247,9 @@ impl Gateway {
     /// Intended for operators, like [`organizer_token`](Self::organizer_token).
     pub async fn sign_in_link(&self, name: &str, lives: Duration) -> Result<String, GatewayError> {
         let user = organiser_user_id(name);
-        let organisation = self.app.find_or_create_organisation(name, user).await?;
-        let path = self.app.create_sign_in_link(user, Role::Organizer, Some(organisation), lives).await?;
-        Ok(self.app.site().url(&path))
+        let organisation = self.app.sessions.find_or_create_organisation(name, user).await?;
+        let path = self.app.sessions.create_sign_in_link(user, Role::Organizer, Some(organisation), lives).await?;
+        Ok(self.app.ctx.site().url(&path))
     }
 
     /// Issues an operator access token, for `Authorization: Bearer`.
@@ -257,13 +257,13 @@ impl Gateway {
     /// Requires an operator certificate if the nodes use mTLS.
     pub async fn admin_token(&self) -> Result<String, GatewayError> {
         self.require_operator()?;
-        Ok(self.app.tokens.issue_for_operator(admin_user_id(), self.app.config.access_ttl.as_secs()).await?)
+        Ok(self.app.ctx.tokens.issue_for_operator(admin_user_id(), self.app.ctx.config.access_ttl.as_secs()).await?)
     }
 
     /// Like [`sign_in_link`](Self::sign_in_link), but signs an operator in to the cluster page.
     pub async fn admin_sign_in_link(&self, lives: Duration) -> Result<String, GatewayError> {
-        let path = self.app.create_sign_in_link(admin_user_id(), Role::Admin, None, lives).await?;
-        Ok(self.app.site().url(&path))
+        let path = self.app.sessions.create_sign_in_link(admin_user_id(), Role::Admin, None, lives).await?;
+        Ok(self.app.ctx.site().url(&path))
     }
 }
 

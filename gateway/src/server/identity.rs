@@ -1,7 +1,7 @@
 //! [`Gateway`] methods for sign-in settings, key rotation and data erasure.
 
 use super::gateway::{Gateway, GatewayError};
-use crate::services::identity::{format_tombstone, parse_tombstones};
+use crate::services::{format_tombstone, parse_tombstones};
 use crate::common::error::ServiceError;
 use std::time::Duration;
 use vestibule_engine::{Millis, ACCOUNT_SESSION_TTL};
@@ -25,13 +25,13 @@ impl Gateway {
     /// Sets the external identity providers, which must be the same on all gateways of a cluster. Only the first call
     /// takes effect.
     pub fn with_sign_in_providers(self, providers: Vec<Provider>) -> Self {
-        self.app.identity_state.providers.get_or_init(|| providers);
+        self.app.sessions.providers.get_or_init(|| providers);
         self
     }
 
     /// Sets the number of password hashing threads (default: one). Only the first call takes effect.
     pub fn with_password_threads(self, threads: usize) -> Self {
-        self.app.identity_state.passwords.get_or_init(|| Pool::new(threads.max(1)));
+        self.app.sessions.passwords.get_or_init(|| Pool::new(threads.max(1)));
         self
     }
 
@@ -43,20 +43,20 @@ impl Gateway {
             OldKeys::Retire => Some(Millis(0)),
             OldKeys::Drop => None,
         };
-        Ok(self.app.tokens.rotate_keys(overlap, Millis(0)).await.map(drop)?)
+        Ok(self.app.ctx.tokens.rotate_keys(overlap, Millis(0)).await.map(drop)?)
     }
 
     /// Creates the operator key if it is missing, and rotates the keys with an overlap if they are older than
     /// `age_max`. Returns whether they were rotated.
     pub async fn mind_keys(&self, age_max: Option<Duration>) -> Result<bool, GatewayError> {
-        self.app.tokens.operator_key().await?;
+        self.app.ctx.tokens.operator_key().await?;
         let Some(age_max) = age_max else { return Ok(false) };
-        Ok(self.app.tokens.rotate_keys(Some(ACCOUNT_SESSION_TTL), Millis::from_secs(age_max.as_secs().max(1))).await?)
+        Ok(self.app.ctx.tokens.rotate_keys(Some(ACCOUNT_SESSION_TTL), Millis::from_secs(age_max.as_secs().max(1))).await?)
     }
 
     /// Returns a tombstone for each erasure of the last 400 days. Tombstones name no person.
     pub async fn erasures(&self) -> Result<Vec<String>, GatewayError> {
-        Ok(self.app.list_erasures(false).await?.into_iter().map(|(at, erasure)| format_tombstone(at, erasure)).collect())
+        Ok(self.app.accounts.list_erasures(false).await?.into_iter().map(|(at, erasure)| format_tombstone(at, erasure)).collect())
     }
 
     /// Replays the erasures whose tombstones occur in `text`, for a cluster restored from a backup. Returns their
@@ -64,7 +64,7 @@ impl Gateway {
     pub async fn repeat_erasures(&self, text: &str) -> Result<usize, GatewayError> {
         let all = parse_tombstones(text);
         for &(at, erasure) in &all {
-            self.app.begin_erasure(at, erasure).await?;
+            self.app.accounts.begin_erasure(at, erasure).await?;
         }
         Ok(all.len())
     }
@@ -73,11 +73,11 @@ impl Gateway {
     /// completes pending erasures. [`serve`](crate::serve) does this hourly; callers that serve the
     /// [`router`](Self::router) themselves must call it too.
     pub async fn forget_due(&self) -> Result<(), GatewayError> {
-        Ok(self.app.erase_expired_data().await?)
+        Ok(self.app.accounts.erase_expired_data().await?)
     }
 
     pub(super) fn require_operator(&self) -> Result<(), ServiceError> {
-        match self.app.is_restricted_to_gateway_role() {
+        match self.app.operations.is_restricted_to_gateway_role() {
             true => Err(ServiceError::OnlyOperators("this needs the certificate of an operator".to_owned())),
             false => Ok(()),
         }

@@ -25,7 +25,7 @@ impl ReservedSlots {
     /// Takes a reserved slot for a request that would otherwise be shed, if it is eligible.
     pub(super) async fn take(&self, app: &AppState, method: &Method, path: &str, headers: &HeaderMap) -> Option<Slot> {
         let grant = async |cookie| match extract_credential(app, headers, cookie)? {
-            Credential::Token(token) => Some(app.tokens.verify(&token).await.ok()?.caller.grant),
+            Credential::Token(token) => Some(app.ctx.tokens.verify(&token).await.ok()?.caller.grant),
             Credential::ApiKey(_) => None,
         };
         let is_eligible = async {

@@ -27,7 +27,7 @@ pub(super) fn add_security_headers(app: &AppState, is_api: bool, headers: &mut H
     headers.entry(header::CONTENT_SECURITY_POLICY).or_insert(if is_api { API_CSP } else { FILE_CSP });
     headers.insert(header::X_CONTENT_TYPE_OPTIONS, NOSNIFF);
     headers.insert(header::REFERRER_POLICY, SAME_ORIGIN);
-    if app.site().is_https() {
+    if app.ctx.site().is_https() {
         headers.insert(header::STRICT_TRANSPORT_SECURITY, HSTS_VALUE);
     }
 }

@@ -7,14 +7,14 @@ impl Gateway {
     /// Sets the rate limit per buyer, across all their tokens and cookies. A mutating request counts as ten. Only the
     /// first call takes effect; by default there is no limit.
     pub fn with_subject_limit(self, per_minute: u32) -> Self {
-        self.edge.subjects.limit_buyers(per_minute, self.app.ids.draw() as u64);
+        self.edge.subjects.limit_buyers(per_minute, self.app.ctx.ids.draw() as u64);
         self
     }
 
     /// Like [`with_subject_limit`](Self::with_subject_limit), but for all staff of an organisation together, and for
     /// each API key.
     pub fn with_organisation_limit(self, per_minute: u32) -> Self {
-        self.edge.subjects.limit_organisations(per_minute, self.app.ids.draw() as u64);
+        self.edge.subjects.limit_organisations(per_minute, self.app.ctx.ids.draw() as u64);
         self
     }
 

@@ -1,115 +1,80 @@
-//! Services: the use cases shared by API and page handlers.
+//! The business logic, shared by the JSON API and the pages.
 //!
-//! A handler parses a request, calls a service method with typed input and the [`Caller`](crate::tokens::Caller), and
-//! renders the result or the `ServiceError`. Authorisation, routing to groups and caching are implemented here, once.
-//! Services are independent of HTTP: handlers create the tokens and cookies they need.
+//! A handler parses a request, calls a service with typed input and the [`Caller`](crate::tokens::Caller), and renders
+//! the result or the [`ServiceError`](crate::common::error::ServiceError). Services check permissions, choose the group
+//! to query and decide what is cached. They do not depend on HTTP: handlers issue tokens and cookies.
+//!
+//! Each service may call only those listed before it. `tests/layers.rs` enforces the order.
+//!
+//! ```text
+#![doc = include_str!("layers.txt")]
+//! ```
 
-mod profiles;
-mod accessible_seats;
-mod email_limit;
-mod showtime_changes;
-mod areas;
-mod beacons;
-mod box_office;
+mod context;
+mod operations;
+mod notifications;
+mod sessions;
+mod organisations;
+mod accounts;
 mod catalogue;
-mod channels;
-mod checkout;
-mod cluster_admin;
-mod queue_contacts;
-mod expected_demand;
-mod dead_letters;
-mod demand_report;
-mod write_result;
-mod drafts;
-mod draw;
-mod due_groups;
-mod events;
-mod holds;
-mod blocked_seats;
-mod last_names;
-mod ledger;
 mod queue;
-mod emails;
-mod revenue_report;
-mod provider_webhooks;
-mod admin_client;
-mod orders;
-mod draft_outline;
-mod overlap;
-mod dedicated_group;
-mod order_documents;
-mod pass_keys;
-mod refund_processing;
+mod sales;
+mod inventory;
 mod payments;
-pub(crate) mod identity;
-mod identity_state;
-mod payment_polling;
-mod outbox;
-mod notification_state;
-mod presence;
-mod provider_state;
-mod providers;
-mod health;
-mod reconciler;
-mod hosted_payments;
-mod refunds;
-mod sales_report;
-mod sandbox;
-mod poll_schedule;
-mod seat_notation;
-mod provisioning;
-mod sale_settings;
-mod ticket_links;
-mod sign_in_links;
-mod buyer_state;
-mod buyer_state_cache;
-mod state;
-mod bank_statements;
-mod queue_control;
 mod bank_transfers;
-mod venues;
-mod webhooks;
+mod checkout;
+mod back_office;
+mod state;
 
-pub(crate) use profiles::{ProfileFieldKind, BANK_ACCOUNT_FIELDS, EVENT_PROFILE_FIELDS, SELLER_PROFILE_FIELDS, VENUE_PROFILE_FIELDS, PICTURE_FIELD, VenueChange};
-pub(crate) use showtime_changes::RescheduleRequest;
-pub(crate) use areas::StandingAreaStatus;
-pub(crate) use beacons::run_beacon_delivery;
-pub(crate) use box_office::{OrderSearch, parse_order_id};
-pub(crate) use channels::{Channel, IssuedChannelCode};
-pub(crate) use queue_contacts::ContactMethods;
-pub(crate) use expected_demand::ExpectedDemand;
-pub(crate) use dead_letters::{DeadLetters, DeadLetterLaneId};
-pub(crate) use demand_report::{COMPARED_MAX, DemandReport};
-pub(crate) use write_result::WriteResult;
-pub(crate) use drafts::{PublishOptions, Draft, DraftChange};
-pub(crate) use draw::DrawInclusionProof;
-pub(crate) use events::EventChange;
-pub(crate) use holds::{SeatSearchOutcome, HoldWithShowtime, SeatOfferReason, SeatRequest, BasketRequest, SeatPreferences, to_best_seats, seat_ids};
-pub(crate) use blocked_seats::BlocksChanged;
-pub(crate) use last_names::last_name;
-pub(crate) use ledger::{Ledger, PayoutReconciliation, LedgerSelection, ledger_line_kind, ledger_line_reference, ledger_line_method};
-pub(crate) use queue::QueueJoinResult;
-pub(crate) use emails::validate_email_template;
-pub(crate) use revenue_report::{RevenueReport, RevenueTotals};
-pub(crate) use admin_client::ClusterOverview;
-pub(crate) use orders::OrderWithShowtime;
-pub(crate) use draft_outline::{PublishBlocker, Outline, recommended_sale};
-pub(crate) use overlap::OverlapResolution;
-pub(crate) use dedicated_group::{RelocationBlocker, DedicatedGroupStatus, DedicatedPlacement, is_unused};
-pub(crate) use order_documents::OrderDocumentKind;
-pub(crate) use refund_processing::NextRefundStatus;
-pub(crate) use payments::CardPaymentResult;
-pub(crate) use health::monitor_clock_skew;
-pub(crate) use hosted_payments::{PROVIDER_WEBHOOK_PATH, HostedPayment, PaymentStage, return_path};
-pub(crate) use refunds::{RefundSelection, RefundPreview, refundable_amount as left_of};
-pub(crate) use sales_report::{ShowtimeGuestList, quantity, wheelchair_spaces};
-pub(crate) use seat_notation::{parse as read_seats, format_seats as write_seats, format_places};
-pub(crate) use provisioning::NewShowtime;
-pub(crate) use sale_settings::{SaleChange, FullSaleSettings};
-pub(crate) use buyer_state_cache::BuyerState;
-pub(crate) use state::AppState;
-pub(crate) use bank_statements::StatementLineStatus;
-pub(crate) use queue_control::QueueControl;
-pub(crate) use bank_transfers::{BankTransferDetails, ManualTransaction, OrderPaymentStatus};
-pub(crate) use venues::{NewVenue, VenueFile, decode_body_text, parse_venue_file};
-pub(crate) use webhooks::{EndpointChange, WebhookLogEntry};
+pub(crate) use accounts::privacy::{format_tombstone, parse_tombstones};
+pub(crate) use accounts::second_factors::{Assertion, Attestation, SecondFactorId};
+pub(crate) use back_office::box_office::{OrderSearch, parse_order_id};
+pub(crate) use back_office::demand_report::{COMPARED_MAX, DemandReport};
+pub(crate) use back_office::last_names::{last_name};
+pub(crate) use back_office::ledger::{Ledger, LedgerSelection, PayoutReconciliation, ledger_line_kind, ledger_line_method, ledger_line_reference};
+pub(crate) use back_office::revenue_report::{RevenueReport, RevenueTotals};
+pub(crate) use back_office::sales_report::{ShowtimeGuestList, quantity, wheelchair_spaces};
+pub(crate) use bank_transfers::bank_statements::{StatementLineStatus};
+pub(crate) use bank_transfers::transfers::{BankTransferDetails, ManualTransaction, OrderPaymentStatus};
+pub(crate) use catalogue::events::{EventChange};
+pub(crate) use catalogue::profiles::{BANK_ACCOUNT_FIELDS, EVENT_PROFILE_FIELDS, PICTURE_FIELD, ProfileFieldKind, SELLER_PROFILE_FIELDS, VENUE_PROFILE_FIELDS, VenueChange};
+pub(crate) use catalogue::venues::{NewVenue, VenueFile, decode_body_text, parse_venue_file};
+pub(crate) use checkout::holds::{BasketRequest, HoldWithShowtime, SeatOfferReason, SeatPreferences, SeatRequest, SeatSearchOutcome, seat_ids, to_best_seats};
+pub(crate) use checkout::order_documents::{OrderDocumentKind};
+pub(crate) use context::buyer_state_cache::{BuyerState};
+pub(crate) use context::orders::{OrderWithShowtime};
+pub(crate) use context::write_result::{WriteResult};
+pub(crate) use inventory::areas::{StandingAreaStatus};
+pub(crate) use inventory::blocked_seats::{BlocksChanged};
+pub(crate) use inventory::channels::{Channel, IssuedChannelCode};
+pub(crate) use inventory::seat_notation::{format_places, format_seats as write_seats, parse as read_seats};
+pub(crate) use notifications::dead_letters::{DeadLetterLaneId, DeadLetters};
+pub(crate) use notifications::emails::{validate_email_template};
+pub(crate) use notifications::webhooks::{EndpointChange, WebhookLogEntry};
+pub(crate) use operations::admin_client::{ClusterOverview};
+pub(crate) use operations::health::{monitor_clock_skew};
+pub(crate) use organisations::administration::{OrganisationRow};
+pub(crate) use organisations::api_keys::{ApiKeyParams};
+pub(crate) use organisations::team::{VerifiedInvitation};
+pub(crate) use payments::card_payments::{CardPaymentResult};
+pub(crate) use payments::hosted_payments::{HostedPayment, PROVIDER_WEBHOOK_PATH, PaymentStage, return_path};
+pub(crate) use payments::refund_processing::{NextRefundStatus};
+pub(crate) use payments::refunds::{RefundPreview, RefundSelection, refundable_amount as left_of};
+pub(crate) use queue::admission::{QueueJoinResult};
+pub(crate) use queue::beacons::{run_beacon_delivery};
+pub(crate) use queue::draw::{DrawInclusionProof};
+pub(crate) use queue::entry_gate::{GateProofs};
+pub(crate) use queue::queue_contacts::{ContactMethods};
+pub(crate) use sales::dedicated_group::{DedicatedGroupStatus, DedicatedPlacement, RelocationBlocker, is_unused};
+pub(crate) use sales::draft_outline::{Outline, PublishBlocker, recommended_sale};
+pub(crate) use sales::drafts::{Draft, DraftChange, PublishOptions};
+pub(crate) use sales::expected_demand::{ExpectedDemand};
+pub(crate) use sales::overlap::{OverlapResolution};
+pub(crate) use sales::provisioning::{NewShowtime};
+pub(crate) use sales::queue_control::{QueueControl};
+pub(crate) use sales::sale_settings::{FullSaleSettings, SaleChange};
+pub(crate) use sales::showtime_changes::{RescheduleRequest};
+pub(crate) use sessions::api_key_auth::{KeyId};
+pub(crate) use sessions::login::{IssuedSession, SignInContext};
+pub(crate) use state::{AppState};
+pub(crate) use accounts::AccountService;

@@ -6,8 +6,7 @@ use super::shared::{
     to_credential_error,
 };
 use super::sign_in::sign_out;
-use crate::services::AppState;
-use crate::services::identity::SecondFactorId;
+use crate::services::{AppState, SecondFactorId};
 use crate::common::error::ServiceError;
 use crate::http::account_cookies;
 use crate::http::extract::Query;
@@ -74,35 +73,35 @@ async fn change(app: &AppState, caller: Caller, headers: &HeaderMap, form: &Form
     let (changed, did): (Result<(), ServiceError>, _) = match form.text("do") {
         "wishes" => {
             let mails = ["reminders", "messages"].map(|name| Some(form.has(name)));
-            (app.update_preferences(caller, Some(form.text("name")), parse_language(form), mails).await, saved)
+            (app.accounts.update_preferences(caller, Some(form.text("name")), parse_language(form), mails).await, saved)
         }
-        "resend" => (app.resend_confirmation_email(caller).await, ActionOutcome::Message("mailed")),
-        "email" => (app.request_email_change(caller, form.text("email")).await, ActionOutcome::Message("mailed")),
-        "password" => (app.set_password(caller, &password(form)).await, ActionOutcome::Message("password")),
+        "resend" => (app.accounts.resend_confirmation_email(caller).await, ActionOutcome::Message("mailed")),
+        "email" => (app.accounts.request_email_change(caller, form.text("email")).await, ActionOutcome::Message("mailed")),
+        "password" => (app.accounts.set_password(caller, &password(form)).await, ActionOutcome::Message("password")),
         "passkey" => return add_passkey(app, caller, headers, form).await.map(ActionOutcome::RecoveryCodes),
-        "recovery" => return Ok(ActionOutcome::RecoveryCodes(app.regenerate_recovery_codes(caller, &form.key).await?)),
+        "recovery" => return Ok(ActionOutcome::RecoveryCodes(app.accounts.regenerate_recovery_codes(caller, &form.key).await?)),
         "remove-passkey" => {
             let passkey = SecondFactorId::Passkey(form.parsed("id").ok_or_else(unknown_action)?);
-            (app.remove_factor(caller, passkey).await, removed)
+            (app.accounts.remove_factor(caller, passkey).await, removed)
         }
-        "remove-app" => (app.remove_factor(caller, SecondFactorId::Authenticator).await, removed),
+        "remove-app" => (app.accounts.remove_factor(caller, SecondFactorId::Authenticator).await, removed),
         "link" => {
-            let (url, kept) = app.begin_external_login(id, &format!("{ACCOUNT}?done=saved"), Some(caller)).await?;
+            let (url, kept) = app.accounts.begin_external_login(id, &format!("{ACCOUNT}?done=saved"), Some(caller)).await?;
             return Ok(ActionOutcome::ProviderRedirect(url, kept));
         }
         "unlink" => {
-            for login in app.get_own_account(caller).await?.2.logins.iter().filter(|login| login.provider == id) {
-                app.unlink_external_login(caller, login.key).await?;
+            for login in app.sessions.get_own_account(caller).await?.2.logins.iter().filter(|login| login.provider == id) {
+                app.accounts.unlink_external_login(caller, login.key).await?;
             }
             (Ok(()), removed)
         }
         "end" => {
             let session = form.parsed("id").ok_or_else(unknown_action)?;
-            (app.end_session(caller, Some(session)).await, ActionOutcome::Message("signed-out"))
+            (app.sessions.end_session(caller, Some(session)).await, ActionOutcome::Message("signed-out"))
         }
-        "end-others" => (app.end_other_sessions(caller).await, ActionOutcome::Message("signed-out")),
-        "leave" => (app.leave_organisation(caller, form.parsed("id").ok_or_else(unknown_action)?).await, ActionOutcome::Message("left")),
-        "close" => (app.close_account(caller).await, ActionOutcome::Closed),
+        "end-others" => (app.sessions.end_other_sessions(caller).await, ActionOutcome::Message("signed-out")),
+        "leave" => (app.organisations.leave_organisation(caller, form.parsed("id").ok_or_else(unknown_action)?).await, ActionOutcome::Message("left")),
+        "close" => (app.accounts.close_account(caller).await, ActionOutcome::Closed),
         _ => return Err(unknown_action()),
     };
     Ok(changed.map(|()| did)?)
@@ -112,7 +111,7 @@ async fn render_page(mut visit: Visit, mut forms: Forms) -> PageResult {
     let app = visit.app.clone();
     visit.path = ACCOUNT.to_owned();
     let Some(caller) = visit.signed_in() else { return visit.redirect_to(SIGN_IN) };
-    let (user, own, mut account) = match with_retry(|| app.get_own_account(caller)).await {
+    let (user, own, mut account) = match with_retry(|| app.sessions.get_own_account(caller)).await {
         Ok(found) => found,
         Err(problem) => return visit.redirect_to(required_auth_step(problem)?),
     };
@@ -142,14 +141,14 @@ async fn render_page(mut visit: Visit, mut forms: Forms) -> PageResult {
         has_password: account.password.is_some(),
         has_app: account.authenticator.is_some(),
         recovery: account.recovery.len() as u64,
-        houses: with_retry(|| app.list_memberships(user)).await?.into_iter().map(membership_row).collect(),
+        houses: with_retry(|| app.organisations.list_memberships(user)).await?.into_iter().map(membership_row).collect(),
         passkeys: account
             .passkeys
             .iter()
             .map(|key| line(key.id.to_string(), &key.device, key.added_at, false))
             .collect(),
         // Require reauthentication first: a device keeps a passkey that it created even if the server then rejects it.
-        passkey: match app.require_recent_auth(caller).await {
+        passkey: match app.sessions.require_recent_auth(caller).await {
             Ok(_) => Some(new_passkey(&app, caller, &account).await?),
             Err(_) => None,
         },

@@ -33,7 +33,7 @@ pub(crate) fn row(audit_entry: AuditEntry, zone: Option<&str>) -> AuditEntryRow 
 /// `GET /organiser/log`
 pub(crate) async fn show(caller: Caller, visit: Visit, query: Query) -> PageResult {
     let (app, organisation, before) = (visit.app.clone(), caller.organiser()?.organisation()?, query.parsed("before")?);
-    let mut found = with_retry(|| app.list_audit_entries(organisation, before, None, PAGE_LEN as u32 + 1)).await?;
+    let mut found = with_retry(|| app.organisations.list_audit_entries(organisation, before, None, PAGE_LEN as u32 + 1)).await?;
     let older = (found.len() > PAGE_LEN).then(|| format!("/organiser/log?before={}", found[PAGE_LEN - 1].0));
     found.truncate(PAGE_LEN);
     let until = Instant::now() + NAME_LOOKUP_TIMEOUT;
@@ -58,7 +58,7 @@ async fn resolve_subject(app: &AppState, organisation: OrganisationId, id: &str)
         return (order_number(order), Some(format!("/organiser/orders/{order}")));
     }
     if let Ok(showtime) = id.parse::<ShowtimeId>()
-        && let Ok(showtime) = app.cache.showtime(showtime).await
+        && let Ok(showtime) = app.ctx.cache.showtime(showtime).await
         && showtime.info.organisation == organisation
         && let Some(cached_event) = load_event(app, &showtime).await
     {

@@ -20,7 +20,7 @@ fn is_own(visit: &Visit, user: UserId) -> bool {
 }
 
 async fn show(token: &str, purpose: Purpose, visit: Visit) -> PageResult {
-    let user = match with_retry(|| visit.app.verify_email_link(token, purpose)).await {
+    let user = match with_retry(|| visit.app.sessions.verify_email_link(token, purpose)).await {
         Ok((user, _)) => user,
         Err(problem) => return visit.render_expired_link(problem).await,
     };
@@ -51,16 +51,16 @@ pub(crate) async fn show_confirm(Path(token): Path<String>, visit: Visit) -> Pag
 /// `POST /account/confirm/{token}`. A user who confirms with their password is also signed in.
 pub(crate) async fn confirm(Path(token): Path<String>, mut visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
     let (app, password) = (visit.app.clone(), password(&form));
-    let (user, account) = match with_retry(|| app.verify_email_link(&token, Purpose::Confirm)).await {
+    let (user, account) = match with_retry(|| app.sessions.verify_email_link(&token, Purpose::Confirm)).await {
         Ok(found) => found,
         Err(problem) => return visit.render_expired_link(problem).await,
     };
     let is_own = is_own(&visit, user);
-    if let Err(error) = app.confirm_email(&token, visit.caller, Some(&password)).await {
+    if let Err(error) = app.accounts.confirm_email(&token, visit.caller, Some(&password)).await {
         return render_step_error(visit, if is_own { "confirm" } else { "confirm-password" }, &form, error.into()).await;
     }
     if is_own {
-        let sale = session::cookie(&headers, "wanted", &app.site()).and_then(|sale| sale.parse().ok());
+        let sale = session::cookie(&headers, "wanted", &app.ctx.site()).and_then(|sale| sale.parse().ok());
         visit.add_cookie(account_cookies::intended_sale_cookie(&app, None)?);
         return visit.redirect_to(&sale.map_or_else(|| CONFIRMED.to_owned(), path_of));
     }
@@ -70,7 +70,7 @@ pub(crate) async fn confirm(Path(token): Path<String>, mut visit: Visit, headers
 /// Signs in with the password just submitted. If that fails, the form's change remains in effect.
 async fn sign_in(visit: Visit, headers: &HeaderMap, form: &Form, email: &str, written: &str) -> PageResult {
     let arrival = visit.login_context(headers, form).await?;
-    match visit.app.log_in_by_password(email, &password(form), None, &arrival).await {
+    match visit.app.sessions.log_in_by_password(email, &password(form), None, &arrival).await {
         Ok(entered) => visit.complete_login(&entered, &format!("{ACCOUNT}?done={written}")).await,
         Err(_) => visit.redirect_to(&format!("{SIGN_IN}?done={written}")),
     }
@@ -84,7 +84,7 @@ pub(crate) async fn show_magic_link(Path(token): Path<String>, visit: Visit) -> 
 /// `POST /account/link/{token}`
 pub(crate) async fn redeem_magic_link(Path(token): Path<String>, visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
     let (app, arrival) = (visit.app.clone(), visit.login_context(&headers, &form).await?);
-    match with_retry(|| app.log_in_by_magic_link(&token, None, &arrival)).await {
+    match with_retry(|| app.sessions.log_in_by_magic_link(&token, None, &arrival)).await {
         Ok(entered) => visit.complete_login(&entered, ACCOUNT).await,
         Err(problem) => visit.render_expired_link(problem).await,
     }
@@ -97,7 +97,7 @@ pub(crate) async fn show_reset(Path(token): Path<String>, visit: Visit) -> PageR
 
 /// `POST /account/reset/{token}`
 pub(crate) async fn reset(Path(token): Path<String>, visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
-    match visit.app.reset_password(&token, &password(&form)).await {
+    match visit.app.accounts.reset_password(&token, &password(&form)).await {
         Ok(email) => sign_in(visit, &headers, &form, &email, "password").await,
         Err(error) => render_step_error(visit, "reset", &form, error.into()).await,
     }
@@ -111,7 +111,7 @@ pub(crate) async fn show_email_change(Path(token): Path<String>, visit: Visit) -
 /// `POST /account/move/{token}`
 pub(crate) async fn confirm_email_change(Path(token): Path<String>, visit: Visit, form: Form) -> PageResult {
     let Some(caller) = visit.signed_in() else { return visit.redirect_via(SIGN_IN) };
-    match visit.app.confirm_email_change(caller, &token).await.map_err(Problem::from) {
+    match visit.app.accounts.confirm_email_change(caller, &token).await.map_err(Problem::from) {
         Ok(()) => visit.redirect_to(CONFIRMED),
         Err(problem) if problem.code() == Code::OtherAddress => visit.redirect_via(SIGN_IN),
         Err(problem) => render_step_error(visit, "move", &form, problem).await,

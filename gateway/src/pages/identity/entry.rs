@@ -2,7 +2,7 @@
 //! eligibility.
 
 use super::shared::{PageResult, form_with_confirmation, form_with_values, form_with_error, unknown_action, providers, with_next_param, to_field_error};
-use crate::services::identity::GateProofs;
+use crate::services::GateProofs;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::entry_requirements::{requirements_view, entry_path_of};
@@ -25,18 +25,18 @@ pub(crate) async fn show_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: Vis
 /// `POST /organiser/showtimes/{id}/entry`
 pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit, form: Form) -> PageResult {
     let app = visit.app.clone();
-    with_retry(|| app.get_own_showtime(caller, id)).await?;
+    with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
     let own: Vec<_> = form.text("codes").lines().map(str::trim).filter(|code| !code.is_empty()).collect();
     let made = match form.text("do") {
         "gate" => {
             let gate = Gate { admits: parse_admits(&form).ok_or_else(unknown_action)?, needs_work: form.has("work") };
-            with_retry(|| app.set_gate(caller, id, gate.clone())).await.map(|_| Vec::new())
+            with_retry(|| app.queue.set_gate(caller, id, gate.clone())).await.map(|_| Vec::new())
         }
         "make" => {
             let count = form.parsed("count").filter(|count| *count > 0).unwrap_or(usize::MAX);
-            with_retry(|| app.add_invitation_codes(caller, id, &[], count, &form.key)).await
+            with_retry(|| app.queue.add_invitation_codes(caller, id, &[], count, &form.key)).await
         }
-        "add" => with_retry(|| app.add_invitation_codes(caller, id, &own, 0, &form.key)).await,
+        "add" => with_retry(|| app.queue.add_invitation_codes(caller, id, &own, 0, &form.key)).await,
         _ => return Err(unknown_action()),
     };
     match made {
@@ -60,15 +60,15 @@ fn parse_admits(form: &Form) -> Option<SaleAudience> {
 
 async fn render_gate(id: ShowtimeId, caller: Caller, mut visit: Visit, mut forms: Forms, made: Vec<String>) -> PageResult {
     let app = visit.app.clone();
-    let (showtime, cached_event) = with_retry(|| app.reload_own_showtime(caller, id)).await?;
-    let view = with_retry(|| app.get_gate(id, true)).await?;
+    let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
+    let view = with_retry(|| app.queue.get_gate(id, true)).await?;
     let admits = match &view.gate.admits {
         SaleAudience::Provider(name) => format!("provider:{name}"),
         _ => requirements_view(&app, &view.gate).admits.to_owned(),
     };
     forms.values.extend(form_with_values(&[("admits", &admits), ("work", if view.gate.needs_work { "1" } else { "" })]).values);
     visit.add_schedule_change(&showtime, Some(&cached_event));
-    (visit.path, visit.details.office.site) = (format!("/organiser{}", entry_path_of(id)), app.site().url(""));
+    (visit.path, visit.details.office.site) = (format!("/organiser{}", entry_path_of(id)), app.ctx.site().url(""));
     let (show, providers) = (show(&showtime, Some(&cached_event)), providers(&app));
     visit.render_identity_page(Topic::Gate { show, providers, codes: view.codes, used: view.codes_used, made }, forms).await
 }
@@ -84,14 +84,14 @@ pub(crate) async fn show_entry(Id(id): Id<ShowtimeId>, visit: Visit, query: Quer
 pub(crate) async fn pass_gate(Id(id): Id<ShowtimeId>, mut visit: Visit, mut form: Form) -> PageResult {
     let (app, caller) = (visit.app.clone(), visit.caller_or_new_guest(&form).await?);
     let [code, altcha] = ["invitation", "altcha"].map(|name| Some(form.text(name)).filter(|text| !text.is_empty()));
-    match with_retry(|| app.pass_gate(caller, id, GateProofs { code, altcha })).await {
+    match with_retry(|| app.queue.pass_gate(caller, id, GateProofs { code, altcha })).await {
         Ok(()) => visit.record_gate_passed(id).await?,
         Err(problem) if problem.code() == Code::NotEligible && form.has("invitation") && code.is_none() => {
             return render_entry(id, visit, form_with_error(&form, &[], ("invitation", "needed"))).await;
         }
         Err(problem) => return render_entry(id, visit, form_with_error(&form, &["invitation"], to_field_error(problem)?)).await,
     }
-    if app.cache.showtime(id).await?.status().await.is_ok_and(|status| status.view.state == QueueState::Scheduled) {
+    if app.ctx.cache.showtime(id).await?.status().await.is_ok_and(|status| status.view.state == QueueState::Scheduled) {
         return visit.redirect_to(&path_of(id));
     }
     form.set("enter", vec!["1".to_owned()]);
@@ -101,7 +101,7 @@ pub(crate) async fn pass_gate(Id(id): Id<ShowtimeId>, mut visit: Visit, mut form
 /// The step that the visitor must complete elsewhere before passing the gate, if any.
 async fn missing_requirement(visit: &Visit, gate: &Gate, organisation: OrganisationId) -> Result<Option<&'static str>, Problem> {
     let account = match visit.signed_in().filter(|_| matches!(gate.admits, SaleAudience::Confirmed | SaleAudience::Provider(_))) {
-        Some(caller) => Some(with_retry(|| visit.app.get_own_account(caller)).await?.2),
+        Some(caller) => Some(with_retry(|| visit.app.sessions.get_own_account(caller)).await?.2),
         None => None,
     };
     Ok(match (&gate.admits, account) {
@@ -112,17 +112,17 @@ async fn missing_requirement(visit: &Visit, gate: &Gate, organisation: Organisat
             account.logins.iter().all(|it| it.provider != *name).then_some("link")
         }
         (SaleAudience::Shop, _) => visit.caller.is_none_or(|caller| caller.via != AuthSource::Shop(organisation)).then_some("shop"),
-        _ => (visit.caller.is_none() && !visit.app.config.guests).then_some("sign-in"),
+        _ => (visit.caller.is_none() && !visit.app.ctx.config.guests).then_some("sign-in"),
     })
 }
 
 async fn render_entry(id: ShowtimeId, mut visit: Visit, mut forms: Forms) -> PageResult {
     let (app, here) = (visit.app.clone(), visit.path.clone());
-    let showtime = app.cache.showtime(id).await?;
-    let mut gate = with_retry(|| app.get_gate(id, false)).await?.gate;
+    let showtime = app.ctx.cache.showtime(id).await?;
+    let mut gate = with_retry(|| app.queue.get_gate(id, false)).await?.gate;
     if gate == Gate::default() {
         // Bypass the cache, so that a stale entry cannot redirect a visitor back to the page that just refused them.
-        gate = with_retry(|| app.get_gate(id, true)).await?.gate;
+        gate = with_retry(|| app.queue.get_gate(id, true)).await?.gate;
     }
     if gate == Gate::default() {
         return visit.redirect_to(&path_of(id));
@@ -133,7 +133,7 @@ async fn render_entry(id: ShowtimeId, mut visit: Visit, mut forms: Forms) -> Pag
         forms.values.insert("url".to_owned(), with_next_param(&format!("/account/with/{name}"), &here));
     }
     let challenge = match gate.needs_work && lacks.is_none() {
-        true => Some(app.create_proof_of_work_challenge(id, visit.expected_submitter()).await?.to_string()),
+        true => Some(app.queue.create_proof_of_work_challenge(id, visit.expected_submitter()).await?.to_string()),
         false => None,
     };
     let status = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };

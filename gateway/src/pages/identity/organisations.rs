@@ -21,12 +21,12 @@ pub(crate) async fn show(visit: Visit, query: Query) -> PageResult {
 pub(crate) async fn change(caller: Caller, visit: Visit, form: Form) -> PageResult {
     let (app, name, what) = (visit.app.clone(), form.text("name"), form.text("do"));
     let changed = match (what, form.parsed("id")) {
-        ("make", _) => with_retry(|| app.create_organisation(caller, name, &form.key)).await,
-        ("rename", Some(id)) => with_retry(|| app.rename_organisation(caller, id, name)).await.map(|()| id),
-        ("shut" | "reopen", Some(id)) => with_retry(|| app.set_organisation_closed(id, what == "shut")).await.map(|()| id),
+        ("make", _) => with_retry(|| app.organisations.create_organisation(caller, name, &form.key)).await,
+        ("rename", Some(id)) => with_retry(|| app.organisations.rename_organisation(caller, id, name)).await.map(|()| id),
+        ("shut" | "reopen", Some(id)) => with_retry(|| app.organisations.set_organisation_closed(id, what == "shut")).await.map(|()| id),
         ("invite", Some(id)) => {
             let whom = (form.text("email"), MemberRole::Admin);
-            with_retry(|| app.invite_member(caller, id, whom, visit.language, &form.key)).await.map(|_| id)
+            with_retry(|| app.organisations.invite_member(caller, id, whom, visit.language, &form.key)).await.map(|_| id)
         }
         _ => return Err(unknown_action()),
     };
@@ -44,7 +44,7 @@ pub(crate) async fn change(caller: Caller, visit: Visit, form: Form) -> PageResu
 }
 
 async fn render_page(mut visit: Visit, forms: Forms) -> PageResult {
-    let organisations = with_retry(|| visit.app.list_organisations()).await?.into_iter();
+    let organisations = with_retry(|| visit.app.organisations.list_organisations()).await?.into_iter();
     let organisations = organisations.map(|it| OrganisationRow {
         id: it.id.to_string(),
         name: it.name,

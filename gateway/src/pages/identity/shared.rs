@@ -1,7 +1,6 @@
 //! Helpers shared by the identity pages: form state, validation errors and redirects.
 
-use crate::services::AppState;
-use crate::services::identity::{SignInContext, Assertion, IssuedSession};
+use crate::services::{AppState, Assertion, IssuedSession, SignInContext};
 use crate::http::account_cookies;
 use crate::http::extract::Query;
 use crate::http::language;
@@ -130,7 +129,7 @@ pub(super) fn assertion(form: &Form) -> Assertion<'_> {
 
 /// Lists the identity providers as pairs of URL name and display label.
 pub(super) fn providers(app: &AppState) -> Vec<(String, String)> {
-    app.identity_state.providers().iter().map(|provider| (provider.name.clone(), provider.label.clone())).collect()
+    app.sessions.providers().iter().map(|provider| (provider.name.clone(), provider.label.clone())).collect()
 }
 
 /// The error for a missing or unknown form action.
@@ -202,14 +201,14 @@ impl Visit {
         let mut settings = FrameSettings::default();
         let organisation = self.staff_caller.and_then(|caller| caller.organiser().ok()?.organisation().ok());
         if let Some(organisation) = organisation {
-            settings.heading = self.app.organisation_name(organisation).await;
+            settings.heading = self.app.ctx.organisation_name(organisation).await;
         }
         if matches!(
             topic,
             Topic::Step { step: "mailed" } | Topic::Account(_) | Topic::Team { .. } | Topic::Organisations { .. }
         ) {
             // Relays serve all groups, so checking any one group is enough.
-            self.details.relayed = self.app.cached_relay_capabilities(GroupId(1)).await;
+            self.details.relayed = self.app.notifications.cached_relay_capabilities(GroupId(1)).await;
         }
         let onward = next.map(|next| with_next_param("", next)).unwrap_or_default();
         self.render(status, &View::People(IdentityPage { topic, forms, onward }), settings).await

@@ -20,13 +20,13 @@ pub(crate) async fn submit(visit: Visit, headers: HeaderMap, form: Form) -> Page
     let (app, email, next) = (visit.app.clone(), form.text("email"), visit.next_path());
     let (arrival, password) = (visit.login_context(&headers, &form).await?, password(&form));
     let (entered, refusal) = match form.text("do") {
-        "link" => match app.request_email_link(email, Purpose::SignIn).await {
+        "link" => match app.sessions.request_email_link(email, Purpose::SignIn).await {
             Ok(()) => return visit.render_step("mailed", form_with_values(&[("email", email)])).await,
             Err(error) => (Err(error), ("email", "own-email")),
         },
-        "passkey" => (app.log_in_by_passkey(&assertion(&form), arrival).await, ("page", "passkey")),
+        "passkey" => (app.accounts.log_in_by_passkey(&assertion(&form), arrival).await, ("page", "passkey")),
         _ if password.is_empty() => return render_page(visit, form_with_error(&form, &["email"], ("password", "needed"))).await,
-        _ => (app.log_in_by_password(email, &password, None, &arrival).await, ("page", "credentials")),
+        _ => (app.sessions.log_in_by_password(email, &password, None, &arrival).await, ("page", "credentials")),
     };
     match entered {
         Ok(entered) => visit.complete_login(&entered, &next).await,
@@ -36,7 +36,7 @@ pub(crate) async fn submit(visit: Visit, headers: HeaderMap, form: Form) -> Page
 
 async fn render_page(visit: Visit, forms: Forms) -> PageResult {
     let topic =
-        Topic::SignIn { challenge: visit.app.create_passkey_challenge(None).await?, providers: providers(&visit.app) };
+        Topic::SignIn { challenge: visit.app.accounts.create_passkey_challenge(None).await?, providers: providers(&visit.app) };
     visit.render_identity_page(topic, forms).await
 }
 
@@ -49,7 +49,7 @@ pub(crate) async fn show_register(visit: Visit) -> PageResult {
 pub(crate) async fn register(mut visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
     let (app, email, password) = (visit.app.clone(), form.text("email"), password(&form));
     let (arrival, next) = (visit.login_context(&headers, &form).await?, visit.next_path());
-    match with_retry(|| app.register_account(email, &password, form.text("name"), &arrival)).await {
+    match with_retry(|| app.sessions.register_account(email, &password, form.text("name"), &arrival)).await {
         Ok(entered) => {
             visit.set_session_cookies(&entered).await?;
             if let Some(sale) =
@@ -70,7 +70,7 @@ pub(crate) async fn show_forgot_password(visit: Visit) -> PageResult {
 
 /// `POST /account/reset`
 pub(crate) async fn request_password_reset(visit: Visit, form: Form) -> PageResult {
-    match visit.app.request_email_link(form.text("email"), Purpose::Reset).await {
+    match visit.app.sessions.request_email_link(form.text("email"), Purpose::Reset).await {
         Ok(()) => visit.render_step("mailed", form_with_values(&[("email", form.text("email"))])).await,
         Err(error) => visit.render_step("forgotten", form_with_error(&form, &["email"], to_field_error(error.into())?)).await,
     }
@@ -80,7 +80,7 @@ pub(crate) async fn request_password_reset(visit: Visit, form: Form) -> PageResu
 pub(crate) async fn sign_out(visit: &mut Visit, headers: &HeaderMap) -> Result<(), Problem> {
     let app = visit.app.clone();
     for caller in [visit.signed_in(), account_cookies::pending_session(&app, headers).await].into_iter().flatten() {
-        with_retry(|| app.end_session(caller, None)).await?;
+        with_retry(|| app.sessions.end_session(caller, None)).await?;
     }
     clear_browser_data(visit)
 }

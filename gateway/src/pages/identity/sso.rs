@@ -2,7 +2,7 @@
 //! organisation's own shop.
 
 use super::shared::{PageResult, SIGN_IN, form_with_values};
-use crate::services::identity::SignInContext;
+use crate::services::SignInContext;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
@@ -17,7 +17,7 @@ use vestibule_web::views::{Forms, Topic};
 
 /// `GET /account/with/{provider}`
 pub(crate) async fn start_login(Path(provider): Path<String>, mut visit: Visit) -> PageResult {
-    match visit.app.begin_external_login(&provider, &visit.next_path(), None).await {
+    match visit.app.accounts.begin_external_login(&provider, &visit.next_path(), None).await {
         Ok((url, kept)) => {
             visit.add_cookie(account_cookies::login_state_cookie(&visit.app, &kept)?);
             visit.redirect_to(&url)
@@ -34,11 +34,11 @@ pub(crate) async fn handle_callback(
     query: Query,
 ) -> PageResult {
     let app = visit.app.clone();
-    let kept = session::cookie(&headers, "login", &app.site()).unwrap_or_default();
+    let kept = session::cookie(&headers, "login", &app.ctx.site()).unwrap_or_default();
     let key = IdempotencyKey::new(Some("login".to_owned()));
     let arrival = SignInContext { language: visit.language, ..account_cookies::sign_in_context(&app, &headers, key, true).await? };
     visit.add_cookie(account_cookies::login_state_cookie(&app, "")?);
-    match app.finish_external_login(&provider, &kept, ["state", "code", "iss"].map(|name| query.text(name)), &arrival).await {
+    match app.accounts.finish_external_login(&provider, &kept, ["state", "code", "iss"].map(|name| query.text(name)), &arrival).await {
         Ok((Some(entered), next)) => visit.complete_login(&entered, &next).await,
         Ok((None, next)) => visit.redirect_to(&next),
         Err(error) => render_login_error(visit, error.into()).await,
@@ -58,28 +58,28 @@ async fn render_login_error(mut visit: Visit, problem: Problem) -> PageResult {
 
 /// `GET /account/authorize`
 pub(crate) async fn show_consent(visit: Visit, query: Query) -> PageResult {
-    let asked = visit.app.parse_authorization_request(|name| query.text(name)).await?;
+    let asked = visit.app.organisations.parse_authorization_request(|name| query.text(name)).await?;
     if asked.error.is_some() {
-        let url = visit.app.authorization_redirect_url(&asked, None).await?;
+        let url = visit.app.organisations.authorization_redirect_url(&asked, None).await?;
         return visit.redirect_to(&url);
     }
     let Some(caller) = visit.signed_in() else { return visit.redirect_via(SIGN_IN) };
-    let email = with_retry(|| visit.app.get_own_account(caller)).await?.2.email.unwrap_or_default();
+    let email = with_retry(|| visit.app.sessions.get_own_account(caller)).await?.2.email.unwrap_or_default();
     visit.render_step("authorize", form_with_values(&[("program", &asked.client_name), ("house", &asked.organisation), ("email", &email)])).await
 }
 
 /// `POST /account/authorize`. The CSP forbids a form from redirecting to another site, so this renders an interstitial
 /// page.
 pub(crate) async fn submit_consent(visit: Visit, query: Query, form: Form) -> PageResult {
-    let asked = visit.app.parse_authorization_request(|name| query.text(name)).await?;
+    let asked = visit.app.organisations.parse_authorization_request(|name| query.text(name)).await?;
     let Some(caller) = visit.signed_in() else { return visit.redirect_via(SIGN_IN) };
-    let url = visit.app.authorization_redirect_url(&asked, Some(caller).filter(|_| !form.has("refuse"))).await?;
+    let url = visit.app.organisations.authorization_redirect_url(&asked, Some(caller).filter(|_| !form.has("refuse"))).await?;
     visit.render_step("leaving", form_with_values(&[("url", &url)])).await
 }
 
 /// `GET /vouched/{token}`
 pub(crate) async fn show_shop_handover(Path(token): Path<String>, visit: Visit) -> PageResult {
-    match visit.app.open_shop_handover(&token).await {
+    match visit.app.organisations.open_shop_handover(&token).await {
         Ok(_) => visit.render_step("vouched", Forms::default()).await,
         Err(error) => visit.render_expired_link(error).await,
     }
@@ -87,7 +87,7 @@ pub(crate) async fn show_shop_handover(Path(token): Path<String>, visit: Visit) 
 
 /// `POST /vouched/{token}`
 pub(crate) async fn accept_shop_handover(Path(token): Path<String>, mut visit: Visit, _: Form) -> PageResult {
-    match visit.app.open_shop_handover(&token).await {
+    match visit.app.organisations.open_shop_handover(&token).await {
         Ok((buyer, showtime)) => {
             visit.add_cookie(session::buyer_cookie(&visit.app, buyer).await?);
             visit.redirect_to(&showtime.map_or_else(|| "/".to_owned(), path_of))

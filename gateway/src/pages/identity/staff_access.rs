@@ -4,7 +4,7 @@ use super::account::membership_row;
 use super::two_factor::required_auth_step;
 use super::shared::{PageResult, SIGN_IN, VERIFY, form_with_values, form_with_error, password, with_next_param, to_field_error};
 use super::sign_in::sign_out;
-use crate::services::identity::VerifiedInvitation;
+use crate::services::VerifiedInvitation;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::http::session;
@@ -37,11 +37,11 @@ pub(crate) async fn choose(mut visit: Visit, form: Form) -> PageResult {
 async fn start_staff_session(mut visit: Visit, wanted: Option<OrganisationId>) -> PageResult {
     let app = visit.app.clone();
     let Some(caller) = visit.signed_in() else { return visit.redirect_via(SIGN_IN) };
-    let (user, _, account) = match with_retry(|| app.get_own_account(caller)).await {
+    let (user, _, account) = match with_retry(|| app.sessions.get_own_account(caller)).await {
         Ok(found) => found,
         Err(problem) => return visit.redirect_via(required_auth_step(problem)?),
     };
-    let mut organisations = with_retry(|| app.list_memberships(user)).await?;
+    let mut organisations = with_retry(|| app.organisations.list_memberships(user)).await?;
     organisations.retain(|(organisation, ..)| wanted.is_none_or(|wanted| wanted == *organisation));
     let organisation = match organisations[..] {
         [] => {
@@ -56,7 +56,7 @@ async fn start_staff_session(mut visit: Visit, wanted: Option<OrganisationId>) -
                 .await;
         }
     };
-    let cookie = match with_retry(|| app.begin_staff_session(caller, organisation)).await {
+    let cookie = match with_retry(|| app.organisations.begin_staff_session(caller, organisation)).await {
         Ok((member, signed_in_at)) => session::organiser_cookie(&app, member, signed_in_at).await?,
         Err(problem) if problem.code() == Code::SecondFactorRequired && !account.has_factor() => {
             return visit.redirect_via("/account/factor");
@@ -74,7 +74,7 @@ async fn invitation_step(visit: &Visit, invited: &VerifiedInvitation) -> Result<
     let Some(caller) = visit.signed_in() else {
         return Ok(if invited.has_account { "invited-known" } else { "invited-new" });
     };
-    let (.., account) = with_retry(|| visit.app.get_own_account(caller)).await?;
+    let (.., account) = with_retry(|| visit.app.sessions.get_own_account(caller)).await?;
     let is_theirs =
         account.confirmed().map(AddressKey::of_mail) == Some(AddressKey::of_mail(&invited.invitation.email));
     Ok(if is_theirs { "invited" } else { "invited-other" })
@@ -82,7 +82,7 @@ async fn invitation_step(visit: &Visit, invited: &VerifiedInvitation) -> Result<
 
 /// `GET /invitations/{token}`
 pub(crate) async fn show_invitation(Path(token): Path<String>, visit: Visit) -> PageResult {
-    match with_retry(|| visit.app.get_invitation(&token)).await {
+    match with_retry(|| visit.app.organisations.get_invitation(&token)).await {
         Ok(invited) => render_invitation(visit, &invited, Forms::default()).await,
         Err(problem) => visit.render_expired_link(problem).await,
     }
@@ -91,18 +91,18 @@ pub(crate) async fn show_invitation(Path(token): Path<String>, visit: Visit) -> 
 /// `POST /invitations/{token}`
 pub(crate) async fn accept(Path(token): Path<String>, mut visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
     let (app, here) = (visit.app.clone(), visit.path.clone());
-    let invited = match with_retry(|| app.get_invitation(&token)).await {
+    let invited = match with_retry(|| app.organisations.get_invitation(&token)).await {
         Ok(invited) => invited,
         Err(problem) => return visit.render_expired_link(problem).await,
     };
     let refused = match (invitation_step(&visit, &invited).await?, visit.signed_in()) {
-        ("invited", Some(caller)) => match app.accept_invitation(caller, &token).await {
+        ("invited", Some(caller)) => match app.organisations.accept_invitation(caller, &token).await {
             Ok(_) => return visit.redirect_to(&staff_access_url(invited.organisation)),
             Err(error) => error,
         },
         ("invited-new", _) => {
             let arrival = visit.login_context(&headers, &form).await?;
-            match app.accept_invitation_with_new_account(&token, form.text("name"), &password(&form), &arrival).await {
+            match app.organisations.accept_invitation_with_new_account(&token, form.text("name"), &password(&form), &arrival).await {
                 Ok(entered) => return visit.complete_login(&entered, &staff_access_url(invited.organisation)).await,
                 Err(error) => error,
             }

@@ -1,7 +1,7 @@
 //! Organisation admin pages: team members, API keys, and retention and erasure of personal data.
 
 use super::shared::{PageResult, form_with_confirmation, form_with_values, parse_language, form_with_error, unknown_action, to_field_error};
-use crate::services::identity::{KeyId, ApiKeyParams};
+use crate::services::{KeyId, ApiKeyParams};
 use crate::common::error::out_of_bounds;
 use crate::common::{validation, time_zones};
 use crate::http::extract::{Query, day};
@@ -32,11 +32,11 @@ pub(crate) async fn change_team(caller: Caller, visit: Visit, form: Form) -> Pag
     let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
     let rank = || MemberRole::named(form.text("role")).ok_or_else(unknown_action);
     let member = || form.parsed("id").ok_or_else(unknown_action);
-    let change = async |change: TeamChange| with_retry(|| app.change_team(caller, change.clone())).await;
+    let change = async |change: TeamChange| with_retry(|| app.organisations.change_team(caller, change.clone())).await;
     let (changed, written) = match form.text("do") {
         "invite" => {
             let (whom, language) = ((form.text("email"), rank()?), parse_language(&form).unwrap_or(visit.language));
-            (with_retry(|| app.invite_member(caller, organisation, whom, language, &form.key)).await.map(drop), "invited")
+            (with_retry(|| app.organisations.invite_member(caller, organisation, whom, language, &form.key)).await.map(drop), "invited")
         }
         "withdraw" => (change(TeamChange::Withdraw(form.parsed("id").ok_or_else(unknown_action)?)).await, "removed"),
         "role" => (change(TeamChange::SetRank(member()?, rank()?)).await, "saved"),
@@ -60,7 +60,7 @@ pub(crate) async fn change_team(caller: Caller, visit: Visit, form: Form) -> Pag
 }
 
 async fn render_team(caller: Caller, mut visit: Visit, forms: Forms) -> PageResult {
-    let team = *with_retry(|| visit.app.get_team(caller)).await?;
+    let team = *with_retry(|| visit.app.organisations.get_team(caller)).await?;
     let members = team.members.into_iter().map(|(user, member)| {
         let (role, is_marked) = (member.rank.as_str(), user == caller.user);
         Listed { id: user.to_string(), name: member.name, email: member.email, role, at: None, is_marked }
@@ -86,14 +86,14 @@ pub(crate) async fn show_keys(caller: Caller, visit: Visit, query: Query) -> Pag
 pub(crate) async fn change_keys(caller: Caller, visit: Visit, form: Form) -> PageResult {
     let app = visit.app.clone();
     if form.text("do") == "remove" {
-        return match with_retry(|| app.revoke_api_key(caller, form.text("id"))).await {
+        return match with_retry(|| app.organisations.revoke_api_key(caller, form.text("id"))).await {
             Err(problem) if problem.code() != Code::NoSuchKey => Err(problem),
             _ => visit.redirect_to(&format!("{KEYS}?done=removed")),
         };
     }
     let made = async {
         let new = parse_new_key(&form)?;
-        with_retry(|| app.create_api_key(caller, new.clone(), &form.key)).await
+        with_retry(|| app.organisations.create_api_key(caller, new.clone(), &form.key)).await
     };
     match made.await {
         Ok((id, secret)) => render_keys(caller, visit, Forms::default(), &[], Some((id.to_string(), secret))).await,
@@ -124,7 +124,7 @@ async fn render_keys(
     ticked: &[String],
     made: Option<(String, String)>,
 ) -> PageResult {
-    let (organisation, team) = (caller.organiser()?.organisation()?, *with_retry(|| visit.app.get_team(caller)).await?);
+    let (organisation, team) = (caller.organiser()?.organisation()?, *with_retry(|| visit.app.organisations.get_team(caller)).await?);
     let row = |(id, key): (u64, ApiKey)| KeyRow {
         id: KeyId(organisation, id).to_string(),
         name: key.name,
@@ -137,7 +137,7 @@ async fn render_keys(
     keys.sort_by_cached_key(|key| key.name.to_lowercase());
     let offered = Scope::ALL.into_iter().filter(|scope| *scope != Scope::Team).map(Scope::as_str);
     let scopes = offered.map(|name| (name, ticked.iter().any(|it| it == name))).collect();
-    let end = time_zones::day(Timestamp(visit.app.clock.now().0 + DEFAULT_KEY_TTL_MS), &TimeZone::UTC);
+    let end = time_zones::day(Timestamp(visit.app.ctx.clock.now().0 + DEFAULT_KEY_TTL_MS), &TimeZone::UTC);
     forms.values.entry("expiresAt".to_owned()).or_insert_with(|| end.to_string());
     KEYS.clone_into(&mut visit.path);
     visit.render_identity_page(Topic::Keys { keys, scopes, made }, forms).await
@@ -152,7 +152,7 @@ pub(crate) async fn show_privacy(caller: Caller, visit: Visit, query: Query) -> 
 pub(crate) async fn set_retention(caller: Caller, visit: Visit, form: Form) -> PageResult {
     // Treat non-numeric input as 0, which is rejected as out of bounds.
     let months = Some(form.parsed("months").unwrap_or(0)).filter(|_| !form.text("months").is_empty());
-    match with_retry(|| visit.app.change_team(caller, TeamChange::SetRetention(months))).await {
+    match with_retry(|| visit.app.organisations.change_team(caller, TeamChange::SetRetention(months))).await {
         Ok(()) => visit.redirect_to(&format!("{PRIVACY}?done=saved")),
         Err(problem) => render_privacy(caller, visit, form_with_error(&form, &["months"], to_field_error(problem)?), false).await,
     }
@@ -162,7 +162,7 @@ pub(crate) async fn set_retention(caller: Caller, visit: Visit, form: Form) -> P
 pub(crate) async fn erase(caller: Caller, visit: Visit, form: Form) -> PageResult {
     match validation::parse_email(form.text("email")).map_err(Problem::from) {
         Ok(email) if form.has("sure") => {
-            let (orders, is_all) = with_retry(|| visit.app.erase_person(caller, &email)).await?;
+            let (orders, is_all) = with_retry(|| visit.app.accounts.erase_person(caller, &email)).await?;
             let written = if !is_all {
                 "erasing"
             } else if orders == 0 {
@@ -178,7 +178,7 @@ pub(crate) async fn erase(caller: Caller, visit: Visit, form: Form) -> PageResul
 }
 
 async fn render_privacy(caller: Caller, mut visit: Visit, mut forms: Forms, asks: bool) -> PageResult {
-    let months = with_retry(|| visit.app.get_team(caller)).await?.retention_months;
+    let months = with_retry(|| visit.app.organisations.get_team(caller)).await?.retention_months;
     forms
         .values
         .entry("months".to_owned())

@@ -4,8 +4,7 @@ use super::shared::{
     ACCOUNT, PageResult, SIGN_IN, VERIFY, assertion, form_with_values, form_with_error, password, with_next_param, to_field_error, to_credential_error,
 };
 use super::sign_in::sign_out;
-use crate::services::AppState;
-use crate::services::identity::Attestation;
+use crate::services::{AccountService, AppState, Attestation};
 use crate::http::account_cookies;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
@@ -19,7 +18,7 @@ use vestibule_web::views::{Forms, NewPasskey, Topic};
 /// The session to verify: a pending login that awaits its second factor, or else the visitor's current session.
 async fn session_to_verify(visit: &Visit, headers: &HeaderMap) -> Result<Option<(Caller, Box<Account>)>, Problem> {
     for caller in [account_cookies::pending_session(&visit.app, headers).await, visit.signed_in()].into_iter().flatten() {
-        match with_retry(|| visit.app.get_authenticating_account(caller)).await {
+        match with_retry(|| visit.app.accounts.get_authenticating_account(caller)).await {
             Ok((_, account)) => return Ok(Some((caller, account))),
             Err(problem) if problem.code() == Code::SessionOver => {}
             Err(problem) => return Err(problem),
@@ -44,9 +43,9 @@ pub(crate) async fn verify(mut visit: Visit, headers: HeaderMap, form: Form) -> 
             sign_out(&mut visit, &headers).await?;
             return visit.redirect_to(&format!("{SIGN_IN}?done=signed-out"));
         }
-        "passkey" => (app.reauthenticate_by_passkey(caller, &assertion(&form)).await, ("page", "passkey")),
-        _ if account.has_factor() => (app.reauthenticate(caller, form.text("code")).await, ("code", "code")),
-        _ => (app.reauthenticate(caller, &password(&form)).await, ("password", "password")),
+        "passkey" => (app.accounts.reauthenticate_by_passkey(caller, &assertion(&form)).await, ("page", "passkey")),
+        _ if account.has_factor() => (app.accounts.reauthenticate(caller, form.text("code")).await, ("code", "code")),
+        _ => (app.accounts.reauthenticate(caller, &password(&form)).await, ("password", "password")),
     };
     if let Err(error) = proved {
         return render_verify(visit, caller, &account, form_with_error(&form, &[], to_credential_error(error.into(), refusal)?)).await;
@@ -57,7 +56,7 @@ pub(crate) async fn verify(mut visit: Visit, headers: HeaderMap, form: Form) -> 
 
 async fn render_verify(visit: Visit, caller: Caller, account: &Account, forms: Forms) -> PageResult {
     let challenge =
-        if account.passkeys.is_empty() { None } else { Some(visit.app.create_passkey_challenge(Some(caller)).await?) };
+        if account.passkeys.is_empty() { None } else { Some(visit.app.accounts.create_passkey_challenge(Some(caller)).await?) };
     let (has_app, has_password) = (account.authenticator.is_some(), account.password.is_some());
     visit.render_identity_page(Topic::Verify { has_factor: account.has_factor(), has_app, has_password, challenge }, forms).await
 }
@@ -75,7 +74,7 @@ pub(super) fn required_auth_step(problem: Problem) -> Result<&'static str, Probl
 /// complete first.
 async fn require_recent_auth(visit: &Visit) -> Result<Result<(Caller, Box<Account>), &'static str>, Problem> {
     let Some(caller) = visit.signed_in() else { return Ok(Err(SIGN_IN)) };
-    match with_retry(|| visit.app.require_recent_auth(caller)).await {
+    match with_retry(|| visit.app.sessions.require_recent_auth(caller)).await {
         Ok((.., account)) => Ok(Ok((caller, account))),
         Err(problem) => required_auth_step(problem).map(Err),
     }
@@ -87,7 +86,7 @@ fn label(account: &Account) -> &str {
 }
 
 pub(super) async fn new_passkey(app: &AppState, caller: Caller, account: &Account) -> Result<NewPasskey, Problem> {
-    let (challenge, user) = (app.create_passkey_challenge(Some(caller)).await?, AppState::passkey_user_handle(caller.session()?.0));
+    let (challenge, user) = (app.accounts.create_passkey_challenge(Some(caller)).await?, AccountService::passkey_user_handle(caller.session()?.0));
     Ok(NewPasskey { challenge, user, name: label(account).to_owned() })
 }
 
@@ -110,7 +109,7 @@ pub(super) async fn add_passkey(
 ) -> Result<Vec<String>, Problem> {
     let [challenge, client_data, attestation] = ["challenge", "clientData", "attestation"].map(|name| form.text(name));
     let answer = Attestation { challenge, client_data, attestation };
-    with_retry(|| app.add_passkey(caller, &answer, account_cookies::device(headers), &form.key)).await
+    with_retry(|| app.accounts.add_passkey(caller, &answer, account_cookies::device(headers), &form.key)).await
 }
 
 /// `GET /account/factor`: staff without 2FA choose a factor to enrol.
@@ -142,7 +141,7 @@ async fn render_choice(visit: Visit, forms: Forms) -> PageResult {
 
 /// `GET /account/authenticator`. The TOTP secret is stored only after the user submits a valid code for it.
 pub(crate) async fn show_totp_setup(visit: Visit) -> PageResult {
-    let secret = visit.app.generate_totp_secret();
+    let secret = visit.app.accounts.generate_totp_secret();
     match require_recent_auth(&visit).await? {
         Ok((_, account)) => render_totp_setup(visit, &account, &secret, Forms::default()).await,
         Err(step) => visit.redirect_via(step),
@@ -156,14 +155,14 @@ pub(crate) async fn enable_totp(visit: Visit, form: Form) -> PageResult {
         Err(step) => return visit.redirect_via(step),
     };
     let secret = form.text("secret");
-    match with_retry(|| visit.app.set_authenticator(caller, secret, form.text("code"), &form.key)).await {
+    match with_retry(|| visit.app.accounts.set_authenticator(caller, secret, form.text("code"), &form.key)).await {
         Ok(codes) => render_recovery_codes(visit, codes).await,
         Err(problem) => render_totp_setup(visit, &account, secret, form_with_error(&form, &[], to_field_error(problem)?)).await,
     }
 }
 
 async fn render_totp_setup(visit: Visit, account: &Account, secret: &str, forms: Forms) -> PageResult {
-    let site = visit.app.site();
+    let site = visit.app.ctx.site();
     let host = site.origin.split(['/', ':']).nth(3).unwrap_or_default();
     let address = vestibule_auth::totp::provisioning_uri(secret, host, label(account));
     visit.render_identity_page(Topic::Authenticator { address, secret: secret.to_owned() }, forms).await

@@ -63,7 +63,7 @@ pub(crate) async fn save_show(
     request: Request,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
     let (form, file) = Form::with_file(request, &app).await?;
     let (texts, mut wrong) = parse_profile_form(&form, EVENT_PROFILE_FIELDS, &["title"]);
     let mut saved = Ok(());
@@ -83,20 +83,20 @@ async fn store_show(
     texts: &Profile,
     file: &Bytes,
 ) -> Result<Option<&'static str>, ServiceError> {
-    let event = app.get_own_event(caller, event).await?;
+    let event = app.catalogue.get_own_event(caller, event).await?;
     let [title, description, category] = ["title", "description", "category"].map(|name| edited_value(form, name));
     let names = |text: String| text.lines().map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned).collect();
     let change =
         EventChange { title, description, category, city: None, performers: edited_value(form, "performers").map(names) };
-    app.update_event(event, &form.key, None, change).await?;
+    app.catalogue.update_event(event, &form.key, None, change).await?;
     if !texts.is_empty() {
-        app.update_event_profile(event, &form.key.step("facts"), texts).await?;
+        app.catalogue.update_event_profile(event, &form.key.step("facts"), texts).await?;
     }
     let file = Some(file.clone()).filter(|file| !file.is_empty());
     if file.is_none() && !form.has("remove") {
         return Ok(None);
     }
-    match app.put_picture(event, &form.key.step("picture"), file).await {
+    match app.catalogue.put_picture(event, &form.key.step("picture"), file).await {
         Ok(_) => Ok(None),
         Err(ServiceError::InvalidImage(ImageError::Kind | ImageError::Damaged)) => Ok(Some("no-picture")),
         Err(ServiceError::InvalidImage(ImageError::TooLarge)) => Ok(Some("large")),
@@ -114,13 +114,13 @@ pub(crate) async fn save_venue(
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
     let (texts, wrong) = parse_profile_form(&form, VENUE_PROFILE_FIELDS, &["name"]);
     let [name, city, time_zone] = ["name", "city", "timeZone"].map(|name| edited_value(&form, name));
     let change = VenueChange { name, city, time_zone, texts };
     let mut saved = Ok(());
     if wrong.is_empty() {
-        saved = with_retry(|| app.update_venue(caller, showtime.info.venue, &form.key, change.clone())).await.map(drop);
+        saved = with_retry(|| app.catalogue.update_venue(caller, showtime.info.venue, &form.key, change.clone())).await.map(drop);
     }
     redirect_or_render(id, caller, visit, "venue", RejectedForm { form: &form, errors: wrong }, saved).await
 }
@@ -133,11 +133,11 @@ pub(crate) async fn save_seller(
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
     let (texts, wrong) = parse_profile_form(&form, SELLER_PROFILE_FIELDS, &[]);
     let mut saved = Ok(());
     if wrong.is_empty() {
-        saved = with_retry(|| app.update_seller_profile(caller, showtime.info.organisation, &form.key, &texts)).await.map(drop);
+        saved = with_retry(|| app.catalogue.update_seller_profile(caller, showtime.info.organisation, &form.key, &texts)).await.map(drop);
     }
     redirect_or_render(id, caller, visit, "seller", RejectedForm { form: &form, errors: wrong }, saved).await
 }
@@ -172,7 +172,7 @@ async fn render_page(
     problem: Option<Problem>,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (showtime, cached_event) = with_retry(|| app.reload_own_showtime(caller, id)).await?;
+    let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     visit.path = format!("/organiser/showtimes/{id}/about");
     visit.add_picture(&cached_event);
     let (info, details, venue) = (&showtime.info, &cached_event.event.details, showtime.schedule().venue.clone());

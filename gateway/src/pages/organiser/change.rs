@@ -44,7 +44,7 @@ pub(crate) async fn reschedule(
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (showtime, cached_event) = with_retry(|| app.reload_own_showtime(caller, id)).await?;
+    let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     let clock = VenueTimeZone::of(cached_event.zone(showtime.info.venue));
     let starts_at = match edited_value(&form, "starts").map(|text| clock.parse(&text, "", &[])) {
         Some(Ok(starts_at)) => starts_at,
@@ -52,7 +52,7 @@ pub(crate) async fn reschedule(
         None => return render_field_error(id, caller, visit, &form, "starts", "same").await,
     };
     let start = RescheduleRequest { starts_at, reason: form.text("why").to_owned(), alongside: form.has("alongside") };
-    match with_retry(|| app.move_showtime(caller, id, &form.key, start.clone())).await {
+    match with_retry(|| app.sales.move_showtime(caller, id, &form.key, start.clone())).await {
         Err(problem) if problem.code() == Code::VenueTaken => render_field_error(id, caller, visit, &form, "starts", "taken").await,
         Err(problem) if field_of(&problem) == "startsAt" => render_field_error(id, caller, visit, &form, "starts", "passed").await,
         Err(problem) if field_of(&problem) == "reason" => render_field_error(id, caller, visit, &form, "why", "text").await,
@@ -68,7 +68,7 @@ pub(crate) async fn reprice(
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
     let (mut prices, mut wrong, before) = (BTreeMap::new(), FieldErrors::new(), showtime.terms());
     for (at, (category, price)) in showtime.layout.map.categories.iter().zip(&before.prices).enumerate() {
         let field = format!("price-{at}");
@@ -81,7 +81,7 @@ pub(crate) async fn reprice(
     if !wrong.is_empty() {
         return render_page(id, caller, visit, None, Some(RejectedForm { form: &form, errors: wrong }), None).await;
     }
-    let changed = with_retry(|| app.update_prices(caller, id, &form.key, prices.clone())).await;
+    let changed = with_retry(|| app.sales.update_prices(caller, id, &form.key, prices.clone())).await;
     redirect_or_render(id, caller, visit, &form, "prices", changed).await
 }
 
@@ -99,7 +99,7 @@ pub(crate) async fn cancel(
     if !form.has("sure") {
         return render_page(id, caller, visit, Some(CONFIRM_CANCEL), Some(RejectedForm { form: &form, errors: FieldErrors::new() }), None).await;
     }
-    match with_retry(|| app.cancel_showtime(caller, id, &form.key, reason)).await {
+    match with_retry(|| app.sales.cancel_showtime(caller, id, &form.key, reason)).await {
         Err(problem) if field_of(&problem) == "reason" => render_field_error(id, caller, visit, &form, "reason", "text").await,
         canceled => redirect_or_render(id, caller, visit, &form, "cancel", canceled).await,
     }
@@ -146,11 +146,11 @@ async fn render_page(
     problem: Option<Problem>,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (showtime, cached_event) = with_retry(|| app.reload_own_showtime(caller, id)).await?;
-    let back = with_retry(|| app.get_refund_progress(caller, id)).await?;
+    let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
+    let back = with_retry(|| app.sales.get_refund_progress(caller, id)).await?;
     visit.path = path_of(id);
     visit.add_schedule_change(&showtime, Some(&cached_event));
-    visit.details.relayed = app.cached_relay_capabilities(showtime.group()).await;
+    visit.details.relayed = app.notifications.cached_relay_capabilities(showtime.group()).await;
     let (terms, currency) = (showtime.terms(), back.returned.currency.to_string());
     let written =
         |(at, price): (usize, &Money)| (format!("price-{at}"), format_amount(price.amount, minor_digits(&currency)));
@@ -161,7 +161,7 @@ async fn render_page(
         (None, Some(refused)) if !refused.errors.is_empty() => StatusCode::UNPROCESSABLE_ENTITY,
         (None, _) => StatusCode::OK,
     };
-    let by_hand = !app.provider_capabilities(showtime.info.organisation).refunds;
+    let by_hand = !app.payments.provider_capabilities(showtime.info.organisation).refunds;
     let is_moving = terms.cancellation.is_some() && back.waiting + back.under_way > 0 && !by_hand;
     let failures = back.failures.iter().map(|&(order, due)| (order.to_string(), order_number(order), money(due)));
     let sale = with_retry(|| showtime.status_now()).await?.view;

@@ -86,7 +86,7 @@ async fn render_page(
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     visit.path = path_of(id);
-    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
     if let Some(path) = super::cancelled::redirect_path(&showtime).await {
         return visit.redirect(&path, None, None);
     }
@@ -95,17 +95,17 @@ async fn render_page(
     let status = with_retry(|| showtime.status_now()).await?;
     let figures = with_retry(|| sale_stats(&app, caller, &showtime, cached_event.as_deref(), &status)).await?;
     // If this fails, only the curve of admissions is missing.
-    let calls = app.get_queue_call_history(id).await.ok().flatten();
+    let calls = app.back_office.get_queue_call_history(id).await.ok().flatten();
     let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue));
     // If this fails, the page omits the chart but keeps its statistics and controls.
     let course = build_sales_chart(&app, &showtime, &status, &figures, calls.as_ref(), zone).await.ok().flatten();
     let venue = (showtime.layout.index.seat_count() > 0).then(|| showtime.info.venue.to_string());
-    let let_in = calls.map_or(0, |calls| calls.in_last_minute(app.clock.now()));
+    let let_in = calls.map_or(0, |calls| calls.in_last_minute(app.ctx.clock.now()));
     let (pace, message) = fields(&status.view);
     let seen = field_fingerprints(&pace.into_iter().chain(message).collect::<Vec<_>>());
     let (conflicts, form) = conflicts.unzip();
     let typed = |name: &str| form.filter(|form| form.has(name)).map(|form| form.text(name).to_owned());
-    let successor = app.get_showtime_replacements(id).await.ok().and_then(|(_, successor)| successor);
+    let successor = app.sales.get_showtime_replacements(id).await.ok().and_then(|(_, successor)| successor);
     let view = View::Console(Console {
         show: show(&showtime, cached_event.as_deref()),
         // In the first second after the opening, slightly more are admitted than the rate allows for a minute.
@@ -115,15 +115,15 @@ async fn render_page(
         venue,
         message: typed("text").unwrap_or_else(|| status.view.message.clone().unwrap_or_default()),
         opens_for_good: status.view.sale.method == Method::Draw,
-        early: restorable_opening(&status.view, app.clock.now()).flatten().map(|at| moment(at, zone)),
+        early: restorable_opening(&status.view, app.ctx.clock.now()).flatten().map(|at| moment(at, zone)),
         undo,
         is_new,
     });
     visit.details.pace = typed("rate").zip(typed("inside")).map(|(rate, inside)| [rate, inside]);
     // If this fails, only the areas are missing.
     visit.details.areas =
-        app.list_areas(caller, id).await.into_iter().flatten().map(super::seats::area_places).collect();
-    visit.details.office.payments_max = app.provider_capabilities(showtime.info.organisation).per_minute;
+        app.inventory.list_areas(caller, id).await.into_iter().flatten().map(super::seats::area_places).collect();
+    visit.details.office.payments_max = app.payments.provider_capabilities(showtime.info.organisation).per_minute;
     visit.details.successor = successor.map(|successor| successor.to_string());
     (visit.details.seen, visit.details.theirs) = (seen, conflicts);
     let status = match (&refused, form) {
@@ -132,7 +132,7 @@ async fn render_page(
         (None, None) => StatusCode::OK,
     };
     let settings = FrameSettings {
-        heading: app.organisation_name(showtime.info.organisation).await,
+        heading: app.ctx.organisation_name(showtime.info.organisation).await,
         notice: refused.as_ref().and_then(error_notice),
         ..FrameSettings::default()
     };
@@ -192,17 +192,17 @@ pub(crate) async fn control_queue(
         QueueAction::Close => QueueControl::Close,
         QueueAction::Wait => QueueControl::Wait,
     };
-    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
     let before = with_retry(|| showtime.status_now()).await?.view.state;
     if !is_action_current(&form, given, before) {
         // Another user has closed or opened the sale, so this action was meant for a different state.
         return render_page(id, caller, visit, Extras { conflicts: Some((Vec::new(), &form)), ..Extras::default() }).await;
     }
-    match with_retry(|| app.control_queue(caller, id, &form.key, queue_control.clone())).await {
+    match with_retry(|| app.sales.control_queue(caller, id, &form.key, queue_control.clone())).await {
         Ok(status) => {
             let mut undo = vec![("did", given.as_str())];
             if given == QueueAction::Open && before != QueueState::Closed {
-                match restorable_opening(&status.value.view, app.clock.now()) {
+                match restorable_opening(&status.value.view, app.ctx.clock.now()) {
                     Some(_) => undo.push(("back", QueueAction::Wait.as_str())),
                     // A draw is final, so its opening cannot be undone.
                     None => undo.clear(),
@@ -222,7 +222,7 @@ pub(crate) async fn set_admission_rate(
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
     let view = with_retry(|| showtime.status_now()).await?.view;
     let before = view.sale.admission;
     let mut both = form.clone();
@@ -236,7 +236,7 @@ pub(crate) async fn set_admission_rate(
     if !conflicts.is_empty() && wanted != (Some(before.rate_per_minute), Some(before.active_max)) {
         return render_page(id, caller, visit, Extras { conflicts: Some((conflicts, &both)), ..Extras::default() }).await;
     }
-    match with_retry(|| app.update_sale(caller, id, &form.key, patch.clone())).await {
+    match with_retry(|| app.sales.update_sale(caller, id, &form.key, patch.clone())).await {
         Ok(sale) => {
             let (rate, inside) = (before.rate_per_minute.to_string(), before.active_max.to_string());
             redirect_with_undo(visit, &form, id, sale.index, &[("did", "pace"), ("rate", &rate), ("inside", &inside)])
@@ -255,7 +255,7 @@ pub(crate) async fn set_queue_message(
     let app = visit.app.clone();
     // Browsers submit line breaks as CRLF.
     let text = form.text("text").replace("\r\n", "\n");
-    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
     let view = with_retry(|| showtime.status_now()).await?.view;
     let before = view.message.clone().unwrap_or_default();
     let conflicts = merge_concurrent_changes(fields(&view).1, &mut form.clone());
@@ -263,7 +263,7 @@ pub(crate) async fn set_queue_message(
         return render_page(id, caller, visit, Extras { conflicts: Some((conflicts, &form)), ..Extras::default() }).await;
     }
     let message = QueueControl::Message(Some(text).filter(|text| !text.is_empty()));
-    match with_retry(|| app.control_queue(caller, id, &form.key, message.clone())).await {
+    match with_retry(|| app.sales.control_queue(caller, id, &form.key, message.clone())).await {
         Ok(status) => redirect_with_undo(visit, &form, id, status.index, &[("did", "message"), ("text", &before)]),
         Err(problem) => render_page(id, caller, visit, Extras::refused(problem)).await,
     }

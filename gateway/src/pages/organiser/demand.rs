@@ -25,7 +25,7 @@ const CONCURRENCY: usize = 4;
 /// `GET /organiser/showtimes/{id}/figures`
 pub(crate) async fn show_one(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let found = with_retry(|| app.get_demand_report(caller, id)).await?;
+    let found = with_retry(|| app.back_office.get_demand_report(caller, id)).await?;
     let mut dates: Vec<_> = found.cached_event.on_offer().map(|other| (other.starts_at, other.showtime)).collect();
     dates.sort_by_key(|(at, _)| at.0.abs_diff(found.showtime.starts_at().0));
     visit.details.office.dates = dates.iter().take(COMPARED_MAX).map(|(_, id)| id.to_string()).collect();
@@ -50,7 +50,7 @@ pub(crate) async fn compare(caller: Caller, mut visit: Visit, RawQuery(query): R
     }
     let is_cut = ids.len() > COMPARED_MAX;
     ids.truncate(COMPARED_MAX);
-    let found = stream::iter(ids.clone()).map(async |id| match app.get_demand_report(caller, id).await {
+    let found = stream::iter(ids.clone()).map(async |id| match app.back_office.get_demand_report(caller, id).await {
         Ok(found) => Ok((demand_stats(&found).await, found)),
         Err(error) => Err(error.is_server_error()),
     });
@@ -69,18 +69,18 @@ pub(crate) async fn compare(caller: Caller, mut visit: Visit, RawQuery(query): R
 
 /// The template is selected by `visit.details`, not by the view.
 async fn render_page(visit: Visit, organisation: OrganisationId) -> Result<Response, Problem> {
-    let settings = FrameSettings { heading: visit.app.organisation_name(organisation).await, ..FrameSettings::default() };
+    let settings = FrameSettings { heading: visit.app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
     visit.render(StatusCode::OK, &View::Evenings(ShowtimeListPage::default()), settings).await
 }
 
 /// Lists an organisation's past and upcoming showtimes, nearest to today first.
 async fn choices(app: &AppState, organisation: OrganisationId) -> Result<Vec<(ShowtimeId, ShowChoice)>, Problem> {
     let mut all = Vec::new();
-    for event in app.list_organisation_events(organisation, None, EVENTS_MAX).await?.0 {
-        let Ok(cached_event) = app.cached_event(event).await else { continue };
+    for event in app.ctx.list_organisation_events(organisation, None, EVENTS_MAX).await?.0 {
+        let Ok(cached_event) = app.ctx.cached_event(event).await else { continue };
         all.extend(cached_event.on_offer().map(|record| (record.starts_at, record.showtime, record.venue, cached_event.clone())));
     }
-    let now = app.clock.now();
+    let now = app.ctx.clock.now();
     all.sort_by_key(|(at, id, ..)| (at.0.abs_diff(now.0), *id));
     let choices = all.into_iter().take(CHOICES_MAX).map(|(at, id, venue, cached_event)| {
         let (title, starts_at) = (cached_event.event.details.title.clone(), moment(at, cached_event.zone(venue)));

@@ -84,11 +84,11 @@ pub(crate) async fn refund(Id(id): Id<OrderId>, caller: Caller, visit: Visit, fo
     }
     if refused.is_none() && form.text("sure").is_empty() {
         // Standing places have no ids, so only the remaining amount reveals a concurrent refund.
-        let (here, _) = with_retry(|| app.get_organisation_order(caller, id)).await?;
+        let (here, _) = with_retry(|| app.ctx.get_organisation_order(caller, id)).await?;
         if form.parsed::<i64>("left").is_some_and(|seen| left_of(&here.order).amount < seen) {
             return render_order(id, caller, visit, Extras { is_outdated: true, ..Extras::default() }).await;
         }
-        let plan = || app.preview_refund(caller, id, &parts, keeps_places, form.text("reason"));
+        let plan = || app.payments.preview_refund(caller, id, &parts, keeps_places, form.text("reason"));
         return match with_retry(plan).await {
             Ok(plan) => render_refund_confirmation(caller, visit, &form, vec![refund_row(&app, plan).await], path_of(id)).await,
             Err(problem) => render_order(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
@@ -97,7 +97,7 @@ pub(crate) async fn refund(Id(id): Id<OrderId>, caller: Caller, visit: Visit, fo
     // Each part is a separate refund. If one is refused, the earlier ones remain in effect and appear on the page.
     for (number, part) in parts.into_iter().enumerate() {
         let key = form.key.step(&number.to_string());
-        let refund = || app.refund_order(caller, id, part.clone(), keeps_places, form.text("reason").to_owned(), &key);
+        let refund = || app.payments.refund_order(caller, id, part.clone(), keeps_places, form.text("reason").to_owned(), &key);
         match with_retry(refund).await {
             Ok(written) => index = written.index,
             Err(problem) => {
@@ -137,7 +137,7 @@ pub(crate) async fn change_buyer(
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (OrderWithShowtime { order, name, .. }, _) = with_retry(|| app.get_organisation_order(caller, id)).await?;
+    let (OrderWithShowtime { order, name, .. }, _) = with_retry(|| app.ctx.get_organisation_order(caller, id)).await?;
     let mut both = form.clone();
     let conflicts = merge_concurrent_changes(fields(&order.email, name.as_deref()), &mut both);
     let typed = |name: &str| both.text(name).to_owned();
@@ -148,7 +148,7 @@ pub(crate) async fn change_buyer(
     let form = both;
     // An empty name means no change, since an order may have none.
     let (email, name) = (form.text("email"), Some(form.text("name")).filter(|name| !name.is_empty()));
-    match with_retry(|| app.update_order_buyer(caller, id, (Some(email), name), &form.key)).await {
+    match with_retry(|| app.back_office.update_order_buyer(caller, id, (Some(email), name), &form.key)).await {
         Ok(written) => redirect_to_order(visit, id, OrderDone::Address, written.index),
         Err(problem) => {
             let typed = Some((email.to_owned(), name.unwrap_or_default().to_owned()));
@@ -162,10 +162,10 @@ pub(crate) async fn change_buyer(
 pub(crate) async fn link(Id(id): Id<OrderId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
     if !form.text("renew").is_empty() {
-        let written = with_retry(|| app.renew_ticket_link(caller, id, &form.key)).await?;
+        let written = with_retry(|| app.checkout.renew_ticket_link(caller, id, &form.key)).await?;
         return visit.redirect(&format!("{}?renewed=1", path_of(id)), Some((id.group(), written.index)), None);
     }
-    let grant = with_retry(|| app.share_order(caller, id)).await?;
+    let grant = with_retry(|| app.back_office.share_order(caller, id)).await?;
     let (url, ends_at) = with_retry(|| place_link(&app, grant, Some(id))).await?;
     let link = Some(TicketLink { url, ends_at: moment(ends_at, None) });
     render_order(id, caller, visit, Extras { link, ..Extras::default() }).await
@@ -173,7 +173,7 @@ pub(crate) async fn link(Id(id): Id<OrderId>, caller: Caller, visit: Visit, form
 
 /// `POST /organiser/orders/{order}/resend`
 pub(crate) async fn resend(Id(id): Id<OrderId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
-    match with_retry(|| visit.app.resend_tickets(caller, id, &form.key)).await {
+    match with_retry(|| visit.app.notifications.resend_tickets(caller, id, &form.key)).await {
         Ok(written) => visit.redirect(&format!("{}?resent=1", path_of(id)), Some((id.group(), written.index)), None),
         Err(problem) => render_order(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
     }
@@ -212,8 +212,8 @@ pub(super) async fn render_order(
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     visit.path = path_of(id);
-    let (here, refunded) = with_retry(|| app.get_organisation_order(caller, id)).await?;
-    let found = with_retry(|| app.get_order_payment_status(&here, false)).await?;
+    let (here, refunded) = with_retry(|| app.ctx.get_organisation_order(caller, id)).await?;
+    let found = with_retry(|| app.bank_transfers.get_order_payment_status(&here, false)).await?;
     let OrderWithShowtime { order, name, showtime } = here;
     let cached_event = load_event(&app, &showtime).await;
     let show = show(&showtime, cached_event.as_deref());
@@ -225,7 +225,7 @@ pub(super) async fn render_order(
     history.retain(|happened| found.transfer.is_none() || !matches!(happened.what, OrderHistoryEvent::Due { .. }));
     let is_unbooked = extras.rejected_booking.is_some();
     visit.details.office.books = Some(transactions_view(&found, zone.as_deref(), extras.rejected_booking, extras.booked));
-    if let Some(place) = app.buyer_queue_position(&order).await {
+    if let Some(place) = app.back_office.buyer_queue_position(&order).await {
         history.insert(0, OrderHistoryEntry { what: OrderHistoryEvent::CameIn { place }, at: None });
     }
     let link =
@@ -246,23 +246,23 @@ pub(super) async fn render_order(
         has_refund && matches!(problem.code(), Code::NotInOrder | Code::WrongOrderState | Code::MoreThanDue)
     };
     visit.details.office.is_refunded_before = extras.is_outdated || extras.refused.as_ref().is_some_and(is_gone);
-    let notes = with_retry(|| app.list_order_notes(&order)).await?;
+    let notes = with_retry(|| app.back_office.list_order_notes(&order)).await?;
     (visit.details.office.bounce, visit.details.relayed) =
-        (last_bounce(&notes, &order.email), app.cached_relay_capabilities(id.group()).await);
+        (last_bounce(&notes, &order.email), app.notifications.cached_relay_capabilities(id.group()).await);
     visit.details.office.notes = notes.into_iter().filter_map(|note| note_view(note, &history, &at)).collect();
     let is_beside = is_beside || visit.details.office.is_refunded_before;
     let notice = extras.refused.as_ref().filter(|_| !is_beside).and_then(error_notice);
     visit.details.seen = field_fingerprints(&fields(&order.email, name.as_deref()));
     visit.details.theirs = extras.conflicts;
     // The page must work while the directory, which stores the audit log, is unavailable.
-    let audit_entries = app.list_audit_entries(showtime.info.organisation, None, Some(id.to_string()), AUDIT_ENTRIES_MAX);
+    let audit_entries = app.organisations.list_audit_entries(showtime.info.organisation, None, Some(id.to_string()), AUDIT_ENTRIES_MAX);
     if let Ok(Ok(audit_entries)) = tokio::time::timeout(AUDIT_ENTRIES_TIMEOUT, audit_entries).await {
         visit.details.deeds = audit_entries.into_iter().rev().map(|(_, audit_entry)| audit_log::row(audit_entry, zone.as_deref())).collect();
     }
     visit.details.ticket.number = order_number(id);
     if order.state == OrderState::Completed {
-        let code = with_retry(|| app.get_ticket_link_code(caller, id)).await?;
-        visit.details.ticket.link = Some((app.site().url(&short_link(&code)), code));
+        let code = with_retry(|| app.checkout.get_ticket_link_code(caller, id)).await?;
+        visit.details.ticket.link = Some((app.ctx.site().url(&short_link(&code)), code));
     }
     let view = OrganiserOrder {
         order: id.to_string(),
@@ -287,7 +287,7 @@ pub(super) async fn render_order(
         None => StatusCode::OK,
     };
     let settings = FrameSettings {
-        heading: app.organisation_name(showtime.info.organisation).await,
+        heading: app.ctx.organisation_name(showtime.info.organisation).await,
         notice,
         ..FrameSettings::default()
     };

@@ -76,11 +76,11 @@ pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> 
     }
     if form.text("sure").is_empty() {
         let rows = stream::iter(orders).map(async |id| {
-            let plan = || app.preview_refund(caller, id, &[RefundSelection::Whole], false, reason);
+            let plan = || app.payments.preview_refund(caller, id, &[RefundSelection::Whole], false, reason);
             match with_retry(plan).await {
                 Ok(plan) => Ok(refund_row(app, plan).await),
                 Err(problem) if problem.code().is_server_error() => Err(problem),
-                Err(_) => Ok(empty_row(app, &with_retry(|| app.get_organisation_order(caller, id)).await?.0).await),
+                Err(_) => Ok(empty_row(app, &with_retry(|| app.ctx.get_organisation_order(caller, id)).await?.0).await),
             }
         });
         let rows = rows.buffered(CONCURRENCY).try_collect().await?;
@@ -88,7 +88,7 @@ pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> 
     }
     let outcomes = stream::iter(orders).map(async |id| {
         let key = form.key.step(&id.to_string());
-        let refund = || app.refund_order(caller, id, RefundSelection::Whole, false, reason.clone(), &key);
+        let refund = || app.payments.refund_order(caller, id, RefundSelection::Whole, false, reason.clone(), &key);
         let problem = with_retry(refund).await.err();
         Outcome { order: id.to_string(), problem: problem.map(|problem| problem.code().to_string()) }
     });
@@ -120,15 +120,15 @@ async fn render_page(
         limit: PAGE_LEN,
         cursor: cursor.clone(),
     };
-    let coming = with_retry(|| app.list_upcoming_showtimes(organisation)).await?;
-    let found = with_retry(|| app.search_orders(caller, &wanted)).await?;
+    let coming = with_retry(|| app.back_office.list_upcoming_showtimes(organisation)).await?;
+    let found = with_retry(|| app.back_office.search_orders(caller, &wanted)).await?;
     let mut shows = Vec::with_capacity(coming.len());
     for (id, cached_event) in &coming {
-        shows.extend(app.cache.showtime(*id).await.map(|showtime| show(&showtime, Some(cached_event))).ok());
+        shows.extend(app.ctx.cache.showtime(*id).await.map(|showtime| show(&showtime, Some(cached_event))).ok());
     }
     // A past showtime can be chosen as well.
     if let Some(id) = wanted.showtime.filter(|id| coming.iter().all(|(other, _)| other != id))
-        && let Ok(showtime) = app.cache.showtime(id).await
+        && let Ok(showtime) = app.ctx.cache.showtime(id).await
     {
         shows.push(show(&showtime, load_event(&app, &showtime).await.as_deref()));
     }
@@ -158,7 +158,7 @@ async fn render_page(
         .render(
             status,
             &view,
-            FrameSettings { heading: app.organisation_name(organisation).await, notice, ..FrameSettings::default() },
+            FrameSettings { heading: app.ctx.organisation_name(organisation).await, notice, ..FrameSettings::default() },
         )
         .await
 }

@@ -21,7 +21,7 @@ pub(super) async fn render_refund_confirmation(
     rows: Vec<RefundRow>,
     back: String,
 ) -> Result<Response, Problem> {
-    let heading = visit.app.organisation_name(caller.organiser()?.organisation()?).await;
+    let heading = visit.app.ctx.organisation_name(caller.organiser()?.organisation()?).await;
     let action = std::mem::replace(&mut visit.path, back.clone());
     let view = RefundQuestion {
         action,

@@ -22,12 +22,12 @@ const PRINTED_MAX: usize = 10_000;
 pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (movements, report) =
-        futures::try_join!(with_retry(|| app.get_revenue_report(caller, id)), with_retry(|| app.get_showtime_report(caller, id)))?;
+        futures::try_join!(with_retry(|| app.back_office.get_revenue_report(caller, id)), with_retry(|| app.sales.get_showtime_report(caller, id)))?;
     let showtime = movements.showtime.clone();
-    let cached_event = app.cached_event(showtime.info.event).await.ok();
+    let cached_event = app.ctx.cached_event(showtime.info.event).await.ok();
     let show = show(&showtime, cached_event.as_deref());
     visit.add_schedule_change(&showtime, cached_event.as_deref());
-    visit.details.books = Some(app.file_pool.run(move || sales_breakdown(&movements)).await?);
+    visit.details.books = Some(app.ctx.file_pool.run(move || sales_breakdown(&movements)).await?);
     let view = SalesReport {
         // Superseded by `details.books`.
         categories: Vec::new(),
@@ -40,7 +40,7 @@ pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit
         show,
     };
     let settings =
-        FrameSettings { heading: app.organisation_name(showtime.info.organisation).await, ..FrameSettings::default() };
+        FrameSettings { heading: app.ctx.organisation_name(showtime.info.organisation).await, ..FrameSettings::default() };
     visit.render(StatusCode::OK, &View::SalesReport(view), settings).await
 }
 
@@ -71,18 +71,18 @@ fn sales_breakdown(movements: &RevenueReport) -> RevenueTables {
 pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (guests, states) =
-        futures::try_join!(with_retry(|| app.get_guest_list(caller, id)), with_retry(|| app.get_seat_states(caller, id)))?;
+        futures::try_join!(with_retry(|| app.back_office.get_guest_list(caller, id)), with_retry(|| app.back_office.get_seat_states(caller, id)))?;
     if let Some(path) = super::cancelled::redirect_path(&guests.showtime).await {
         return visit.redirect(&path, None, None);
     }
-    let (now, heading) = (app.clock.now(), app.organisation_name(guests.showtime.info.organisation).await);
+    let (now, heading) = (app.ctx.clock.now(), app.ctx.organisation_name(guests.showtime.info.organisation).await);
     // Drawing the plan and sorting the list take long, and would hold up other requests.
-    let (_, blocks) = with_retry(|| app.list_seat_blocks(caller, id)).await?;
+    let (_, blocks) = with_retry(|| app.inventory.list_seat_blocks(caller, id)).await?;
     let work = move || (guest_list(&guests, &states, now), guest_highlights(&guests), reserved_seats(blocks, &guests));
     let view;
-    (view, visit.details.office.guests, visit.details.office.held) = app.file_pool.run(work).await?;
-    visit.details.areas = with_retry(|| app.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
-    visit.details.earlier = app.get_showtime_replacements(id).await?.0.iter().map(ToString::to_string).collect();
+    (view, visit.details.office.guests, visit.details.office.held) = app.ctx.file_pool.run(work).await?;
+    visit.details.areas = with_retry(|| app.inventory.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
+    visit.details.earlier = app.sales.get_showtime_replacements(id).await?.0.iter().map(ToString::to_string).collect();
     visit.render(StatusCode::OK, &View::GuestList(view), FrameSettings { heading, ..FrameSettings::default() }).await
 }
 

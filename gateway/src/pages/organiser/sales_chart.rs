@@ -28,7 +28,7 @@ pub(super) async fn build_sales_chart(
     calls: Option<&Calls>,
     zone: Option<&str>,
 ) -> Result<Option<SalesChart>, Problem> {
-    let (sale, now) = (&status.view.sale, app.clock.now());
+    let (sale, now) = (&status.view.sale, app.ctx.clock.now());
     if matches!(status.view.state, QueueState::Scheduled | QueueState::Prequeue) {
         return Ok(None);
     }
@@ -78,7 +78,7 @@ async fn sold_between(app: &AppState, showtime: &Showtime, from: u64, until: u64
     let step = (until - from).div_ceil(POINTS).max(1);
     let begins = (0..=POINTS).map(|point| Timestamp(from + point * step)).collect();
     let mut sold = vec![0; POINTS as usize + 1];
-    for part in app.sales_by_period(showtime, begins).await?.sold {
+    for part in app.back_office.sales_by_period(showtime, begins).await?.sold {
         if let Some(count) = sold.get_mut(part.day as usize) {
             *count += part.quantity;
         }

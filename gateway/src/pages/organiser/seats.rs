@@ -69,7 +69,7 @@ async fn find_conflicting_blocks(
         // The page was rendered by an older version.
         return Ok(None);
     }
-    let (showtime, blocks) = app.list_seat_blocks(caller, id).await?;
+    let (showtime, blocks) = app.inventory.list_seat_blocks(caller, id).await?;
     let is_unseen = |block: &&BlockView| {
         let is_wanted = wanted == Some((&block.reason, block.channel.as_deref()));
         !is_wanted && block.seats.iter().any(|seat| seats.contains(seat)) && !seen.contains(&block_fingerprint(block).as_str())
@@ -113,9 +113,9 @@ pub(crate) async fn change(
         return render_page(id, caller, visit, Extras { typed: typed(None), lacks_name: true, ..Extras::default() }).await;
     }
     let change = async || {
-        let (_, showtime) = app.get_own_showtime(caller, id).await?;
+        let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
         let words = form.text("words").to_owned();
-        let mut seats = app.file_pool.run(move || read_seats(&words, &showtime.layout)).await??;
+        let mut seats = app.ctx.file_pool.run(move || read_seats(&words, &showtime.layout)).await??;
         if seats.is_empty() {
             return Err(Problem::new(Code::NothingChosen, "no seats were entered").with("field", "words"));
         }
@@ -125,7 +125,7 @@ pub(crate) async fn change(
             return Ok(Err(Extras { conflicts: Some(theirs), ..Extras::default() }));
         }
         if let Some(wanted) = wanted {
-            let overlaps = app.find_conflicting_blocks(caller, id, &seats, wanted).await?;
+            let overlaps = app.inventory.find_conflicting_blocks(caller, id, &seats, wanted).await?;
             match form.text("overlap") {
                 "leave" => {
                     let theirs: BTreeSet<&SeatId> = overlaps.iter().flat_map(|block| &block.seats).collect();
@@ -139,15 +139,15 @@ pub(crate) async fn change(
             }
         }
         Ok(Ok(match written {
-            SeatsDone::Released => app.unblock_seats(caller, id, seats, &form.key).await?,
-            SeatsDone::Kept => app.block_free_seats(caller, id, seats, (reason, channel.clone()), &form.key).await?,
+            SeatsDone::Released => app.inventory.unblock_seats(caller, id, seats, &form.key).await?,
+            SeatsDone::Kept => app.inventory.block_free_seats(caller, id, seats, (reason, channel.clone()), &form.key).await?,
         }))
     };
     match with_retry(change).await {
         Ok(Ok(changed)) if written == SeatsDone::Kept && channel.is_some() => {
-            let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+            let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
             // If creating the code fails, the seats stay blocked and the block shows a retry button.
-            let code = with_retry(|| app.create_channel_code(&showtime, &named, None)).await.ok();
+            let code = with_retry(|| app.inventory.create_channel_code(&showtime, &named, None)).await.ok();
             let extras =
                 Extras { done: Some(written), changed: changed.value, code, code_for: named.clone(), ..Extras::default() };
             render_page(id, caller, visit, extras).await
@@ -176,14 +176,14 @@ pub(crate) async fn release(
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let release = async || {
-        let (showtime, blocks) = app.list_seat_blocks(caller, id).await?;
+        let (showtime, blocks) = app.inventory.list_seat_blocks(caller, id).await?;
         let seat = showtime.layout.index.seat_id(form.text("seat"));
         let seats: Option<Vec<SeatId>> =
             seat.and_then(|seat| blocks.into_iter().map(|block| block.seats).find(|seats| seats.contains(&seat)));
         match seats {
             Some(seats) => match find_conflicting_blocks(&app, caller, id, (&form, &seats), None).await? {
                 Some(theirs) => Ok(Err(theirs)),
-                None => Ok::<_, Problem>(Ok(Some(app.unblock_seats(caller, id, seats, &form.key).await?))),
+                None => Ok::<_, Problem>(Ok(Some(app.inventory.unblock_seats(caller, id, seats, &form.key).await?))),
             },
             // Somebody else has released them already.
             None => Ok(Ok(None)),
@@ -205,8 +205,8 @@ pub(crate) async fn create_code(
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
-    match with_retry(|| app.create_channel_code(&showtime, form.text("channel"), None)).await {
+    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
+    match with_retry(|| app.inventory.create_channel_code(&showtime, form.text("channel"), None)).await {
         Ok(code) => {
             let code_for = form.text("channel").to_owned();
             render_page(id, caller, visit, Extras { code: Some(code), code_for, ..Extras::default() }).await
@@ -231,7 +231,7 @@ pub(crate) async fn resize_area(
     };
     let size = async || {
         let wanted = [read("capacity")?, read("kept")?];
-        let now = app.list_areas(caller, id).await?.into_iter().find(|area| area.name == form.text("area"));
+        let now = app.inventory.list_areas(caller, id).await?.into_iter().find(|area| area.name == form.text("area"));
         let now =
             now.into_iter().flat_map(|area| [("capacity-was", area.size.capacity), ("kept-was", area.size.kept_back)]);
         let is_theirs = |((was, now), wanted): ((&str, u32), Option<u32>)| {
@@ -240,7 +240,7 @@ pub(crate) async fn resize_area(
         if now.zip(wanted).any(is_theirs) {
             return Err(Problem::new(Code::VersionMismatch, "somebody else has changed the area"));
         }
-        Ok(app.size_area(caller, id, form.text("area"), wanted, &form.key).await?)
+        Ok(app.inventory.size_area(caller, id, form.text("area"), wanted, &form.key).await?)
     };
     match with_retry(size).await {
         Ok(written) => visit.redirect(&format!("{}?did=sized", path_of(id)), Some((id.group(), written.index)), None),
@@ -281,7 +281,7 @@ fn redirect_to_blocks(visit: Visit, id: ShowtimeId, written: SeatsDone, index: u
 async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: Extras) -> Result<Response, Problem> {
     let app = visit.app.clone();
     visit.path = path_of(id);
-    let (showtime, blocks) = with_retry(|| app.list_seat_blocks(caller, id)).await?;
+    let (showtime, blocks) = with_retry(|| app.inventory.list_seat_blocks(caller, id)).await?;
     if let Some(path) = super::cancelled::redirect_path(&showtime).await {
         return visit.redirect(&path, None, None);
     }
@@ -290,7 +290,7 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
     let zone = show.starts_at.zone.clone();
     let layout = &showtime.layout;
     // If this fails, the seats are shown with the reason alone.
-    let replaced = app.get_showtime_replacements(id).await.map(|(replaced, _)| replaced).unwrap_or_default();
+    let replaced = app.sales.get_showtime_replacements(id).await.map(|(replaced, _)| replaced).unwrap_or_default();
     let sold_in = blocks.iter().filter(|block| block.reason == SOLD_BEFORE).filter_map(|block| {
         Some((layout.index.label(*block.seats.first()?)?.to_owned(), replaced.first()?.to_string()))
     });
@@ -327,7 +327,7 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
     };
     let undo = extras.changed.unblocked.into_iter().map(in_words);
     visit.details.overlaps = extras.overlaps.into_iter().map(in_words).collect();
-    visit.details.areas = with_retry(|| app.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
+    visit.details.areas = with_retry(|| app.inventory.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
     visit.details.office.code_for = extras.code_for;
     visit.details.office.lacks_name = extras.lacks_name;
     let view = BlockedSeatsPage {
@@ -358,7 +358,7 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
         .filter(|_| view.typed.wrong.is_none() && view.taken.is_empty() && visit.details.wrong_area.is_none())
         .and_then(error_notice);
     let settings = FrameSettings {
-        heading: app.organisation_name(showtime.info.organisation).await,
+        heading: app.ctx.organisation_name(showtime.info.organisation).await,
         notice,
         ..FrameSettings::default()
     };

@@ -27,23 +27,23 @@ const CONCURRENCY: usize = 8;
 pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
-    let drafts = with_retry(|| app.list_drafts(organisation)).await?;
+    let drafts = with_retry(|| app.sales.list_drafts(organisation)).await?;
     let draft_count = drafts.len() as u64;
     if query.text("drafts").is_some() {
         caller.require_scope(Scope::Sales)?;
         let drafts = Some(draft_rows(&app, caller, drafts).await?);
-        let settings = FrameSettings { heading: app.organisation_name(organisation).await, ..FrameSettings::default() };
+        let settings = FrameSettings { heading: app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
         return visit
             .render(StatusCode::OK, &View::Evenings(ShowtimeListPage { draft_count, drafts, ..ShowtimeListPage::default() }), settings)
             .await;
     }
     let past = query.text("past").is_some();
     let after = query.parsed("cursor").ok().flatten();
-    let (events, next) = with_retry(|| app.list_organisation_events(organisation, after, EVENTS_MAX)).await?;
-    let now = app.clock.now();
+    let (events, next) = with_retry(|| app.ctx.list_organisation_events(organisation, after, EVENTS_MAX)).await?;
+    let now = app.ctx.clock.now();
     let mut showtimes = Vec::new();
     for event in events {
-        let Ok(cached_event) = app.cached_event(event).await else { continue };
+        let Ok(cached_event) = app.ctx.cached_event(event).await else { continue };
         let wanted = cached_event.showtimes.iter().filter(|showtime| (showtime.starts_at <= now) == past);
         showtimes.extend(wanted.map(|showtime| (showtime.showtime, showtime.starts_at, cached_event.clone())));
     }
@@ -51,7 +51,7 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
     showtimes.truncate(SHOWTIMES_MAX);
     let app = &app;
     let rows = stream::iter(showtimes).map(|(id, _, cached_event)| async move {
-        let showtime = app.cache.showtime(id).await.ok()?;
+        let showtime = app.ctx.cache.showtime(id).await.ok()?;
         let figures = match showtime.status().await {
             Ok(status) if caller.require_scope(Scope::Reports).is_ok() => {
                 sale_stats(app, caller, &showtime, Some(&cached_event), &status).await.ok()
@@ -64,7 +64,7 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
     shown.iter().for_each(|(showtime, cached_event)| visit.add_schedule_change(showtime, Some(cached_event)));
     let more = if past { "past=1&" } else { "" };
     let next = next.map(|next| format!("/organiser?{more}cursor={next}"));
-    let name = app.organisation_name(organisation).await;
+    let name = app.ctx.organisation_name(organisation).await;
     let settings = FrameSettings { heading: name, ..FrameSettings::default() };
     visit
         .render(StatusCode::OK, &View::Evenings(ShowtimeListPage { rows, past, next, draft_count, drafts: None }), settings)
@@ -73,14 +73,14 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
 
 /// Drafts with their titles, in the time zones of their venues.
 async fn draft_rows(app: &AppState, caller: Caller, drafts: Vec<Draft>) -> Result<Vec<DraftRow>, Problem> {
-    let venues = app.list_own_venues(caller).await?;
+    let venues = app.catalogue.list_own_venues(caller).await?;
     let mut rows = Vec::with_capacity(drafts.len());
     for draft in drafts {
         let zone = draft.outline.effective_time_zone(&venues);
         let title = match draft.event {
             // The event cache omits events that have only drafts.
             Some(event) => {
-                let event = app.find_event(event, Consistency::AppliedMin(0)).await.ok().flatten();
+                let event = app.ctx.find_event(event, Consistency::AppliedMin(0)).await.ok().flatten();
                 event.map(|event| event.details.title).unwrap_or_default()
             }
             None => draft.outline.event.title.clone(),

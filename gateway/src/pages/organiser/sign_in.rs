@@ -23,22 +23,22 @@ pub(crate) async fn show(Path(code): Path<String>, visit: Visit) -> Result<Respo
 
 /// `GET /sign-in`: explains how to get a link.
 pub(crate) async fn show_instructions(mut visit: Visit) -> Result<Response, Problem> {
-    visit.details.office.site = visit.app.site().url("");
+    visit.details.office.site = visit.app.ctx.site().url("");
     visit.render(StatusCode::OK, &View::SignIn(SignIn { code: None, over: false }), FrameSettings::default()).await
 }
 
 /// `POST /sign-in/{code}`
 pub(crate) async fn redeem_link(Path(code): Path<String>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    match with_retry(|| app.redeem_sign_in_link(&code, &form.key)).await {
+    match with_retry(|| app.sessions.redeem_sign_in_link(&code, &form.key)).await {
         Ok(caller) => {
-            let cookie = session::organiser_cookie(&app, caller, app.tokens.now_secs()).await?;
+            let cookie = session::organiser_cookie(&app, caller, app.ctx.tokens.now_secs()).await?;
             visit.add_cookie(cookie.ok_or(ServiceError::SignInLinkExpired)?);
             visit.redirect(if caller.admin().is_ok() { "/cluster" } else { "/organiser" }, None, None)
         }
         Err(problem) if problem.code() == Code::NoSuchSignIn => {
             let view = View::SignIn(SignIn { code: None, over: true });
-            visit.details.office.site = app.site().url("");
+            visit.details.office.site = app.ctx.site().url("");
             visit.render(StatusCode::GONE, &view, FrameSettings::default()).await
         }
         Err(problem) => Err(problem),
@@ -49,12 +49,12 @@ pub(crate) async fn redeem_link(Path(code): Path<String>, mut visit: Visit, form
 /// back in.
 pub(crate) async fn sign_out_organiser(mut visit: Visit, parts: Parts, _: Form) -> Result<Response, Problem> {
     if let Some((caller, _)) = session::organiser(&visit.app, &parts).await? {
-        with_retry(|| visit.app.sign_out(caller)).await?;
+        with_retry(|| visit.app.sessions.sign_out(caller)).await?;
     }
     if visit.caller.is_some_and(|caller| caller.session().is_ok()) {
         sign_out(&mut visit, &parts.headers).await?;
     }
-    let cookie = session::clear_organiser_cookie(&visit.app.site())?;
+    let cookie = session::clear_organiser_cookie(&visit.app.ctx.site())?;
     visit.add_cookie(cookie);
     visit.redirect("/", None, None)
 }

@@ -17,7 +17,7 @@ pub(super) async fn sale_stats(
     cached_event: Option<&CachedEvent>,
     status: &Status,
 ) -> Result<SaleStatsView, Problem> {
-    let report = app.get_showtime_report(caller, showtime.id()).await?;
+    let report = app.sales.get_showtime_report(caller, showtime.id()).await?;
     let view = &status.view;
     let sum = |of: fn(&vestibule_engine::CategoryCounts) -> u32| -> u64 {
         report.categories.iter().map(|category| u64::from(of(category))).sum()

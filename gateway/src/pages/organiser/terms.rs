@@ -84,14 +84,14 @@ pub(crate) async fn change(
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
     let status = with_retry(|| showtime.status_now()).await?;
     let cached_event = load_event(&app, &showtime).await;
     let clock = VenueTimeZone::of(cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue)));
     let mut wrong = FieldErrors::new();
     let mut both = form.clone();
     let conflicts = merge_concurrent_changes(fields(&status, &clock), &mut both);
-    let body = parse_sale_patch(&both, &showtime, &status, &clock, app.clock.now(), &mut wrong);
+    let body = parse_sale_patch(&both, &showtime, &status, &clock, app.ctx.clock.now(), &mut wrong);
     // There is no conflict if this form changes nothing.
     let conflicts = Some(conflicts).filter(|conflicts| !conflicts.is_empty() && !body.is_empty());
     if !wrong.is_empty() || conflicts.is_some() {
@@ -102,7 +102,7 @@ pub(crate) async fn change(
     }
     let input: SaleInput = serde_json::from_value(Value::Object(body)).map_err(Problem::internal)?;
     let changed = match SaleChange::from(input).patch(&status.view.sale) {
-        Ok(patch) => with_retry(|| app.update_sale(caller, id, &form.key, patch.clone())).await,
+        Ok(patch) => with_retry(|| app.sales.update_sale(caller, id, &form.key, patch.clone())).await,
         Err(error) => Err(error.into()),
     };
     match changed {
@@ -131,11 +131,11 @@ async fn copy_limits_and_respond(
     if form.text("all").is_empty() {
         return visit.redirect(&path("1"), written, None);
     }
-    let cached_event = with_retry(|| app.cached_event(showtime.info.event)).await?;
+    let cached_event = with_retry(|| app.ctx.cached_event(showtime.info.event)).await?;
     let (app, cached_event) = (&app, &cached_event);
     let failed = stream::iter(other_dates(app, id, cached_event)).map(async |other| {
         let key = form.key.step(&other.to_string());
-        let changed = with_retry(|| app.update_sale(caller, other, &key, limits_of(sale))).await;
+        let changed = with_retry(|| app.sales.update_sale(caller, other, &key, limits_of(sale))).await;
         let record = cached_event.on_offer().find(|record| record.showtime == other).filter(|_| changed.is_err())?;
         Some(moment(record.starts_at, cached_event.zone(record.venue)))
     });
@@ -149,7 +149,7 @@ async fn copy_limits_and_respond(
 
 /// The other dates of a show that have not begun.
 fn other_dates(app: &AppState, id: ShowtimeId, cached_event: &CachedEvent) -> Vec<ShowtimeId> {
-    let now = app.clock.now();
+    let now = app.ctx.clock.now();
     let others = cached_event.on_offer().filter(|other| other.showtime != id && other.starts_at > now);
     others.map(|other| other.showtime).take(DATES_MAX).collect()
 }
@@ -175,7 +175,7 @@ pub(crate) async fn set_limit_by_email(
     form: Form,
 ) -> Result<Response, Problem> {
     let (app, counts) = (visit.app.clone(), Some(form.text("count") == "yes"));
-    match with_retry(|| app.update_email_limit(caller, id, &form.key, counts)).await {
+    match with_retry(|| app.sales.update_email_limit(caller, id, &form.key, counts)).await {
         Ok(_) => visit.redirect(&format!("/organiser/showtimes/{id}/sale?done=1"), None, None),
         Err(problem) => render_page(id, caller, visit, false, Extras { problem: Some(problem), ..Extras::default() }).await,
     }
@@ -189,7 +189,7 @@ pub(crate) async fn set_dedicated_group(
     form: Form,
 ) -> Result<Response, Problem> {
     let (app, own) = (visit.app.clone(), form.text("rush") == "yes");
-    match with_retry(|| app.set_dedicated_group(caller, id, &form.key, own)).await {
+    match with_retry(|| app.sales.set_dedicated_group(caller, id, &form.key, own)).await {
         Ok(DedicatedGroupStatus { showtime, .. }) => {
             let did = if showtime == id { "done" } else { "moved" };
             visit.redirect(&format!("/organiser/showtimes/{showtime}/sale?{did}=1"), None, None)
@@ -218,11 +218,11 @@ pub(crate) async fn offer_transfers(
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (showtime, cached_event) = with_retry(|| app.reload_own_showtime(caller, id)).await?;
+    let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     let clock = VenueTimeZone::of(cached_event.zone(showtime.info.venue));
-    let terms = (!form.has("stop")).then(|| transfer_terms::parse_form(&form, &showtime, &clock, app.clock.now()));
+    let terms = (!form.has("stop")).then(|| transfer_terms::parse_form(&form, &showtime, &clock, app.ctx.clock.now()));
     let extras = match terms.transpose() {
-        Ok(terms) => match with_retry(|| app.offer_transfer(caller, id, &form.key, terms)).await {
+        Ok(terms) => match with_retry(|| app.bank_transfers.offer_transfer(caller, id, &form.key, terms)).await {
             Ok(_) => return visit.redirect(&format!("/organiser/showtimes/{id}/sale?transfers=1#transfers"), None, None),
             Err(problem) => Extras { problem: Some(problem), ..Extras::default() },
         },
@@ -345,7 +345,7 @@ async fn render_page(
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     visit.path = format!("/organiser/showtimes/{id}/sale");
-    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
     let status = with_retry(|| showtime.status_now()).await?;
     if let Some(path) = super::cancelled::redirect_path(&showtime).await {
         return visit.redirect(&path, None, None);
@@ -376,14 +376,14 @@ async fn render_page(
     };
     visit.details.office.other_dates = cached_event.as_deref().map_or(0, |cached_event| other_dates(&app, id, cached_event).len() as u64);
     visit.details.office.is_for_all_dates |= form.is_some_and(|form| !form.text("all").is_empty());
-    let (offered, has_account) = with_retry(|| app.get_transfer_terms(caller, id)).await?;
+    let (offered, has_account) = with_retry(|| app.bank_transfers.get_transfer_terms(caller, id)).await?;
     let transfers = transfer_terms::fields(offered, (&showtime, &clock), offer, is_offer_saved);
     visit.details.office.transfers = Some((transfers, has_account));
     // The page still works if this query fails, for example during an upgrade.
-    visit.details.office.rush = app.get_dedicated_group(caller, id).await.ok().map(|group| dedicated_group_view(group, zone));
-    visit.details.by_address = with_retry(|| app.has_email_limit(id)).await?;
+    visit.details.office.rush = app.sales.get_dedicated_group(caller, id).await.ok().map(|group| dedicated_group_view(group, zone));
+    visit.details.by_address = with_retry(|| app.sales.has_email_limit(id)).await?;
     (visit.details.seen, visit.details.theirs) = (field_fingerprints(&fields(&status, &clock)), conflicts);
     let notice = problem.as_ref().filter(|_| view.wrong.is_empty()).and_then(error_notice);
-    let heading = app.organisation_name(showtime.info.organisation).await;
+    let heading = app.ctx.organisation_name(showtime.info.organisation).await;
     visit.render(status_code, &View::SaleTerms(view), FrameSettings { heading, notice, ..FrameSettings::default() }).await
 }

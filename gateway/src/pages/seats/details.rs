@@ -71,7 +71,7 @@ async fn offer(
     if wanted.saturating_add(in_basket - count(mine)) > view.max_seats {
         return Ok((SeatOffer::new(OfferReason::Limit, wanted), Vec::new()));
     }
-    let found = app.offer_seats(showtime.id(), context.channel.as_ref(), held, wishes).await?;
+    let found = app.checkout.offer_seats(showtime.id(), context.channel.as_ref(), held, wishes).await?;
     let reason = match found.reason {
         SeatOfferReason::ExactMatch => OfferReason::AsWished,
         SeatOfferReason::NextBest => OfferReason::NextBest,

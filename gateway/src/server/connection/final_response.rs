@@ -145,7 +145,7 @@ impl<Io: AsyncRead + AsyncWrite + Unpin> AsyncWrite for FinalResponse<Io> {
                 return Poll::Ready(Ok(()));
             }
         }
-        let drain_timeout = this.edge.app.config.body_timeout;
+        let drain_timeout = this.edge.app.ctx.config.body_timeout;
         let end = this.drain_deadline.get_or_insert_with(|| Box::pin(sleep(drain_timeout)));
         let mut rest = [0; 16 << 10];
         while this.discarded < DRAIN_LEN_MAX {

@@ -53,7 +53,7 @@ fn boxed(listener: Box<dyn AnyListener>, gateway: Gateway, shutdown: oneshot::Re
 }
 
 async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut shutdown: oneshot::Receiver<()>) {
-    let config = Arc::clone(&gateway.app.config);
+    let config = Arc::clone(&gateway.app.ctx.config);
     let router = gateway.router();
     gateway.load_keys();
     gateway.spawn_drand_fetcher();
@@ -64,8 +64,8 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
     let reporter = gateway.clone();
     background.spawn(async move { reporter.report_presence().await });
     let app = Arc::clone(&gateway.app);
-    background.spawn(async move { app.run_data_retention().await });
-    background.spawn(monitor_clock_skew(Arc::downgrade(&gateway.app)));
+    background.spawn(async move { app.accounts.run_data_retention().await });
+    background.spawn(monitor_clock_skew(Arc::downgrade(&gateway.app.operations)));
     let permits = Arc::new(Semaphore::new(config.connections_max.min(Semaphore::MAX_PERMITS)));
     let mut builder = Builder::new(TokioExecutor::new());
     builder
@@ -96,7 +96,7 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
             accepted = listener.next() => accepted,
             _ = &mut shutdown => break,
         };
-        let connection = Connection { _taken: Arc::new((gateway.app.metrics.connected(), permit)) };
+        let connection = Connection { _taken: Arc::new((gateway.app.ctx.metrics.connected(), permit)) };
         let io = FirstBytes::new(with_write_timeout(io, config.write_timeout));
         let protocol_known = io.flag();
         let io = FinalResponse::new(io, Arc::clone(&gateway.edge));
@@ -111,7 +111,7 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
             }
             // A router is always ready.
             Either::Right(
-                router.clone().call(request.map(|body| DrainedBody::new(body, edge.app.config.body_timeout))),
+                router.clone().call(request.map(|body| DrainedBody::new(body, edge.app.ctx.config.body_timeout))),
             )
         });
         let head_timeout = config.head_timeout;

@@ -142,8 +142,8 @@ fn request_cost(method: &Method, path: &str) -> u32 {
 
 /// A 429 response whose `Retry-After` is slightly longer than `wait`.
 fn too_many_requests(app: &AppState, wait: Duration, detail: String) -> Response {
-    app.metrics.record_rate_limited();
-    let secs = wait.as_secs() as u32 + 1 + (app.ids.draw() % JITTER_SECS) as u32;
+    app.ctx.metrics.record_rate_limited();
+    let secs = wait.as_secs() as u32 + 1 + (app.ctx.ids.draw() % JITTER_SECS) as u32;
     Problem::new(Code::TooManyRequests, detail).with_retry_after(|| secs).into_response()
 }
 

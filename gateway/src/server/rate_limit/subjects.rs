@@ -62,7 +62,7 @@ impl SubjectLimits {
     async fn quota_of(&self, app: &AppState, credential: Credential) -> Option<(&Quota, u64, &'static str)> {
         let caller = match credential {
             Credential::ApiKey(key) => return Some((self.organisations.get()?, fingerprint(&[key.as_bytes()]) as u64, "this key")),
-            Credential::Token(token) => app.tokens.verify(&token).await.ok()?.caller,
+            Credential::Token(token) => app.ctx.tokens.verify(&token).await.ok()?.caller,
         };
         match caller.organiser() {
             Ok(organiser) => Some((self.organisations.get()?, organiser.organisation().ok()?.0, "this organisation")),

@@ -55,7 +55,7 @@ pub(crate) async fn record_manual_refund(
 /// `POST /organiser/orders/{order}/cancel`
 pub(crate) async fn cancel(Id(id): Id<OrderId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    match with_retry(|| app.cancel_order_as_organiser(caller, id, &form.key)).await {
+    match with_retry(|| app.checkout.cancel_order_as_organiser(caller, id, &form.key)).await {
         Ok(written) => redirect_to_order(visit, id, "cancel", &written),
         Err(problem) => {
             let sent = RejectedForm { form: &form, errors: FieldErrors::new() };
@@ -66,8 +66,8 @@ pub(crate) async fn cancel(Id(id): Id<OrderId>, caller: Caller, visit: Visit, fo
 
 async fn book(id: OrderId, caller: Caller, visit: Visit, form: &Form, kind: BookingKind) -> Result<Response, Problem> {
     let (app, [amount, day, note]) = (visit.app.clone(), kind.fields());
-    let (here, _) = with_retry(|| app.get_organisation_order(caller, id)).await?;
-    let found = with_retry(|| app.get_order_payment_status(&here, false)).await?;
+    let (here, _) = with_retry(|| app.ctx.get_organisation_order(caller, id)).await?;
+    let found = with_retry(|| app.bank_transfers.get_order_payment_status(&here, false)).await?;
     let currency = outstanding_refund(&found).filter(|_| kind == BookingKind::Refund).unwrap_or(here.order.total).currency;
     let (mut wrong, mut told, mut refused) = (FieldErrors::new(), None, None);
     match parse_booking(form, kind, currency) {
@@ -76,8 +76,8 @@ async fn book(id: OrderId, caller: Caller, visit: Visit, form: &Form, kind: Book
         Ok(moved) => {
             let back_by = if form.text("way") == "cash" { "cash" } else { BY_TRANSFER };
             let sent = match kind {
-                BookingKind::Transfer => with_retry(|| app.confirm_transfer(caller, id, (moved.clone(), None), &form.key)).await,
-                BookingKind::Refund => with_retry(|| app.record_manual_refund(caller, id, (moved.clone(), back_by), &form.key)).await,
+                BookingKind::Transfer => with_retry(|| app.bank_transfers.confirm_transfer(caller, id, (moved.clone(), None), &form.key)).await,
+                BookingKind::Refund => with_retry(|| app.bank_transfers.record_manual_refund(caller, id, (moved.clone(), back_by), &form.key)).await,
             };
             match sent {
                 Ok(written) => return redirect_to_order(visit, id, if kind == BookingKind::Transfer { "transfer" } else { "own" }, &written),

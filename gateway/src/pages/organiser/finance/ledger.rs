@@ -49,7 +49,7 @@ pub(crate) async fn save_bank(caller: Caller, visit: Visit, form: Form) -> Resul
         return render_ledger(caller, visit, Extras { refused: Some(RejectedForm { form: &form, errors: wrong }), ..Extras::default() })
             .await;
     }
-    match with_retry(|| app.update_seller_profile(caller, organisation, &form.key, &texts)).await {
+    match with_retry(|| app.catalogue.update_seller_profile(caller, organisation, &form.key, &texts)).await {
         Ok(_) => visit.redirect(&format!("{PATH}?done=bank#bank"), None, None),
         Err(problem) if problem.code() == Code::SignInAgain => {
             visit.redirect(&format!("/account/verify?next={PATH}%23bank"), None, None)
@@ -81,7 +81,7 @@ pub(super) async fn render_finance_page(
     if !visit.path.starts_with(&format!("{PATH}?")) {
         PATH.clone_into(&mut visit.path);
     }
-    let heading = visit.app.organisation_name(caller.organiser()?.organisation()?).await;
+    let heading = visit.app.ctx.organisation_name(caller.organiser()?.organisation()?).await;
     visit.render(status, view, FrameSettings { heading, ..FrameSettings::default() }).await
 }
 
@@ -92,7 +92,7 @@ async fn render_ledger(
 ) -> Result<Response, Problem> {
     let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
     let asked = |name| query.and_then(|query| query.text(name)).filter(|text| !text.is_empty());
-    let profile = with_retry(|| app.get_organisation_profile(organisation, Consistency::Linearizable)).await?;
+    let profile = with_retry(|| app.bank_transfers.get_organisation_profile(organisation, Consistency::Linearizable)).await?;
     let saved = BANK_ACCOUNT_FIELDS.iter().map(|&(name, _)| (name.to_owned(), profile.get(name).cloned().unwrap_or_default()));
     let mut forms = form_state(saved.collect(), refused, asked("done"));
     let [from, to] = ["from", "to"].map(|name| {
@@ -100,7 +100,7 @@ async fn render_ledger(
         asked(name)?.parse().map_err(|_| forms.wrong.insert(name.to_owned(), "day")).ok()
     });
     let span = LedgerSelection { from, to, zone: None, method: asked("way").map(str::to_owned) };
-    let ledger = match with_retry(|| app.get_ledger(caller, &span)).await {
+    let ledger = match with_retry(|| app.back_office.get_ledger(caller, &span)).await {
         Ok(ledger) => Some(ledger),
         Err(problem) if problem.status().is_client_error() => {
             forms.wrong.insert("from".to_owned(), "span");
@@ -112,7 +112,7 @@ async fn render_ledger(
     forms.values.extend(days.map(|(name, day)| (name.to_owned(), day.to_string())));
     forms.values.insert("way".to_owned(), span.method.clone().unwrap_or_default());
 
-    let mut owing = with_retry(|| app.list_outstanding_refunds(caller)).await?;
+    let mut owing = with_retry(|| app.back_office.list_outstanding_refunds(caller)).await?;
     // List refunds that need staff action first.
     owing.sort_by_key(|it| {
         (it.is_partial_payment, !matches!(it.repayment, NextRefundStatus::Manual(_) | NextRefundStatus::Failed | NextRefundStatus::Unanswered))
@@ -122,7 +122,7 @@ async fn render_ledger(
         let state = if it.is_partial_payment { "part" } else { it.repayment.as_str() };
         OwingRow { order: order_id_and_number(it.order), email: it.email, amount: money(it.amount), state }
     });
-    let account = app.payment_account_name(organisation);
+    let account = app.payments.payment_account_name(organisation);
     let is_right = forms.wrong.is_empty() && unreadable.is_none();
     let view = MoneyPage {
         forms,
@@ -130,7 +130,7 @@ async fn render_ledger(
         owing: owing.collect(),
         owing_more,
         organisation: organisation.to_string(),
-        account: account.map(|name| (name, app.provider_capabilities(organisation).is_test)),
+        account: account.map(|name| (name, app.payments.provider_capabilities(organisation).is_test)),
         unreadable,
     };
     render_finance_page(caller, visit, if is_right { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY }, &View::Money(view))

@@ -23,7 +23,7 @@ pub(crate) async fn compare(caller: Caller, visit: Visit, request: Request) -> R
     let app = visit.app.clone();
     caller.organiser()?;
     let (_, file) = Form::with_file(request, &app).await?;
-    let payout = match app.compare_payout(caller, file).await {
+    let payout = match app.back_office.compare_payout(caller, file).await {
         Ok(payout) => payout,
         Err(error) => return render_upload_error(caller, visit, "payout", error).await,
     };

@@ -59,8 +59,8 @@ pub(crate) async fn load(caller: Caller, visit: Visit, request: Request) -> Resu
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
     let (_, file) = Form::with_file(request, &app).await?;
-    let usual = with_retry(|| app.organisation_currency(organisation)).await?.unwrap_or(Currency(*b"EUR"));
-    let mut loaded = match app.import_bank_statement(caller, file, usual).await {
+    let usual = with_retry(|| app.back_office.organisation_currency(organisation)).await?.unwrap_or(Currency(*b"EUR"));
+    let mut loaded = match app.bank_transfers.import_bank_statement(caller, file, usual).await {
         Ok(loaded) => loaded,
         Err(error) => return render_upload_error(caller, visit, "statement", error).await,
     };
@@ -115,14 +115,14 @@ async fn book(
     (typed, shown): (&str, &str),
 ) -> Result<StatementRow, Problem> {
     let (Line(id, day, amount, payer, _), order) = (line, parse_order_id(typed).ok_or_else(no_such_order)?);
-    let (here, _) = with_retry(|| app.get_organisation_order(caller, order)).await?;
+    let (here, _) = with_retry(|| app.ctx.get_organisation_order(caller, order)).await?;
     if shown != order.to_string() {
         let name = here.name.unwrap_or_else(|| here.order.email.clone());
         let buyer = Some((name, money(here.order.total), order_status_view(&here.order)));
         return Ok(StatementRow { buyer, ..line.row("check", Some(order)) });
     }
     let (moved, key) = (ManualTransaction { amount: *amount, day: day.parse().ok(), note: payer.clone() }, form.key.step(id));
-    let after = with_retry(|| app.confirm_transfer(caller, order, (moved.clone(), Some(id)), &key)).await?.value.order;
+    let after = with_retry(|| app.bank_transfers.confirm_transfer(caller, order, (moved.clone(), Some(id)), &key)).await?.value.order;
     let is_new = (after.captured, &after.foreign) != (here.order.captured, &here.order.foreign);
     let booking = if is_new { StatementLineStatus::of(*amount, here.order.state, &after) } else { StatementLineStatus::AlreadyRecorded };
     Ok(line.row(booking.as_str(), Some(order)))

@@ -38,7 +38,7 @@ pub(crate) async fn send(
 ) -> Result<Response, Problem> {
     let (wrong, asks) = match parse_template(&form, None) {
         Ok(wording) if form.has("sure") => {
-            with_retry(|| visit.app.write_to_holders(caller, id, &form.key, &wording)).await?;
+            with_retry(|| visit.app.notifications.write_to_holders(caller, id, &form.key, &wording)).await?;
             return visit.redirect(&format!("{}?done=message", path(id)), None, None);
         }
         Ok(_) => (FieldErrors::new(), !form.has("edit")),
@@ -64,15 +64,15 @@ pub(crate) async fn preview_unsaved(
 }
 
 async fn render_preview(id: ShowtimeId, caller: Caller, visit: Visit, wording: EmailTemplate) -> Result<Response, Problem> {
-    render_email_frame(&visit.app, with_retry(|| visit.app.preview_announcement(caller, id, visit.language, wording.clone())).await?)
+    render_email_frame(&visit.app, with_retry(|| visit.app.notifications.preview_announcement(caller, id, visit.language, wording.clone())).await?)
         .await
 }
 
 async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, forms: Forms, asks: bool) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (showtime, cached_event) = with_retry(|| app.reload_own_showtime(caller, id)).await?;
-    let messages = with_retry(|| app.list_announcements(caller, id)).await?;
-    let counts = with_retry(|| app.get_refund_progress(caller, id)).await?;
+    let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
+    let messages = with_retry(|| app.notifications.list_announcements(caller, id)).await?;
+    let counts = with_retry(|| app.sales.get_refund_progress(caller, id)).await?;
     visit.add_schedule_change(&showtime, Some(&cached_event));
     let cancelled_orders =
         showtime.terms().cancellation.as_ref().map(|_| counts.under_way + counts.failed + counts.refunded);
@@ -82,7 +82,7 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, forms: Fo
         .rev()
         .map(|it| (moment(it.at, cached_event.zone(showtime.info.venue)), it.subject, it.text))
         .collect();
-    let (organisation, is_refused) = (with_retry(|| app.get_notification_settings(caller)).await?, !forms.wrong.is_empty());
+    let (organisation, is_refused) = (with_retry(|| app.notifications.get_notification_settings(caller)).await?, !forms.wrong.is_empty());
     let view =
         NotificationsPage::Messages { show: show(&showtime, Some(&cached_event)), forms, orders, asks: asks && left > 0, sent, left };
     render_notifications_page(visit, &organisation, path(id), is_refused, view).await

@@ -23,7 +23,7 @@ fn path((kind, language): (EmailKind, Language)) -> String {
 
 /// `GET /organiser/mail`
 pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<Response, Problem> {
-    let organisation = with_retry(|| visit.app.get_notification_settings(caller)).await?;
+    let organisation = with_retry(|| visit.app.notifications.get_notification_settings(caller)).await?;
     let own = |kind| {
         Language::OFFERED.into_iter().filter(|it| organisation.own_wording(kind, *it).is_some()).map(Language::code).collect()
     };
@@ -34,7 +34,7 @@ pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<R
 
 /// `POST /organiser/mail`
 pub(crate) async fn save_colour(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
-    with_retry(|| visit.app.update_brand_colour(caller, &form.key, form.text("colour"))).await?;
+    with_retry(|| visit.app.notifications.update_brand_colour(caller, &form.key, form.text("colour"))).await?;
     visit.redirect(&format!("{PATH}?done=colour#look"), None, None)
 }
 
@@ -59,7 +59,7 @@ pub(crate) async fn save(
         Ok(wording) => wording,
         Err(wrong) => return render_page(which, caller, visit, Some((&form, wrong)), None).await,
     };
-    with_retry(|| visit.app.update_email_template(caller, which, &form.key, wording.as_ref())).await?;
+    with_retry(|| visit.app.notifications.update_email_template(caller, which, &form.key, wording.as_ref())).await?;
     visit.redirect(&format!("{}?done={}", path(which), if wording.is_some() { "wording" } else { "reset" }), None, None)
 }
 
@@ -70,7 +70,7 @@ pub(crate) async fn send_test_email(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    match with_retry(|| visit.app.send_test_email(caller, which, &form.key, form.text("to"))).await {
+    match with_retry(|| visit.app.notifications.send_test_email(caller, which, &form.key, form.text("to"))).await {
         Ok(_) => visit.redirect(&format!("{}?done=trial#test", path(which)), None, None),
         Err(problem) if problem.code() == Code::OutOfBounds => {
             render_page(which, caller, visit, Some((&form, FieldErrors::from([("to".to_owned(), "own-email")]))), None).await
@@ -85,7 +85,7 @@ pub(crate) async fn preview(
     caller: Caller,
     visit: Visit,
 ) -> Result<Response, Problem> {
-    render_email_frame(&visit.app, with_retry(|| visit.app.preview_email(caller, kind, language, None)).await?).await
+    render_email_frame(&visit.app, with_retry(|| visit.app.notifications.preview_email(caller, kind, language, None)).await?).await
 }
 
 /// `POST /organiser/mail/{kind}/{language}/preview`: previews an unsaved template. Nothing is saved or validated, so
@@ -97,7 +97,7 @@ pub(crate) async fn preview_unsaved(
     form: Form,
 ) -> Result<Response, Problem> {
     let typed = super::unvalidated_template(&form);
-    render_email_frame(&visit.app, with_retry(|| visit.app.preview_email(caller, kind, language, Some(&typed))).await?).await
+    render_email_frame(&visit.app, with_retry(|| visit.app.notifications.preview_email(caller, kind, language, Some(&typed))).await?).await
 }
 
 async fn render_page(
@@ -107,7 +107,7 @@ async fn render_page(
     refused: Option<(&Form, FieldErrors)>,
     written: Option<&str>,
 ) -> Result<Response, Problem> {
-    let (organisation, (kind, language)) = (with_retry(|| visit.app.get_notification_settings(caller)).await?, which);
+    let (organisation, (kind, language)) = (with_retry(|| visit.app.notifications.get_notification_settings(caller)).await?, which);
     let EmailTemplate { subject, text } = organisation.wording(kind, language);
     let (form, wrong) = refused.unzip();
     let values = [("subject", subject.as_str()), ("text", &text), ("to", organisation.text("email").unwrap_or_default())];

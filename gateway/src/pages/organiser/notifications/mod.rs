@@ -56,7 +56,7 @@ async fn render_notifications_page(
     page: NotificationsPage,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    (visit.path, visit.details.relayed) = (path, app.fetch_relay_capabilities(app.organisation_home_group(organisation.id).await?).await?);
+    (visit.path, visit.details.relayed) = (path, app.notifications.fetch_relay_capabilities(app.ctx.organisation_home_group(organisation.id).await?).await?);
     let status = if is_refused { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     visit
         .render(

@@ -62,7 +62,7 @@ pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<R
 
 /// `POST /organiser/webhooks`
 pub(crate) async fn add(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
-    match with_retry(|| visit.app.create_webhook_endpoint(caller, &form.key, form.text("url"), form.all("events"))).await {
+    match with_retry(|| visit.app.notifications.create_webhook_endpoint(caller, &form.key, form.text("url"), form.all("events"))).await {
         Ok(written) => render_endpoint(&written.value, caller, visit, Extras { shows_secret: true, ..Extras::default() }).await,
         Err(problem) => {
             render_list(caller, visit, Extras { refused: Some((&form, to_field_errors(problem)?)), ..Extras::default() }).await
@@ -77,7 +77,7 @@ pub(crate) async fn show_one(
     visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
-    let endpoint = with_retry(|| visit.app.get_webhook_endpoint(caller, &name)).await?;
+    let endpoint = with_retry(|| visit.app.notifications.get_webhook_endpoint(caller, &name)).await?;
     render_endpoint(
         &endpoint,
         caller,
@@ -95,7 +95,7 @@ pub(crate) async fn handle_action(
     form: Form,
 ) -> Result<Response, Problem> {
     let (app, name, key) = (visit.app.clone(), name.as_str(), &form.key);
-    let change = async |change: EndpointChange| with_retry(|| app.update_webhook_endpoint(caller, name, change.clone())).await;
+    let change = async |change: EndpointChange| with_retry(|| app.notifications.update_webhook_endpoint(caller, name, change.clone())).await;
     let written = match form.text("do") {
         "save" => match change(EndpointChange {
             url: Some(form.text("url").to_owned()),
@@ -106,35 +106,35 @@ pub(crate) async fn handle_action(
         {
             Ok(_) => "saved",
             Err(problem) => {
-                let (refused, endpoint) = (Some((&form, to_field_errors(problem)?)), app.get_webhook_endpoint(caller, name).await?);
+                let (refused, endpoint) = (Some((&form, to_field_errors(problem)?)), app.notifications.get_webhook_endpoint(caller, name).await?);
                 return render_endpoint(&endpoint, caller, visit, Extras { refused, ..Extras::default() }).await;
             }
         },
         what @ ("on" | "off") => {
             change(EndpointChange { is_on: Some(what == "on"), ..EndpointChange::default() }).await.map(|_| "saved")?
         }
-        "retry" => with_retry(|| app.retry_or_drop_webhooks(caller, name, DeadLetterAction::Retry)).await.map(|_| "sending")?,
-        "drop" => with_retry(|| app.retry_or_drop_webhooks(caller, name, DeadLetterAction::Drop)).await.map(|_| "dropped")?,
-        "test" => match app.send_test_webhook(caller, name, key).await?.value {
+        "retry" => with_retry(|| app.notifications.retry_or_drop_webhooks(caller, name, DeadLetterAction::Retry)).await.map(|_| "sending")?,
+        "drop" => with_retry(|| app.notifications.retry_or_drop_webhooks(caller, name, DeadLetterAction::Drop)).await.map(|_| "dropped")?,
+        "test" => match app.notifications.send_test_webhook(caller, name, key).await?.value {
             Some(logged) if logged.attempt.is_delivered => "tested",
             Some(_) => "failed",
             None => "pending",
         },
         "secret" => {
-            let written = with_retry(|| app.rotate_webhook_secret(caller, name, key, form.has("leaked"))).await?;
+            let written = with_retry(|| app.notifications.rotate_webhook_secret(caller, name, key, form.has("leaked"))).await?;
             return render_endpoint(&written.value, caller, visit, Extras { shows_secret: true, ..Extras::default() }).await;
         }
         "remove" => {
-            with_retry(|| app.delete_webhook_endpoint(caller, name)).await?;
+            with_retry(|| app.notifications.delete_webhook_endpoint(caller, name)).await?;
             return visit.redirect(&format!("{PATH}?done=removed"), None, None);
         }
-        _ => with_retry(|| app.redeliver_webhook(caller, name, form.text("replay"), key)).await.map(|_| "sending")?,
+        _ => with_retry(|| app.notifications.redeliver_webhook(caller, name, form.text("replay"), key)).await.map(|_| "sending")?,
     };
     visit.redirect(&format!("{PATH}/{name}?done={written}"), None, None)
 }
 
 async fn render_list(caller: Caller, visit: Visit, extras: Extras<'_>) -> Result<Response, Problem> {
-    let (organisation, (form, wrong)) = (with_retry(|| visit.app.get_notification_settings(caller)).await?, extras.refused.unzip());
+    let (organisation, (form, wrong)) = (with_retry(|| visit.app.notifications.get_notification_settings(caller)).await?, extras.refused.unzip());
     let view = NotificationsPage::Endpoints {
         endpoints: organisation.endpoints.iter().map(row).collect(),
         forms: form_state([("url", form.map_or("", |form| form.text("url")))], wrong.unwrap_or_default(), extras.done),
@@ -147,7 +147,7 @@ async fn render_list(caller: Caller, visit: Visit, extras: Extras<'_>) -> Result
 async fn render_endpoint(endpoint: &Endpoint, caller: Caller, visit: Visit, extras: Extras<'_>) -> Result<Response, Problem> {
     let (app, (form, wrong)) = (visit.app.clone(), extras.refused.unzip());
     let (organisation, (log, lanes)) =
-        (with_retry(|| app.get_notification_settings(caller)).await?, with_retry(|| app.list_webhook_deliveries(endpoint)).await?);
+        (with_retry(|| app.notifications.get_notification_settings(caller)).await?, with_retry(|| app.notifications.list_webhook_deliveries(endpoint)).await?);
     let tried = |WebhookLogEntry { name, event, kind, attempt: tried }| {
         let (at, took, is_delivered) = (moment(tried.at, None), tried.took, tried.is_delivered);
         DeliveryAttemptRow { id: name, event, kind: kind.to_owned(), at, took, is_delivered, said: tried.said }
@@ -161,7 +161,7 @@ async fn render_endpoint(endpoint: &Endpoint, caller: Caller, visit: Visit, extr
         ),
         types: event_type_options(&form.map_or_else(|| endpoint.events.clone(), |form| form.all("events"))),
         secret: extras.shows_secret.then(|| endpoint.secret.0.clone()),
-        former_until: endpoint.former_until(app.clock.now()).map(|at| moment(at, None)),
+        former_until: endpoint.former_until(app.ctx.clock.now()).map(|at| moment(at, None)),
         waiting: lanes.iter().map(|lane| lane.len).sum(),
         next_at: lanes.iter().filter_map(|lane| lane.setback.next_at).min().map(|at| moment(at, None)),
         log: log.into_iter().map(tried).collect(),

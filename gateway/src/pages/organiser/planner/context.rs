@@ -28,25 +28,25 @@ pub(super) struct PlannerContext {
 
 impl PlannerContext {
     pub(super) async fn from_draft(app: &Arc<AppState>, caller: Caller, draft: Draft) -> Result<Self, Problem> {
-        let venues = with_retry(|| app.list_own_venues(caller)).await?;
-        let layout = with_retry(|| app.draft_layout(&draft.outline)).await?;
+        let venues = with_retry(|| app.catalogue.list_own_venues(caller)).await?;
+        let layout = with_retry(|| app.sales.draft_layout(&draft.outline)).await?;
         let known = match draft.event {
             // Only the organisation itself can see an event that has only drafts.
-            Some(event) => Some(with_retry(|| app.get_event(event, Some(caller))).await?.0.details.title),
+            Some(event) => Some(with_retry(|| app.catalogue.get_event(event, Some(caller))).await?.0.details.title),
             None => None,
         };
-        let (outline, now) = (draft.outline.clone(), app.clock.now());
+        let (outline, now) = (draft.outline.clone(), app.ctx.clock.now());
         let (app, theirs) = (Arc::clone(app), None);
         Ok(Self { app, caller, draft: Some(draft), outline, venues, layout, conflicts: theirs, existing_title: known, now })
     }
 
     /// Starts a new, unsaved draft.
     pub(super) async fn new(app: &Arc<AppState>, caller: Caller) -> Result<Self, Problem> {
-        let venues = with_retry(|| app.list_own_venues(caller)).await?;
+        let venues = with_retry(|| app.catalogue.list_own_venues(caller)).await?;
         let zone = venues.iter().rev().find_map(|venue| venue.time_zone.clone());
         let mut outline = Outline { sale: recommended_sale(), zone, ..Outline::default() };
         outline.event.city = venues.last().map(|venue| venue.city.clone()).unwrap_or_default();
-        let now = app.clock.now();
+        let now = app.ctx.clock.now();
         let (app, theirs) = (Arc::clone(app), None);
         Ok(Self { app, caller, draft: None, outline, venues, layout: None, conflicts: theirs, existing_title: None, now })
     }

@@ -38,7 +38,7 @@ pub(crate) async fn create_draft(caller: Caller, visit: Visit, form: Form) -> Re
         return visit.redirect("/organiser", None, None);
     }
     let problem = if wrong.is_empty() {
-        match with_retry(|| app.create_draft(caller, &form.key, None, &context.outline)).await {
+        match with_retry(|| app.sales.create_draft(caller, &form.key, None, &context.outline)).await {
             Ok(_) if form.has("later") => return visit.redirect("/organiser?drafts=1", None, None),
             Ok(written) => return visit.redirect(&path_of(written.value, Step::Venue), None, None),
             Err(problem) => Some(problem),
@@ -52,9 +52,9 @@ pub(crate) async fn create_draft(caller: Caller, visit: Visit, form: Form) -> Re
 
 /// Loads a draft or, if it was published, returns the path of its showtime.
 async fn draft_or_redirect(app: &AppState, caller: Caller, id: ShowtimeId) -> Result<Result<Draft, String>, Problem> {
-    match with_retry(|| app.get_own_draft(caller, id)).await {
+    match with_retry(|| app.sales.get_own_draft(caller, id)).await {
         Err(problem) if problem.code().is_absence() => {
-            with_retry(|| app.get_own_showtime(caller, id)).await?;
+            with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
             Ok(Err(format!("/organiser/showtimes/{id}")))
         }
         draft => Ok(Ok(draft?)),
@@ -68,8 +68,8 @@ pub(crate) async fn resume_draft(Id(id): Id<ShowtimeId>, caller: Caller, visit: 
         Ok(draft) => draft,
         Err(path) => return visit.redirect(&path, None, None),
     };
-    let layout = with_retry(|| app.draft_layout(&draft.outline)).await?;
-    let gaps = draft.outline.publish_blockers(draft.event.is_none(), layout.as_deref(), app.clock.now());
+    let layout = with_retry(|| app.sales.draft_layout(&draft.outline)).await?;
+    let gaps = draft.outline.publish_blockers(draft.event.is_none(), layout.as_deref(), app.ctx.clock.now());
     visit.redirect(&path_of(id, gaps.first().map_or(Step::Review, Step::of_gap)), None, None)
 }
 
@@ -118,7 +118,7 @@ pub(crate) async fn save(
             // Another user has edited the draft in the meantime and may want to keep it.
             return render_conflict(caller, visit, draft, Step::Review, &form).await;
         }
-        with_retry(|| app.delete_draft(caller, &form.key, id)).await?;
+        with_retry(|| app.sales.delete_draft(caller, &form.key, id)).await?;
         return visit.redirect("/organiser?drafts=1", None, None);
     }
     let Some(step) = Step::of(&step) else { return visit.redirect(&path_of(id, Step::Review), None, None) };
@@ -146,7 +146,7 @@ pub(crate) async fn save(
         return render_conflict(caller, visit, Draft { outline: before, ..draft }, step, &form).await;
     }
     if wrong.is_empty() && visit.details.questions.is_empty() {
-        match with_retry(|| app.save_draft(caller, &form.key, &draft)).await {
+        match with_retry(|| app.sales.save_draft(caller, &form.key, &draft)).await {
             Ok(_) if form.has("later") => return visit.redirect("/organiser?drafts=1", None, None),
             Ok(_) => {
                 let gaps = context.outline.publish_blockers(false, context.layout.as_deref(), context.now);
@@ -157,7 +157,7 @@ pub(crate) async fn save(
             }
             Err(refused) if refused.status() == StatusCode::PRECONDITION_FAILED => {
                 // Somebody else has saved the draft at the same moment.
-                let draft = with_retry(|| app.get_own_draft(caller, id)).await?;
+                let draft = with_retry(|| app.sales.get_own_draft(caller, id)).await?;
                 return render_conflict(caller, visit, draft, step, &form).await;
             }
             Err(refused) => problem = Some(refused),
@@ -194,6 +194,6 @@ pub(crate) async fn copy(
     form: Form,
 ) -> Result<Response, Problem> {
     let app = Arc::clone(&visit.app);
-    let written = with_retry(|| app.copy_sale(caller, &form.key, id, Vec::new())).await?;
+    let written = with_retry(|| app.sales.copy_sale(caller, &form.key, id, Vec::new())).await?;
     visit.redirect(&path_of(written.value, Step::Show), None, None)
 }

@@ -12,7 +12,7 @@ pub(super) const OVERLAPS_MAX: usize = 20;
 
 /// The venue and layout version of the showtime from which the draft was copied.
 async fn original_layout(context: &PlannerContext) -> Option<(VenueId, u32)> {
-    let original = context.app.cache.showtime(context.outline.original?).await.ok()?;
+    let original = context.app.ctx.cache.showtime(context.outline.original?).await.ok()?;
     Some((original.info.venue, original.layout.seat_map_version))
 }
 
@@ -29,7 +29,7 @@ pub(super) async fn overlaps_on_other_plans(context: &PlannerContext) -> Result<
     }
     let mut found = Vec::new();
     for venue in venues.into_iter().take(OVERLAPS_MAX) {
-        found.extend(context.app.list_overlapping_showtimes(context.caller, venue, &context.outline.dates).await?);
+        found.extend(context.app.sales.list_overlapping_showtimes(context.caller, venue, &context.outline.dates).await?);
     }
     found.retain(|record| record.state == ShowtimeState::Active);
     found.truncate(OVERLAPS_MAX / 2);
@@ -43,14 +43,14 @@ pub(super) async fn add_overlaps(context: &PlannerContext, details: &mut Details
     let (Some(venue), Some(layout)) = (outline.venue, &context.layout) else { return };
     details.copy_keeps = original_layout(context).await.map(|original| original == (venue, layout.seat_map_version));
     let mut found = overlaps_on_other_plans(context).await.unwrap_or_default();
-    found.extend(app.list_overlapping_showtimes(context.caller, venue, &outline.dates).await.unwrap_or_default());
+    found.extend(app.sales.list_overlapping_showtimes(context.caller, venue, &outline.dates).await.unwrap_or_default());
     for record in found.iter().take(OVERLAPS_MAX) {
         if (record.venue, record.seat_map_version) != (venue, layout.seat_map_version) {
             details.other_plans.push(record.showtime.to_string());
         }
         // Skip a showtime that is still being created.
-        let Ok(showtime) = app.cache.showtime(record.showtime).await else { continue };
-        let cached_event = app.cached_event(record.event).await.ok();
+        let Ok(showtime) = app.ctx.cache.showtime(record.showtime).await else { continue };
+        let cached_event = app.ctx.cached_event(record.event).await.ok();
         let figures = match showtime.status().await {
             Ok(status) => sale_stats(app, context.caller, &showtime, cached_event.as_deref(), &status).await.ok(),
             Err(_) => None,

@@ -50,7 +50,7 @@ impl PlannerContext {
         });
         let organisation = self.caller.organiser()?.organisation()?;
         let settings = FrameSettings {
-            heading: self.app.organisation_name(organisation).await,
+            heading: self.app.ctx.organisation_name(organisation).await,
             // The review step shows these problems as questions instead.
             notice: problem
                 .as_ref()

@@ -41,13 +41,13 @@ pub(super) async fn publish(
     let app = Arc::clone(&visit.app);
     let (seen, answers) = (changes::version_of(form), parse_answers(form));
     let publish = async || {
-        if let Ok(draft) = app.get_own_draft(caller, id).await {
+        if let Ok(draft) = app.sales.get_own_draft(caller, id).await {
             let others = overlaps_on_other_plans(&PlannerContext::from_draft(&app, caller, draft).await?).await?;
             if others.iter().any(|other| form.text(&format!("other-{}", other.showtime)) != "beside") {
                 return Err(Problem::new(Code::VenueTaken, "the venue has another show at that time"));
             }
         }
-        Ok(app.publish_draft(caller, &form.key, id, seen, &answers).await?)
+        Ok(app.sales.publish_draft(caller, &form.key, id, seen, &answers).await?)
     };
     let problem = match with_retry(publish).await {
         Ok(done) => {
@@ -56,7 +56,7 @@ pub(super) async fn publish(
         Err(problem) => problem,
     };
     // If the draft was published meanwhile, there is nothing to review.
-    let Ok(draft) = app.get_own_draft(caller, id).await else { return Err(problem) };
+    let Ok(draft) = app.sales.get_own_draft(caller, id).await else { return Err(problem) };
     let context = PlannerContext::from_draft(&app, caller, draft).await?;
     let now = context.view(Step::Review, None);
     visit.details.answers = form.fields_with_prefix("other-").map(|(id, answer)| (id.to_owned(), answer.to_owned())).collect();

@@ -45,18 +45,18 @@ pub(super) async fn apply_form(
     let made = match way {
         "file" if form.has("carried") => {
             let (carried, answers) = (form.text("carried").to_owned(), questions::parse_answers(form));
-            context.app.file_pool.run(move || inspect_upload(&questions::decode_file(&carried)?, &answers)).await??
+            context.app.ctx.file_pool.run(move || inspect_upload(&questions::decode_file(&carried)?, &answers)).await??
         }
         "file" if file.is_empty() => {
             wrong.insert("file".to_owned(), PlannerFieldError::Needed);
             return Ok(wrong);
         }
-        "file" => context.app.file_pool.run(move || inspect_upload(&file, &Answers::new())).await??,
+        "file" => context.app.ctx.file_pool.run(move || inspect_upload(&file, &Answers::new())).await??,
         "made" => match (generate_standing_area(form, &mut wrong), generate_rows(form, &mut wrong)) {
             (area, Some(seats)) => {
                 let name = form.text(if form.text("name").is_empty() { "part" } else { "name" }).to_owned();
                 let plan = move || lay_out_with_areas(&name, &seats, area.as_slice());
-                context.app.file_pool.run(move || inspect_upload(plan().as_bytes(), &Answers::new())).await??
+                context.app.ctx.file_pool.run(move || inspect_upload(plan().as_bytes(), &Answers::new())).await??
             }
             (_, None) => return Ok(wrong),
         },
@@ -100,8 +100,8 @@ pub(super) async fn apply_form(
         Some(venue) => venue,
         None => {
             let key = form.key.step("venue");
-            let venue = context.app.create_venue(context.caller, &key, new, Arc::new(map)).await?.value.0;
-            context.venues = context.app.list_own_venues(context.caller).await?;
+            let venue = context.app.catalogue.create_venue(context.caller, &key, new, Arc::new(map)).await?.value.0;
+            context.venues = context.app.catalogue.list_own_venues(context.caller).await?;
             venue
         }
     };
@@ -115,7 +115,7 @@ pub(super) async fn apply_form(
 async fn count_seats(app: &AppState, venues: &[VenueDetails]) -> BTreeMap<VenueId, u64> {
     let asked = venues.iter().rev().take(COUNTED_MAX).map(|venue| async {
         // If this fails, the page only omits the count.
-        let layout = app.cache.layout(venue.venue).await.ok()?;
+        let layout = app.ctx.cache.layout(venue.venue).await.ok()?;
         Some((venue.venue, seats_by_category(&layout.map).iter().sum()))
     });
     join_all(asked).await.into_iter().flatten().collect()
@@ -123,7 +123,7 @@ async fn count_seats(app: &AppState, venues: &[VenueDetails]) -> BTreeMap<VenueI
 
 /// Sets the venue. Planned times keep their local hour in its time zone.
 async fn set_venue(context: &mut PlannerContext, venue: VenueId, before: &VenueTimeZone) -> Result<(), Problem> {
-    let layout = context.app.cache.layout(venue).await?;
+    let layout = context.app.ctx.cache.layout(venue).await?;
     context.outline.set_venue(venue, &layout);
     context.layout = Some(layout);
     let clock = context.clock();
@@ -140,7 +140,7 @@ async fn find_identical_venue(context: &PlannerContext, new: &NewVenue, map: &Se
         venue.name == new.name && (venue.city == new.city || new.city.is_empty()) && venue.time_zone == new.time_zone
     };
     for venue in context.venues.iter().filter(is_alike) {
-        if *context.app.cache.layout(venue.venue).await?.map == *map {
+        if *context.app.ctx.cache.layout(venue.venue).await?.map == *map {
             return Ok(Some(venue.venue));
         }
     }

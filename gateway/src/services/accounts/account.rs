@@ -1,0 +1,160 @@
+//! Account self-service: preferences, email confirmation and change, password reset and order history.
+
+use crate::common::{validation};
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::services::sessions::account_store::{extract_number, parse_link_token};
+use crate::services::sessions::login::{language_code};
+use crate::tokens::{Caller};
+use std::cmp::{Reverse};
+use super::service::{AccountService};
+use vestibule_cluster::{Consistency};
+use vestibule_engine::{Account, AccountChange, AccountPreferences, AddressKey, AddressStep, Denial, ExactAddress, OrderView, PeopleAnswer, PeopleQuery, Purpose};
+use vestibule_web::{Language};
+
+/// An order of an account.
+pub(crate) struct AccountOrderEntry {
+    pub(crate) order: OrderView,
+    /// The ticket link code, as emailed to the buyer. Set only for orders matched by email address alone.
+    pub(crate) code: Option<String>,
+}
+
+impl AccountService {
+
+    /// Updates the name, language and notification preferences. `None` values are unchanged.
+    pub(crate) async fn update_preferences(
+        &self,
+        caller: Caller,
+        name: Option<&str>,
+        language: Option<Language>,
+        [reminders, messages]: [Option<bool>; 2],
+    ) -> Result<(), ServiceError> {
+        let (user, _, account) = self.sessions.get_own_account(caller).await?;
+        let before = account.wishes;
+        let wishes = AccountPreferences {
+            name: name.map(validation::parse_buyer_name).transpose()?.unwrap_or(before.name),
+            language: language.map_or(before.language, language_code),
+            reminders: reminders.unwrap_or(before.reminders),
+            messages: messages.unwrap_or(before.messages),
+        };
+        self.sessions.change_account(user, AccountChange::Wish(wishes)).await.map(drop)
+    }
+
+    pub(crate) async fn resend_confirmation_email(&self, caller: Caller) -> Result<(), ServiceError> {
+        let (user, _, account) = self.sessions.get_own_account(caller).await?;
+        let email = account.email.as_deref().filter(|_| !account.is_confirmed);
+        let key = AddressKey::of_mail(email.ok_or_else(|| out_of_bounds("email", "the account has no unconfirmed email address"))?);
+        self.sessions.find_address_owner(key).await?;
+        self.sessions.send_address_step(key, AddressStep::MailFor(user, Purpose::Confirm)).await.map(drop)
+    }
+
+    /// Confirms an email address. The link alone is not enough, because a stranger may have registered the address: the
+    /// caller also needs a session of the account or its password.
+    pub(crate) async fn confirm_email(
+        &self,
+        token: &str,
+        caller: Option<Caller>,
+        password: Option<&str>,
+    ) -> Result<(), ServiceError> {
+        let (user, account) = self.sessions.verify_email_link(token, Purpose::Confirm).await?;
+        if caller.and_then(|caller| caller.session().ok()).is_none_or(|(own, _)| own != user) {
+            self.verify_account_password(&account, password.ok_or(Denial::Credentials)?).await?;
+        }
+        self.sessions.change_account(user, AccountChange::Confirm(parse_link_token(token)?.1)).await?;
+        self.sessions.evict_cached_sessions(user, &account);
+        Ok(())
+    }
+
+    pub(super) async fn verify_account_password(&self, account: &Account, password: &str) -> Result<(), ServiceError> {
+        let (turn, key) =
+            (self.sessions.password_pool().turn()?, AddressKey::of_mail(account.email.as_deref().ok_or(Denial::Credentials)?));
+        let is_attempt_allowed = extract_number(self.sessions.send_address_step(key, AddressStep::Try).await?)? == 1;
+        turn.find(password, [account.password.clone().filter(|_| is_attempt_allowed)]).await?.ok_or(Denial::Credentials)?;
+        if account.is_confirmed {
+            self.sessions.reset_login_throttle(account).await;
+        }
+        Ok(())
+    }
+
+    /// Sets a password through an emailed reset link and revokes all sessions. Returns the email address.
+    pub(crate) async fn reset_password(&self, token: &str, password: &str) -> Result<String, ServiceError> {
+        let (user, account) = self.sessions.verify_email_link(token, Purpose::Reset).await?;
+        let email = account.email.clone().unwrap_or_default();
+        self.sessions.check_password_policy(password, &[&email, &account.wishes.name])?;
+        self.sessions.change_account(user, AccountChange::Reset(parse_link_token(token)?.1, self.sessions.hash_password(password).await?))
+            .await?;
+        self.sessions.evict_cached_sessions(user, &account);
+        self.sessions.reset_login_throttle(&account).await;
+        Ok(email)
+    }
+
+    /// Sets the caller's password, and ends their other sessions.
+    pub(crate) async fn set_password(&self, caller: Caller, password: &str) -> Result<(), ServiceError> {
+        let (user, session, account) = self.sessions.require_recent_auth(caller).await?;
+        let email = account.email.as_deref().ok_or_else(|| out_of_bounds("email", "add an email address before setting a password"))?;
+        self.sessions.check_password_policy(password, &[email, &account.wishes.name])?;
+        self.sessions.change_account(user, AccountChange::SetPassword(self.sessions.hash_password(password).await?, session)).await?;
+        self.sessions.evict_cached_sessions(user, &account);
+        Ok(())
+    }
+
+    /// Emails a confirmation link to the caller's new address. The response does not reveal whether the address is
+    /// taken.
+    pub(crate) async fn request_email_change(&self, caller: Caller, email: &str) -> Result<(), ServiceError> {
+        let ((user, ..), email) = (self.sessions.require_recent_auth(caller).await?, validation::parse_email(email)?);
+        let key = AddressKey::of_mail(&email);
+        self.notifications.require_email_relay(self.sessions.address_home_group(key).await?).await?;
+        self.sessions.change_account(user, AccountChange::WantAddress(email)).await?;
+        self.sessions.find_address_owner(key).await?;
+        self.sessions.send_address_step(key, AddressStep::MailFor(user, Purpose::Move)).await.map(drop)
+    }
+
+    /// Changes the account's email to the address that received this link. Only the account that requested the change
+    /// can use the link, so a stranger who opens it does not give away their address.
+    pub(crate) async fn confirm_email_change(&self, caller: Caller, token: &str) -> Result<(), ServiceError> {
+        let (user, account) = self.sessions.verify_email_link(token, Purpose::Move).await?;
+        if self.sessions.get_own_account(caller).await?.0 != user {
+            return Err(Denial::OtherAddress.into());
+        }
+        let email = account.new_email.clone().ok_or(ServiceError::SignInLinkExpired)?;
+        let claimed_at = self.sessions.claim_address(AddressKey::of_mail(&email), user).await?;
+        self.sessions.change_account(user, AccountChange::TakeAddress(email, claimed_at, Some(parse_link_token(token)?.1))).await?;
+        self.sessions.evict_cached_sessions(user, &account);
+        if let Some(old) = account.confirmed() {
+            self.sessions.release_address(AddressKey::of_mail(old), user).await;
+        }
+        Ok(())
+    }
+
+    /// The orders placed with the caller's confirmed email address, and whether all groups responded.
+    pub(crate) async fn list_orders_by_email(&self, caller: Caller) -> Result<(Vec<AccountOrderEntry>, bool), ServiceError> {
+        let (user, _, account) = self.sessions.get_own_account(caller).await?;
+        self.sessions.merge_guests(user, &account).await;
+        let Some(email) = account.confirmed() else { return Ok((Vec::new(), true)) };
+        let (answers, is_complete) =
+            self.sessions.query_identity_shards(&PeopleQuery::Orders(ExactAddress::of(email)), Consistency::AppliedMin(0)).await?;
+        let mut orders = Vec::new();
+        for (_, answer) in answers {
+            let PeopleAnswer::Orders(found) = answer else { continue };
+            for (order, generation) in found {
+                orders.push(AccountOrderEntry { code: Some(self.ctx.link_key().await?.code(order.order, generation)), order });
+            }
+        }
+        Ok((orders, is_complete))
+    }
+
+    /// Loads the buyer name and showtime of an account's order.
+    pub(crate) async fn load_account_order(&self, own: AccountOrderEntry) -> Result<crate::services::context::orders::OrderWithShowtime, ServiceError> {
+        Ok(self.ctx.find_order_with_showtime(own.order.order).await?.0)
+    }
+
+    /// The orders placed by the caller or with their confirmed email address, newest first, and whether the list is
+    /// complete.
+    pub(crate) async fn list_own_orders(&self, caller: Caller) -> Result<(Vec<AccountOrderEntry>, bool), ServiceError> {
+        let ((mut orders, has_all), (own, has_own)) =
+            (self.list_orders_by_email(caller).await?, self.ctx.get_buyer_holdings(caller).await?);
+        orders.retain(|found| own.orders.iter().all(|order| order.order != found.order.order));
+        orders.extend(own.orders.into_iter().map(|order| AccountOrderEntry { order, code: None }));
+        orders.sort_by_key(|found| Reverse((found.order.placed_at, found.order.order)));
+        Ok((orders, has_all && has_own))
+    }
+}

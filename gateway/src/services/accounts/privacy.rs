@@ -1,0 +1,213 @@
+//! Erasure of personal data (GDPR), on request and when the retention period after a show ends.
+
+use crate::common::{validation};
+use crate::common::error::{ServiceError, unexpected};
+use crate::services::sessions::account_store::{is_refusal};
+use crate::tokens::{Caller};
+use std::collections::{BTreeMap};
+use std::time::{Duration};
+use super::service::{AccountService};
+use vestibule_api::rights::{Scope};
+use vestibule_cluster::{CallError, Consistency};
+use vestibule_engine::{AccountChange, Denial, Erasure, ErasureLevel, ExactAddress, GroupId, MemberRole, Millis, OrganisationId, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery, StaffAnswer, StaffCommand, StaffQuery, Timestamp, UserId};
+
+/// This long after a show, its gate data is erased. If the organisation has a retention period, so are the details of
+/// buyers who never paid.
+const UNPAID_RETENTION: Millis = Millis::from_secs(28 * 24 * 60 * 60);
+/// How often each gateway runs the retention job. The first run is after a quarter of this interval.
+const INTERVAL: Duration = Duration::from_secs(60 * 60);
+const PREFIX: &str = "erasure:";
+
+/// Formats an erasure as a tombstone: a single token without whitespace.
+pub(crate) fn format_tombstone(at: Timestamp, erasure: Erasure) -> String {
+    match erasure {
+        Erasure::Orders(organisation, address) => format!("{PREFIX}{}:{organisation}:{:032x}", at.0, address.0),
+        Erasure::Account(user) => format!("{PREFIX}{}:{user}", at.0),
+    }
+}
+
+/// Extracts all tombstones from arbitrary text, such as a log.
+pub(crate) fn parse_tombstones(text: &str) -> std::collections::BTreeSet<(Timestamp, Erasure)> {
+    let read = |rest: &str| {
+        let word = rest.split(|letter: char| !letter.is_ascii_alphanumeric() && !matches!(letter, ':' | '_')).next()?;
+        let (at, erasure) = match word.split(':').collect::<Vec<_>>()[..] {
+            [at, organisation, address] => {
+                (at, Erasure::Orders(organisation.parse().ok()?, ExactAddress(u128::from_str_radix(address, 16).ok()?)))
+            }
+            [at, user] => (at, Erasure::Account(user.parse().ok()?)),
+            _ => return None,
+        };
+        Some((Timestamp(at.parse().ok()?), erasure))
+    };
+    text.split(PREFIX).skip(1).filter_map(read).collect()
+}
+
+/// Which data is due for erasure for a show that started at `starts_at`.
+fn due_erasure(starts_at: Timestamp, months: Option<u16>, now: Timestamp) -> Option<ErasureLevel> {
+    let end = |months: u16| {
+        let utc = jiff::tz::Offset::UTC;
+        let start = utc.to_datetime(jiff::Timestamp::from_millisecond(starts_at.0.try_into().ok()?).ok()?);
+        u64::try_from(
+            utc.to_timestamp(start.checked_add(jiff::Span::new().try_months(months).ok()?).ok()?)
+                .ok()?
+                .as_millisecond(),
+        )
+        .ok()
+    };
+    match months {
+        Some(months) if end(months).is_some_and(|end| end <= now.0) => Some(ErasureLevel::All),
+        _ if now < starts_at + UNPAID_RETENTION => None,
+        Some(_) => Some(ErasureLevel::Unpaid),
+        None => Some(ErasureLevel::Entries),
+    }
+}
+
+impl AccountService {
+    /// Erases the name and email address from all orders placed with `email` at the caller's organisation. Returns the
+    /// number erased and whether the erasure is complete. The retention job finishes any remainder.
+    pub(crate) async fn erase_person(&self, caller: Caller, email: &str) -> Result<(u64, bool), ServiceError> {
+        let erasure =
+            Erasure::Orders(caller.require_scope(Scope::Privacy)?.organisation()?, ExactAddress::of(&validation::parse_email(email)?));
+        self.begin_erasure(self.ctx.clock.now(), erasure).await
+    }
+
+    /// Deletes the caller's account. Organisations keep the orders they sold.
+    pub(crate) async fn close_account(&self, caller: Caller) -> Result<(), ServiceError> {
+        let (user, ..) = self.sessions.require_recent_auth(caller).await?;
+        let organisations = self.organisations.list_memberships(user).await?;
+        for (organisation, ..) in organisations.iter().filter(|(.., rank)| *rank == MemberRole::Admin) {
+            if self.ctx.cluster.team(*organisation).await?.members.values().filter(|member| member.rank == MemberRole::Admin).count()
+                == 1
+            {
+                return Err(Denial::LastAdmin.into());
+            }
+        }
+        self.begin_erasure(self.ctx.clock.now(), Erasure::Account(user)).await.map(drop)
+    }
+
+    /// Records an erasure, so that it is resumed after any failure, and then executes it.
+    pub(crate) async fn begin_erasure(&self, at: Timestamp, erasure: Erasure) -> Result<(u64, bool), ServiceError> {
+        self.sessions.send_staff_command(StaffCommand::NoteErasure(erasure, at, false)).await?;
+        tracing::info!(what = format_tombstone(at, erasure), "erasing personal data");
+        self.execute_erasure(at, erasure).await
+    }
+
+    async fn execute_erasure(&self, at: Timestamp, erasure: Erasure) -> Result<(u64, bool), ServiceError> {
+        let (count, is_complete) = match erasure {
+            Erasure::Account(user) => (self.erase_account(user).await?, true),
+            Erasure::Orders(organisation, address) => self.erase_orders(organisation, address, at).await?,
+        };
+        if is_complete {
+            self.sessions.send_staff_command(StaffCommand::NoteErasure(erasure, at, true)).await?;
+        }
+        Ok((count, is_complete))
+    }
+
+    async fn erase_account(&self, user: UserId) -> Result<u64, ServiceError> {
+        let account = self.sessions.read_account(user).await?;
+        if let Some(account) = &account {
+            self.sessions.change_account(user, AccountChange::Close).await?;
+            self.sessions.evict_cached_sessions(user, account);
+        }
+        for key in account.iter().flat_map(|account| account.keys()).collect::<Vec<_>>() {
+            self.sessions.release_address(key, user).await;
+        }
+        for (organisation, ..) in self.organisations.list_memberships(user).await? {
+            // After a restore, the user may be the last admin again. That is harmless: the account cannot sign in, and
+            // an operator can invite another admin.
+            self.organisations.end_membership(user, organisation)
+                .await
+                .or_else(|error| if is_refusal(&error, Denial::LastAdmin) { Ok(()) } else { Err(error) })?;
+        }
+        Ok(account.iter().count() as u64)
+    }
+
+    async fn erase_orders(
+        &self,
+        organisation: OrganisationId,
+        address: ExactAddress,
+        at: Timestamp,
+    ) -> Result<(u64, bool), ServiceError> {
+        let (answers, mut is_complete) = self.sessions.query_identity_shards(&PeopleQuery::Orders(address), Consistency::Linearizable).await?;
+        let mut all = 0;
+        for (group, _) in answers.into_iter().filter(|(_, answer)| *answer != PeopleAnswer::Orders(Vec::new())) {
+            loop {
+                // The clock of this gateway may be a little behind log time.
+                let (count, has_more) =
+                    self.send_erasure_batch(group, PeopleCommand::Erase(organisation, address, at + Millis::from_secs(2))).await?;
+                all += count;
+                if count == 0 || !has_more {
+                    is_complete &= !has_more;
+                    break;
+                }
+            }
+        }
+        Ok((all, is_complete))
+    }
+
+    async fn send_erasure_batch(&self, group: GroupId, command: PeopleCommand) -> Result<(u64, bool), ServiceError> {
+        match self.sessions.send_identity_command(group, command).await? {
+            Outcome::Mended { count, has_more } => Ok((count, has_more)),
+            other => Err(unexpected(&other)),
+        }
+    }
+
+    /// The recorded erasures, oldest first, optionally only the pending ones.
+    pub(crate) async fn list_erasures(&self, only_pending: bool) -> Result<Vec<(Timestamp, Erasure)>, ServiceError> {
+        let mut all = Vec::new();
+        loop {
+            match self
+                .ctx.cluster
+                .ask_staff(StaffQuery::Erasures(all.last().copied(), only_pending), Consistency::Linearizable)
+                .await?
+            {
+                StaffAnswer::Erasures(page) if !page.is_empty() => all.extend(page),
+                _ => return Ok(all),
+            }
+        }
+    }
+
+    /// Completes pending erasures and erases expired data of past shows. Safe to run on several gateways concurrently.
+    pub(crate) async fn erase_expired_data(&self) -> Result<(), ServiceError> {
+        let mut result = Ok(());
+        for (at, erasure) in self.list_erasures(true).await? {
+            result = result.and(self.execute_erasure(at, erasure).await.map(drop));
+        }
+        let months: BTreeMap<_, _> =
+            self.organisations.list_team_summaries().await?.into_iter().filter_map(|(organisation, it)| Some((organisation, it.retention_months?))).collect();
+        let (answers, _) = self
+            .sessions.query_identity_shards(&PeopleQuery::Unforgotten(months.keys().copied().collect()), Consistency::AppliedMin(0))
+            .await?;
+        let shows: Vec<_> = answers
+            .into_iter()
+            .flat_map(|(_, it)| if let PeopleAnswer::Unforgotten(shows) = it { shows } else { Vec::new() })
+            .collect();
+        let starts = if shows.is_empty() { BTreeMap::new() } else { self.organisations.list_showtime_starts(Timestamp(0)).await? };
+        for (id, organisation, written) in shows {
+            let due = starts
+                .get(&id)
+                .and_then(|at| due_erasure(*at, organisation.and_then(|organisation| months.get(&organisation).copied()), self.ctx.clock.now()));
+            let Some(due) = due.filter(|due| Some(*due) > written) else { continue };
+            let mut step = Ok((0, true));
+            while let Ok((from, true)) = step {
+                step = self.send_erasure_batch(id.group(), PeopleCommand::Forget(id, due, from)).await;
+            }
+            result = result.and(step.map(drop));
+        }
+        result
+    }
+
+    /// Runs `erase_expired_data` periodically. Never returns.
+    pub(crate) async fn run_data_retention(&self) {
+        tokio::time::sleep(INTERVAL / 4).await;
+        loop {
+            match self.erase_expired_data().await {
+                Ok(()) | Err(ServiceError::Cluster(CallError::Upgrading)) => {}
+                Err(error) => {
+                    tracing::warn!(code = %error.code(), "failed to erase expired personal data; retrying in an hour")
+                }
+            }
+            tokio::time::sleep(INTERVAL).await;
+        }
+    }
+}

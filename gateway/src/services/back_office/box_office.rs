@@ -1,0 +1,263 @@
+//! The box office: order search and customer support for organisers.
+
+use crate::cache::{CachedEvent};
+use crate::common::{validation};
+use crate::common::error::{ServiceError};
+use crate::common::idempotency::{IdempotencyKey};
+use crate::services::checkout::orders::{extract_order};
+use crate::services::context::orders::{OrderWithShowtime};
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::services::inventory::{seat_notation};
+use crate::tokens::{Caller, PlaceGrant};
+use futures::stream::{StreamExt, TryStreamExt, self};
+use std::cmp::{Reverse};
+use std::sync::{Arc};
+use super::service::{BackOfficeService};
+use vestibule_cluster::{Consistency};
+use vestibule_engine::{BoughtView, EventFilter, GroupId, OrderFilter, OrderId, OrderNote, OrderState, OrderView, OrganisationId, ReaddressOrder, RenameOrder, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketId};
+
+/// The maximum page size.
+const LIMIT_MAX: u32 = 1_000;
+/// The maximum search length in characters, equal to that of an email address.
+const TEXT_LEN_MAX: usize = 254;
+/// The maximum number of queries per group and page. Each query scans a bounded number of orders.
+const QUERIES_MAX: usize = 20;
+/// How many groups or showtimes are queried concurrently.
+const CONCURRENCY: usize = 8;
+/// A seat search covers at most this many upcoming events, and `SHOWTIMES_MAX` of their showtimes.
+const EVENTS_MAX: u32 = 100;
+const SHOWTIMES_MAX: usize = 200;
+/// A search that matches more seats than this, such as a whole row, applies only to names and email addresses.
+const MATCHING_SEATS_MAX: usize = 20;
+/// The maximum length in bytes of a search that is parsed as a seat name. It is parsed once per showtime.
+const SEAT_LEN_MAX: usize = 200;
+
+/// The criteria of an order search.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct OrderSearch {
+    pub(crate) showtime: Option<ShowtimeId>,
+    /// Part of a name or email address, a seat, or an order id.
+    pub(crate) text: String,
+    pub(crate) state: Option<OrderState>,
+    pub(crate) limit: u32,
+    /// The pagination cursor: `next` from the previous page.
+    pub(crate) cursor: Option<String>,
+}
+
+/// One page of an organisation's orders, newest first.
+#[derive(Default)]
+pub(crate) struct OrderSearchResults {
+    pub(crate) orders: Vec<OrderWithShowtime>,
+    /// The cursor of the next page, if there is one.
+    pub(crate) next: Option<String>,
+}
+
+impl BackOfficeService {
+    /// Searches the orders of the caller's organisation, with cursor pagination.
+    pub(crate) async fn search_orders(&self, caller: Caller, search: &OrderSearch) -> Result<OrderSearchResults, ServiceError> {
+        if !(1..=LIMIT_MAX).contains(&search.limit) {
+            return Err(ServiceError::Malformed(format!("limit must be between 1 and {LIMIT_MAX}")).for_field("limit"));
+        }
+        let (organisation, groups) = match search.showtime {
+            Some(id) => (self.ctx.get_own_showtime(caller, id).await?.1.info.organisation, vec![id.group()]),
+            None => {
+                let groups = 1..=self.ctx.cache.group_count().await?;
+                (caller.organiser()?.organisation()?, groups.map(GroupId).collect())
+            }
+        };
+        let text = search.text.trim();
+        if text.chars().count() > TEXT_LEN_MAX {
+            let detail = format!("the search text must be at most {TEXT_LEN_MAX} characters");
+            return Err(ServiceError::Malformed(detail).for_field("q"));
+        }
+        if let Some(id) = parse_order_id(text) {
+            let found = self.search_orders_by_id(caller, id, search).await?;
+            // If the text looks like an order id but no such order is found, it may be part of an address.
+            if !found.orders.is_empty() {
+                return Ok(found);
+            }
+        }
+        let filter = OrderFilter {
+            organisation,
+            showtime: search.showtime,
+            state: search.state,
+            text: Some(text.to_owned()).filter(|text| !text.is_empty()),
+            seats: self.find_matching_seats(organisation, search.showtime, text).await?,
+            before: None,
+            limit: search.limit,
+        };
+        let group_cursors = parse_cursor(search.cursor.as_deref(), &groups)?;
+        let pages = stream::iter(group_cursors.clone()).map(|group_cursor| self.search_orders_in_group(&filter, group_cursor)).buffered(CONCURRENCY);
+        let (orders, group_cursors) = merge_pages(pages.try_collect().await?, &group_cursors, search.limit as usize);
+        let next = group_cursors.iter().any(|group_cursor| group_cursor.counter() > 0).then(|| {
+            let group_cursors: Vec<String> = group_cursors.iter().map(|group_cursor| format!("{:x}", group_cursor.counter())).collect();
+            group_cursors.join("-")
+        });
+        let orders = stream::iter(orders).map(|bought| self.ctx.with_showtime(Box::new(bought.order), bought.name));
+        let orders = orders.buffered(CONCURRENCY);
+        Ok(OrderSearchResults { orders: orders.try_collect().await?, next })
+    }
+
+    /// The order with this id, if it matches the search.
+    async fn search_orders_by_id(&self, caller: Caller, id: OrderId, search: &OrderSearch) -> Result<OrderSearchResults, ServiceError> {
+        let found = match self.ctx.get_organisation_order(caller, id).await.map(|(loaded, _)| loaded) {
+            Err(error) if !error.is_server_error() => None,
+            found => Some(found?),
+        };
+        let is_meant = |loaded: &OrderWithShowtime| {
+            search.showtime.is_none_or(|showtime| showtime == loaded.order.showtime)
+                && search.state.is_none_or(|state| state == loaded.order.state)
+        };
+        Ok(OrderSearchResults { orders: found.into_iter().filter(is_meant).collect(), next: None })
+    }
+
+    /// Returns one group's orders before a cursor, and the next cursor, whose counter is 0 if no orders remain.
+    async fn search_orders_in_group(&self, filter: &OrderFilter, group_cursor: OrderId) -> Result<(Vec<BoughtView>, OrderId), ServiceError> {
+        let (mut found, mut group_cursor, limit) = (Vec::new(), group_cursor, filter.limit as usize);
+        for _ in 0..QUERIES_MAX {
+            if found.len() >= limit || group_cursor.counter() == 0 {
+                break;
+            }
+            let limit = (limit - found.len()) as u32;
+            let filter = OrderFilter { before: Some(group_cursor), limit, ..filter.clone() };
+            let (orders, next) = self.ctx.cluster.orders(group_cursor.group(), filter).await?;
+            found.extend(orders);
+            group_cursor = next.unwrap_or(OrderId::new(group_cursor.group(), 0));
+        }
+        Ok((found, group_cursor))
+    }
+
+    /// The seats that match a search text, in one showtime or in all upcoming ones.
+    async fn find_matching_seats(
+        &self,
+        organisation: OrganisationId,
+        only: Option<ShowtimeId>,
+        text: &str,
+    ) -> Result<Vec<(ShowtimeId, SeatId)>, ServiceError> {
+        if text.is_empty() || text.len() > SEAT_LEN_MAX || text.contains(['@', '\n']) {
+            return Ok(Vec::new());
+        }
+        let showtimes = match only {
+            Some(id) => vec![id],
+            None => self.list_upcoming_showtimes(organisation).await?.into_iter().map(|(id, _)| id).collect(),
+        };
+        let in_showtime = async |id: ShowtimeId| {
+            let showtime = self.ctx.cache.showtime(id).await.ok()?;
+            let seats = seat_notation::find(text, &showtime.layout);
+            Some(seats).filter(|seats| seats.len() <= MATCHING_SEATS_MAX).map(|seats| (id, seats))
+        };
+        let mut meant = Vec::new();
+        for id in showtimes {
+            let found = in_showtime(id).await;
+            meant.extend(found.into_iter().flat_map(|(id, seats)| seats.into_iter().map(move |seat| (id, seat))));
+        }
+        Ok(meant)
+    }
+
+    /// An organisation's upcoming showtimes, earliest first.
+    pub(crate) async fn list_upcoming_showtimes(
+        &self,
+        organisation: OrganisationId,
+    ) -> Result<Vec<(ShowtimeId, Arc<CachedEvent>)>, ServiceError> {
+        let now = self.ctx.clock.now();
+        let filter =
+            EventFilter { organisation: Some(organisation), from: Some(now), limit: EVENTS_MAX, ..EventFilter::default() };
+        let mut coming = Vec::new();
+        for event in self.ctx.list_events(filter).await?.events.iter() {
+            let Ok(cached_event) = self.ctx.cached_event(event.event).await else { continue };
+            let later = cached_event.showtimes.iter().filter(|showtime| showtime.starts_at > now);
+            coming.extend(later.map(|showtime| (showtime.starts_at, showtime.showtime, cached_event.clone())));
+        }
+        coming.sort_by_key(|(starts_at, id, _)| (*starts_at, *id));
+        Ok(coming.into_iter().take(SHOWTIMES_MAX).map(|(_, id, cached_event)| (id, cached_event)).collect())
+    }
+
+    /// The change history of an order, oldest first. Access to the order must already have been checked.
+    pub(crate) async fn list_order_notes(&self, order: &OrderView) -> Result<Vec<OrderNote>, ServiceError> {
+        Ok(self.ctx.cluster.order_notes(order.order).await?)
+    }
+
+    /// The buyer's queue position, if the sale had a queue.
+    pub(crate) async fn buyer_queue_position(&self, order: &OrderView) -> Option<u64> {
+        let query = ShardQuery::Ticket { showtime: order.showtime, number: order.ticket? };
+        match self.ctx.cluster.ask_shard(order.order.group(), &query, Consistency::AppliedMin(0)).await {
+            Ok((ShardAnswer::Ticket(ticket), _)) => ticket?.place,
+            _ => None,
+        }
+    }
+
+    /// Updates an order's email address, buyer name, or both.
+    pub(crate) async fn update_order_buyer(
+        &self,
+        caller: Caller,
+        id: OrderId,
+        (email, name): (Option<&str>, Option<&str>),
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        let organiser = caller.organiser()?;
+        let email = email.map(validation::parse_email).transpose()?;
+        let name = name.map(validation::parse_buyer_name).transpose()?;
+        let (before, _) = self.ctx.get_organisation_order(caller, id).await?;
+        let mut changed = None;
+        if let Some(email) = email {
+            let command = ShardCommand::ReaddressOrder(ReaddressOrder { order: id, email });
+            let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
+            changed = Some(applied.into_write_result(None, extract_order)?);
+        }
+        if let Some(name) = &name {
+            let command = ShardCommand::RenameOrder(RenameOrder { order: id, name: name.clone() });
+            let request = key.step("name").request_id(&*self.ctx.ids, organiser.user);
+            changed = Some(self.ctx.cluster.shard(id.group(), request, command).await?.into_write_result(None, extract_order)?);
+        }
+        let changed = changed.ok_or_else(|| ServiceError::Malformed("at least one of email and name is required".to_owned()))?;
+        Ok(changed.map(|order| OrderWithShowtime { order, name: name.or(before.name), showtime: before.showtime }))
+    }
+
+    /// Returns the grant for a link that shows an order's tickets on any device. Like a queue position link, it acts as
+    /// the buyer for everything in this showtime, and for nothing outside it.
+    pub(crate) async fn share_order(&self, caller: Caller, id: OrderId) -> Result<PlaceGrant, ServiceError> {
+        let organiser = caller.organiser()?;
+        let OrderWithShowtime { order, showtime, .. } = self.ctx.get_organisation_order(caller, id).await?.0;
+        tracing::info!(order = %id, by = %organiser.user, "ticket link created for order");
+        let owner = Caller::plain(order.user, caller.grant, false);
+        let ticket = TicketId { showtime: order.showtime, number: order.ticket.unwrap_or_default() };
+        Ok(PlaceGrant { owner, ticket, position: 0, starts_at: showtime.starts_at() })
+    }
+}
+
+/// Parses an order id, with or without its prefix, or an order number as printed on tickets: `1-0042`.
+pub(crate) fn parse_order_id(text: &str) -> Option<OrderId> {
+    if let Some((group, counter)) = text.split_once('-') {
+        return Some(OrderId::new(GroupId(group.parse().ok()?), counter.parse::<u32>().ok()?.into()));
+    }
+    let text = text.to_lowercase();
+    text.parse().or_else(|_| format!("order_{text}").parse()).ok()
+}
+
+/// Splits a pagination cursor into an exclusive upper bound per group. With no cursor, each group starts at its newest
+/// order.
+fn parse_cursor(cursor: Option<&str>, groups: &[GroupId]) -> Result<Vec<OrderId>, ServiceError> {
+    let Some(cursor) = cursor else { return Ok(groups.iter().map(|&group| OrderId::new(group, u64::MAX)).collect()) };
+    let counters: Option<Vec<u64>> = cursor.split('-').map(|group_cursor| u64::from_str_radix(group_cursor, 16).ok()).collect();
+    let error = || ServiceError::Malformed("invalid cursor: use the one from the previous page of this list".to_owned()).for_field("cursor");
+    let counters = counters.filter(|counters| counters.len() == groups.len()).ok_or_else(error)?;
+    Ok(groups.iter().zip(counters).map(|(&group, counter)| OrderId::new(group, counter)).collect())
+}
+
+/// Returns the newest `limit` orders across all groups, and each group's next cursor.
+fn merge_pages(pages: Vec<(Vec<BoughtView>, OrderId)>, before: &[OrderId], limit: usize) -> (Vec<BoughtView>, Vec<OrderId>) {
+    let lens: Vec<usize> = pages.iter().map(|(orders, _)| orders.len()).collect();
+    let mut group_cursors: Vec<OrderId> = pages.iter().map(|(_, group_cursor)| *group_cursor).collect();
+    let orders =
+        pages.into_iter().enumerate().flat_map(|(group, (orders, _))| orders.into_iter().map(move |it| (group, it)));
+    let mut orders: Vec<(usize, BoughtView)> = orders.collect();
+    orders.sort_by_key(|(group, it)| (Reverse(it.order.placed_at), *group, Reverse(it.order.order)));
+    orders.truncate(limit);
+    for (group, group_cursor) in group_cursors.iter_mut().enumerate() {
+        let mut taken = orders.iter().filter(|(of, _)| *of == group);
+        if taken.clone().count() < lens[group] {
+            *group_cursor = taken.next_back().map_or(before[group], |(_, it)| it.order.order);
+        }
+    }
+    (orders.into_iter().map(|(_, order)| order).collect(), group_cursors)
+}

@@ -1,0 +1,233 @@
+//! Sales reports and guest lists.
+
+use crate::cache::{CachedEvent, Layout, Showtime};
+use crate::common::error::{ServiceError, no_such_showtime};
+use crate::common::spreadsheet::{Cell, Table, headers};
+use crate::services::inventory::seat_notation::{format_places};
+use crate::tokens::{Caller};
+use jiff::{Span, Timestamp as Instant};
+use jiff::civil::{Date};
+use jiff::tz::{TimeZone};
+use std::sync::{Arc};
+use super::last_names::{last_name};
+use super::service::{BackOfficeService};
+use vestibule_cluster::{Consistency};
+use vestibule_engine::{BoughtView, Calls, Money, OrderFilter, OrderId, OrderState, Places, SEAT_WHEELCHAIR, SalesView, ShardAnswer, ShardQuery, ShowtimeId, Timestamp, plain};
+use vestibule_web::{Language};
+
+/// The number of days reported, ending today. Earlier sales count towards the first day.
+const DAYS_MAX: i64 = 400;
+/// The maximum number of orders on a guest list.
+const GUESTS_MAX: usize = 50_000;
+/// The maximum number of queries per guest list. Each query scans a bounded number of orders.
+const QUERIES_MAX: usize = 500;
+/// The page size for reading orders.
+const PAGE_LEN: u32 = 1_000;
+
+/// Sales for one day, channel and category, excluding refunded seats.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct DailySales {
+    /// In the time zone of the venue.
+    pub(crate) day: Date,
+    pub(crate) channel: Option<String>,
+    /// The index of the category in the layout.
+    pub(crate) category: usize,
+    pub(crate) quantity: u64,
+    /// At the prices of the showtime.
+    pub(crate) revenue: Money,
+}
+
+/// Refunds, paid or due, for orders of one day and one channel.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct DailyRefunds {
+    /// In the time zone of the venue.
+    pub(crate) day: Date,
+    pub(crate) channel: Option<String>,
+    pub(crate) amount: Money,
+}
+
+/// A showtime's sales and refunds.
+pub(crate) struct DailySalesReport {
+    pub(crate) showtime: Arc<Showtime>,
+    /// By day, then by channel, then by category.
+    pub(crate) sold: Vec<DailySales>,
+    /// By day, then by channel.
+    pub(crate) returned: Vec<DailyRefunds>,
+}
+
+/// One order on the guest list.
+#[derive(Debug, Clone)]
+pub(crate) struct Guest {
+    pub(crate) order: OrderId,
+    pub(crate) name: Option<String>,
+    pub(crate) email: String,
+    pub(crate) places: Places,
+}
+
+/// A showtime's guests, sorted by last name, or by email address where the name is missing.
+pub(crate) struct ShowtimeGuestList {
+    pub(crate) showtime: Arc<Showtime>,
+    pub(crate) cached_event: Option<Arc<CachedEvent>>,
+    pub(crate) list: Vec<Guest>,
+    /// `false` if the list was truncated.
+    pub(crate) is_complete: bool,
+}
+
+impl BackOfficeService {
+    /// Sales by day, channel and category.
+    pub(crate) async fn get_sales_report(&self, caller: Caller, id: ShowtimeId) -> Result<DailySalesReport, ServiceError> {
+        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        let cached_event = self.ctx.cached_event(showtime.info.event).await.ok();
+        let zone = crate::common::time_zones::named(cached_event.as_ref().and_then(|cached_event| cached_event.zone(showtime.info.venue)));
+        let days = days_until(self.ctx.clock.now(), &zone)?;
+        let (found, worth) = self.sales_with_revenue(&showtime, days.iter().map(|(_, at)| *at).collect()).await?;
+        let sold = found.sold.into_iter().zip(worth).filter_map(|(sold, revenue)| {
+            let (day, category) = (days.get(sold.day as usize)?.0, usize::from(sold.category.0));
+            Some(DailySales { day, channel: sold.channel, category, quantity: sold.quantity, revenue })
+        });
+        let returned = found.returned.into_iter().filter_map(|back| {
+            Some(DailyRefunds { day: days.get(back.day as usize)?.0, channel: back.channel, amount: back.amount })
+        });
+        Ok(DailySalesReport { sold: sold.collect(), returned: returned.collect(), showtime })
+    }
+
+    /// The sales, and the revenue of each row in `sold`.
+    async fn sales_with_revenue(&self, showtime: &Showtime, begins: Vec<Timestamp>) -> Result<(SalesView, Vec<Money>), ServiceError> {
+        if let Some(takings) = self.ctx.cluster.takings(showtime.id(), begins.clone()).await? {
+            return Ok(takings);
+        }
+        // The cluster is being upgraded, so no price has changed yet.
+        let (sales, terms) = (self.ctx.cluster.sales(showtime.id(), begins).await?, showtime.terms());
+        let worth = sales.sold.iter().map(|sold| {
+            let price = terms.prices.get(usize::from(sold.category.0)).map_or(0, |price| price.amount);
+            let amount = price.saturating_mul(i64::try_from(sold.quantity).unwrap_or(i64::MAX));
+            Money { amount, currency: showtime.info.currency }
+        });
+        let worth = worth.collect();
+        Ok((sales, worth))
+    }
+
+    /// A showtime's sales in periods that start at the given times. Ownership must already have been checked.
+    pub(crate) async fn sales_by_period(&self, showtime: &Showtime, begins: Vec<Timestamp>) -> Result<SalesView, ServiceError> {
+        Ok(self.ctx.cluster.sales(showtime.id(), begins).await?)
+    }
+
+    /// The number of queue tickets called over time. `None` during a cluster upgrade.
+    pub(crate) async fn get_queue_call_history(&self, id: ShowtimeId) -> Result<Option<Calls>, ServiceError> {
+        Ok(self.ctx.cluster.calls(id).await?)
+    }
+
+    /// The state of every seat, as one byte each: see [`SeatsView`](vestibule_engine::SeatsView).
+    pub(crate) async fn get_seat_states(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<u8>, ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        match self.ctx.cluster.ask_shard(id.group(), &ShardQuery::Seats(id), Consistency::Linearizable).await? {
+            (ShardAnswer::Seats(Some(seats)), _) => Ok(seats.states),
+            _ => Err(no_such_showtime()),
+        }
+    }
+
+    /// A showtime's guests and their seats.
+    pub(crate) async fn get_guest_list(&self, caller: Caller, id: ShowtimeId) -> Result<ShowtimeGuestList, ServiceError> {
+        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        let cached_event = self.ctx.cached_event(showtime.info.event).await.ok();
+        let mut filter = OrderFilter {
+            organisation: showtime.info.organisation,
+            showtime: Some(id),
+            state: Some(OrderState::Completed),
+            limit: PAGE_LEN,
+            ..OrderFilter::default()
+        };
+        let (mut list, mut is_complete) = (Vec::new(), false);
+        for _ in 0..QUERIES_MAX {
+            let (orders, next) = self.ctx.cluster.orders(id.group(), filter.clone()).await?;
+            list.extend(orders.into_iter().map(|BoughtView { order, name, .. }| Guest {
+                order: order.order,
+                name,
+                email: order.email,
+                places: order.places,
+            }));
+            is_complete = next.is_none() && list.len() <= GUESTS_MAX;
+            if next.is_none() || list.len() >= GUESTS_MAX {
+                break;
+            }
+            filter.before = next;
+        }
+        list.truncate(GUESTS_MAX);
+        // Sorted outside the async workers: a long list would hold up other requests.
+        let list = self.ctx.file_pool.run(move || {
+            list.sort_by_cached_key(|guest| {
+                let name = guest.name.as_deref();
+                let last = name.and_then(|name| name.get(last_name(name))).unwrap_or(&guest.email);
+                (plain(last), plain(name.unwrap_or_default()), guest.order)
+            });
+            list
+        });
+        let list = list.await?;
+        Ok(ShowtimeGuestList { showtime, cached_event, list, is_complete })
+    }
+}
+
+/// The last `DAYS_MAX` days up to today, each with its start time.
+fn days_until(now: Timestamp, zone: &TimeZone) -> Result<Vec<(Date, Timestamp)>, ServiceError> {
+    let now = Instant::from_millisecond(i64::try_from(now.0).unwrap_or(i64::MAX)).map_err(ServiceError::internal)?;
+    let today = now.to_zoned_datetime(zone.clone()).date();
+    let day = |back: i64| {
+        let date = today.checked_sub(Span::new().days(back))?;
+        let begins = date.to_zoned_datetime(zone.clone())?.timestamp().as_millisecond();
+        Ok::<_, jiff::Error>((date, Timestamp(u64::try_from(begins).unwrap_or_default())))
+    };
+    (0..DAYS_MAX).rev().map(day).collect::<Result<_, _>>().map_err(ServiceError::internal)
+}
+
+impl ShowtimeGuestList {
+    /// Builds an export table with one row per order.
+    pub(crate) fn table(&self, language: Language) -> Table {
+        let wheelchairs = wheelchair_spaces(&self.showtime.layout);
+        let rows = self.list.iter().map(|guest| {
+            let places = format_places(&guest.places, &self.showtime.layout);
+            vec![
+                Cell::Text(guest.name.clone().unwrap_or_default()),
+                Cell::Text(guest.email.clone()),
+                Cell::Text(places.join("; ")),
+                Cell::Number(quantity(&guest.places).into()),
+                Cell::Text(guest.order.to_string()),
+                Cell::Text(
+                    guest.name.as_deref().and_then(|name| name.get(last_name(name))).unwrap_or_default().to_owned(),
+                ),
+                Cell::Number(wheelchairs(&guest.places).into()),
+            ]
+        });
+        let heads = headers("guests", "name email seats people order last-name wheelchair-spaces", language);
+        Table { heads, rows: rows.collect(), language }
+    }
+}
+
+/// Returns a function that counts the wheelchair spaces in a selection from this layout.
+pub(crate) fn wheelchair_spaces(layout: &Layout) -> impl Fn(&Places) -> u32 + use<> {
+    let spaces: Vec<bool> = layout.map.seats().map(|seat| seat.flags & SEAT_WHEELCHAIR != 0).collect();
+    move |places| places.seats.iter().map(|seat| u32::from(spaces.get(seat.0 as usize) == Some(&true))).sum()
+}
+
+/// The total number of seats and standing places.
+pub(crate) fn quantity(places: &Places) -> u32 {
+    let areas = places.areas.iter().map(|&(_, quantity)| quantity).fold(0, u32::saturating_add);
+    areas.saturating_add(u32::try_from(places.seats.len()).unwrap_or(u32::MAX))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn days_follow_venue_time_zone() {
+        // In Dublin, 28 March 2027 has 23 hours, and 31 October has 25.
+        let zone = TimeZone::get("Europe/Dublin").expect("a zone");
+        let days = days_until(Timestamp(1_825_459_200_000), &zone).unwrap_or_default();
+        let (today, begins) = days[DAYS_MAX as usize - 1];
+        assert_eq!((days.len() as i64, today.to_string()), (DAYS_MAX, "2027-11-06".to_owned()));
+        assert_eq!(begins.0, 1_825_459_200_000);
+        let lens: Vec<u64> =
+            days.windows(2).map(|pair| (pair[1].1.0 - pair[0].1.0) / 3_600_000).filter(|&len| len != 24).collect();
+        assert_eq!(lens, [25, 23, 25]);
+    }
+}

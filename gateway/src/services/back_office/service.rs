@@ -1,0 +1,19 @@
+//! The state and dependencies of [`BackOfficeService`].
+
+use crate::services::context::{Context};
+use crate::services::payments::{PaymentService};
+use std::sync::{Arc};
+
+/// Order search, reports and the ledger.
+pub(crate) struct BackOfficeService {
+    pub(super) ctx: Arc<Context>,
+    pub(super) payments: Arc<PaymentService>,
+}
+
+impl BackOfficeService {
+    pub(in crate::services) fn new(ctx: &Arc<Context>, payments: &Arc<PaymentService>) -> Arc<Self> {
+Arc::new(Self {ctx: Arc::clone(ctx),
+payments: Arc::clone(payments),
+})
+}
+}

@@ -1,0 +1,210 @@
+//! Payments without a provider: bank transfers and manual refunds.
+
+use crate::common::{time_zones};
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::idempotency::{IdempotencyKey};
+use crate::common::validation::{check_line};
+use crate::services::checkout::orders::{extract_order};
+use crate::services::context::orders::{OrderWithShowtime};
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::services::payments::card_payments::{extract_recorded_order, payment_id};
+use crate::services::payments::refund_processing::{NextRefundStatus};
+use crate::services::payments::transfer_terms::{payee_from_profile};
+use crate::tokens::{Caller};
+use jiff::civil::{Date};
+use super::service::{BankTransferService};
+use vestibule_api::time::{time_text};
+use vestibule_cluster::{CallError, Consistency};
+use vestibule_engine::{AwaitTransfer, BoughtView, Money, MoneyView, OfferTransfer, OrderId, OrderState, OrganisationId, PaymentHistory, Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RequestId, ShardCommand, ShowtimeId, Timestamp, TransferTerms};
+use vestibule_payments::bank::{reference};
+use vestibule_payments::bank::payee::{Payee};
+
+/// The payment instructions shown to the buyer.
+pub(crate) struct BankTransferDetails {
+    /// `None` if the organisation has since removed its bank account.
+    pub(crate) payee: Option<Payee>,
+    pub(crate) reference: String,
+    /// The outstanding amount.
+    pub(crate) amount: Money,
+}
+
+/// An order's payments and refunds, as shown to its buyer or organisation.
+pub(crate) struct OrderPaymentStatus {
+    pub(crate) view: MoneyView,
+    /// Set while the order waits for a transfer.
+    pub(crate) transfer: Option<BankTransferDetails>,
+    pub(crate) repayment: Option<NextRefundStatus>,
+    /// `false` if polling the payment in progress got no response from the provider.
+    pub(crate) is_current: bool,
+}
+
+/// A transfer or refund entered by staff.
+#[derive(Debug, Clone)]
+pub(crate) struct ManualTransaction {
+    pub(crate) amount: Money,
+    /// Defaults to today.
+    pub(crate) day: Option<Date>,
+    pub(crate) note: String,
+}
+
+impl BankTransferService {
+    /// An organisation's profile, including its bank account.
+    pub(crate) async fn get_organisation_profile(&self, organisation: OrganisationId, consistency: Consistency) -> Result<Profile, ServiceError> {
+        let of = ProfileOf::Organisation(organisation);
+        Ok(self.ctx.cluster.profiles(vec![of], consistency).await?.remove(&of).unwrap_or_default())
+    }
+
+    /// A sale's bank transfer terms, and whether the caller's organisation has a bank account.
+    pub(crate) async fn get_transfer_terms(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<(Option<TransferTerms>, bool), ServiceError> {
+        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        showtime.read_terms(Consistency::Linearizable).await?;
+        let profile = self.get_organisation_profile(showtime.info.organisation, Consistency::Linearizable).await?;
+        Ok((showtime.terms().transfer, payee_from_profile(|name| profile.get(name).cloned()).is_some()))
+    }
+
+    /// Enables or disables payment by bank transfer for a showtime.
+    pub(crate) async fn offer_transfer(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        key: &IdempotencyKey,
+        terms: Option<TransferTerms>,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        if let Some(TransferTerms { until, .. }) = terms {
+            if until <= self.ctx.clock.now() {
+                return Err(out_of_bounds("until", format!("{} has passed", time_text(until))));
+            }
+            if !self.get_transfer_terms(caller, id).await?.1 {
+                return Err(out_of_bounds(
+                    "iban",
+                    "the seller has no bank account yet: set accountHolder and iban first",
+                ));
+            }
+        }
+        let command = ShardCommand::OfferTransfer(OfferTransfer { showtime: id, terms });
+        let written = self
+            .ctx.cluster
+            .shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command)
+            .await?
+            .into_write_result(None, |_| Ok(()))?;
+        showtime.read_terms(Consistency::AppliedMin(written.index)).await?;
+        Ok(written)
+    }
+
+    /// Keeps an order open for a bank transfer. Any open hosted-page payment is cancelled first.
+    pub(crate) async fn await_transfer(&self, caller: Caller, id: OrderId) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        let BoughtView { order, name, .. } = *self.ctx.get_own_order(caller, id).await?;
+        let loaded = self.ctx.with_showtime(Box::new(order), name).await?;
+        if self.payments.bank_transfer_deadline(&loaded.showtime).await?.is_none() && !self.payments.get_order_transactions(id).await?.dealings.awaits_transfer {
+            return Err(out_of_bounds("method", "this sale takes no transfers now"));
+        }
+        let ask = AwaitTransfer { order: id, user: loaded.order.user, latest: loaded.showtime.starts_at() };
+        // The command is idempotent, so it needs no idempotency key.
+        let send = async || {
+            let command = ShardCommand::AwaitTransfer(ask.clone());
+            self.ctx.cluster.shard(id.group(), RequestId(self.ctx.ids.draw()), command).await?.into_write_result(None, extract_order)
+        };
+        let written = match send().await {
+            Err(error) if self.payments.clear_blocking_payment(&loaded.order, &error).await? => send().await,
+            written => written,
+        };
+        Ok(written?.map(|order| OrderWithShowtime { order, ..loaded }))
+    }
+
+    /// Whether the order's buyer chose bank transfer. `false` if the order cannot be read.
+    pub(crate) async fn is_awaiting_transfer(&self, id: OrderId) -> bool {
+        self.payments.get_order_transactions(id).await.is_ok_and(|view| view.dealings.awaits_transfer)
+    }
+
+    /// The payment status of an order whose access has already been checked. With `should_poll`, the provider is polled
+    /// for the payment in progress.
+    pub(crate) async fn get_order_payment_status(&self, loaded: &OrderWithShowtime, should_poll: bool) -> Result<OrderPaymentStatus, ServiceError> {
+        let view = match self.payments.get_order_transactions(loaded.order.order).await {
+            Err(ServiceError::Cluster(CallError::Upgrading)) => {
+                MoneyView { order: (*loaded.order).clone(), dealings: PaymentHistory::default(), payment: None, refund: None }
+            }
+            view => view?,
+        };
+        let (view, is_current) = if should_poll { self.payments.poll_payment_for_buyer(view).await? } else { (view, true) };
+        let order = &view.order;
+        let mut transfer = None;
+        if view.dealings.awaits_transfer && order.state == OrderState::PendingPayment {
+            let amount = Money { amount: (order.total.amount - order.refund_due.amount).max(0), ..order.total };
+            transfer = Some(BankTransferDetails {
+                payee: self.payments.showtime_payee(&loaded.showtime).await?,
+                reference: reference::of(order.order),
+                amount,
+            });
+        }
+        let repayment = self.payments.next_refund_status(loaded.showtime.info.organisation, &view);
+        Ok(OrderPaymentStatus { view, transfer, repayment, is_current })
+    }
+
+    /// Noon on `day` in the organisation's time zone. For `None`, or if noon is still ahead, the engine uses its own
+    /// time.
+    pub(super) async fn manual_transaction_time(&self, organisation: OrganisationId, day: Option<Date>) -> Result<Timestamp, ServiceError> {
+        let Some(day) = day else { return Ok(Timestamp(u64::MAX)) };
+        let zone = time_zones::named(self.ctx.organisation_time_zone(organisation).await?.as_deref());
+        let noon = time_zones::instant(day.at(12, 0, 0, 0), &zone).filter(|_| day <= time_zones::day(self.ctx.clock.now(), &zone));
+        noon.ok_or_else(|| out_of_bounds("day", "must be between 1970 and today"))
+    }
+
+    /// Records a transfer confirmed by staff. `line` is the id of the unmatched statement line it came from, if any.
+    pub(crate) async fn confirm_transfer(
+        &self,
+        caller: Caller,
+        id: OrderId,
+        (transaction, line): (ManualTransaction, Option<&str>),
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        check_line("note", &transaction.note)?;
+        let (loaded, _) = self.ctx.get_organisation_order(caller, id).await?;
+        if let Some(line) = line {
+            self.check_statement_line_unused(line, id).await?;
+        }
+        let (at, line) =
+            (self.manual_transaction_time(loaded.showtime.info.organisation, transaction.day).await?, line.unwrap_or_default().to_owned());
+        let payment = payment_id(
+            id,
+            if line.is_empty() { key.step("transfer").required()?.to_owned() } else { line.clone() }.as_str(),
+        );
+        let record = RecordTransfer { order: id, payment, amount: transaction.amount, at, line, memo: transaction.note };
+        self.record_manual_transaction(caller, loaded, key, ShardCommand::RecordTransfer(record)).await
+    }
+
+    /// Records a refund that the organisation paid manually, so that it is not retried.
+    pub(crate) async fn record_manual_refund(
+        &self,
+        caller: Caller,
+        id: OrderId,
+        (transaction, way): (ManualTransaction, &str),
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        check_line("reference", &transaction.note)?;
+        let (loaded, _) = self.ctx.get_organisation_order(caller, id).await?;
+        let at = self.manual_transaction_time(loaded.showtime.info.organisation, transaction.day).await?;
+        let refund = payment_id(id, key.step("own refund").required()?);
+        let record =
+            RecordOwnRefund { order: id, refund, amount: transaction.amount, way: way.to_owned(), at, memo: transaction.note };
+        self.record_manual_transaction(caller, loaded, key, ShardCommand::RecordOwnRefund(record)).await
+    }
+
+    async fn record_manual_transaction(
+        &self,
+        caller: Caller,
+        loaded: OrderWithShowtime,
+        key: &IdempotencyKey,
+        command: ShardCommand,
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        let (order, request) = (loaded.order.order, key.request_id(&*self.ctx.ids, caller.user));
+        let written = self.ctx.cluster.shard(order.group(), request, command).await?.into_write_result(None, extract_recorded_order)?;
+        tracing::info!(%order, by = %caller.user, "manual transaction recorded");
+        self.payments.expedite_refund(&written.value);
+        Ok(written.map(|order| OrderWithShowtime { order, ..loaded }))
+    }
+}

@@ -1,0 +1,9 @@
+//! Events, venues and their public profiles.
+
+mod browse;
+pub(super) mod events;
+pub(super) mod profiles;
+mod service;
+pub(super) mod venues;
+
+pub(crate) use service::CatalogueService;

@@ -1,0 +1,248 @@
+//! Profiles shown to buyers: an event's details and picture, a venue's address and access, and the seller's contact
+//! details.
+
+use bytes::{Bytes};
+use crate::cache::{CachedPicture, PictureName};
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::idempotency::{IdempotencyKey};
+use crate::common::validation::{check_line, check_lines, check_name, self};
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::tokens::{Caller};
+use super::events::{OwnEvent};
+use super::service::{CatalogueService};
+use super::venues::{time_zone};
+use vestibule_cluster::{Consistency};
+use vestibule_engine::{ChangeProfile, DescribeVenue, DirectoryCommand, EventId, GroupId, OrganisationId, PROFILE_TEXT_LEN_MAX, Picture, Profile, ProfileOf, PutPicture, ShardCommand, UpdateVenue, UserId, VenueId};
+use vestibule_payments::bank::{payee};
+
+/// The event profile field that stores the [`PictureName`].
+pub(crate) const PICTURE_FIELD: &str = "picture";
+
+/// The validation rule for a profile field.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum ProfileFieldKind {
+    /// An integer from 0 to this maximum.
+    Number(u32),
+    Line,
+    Lines,
+    Email,
+    Phone,
+    /// An HTTP or HTTPS URL.
+    Link,
+    /// The name of a bank account's holder.
+    Holder,
+    Iban,
+    Bic,
+}
+
+/// The fields of each kind of profile, named as in the API and in forms.
+pub(crate) const EVENT_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] = &[
+    ("lengthMinutes", ProfileFieldKind::Number(10_080)),
+    ("intervalMinutes", ProfileFieldKind::Number(600)),
+    ("doorsMinutes", ProfileFieldKind::Number(1_440)),
+    ("ageMin", ProfileFieldKind::Number(99)),
+    ("pictureText", ProfileFieldKind::Line),
+];
+pub(crate) const VENUE_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] = &[("address", ProfileFieldKind::Line), ("access", ProfileFieldKind::Lines)];
+pub(crate) const SELLER_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] = &[
+    ("email", ProfileFieldKind::Email),
+    ("phone", ProfileFieldKind::Phone),
+    ("returns", ProfileFieldKind::Line),
+    ("termsUrl", ProfileFieldKind::Link),
+    ("imprintUrl", ProfileFieldKind::Link),
+    ("privacyUrl", ProfileFieldKind::Link),
+    ("accessibilityUrl", ProfileFieldKind::Link),
+];
+
+/// The bank account of a seller, which only buyers who pay by transfer see.
+pub(crate) const BANK_ACCOUNT_FIELDS: &[(&str, ProfileFieldKind)] =
+    &[("accountHolder", ProfileFieldKind::Holder), ("iban", ProfileFieldKind::Iban), ("bic", ProfileFieldKind::Bic)];
+
+impl ProfileFieldKind {
+    /// Validates and normalises a value for storage. An empty value clears the field.
+    pub(crate) fn validate(self, name: &str, text: &str) -> Result<String, ServiceError> {
+        let (text, refuse) = (text.trim(), |reason: &str| Err(out_of_bounds(name, reason)));
+        if text.chars().count() > PROFILE_TEXT_LEN_MAX {
+            return refuse("must be at most 1,000 characters");
+        }
+        match self {
+            _ if text.is_empty() => {}
+            Self::Number(max) if text.parse::<u32>().is_ok_and(|number| number <= max) => {}
+            Self::Number(max) => return refuse(&format!("expected an integer from 0 to {max}")),
+            Self::Line => check_line(name, text)?,
+            Self::Lines => check_lines(name, text)?,
+            Self::Email => return validation::parse_email(text),
+            Self::Holder if text.chars().count() > payee::HOLDER_LEN_MAX => {
+                return refuse("must be at most 70 characters");
+            }
+            Self::Holder => check_line(name, text)?,
+            Self::Iban => return payee::iban(text).map_or_else(|| refuse("expected an IBAN with a valid checksum"), Ok),
+            Self::Bic => return payee::bic(text).map_or_else(|| refuse("expected a valid BIC"), Ok),
+            Self::Phone if is_phone(text) => {}
+            Self::Phone => return refuse("expected a telephone number with 3 to 20 digits"),
+            Self::Link if is_link(text) => {}
+            Self::Link => return refuse("expected a URL starting with https:// or http://"),
+        }
+        Ok(text.to_owned())
+    }
+}
+
+fn is_phone(text: &str) -> bool {
+    let is_part = |letter: char| letter.is_ascii_digit() || " +-/().".contains(letter);
+    text.chars().all(is_part) && (3..=20).contains(&text.chars().filter(char::is_ascii_digit).count())
+}
+
+fn is_link(text: &str) -> bool {
+    let rest = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://"));
+    let has_host = rest.is_some_and(|rest| rest.starts_with(char::is_alphanumeric));
+    has_host && !text.contains(|letter: char| letter.is_whitespace() || letter.is_control())
+}
+
+/// Validates the fields listed in `kinds` and drops all others.
+fn validate(kinds: &[(&str, ProfileFieldKind)], texts: &Profile) -> Result<Profile, ServiceError> {
+    let given = kinds.iter().filter_map(|&(name, kind)| Some((name, kind, texts.get(name)?)));
+    given.map(|(name, kind, text)| Ok((name.to_owned(), kind.validate(name, text)?))).collect()
+}
+
+/// A partial update of a venue, excluding its seats. Fields that are `None` or absent are unchanged.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct VenueChange {
+    pub(crate) name: Option<String>,
+    pub(crate) city: Option<String>,
+    pub(crate) time_zone: Option<String>,
+    pub(crate) texts: Profile,
+}
+
+impl CatalogueService {
+    pub(crate) async fn update_event_profile(
+        &self,
+        event: OwnEvent,
+        key: &IdempotencyKey,
+        texts: &Profile,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        self.update_profile(event.by, key, ProfileOf::Event(event.id), validate(EVENT_PROFILE_FIELDS, texts)?).await
+    }
+
+    /// Updates an organisation's contact details, terms and bank account.
+    pub(crate) async fn update_seller_profile(
+        &self,
+        caller: Caller,
+        organisation: OrganisationId,
+        key: &IdempotencyKey,
+        texts: &Profile,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let organiser = caller.organiser()?;
+        organiser.require_owner(organisation)?;
+        let texts = validate(&[SELLER_PROFILE_FIELDS, BANK_ACCOUNT_FIELDS].concat(), texts)?;
+        // Bank details decide where buyers send money, so changing them needs extra authorisation.
+        if BANK_ACCOUNT_FIELDS.iter().any(|(name, _)| texts.contains_key(*name)) {
+            caller.require_scope(vestibule_api::rights::Scope::Money)?;
+            if caller.session().is_ok() {
+                self.sessions.require_recent_auth(caller).await?;
+            }
+        }
+        self.update_profile(organiser.user, key, ProfileOf::Organisation(organisation), texts).await
+    }
+
+    /// Updates a venue with up to three commands. A retry completes any that remain.
+    pub(crate) async fn update_venue(
+        &self,
+        caller: Caller,
+        venue: VenueId,
+        key: &IdempotencyKey,
+        VenueChange { name, city, time_zone: zone, texts }: VenueChange,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let organiser = caller.organiser()?;
+        check_name("name", name.as_deref().unwrap_or_default())?;
+        check_line("city", city.as_deref().unwrap_or_default())?;
+        let (by, zone, texts) =
+            (organiser.user, zone.as_deref().map(time_zone).transpose()?, validate(VENUE_PROFILE_FIELDS, &texts)?);
+        organiser.require_owner(self.ctx.cache.layout(venue).await?.organisation)?;
+
+        let update = UpdateVenue { by, venue, expected_version: None, name, city, country: None, map: None };
+        let mut written = self.send_catalogue_update(by, key, DirectoryCommand::UpdateVenue(update)).await?;
+        if let Some(time_zone) = zone {
+            let describe = DirectoryCommand::DescribeVenue(DescribeVenue { by, venue, time_zone });
+            written.index = self.send_catalogue_update(by, &key.step("time zone"), describe).await?.index;
+        }
+        self.ctx.cache.evict_venue(venue);
+        if !texts.is_empty() {
+            written.index = self.update_profile(by, &key.step("profile"), ProfileOf::Venue(venue), texts).await?.index;
+        }
+        Ok(written)
+    }
+
+    /// Sets an event's picture, or removes it if `file` is `None`. The image is stored in a shard and its name in the
+    /// directory. A retry completes both steps.
+    pub(crate) async fn put_picture(
+        &self,
+        event: OwnEvent,
+        key: &IdempotencyKey,
+        file: Option<Bytes>,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let picture = match file {
+            Some(file) => {
+                let made =
+                    self.ctx.file_pool.run(move || vestibule_picture::prepare(&file)).await?.map_err(ServiceError::InvalidImage)?;
+                Some(Picture { small: made.small, large: made.large })
+            }
+            None => None,
+        };
+        let before = self.picture_name(event.id).await?;
+        // One group stores an organisation's pictures and enforces its quota. Adding groups may change which group that
+        // is, so a replacement goes to the group of the previous picture.
+        let of_organisation = self.ctx.organisation_home_group(event.organisation).await?;
+        let group = before.map_or(of_organisation, |name| name.group);
+        let name = picture.as_ref().map(|picture| PictureName::of(group, picture).to_string());
+        self.store_picture(event, group, key, picture).await?;
+        let texts = Profile::from([(PICTURE_FIELD.to_owned(), name.unwrap_or_default())]);
+        self.update_profile(event.by, &key.step("name"), ProfileOf::Event(event.id), texts).await
+    }
+
+    /// The name of an event's picture, from a linearizable read.
+    pub(super) async fn picture_name(&self, event: EventId) -> Result<Option<PictureName>, ServiceError> {
+        let profiles = self.ctx.cluster.profiles(vec![ProfileOf::Event(event)], Consistency::Linearizable).await?;
+        Ok(profiles.values().find_map(|profile| PictureName::parse(profile.get(PICTURE_FIELD)?)))
+    }
+
+    pub(super) async fn store_picture(
+        &self,
+        event: OwnEvent,
+        group: GroupId,
+        key: &IdempotencyKey,
+        picture: Option<Picture>,
+    ) -> Result<(), ServiceError> {
+        let command = ShardCommand::PutPicture(PutPicture { organisation: event.organisation, event: event.id, picture });
+        self.ctx.cluster.shard(group, key.request_id(&*self.ctx.ids, event.by), command).await?.outcome()?;
+        Ok(())
+    }
+
+    /// The picture of an event, if it has one.
+    pub(crate) async fn get_picture(&self, id: EventId) -> Result<Option<CachedPicture>, ServiceError> {
+        let cached_event = self.ctx.cached_event(id).await?;
+        let Some(name) = cached_event.text(ProfileOf::Event(id), PICTURE_FIELD).and_then(PictureName::parse) else { return Ok(None) };
+        self.pictures.get(&self.ctx.cluster, cached_event.event.organisation, (id, name)).await
+    }
+
+    async fn update_profile(
+        &self,
+        by: UserId,
+        key: &IdempotencyKey,
+        of: ProfileOf,
+        texts: Profile,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        self.send_catalogue_update(by, key, DirectoryCommand::ChangeProfile(ChangeProfile { by, of, texts })).await
+    }
+
+    /// Sends a directory command that affects event pages, and clears the event cache.
+    async fn send_catalogue_update(
+        &self,
+        by: UserId,
+        key: &IdempotencyKey,
+        command: DirectoryCommand,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let written = self.ctx.cluster.directory(key.request_id(&*self.ctx.ids, by), command).await?.into_write_result(None, |_| Ok(()))?;
+        self.ctx.event_cache.evict_all();
+        Ok(written)
+    }
+}

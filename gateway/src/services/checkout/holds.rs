@@ -1,0 +1,301 @@
+//! Holds: temporary seat reservations.
+//!
+//! `basket` manages the single hold used by the web pages, `offers` proposes alternatives when a request cannot be met
+//! exactly, and `search` selects seats for both.
+
+mod basket;
+mod offers;
+mod search;
+
+pub(crate) use basket::{SeatSearchOutcome, BasketRequest, to_best_seats};
+pub(crate) use offers::{SeatOfferReason, SeatPreferences};
+
+use crate::cache::{Layout, SeatWrite, Showtime};
+use crate::common::error::{ServiceError, no_such_hold, no_such_showtime};
+use crate::common::idempotency::{IdempotencyKey};
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::services::inventory::channels::{Channel};
+use crate::tokens::{Caller, Grant};
+use std::collections::{BTreeSet};
+use std::sync::{Arc};
+use super::service::{CheckoutService};
+use vestibule_cluster::{Consistency};
+use vestibule_engine::{BestSeats, ChangeHold, ExtendHold, HoldAnswer, HoldId, HoldSeats, HoldView, Outcome, Refusal, ReleaseHold, SeatChoice, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketNumber, UserId};
+
+/// The maximum number of seats in a request. No sale allows a hold of more than a tenth of this.
+const REQUESTED_SEATS_MAX: usize = 1_000;
+
+/// The seats or standing places to hold, identified by name.
+#[derive(Debug, Clone)]
+pub(crate) enum SeatRequest {
+    /// Specific seats. `accessible` confirms that the buyer needs a wheelchair space or companion seat.
+    Seats { labels: Vec<String>, accessible: bool },
+    /// The best available seats.
+    Best(BestSeats),
+    /// Standing places in an area.
+    Area { area: String, quantity: u32 },
+}
+
+impl SeatRequest {
+    pub(in crate::services) fn into_choice(self, layout: &Layout) -> Result<SeatChoice, ServiceError> {
+        match self {
+            Self::Seats { labels, .. } if labels.len() > REQUESTED_SEATS_MAX => {
+                Err(ServiceError::TooManySeats { max: REQUESTED_SEATS_MAX })
+            }
+            Self::Seats { labels, .. } => {
+                let mut seen = BTreeSet::new();
+                let mut twice: Vec<&str> =
+                    labels.iter().map(String::as_str).filter(|label| !seen.insert(*label)).collect();
+                twice.dedup();
+                if !twice.is_empty() {
+                    // Dropping the duplicate would hold fewer seats than the buyer wants.
+                    return Err(ServiceError::DuplicateSeats { seats: twice.into_iter().map(str::to_owned).collect() });
+                }
+                seat_ids(&labels, layout).map(SeatChoice::Named)
+            }
+            Self::Best(best) => Ok(SeatChoice::Best(best)),
+            Self::Area { area, quantity } => {
+                let area = layout.map.area_id(&area).ok_or(ServiceError::UnknownArea { area })?;
+                Ok(SeatChoice::Area { area, quantity })
+            }
+        }
+    }
+}
+
+/// A hold with its showtime, which provides seat labels and prices.
+pub(crate) struct HoldWithShowtime {
+    pub(crate) hold: Box<HoldView>,
+    pub(crate) showtime: Arc<Showtime>,
+}
+
+/// Pairs a new or changed hold with its showtime, and loads the hold's prices if needed.
+async fn attach_showtime(written: WriteResult<Box<HoldView>>, showtime: Arc<Showtime>) -> WriteResult<HoldWithShowtime> {
+    showtime.ensure_prices(written.value.hold, &written.value.places, written.value.total).await;
+    written.map(|hold| HoldWithShowtime { hold, showtime })
+}
+
+impl CheckoutService {
+    /// Creates a hold for the caller.
+    pub(crate) async fn hold_seats(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        wanted: SeatRequest,
+        channel: Option<Channel>,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<HoldWithShowtime>, ServiceError> {
+        key.required()?;
+        let ticket = match caller.grant {
+            Grant::Admission { showtime, number } if showtime == id => Some(number),
+            Grant::Admission { .. } => {
+                return Err(ServiceError::NotAdmitted("this admission token is for another showtime"));
+            }
+            Grant::Place { .. } if !caller.covers_showtime(id) => {
+                return Err(ServiceError::NotAdmitted("this token is for another queue"));
+            }
+            // Pages send no admission token. The engine checks whether this ticket was admitted.
+            Grant::Access { .. } | Grant::Place { .. } if caller.by_cookie => self.latest_ticket_number(caller.user, id).await?,
+            // Without a queue ticket, the engine allows a hold only if the sale has no queue.
+            Grant::Access { .. } | Grant::Place { .. } => None,
+            Grant::Ticket { .. } => {
+                return Err(ServiceError::NotAdmitted("holding seats requires an admission token: claim it first"));
+            }
+        };
+        let user = caller.buyer()?;
+        let showtime = self.ctx.cache.showtime(id).await?;
+        let choice = self.resolve_seat_request(caller, &showtime, wanted, key).await?;
+        let channel = channel.map(Channel::into_name);
+        let is_accessible = matches!(&choice, SeatChoice::Best(best) if best.accessible || best.companion);
+        let command = ShardCommand::HoldSeats(HoldSeats { showtime: id, user, ticket, channel, choice });
+        let again = caller.has_credentials().then(|| command.clone());
+        let mut applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, user), command).await?;
+        if let Some(command) = again.filter(|_| applied.result == Err(vestibule_engine::Denial::NotEligible.into())) {
+            Box::pin(self.queue.pass_gate(caller, id, Default::default())).await?;
+            applied = self.ctx.cluster.shard(id.group(), key.step("passed").request_id(&*self.ctx.ids, user), command).await?;
+        }
+        if applied.result == Err(vestibule_engine::Refusal::NoSeatsFit)
+            && !is_accessible
+            && let Ok(status) = showtime.status().await
+            && self.sales.is_only_accessible_left(&showtime, &status).await
+        {
+            return Err(ServiceError::OnlyAccessible { replayed: applied.replayed });
+        }
+        let written = applied.into_write_result(Some(&showtime.layout), extract_hold)?;
+        if !written.replayed {
+            self.ctx.cache.record_hold(written.value.hold, user, &showtime);
+        }
+        Ok(attach_showtime(written, showtime).await)
+    }
+
+    /// Resolves a seat request. Rejects reserved accessible seats unless the buyer confirmed the need.
+    async fn resolve_seat_request(
+        &self,
+        caller: Caller,
+        showtime: &Showtime,
+        wanted: SeatRequest,
+        key: &IdempotencyKey,
+    ) -> Result<SeatChoice, ServiceError> {
+        let needs_accessible = matches!(wanted, SeatRequest::Seats { accessible: true, .. });
+        let choice = wanted.into_choice(&showtime.layout)?;
+        if let SeatChoice::Named(seats) = &choice
+            && !needs_accessible
+            && let Err(error) = self.sales.check_accessible_seats(caller, showtime, seats).await
+            // The seats may have become reserved after the first attempt, and a retry must get the original response.
+            && !self.ctx.cluster.remembers(showtime.group(), key.request_id(&*self.ctx.ids, caller.user)).await?
+        {
+            return Err(error);
+        }
+        Ok(choice)
+    }
+
+    /// The number of the user's newest ticket.
+    async fn latest_ticket_number(&self, user: UserId, showtime: ShowtimeId) -> Result<Option<TicketNumber>, ServiceError> {
+        self.ctx.cache.check_group(showtime.group(), no_such_showtime).await?;
+        let query = ShardQuery::TicketOf { showtime, user };
+        match self.ctx.cluster.ask_shard(showtime.group(), &query, Consistency::Linearizable).await? {
+            (ShardAnswer::Ticket(ticket), _) => Ok(ticket.map(|ticket| ticket.number)),
+            _ => Err(ServiceError::internal("unexpected response to the ticket query")),
+        }
+    }
+
+    /// The showtime of a live hold; `None` if the hold has ended.
+    pub(crate) async fn showtime_of_hold(&self, id: HoldId) -> Result<Option<ShowtimeId>, ServiceError> {
+        if self.ctx.cache.check_group(id.group(), no_such_hold).await.is_err() {
+            return Ok(None);
+        }
+        match self.ctx.cluster.ask_shard(id.group(), &ShardQuery::Hold(id), Consistency::Linearizable).await? {
+            (ShardAnswer::Hold(HoldAnswer::Live(hold)), _) => Ok(Some(hold.showtime)),
+            _ => Ok(None),
+        }
+    }
+
+    /// Returns the caller's user id, unless the hold is known to belong to another user. If the owner is unknown, the
+    /// engine decides.
+    pub(super) async fn require_hold_owner(&self, caller: Caller, id: HoldId) -> Result<UserId, ServiceError> {
+        let user = caller.buyer()?;
+        self.ctx.cache.check_group(id.group(), no_such_hold).await?;
+        let holder = match self.ctx.cache.holder(id) {
+            Some(holder) => Some(holder),
+            None => self.ctx.cluster.holder(id).await?,
+        };
+        // Checked here because the engine's refusal would reveal that another user's hold has ended.
+        match holder {
+            Some(holder) if holder.user == user && caller.covers_showtime(holder.showtime) => Ok(user),
+            Some(_) => Err(no_such_hold()),
+            // The owner is unknown: the hold ended long ago, ended before cluster level 2, or never existed.
+            None => Ok(user),
+        }
+    }
+
+    /// A live hold of the caller.
+    pub(crate) async fn get_hold(&self, caller: Caller, id: HoldId) -> Result<HoldWithShowtime, ServiceError> {
+        let user = self.require_hold_owner(caller, id).await?;
+        let query = ShardQuery::Hold(id);
+        let (answer, _) = self.ctx.cluster.ask_shard(id.group(), &query, Consistency::Linearizable).await?;
+        match answer {
+            ShardAnswer::Hold(HoldAnswer::Live(hold)) if hold.user == user && caller.covers_showtime(hold.showtime) => {
+                let showtime = self.ctx.cache.showtime(hold.showtime).await?;
+                showtime.ensure_prices(id, &hold.places, hold.total).await;
+                Ok(HoldWithShowtime { hold, showtime })
+            }
+            ShardAnswer::Hold(HoldAnswer::Gone) => Err(ServiceError::HoldGone),
+            _ => Err(no_such_hold()),
+        }
+    }
+
+    /// Atomically adds seats to and removes seats from a hold.
+    ///
+    /// The hold is read first, because resolving seat labels needs its showtime. A retry after the hold has ended
+    /// therefore gets `hold_gone` instead of the original response.
+    pub(crate) async fn change_hold(
+        &self,
+        caller: Caller,
+        id: HoldId,
+        add: Option<SeatRequest>,
+        remove: Option<SeatRequest>,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<HoldWithShowtime>, ServiceError> {
+        key.required()?;
+        let HoldWithShowtime { hold, showtime } = self.get_hold(caller, id).await?;
+        let of = |field: &'static str| move |error: ServiceError| error.for_field(field);
+        let add = match add {
+            Some(wanted) => Some(self.resolve_seat_request(caller, &showtime, wanted, key).await.map_err(of("add"))?),
+            None => None,
+        };
+        let remove = remove.map(|wanted| wanted.into_choice(&showtime.layout)).transpose().map_err(of("remove"))?;
+        let user = hold.user;
+        let command = ShardCommand::ChangeHold(ChangeHold { hold: id, user, add, remove });
+        let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, user), command).await?;
+        // The labels exist in the layout, so these refusals mean that the hold does not contain them.
+        let replayed = applied.replayed;
+        match applied.result {
+            Err(Refusal::NoSuchSeat(seat)) => {
+                let seats = showtime.layout.index.label(seat).into_iter().map(str::to_owned).collect();
+                return Err(ServiceError::SeatNotHeld { seats, replayed });
+            }
+            Err(Refusal::NoSuchArea(_)) => return Err(ServiceError::AreaNotHeld { replayed }),
+            _ => {}
+        }
+        let written = applied.into_write_result(Some(&showtime.layout), extract_hold)?;
+        // The best available seats may be the ones just released. Then nothing changed, and the feed emits no event.
+        if !written.replayed && written.value.places != hold.places {
+            showtime.record_write(SeatWrite::Changed(id));
+        }
+        Ok(attach_showtime(written, showtime).await)
+    }
+
+    /// Extends a hold of the caller.
+    pub(crate) async fn extend_hold(
+        &self,
+        caller: Caller,
+        id: HoldId,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<HoldWithShowtime>, ServiceError> {
+        let user = self.require_hold_owner(caller, id).await?;
+        let command = ShardCommand::ExtendHold(ExtendHold { hold: id, user });
+        let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, user), command).await?;
+        let written = applied.into_write_result(None, extract_hold)?;
+        // A remembered reply may be about a hold that has ended since, whose showtime was not checked above.
+        if !caller.covers_showtime(written.value.showtime) {
+            return Err(no_such_hold());
+        }
+        let showtime = self.ctx.cache.showtime(written.value.showtime).await?;
+        Ok(attach_showtime(written, showtime).await)
+    }
+
+    pub(crate) async fn release_hold(
+        &self,
+        caller: Caller,
+        id: HoldId,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let user = self.require_hold_owner(caller, id).await?;
+        let command = ShardCommand::ReleaseHold(ReleaseHold { hold: id, user });
+        let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, user), command).await?;
+        let written = applied.into_write_result(None, |_| Ok(()))?;
+        if !written.replayed {
+            self.ctx.cache.record_release(id);
+        }
+        Ok(written)
+    }
+}
+
+fn extract_hold(outcome: Outcome) -> Result<Box<HoldView>, Outcome> {
+    if let Outcome::Held { hold } = outcome { Ok(hold) } else { Err(outcome) }
+}
+
+/// Resolves seat labels to ids.
+pub(crate) fn seat_ids(labels: &[String], layout: &Layout) -> Result<Vec<SeatId>, ServiceError> {
+    let (mut seats, mut unknown) = (Vec::with_capacity(labels.len()), Vec::new());
+    for label in labels {
+        match layout.index.seat_id(label) {
+            Some(seat) => seats.push(seat),
+            None => unknown.push(label.clone()),
+        }
+    }
+    if unknown.is_empty() {
+        return Ok(seats);
+    }
+    unknown.truncate(REQUESTED_SEATS_MAX);
+    Err(ServiceError::UnknownSeats { seats: unknown })
+}

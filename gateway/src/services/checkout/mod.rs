@@ -1,0 +1,11 @@
+//! Holds, orders and tickets.
+
+pub(super) mod holds;
+pub(super) mod order_documents;
+pub(super) mod orders;
+mod pass_keys;
+mod place_order;
+mod service;
+mod ticket_links;
+
+pub(crate) use service::CheckoutService;

@@ -1,0 +1,46 @@
+//! Order documents: PDF tickets and calendar files.
+
+use crate::common::error::{ServiceError, no_such_order};
+use crate::tokens::{Caller};
+use super::service::{CheckoutService};
+use vestibule_engine::{BoughtView, OrderId, OrderState, Refusal};
+use vestibule_notifications::{File};
+use vestibule_web::{Language};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum OrderDocumentKind {
+    Tickets,
+    /// Tickets without the buyer's name or prices.
+    Gift,
+    Calendar,
+}
+
+impl CheckoutService {
+    /// Renders a document for an order of the caller or the caller's organisation.
+    pub(crate) async fn get_order_document(
+        &self,
+        caller: Caller,
+        id: OrderId,
+        kind: OrderDocumentKind,
+        language: Language,
+    ) -> Result<File, ServiceError> {
+        self.get_order(caller, id).await?;
+        self.render_order_document(&*self.ctx.cluster.bought(id).await?.ok_or_else(no_such_order)?, kind, language).await
+    }
+
+    /// Renders a document for an order whose access has already been checked, for example through a ticket link.
+    pub(crate) async fn render_order_document(&self, bought: &BoughtView, kind: OrderDocumentKind, language: Language) -> Result<File, ServiceError> {
+        let state = bought.order.state;
+        if state != OrderState::Completed {
+            return Err(Refusal::WrongOrderState { state }.into());
+        }
+        // No document contains the ticket link, so the link's generation is irrelevant.
+        let facts = self.notifications.email_composer().facts(bought, 0, language).await?;
+        match kind {
+            OrderDocumentKind::Calendar => Ok(facts.calendar()),
+            _ if !facts.has_tickets() => Err(Refusal::ShowtimeCanceled.into()),
+            OrderDocumentKind::Tickets => Ok(self.notifications.render_pool.run(move || facts.pdf()).await??),
+            OrderDocumentKind::Gift => Ok(self.notifications.render_pool.run(move || facts.into_gift().pdf()).await??),
+        }
+    }
+}

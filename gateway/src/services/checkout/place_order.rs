@@ -1,0 +1,74 @@
+//! Checkout: turns a hold into an order.
+
+use crate::cache::{SeatWrite};
+use crate::common::{validation};
+use crate::common::error::{ServiceError, no_such_hold};
+use crate::common::idempotency::{IdempotencyKey};
+use crate::services::context::orders::{OrderWithShowtime};
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::services::payments::card_payments::{payment_id};
+use crate::tokens::{Caller};
+use super::orders::{extract_order};
+use super::service::{CheckoutService};
+use vestibule_cluster::{Applied, CallError};
+use vestibule_engine::{HoldId, OrderState, PaymentOutcome, PlaceNamedOrder, PlaceOrder, Refusal, RequestId, ShardCommand};
+use vestibule_web::{Language};
+
+impl CheckoutService {
+    /// Creates an order from a hold. A free order is marked as paid immediately.
+    pub(crate) async fn place_order(
+        &self,
+        caller: Caller,
+        hold: HoldId,
+        (email, name): (&str, Option<&str>),
+        language: Language,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        key.required()?;
+        let (email, name) = (validation::parse_email(email)?, name.map(validation::parse_buyer_name).transpose()?);
+        let caller = self.sessions.resolve_acting_user(caller, vestibule_engine::ResourceId::Hold(hold)).await?;
+        let user = self.require_hold_owner(caller, hold).await?;
+        self.payments.require_payable(hold).await?;
+        let (applied, name) =
+            self.place_named_order(PlaceOrder { hold, user, email }, name, key.request_id(&*self.ctx.ids, user)).await?;
+        let WriteResult { value: order, replayed, index } = applied.into_write_result(None, extract_order)?;
+        // A replayed response may refer to a hold that has since ended, so its showtime was not checked above.
+        if !caller.covers_showtime(order.showtime) {
+            return Err(no_such_hold());
+        }
+        self.notifications.record_order_language(order.order, language).await?;
+        if order.state != OrderState::PendingPayment || order.total.amount > 0 {
+            return Ok(WriteResult { value: self.ctx.with_showtime(order, name).await?, replayed, index });
+        }
+        let (id, payment, outcome) = (order.order, payment_id(order.order, "free"), PaymentOutcome::Succeeded);
+        let request = key.step("free").request_id(&*self.ctx.ids, user);
+        let written = self.payments.record_payment(id, payment, (outcome, order.total), request).await?;
+        let value = self.ctx.with_showtime(written.value, name).await?;
+        if !written.replayed && value.order.state == OrderState::Completed {
+            value.showtime.record_write(SeatWrite::Purchased(id));
+        }
+        Ok(WriteResult { value, replayed, index: written.index })
+    }
+
+    /// Creates an order with the buyer's name in one command, and returns the stored name. During a cluster upgrade,
+    /// the order is created without a name.
+    async fn place_named_order(
+        &self,
+        order: PlaceOrder,
+        name: Option<String>,
+        request: RequestId,
+    ) -> Result<(Applied, Option<String>), ServiceError> {
+        let group = order.hold.group();
+        if let Some(name) = name {
+            let named = PlaceNamedOrder { order: order.clone(), name: name.clone() };
+            match self.ctx.cluster.shard(group, request, ShardCommand::PlaceNamedOrder(named)).await {
+                Err(CallError::Upgrading) => {}
+                // An earlier attempt may have used this key before the cluster could store names. `PlaceOrder` below
+                // then replays its result.
+                Ok(applied) if applied.result == Err(Refusal::RequestIdReused) => {}
+                applied => return Ok((applied?, Some(name))),
+            }
+        }
+        Ok((self.ctx.cluster.shard(group, request, ShardCommand::PlaceOrder(order)).await?, None))
+    }
+}

@@ -1,0 +1,61 @@
+//! Ticket links: short URLs that show one order's tickets in any browser and grant no other access.
+
+use crate::common::error::{ServiceError, no_such_order};
+use crate::common::idempotency::{IdempotencyKey};
+use crate::services::context::orders::{OrderWithShowtime};
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::tokens::{Caller};
+use super::service::{CheckoutService};
+use vestibule_engine::{BoughtView, OrderId, Outcome, RenewLink, ShardCommand};
+use vestibule_notifications::passes::{Pass};
+
+impl CheckoutService {
+    /// The link code for an order of the caller or the caller's organisation.
+    pub(crate) async fn get_ticket_link_code(&self, caller: Caller, id: OrderId) -> Result<String, ServiceError> {
+        self.get_order(caller, id).await?;
+        self.current_ticket_link_code(id).await
+    }
+
+    /// The link code for an order whose access has already been checked.
+    pub(crate) async fn ticket_link_code_for_order(&self, loaded: &OrderWithShowtime) -> Result<String, ServiceError> {
+        self.current_ticket_link_code(loaded.order.order).await
+    }
+
+    async fn current_ticket_link_code(&self, id: OrderId) -> Result<String, ServiceError> {
+        let generation = self.ctx.cluster.link_generation(id).await?.ok_or_else(no_such_order)?;
+        Ok(self.ctx.link_key().await?.code(id, generation))
+    }
+
+    /// Replaces the link and revokes the old one. The link itself does not authorise this, so its holder cannot lock
+    /// the buyer out.
+    pub(crate) async fn renew_ticket_link(
+        &self,
+        caller: Caller,
+        id: OrderId,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<String>, ServiceError> {
+        self.get_order(caller, id).await?;
+        let (link_key, request) = (self.ctx.link_key().await?, key.request_id(&*self.ctx.ids, caller.user));
+        let applied = self.ctx.cluster.shard(id.group(), request, ShardCommand::RenewLink(RenewLink { order: id })).await?;
+        applied.into_write_result(None, |outcome| match outcome {
+            Outcome::Stored { version } => Ok(link_key.code(id, version as u8)),
+            other => Err(other),
+        })
+    }
+
+    /// Resolves a link code to its order, and also returns the code in canonical form.
+    pub(crate) async fn open_ticket_link(&self, typed: &str) -> Result<(Box<BoughtView>, String), ServiceError> {
+        let key = self.ctx.link_key().await?;
+        let (id, generation) = key.read(typed).ok_or_else(no_such_order)?;
+        if self.ctx.cluster.link_generation(id).await?.ok_or_else(no_such_order)? != generation {
+            return Err(ServiceError::LinkReplaced);
+        }
+        Ok((self.ctx.cluster.bought(id).await?.ok_or_else(no_such_order)?, key.code(id, generation)))
+    }
+
+    /// Loads the showtime and passes of an order opened through a link.
+    pub(crate) async fn with_passes(&self, bought: BoughtView) -> Result<(OrderWithShowtime, Vec<Pass>), ServiceError> {
+        let passes = self.pass_keys().await?.of_order(&bought)?;
+        Ok((self.ctx.with_showtime(Box::new(bought.order), bought.name).await?, passes))
+    }
+}

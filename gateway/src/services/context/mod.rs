@@ -1,0 +1,12 @@
+//! Settings, caches and lookups that every service needs.
+
+pub(super) mod buyer_state_cache;
+mod due_groups;
+pub(super) mod orders;
+mod organisations;
+mod service;
+mod showtimes;
+mod ticket_keys;
+pub(super) mod write_result;
+
+pub(crate) use service::Context;

@@ -1,0 +1,70 @@
+//! The state that all services share.
+
+use crate::cache::{CatalogueCache, EventCache, ShowtimeCache, SummaryCache};
+use crate::common::blocking::{BlockingPool};
+use crate::common::config::{GatewayConfig};
+use crate::common::metrics::{Metrics};
+use crate::common::site::{Site};
+use crate::tokens::{Tokens};
+use parking_lot::{RwLock};
+use std::sync::{Arc};
+use super::buyer_state_cache::{BuyerStateCache};
+use super::due_groups::{DueGroups};
+use tokio::time::{Instant};
+use vestibule_cluster::{Cluster, ClusterCalls};
+use vestibule_cluster::seams::{Clock, IdSource};
+use vestibule_notifications::links::{LinkKey};
+
+/// Settings, caches and lookups that every service needs. Only services can access its cluster client.
+pub(crate) struct Context {
+    pub(crate) config: Arc<GatewayConfig>,
+    pub(crate) clock: Arc<dyn Clock>,
+    pub(crate) ids: Arc<dyn IdSource>,
+    pub(crate) metrics: Metrics,
+    pub(crate) tokens: Arc<Tokens>,
+    pub(crate) cache: Arc<ShowtimeCache>,
+    /// Runs latency-sensitive CPU work, such as signing.
+    pub(crate) blocking_pool: BlockingPool,
+    /// Processes organisers' imports and exports one at a time, because each takes seconds and a lot of memory.
+    pub(crate) file_pool: BlockingPool,
+    pub(in crate::services) cluster: ClusterCalls,
+    pub(in crate::services) catalogue: CatalogueCache,
+    pub(in crate::services) event_cache: EventCache,
+    pub(in crate::services) summaries: SummaryCache,
+    /// The cached ticket link key, and when it was read.
+    pub(in crate::services) link_key: RwLock<Option<(LinkKey, Instant)>>,
+    pub(in crate::services) buyer_states: BuyerStateCache,
+    pub(in crate::services) due_groups: DueGroups,
+    site: RwLock<Arc<Site>>,
+}
+
+impl Context {
+    pub(in crate::services) fn new(config: GatewayConfig, cluster: Arc<dyn Cluster>, clock: Arc<dyn Clock>, ids: Arc<dyn IdSource>) -> Arc<Self> {
+        let config = Arc::new(config);
+        let metrics = Metrics::new(Arc::clone(&clock));
+        let cluster = ClusterCalls::new(cluster, Arc::new(metrics.clone()), config.write_patience, config.read_patience);
+        let blocking_pool = BlockingPool::new(config.heavy_work);
+        let tokens = Tokens::new(cluster.clone(), Arc::clone(&clock), Arc::clone(&ids), Arc::clone(&config), blocking_pool.clone());
+        Arc::new(Self {
+            tokens: Arc::new(tokens),
+            cache: Arc::new(ShowtimeCache::new(cluster.clone(), Arc::clone(&config), metrics.clone())),
+            file_pool: BlockingPool::serial(config.heavy_work),
+            catalogue: CatalogueCache::new(cluster.clone()),
+            event_cache: EventCache::default(), summaries: SummaryCache::default(), link_key: RwLock::default(),
+            buyer_states: BuyerStateCache::default(), due_groups: DueGroups::default(), site: RwLock::default(),
+            config, clock, ids, metrics, blocking_pool, cluster,
+        })
+    }
+
+    /// The gateway's public address.
+    pub(crate) fn site(&self) -> Arc<Site> {
+        Arc::clone(&self.site.read())
+    }
+
+    pub(crate) fn set_site(&self, site: Site) {
+        if site.is_configured {
+            self.tokens.set_address(&site.origin);
+        }
+        *self.site.write() = Arc::new(site);
+    }
+}

@@ -1,0 +1,93 @@
+//! Sales channels: seats reserved for buyers with an access code and for the organisation's staff.
+
+use crate::cache::{Showtime};
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::validation::{check_line};
+use crate::tokens::{Caller};
+use super::service::{InventoryService};
+use vestibule_engine::{SeatId, ShowtimeId, Timestamp};
+
+/// A channel that the caller may use. Only constructed after authorisation.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Channel(String);
+
+impl Channel {
+    pub(crate) fn name(&self) -> &str {
+        &self.0
+    }
+
+    pub(crate) fn into_name(self) -> String {
+        self.0
+    }
+}
+
+/// An access code for an organiser to distribute.
+pub(crate) struct IssuedChannelCode {
+    pub(crate) code: String,
+    pub(crate) until: Timestamp,
+    /// A link to the showtime's page that unlocks the channel.
+    pub(crate) url: String,
+}
+
+impl InventoryService {
+    /// Resolves and authorises the requested channel. Staff may give its name; other callers need an access code.
+    pub(crate) async fn authorise_channel(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        named: Option<String>,
+        code: Option<&str>,
+    ) -> Result<Option<Channel>, ServiceError> {
+        let named = named.filter(|named| !named.is_empty());
+        let Some(code) = code else {
+            let Some(named) = named else { return Ok(None) };
+            if caller.is_staff_of(self.ctx.cache.showtime(id).await?.info.organisation) {
+                return Ok(Some(Channel(named)));
+            }
+            return Err(ServiceError::CodeRequired);
+        };
+        let opened = self.ctx.tokens.verify_channel_code(id, code).await?.map(|(channel, _)| channel);
+        match opened {
+            Some(opened) if named.is_none_or(|named| named == opened) => Ok(Some(Channel(opened))),
+            _ => Err(ServiceError::NoSuchCode),
+        }
+    }
+
+    /// The channel of the code in a browser's cookie. `None` if the code has expired.
+    pub(crate) async fn channel_from_cookie(&self, id: ShowtimeId, code: Option<&String>) -> Result<Option<Channel>, ServiceError> {
+        let Some(code) = code else { return Ok(None) };
+        Ok(self.ctx.tokens.verify_channel_code(id, code).await?.map(|(channel, _)| Channel(channel)))
+    }
+
+    pub(crate) async fn channel_code_expiry(&self, id: ShowtimeId, code: &str) -> Result<Timestamp, ServiceError> {
+        Ok(self.ctx.tokens.verify_channel_code(id, code).await?.ok_or(ServiceError::NoSuchCode)?.1)
+    }
+
+    /// The free seats of a channel.
+    pub(crate) async fn list_channel_seats(&self, id: ShowtimeId, channel: &Channel) -> Result<Vec<SeatId>, ServiceError> {
+        Ok(self.ctx.cluster.kept_seats(id, &channel.0).await?)
+    }
+
+    /// Creates an access code for a channel. By default it expires when the show starts.
+    pub(crate) async fn create_channel_code(
+        &self,
+        showtime: &Showtime,
+        channel: &str,
+        until: Option<Timestamp>,
+    ) -> Result<IssuedChannelCode, ServiceError> {
+        check_line("channel", channel)?;
+        let until = until.unwrap_or(showtime.starts_at());
+        if until <= self.ctx.clock.now() {
+            return Err(out_of_bounds("expiresAt", "must be in the future"));
+        }
+        let code = self.ctx.tokens.issue_channel_code(showtime.id(), channel, until).await?.ok_or_else(|| {
+            out_of_bounds(
+                "channel",
+                "a channel with a code needs a name that does not begin or end with a space or a dash",
+            )
+        })?;
+        let encoded: String = form_urlencoded::byte_serialize(code.as_bytes()).collect();
+        let url = self.ctx.site().url(&format!("/showtimes/{}?code={encoded}", showtime.id()));
+        Ok(IssuedChannelCode { code, until, url })
+    }
+}

@@ -1,0 +1,184 @@
+//! Email features for organisers: templates, brand colour, test emails, announcements to ticket holders and resending
+//! tickets.
+
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::idempotency::{IdempotencyKey};
+use crate::common::validation::{check_lines, check_name, self};
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::tokens::{Caller};
+use super::service::{NotificationService};
+use vestibule_cluster::{CallError};
+use vestibule_engine::{DirectoryCommand, HolderMessage, LanguageCode, MESSAGE_LEN_MAX, OrderChanged, OrderId, RelayJob, ResendTickets, SUBJECT_LEN_MAX, SetLanguage, ShardCommand, ShowtimeId, Timestamp, WriteToHolders};
+use vestibule_notifications::{BookingDetails, Email, EmailKind, EmailTemplate, OrganisationSettings, parse_colour, unknown_placeholder};
+use vestibule_web::{Language};
+
+/// The maximum length of an email's introduction, in characters. All of an organisation's templates must fit in its
+/// settings.
+const INTRO_LEN_MAX: usize = 2_000;
+
+pub(in crate::services) fn to_language_code(language: Language) -> LanguageCode {
+    LanguageCode::new(language.code()).unwrap_or(LanguageCode::USUAL)
+}
+
+/// Validates and normalises the template for a kind of email, or for an announcement if `kind` is `None`.
+pub(crate) fn validate_email_template(kind: Option<EmailKind>, subject: &str, text: &str) -> Result<EmailTemplate, ServiceError> {
+    let (subject, text) = (subject.trim().to_owned(), text.trim().replace("\r\n", "\n"));
+    check_name("subject", &subject)?;
+    check_lines("text", &text)?;
+    let known = EmailKind::placeholders(kind);
+    for (field, typed, max) in
+        [("subject", &subject, SUBJECT_LEN_MAX), ("text", &text, kind.map_or(MESSAGE_LEN_MAX, |_| INTRO_LEN_MAX))]
+    {
+        if !(1..=max).contains(&typed.chars().count()) {
+            return Err(out_of_bounds(field, format!("must be 1 to {max} characters")));
+        }
+        if let Some(name) = unknown_placeholder(typed, &known) {
+            return Err(out_of_bounds(field, format!("unknown placeholder {{{name}}}: expected one of {{{}}}", known.join("}, {"))));
+        }
+    }
+    Ok(EmailTemplate { subject, text })
+}
+
+impl NotificationService {
+    /// Records the language for an order's emails. Orders placed during a cluster upgrade get English emails.
+    pub(in crate::services) async fn record_order_language(&self, order: OrderId, language: Language) -> Result<(), ServiceError> {
+        let language = to_language_code(language);
+        if language == LanguageCode::USUAL {
+            return Ok(());
+        }
+        match self.ctx.cluster.tell_shard(order.group(), ShardCommand::SetLanguage(SetLanguage { order, language })).await {
+            Ok(_) | Err(CallError::Upgrading) => Ok(()),
+            Err(error) => Err(error.into()),
+        }
+    }
+
+    /// Stores an email template for the caller's organisation. `None` restores the default.
+    pub(crate) async fn update_email_template(
+        &self,
+        caller: Caller,
+        (kind, language): (EmailKind, Language),
+        key: &IdempotencyKey,
+        template: Option<&EmailTemplate>,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let own = template.filter(|template| **template != EmailTemplate::usual(kind, language));
+        self.update_organisation_setting(caller, key, OrganisationSettings::with_wording(caller.organiser()?.organisation()?, kind, language, own))
+            .await
+    }
+
+    pub(crate) async fn update_brand_colour(
+        &self,
+        caller: Caller,
+        key: &IdempotencyKey,
+        colour: &str,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let colour = parse_colour(colour).ok_or_else(|| out_of_bounds("colour", "expected a hex colour such as #ffc72c"))?;
+        self.update_organisation_setting(caller, key, OrganisationSettings::with_colour(caller.organiser()?.organisation()?, colour)).await
+    }
+
+    pub(super) async fn update_organisation_setting(
+        &self,
+        caller: Caller,
+        key: &IdempotencyKey,
+        command: DirectoryCommand,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        self.ctx.cluster.directory(key.request_id(&*self.ctx.ids, caller.user), command).await?.into_write_result(None, |_| Ok(()))
+    }
+
+    /// Renders an email of the caller's organisation with sample data. `template` overrides the stored template.
+    pub(crate) async fn preview_email(
+        &self,
+        caller: Caller,
+        kind: EmailKind,
+        language: Language,
+        template: Option<&EmailTemplate>,
+    ) -> Result<Email, ServiceError> {
+        let facts = BookingDetails::sample(self.get_notification_settings(caller).await?, language, self.ctx.clock.now(), self.ctx.site().url("/"));
+        Ok(Email::sample(kind, facts, template, String::new())?)
+    }
+
+    /// Renders an announcement as the showtime's ticket holders would receive it.
+    pub(crate) async fn preview_announcement(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        language: Language,
+        template: EmailTemplate,
+    ) -> Result<Email, ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        Ok(self.email_composer().sample_message(id, language, template).await?)
+    }
+
+    /// Enqueues an email with sample data for the given address.
+    pub(crate) async fn send_test_email(
+        &self,
+        caller: Caller,
+        (kind, language): (EmailKind, Language),
+        key: &IdempotencyKey,
+        to: &str,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let job =
+            RelayJob::TrialMail { kind: kind.name().to_owned(), language: to_language_code(language), to: validation::parse_email(to)? };
+        let group = self.ctx.organisation_home_group(caller.organiser()?.organisation()?).await?;
+        self.require_email_relay(group).await?;
+        Ok(self.enqueue_relay_job(caller, group, key, job).await?.map(drop))
+    }
+
+    /// Sends an announcement to all ticket holders of a showtime and of the sales it replaced. A retry with the same
+    /// idempotency key completes any remaining steps.
+    pub(crate) async fn write_to_holders(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        key: &IdempotencyKey,
+        template: &EmailTemplate,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        self.require_email_relay(id.group()).await?;
+        let write = async |showtime: ShowtimeId, key: &IdempotencyKey| {
+            let ask = WriteToHolders { showtime, subject: template.subject.clone(), text: template.text.clone() };
+            let request = key.request_id(&*self.ctx.ids, caller.user);
+            self.ctx.cluster
+                .shard(showtime.group(), request, ShardCommand::WriteToHolders(ask))
+                .await?
+                .into_write_result(None, |_| Ok(()))
+        };
+        let written = write(id, key).await?;
+        for old in self.ctx.list_replaced_showtimes(id).await? {
+            write(old.id(), &key.step(&old.id().to_string())).await?;
+        }
+        Ok(written)
+    }
+
+    /// The announcements sent to a showtime's ticket holders, oldest first.
+    pub(crate) async fn list_announcements(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<HolderMessage>, ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        Ok(self.ctx.cluster.messages(id).await?)
+    }
+
+    /// Enqueues another ticket email for an order of the caller's organisation.
+    pub(crate) async fn resend_tickets(
+        &self,
+        caller: Caller,
+        order: OrderId,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        self.ctx.get_organisation_order(caller, order).await?;
+        self.require_email_relay(order.group()).await?;
+        let command = ShardCommand::ResendTickets(ResendTickets { order });
+        self.ctx.cluster.shard(order.group(), key.request_id(&*self.ctx.ids, caller.user), command).await?.into_write_result(None, |_| Ok(()))
+    }
+
+    /// The time, address and reason of each bounced email for an order of the caller's organisation, oldest first.
+    pub(crate) async fn list_bounces(
+        &self,
+        caller: Caller,
+        order: OrderId,
+    ) -> Result<Vec<(Timestamp, String, String)>, ServiceError> {
+        self.ctx.get_organisation_order(caller, order).await?;
+        let bounces = self.ctx.cluster.order_notes(order).await?.into_iter().filter_map(|note| match note.change {
+            OrderChanged::Bounced { address, why } => Some((note.at, address, why)),
+            _ => None,
+        });
+        Ok(bounces.collect())
+    }
+}

@@ -1,0 +1,9 @@
+//! Emails, outgoing webhooks and the dead-letter queue.
+
+pub(super) mod dead_letters;
+pub(super) mod emails;
+mod outbox;
+mod service;
+pub(super) mod webhooks;
+
+pub(crate) use service::NotificationService;

@@ -1,0 +1,78 @@
+//! Outbox helpers for email and webhooks. The gateway only enqueues messages in the cluster; relays deliver them.
+
+use crate::common::error::{ServiceError};
+use crate::common::idempotency::{IdempotencyKey};
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::tokens::{Caller};
+use std::sync::{Arc};
+use std::time::{Duration};
+use super::service::{NotificationService};
+use tokio::time::{Instant};
+use vestibule_cluster::{CallError, Consistency};
+use vestibule_engine::{AskErrand, GroupId, Outcome, RelayJob, Sequence, ShardCommand};
+use vestibule_notifications::{Composer, OrganisationSettings, sinks};
+use vestibule_web::views::{EnabledChannels};
+
+const RELAY_CAPABILITIES_TTL: Duration = Duration::from_secs(5);
+
+impl NotificationService {
+    pub(in crate::services) fn email_composer(&self) -> Composer {
+        Composer::new(Arc::clone(&self.reader), &self.ctx.site().origin)
+    }
+
+    /// The kinds of notification that relays deliver for a group, for pages that offer them. One request refreshes an
+    /// expired entry while the others use the stale value.
+    pub(crate) async fn cached_relay_capabilities(&self, group: GroupId) -> EnabledChannels {
+        let last = {
+            let mut all = self.relay_capabilities.lock();
+            match all.get(&group).copied() {
+                Some((last, at)) if at.elapsed() < RELAY_CAPABILITIES_TTL || self.ctx.cluster.is_silent(group) => return last,
+                known => {
+                    let last = known.map(|(last, _)| last).unwrap_or_default();
+                    all.insert(group, (last, Instant::now()));
+                    last
+                }
+            }
+        };
+        self.fetch_relay_capabilities(group).await.unwrap_or(last)
+    }
+
+    /// Reads the kinds of notification that relays deliver from any replica, and updates the cache.
+    pub(crate) async fn fetch_relay_capabilities(&self, group: GroupId) -> Result<EnabledChannels, ServiceError> {
+        let view = match self.ctx.cluster.sinks(group, None, Consistency::AppliedMin(0)).await {
+            Err(CallError::Upgrading) => Default::default(),
+            view => view?,
+        };
+        let has = |name| view.sinks.iter().any(|sink| sink.sink == name);
+        let mut relayed = EnabledChannels::default();
+        (relayed.mail, relayed.sms, relayed.push) = (has(sinks::MAIL), has(sinks::SMS), has(sinks::PUSH));
+        (relayed.webhooks, relayed.mailbox) = (has(sinks::WEBHOOKS), self.mailbox.get().is_some());
+        self.relay_capabilities.lock().insert(group, (relayed, Instant::now()));
+        Ok(relayed)
+    }
+
+    /// Fails if no relay delivers email for this group.
+    pub(in crate::services) async fn require_email_relay(&self, group: GroupId) -> Result<(), ServiceError> {
+        if self.fetch_relay_capabilities(group).await?.mail { Ok(()) } else { Err(ServiceError::NotRelayed("mail")) }
+    }
+
+    /// The current email and webhook settings of the caller's organisation.
+    pub(crate) async fn get_notification_settings(&self, caller: Caller) -> Result<Arc<OrganisationSettings>, ServiceError> {
+        Ok(self.reader.organisation_uncached(caller.organiser()?.organisation()?).await?)
+    }
+
+    /// Enqueues a relay job for the caller's organisation. Returns the sequence number of its event.
+    pub(super) async fn enqueue_relay_job(
+        &self,
+        caller: Caller,
+        group: GroupId,
+        key: &IdempotencyKey,
+        job: RelayJob,
+    ) -> Result<WriteResult<Sequence>, ServiceError> {
+        let command = ShardCommand::AskErrand(AskErrand { organisation: caller.organiser()?.organisation()?, errand: job });
+        self.ctx.cluster
+            .shard(group, key.request_id(&*self.ctx.ids, caller.user), command)
+            .await?
+            .into_write_result(None, |outcome| if let Outcome::Stored { version } = outcome { Ok(version) } else { Err(outcome) })
+    }
+}

@@ -1,0 +1,134 @@
+//! Health and readiness checks, node reachability and clock skew detection.
+
+use crate::common::error::{ServiceError};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Weak};
+use std::time::{Duration};
+use super::service::{OperationsService};
+use vestibule_cluster::{Consistency, NodeReach};
+use vestibule_cluster::ids::{NodeId};
+use vestibule_engine::{DirectoryQuery, Timestamp};
+
+/// Keeps the readiness response under one second.
+const READY_TIMEOUT: Duration = Duration::from_millis(800);
+/// How often the clock is compared with those of the nodes.
+const CLOCK_CHECK_INTERVAL: Duration = Duration::from_secs(1);
+/// The tolerated skew from the median of the nodes' clocks.
+const CLOCK_SKEW_MAX_MS: u64 = 1_000;
+
+impl OperationsService {
+    /// Checks that the token keys are loaded and the directory has a leader and a quorum. Returns the unreachable
+    /// nodes, or the reason why the gateway is not ready.
+    pub(crate) async fn readiness(&self) -> Result<Vec<NodeId>, String> {
+        let look = async {
+            self.ctx.tokens.ring().await?;
+            Ok::<_, ServiceError>(self.ctx.cluster.ask_directory(&DirectoryQuery::Groups, Consistency::Linearizable).await?)
+        };
+        match tokio::time::timeout(READY_TIMEOUT, look).await {
+            Ok(Ok(_)) => Ok(self.unreachable_nodes()),
+            Ok(Err(error)) => Err(error.to_string()),
+            Err(_) => Err(self.ctx.cluster.isolation().unwrap_or_else(|| {
+                let timeout = READY_TIMEOUT.as_millis();
+                format!(
+                    "the metadata group did not respond within {timeout} ms: \
+                     quorum lost or leader election in progress"
+                )
+            })),
+        }
+    }
+
+    /// Checks that the token keys are loaded and at least one node is reachable. No group is queried: a group outage
+    /// would fail the check on every gateway, and a load balancer that removed them all would stop the other groups'
+    /// sales too.
+    pub(crate) async fn gateway_health(&self) -> Result<Vec<NodeId>, String> {
+        let keys = tokio::time::timeout(READY_TIMEOUT, self.ctx.tokens.ring()).await;
+        match (self.ctx.cluster.isolation(), keys) {
+            (Some(isolation), _) => Err(isolation),
+            (None, Ok(Ok(_))) => Ok(self.unreachable_nodes()),
+            (None, _) => Err("the token keys are not loaded yet".to_owned()),
+        }
+    }
+
+    fn unreachable_nodes(&self) -> Vec<NodeId> {
+        self.node_unreachability().into_iter().filter_map(|(node, is_unreached)| is_unreached.then_some(node)).collect()
+    }
+
+    /// Updates the metrics that are sampled rather than counted.
+    pub(crate) fn update_gauges(&self) {
+        self.ctx.cache.update_metrics();
+        self.ctx.metrics.groups_silent(self.ctx.cluster.groups_silent());
+        self.ctx.metrics.set_unreachable_nodes(self.node_unreachability().into_iter());
+        self.ctx.metrics.clock_ahead(self.clock_skew_ms().unwrap_or_default());
+    }
+
+    /// Maps each known node to whether it is unreachable.
+    fn node_unreachability(&self) -> BTreeMap<NodeId, bool> {
+        unreachability_by_node(&self.ctx.cluster.nodes())
+    }
+
+    /// How far the local clock is ahead of the nodes' median. `None` if no node has reported its time.
+    fn clock_skew_ms(&self) -> Option<i64> {
+        median_skew_ms(self.common_clock.uncorrected(), &self.ctx.cluster.nodes())
+    }
+}
+
+fn unreachability_by_node(nodes: &[NodeReach]) -> BTreeMap<NodeId, bool> {
+    let mut unreached = BTreeMap::new();
+    for node in nodes.iter().filter(|node| node.node > 0) {
+        // A node may have several addresses. One that answers is enough.
+        *unreached.entry(node.node).or_insert(true) &= node.unreached.is_some();
+    }
+    unreached
+}
+
+fn median_skew_ms(now: Timestamp, nodes: &[NodeReach]) -> Option<i64> {
+    let theirs = nodes.iter().filter_map(|node| node.clock);
+    let mut ahead: Vec<i64> = theirs.map(|theirs| now.0.cast_signed().saturating_sub(theirs.0.cast_signed())).collect();
+    ahead.sort_unstable();
+    // Of two middle values, use the smaller skew, so that one faulty clock out of two cannot shift the local clock.
+    let middle = [ahead.len().saturating_sub(1) / 2, ahead.len() / 2];
+    middle.into_iter().filter_map(|at| ahead.get(at).copied()).min_by_key(|ahead| ahead.unsigned_abs())
+}
+
+/// Whether at least two nodes, or all nodes, have reported their time. A single node's clock may be wrong, and other
+/// gateways would reject tokens issued with that time.
+fn has_enough_clock_samples(nodes: &[NodeReach]) -> bool {
+    let sampled: BTreeSet<NodeId> = nodes.iter().filter(|node| node.clock.is_some()).map(|node| node.node).collect();
+    sampled.len() > 1 || nodes.iter().all(|node| sampled.contains(&node.node))
+}
+
+/// Measures and compensates for clock skew until the gateway is dropped. Logs when skew appears and when it clears.
+pub(crate) async fn monitor_clock_skew(service: Weak<OperationsService>) {
+    let mut was_off = false;
+    loop {
+        tokio::time::sleep(CLOCK_CHECK_INTERVAL).await;
+        let Some(service) = service.upgrade() else { return };
+        let Some(ahead_ms) = service.clock_skew_ms().filter(|_| has_enough_clock_samples(&service.ctx.cluster.nodes())) else { continue };
+        let is_off = ahead_ms.unsigned_abs() > CLOCK_SKEW_MAX_MS;
+        service.common_clock.set_skew(if is_off { ahead_ms } else { 0 });
+        if is_off && !was_off {
+            tracing::warn!(ahead_ms, "gateway clock skew detected: check time synchronisation (NTP) on this machine");
+        } else if was_off && !is_off {
+            tracing::warn!(ahead_ms, "gateway clock is back in sync");
+        }
+        was_off = is_off;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn one_clock_sample_suffices_only_for_a_single_node() {
+        let node = |id, has_sample: bool| {
+            let mut node = NodeReach::new(id, "");
+            node.clock = has_sample.then_some(Timestamp(7));
+            node
+        };
+        assert!(has_enough_clock_samples(&[node(1, true), node(1, false)]), "one node under two addresses");
+        assert!(has_enough_clock_samples(&[node(1, true), node(2, true), node(0, false)]));
+        assert!(!has_enough_clock_samples(&[node(1, true), node(0, false)]));
+        assert!(!has_enough_clock_samples(&[node(1, true), node(1, true), node(2, false)]));
+    }
+}

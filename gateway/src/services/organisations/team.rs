@@ -1,0 +1,178 @@
+//! Team management: an organisation's members, invitations and staff sessions.
+
+use crate::common::{validation};
+use crate::common::error::{ServiceError};
+use crate::common::idempotency::{IdempotencyKey};
+use crate::services::sessions::account_store::{decode_token, hash_secret};
+use crate::services::sessions::login::{IssuedSession, SignInContext, language_code};
+use crate::tokens::{AuthSource, Caller, Grant};
+use super::service::{OrganisationService};
+use vestibule_api::rights::{Scope};
+use vestibule_cluster::{Consistency};
+use vestibule_engine::{Actor, AddressKey, AskErrand, AuthLevel, Denial, Invitation, MemberRole, Millis, OrganisationId, Origin, RelayJob, Role, ShardCommand, StaffAnswer, StaffCommand, StaffQuery, Team, TeamChange, UserId};
+use vestibule_web::{Language};
+
+/// Staff must re-authenticate after a day, or after an idle hour.
+const STAFF_SESSION_TTL: Millis = Millis::from_secs(24 * 60 * 60);
+const STAFF_IDLE_TIMEOUT: Millis = Millis::from_secs(60 * 60);
+
+/// The invitation behind a valid invitation link.
+pub(crate) struct VerifiedInvitation {
+    pub(crate) organisation: OrganisationId,
+    pub(crate) organisation_name: String,
+    pub(crate) invitation: Invitation,
+    /// Whether an account exists for the invited email address.
+    pub(crate) has_account: bool,
+    id: u64,
+    secret: u128,
+}
+
+impl OrganisationService {
+    /// The caller as recorded in the audit log, and their role if they are a member.
+    pub(crate) async fn audit_actor(&self, caller: Caller) -> Result<(Actor, Option<MemberRole>), ServiceError> {
+        let Grant::Access { organisation: Some(organisation), .. } = caller.grant else { return Ok((Actor::Operator, None)) };
+        let found = match caller.via {
+            AuthSource::Session(user, _) => {
+                let team = self.sessions.get_team_subset((organisation, Some(user), None), false).await?;
+                team.members.get(&user).map(|member| (Actor::Person(user, member.name.clone()), Some(member.rank)))
+            }
+            AuthSource::Key(id) => self
+                .sessions.get_team_subset((organisation, None, Some(id)), false)
+                .await?
+                .keys
+                .get(&id)
+                .map(|key| (Actor::Key(id, key.name.clone()), None)),
+            _ => Some((Actor::Operator, None)),
+        };
+        found.ok_or(crate::common::error::TokenError::Revoked.into())
+    }
+
+    /// The team of the caller's organisation, without expired invitations and API keys.
+    pub(crate) async fn get_team(&self, caller: Caller) -> Result<Box<Team>, ServiceError> {
+        let (mut team, now) = (self.ctx.cluster.team(caller.organiser()?.organisation()?).await?, self.ctx.clock.now());
+        team.invitations.retain(|_, invitation| now < invitation.ends_at);
+        team.keys.retain(|_, key| now < key.ends_at);
+        Ok(team)
+    }
+
+    /// Changes the members, roles, API keys or retention period of the caller's organisation.
+    pub(crate) async fn change_team(&self, caller: Caller, change: TeamChange) -> Result<(), ServiceError> {
+        let scope = if matches!(change, TeamChange::SetRetention(_)) { Scope::Privacy } else { Scope::Team };
+        self.send_team_change(caller.require_scope(scope)?.organisation()?, self.audit_actor(caller).await?.0, change).await
+    }
+
+    pub(super) async fn send_team_change(&self, organisation: OrganisationId, by: Actor, change: TeamChange) -> Result<(), ServiceError> {
+        let result = self.sessions.send_staff_command(StaffCommand::Team(organisation, by, change)).await;
+        self.sessions.teams.clear();
+        result.map(drop)
+    }
+
+    /// Emails an invitation and returns its id. Members may invite only to their own organisation, operators to any.
+    pub(crate) async fn invite_member(
+        &self,
+        caller: Caller,
+        organisation: OrganisationId,
+        (email, rank): (&str, MemberRole),
+        language: Language,
+        key: &IdempotencyKey,
+    ) -> Result<u64, ServiceError> {
+        caller.require_scope(Scope::Team)?.require_owner(organisation)?;
+        let (email, group) = (validation::parse_email(email)?, self.ctx.organisation_home_group(organisation).await?);
+        self.notifications.require_email_relay(group).await?;
+        let request = key.step(&format!("{organisation} {email} {}", rank.as_str())).request_id(&*self.ctx.ids, caller.user);
+        let id = hash_secret(request.0) as u64;
+        self.send_team_change(
+            organisation,
+            self.audit_actor(caller).await?.0,
+            TeamChange::Invite(id, email, rank, language_code(language)),
+        )
+        .await?;
+        let job = ShardCommand::AskErrand(AskErrand { organisation: organisation, errand: RelayJob::Invitation(id) });
+        self.ctx.cluster.shard(group, request, job).await?.outcome()?;
+        Ok(id)
+    }
+
+    /// Returns the invitation for a link that is still valid.
+    pub(crate) async fn get_invitation(&self, token: &str) -> Result<VerifiedInvitation, ServiceError> {
+        let [ids, secret] = decode_token(token).ok_or(ServiceError::SignInLinkExpired)?;
+        let (organisation, id, secret) = (OrganisationId((ids >> 64) as u64), ids as u64, hash_secret(secret));
+        let invitation = self.ctx.cluster.team(organisation).await?.invitations.remove(&id);
+        let invitation = invitation
+            .filter(|it| it.secrets.contains(&secret) && self.ctx.clock.now() < it.ends_at)
+            .ok_or(ServiceError::SignInLinkExpired)?;
+        let has_account = self.sessions.find_address_owner(AddressKey::of_mail(&invitation.email)).await?.is_some();
+        Ok(VerifiedInvitation {
+            organisation,
+            organisation_name: self.ctx.organisation_name(organisation).await.unwrap_or_default(),
+            invitation,
+            has_account,
+            id,
+            secret,
+        })
+    }
+
+    /// Makes the caller a member. Their account must have confirmed the address that was invited.
+    pub(crate) async fn accept_invitation(&self, caller: Caller, token: &str) -> Result<VerifiedInvitation, ServiceError> {
+        let (invited, (user, _, account)) = (self.get_invitation(token).await?, self.sessions.get_own_account(caller).await?);
+        let email = account.confirmed().ok_or(Denial::OtherAddress)?.to_owned();
+        let name = Some(account.wishes.name).filter(|name| !name.is_empty()).unwrap_or_else(|| email.clone());
+        self.send_team_change(invited.organisation, Actor::Person(user, name), TeamChange::Accept(invited.id, invited.secret, email))
+            .await?;
+        Ok(invited)
+    }
+
+    /// Creates an account and accepts the invitation. The link proves ownership of the email address.
+    pub(crate) async fn accept_invitation_with_new_account(
+        &self,
+        token: &str,
+        name: &str,
+        password: &str,
+        sign_in: &SignInContext,
+    ) -> Result<IssuedSession, ServiceError> {
+        let (invited, name) = (self.get_invitation(token).await?, validation::parse_buyer_name(name)?);
+        let email = invited.invitation.email;
+        self.sessions.check_password_policy(password, &[&email, &name, &invited.organisation_name])?;
+        let issued = self
+            .sessions.create_account(Origin::Invited(email, self.sessions.hash_password(password).await?), name, password, sign_in)
+            .await?;
+        self.accept_invitation(issued.caller(), token).await.map(|_| issued)
+    }
+
+    /// The id and name of each organisation that an account belongs to, with its role there.
+    pub(crate) async fn list_memberships(&self, user: UserId) -> Result<Vec<(OrganisationId, String, MemberRole)>, ServiceError> {
+        match self.ctx.cluster.ask_staff(StaffQuery::Memberships(user), Consistency::Linearizable).await? {
+            StaffAnswer::Memberships(organisations) => Ok(organisations),
+            _ => Ok(Vec::new()),
+        }
+    }
+
+    /// Returns the caller as a member of the organisation, and the time of their two-factor authentication in Unix
+    /// seconds.
+    pub(crate) async fn begin_staff_session(&self, caller: Caller, organisation: OrganisationId) -> Result<(Caller, u64), ServiceError> {
+        let ((user, id, account), now) = (self.sessions.get_own_account(caller).await?, self.ctx.clock.now());
+        let team = self.sessions.get_team_subset((organisation, Some(user), None), true).await?;
+        let member = team.members.get(&user).ok_or(ServiceError::WrongOrganisation)?;
+        let session =
+            account.session(id, now).filter(|it| it.strength == AuthLevel::Double).ok_or(ServiceError::SecondFactor)?;
+        if now >= session.proved_at + STAFF_SESSION_TTL
+            || now >= session.used_at + STAFF_IDLE_TIMEOUT
+            || session.proved_at <= member.signed_out_at
+        {
+            return Err(ServiceError::SignInAgain);
+        }
+        let grant = Grant::Access { role: Role::Staff, organisation: Some(organisation) };
+        Ok((self.sessions.resolve_permissions(Caller { user, grant, ..caller }, true).await?, session.proved_at.0 / 1_000))
+    }
+
+    /// Ends the caller's own membership.
+    pub(crate) async fn leave_organisation(&self, caller: Caller, organisation: OrganisationId) -> Result<(), ServiceError> {
+        let (user, ..) = self.sessions.require_recent_auth(caller).await?;
+        self.end_membership(user, organisation).await
+    }
+
+    pub(in crate::services) async fn end_membership(&self, user: UserId, organisation: OrganisationId) -> Result<(), ServiceError> {
+        let team = self.sessions.get_team_subset((organisation, Some(user), None), true).await?;
+        let name = team.members.get(&user).ok_or(vestibule_engine::Refusal::NoSuchOrganisation)?.name.clone();
+        self.send_team_change(organisation, Actor::Person(user, name), TeamChange::Remove(user)).await
+    }
+}

@@ -1,0 +1,230 @@
+//! Direct card charges, and the steps common to all payments: open in the engine, execute at the provider, record the
+//! outcome.
+
+use crate::cache::{SeatWrite};
+use crate::common::config::{PROVIDER_CALL_MAX};
+use crate::common::error::{ServiceError, unexpected};
+use crate::common::idempotency::{IdempotencyKey, digest};
+use crate::services::context::orders::{OrderWithShowtime};
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::tokens::{Caller};
+use std::sync::{Arc};
+use std::time::{Duration};
+use super::service::{PaymentService};
+use vestibule_cluster::{CallError, Consistency};
+use vestibule_engine::{BeginPayment, BoughtView, GiveUpPayment, HoldAnswer, HoldId, Money, OpenPayment, OrderId, OrderState, OrderView, Outcome, PaymentId, PaymentOutcome, RecordPayment, Refusal, RequestId, ShardAnswer, ShardCommand, ShardQuery, Transaction};
+use vestibule_payments::{Account, BeginOutcome, BeginRequest, ProviderError, Status};
+
+/// The initial and maximum backoff for retrying a payment whose outcome is unknown.
+const RETRY_BACKOFF_MIN: Duration = Duration::from_secs(1);
+
+const RETRY_BACKOFF_MAX: Duration = Duration::from_secs(30);
+
+/// A payment that the provider has accepted or declined.
+pub(crate) struct CardPaymentResult {
+    pub(crate) payment: PaymentId,
+    pub(crate) outcome: PaymentOutcome,
+    pub(crate) loaded: OrderWithShowtime,
+}
+
+impl PaymentService {
+    /// Charges a card for an order and records the outcome.
+    ///
+    /// The payment id is derived from the order and the idempotency key, so a retried payment is charged and recorded
+    /// only once. Requests with different keys are never charged concurrently: see
+    /// [`begin_payment`](Self::begin_payment).
+    pub(crate) async fn pay_by_card(
+        self: &Arc<Self>,
+        caller: Caller,
+        id: OrderId,
+        card: &str,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<CardPaymentResult>, ServiceError> {
+        let payment = payment_id(id, key.required()?);
+        let BoughtView { order, name, .. } = *self.ctx.get_own_order(caller, id).await?;
+        let is_known = order.payments.iter().any(|known| known.payment == payment);
+        if order.state != OrderState::PendingPayment && !is_known {
+            return Err(Refusal::WrongOrderState { state: order.state }.into());
+        }
+
+        let outcome = match order.total.amount {
+            0 => PaymentOutcome::Succeeded,
+            _ => self.charge_card(&order, payment, card, is_known).await?,
+        };
+        let request = key.request_id(&*self.ctx.ids, caller.user);
+        let WriteResult { value: order, replayed, index } =
+            self.record_payment(id, payment, (outcome, order.total), request).await?;
+        let loaded = self.ctx.with_showtime(order, name).await?;
+        if !replayed && outcome == PaymentOutcome::Succeeded && loaded.order.state == OrderState::Completed {
+            loaded.showtime.record_write(SeatWrite::Purchased(id));
+        }
+        Ok(WriteResult { value: CardPaymentResult { payment, outcome, loaded }, replayed, index })
+    }
+
+    /// Charges a card unless another payment for the order is in progress. On timeout, the provider call continues in
+    /// the background and its outcome is still recorded.
+    async fn charge_card(
+        self: &Arc<Self>,
+        order: &OrderView,
+        payment: PaymentId,
+        card: &str,
+        is_known: bool,
+    ) -> Result<PaymentOutcome, ServiceError> {
+        let organisation = self.ctx.cache.showtime(order.showtime).await?.info.organisation;
+        let account = self.payment_account(organisation).ok_or(ServiceError::NoPaymentProvider)?;
+        if !account.provider.abilities().takes_tokens {
+            return Err(ServiceError::UnknownCard);
+        }
+        if !is_known {
+            self.begin_payment(order, payment, &account).await?;
+        }
+        let (id, amount, service) = (order.order, order.total, Arc::clone(self));
+        let (title, email, return_url, notice_url) = Default::default();
+        let (begun_at, token) = (order.placed_at, Some(card.to_owned()));
+        let begin = BeginRequest { order: id, payment, begun_at, amount, token, title, email, return_url, notice_url };
+        let mut charging = Box::pin(async move {
+            match service.await_provider(&account, PROVIDER_CALL_MAX, account.provider.begin(&begin)).await {
+                Ok(BeginOutcome::Over(Status::Paid { .. })) => Ok(PaymentOutcome::Succeeded),
+                Ok(BeginOutcome::Over(Status::Failed)) => Ok(PaymentOutcome::Failed),
+                Err(ProviderError::UnknownCard) => Err(ServiceError::UnknownCard),
+                Ok(_) | Err(_) => Err(ServiceError::ProviderTimeout),
+            }
+        });
+        let Ok(charged) = tokio::time::timeout(self.ctx.config.provider_timeout(), &mut charging).await else {
+            let service = Arc::clone(self);
+            self.spawn_payment_task(async move {
+                if let Ok(outcome) = charging.await {
+                    // If this fails, the reconciler polls the provider.
+                    let _ = service.record_payment(id, payment, (outcome, amount), RequestId(service.ctx.ids.draw())).await;
+                }
+            });
+            return Err(ServiceError::ProviderTimeout);
+        };
+        if charged == Err(ServiceError::UnknownCard) && !is_known {
+            self.give_up_payment(id, payment).await?;
+        }
+        charged
+    }
+
+    /// Records a payment's outcome in the engine.
+    pub(in crate::services) async fn record_payment(
+        &self,
+        order: OrderId,
+        payment: PaymentId,
+        (outcome, amount): (PaymentOutcome, Money),
+        request: RequestId,
+    ) -> Result<WriteResult<Box<OrderView>>, ServiceError> {
+        let record = ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount });
+        let written = self.ctx.cluster.shard(order.group(), request, record).await?.into_write_result(None, extract_recorded_order)?;
+        self.expedite_refund(&written.value);
+        Ok(written)
+    }
+
+    /// Registers a charge in the engine beforehand, which blocks concurrent payments for the order. If another payment
+    /// is in progress, its provider is polled, because its gateway may have crashed or the buyer may have abandoned it.
+    async fn begin_payment(&self, order: &OrderView, payment: PaymentId, account: &Account) -> Result<(), ServiceError> {
+        let begin = async || match self.open_payment(order, payment, account).await {
+            Err(ServiceError::Cluster(CallError::Upgrading)) => {
+                let begin = BeginPayment { order: order.order, user: order.user, payment };
+                let request = RequestId(self.ctx.ids.draw());
+                match self.ctx.cluster.shard(order.order.group(), request, ShardCommand::BeginPayment(begin)).await {
+                    // An upgrading cluster cannot prevent concurrent payments yet. Accept the payment anyway.
+                    Err(CallError::Upgrading) => Ok(()),
+                    applied => applied?.into_write_result(None, |_| Ok(())).map(drop),
+                }
+            }
+            opened => opened.map(drop),
+        };
+        match begin().await {
+            Err(error) if self.clear_blocking_payment(order, &error).await? => begin().await,
+            begun => begun,
+        }
+    }
+
+    /// Opens the transaction of a payment. `None` if its outcome is recorded already.
+    pub(super) async fn open_payment(
+        &self,
+        order: &OrderView,
+        payment: PaymentId,
+        account: &Account,
+    ) -> Result<Option<Transaction>, ServiceError> {
+        let open = OpenPayment { order: order.order, user: order.user, payment, way: account.name.clone() };
+        // Do not use the caller's idempotency key: after the payment is abandoned, a retry would replay the stale
+        // response that it is open.
+        let request = RequestId(self.ctx.ids.draw());
+        match self.ctx.cluster.shard(order.order.group(), request, ShardCommand::OpenPayment(open)).await?.outcome()? {
+            Outcome::Transacted { transaction } => Ok(Some(*transaction)),
+            Outcome::PaymentKnown { .. } => Ok(None),
+            other => Err(unexpected(&other)),
+        }
+    }
+
+    /// Records that nothing was charged under this id, nor will be.
+    pub(super) async fn give_up_payment(&self, order: OrderId, payment: PaymentId) -> Result<(), ServiceError> {
+        let command = ShardCommand::GiveUpPayment(GiveUpPayment { order, payment });
+        match self.ctx.cluster.shard(order.group(), RequestId(self.ctx.ids.draw()), command).await {
+            Ok(_) | Err(CallError::Upgrading) => Ok(()),
+            Err(error) => Err(error.into()),
+        }
+    }
+
+    /// The payment id that [`pay_by_card`](Self::pay_by_card) uses for this order and idempotency key.
+    pub(crate) fn payment_id_for_key(&self, id: OrderId, key: &IdempotencyKey) -> Result<PaymentId, ServiceError> {
+        Ok(payment_id(id, key.required()?))
+    }
+
+    /// Retries a payment in the background with the same idempotency key, until its outcome is known or the order ends.
+    /// Does nothing if too many retries are running; the buyer must then retry.
+    pub(crate) fn retry_payment(self: &Arc<Self>, caller: Caller, id: OrderId, card: String, key: IdempotencyKey) {
+        let service = Arc::clone(self);
+        self.spawn_payment_task(async move {
+            let mut pause = RETRY_BACKOFF_MIN;
+            loop {
+                tokio::time::sleep(pause).await;
+                match service.pay_by_card(caller, id, &card, &key).await {
+                    Err(error) if error.is_server_error() => pause = (pause * 2).min(RETRY_BACKOFF_MAX),
+                    Ok(_) | Err(_) => return,
+                }
+            }
+        });
+    }
+
+    /// Wakes the reconciler if the order has a refund due, instead of waiting for the next round.
+    pub(in crate::services) fn expedite_refund(&self, order: &OrderView) {
+        let owes_foreign = order.foreign.iter().any(|foreign| foreign.captured.amount > foreign.refunded.amount);
+        if order.refund_due.amount > 0 || owes_foreign {
+            self.ctx.due_groups.add(order.order.group());
+        }
+    }
+
+    /// Fails if no payment method is available for this hold, because an unpayable order would tie up its seats.
+    pub(in crate::services) async fn require_payable(&self, id: HoldId) -> Result<(), ServiceError> {
+        if self.has_default_payment_account() {
+            return Ok(());
+        }
+        let (answer, _) = self.ctx.cluster.ask_shard(id.group(), &ShardQuery::Hold(id), Consistency::Linearizable).await?;
+        let ShardAnswer::Hold(HoldAnswer::Live(hold)) = answer else { return Ok(()) };
+        let showtime = self.ctx.cache.showtime(hold.showtime).await?;
+        let has_account = self.payment_account(showtime.info.organisation).is_some();
+        if hold.total.amount == 0 || has_account || self.bank_transfer_deadline(&showtime).await?.is_some() {
+            return Ok(());
+        }
+        Err(ServiceError::NoPaymentProvider)
+    }
+}
+
+/// Extracts the order from the outcome of recording a new or duplicate payment.
+pub(in crate::services) fn extract_recorded_order(outcome: Outcome) -> Result<Box<OrderView>, Outcome> {
+    match outcome {
+        Outcome::Ordered { order } | Outcome::PaymentKnown { order, .. } => Ok(order),
+        other => Err(other),
+    }
+}
+
+/// Derives a payment id from an order and an idempotency key.
+pub(in crate::services) fn payment_id(order: OrderId, key: &str) -> PaymentId {
+    let digest = digest(&[order.to_string().as_bytes(), key.as_bytes()]);
+    let mut bytes = [0; 8];
+    bytes.copy_from_slice(&digest[..8]);
+    PaymentId(u64::from_be_bytes(bytes))
+}

@@ -1,0 +1,67 @@
+//! The gateway's payment provider accounts, and the rate limit on polling them.
+
+use lru::{LruCache};
+use parking_lot::{Mutex, RwLock};
+use std::num::{NonZeroUsize};
+use std::sync::{Arc};
+use std::time::{Duration};
+use tokio::time::{Instant};
+use vestibule_engine::{OrderId, PaymentId};
+use vestibule_payments::{Accounts};
+use vestibule_payments::sandbox::{Sandbox};
+
+/// The minimum interval between polls for one order and trigger. Anyone can reload a page or replay a webhook, and
+/// providers rate-limit each account.
+const POLL_INTERVAL_MIN: Duration = Duration::from_secs(1);
+const TRACKED_POLLS_MAX: NonZeroUsize = NonZeroUsize::new(16_384).expect("it is not 0");
+/// The minimum interval between logged provider warnings.
+const WARNING_INTERVAL_MIN: Duration = Duration::from_secs(10);
+
+/// The external event that triggered a status poll.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) enum PollTrigger {
+    Buyer,
+    Webhook { payment: PaymentId, of_returns: bool },
+}
+
+pub(super) struct PaymentProviderState {
+    pub(super) accounts: RwLock<Accounts>,
+    pub(super) sandbox: RwLock<Option<Arc<Sandbox>>>,
+    /// When the latest poll for each order and trigger started, or is scheduled to start.
+    polls: Mutex<LruCache<(OrderId, PollTrigger), Instant>>,
+    warned_at: Mutex<Option<Instant>>,
+}
+
+impl Default for PaymentProviderState {
+    fn default() -> Self {
+        let (accounts, sandbox, warned_at) = Default::default();
+        Self { accounts, sandbox, polls: Mutex::new(LruCache::sparse(TRACKED_POLLS_MAX)), warned_at }
+    }
+}
+
+impl PaymentProviderState {
+    /// Waits until the rate limit allows a poll. Returns `false` if another poll is already waiting, which makes this
+    /// one redundant.
+    pub(super) async fn await_poll_slot(&self, order: OrderId, trigger: PollTrigger) -> bool {
+        let now = Instant::now();
+        let slot = {
+            let mut polls = self.polls.lock();
+            let last = polls.get(&(order, trigger)).copied();
+            if last.is_some_and(|last| last > now) {
+                return false;
+            }
+            let slot = last.map_or(now, |last| now.max(last + POLL_INTERVAL_MIN));
+            polls.put((order, trigger), slot);
+            slot
+        };
+        tokio::time::sleep_until(slot).await;
+        true
+    }
+
+    pub(super) fn may_warn(&self) -> bool {
+        let (now, mut warned_at) = (Instant::now(), self.warned_at.lock());
+        let is_time = warned_at.is_none_or(|at| now >= at + WARNING_INTERVAL_MIN);
+        *warned_at = if is_time { Some(now) } else { *warned_at };
+        is_time
+    }
+}

@@ -1,0 +1,121 @@
+//! Refunds initiated by the organiser, with or without releasing the seats.
+
+use crate::cache::{Layout};
+use crate::common::error::{ServiceError};
+use crate::common::idempotency::{IdempotencyKey};
+use crate::services::checkout::holds::{SeatRequest, seat_ids};
+use crate::services::checkout::orders::{extract_order};
+use crate::services::context::orders::{OrderWithShowtime};
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::tokens::{Caller};
+use super::service::{PaymentService};
+use vestibule_engine::{Money, OrderId, OrderPart, OrderView, Places, RefundOrder, RefundPart, Refusal, SeatChoice, ShardCommand};
+
+/// The part of an order to refund, with seats and areas identified by name.
+#[derive(Debug, Clone)]
+pub(crate) enum RefundSelection {
+    /// For the whole order.
+    Whole,
+    /// These seats, by name.
+    Seats(Vec<String>),
+    /// Standing places in an area.
+    Area { area: String, quantity: u32 },
+    /// An amount that is not tied to any seat.
+    Amount(Money),
+}
+
+impl RefundSelection {
+    fn into_order_part(self, layout: &Layout) -> Result<OrderPart, ServiceError> {
+        Ok(match self {
+            Self::Whole => OrderPart::Whole,
+            Self::Seats(labels) => OrderPart::Seats(seat_ids(&labels, layout)?),
+            Self::Area { area, quantity } => match (SeatRequest::Area { area, quantity }).into_choice(layout)? {
+                SeatChoice::Area { area, quantity } => OrderPart::Area { area, quantity },
+                other => return Err(ServiceError::internal(format!("expected an area choice, got {other:?}"))),
+            },
+            Self::Amount(amount) => OrderPart::Amount(amount),
+        })
+    }
+}
+
+/// The result of a refund dry run.
+pub(crate) struct RefundPreview {
+    pub(crate) loaded: OrderWithShowtime,
+    /// The seats and standing places to be refunded.
+    pub(crate) places: Places,
+    pub(crate) amount: Money,
+}
+
+/// The amount of an order that can still be refunded.
+pub(crate) fn refundable_amount(order: &OrderView) -> Money {
+    Money { amount: order.captured.amount - order.refund_due.amount - order.refunded.amount, ..order.captured }
+}
+
+impl PaymentService {
+    /// A dry run of [`refund_order`](Self::refund_order) for each of these parts in turn.
+    pub(crate) async fn preview_refund(
+        &self,
+        caller: Caller,
+        id: OrderId,
+        parts: &[RefundSelection],
+        keeps_places: bool,
+        reason: &str,
+    ) -> Result<RefundPreview, ServiceError> {
+        let (loaded, _) = self.ctx.get_organisation_order(caller, id).await?;
+        let layout = &loaded.showtime.layout;
+        let (mut places, mut sum) = (Places::default(), 0_i64);
+        for part in parts {
+            let part = part.clone().into_order_part(layout)?;
+            match &part {
+                OrderPart::Whole => places = loaded.order.places.clone(),
+                OrderPart::Seats(seats) => places.seats = seats.clone().into(),
+                OrderPart::Area { area, quantity } => places.areas.push((*area, *quantity)),
+                OrderPart::Amount(_) => {}
+            }
+            let ask = RefundPart { order: id, part, keeps_places, reason: reason.to_owned() };
+            let amount = self.ctx.cluster.refund_of(ask).await?.map_err(|refusal| refund_error(refusal, layout, false))?;
+            sum = sum.saturating_add(amount.amount);
+        }
+        let left = refundable_amount(&loaded.order);
+        Ok(RefundPreview { places, amount: Money { amount: sum.min(left.amount), ..left }, loaded })
+    }
+
+    /// Refunds all or part of an order. The refunded seats go back on sale unless `keeps_places` is set.
+    pub(crate) async fn refund_order(
+        &self,
+        caller: Caller,
+        id: OrderId,
+        part: RefundSelection,
+        keeps_places: bool,
+        reason: String,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        let organiser = caller.organiser()?;
+        let OrderWithShowtime { showtime, name, .. } = self.ctx.get_organisation_order(caller, id).await?.0;
+        // Prefers the older command, which works while the cluster is being upgraded.
+        let command = match part.into_order_part(&showtime.layout)? {
+            OrderPart::Whole if !keeps_places => {
+                ShardCommand::RefundOrder(RefundOrder { order: id, seats: None, reason })
+            }
+            OrderPart::Seats(seats) if !keeps_places => {
+                ShardCommand::RefundOrder(RefundOrder { order: id, seats: Some(seats), reason })
+            }
+            part => ShardCommand::RefundPart(RefundPart { order: id, part, keeps_places, reason }),
+        };
+        let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
+        if let Err(refusal) = &applied.result {
+            return Err(refund_error(refusal.clone(), &showtime.layout, applied.replayed));
+        }
+        let written = applied.into_write_result(Some(&showtime.layout), extract_order)?;
+        self.expedite_refund(&written.value);
+        Ok(written.map(|order| OrderWithShowtime { order, name, showtime }))
+    }
+}
+
+fn refund_error(refusal: Refusal, layout: &Layout, replayed: bool) -> ServiceError {
+    match refusal {
+        // The labels exist in the layout, so these refusals mean that the order does not contain them.
+        Refusal::NoSuchSeat(_) | Refusal::NoSuchArea(_) => ServiceError::NotInOrder { replayed },
+        refusal => ServiceError::refused(refusal, Some(&layout.index), replayed),
+    }
+}

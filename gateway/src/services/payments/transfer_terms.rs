@@ -1,0 +1,34 @@
+//! Whether an order can be paid by bank transfer, to which account, and by when.
+
+use crate::cache::{Showtime};
+use crate::common::error::{ServiceError};
+use super::service::{PaymentService};
+use vestibule_engine::{Millis, ProfileOf, Timestamp};
+use vestibule_payments::bank::payee::{Payee};
+
+/// Bank transfer is offered only while the money has at least this long to arrive.
+const LEAD_TIME_MIN: Millis = Millis(24 * 60 * 60 * 1_000);
+
+pub(in crate::services) fn payee_from_profile(text: impl Fn(&str) -> Option<String>) -> Option<Payee> {
+    Some(Payee { holder: text("accountHolder")?, iban: text("iban")?, bic: text("bic").unwrap_or_default() })
+}
+
+impl PaymentService {
+
+
+    /// The payment deadline of a bank transfer chosen now, or `None` if bank transfer is not offered.
+    pub(crate) async fn bank_transfer_deadline(&self, showtime: &Showtime) -> Result<Option<Timestamp>, ServiceError> {
+        showtime.refresh_terms_if_stale().await?;
+        let (now, terms) = (self.ctx.clock.now(), showtime.terms().transfer);
+        let deadline = terms.map(|terms| terms.deadline(now).min(showtime.starts_at()));
+        let Some(deadline) = deadline.filter(|deadline| *deadline >= now + LEAD_TIME_MIN) else { return Ok(None) };
+        Ok(self.showtime_payee(showtime).await?.map(|_| deadline))
+    }
+
+
+    pub(in crate::services) async fn showtime_payee(&self, showtime: &Showtime) -> Result<Option<Payee>, ServiceError> {
+        let (cached_event, of) =
+            (self.ctx.cached_event(showtime.info.event).await?, ProfileOf::Organisation(showtime.info.organisation));
+        Ok(payee_from_profile(|name| cached_event.text(of, name).map(str::to_owned)))
+    }
+}

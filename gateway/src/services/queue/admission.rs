@@ -1,0 +1,172 @@
+//! The queue: joining, admission and leaving.
+
+use crate::cache::{Showtime};
+use crate::common::error::{ServiceError, no_such_showtime, no_such_ticket};
+use crate::common::idempotency::{IdempotencyKey};
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::tokens::{Caller, Grant, PlaceGrant};
+use super::service::{QueueService};
+use vestibule_engine::{ClaimAdmission, ExtendSession, JoinQueue, LeaveQueue, Millis, Outcome, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketId, TicketState, TicketView, Timestamp};
+
+/// A new or existing queue ticket.
+pub(crate) struct QueueJoinResult {
+    pub(crate) ticket: Box<TicketView>,
+    /// Whether the ticket is new.
+    pub(crate) joined: bool,
+}
+
+impl QueueService {
+    /// Adds the caller to the queue, or returns their existing queue ticket.
+    pub(crate) async fn join_queue(
+        &self,
+        caller: Caller,
+        showtime: ShowtimeId,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<QueueJoinResult>, ServiceError> {
+        let user = caller.buyer()?;
+        if !caller.covers_showtime(showtime) {
+            return Err(ServiceError::WrongToken("this token is for another queue"));
+        }
+        self.ctx.cache.check_group(showtime.group(), no_such_showtime).await?;
+        let applied = if caller.has_credentials() {
+            Box::pin(self.submit_gate_credentials(caller, showtime, Default::default(), Some(key))).await?
+        } else {
+            let command = ShardCommand::JoinQueue(JoinQueue { showtime, user });
+            self.ctx.cluster.shard(showtime.group(), key.request_id(&*self.ctx.ids, user), command).await?
+        };
+        let written = applied.into_write_result(None, |outcome| match outcome {
+            Outcome::Queued { ticket, joined } => Ok((ticket, joined)),
+            other => Err(other),
+        })?;
+        self.presence.record_ticket(&written.value.0);
+        let id = TicketId { showtime, number: written.value.0.number };
+        self.ctx.cache.record_ticket_change(id, written.index);
+        Ok(written.map(|(ticket, joined)| QueueJoinResult { ticket, joined }))
+    }
+
+    /// A showtime's start time, or 0 if the showtime cannot be loaded.
+    pub(crate) async fn showtime_start(&self, showtime: ShowtimeId) -> Timestamp {
+        self.ctx.cache.showtime(showtime).await.map_or(Timestamp::default(), |showtime| showtime.starts_at())
+    }
+
+    /// Returns the grant for a link that opens the caller's queue position, holds and orders in one showtime on another
+    /// device.
+    pub(crate) async fn share_queue_ticket(&self, caller: Caller, ticket: TicketId) -> Result<PlaceGrant, ServiceError> {
+        let ticket = self.get_queue_ticket(caller, ticket).await?;
+        let showtime = self.ctx.cache.showtime(ticket.showtime).await?;
+        self.queue_position_grant(caller, &ticket, &showtime)
+    }
+
+    /// Like `share_queue_ticket`, for an already loaded ticket of the caller.
+    pub(crate) fn queue_position_grant(
+        &self,
+        caller: Caller,
+        ticket: &TicketView,
+        showtime: &Showtime,
+    ) -> Result<PlaceGrant, ServiceError> {
+        // The caller must already be allowed to buy: a token must not be exchanged for a more privileged one.
+        if !matches!(caller.grant, Grant::Access { .. } | Grant::Place { .. }) {
+            return Err(ServiceError::WrongToken("an access token is required"));
+        }
+        let id = TicketId { showtime: ticket.showtime, number: ticket.number };
+        let (position, starts_at) = (self.ctx.cache.ticket_log_index(id), showtime.starts_at());
+        Ok(PlaceGrant { owner: caller, ticket: id, position, starts_at })
+    }
+
+    /// Reads the caller's queue ticket from any replica that has applied the latest change seen by this gateway.
+    pub(crate) async fn get_queue_ticket(&self, caller: Caller, ticket: TicketId) -> Result<TicketView, ServiceError> {
+        let user = caller.holder_of(ticket)?;
+        self.ctx.cache.check_group(ticket.showtime.group(), no_such_ticket).await?;
+        let joined_at = match caller.grant {
+            Grant::Ticket { position, .. } | Grant::Place { position, .. } => position,
+            Grant::Access { .. } | Grant::Admission { .. } => 0,
+        };
+        let index = joined_at.max(self.ctx.cache.ticket_log_index(ticket));
+        let query = ShardQuery::Ticket { showtime: ticket.showtime, number: ticket.number };
+        let pick = |answer| if let ShardAnswer::Ticket(ticket) = answer { ticket } else { None };
+        let found = self.ctx.cluster.find_in_shard(ticket.showtime.group(), &query, index, pick).await?;
+        let ticket = found.map(|(ticket, _)| ticket).filter(|ticket| ticket.user == user).ok_or_else(no_such_ticket)?;
+        self.presence.record_ticket(&ticket);
+        Ok(ticket)
+    }
+
+    /// Admits a caller whose queue ticket was called. Returns the deadline for choosing seats.
+    pub(crate) async fn claim_admission(
+        &self,
+        caller: Caller,
+        ticket: TicketId,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<Timestamp>, ServiceError> {
+        let TicketId { showtime, number } = ticket;
+        let user = caller.holder_of(ticket)?;
+        self.send_admission_command(caller, ticket, key, ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket: number }))
+            .await
+    }
+
+    /// Gives an admitted caller more time to choose seats.
+    pub(crate) async fn extend_session(
+        &self,
+        caller: Caller,
+        ticket: TicketId,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<Timestamp>, ServiceError> {
+        let TicketId { showtime, number } = ticket;
+        let user = caller.holder_of(ticket)?;
+        self.send_admission_command(caller, ticket, key, ShardCommand::ExtendSession(ExtendSession { showtime, user, ticket: number }))
+            .await
+    }
+
+    /// Sends a command that starts or extends an admission, and returns the expiry time.
+    async fn send_admission_command(
+        &self,
+        caller: Caller,
+        ticket: TicketId,
+        key: &IdempotencyKey,
+        command: ShardCommand,
+    ) -> Result<WriteResult<Timestamp>, ServiceError> {
+        let (showtime, user) = (ticket.showtime, caller.holder_of(ticket)?);
+        self.ctx.cache.check_group(showtime.group(), no_such_ticket).await?;
+        let applied = self.ctx.cluster.shard(showtime.group(), key.request_id(&*self.ctx.ids, user), command).await?;
+        self.ctx.cache.record_ticket_change(ticket, applied.position.index);
+        let written = applied.into_write_result(None, |outcome| match outcome {
+            Outcome::Claimed { ticket, expires_at } => Ok((ticket, expires_at)),
+            other => Err(other),
+        })?;
+        self.presence.record_ticket(&written.value.0);
+        Ok(written.map(|(_, expires_at)| expires_at))
+    }
+
+    /// Gives up the caller's queue position.
+    pub(crate) async fn leave_queue(
+        &self,
+        caller: Caller,
+        ticket: TicketId,
+        key: &IdempotencyKey,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let TicketId { showtime, number } = ticket;
+        let user = caller.holder_of(ticket)?;
+        self.ctx.cache.check_group(showtime.group(), no_such_ticket).await?;
+        let command = ShardCommand::LeaveQueue(LeaveQueue { showtime, user, ticket: number });
+        let applied = self.ctx.cluster.shard(showtime.group(), key.request_id(&*self.ctx.ids, user), command).await?;
+        self.ctx.cache.record_ticket_change(ticket, applied.position.index);
+        applied.into_write_result(None, |_| Ok(()))
+    }
+
+    /// Whether a queue ticket missed its call but keeps its position. Ownership must already have been checked.
+    pub(crate) async fn keeps_queue_position(&self, ticket: TicketId) -> Result<bool, ServiceError> {
+        Ok(self.ctx.cluster.keeps_place(ticket).await?)
+    }
+
+    /// For a pre-queue ticket, the time until the sale opens. The ticket's state does not change before then.
+    pub(crate) async fn time_until_opening(&self, ticket: &TicketView) -> Option<Millis> {
+        if ticket.state != TicketState::Prequeue {
+            return None;
+        }
+        let showtime = self.ctx.cache.showtime(ticket.showtime).await.ok()?;
+        let opens_at = match showtime.opens_at() {
+            Some(opens_at) => opens_at,
+            None => showtime.status().await.ok()?.view.sale.opens_at?,
+        };
+        Some(opens_at - self.ctx.clock.now())
+    }
+}

@@ -1,0 +1,105 @@
+//! A buyer's state in a showtime: queue ticket, holds and orders.
+//!
+//! Queued buyers reload the waiting page constantly, so the state is served from a cache while it cannot have changed:
+//! a queue position is final once drawn, and the public status shows the queue's progress.
+
+use crate::cache::{Showtime, Status};
+use crate::common::error::{ServiceError};
+use crate::services::context::buyer_state_cache::{BuyerState, CachedBuyerState};
+use crate::tokens::{Caller, Grant};
+use std::sync::{Arc};
+use super::service::{QueueService};
+use tokio::time::{Instant};
+use vestibule_cluster::{Consistency};
+use vestibule_engine::{BuyerView, HoldAnswer, HoldId, OrderId, ShardAnswer, ShardQuery, ShowtimeId, Timestamp, UserId};
+
+/// Only this many of the newest orders are shown.
+const ORDERS_MAX: usize = 20;
+
+impl QueueService {
+    /// The caller's state as of log index `index_min` or later.
+    pub(crate) async fn get_buyer_state(
+        &self,
+        caller: Caller,
+        showtime: &Showtime,
+        status: &Status,
+        index_min: u64,
+    ) -> Result<Arc<BuyerState>, ServiceError> {
+        if !caller.covers_showtime(showtime.id()) {
+            return Ok(Arc::default());
+        }
+        let user = caller.buyer()?;
+        let index_min = match caller.grant {
+            Grant::Place { position, .. } => position.max(index_min),
+            _ => index_min,
+        };
+        let key = (showtime.id(), user);
+        let cached = self.ctx.buyer_states.0.lock().get(&key).cloned();
+        let state = match cached {
+            Some(cached) if cached.index >= index_min && cached.is_fresh(status) => cached.state,
+            _ => {
+                let (state, index) = self.fetch_buyer_state(key, index_min).await?;
+                let (state, read_at, at) = (Arc::new(state), Instant::now(), self.ctx.clock.now());
+                self.ctx.buyer_states
+                    .0
+                    .lock()
+                    .put(key, CachedBuyerState { state: Arc::clone(&state), index, read_at, at });
+                state
+            }
+        };
+        if let Some(ticket) = &state.ticket {
+            self.presence.record_ticket(ticket);
+        }
+        Ok(state)
+    }
+
+    /// The caller's last cached state, and when it was read.
+    pub(crate) fn cached_buyer_state(&self, caller: Caller, showtime: ShowtimeId) -> Option<(Arc<BuyerState>, Timestamp)> {
+        let cached = self.ctx.buyer_states.0.lock().get(&(showtime, caller.user)).cloned()?;
+        caller.covers_showtime(showtime).then_some((cached.state, cached.at))
+    }
+
+    /// The order that was made from a hold of the caller, paid or not.
+    pub(crate) async fn order_of_hold(&self, caller: Caller, hold: HoldId) -> Result<Option<OrderId>, ServiceError> {
+        let found = self.ctx.cluster.holdings(hold.group(), caller.buyer()?).await?;
+        let order = found.orders.iter().find(|order| order.hold == hold && caller.covers_showtime(order.showtime));
+        Ok(order.map(|order| order.order))
+    }
+
+    /// Reads a buyer's state from any replica that has applied `index_min`.
+    async fn fetch_buyer_state(
+        &self,
+        (showtime, user): (ShowtimeId, UserId),
+        index_min: u64,
+    ) -> Result<(BuyerState, u64), ServiceError> {
+        let group = showtime.group();
+        let consistency = Consistency::AppliedMin(index_min);
+        let query = ShardQuery::TicketOf { showtime, user };
+        let (ShardAnswer::Ticket(ticket), position) = self.ctx.cluster.ask_shard(group, &query, consistency).await? else {
+            return Err(ServiceError::internal("unexpected response to the ticket query"));
+        };
+        let consistency = Consistency::AppliedMin(position.index);
+        let query = ShardQuery::Buyer { showtime, user };
+        let (ShardAnswer::Buyer(buyer), _) = self.ctx.cluster.ask_shard(group, &query, consistency).await? else {
+            return Err(ServiceError::internal("unexpected response to the buyer query"));
+        };
+        let BuyerView { holds, orders, taken } = buyer.unwrap_or_default();
+        let mut state = BuyerState { ticket, taken, ..BuyerState::default() };
+        for hold in holds {
+            // A hold that has ended meanwhile is left out.
+            if let (ShardAnswer::Hold(HoldAnswer::Live(hold)), _) =
+                self.ctx.cluster.ask_shard(group, &ShardQuery::Hold(hold), consistency).await?
+            {
+                state.holds.push(*hold);
+            }
+        }
+        for &order in orders.iter().skip(orders.len().saturating_sub(ORDERS_MAX)) {
+            if let (ShardAnswer::Order(Some(order)), _) =
+                self.ctx.cluster.ask_shard(group, &ShardQuery::Order(order), consistency).await?
+            {
+                state.orders.push(*order);
+            }
+        }
+        Ok((state, position.index))
+    }
+}

@@ -1,0 +1,67 @@
+//! The verifiable queue draw: its entrants and inclusion proofs.
+
+use crate::cache::{Showtime};
+use crate::common::error::{ServiceError, no_such_showtime};
+use crate::drand::{Chain};
+use crate::tokens::{Caller};
+use std::sync::{Arc};
+use super::service::{QueueService};
+use vestibule_api::bodies::draw::{PublicDraw};
+use vestibule_engine::{DrawView, Entrants, Inclusion, ShardAnswer, ShardQuery, ShowtimeId, TicketId};
+
+/// The proof that a queue ticket is included in a draw.
+pub(crate) struct DrawInclusionProof {
+    pub(crate) inclusion: Box<Inclusion>,
+    /// The ticket's queue position, once drawn.
+    pub(crate) place: Option<u64>,
+}
+
+impl QueueService {
+    pub(crate) async fn get_draw(&self, showtime: &Arc<Showtime>) -> Result<PublicDraw, ServiceError> {
+        let (id, group) = (showtime.id(), showtime.group());
+        let pick = |answer| if let ShardAnswer::Draw(draw) = answer { draw } else { None };
+        let found = self.ctx.cluster.find_in_shard(group, &ShardQuery::Draw(id), 0, pick).await?;
+        let (draw, _) = found.ok_or_else(no_such_showtime)?;
+        let entrants = match &draw.bundle {
+            Some(bundle) => Some(Entrants { count: bundle.entrants, merkle_root: bundle.merkle_root }),
+            None => self.ctx.cluster.entrants(id).await?,
+        };
+        // These settings cannot change after the first buyer joins, so the cached status is sufficient.
+        let sale = &showtime.status().await?.view.sale;
+        let (plan, opens_at, lots_until) = (sale.beacon.clone(), sale.opens_at, sale.lots_until());
+        let times = self.ctx.cluster.draw_times(id).await?;
+        let DrawView { commitment, bundle } = draw;
+        Ok(PublicDraw { commitment, plan, opens_at, lots_until, times, entrants, bundle })
+    }
+
+    /// Returns the randomness for a draw, after verifying its signature if it is the planned drand round.
+    pub(in crate::services) async fn verify_beacon(
+        &self,
+        showtime: ShowtimeId,
+        round: u64,
+        randomness: Vec<u8>,
+    ) -> Result<Vec<u8>, ServiceError> {
+        let status = self.ctx.cache.showtime(showtime).await?.status().await?;
+        let plan = status.view.sale.beacon.as_ref().filter(|plan| plan.round == round);
+        let Some(chain) = plan.and_then(|plan| Chain::of(&plan.source)) else { return Ok(randomness) };
+        let (checked, randomness) = self.ctx.blocking_pool.run(move || (chain.check(round, &randomness), randomness)).await?;
+        checked.map_err(|error| ServiceError::WrongBeacon(error.to_string()))?;
+        Ok(randomness)
+    }
+
+    /// The inclusion proof for the caller's queue ticket.
+    pub(crate) async fn get_draw_proof(&self, caller: Caller, ticket: TicketId) -> Result<DrawInclusionProof, ServiceError> {
+        self.get_queue_ticket(caller, ticket).await?;
+        let TicketId { showtime, number } = ticket;
+        let pick = |answer| if let ShardAnswer::Receipt(receipt) = answer { receipt } else { None };
+        let query = ShardQuery::Receipt { showtime, number };
+        if let Some((receipt, _)) = self.ctx.cluster.find_in_shard(showtime.group(), &query, 0, pick).await? {
+            let vestibule_engine::Receipt { number, subject_hash, leaf, proof, merkle_root, place } = *receipt;
+            let inclusion = Box::new(Inclusion { number, subject_hash, leaf, proof, merkle_root });
+            return Ok(DrawInclusionProof { inclusion, place: Some(place) });
+        }
+        let inclusion = self.ctx.cluster.inclusion(ticket).await?;
+        let inclusion = inclusion.ok_or(ServiceError::NoReceipt)?;
+        Ok(DrawInclusionProof { inclusion, place: None })
+    }
+}

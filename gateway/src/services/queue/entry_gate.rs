@@ -1,0 +1,150 @@
+//! Entry gates restrict who may take part in a sale. The gateway submits a buyer's credentials, and the engine decides.
+
+use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
+use crate::common::idempotency::{IdempotencyKey};
+use crate::services::accounts::second_factors::{format_code};
+use crate::services::sessions::login::{hash_code};
+use crate::tokens::{AuthSource, Caller};
+use super::service::{QueueService};
+use vestibule_api::hex::{hex};
+use vestibule_auth::{proof_of_work};
+use vestibule_cluster::{Applied, CallError, Consistency};
+use vestibule_engine::{CODES_AT_ONCE_MAX, Credentials, Denial, Gate, GateView, PeopleAnswer, PeopleCommand, PeopleQuery, Refusal, SaleAudience, ShardCommand, ShowtimeId, UserId, codec, fingerprint};
+
+/// The lifetime of a proof-of-work challenge.
+const CHALLENGE_TTL_SECS: u64 = 30 * 60;
+/// 60 bits.
+const CODE_LEN: usize = 12;
+/// The minimum length of an invitation code supplied by an organisation.
+const CUSTOM_CODE_LEN_MIN: usize = 8;
+
+/// The invitation code and proof of work that a buyer presents at a gate.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct GateProofs<'a> {
+    pub(crate) code: Option<&'a str>,
+    /// The solution to the buyer's ALTCHA challenge.
+    pub(crate) altcha: Option<&'a str>,
+}
+
+impl QueueService {
+    /// A sale's gate, up to two seconds stale unless `bypass_cache` is set.
+    pub(crate) async fn get_gate(&self, id: ShowtimeId, bypass_cache: bool) -> Result<GateView, ServiceError> {
+        let consistency = if bypass_cache { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
+        let read = async {
+            self.ctx.cache.check_group(id.group(), no_such_showtime).await?;
+            match self.ctx.cluster.ask_people(id.group(), PeopleQuery::Gate(id), consistency).await {
+                Ok(PeopleAnswer::Gate(view)) => Ok(view),
+                Ok(_) | Err(CallError::Upgrading) => Ok(GateView::default()),
+                Err(error) => Err(ServiceError::from(error)),
+            }
+        };
+        self.gates.get(id, |_| !bypass_cache, read).await
+    }
+
+    /// Sets the gate for a sale of the caller's organisation.
+    pub(crate) async fn set_gate(&self, caller: Caller, id: ShowtimeId, gate: Gate) -> Result<GateView, ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        if matches!(&gate.admits, SaleAudience::Provider(name) if self.sessions.providers().iter().all(|it| it.name != *name)) {
+            return Err(out_of_bounds("provider", "no identity provider with this name is configured on this gateway"));
+        }
+        self.sessions.send_identity_command(id.group(), PeopleCommand::SetGate(id, gate)).await?;
+        self.get_gate(id, true).await
+    }
+
+    /// Adds the invitation codes in `own` and generates `count` more. Returns the generated codes, since only
+    /// fingerprints are stored.
+    pub(crate) async fn add_invitation_codes(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        own: &[&str],
+        count: usize,
+        key: &IdempotencyKey,
+    ) -> Result<Vec<String>, ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        if !(1..=CODES_AT_ONCE_MAX).contains(&own.len().saturating_add(count)) {
+            return Err(out_of_bounds(
+                if count > 0 { "count" } else { "codes" },
+                format!("expected 1 to {CODES_AT_ONCE_MAX} codes per request"),
+            ));
+        }
+        if own
+            .iter()
+            .any(|code| !(CUSTOM_CODE_LEN_MIN..=100).contains(&code.chars().filter(|it| it.is_alphanumeric()).count()))
+        {
+            return Err(out_of_bounds("codes", format!("each code must have {CUSTOM_CODE_LEN_MIN} to 100 letters or digits")));
+        }
+        let salt = id.0.to_be_bytes();
+        let [seed, _] = self.sessions.derive_secrets(key, &[b"codes", &salt]).await?;
+        let made: Vec<_> = (0..count)
+            .map(|at| format_code(fingerprint(&[&seed.to_be_bytes(), &(at as u64).to_be_bytes()]), CODE_LEN))
+            .collect();
+        let all = own.iter().copied().chain(made.iter().map(String::as_str)).map(|code| hash_code(&salt, code));
+        self.sessions.send_identity_command(id.group(), PeopleCommand::AddCodes(id, all.collect())).await?;
+        self.gates.evict(&id);
+        Ok(made)
+    }
+
+    async fn proof_of_work_secret(&self, id: ShowtimeId, user: UserId) -> Result<String, ServiceError> {
+        Ok(hex(&self.ctx.tokens.derive(&[b"work", &id.0.to_be_bytes(), &user.0.to_be_bytes()]).await?))
+    }
+
+    /// Creates a proof-of-work challenge bound to this user and sale.
+    pub(crate) async fn create_proof_of_work_challenge(&self, id: ShowtimeId, user: UserId) -> Result<serde_json::Value, ServiceError> {
+        let (random, until) = ([self.ctx.ids.draw(), self.ctx.ids.draw()], self.ctx.tokens.now_secs() + CHALLENGE_TTL_SECS);
+        proof_of_work::challenge(&self.proof_of_work_secret(id, user).await?, random, until)
+            .ok_or_else(|| ServiceError::internal("failed to create a proof-of-work challenge"))
+    }
+
+    /// Lets the caller pass the gate of a sale.
+    pub(crate) async fn pass_gate(&self, caller: Caller, id: ShowtimeId, proofs: GateProofs<'_>) -> Result<(), ServiceError> {
+        self.submit_gate_credentials(caller, id, proofs, None).await?.outcome()?;
+        Ok(())
+    }
+
+    /// Submits the caller's credentials to the gate. If `joins` has an idempotency key, the caller also joins the
+    /// queue.
+    pub(crate) async fn submit_gate_credentials(
+        &self,
+        caller: Caller,
+        showtime: ShowtimeId,
+        proofs: GateProofs<'_>,
+        joins: Option<&IdempotencyKey>,
+    ) -> Result<Applied, ServiceError> {
+        let user = caller.buyer()?;
+        if !caller.covers_showtime(showtime) {
+            return Err(ServiceError::WrongToken("this token is for another queue"));
+        }
+        self.ctx.cache.check_group(showtime.group(), no_such_showtime).await?;
+        let has_worked = match proofs.altcha.map(str::to_owned) {
+            Some(solution) => {
+                let (secret, now) = (self.proof_of_work_secret(showtime, user).await?, self.ctx.tokens.now_secs());
+                self.ctx.blocking_pool.run(move || proof_of_work::is_solved(&secret, &solution, now)).await?
+            }
+            None => false,
+        };
+        let code = proofs.code.map(|code| hash_code(&showtime.0.to_be_bytes(), code));
+        let send = async |known: Credentials| {
+            let credentials = Credentials { code, has_worked, ..known };
+            // Refusals are replayed by request id, so different credentials must yield a different id.
+            let step = format!("{:x}", fingerprint(&[&codec::encode(&credentials)]));
+            let request = joins.unwrap_or(&IdempotencyKey::new(None)).step(&step).request_id(&*self.ctx.ids, user);
+            let command = PeopleCommand::Qualify { showtime, user, credentials, joins: joins.is_some() };
+            self.ctx.cluster.shard(showtime.group(), request, ShardCommand::People(Box::new(command))).await
+        };
+        let (account, id) = match caller.via {
+            AuthSource::Session(account, id) => (account, id),
+            AuthSource::Shop(organisation) => return Ok(send(Credentials { shop: Some(organisation), ..Credentials::default() }).await?),
+            _ => return Ok(send(Credentials::default()).await?),
+        };
+        let known =
+            self.sessions.active.get_stale(&(account, id)).flatten().map(|live| live.credentials).unwrap_or_default();
+        let applied = send(known.clone()).await?;
+        if applied.result != Err(Refusal::Denied(Denial::NotEligible)) {
+            return Ok(applied);
+        }
+        // The cached credentials may be stale, for example if the buyer has just confirmed their email address.
+        let now = self.sessions.get_active_session(account, id, true).await?.credentials;
+        if now == known { Ok(applied) } else { Ok(send(now).await?) }
+    }
+}

@@ -1,0 +1,95 @@
+//! Presence heartbeats: reports the buyers who are active on this gateway to the cluster.
+
+use crate::common::error::{ServiceError};
+use crate::presence::{ActiveBuyer, KnownTicketState};
+use futures::future::{join_all};
+use futures::stream::{StreamExt, self};
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::{Duration};
+use super::service::{QueueService};
+use tokio::time::{MissedTickBehavior, interval, sleep};
+use vestibule_cluster::{Consistency};
+use vestibule_engine::{GroupId, HEARD_MAX, Method, QueueState, ReportPresence, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, ShowtimeView, TicketNumber};
+
+/// The engine treats a buyer as absent after four of these intervals.
+const REPORT_INTERVAL: Duration = Duration::from_secs(15);
+/// The maximum number of queue tickets read per showtime and report. The rest are read for later reports.
+const READ_MAX: usize = 1_000;
+const READ_CONCURRENCY: usize = 8;
+
+impl QueueService {
+    /// Reports presence periodically. Never returns.
+    pub(crate) async fn run_presence_reporter(&self) {
+        // Jitter keeps gateways that started together from reporting at the same time.
+        let phase = self.ctx.ids.draw() % REPORT_INTERVAL.as_millis();
+        sleep(Duration::from_millis(phase as u64)).await;
+        let mut rounds = interval(REPORT_INTERVAL);
+        rounds.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        loop {
+            rounds.tick().await;
+            let mut groups = BTreeMap::<GroupId, Vec<_>>::new();
+            for (showtime, heard) in self.presence.end_round() {
+                groups.entry(showtime.group()).or_default().push((showtime, heard));
+            }
+            join_all(groups.into_values().map(|showtimes| self.report_group_presence(showtimes))).await;
+        }
+    }
+
+    /// Reports presence for one group's showtimes. If the group is unavailable, its remaining reports are deferred so
+    /// that other groups are not delayed.
+    async fn report_group_presence(&self, showtimes: Vec<(ShowtimeId, Vec<ActiveBuyer>)>) {
+        let mut is_down = false;
+        for (showtime, heard) in showtimes {
+            let result = if is_down { None } else { Some(self.report_showtime_presence(showtime, &heard).await) };
+            if let Some(Err(error)) = &result {
+                // This also happens during a cluster upgrade.
+                tracing::debug!(%showtime, code = %error.code(), "failed to report presence");
+                is_down = error.is_server_error();
+            }
+            if is_down {
+                self.presence.requeue(showtime, &heard);
+            }
+        }
+    }
+
+    async fn report_showtime_presence(&self, showtime: ShowtimeId, heard: &[ActiveBuyer]) -> Result<(), ServiceError> {
+        let status = self.ctx.cache.showtime(showtime).await?.status().await?.view;
+        let has_queue = matches!(status.method(), Method::Draw | Method::Fifo);
+        let is_inside = |buyer: &ActiveBuyer| matches!(buyer.ticket, KnownTicketState::Inside(_));
+        // Send nothing when no buyer is admitted, so that idle groups can become quiescent.
+        if !has_queue || status.state == QueueState::Closed || status.active == 0 && !heard.iter().any(is_inside) {
+            return Ok(());
+        }
+        let tickets = Vec::from_iter(self.admitted_tickets(&status, heard).await);
+        // An empty list signals that this gateway is still tracking presence.
+        let lists = if tickets.is_empty() { vec![&tickets[..]] } else { tickets.chunks(HEARD_MAX).collect() };
+        for heard in lists {
+            let command = ShardCommand::ReportPresence(ReportPresence { showtime, heard: heard.to_vec() });
+            self.ctx.cluster.tell_shard(showtime.group(), command).await?.outcome()?;
+        }
+        Ok(())
+    }
+
+    /// The queue tickets of the admitted buyers. Tickets whose state is uncertain are read from the shard.
+    async fn admitted_tickets(&self, status: &ShowtimeView, heard: &[ActiveBuyer]) -> BTreeSet<TicketNumber> {
+        let (unsure, sure): (Vec<ActiveBuyer>, Vec<ActiveBuyer>) = heard.iter().partition(|buyer| match buyer.ticket {
+            KnownTicketState::Unknown => true,
+            KnownTicketState::Waiting(place) => place <= status.cursor,
+            KnownTicketState::Inside(_) | KnownTicketState::Outside => buyer.is_stale,
+        });
+        let read = stream::iter(unsure.into_iter().take(READ_MAX)).map(|buyer| async move {
+            let query = ShardQuery::TicketOf { showtime: status.showtime, user: buyer.user };
+            match self.ctx.cluster.ask_shard(status.showtime.group(), &query, Consistency::AppliedMin(0)).await {
+                Ok((ShardAnswer::Ticket(ticket), _)) => {
+                    let known = ticket.as_ref().map_or(KnownTicketState::Outside, KnownTicketState::of);
+                    self.presence.set_ticket_state((status.showtime, buyer.user), known);
+                    known
+                }
+                _ => buyer.ticket,
+            }
+        });
+        let read: Vec<_> = read.buffer_unordered(READ_CONCURRENCY).collect().await;
+        let known = sure.into_iter().map(|buyer| buyer.ticket).chain(read);
+        known.filter_map(|ticket| if let KnownTicketState::Inside(number) = ticket { Some(number) } else { None }).collect()
+    }
+}

@@ -1,0 +1,115 @@
+//! Accessible seating: wheelchair spaces and companion seats are reserved until a set number of hours before the show.
+//!
+//! No proof of need is required. A buyer who picks an accessible seat must confirm the need, which prevents booking one
+//! by accident.
+
+use crate::cache::{Layout, Showtime, Status};
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::idempotency::{IdempotencyKey};
+use crate::tokens::{Caller};
+use super::service::{SalesService};
+use vestibule_cluster::{CallError, ClusterCalls};
+use vestibule_engine::{KeepAccessible, RequestId, SeatId, ShardCommand, ShowtimeId};
+
+/// Buyers who need accessible seats plan ahead, so by default unsold ones go on general sale on the last day.
+const DEFAULT_OPENS_HOURS: u32 = 24;
+/// One year.
+const OPENS_HOURS_MAX: u32 = 8_760;
+const HOUR: u64 = 60 * 60 * 1_000;
+
+/// Validates the hours. Call this before making any change.
+pub(super) fn check_opens_hours(given: Option<Option<u32>>) -> Result<(), ServiceError> {
+    match given.flatten() {
+        Some(hours) if hours > OPENS_HOURS_MAX => {
+            let reason = format!("{hours} is not between 0 and {OPENS_HOURS_MAX}");
+            Err(out_of_bounds("accessibleOpensHours", reason))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// The given or default hours for a new sale. `None` if accessible seats are unrestricted or the venue has none.
+pub(super) fn initial_opens_hours(layout: &Layout, given: Option<Option<u32>>) -> Option<u32> {
+    given.unwrap_or(Some(DEFAULT_OPENS_HOURS)).filter(|_| !layout.accessible.is_empty())
+}
+
+/// Stores in the shard how long accessible seats stay reserved.
+async fn store_accessible_hours(
+    cluster: &ClusterCalls,
+    request: RequestId,
+    showtime: ShowtimeId,
+    hours: Option<u32>,
+) -> Result<(), ServiceError> {
+    let command = ShardCommand::KeepAccessible(KeepAccessible { showtime, hours });
+    cluster.shard(showtime.group(), request, command).await?.outcome()?;
+    Ok(())
+}
+
+impl SalesService {
+    /// Sets how long a new sale reserves its accessible seats.
+    pub(super) async fn init_accessible_hours(
+        &self,
+        request: RequestId,
+        showtime: ShowtimeId,
+        layout: &Layout,
+        given: Option<Option<u32>>,
+    ) -> Result<(), ServiceError> {
+        // `None` is what a group starts with, so there is nothing to set.
+        let Some(hours) = initial_opens_hours(layout, given) else { return Ok(()) };
+        match store_accessible_hours(&self.ctx.cluster, request, showtime, Some(hours)).await {
+            // The organiser did not request the default, and the sale works without it.
+            Err(ServiceError::Cluster(CallError::Upgrading)) if given.is_none() => Ok(()),
+            done => done,
+        }
+    }
+
+    /// Updates the setting if a value is given, and returns the current value.
+    pub(super) async fn update_accessible_hours(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        key: &IdempotencyKey,
+        given: Option<Option<u32>>,
+    ) -> Result<Option<u32>, ServiceError> {
+        let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        if let Some(hours) = given {
+            let request = key.step("accessible").request_id(&*self.ctx.ids, organiser.user);
+            store_accessible_hours(&self.ctx.cluster, request, id, hours).await?;
+        }
+        self.accessible_hours(&showtime).await
+    }
+
+    /// How many hours before the show accessible seats go on general sale. `None` if they are unrestricted or the venue
+    /// has none.
+    pub(crate) async fn accessible_hours(&self, showtime: &Showtime) -> Result<Option<u32>, ServiceError> {
+        if showtime.layout.accessible.is_empty() {
+            return Ok(None);
+        }
+        Ok(self.ctx.cluster.accessible_hours(showtime.id()).await?)
+    }
+
+    /// Whether a buyer must currently confirm the need for an accessible seat.
+    pub(crate) async fn requires_accessibility_confirmation(&self, showtime: &Showtime) -> Result<bool, ServiceError> {
+        let hours = self.accessible_hours(showtime).await?;
+        let opens_at = hours.map(|hours| showtime.starts_at().0.saturating_sub(u64::from(hours) * HOUR));
+        Ok(opens_at.is_some_and(|opens_at| self.ctx.clock.now().0 < opens_at))
+    }
+
+    /// Whether only accessible seats remain, in which case most buyers would queue in vain.
+    pub(crate) async fn is_only_accessible_left(&self, showtime: &Showtime, status: &Status) -> bool {
+        let left: usize = status.view.availability.iter().map(|counts| counts.available as usize).sum();
+        let may_be = (1..=showtime.layout.accessible.len()).contains(&left) && status.stale_age().is_none();
+        may_be && self.ctx.cache.seats(showtime.id()).await.is_ok_and(|showtime| showtime.has_only_accessible())
+    }
+
+    /// Rejects accessible seats that are still reserved. The organisation's staff are exempt.
+    pub(in crate::services) async fn check_accessible_seats(&self, caller: Caller, showtime: &Showtime, seats: &[SeatId]) -> Result<(), ServiceError> {
+        let layout = &showtime.layout;
+        let kept = seats.iter().filter(|seat| layout.accessible.binary_search(seat).is_ok());
+        let kept: Vec<&str> = kept.filter_map(|&seat| layout.index.label(seat)).collect();
+        if kept.is_empty() || caller.is_staff_of(showtime.info.organisation) || !self.requires_accessibility_confirmation(showtime).await? {
+            return Ok(());
+        }
+        Err(ServiceError::NeedNotStated { seats: kept.into_iter().map(str::to_owned).collect() })
+    }
+}

@@ -1,0 +1,220 @@
+//! The contents of a draft, and the checks it must pass before publishing.
+
+use crate::cache::{Layout};
+use crate::common::{time_zones};
+use crate::common::error::{ServiceError, out_of_bounds};
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap};
+use super::expected_demand::{ExpectedDemand};
+use super::sale_settings::{SaleChange};
+use vestibule_api::time::{time_text};
+use vestibule_engine::{Currency, EventDetails, Method, Money, Sale, ShowtimeId, Timestamp, VenueDetails, VenueId};
+
+/// The contents of a draft, stored as JSON. Every new field needs a default, and no field may be renamed.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Outline {
+    /// The details of the event, if the draft creates it.
+    pub(crate) event: EventDetails,
+    pub(crate) venue: Option<VenueId>,
+    /// The IANA time zone in which times were entered. Used until the venue has a time zone.
+    pub(crate) zone: Option<String>,
+    /// The start times. Each becomes a separate showtime.
+    pub(crate) dates: Vec<Timestamp>,
+    pub(crate) currency: Option<Currency>,
+    /// By category. Categories without a price yet are missing.
+    pub(crate) prices: BTreeMap<String, Money>,
+    /// The times apply to the first showtime. The other sales close at the same offset from their own start.
+    pub(crate) sale: Sale,
+    pub(crate) accessible: Option<AccessibleHours>,
+    /// Warnings from importing the venue's file, each as location and message.
+    pub(crate) notes: Vec<[String; 2]>,
+    /// Whether an organiser has set the admission rate. Until then it is derived from the venue's size.
+    pub(crate) has_pace: bool,
+    /// The showtime that this draft was copied from. Its blocked seats are copied on publishing if both have the same
+    /// layout.
+    pub(crate) original: Option<ShowtimeId>,
+    pub(crate) crowd: ExpectedDemand,
+}
+
+/// See [`SaleChange::accessible_opens_hours`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct AccessibleHours {
+    pub(crate) hours: Option<u32>,
+}
+
+/// A reason why a draft cannot be published yet.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum PublishBlocker {
+    /// The event has no title.
+    MissingTitle,
+    /// There is no date.
+    MissingDate,
+    /// A date has passed.
+    DateInPast(Timestamp),
+    /// No venue is chosen.
+    MissingVenue,
+    /// A category of the venue has no price.
+    MissingPrice(String),
+    /// The queue would open after the sale for one of the dates has closed.
+    OpensLate,
+    /// The sale has ended already.
+    SaleEnded,
+}
+
+impl PublishBlocker {
+    /// The API name of the affected field.
+    pub(crate) fn field(&self) -> String {
+        match self {
+            Self::MissingTitle => "event.title".to_owned(),
+            Self::MissingDate | Self::DateInPast(_) => "startsAt".to_owned(),
+            Self::MissingVenue => "venueId".to_owned(),
+            Self::MissingPrice(category) => format!("prices.{category}"),
+            Self::OpensLate => "sale.opensAt".to_owned(),
+            Self::SaleEnded => "sale.closesAt".to_owned(),
+        }
+    }
+
+    pub(crate) fn detail(&self) -> String {
+        match self {
+            Self::MissingTitle => "the event needs a title".to_owned(),
+            Self::MissingDate => "at least one date is required".to_owned(),
+            Self::DateInPast(at) => format!("{} has passed", time_text(*at)),
+            Self::MissingVenue => "a venue is required".to_owned(),
+            Self::MissingPrice(_) => "every category needs a price".to_owned(),
+            Self::OpensLate => "must be before the sale closes".to_owned(),
+            Self::SaleEnded => "must be in the future".to_owned(),
+        }
+    }
+
+    pub(super) fn to_error(&self) -> ServiceError {
+        match self {
+            Self::MissingPrice(category) => ServiceError::PriceMissing { category: category.clone() },
+            _ => ServiceError::DraftIncomplete { field: self.field(), reason: self.detail() },
+        }
+    }
+}
+
+impl Outline {
+    /// The chosen venue's time zone, falling back to the draft's.
+    pub(crate) fn effective_time_zone<'a>(&'a self, venues: &'a [VenueDetails]) -> Option<&'a str> {
+        let venue = venues.iter().find(|venue| Some(venue.venue) == self.venue);
+        venue.and_then(|venue| venue.time_zone.as_deref()).or(self.zone.as_deref())
+    }
+
+    /// The settings of the sale of one date.
+    pub(super) fn sale_for_date(&self, date: Timestamp) -> Sale {
+        let first = self.dates.first().copied().unwrap_or(date);
+        let zone = time_zones::named(self.zone.as_deref());
+        // Keep the first date's offset from the start in the venue's local time, so that noon stays noon across a
+        // daylight saving change.
+        let moved = |closes_at| {
+            let [closes, first, date] = [closes_at, first, date].map(|at| time_zones::local(at, &zone));
+            time_zones::instant(closes?.checked_add(date?.duration_since(first?)).ok()?, &zone)
+        };
+        let closes_at =
+            self.sale.closes_at.and_then(|at| if date == first { Some(at) } else { moved(at) }).unwrap_or(date);
+        Sale { closes_at: Some(closes_at), ..self.sale.clone() }
+    }
+
+    /// Applies a partial update to the sale settings.
+    pub(crate) fn change_sale(&mut self, change: SaleChange) -> Result<(), ServiceError> {
+        if change.limit_by_address == Some(true) {
+            return Err(out_of_bounds(
+                "limitByAddress",
+                "not supported on drafts: enable it once the showtime is on sale",
+            ));
+        }
+        if let Some(hours) = change.accessible_opens_hours {
+            self.accessible = Some(AccessibleHours { hours });
+        }
+        let sale = change.patch(&self.sale)?.apply(&self.sale);
+        sale.validate()?;
+        self.sale = sale;
+        Ok(())
+    }
+
+    /// Everything that prevents publishing, in the order of the planner's steps.
+    pub(crate) fn publish_blockers(&self, is_new_event: bool, layout: Option<&Layout>, now: Timestamp) -> Vec<PublishBlocker> {
+        let mut blockers = Vec::new();
+        blockers.extend((is_new_event && self.event.title.trim().is_empty()).then_some(PublishBlocker::MissingTitle));
+        blockers.extend(self.dates.is_empty().then_some(PublishBlocker::MissingDate));
+        blockers.extend(self.dates.iter().filter(|date| **date <= now).map(|date| PublishBlocker::DateInPast(*date)));
+        match layout {
+            None => blockers.push(PublishBlocker::MissingVenue),
+            Some(layout) => {
+                let names = layout.map.categories.iter().map(|category| &category.name);
+                blockers.extend(names.filter(|name| !self.prices.contains_key(*name)).cloned().map(PublishBlocker::MissingPrice));
+            }
+        }
+        let sales: Vec<Sale> = self.dates.iter().map(|&date| self.sale_for_date(date)).collect();
+        let opens_late = |sale: &Sale| sale.opens_at.max(sale.prequeue_at).is_some_and(|at| Some(at) >= sale.closes_at);
+        blockers.extend(sales.iter().any(opens_late).then_some(PublishBlocker::OpensLate));
+        // Do not also report a closed sale when the date itself is in the past.
+        let is_over = |(sale, date): (&Sale, &Timestamp)| *date > now && sale.closes_at <= Some(now);
+        blockers.extend(sales.iter().zip(&self.dates).any(is_over).then_some(PublishBlocker::SaleEnded));
+        blockers
+    }
+
+    /// Sets the venue, and drops prices for categories that it does not have.
+    pub(crate) fn set_venue(&mut self, venue: VenueId, layout: &Layout) {
+        self.venue = Some(venue);
+        self.prices.retain(|name, _| layout.map.categories.iter().any(|category| category.name == *name));
+        if !self.has_pace {
+            // At this rate the venue sells out in half an hour if each buyer takes one seat.
+            let places = layout.map.areas.iter().map(|area| area.capacity).sum::<u32>();
+            let seats = u32::try_from(layout.map.seat_count()).unwrap_or(u32::MAX).saturating_add(places);
+            let admission = &mut self.sale.admission;
+            admission.rate_per_minute = (seats / 30).clamp(10, 2_000);
+            admission.active_max = admission.rate_per_minute * 3 / 2;
+        }
+    }
+}
+
+/// The default sale settings in the web planner. They suit most venues.
+pub(crate) fn recommended_sale() -> Sale {
+    let sale = Sale::default();
+    Sale {
+        method: Method::Draw,
+        prevent_orphans: true,
+        hold_total_max: vestibule_engine::Millis(sale.hold_ttl.0 * 11),
+        ..sale
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const HOUR: u64 = 3_600_000;
+
+    #[test]
+    fn closing_time_shifts_with_each_date() {
+        let (first, second) = (Timestamp(100 * HOUR), Timestamp(124 * HOUR));
+        let outline = |closes_at: Option<u64>| Outline {
+            dates: vec![first, second],
+            sale: Sale { closes_at: closes_at.map(Timestamp), ..Sale::default() },
+            ..Outline::default()
+        };
+        for (closes_at, wanted) in [(None, 124), (Some(98 * HOUR), 122), (Some(101 * HOUR), 125)] {
+            assert_eq!(outline(closes_at).sale_for_date(second).closes_at, Some(Timestamp(wanted * HOUR)));
+        }
+    }
+
+    #[test]
+    fn closing_time_keeps_local_time_across_dst() {
+        let at = |text| vestibule_api::time::parse_time(text).unwrap();
+        let sale = Sale { closes_at: Some(at("2027-03-20T12:00:00+01:00")), ..Sale::default() };
+        let (dates, zone) = (vec![at("2027-03-21T19:30:00+01:00")], Some("Europe/Vienna".to_owned()));
+        let second = Outline { dates, zone, sale, ..Outline::default() }.sale_for_date(at("2027-03-28T19:30:00+02:00"));
+        assert_eq!(second.closes_at, Some(at("2027-03-27T12:00:00+01:00")));
+    }
+
+    #[test]
+    fn outline_from_older_version_deserialises() {
+        assert_eq!(serde_json::from_str::<Outline>("{}").unwrap(), Outline::default());
+        let outline =
+            Outline { accessible: Some(AccessibleHours { hours: None }), sale: recommended_sale(), ..Outline::default() };
+        assert_eq!(serde_json::from_str::<Outline>(&serde_json::to_string(&outline).unwrap()).unwrap(), outline);
+    }
+}

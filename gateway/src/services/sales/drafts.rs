@@ -1,0 +1,368 @@
+//! Drafts: unpublished showtimes, saved step by step and visible only to their organisation. Publishing puts them on
+//! sale.
+//!
+//! A showtime keeps its draft's id unless it is assigned a different, dedicated group. The directory stores the
+//! [`Outline`] as opaque text.
+
+use crate::cache::{Layout};
+use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
+use crate::common::idempotency::{IdempotencyKey, step};
+use crate::services::catalogue::events::{check_event_details};
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::tokens::{Caller, Organiser};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc};
+use super::draft_outline::{AccessibleHours, Outline, PublishBlocker};
+use super::expected_demand::{ExpectedDemand};
+use super::overlap::{OverlapResolution};
+use super::provisioning::{SchedulingOptions, prices_in_layout_order};
+use super::sale_settings::{SaleChange};
+use super::service::{SalesService};
+use vestibule_cluster::{Consistency};
+use vestibule_engine::{DirectoryAnswer, DirectoryCommand, DirectoryQuery, DraftRecord, DropDraft, EventDetails, EventId, Money, OrganisationId, Outcome, Planned, PlannedDate, PublishDraft, PutDraft, Refusal, RequestId, ShowtimeId, ShowtimeState, Timestamp, VenueId};
+
+/// The maximum number of showtimes per draft.
+const DATES_MAX: usize = 100;
+
+/// A stored draft with its parsed outline.
+#[derive(Debug, Clone)]
+pub(crate) struct Draft {
+    pub(crate) id: ShowtimeId,
+    pub(crate) organisation: OrganisationId,
+    /// The existing event to which the draft adds a showtime.
+    pub(crate) event: Option<EventId>,
+    pub(crate) changed_at: Timestamp,
+    pub(crate) version: u64,
+    pub(crate) outline: Outline,
+}
+
+/// A partial update of a draft. `None` fields are unchanged.
+pub(crate) struct DraftChange {
+    /// The details of a new event.
+    pub(crate) event: Option<EventDetails>,
+    pub(crate) venue: Option<VenueId>,
+    pub(crate) dates: Option<Vec<Timestamp>>,
+    /// By category.
+    pub(crate) prices: Option<BTreeMap<String, Money>>,
+    pub(crate) sale: SaleChange,
+    pub(crate) crowd: ExpectedDemand,
+}
+
+/// The organiser's confirmations that publishing may require.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct PublishOptions {
+    /// If the planned opening has passed, the sale opens at once.
+    pub(crate) opens_now: bool,
+    /// How to treat overlapping showtimes at the venue. `None` skips the overlap check.
+    pub(crate) overlaps: Option<OverlapResolution>,
+}
+
+fn parse_draft(record: DraftRecord) -> Result<Draft, ServiceError> {
+    let mut outline: Outline = serde_json::from_str(&record.plan).map_err(ServiceError::internal)?;
+    // Duplicate dates yield a single showtime.
+    let mut known = BTreeSet::new();
+    outline.dates.retain(|date| known.insert(*date));
+    let DraftRecord { showtime, organisation, event, changed_at, version, .. } = record;
+    Ok(Draft { id: showtime, organisation, event, changed_at, version, outline })
+}
+
+impl SalesService {
+    /// A draft of the caller's organisation. Other organisations' drafts are reported as not found.
+    pub(crate) async fn get_own_draft(&self, caller: Caller, id: ShowtimeId) -> Result<Draft, ServiceError> {
+        let organiser = caller.organiser()?;
+        let record = self.ctx.cluster.draft(id).await?;
+        let record = record.filter(|record| organiser.require_owner(record.organisation).is_ok());
+        parse_draft(*record.ok_or_else(no_such_showtime)?)
+    }
+
+    /// Like `get_own_draft`, but fails with `AlreadyOnSale` if the draft has been published.
+    pub(crate) async fn get_unpublished_draft(&self, caller: Caller, id: ShowtimeId) -> Result<Draft, ServiceError> {
+        match self.get_own_draft(caller, id).await {
+            Err(error) if error.is_not_found() => {
+                self.ctx.get_own_showtime(caller, id).await?;
+                Err(ServiceError::AlreadyOnSale)
+            }
+            draft => draft,
+        }
+    }
+
+    /// Applies a change to an outline without storing it.
+    pub(crate) async fn apply_draft_change(&self, caller: Caller, outline: &mut Outline, change: DraftChange) -> Result<(), ServiceError> {
+        let organiser = caller.organiser()?;
+        change.sale.check()?;
+        if let Some(event) = change.event {
+            check_event_details(&event)?;
+            outline.event = event;
+        }
+        if let Some(dates) = change.dates {
+            outline.dates = dates;
+        }
+        if let Some(prices) = change.prices {
+            outline.currency = prices.values().next().map(|price| price.currency).or(outline.currency);
+            outline.prices = prices;
+        }
+        if let Some(venue) = change.venue {
+            let layout = self.ctx.cache.layout(venue).await?;
+            organiser.require_owner(layout.organisation)?;
+            outline.has_pace = true;
+            outline.set_venue(venue, &layout);
+        }
+        outline.crowd = change.crowd.with_fallback(outline.crowd);
+        outline.change_sale(change.sale)
+    }
+
+    /// An organisation's drafts, most recently changed first.
+    pub(crate) async fn list_drafts(&self, organisation: OrganisationId) -> Result<Vec<Draft>, ServiceError> {
+        let drafts: Result<Vec<_>, _> = self.ctx.cluster.drafts(organisation).await?.into_iter().map(parse_draft).collect();
+        let mut drafts = drafts?;
+        drafts.sort_by_key(|draft| (std::cmp::Reverse(draft.changed_at), draft.id));
+        Ok(drafts)
+    }
+
+    /// Creates a draft, for a new event or as another showtime of an existing one.
+    pub(crate) async fn create_draft(
+        &self,
+        caller: Caller,
+        key: &IdempotencyKey,
+        event: Option<EventId>,
+        outline: &Outline,
+    ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
+        let organiser = caller.organiser()?;
+        self.put_draft(organiser, key, organiser.organisation()?, None, event, outline).await
+    }
+
+    /// Saves a draft. Fails if it was modified concurrently.
+    pub(crate) async fn save_draft(
+        &self,
+        caller: Caller,
+        key: &IdempotencyKey,
+        draft: &Draft,
+    ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
+        let organiser = caller.organiser()?;
+        let known = Some((draft.id, draft.version));
+        self.put_draft(organiser, key, draft.organisation, known, draft.event, &draft.outline).await
+    }
+
+    async fn put_draft(
+        &self,
+        organiser: Organiser,
+        key: &IdempotencyKey,
+        organisation: OrganisationId,
+        known: Option<(ShowtimeId, u64)>,
+        event: Option<EventId>,
+        outline: &Outline,
+    ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
+        if outline.dates.len() > DATES_MAX {
+            let reason = format!("got {} dates, expected at most {DATES_MAX}", outline.dates.len());
+            return Err(out_of_bounds("startsAt", reason));
+        }
+        let plan = serde_json::to_string(outline).map_err(ServiceError::internal)?;
+        // The outline is written as a whole, so it must be based on the stored version.
+        let (draft, expected_version) = known.unzip();
+        let put = PutDraft { by: organiser.user, organisation, draft, expected_version, event, plan };
+        let request = key.step("draft").request_id(&*self.ctx.ids, organiser.user);
+        self.ctx.cluster.directory(request, DirectoryCommand::PutDraft(put)).await?.into_write_result(None, |outcome| match outcome {
+            Outcome::DraftStored { draft, .. } => Ok(draft),
+            other => Err(other),
+        })
+    }
+
+    pub(crate) async fn delete_draft(
+        &self,
+        caller: Caller,
+        key: &IdempotencyKey,
+        id: ShowtimeId,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let organiser = caller.organiser()?;
+        let request = key.step("drop").request_id(&*self.ctx.ids, organiser.user);
+        self.get_unpublished_draft(caller, id).await?;
+        let drop = DirectoryCommand::DropDraft(DropDraft { by: organiser.user, draft: id });
+        self.ctx.cluster.directory(request, drop).await?.into_write_result(None, |outcome| match outcome {
+            Outcome::Done => Ok(()),
+            other => Err(other),
+        })
+    }
+
+    /// Puts a draft on sale for all its dates and returns the first showtime's id. Fails if the draft changed after
+    /// version `seen`, or if a required confirmation is missing. A retry completes any remaining steps.
+    pub(crate) async fn publish_draft(
+        &self,
+        caller: Caller,
+        key: &IdempotencyKey,
+        id: ShowtimeId,
+        seen: Option<u64>,
+        options: &PublishOptions,
+    ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
+        let organiser = caller.organiser()?;
+        let request = key.step("publish").request_id(&*self.ctx.ids, organiser.user);
+        let draft = match self.get_own_draft(caller, id).await {
+            Err(error) if error.is_not_found() => {
+                return self.finish_provisioning(organiser, id).await;
+            }
+            draft => draft?,
+        };
+        let (outline, now) = (&self.with_venue_time_zone(draft.outline.clone()).await?, self.ctx.clock.now());
+        let layout = match outline.venue {
+            Some(venue) => Some(self.ctx.cache.layout(venue).await?),
+            None => None,
+        };
+        if let Some(gap) = outline.publish_blockers(draft.event.is_none(), layout.as_deref(), now).first() {
+            return Err(gap.to_error());
+        }
+        let (Some(venue), Some(layout)) = (outline.venue, layout) else { return Err(PublishBlocker::MissingVenue.to_error()) };
+        organiser.require_owner(layout.organisation)?;
+        if let Some(at) = outline.sale.opens_at.filter(|at| *at <= now && !options.opens_now) {
+            return Err(ServiceError::OpeningPassed(at));
+        }
+        self.check_overlap_resolution(caller, options.overlaps.as_ref()).await?;
+        let date = |&starts_at: &Timestamp| PlannedDate {
+            starts_at,
+            sale: outline.sale_for_date(starts_at),
+            draw_secret: self.generate_draw_secret(),
+        };
+        let publish = PublishDraft {
+            by: organiser.user,
+            draft: id,
+            expected_version: Some(seen.unwrap_or(draft.version)),
+            event: draft.event.is_none().then(|| outline.event.clone()),
+            venue,
+            seat_map_version: Some(layout.seat_map_version),
+            prices: prices_in_layout_order(&layout, outline.prices.clone())?,
+            dates: outline.dates.iter().map(date).collect(),
+        };
+        let accessible = outline.accessible.map(|accessible| accessible.hours);
+        let (named, original) = (options.overlaps.as_ref(), outline.original);
+        let how = SchedulingOptions { accessible, overlaps: named, original, is_hot: outline.crowd.is_hot() };
+        let applied = self.schedule_showtimes(request, Planned::Draft(publish), &layout, how).await?;
+        self.evict_stale_layout(venue, &applied.result);
+        if applied.result == Err(Refusal::NoSuchShowtime) {
+            // A concurrent request has published the draft.
+            return self.finish_provisioning(organiser, id).await;
+        }
+        if applied.result == Err(Refusal::VenueTaken) {
+            return Err(self.venue_conflict_error(venue, &outline.dates).await);
+        }
+        let written = applied.into_write_result(None, |outcome| match outcome {
+            Outcome::DraftPublished { showtimes } => Ok(showtimes),
+            other => Err(other),
+        })?;
+        for record in &written.value {
+            // Request ids are derived from the showtime id, so the steps are idempotent across callers.
+            let request = step(RequestId(record.showtime.0.into()), "published");
+            self.provision_showtime(request, record, &layout, accessible).await?;
+        }
+        Ok(written.map(|showtimes| showtimes.first().map_or(id, |first| first.showtime)))
+    }
+
+    /// Completes provisioning for all showtimes of an event, given the id of an already published draft.
+    pub(super) async fn finish_provisioning(
+        &self,
+        organiser: Organiser,
+        id: ShowtimeId,
+    ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
+        let find = async |id| match self
+            .ctx.cluster
+            .ask_directory(&DirectoryQuery::Showtime(id), Consistency::Linearizable)
+            .await?
+        {
+            DirectoryAnswer::Showtime(record) => Ok::<_, ServiceError>(record),
+            _ => Ok(None),
+        };
+        let record = match find(id).await? {
+            Some(record) => record,
+            // A showtime with a dedicated group may have a different id from its draft.
+            None => find(self.ctx.cluster.succession(id).await?.1.ok_or_else(no_such_showtime)?)
+                .await?
+                .ok_or_else(no_such_showtime)?,
+        };
+        let id = record.showtime;
+        organiser.require_owner(record.organisation)?;
+        let query = DirectoryQuery::Showtimes(record.event);
+        let DirectoryAnswer::Showtimes(mut left) =
+            self.ctx.cluster.ask_directory(&query, Consistency::Linearizable).await?
+        else {
+            return Err(ServiceError::internal("unexpected response to the showtimes query"));
+        };
+        left.retain(|record| record.state == ShowtimeState::Provisioning);
+        for record in left {
+            let layout = self.ctx.cache.layout(record.venue).await?;
+            let request = step(RequestId(record.showtime.0.into()), "finished");
+            let hours = self.ctx.cluster.scheduled_hours(record.showtime).await?;
+            self.provision_showtime(request, &record, &layout, Some(hours)).await?;
+        }
+        Ok(WriteResult { value: id, replayed: true, index: 0 })
+    }
+
+    /// Copies a draft or a showtime into a new draft with other dates.
+    pub(crate) async fn copy_sale(
+        &self,
+        caller: Caller,
+        key: &IdempotencyKey,
+        id: ShowtimeId,
+        dates: Vec<Timestamp>,
+    ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
+        let (event, outline, first) = match self.get_own_draft(caller, id).await {
+            Err(error) if error.is_not_found() => self.outline_from_showtime(caller, id).await?,
+            draft => {
+                let draft = draft?;
+                let first = draft.outline.dates.first().copied();
+                (draft.event, draft.outline, first)
+            }
+        };
+        let mut outline = self.with_venue_time_zone(outline).await?;
+        let now = self.ctx.clock.now();
+        // An opening in the past is not copied.
+        if outline.sale.opens_at.is_some_and(|at| at <= now) {
+            (outline.sale.prequeue_at, outline.sale.opens_at, outline.sale.beacon) = (None, None, None);
+        }
+        outline.sale.closes_at = match (first, dates.first()) {
+            (Some(first), Some(&date)) => Outline { dates: vec![first], ..outline.clone() }.sale_for_date(date).closes_at,
+            _ => None,
+        };
+        outline.dates = dates;
+        self.create_draft(caller, key, event, &outline).await
+    }
+
+    /// Reconstructs a showtime's outline. Also returns its event and start time.
+    async fn outline_from_showtime(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<(Option<EventId>, Outline, Option<Timestamp>), ServiceError> {
+        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        let (info, layout) = (&showtime.info, &showtime.layout);
+        let names = layout.map.categories.iter().map(|category| category.name.clone());
+        let hours = self.accessible_hours(&showtime).await?;
+        let (sale, prices) = (showtime.status().await?.view.sale.clone(), &showtime.terms().prices);
+        let outline = Outline {
+            venue: Some(info.venue),
+            currency: prices.first().map(|price| price.currency),
+            prices: names.zip(prices.iter().copied()).collect(),
+            sale,
+            accessible: Some(AccessibleHours { hours }),
+            has_pace: true,
+            original: Some(id),
+            ..Outline::default()
+        };
+        Ok((Some(info.event), outline, Some(showtime.starts_at())))
+    }
+
+    /// Sets the outline's time zone to the venue's, if the venue has one.
+    async fn with_venue_time_zone(&self, mut outline: Outline) -> Result<Outline, ServiceError> {
+        if let Some(query) = outline.venue.map(DirectoryQuery::VenueDetails)
+            && let DirectoryAnswer::VenueDetails(Some(venue)) =
+                self.ctx.cluster.ask_directory(&query, Consistency::Linearizable).await?
+        {
+            outline.zone = venue.time_zone.or(outline.zone);
+        }
+        Ok(outline)
+    }
+
+    /// The layout of a draft's venue, if one is chosen.
+    pub(crate) async fn draft_layout(&self, outline: &Outline) -> Result<Option<Arc<Layout>>, ServiceError> {
+        match outline.venue {
+            Some(venue) => self.ctx.cache.layout(venue).await.map(Some),
+            None => Ok(None),
+        }
+    }
+}

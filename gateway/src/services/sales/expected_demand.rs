@@ -1,0 +1,56 @@
+//! Expected demand: decides whether a sale is hot (high-demand) and reserves a dedicated group for it.
+
+use crate::common::error::{ServiceError};
+use serde::{Deserialize, Serialize};
+use std::time::{Duration};
+use super::service::{SalesService};
+use vestibule_engine::{DirectoryCommand, KeepGroup, Outcome, Refusal, RequestId, ShowtimeId, Timestamp};
+
+/// How long a sale update waits for the directory.
+const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(1);
+/// A sale with at least this many expected buyers is hot.
+const HOT_SALE_BUYERS_MIN: u64 = 10_000;
+
+/// The organiser's estimate of demand when the sale opens.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct ExpectedDemand {
+    pub(crate) expected_buyers: Option<u64>,
+    /// Whether to use a dedicated group. Overrides `expected_buyers`.
+    pub(crate) own_group: Option<bool>,
+}
+
+impl ExpectedDemand {
+    pub(crate) fn is_hot(self) -> bool {
+        self.own_group.unwrap_or(self.expected_buyers.is_some_and(|buyers| buyers >= HOT_SALE_BUYERS_MIN))
+    }
+
+    /// Fills unset fields from `before`.
+    pub(super) fn with_fallback(self, before: Self) -> Self {
+        let expected_buyers = self.expected_buyers.or(before.expected_buyers);
+        Self { expected_buyers, own_group: self.own_group.or(before.own_group) }
+    }
+}
+
+impl SalesService {
+    /// Reserves a showtime's group until the given time, or releases it if `until` is `None`.
+    pub(super) async fn reserve_group(
+        &self,
+        showtime: ShowtimeId,
+        until: Option<Timestamp>,
+    ) -> Result<Result<Outcome, Refusal>, ServiceError> {
+        let command = DirectoryCommand::KeepGroup(KeepGroup { showtime, until });
+        Ok(self.ctx.cluster.directory(RequestId(self.ctx.ids.draw()), command).await?.result)
+    }
+
+    /// Updates an existing group reservation after a sale changes. This is best effort, because sales must stay
+    /// editable while the directory is unavailable. On failure, the old reservation stands.
+    pub(super) async fn update_group_reservation(&self, showtime: ShowtimeId, until: Option<Timestamp>) {
+        let renew = async {
+            let kept = self.ctx.cluster.company(showtime).await.ok()??.kept?;
+            (kept.showtime == showtime).then_some(())?;
+            self.reserve_group(showtime, until).await.ok()
+        };
+        let _ = tokio::time::timeout(DIRECTORY_TIMEOUT, renew).await;
+    }
+}

@@ -1,0 +1,16 @@
+//! Preparing, publishing and changing sales.
+
+mod accessible_seats;
+pub(super) mod dedicated_group;
+pub(super) mod draft_outline;
+pub(super) mod drafts;
+mod email_limit;
+pub(super) mod expected_demand;
+pub(super) mod overlap;
+pub(super) mod provisioning;
+pub(super) mod queue_control;
+pub(super) mod sale_settings;
+mod service;
+pub(super) mod showtime_changes;
+
+pub(crate) use service::SalesService;

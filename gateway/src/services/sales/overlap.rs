@@ -1,0 +1,97 @@
+//! Overlapping showtimes at one venue: the organiser chooses whether a new showtime runs alongside or replaces them.
+//!
+//! A replaced sale closes and its buyers keep their seats, which are excluded from the new sale.
+
+use crate::cache::{Showtime};
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::tokens::{Caller};
+use super::service::{SalesService};
+use vestibule_cluster::{Consistency};
+use vestibule_cluster::succession::{SOLD_BEFORE};
+use vestibule_engine::{SeatId, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, Timestamp, VenueId};
+
+/// The maximum number of showtimes in each list of a request.
+const OVERLAPS_MAX: usize = 100;
+
+/// The organiser's decision about existing showtimes that overlap a new one.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct OverlapResolution {
+    /// Showtimes that also take place.
+    pub(crate) alongside: Vec<ShowtimeId>,
+    /// Showtimes that the new one replaces.
+    pub(crate) replaces: Vec<ShowtimeId>,
+}
+
+impl SalesService {
+    /// The showtimes that overlap these start times at a venue of the caller's organisation.
+    pub(crate) async fn list_overlapping_showtimes(
+        &self,
+        caller: Caller,
+        venue: VenueId,
+        starts: &[Timestamp],
+    ) -> Result<Vec<ShowtimeRecord>, ServiceError> {
+        let organiser = caller.organiser()?;
+        let found = self.ctx.cluster.overlapping(venue, starts.to_vec()).await?;
+        found.first().map_or(Ok(()), |record| organiser.require_owner(record.organisation))?;
+        Ok(found)
+    }
+
+    /// Rejects showtimes that do not exist or belong to another organisation. Incomplete provisioning is finished
+    /// first, because the directory only replaces showtimes that exist in their shard.
+    pub(super) async fn check_overlap_resolution(&self, caller: Caller, overlaps: Option<&OverlapResolution>) -> Result<(), ServiceError> {
+        let Some(overlaps) = overlaps else { return Ok(()) };
+        for (field, ids) in [("alongside", &overlaps.alongside), ("replaces", &overlaps.replaces)] {
+            if ids.len() > OVERLAPS_MAX {
+                return Err(out_of_bounds(field, format!("got {} ids, expected at most {OVERLAPS_MAX}", ids.len())));
+            }
+            for &id in ids {
+                let finished = self.finish_provisioning(caller.organiser()?, id).await;
+                finished.map_err(|error| error.for_field(field))?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Builds the error for a showtime that the directory refused because of an overlap at its venue.
+    pub(super) async fn venue_conflict_error(&self, venue: VenueId, starts: &[Timestamp]) -> ServiceError {
+        // If the lookup fails, the error omits the conflicting showtimes.
+        let others = self.ctx.cluster.overlapping(venue, starts.to_vec()).await.unwrap_or_default();
+        ServiceError::VenueTaken(others.iter().map(|record| (record.showtime, record.starts_at)).collect())
+    }
+
+    /// Rejects seats that are held or sold in a sale that this showtime replaced.
+    pub(in crate::services) async fn check_not_sold_before(&self, showtime: &Showtime, seats: &[SeatId]) -> Result<(), ServiceError> {
+        let (replaced, _) = self.ctx.cluster.succession(showtime.id()).await?;
+        for old in replaced {
+            let (answer, _) =
+                self.ctx.cluster.ask_shard(old.group(), &ShardQuery::Seats(old), Consistency::Linearizable).await?;
+            let ShardAnswer::Seats(Some(found)) = answer else { continue };
+            let blocks = self.ctx.cluster.blocks(old).await?.unwrap_or_default();
+            let sold_earlier: Vec<SeatId> =
+                blocks.into_iter().filter(|block| block.reason == SOLD_BEFORE).flat_map(|block| block.seats).collect();
+            let is_taken = |seat: &&SeatId| {
+                // Held or sold.
+                matches!(found.states.get(seat.0 as usize), Some(1 | 2)) || sold_earlier.contains(seat)
+            };
+            let taken = seats.iter().filter(is_taken).filter_map(|&seat| showtime.layout.index.label(seat));
+            let seats: Vec<String> = taken.map(str::to_owned).collect();
+            if !seats.is_empty() {
+                return Err(ServiceError::SoldBefore { old, seats });
+            }
+        }
+        Ok(())
+    }
+
+    /// The showtimes that `id` replaced, and the showtime that replaced `id`.
+    pub(crate) async fn get_showtime_replacements(&self, id: ShowtimeId) -> Result<(Vec<ShowtimeId>, Option<ShowtimeId>), ServiceError> {
+        Ok(self.ctx.cluster.succession(id).await?)
+    }
+
+    /// Fails if the sale has been replaced, and therefore must not reopen.
+    pub(super) async fn check_not_replaced(&self, id: ShowtimeId) -> Result<(), ServiceError> {
+        match self.ctx.cluster.succession(id).await? {
+            (_, Some(successor)) => Err(ServiceError::Replaced { successor }),
+            _ => Ok(()),
+        }
+    }
+}

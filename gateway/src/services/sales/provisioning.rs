@@ -1,0 +1,214 @@
+//! Showtime provisioning: the steps that put a showtime on sale.
+
+use crate::cache::{Layout};
+use crate::common::error::{ServiceError, no_such_event, out_of_bounds, unexpected};
+use crate::common::idempotency::{IdempotencyKey, step};
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::tokens::{Caller};
+use std::collections::{BTreeMap};
+use super::accessible_seats::{initial_opens_hours};
+use super::expected_demand::{ExpectedDemand};
+use super::overlap::{OverlapResolution};
+use super::sale_settings::{SaleChange};
+use super::service::{SalesService};
+use vestibule_api::time::{time_text};
+use vestibule_cluster::{Applied, CallError, Consistency};
+use vestibule_engine::{ActivateShowtime, CreateShowtime, DirectoryCommand, EventId, Money, Outcome, Planned, Refusal, RequestId, Sale, ScheduleAccessible, ScheduleOverlapping, ScheduleShowtime, ShardCommand, ShowtimeId, ShowtimeRecord, Timestamp, VenueId};
+
+/// The details of a new showtime.
+pub(crate) struct NewShowtime {
+    pub(crate) event: EventId,
+    pub(crate) venue: VenueId,
+    pub(crate) starts_at: Timestamp,
+    pub(crate) prices: BTreeMap<String, Money>,
+    pub(crate) sale: SaleChange,
+    /// How to treat overlapping showtimes at the venue. `None` skips the overlap check.
+    pub(crate) overlaps: Option<OverlapResolution>,
+    pub(crate) crowd: ExpectedDemand,
+}
+
+/// Options sent to the directory along with the sale settings of new showtimes.
+pub(super) struct SchedulingOptions<'a> {
+    /// See [`SaleChange::accessible_opens_hours`]. Shards store the hours separately from the settings. Recording them
+    /// in the directory lets another gateway finish interrupted provisioning.
+    pub(in crate::services) accessible: Option<Option<u32>>,
+    pub(super) overlaps: Option<&'a OverlapResolution>,
+    /// The showtime that the new ones are copied from.
+    pub(super) original: Option<ShowtimeId>,
+    /// Whether each showtime gets a dedicated group.
+    pub(super) is_hot: bool,
+}
+
+impl SalesService {
+    /// Puts a showtime on sale. The directory assigns its id and group, and
+    /// [`provision_showtime`](Self::provision_showtime) does the rest. Each step's request id is derived from the
+    /// first, so a retry through any gateway completes the remaining steps.
+    pub(crate) async fn put_on_sale(
+        &self,
+        caller: Caller,
+        key: &IdempotencyKey,
+        new: NewShowtime,
+    ) -> Result<WriteResult<Box<ShowtimeRecord>>, ServiceError> {
+        let organiser = caller.organiser()?;
+        let entry = self.ctx.find_event(new.event, Consistency::Linearizable).await?.ok_or_else(no_such_event)?;
+        organiser.require_owner(entry.organisation)?;
+        let layout = self.ctx.cache.layout(new.venue).await?;
+        organiser.require_owner(layout.organisation)?;
+        let prices = prices_in_layout_order(&layout, new.prices)?;
+        new.sale.check()?;
+        let (accessible, by_address) = (new.sale.accessible_opens_hours, new.sale.limit_by_address);
+        let sale = new_sale_settings(new.starts_at, new.sale, self.ctx.clock.now())?;
+        self.check_overlap_resolution(caller, new.overlaps.as_ref()).await?;
+
+        let request = key.request_id(&*self.ctx.ids, organiser.user);
+        let schedule = Planned::Showtime(ScheduleShowtime {
+            by: organiser.user,
+            event: new.event,
+            venue: new.venue,
+            seat_map_version: Some(layout.seat_map_version),
+            starts_at: new.starts_at,
+            prices,
+            sale,
+            draw_secret: self.generate_draw_secret(),
+        });
+        let options = SchedulingOptions { accessible, overlaps: new.overlaps.as_ref(), original: None, is_hot: new.crowd.is_hot() };
+        let applied = self.schedule_showtimes(request, schedule, &layout, options).await?;
+        self.evict_stale_layout(new.venue, &applied.result);
+        if applied.result == Err(Refusal::VenueTaken) {
+            return Err(self.venue_conflict_error(new.venue, &[new.starts_at]).await);
+        }
+        let written = applied.into_write_result(None, |outcome| match outcome {
+            Outcome::ShowtimeStored { showtime } => Ok(showtime),
+            other => Err(other),
+        })?;
+        self.provision_showtime(request, &written.value, &layout, accessible).await?;
+        if by_address == Some(true) {
+            self.update_email_limit(caller, written.value.showtime, key, by_address).await?;
+        }
+        Ok(written)
+    }
+
+    /// Schedules showtimes in the directory.
+    pub(super) async fn schedule_showtimes(
+        &self,
+        request: RequestId,
+        planned: Planned,
+        layout: &Layout,
+        SchedulingOptions { accessible, overlaps: named, original, is_hot }: SchedulingOptions<'_>,
+    ) -> Result<Applied, ServiceError> {
+        if named.is_some() || original.is_some() || is_hot {
+            let OverlapResolution { alongside: beside, replaces: replaced } = named.cloned().unwrap_or_default();
+            let (names_all, replaces) = (named.is_some(), !replaced.is_empty());
+            let (hours, planned) = (initial_opens_hours(layout, accessible), planned.clone());
+            let overlapping = ScheduleOverlapping { beside, replaced, names_all, original, hours, is_hot, planned };
+            match self.ctx.cluster.directory(request, DirectoryCommand::ScheduleOverlapping(overlapping)).await {
+                // Until all nodes support the command, overlaps are unchecked, nothing is inherited from other
+                // showtimes, and there are no dedicated groups.
+                Err(CallError::Upgrading) if !replaces => {
+                    if let Some(id) = original
+                        && self.ctx.cluster.blocks(id).await?.is_some_and(|blocks| !blocks.is_empty())
+                    {
+                        return Err(CallError::Upgrading.into());
+                    }
+                }
+                applied => return Ok(applied?),
+            }
+        }
+        if let Some(hours) = initial_opens_hours(layout, accessible) {
+            let planned = planned.clone();
+            let command = DirectoryCommand::ScheduleAccessible(ScheduleAccessible { hours, planned });
+            match self.ctx.cluster.directory(request, command).await {
+                // The organiser did not request the default, and the sale works without it.
+                Err(CallError::Upgrading) if accessible.is_none() => {}
+                applied => return Ok(applied?),
+            }
+        }
+        let command = match planned {
+            Planned::Showtime(ask) => DirectoryCommand::ScheduleShowtime(ask),
+            Planned::Draft(ask) => DirectoryCommand::PublishDraft(ask),
+        };
+        Ok(self.ctx.cluster.directory(request, command).await?)
+    }
+
+    /// Generates a draw's secret, which must stay hidden from buyers until the queue opens.
+    pub(super) fn generate_draw_secret(&self) -> [u8; 32] {
+        let mut secret = [0; 32];
+        secret[..16].copy_from_slice(&self.ctx.ids.draw().to_be_bytes());
+        secret[16..].copy_from_slice(&self.ctx.ids.draw().to_be_bytes());
+        secret
+    }
+
+    /// Evicts a venue's cached layout after a version mismatch, so that a retry reads the current one.
+    pub(super) fn evict_stale_layout(&self, venue: VenueId, result: &Result<Outcome, Refusal>) {
+        if matches!(result, Err(Refusal::VersionMismatch { .. })) {
+            self.ctx.cache.evict_layout(venue);
+        }
+    }
+
+    /// Creates a scheduled showtime in its shard, stores its blocked seats and accessible-seat hours, and activates it
+    /// in the directory. Idempotent.
+    pub(super) async fn provision_showtime(
+        &self,
+        request: RequestId,
+        record: &ShowtimeRecord,
+        layout: &Layout,
+        accessible: Option<Option<u32>>,
+    ) -> Result<(), ServiceError> {
+        let showtime = record.showtime;
+        let inheritance = self.ctx.cluster.inherit(showtime).await?;
+        for &(old, index) in inheritance.ended() {
+            self.ctx.cache.showtime(old).await?.record_change(index);
+        }
+        let create = ShardCommand::CreateShowtime(CreateShowtime {
+            showtime,
+            organisation: record.organisation,
+            seat_map: inheritance.layout(&layout.map),
+            prices: record.prices.clone(),
+            sale: record.sale.clone(),
+            draw_secret: record.draw_secret,
+        });
+        let created = self.ctx.cluster.shard(showtime.group(), step(request, "create"), create).await?;
+        if !inheritance.is_created(&created.result) {
+            created.outcome()?;
+        }
+        for command in inheritance.blocks(showtime, &layout.map) {
+            self.ctx.cluster.shard(showtime.group(), RequestId(self.ctx.ids.draw()), command).await?.outcome()?;
+        }
+        self.init_accessible_hours(step(request, "accessible"), showtime, layout, accessible).await?;
+        // Activation is one-way, so a concurrent activation is harmless.
+        let activate = DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None });
+        match self.ctx.cluster.directory(step(request, "activate"), activate).await?.outcome()? {
+            Outcome::ShowtimeStored { .. } => {}
+            other => return Err(unexpected(&other)),
+        }
+        self.ctx.cache.record_created(showtime);
+        self.ctx.event_cache.evict(record.event);
+        Ok(())
+    }
+}
+
+/// The settings of a new sale. By default it ends when the show begins.
+fn new_sale_settings(starts_at: Timestamp, input: SaleChange, now: Timestamp) -> Result<Sale, ServiceError> {
+    if starts_at <= now {
+        return Err(out_of_bounds("startsAt", format!("{} has passed", time_text(starts_at))));
+    }
+    let mut patch = input.patch(&Sale::default())?;
+    if patch.closes_at.is_none() {
+        let opens = [("sale.prequeueAt", patch.prequeue_at), ("sale.opensAt", patch.opens_at)];
+        if let Some((field, _)) = opens.into_iter().find(|(_, at)| at.flatten().is_some_and(|at| at >= starts_at)) {
+            return Err(out_of_bounds(field, "must be before the show starts; set closesAt to sell after the start"));
+        }
+        patch.closes_at = Some(Some(starts_at));
+    }
+    Ok(patch.apply(&Sale::default()))
+}
+
+/// One price for every category, in the order of the layout.
+pub(super) fn prices_in_layout_order(layout: &Layout, mut given: BTreeMap<String, Money>) -> Result<Vec<Money>, ServiceError> {
+    let mut prices = Vec::with_capacity(layout.map.categories.len());
+    for category in &layout.map.categories {
+        let missing = || ServiceError::PriceMissing { category: category.name.clone() };
+        prices.push(given.remove(&category.name).ok_or_else(missing)?);
+    }
+    given.into_keys().next().map_or(Ok(prices), |category| Err(ServiceError::UnknownCategory { category }))
+}

@@ -1,0 +1,148 @@
+//! Queue control, sale updates and lookups for an organiser's own showtimes.
+
+use crate::cache::{Status};
+use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds, unexpected};
+use crate::common::idempotency::{IdempotencyKey};
+use crate::common::validation::{check_lines};
+use crate::services::context::write_result::{WriteResult};
+use crate::tokens::{Caller};
+use super::service::{SalesService};
+use vestibule_api::time::{time_text};
+use vestibule_cluster::{Consistency};
+use vestibule_engine::{AwaitOpening, CloseQueue, KeepGroup, Method, OpenQueue, Outcome, PauseQueue, QueueState, RecordBeacon, Report, ResumeQueue, Sale, SalePatch, SetQueueMessage, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, Timestamp, UpdateSale};
+
+/// An organiser's action on a queue.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum QueueControl {
+    Open,
+    Pause,
+    Resume,
+    Close,
+    /// Returns a queue that was opened early to waiting for its scheduled opening.
+    Wait,
+    /// Sets or clears the message shown to all queued buyers.
+    Message(Option<String>),
+    /// Submits the public randomness for the draw.
+    Beacon {
+        round: u64,
+        randomness: Vec<u8>,
+    },
+}
+
+impl SalesService {
+
+    /// Applies an action to a queue and returns the new status. A sale that is reopened after its closing time closes
+    /// when the show starts.
+    pub(crate) async fn control_queue(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        key: &IdempotencyKey,
+        action: QueueControl,
+    ) -> Result<WriteResult<Status>, ServiceError> {
+        let command = self.queue_control_command(id, action).await?;
+        let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        if matches!(command, ShardCommand::OpenQueue(_) | ShardCommand::AwaitOpening(_)) {
+            self.check_not_replaced(id).await?;
+        }
+        let had_end = matches!(command, ShardCommand::OpenQueue(_))
+            && showtime.status().await.is_ok_and(|status| status.view.sale.closes_at.is_some());
+        let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
+        let (replayed, index) = (applied.replayed, applied.position.index);
+        showtime.record_change(index);
+        applied.outcome()?;
+        let mut status = showtime.status_now().await?;
+        let starts_at = showtime.starts_at();
+        if had_end && status.view.sale.closes_at.is_none() && starts_at > self.ctx.clock.now() {
+            let patch = SalePatch { closes_at: Some(Some(starts_at)), ..SalePatch::default() };
+            self.update_sale(caller, id, &key.step("end"), patch).await?;
+            status = showtime.status_now().await?;
+        }
+        Ok(WriteResult { value: status, replayed, index })
+    }
+
+    async fn queue_control_command(&self, showtime: ShowtimeId, action: QueueControl) -> Result<ShardCommand, ServiceError> {
+        Ok(match action {
+            QueueControl::Open => ShardCommand::OpenQueue(OpenQueue { showtime }),
+            QueueControl::Pause => ShardCommand::PauseQueue(PauseQueue { showtime }),
+            QueueControl::Resume => ShardCommand::ResumeQueue(ResumeQueue { showtime }),
+            QueueControl::Close => ShardCommand::CloseQueue(CloseQueue { showtime }),
+            QueueControl::Wait => ShardCommand::AwaitOpening(AwaitOpening { showtime }),
+            QueueControl::Message(text) => {
+                check_lines("text", text.as_deref().unwrap_or_default())?;
+                ShardCommand::SetQueueMessage(SetQueueMessage { showtime, text })
+            }
+            QueueControl::Beacon { round, randomness } => {
+                let randomness = self.queue.verify_beacon(showtime, round, randomness).await?;
+                ShardCommand::RecordBeacon(RecordBeacon { showtime, round, randomness })
+            }
+        })
+    }
+
+    /// Moves a draw's announced opening to now. The status and the proof then disclose the original time.
+    pub(crate) async fn bring_draw_forward(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        key: &IdempotencyKey,
+    ) -> Result<(), ServiceError> {
+        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        let view = showtime.status_now().await?.view;
+        // The clock of the leader may be a little behind.
+        let now = Timestamp(self.ctx.clock.now().0.saturating_sub(1_000));
+        let is_ahead =
+            matches!(view.state, QueueState::Scheduled | QueueState::Prequeue) && view.sale.opens_at > Some(now);
+        if view.sale.method == Method::Draw && is_ahead {
+            let prequeue_at = view.sale.prequeue_at.filter(|at| *at > now).map(|_| Some(now));
+            let patch = SalePatch { opens_at: Some(Some(now)), prequeue_at, ..SalePatch::default() };
+            self.update_sale(caller, id, &key.step("forward"), patch).await?;
+        }
+        Ok(())
+    }
+
+    /// Changes the settings of a sale.
+    pub(crate) async fn update_sale(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        key: &IdempotencyKey,
+        patch: SalePatch,
+    ) -> Result<WriteResult<Box<Sale>>, ServiceError> {
+        let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        if let Some(Some(closes_at)) = patch.closes_at
+            && closes_at <= self.ctx.clock.now()
+            && showtime.status().await?.view.sale.closes_at != Some(closes_at)
+        {
+            let reason = format!("{} has passed; to end the sale now, close the queue", time_text(closes_at));
+            return Err(out_of_bounds("closesAt", reason));
+        }
+        let opens_at = patch.opens_at;
+        let command = ShardCommand::UpdateSale(UpdateSale { showtime: id, patch });
+        let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
+        let (replayed, index) = (applied.replayed, applied.position.index);
+        showtime.record_change(index);
+        match applied.outcome()? {
+            Outcome::SaleUpdated { sale } => {
+                if let Some(opens_at) = opens_at {
+                    self.update_group_reservation(
+                        id,
+                        Some(KeepGroup::usual_end(self.ctx.clock.now(), opens_at, showtime.starts_at())),
+                    )
+                    .await;
+                }
+                Ok(WriteResult { value: sale, replayed, index })
+            }
+            other => Err(unexpected(&other)),
+        }
+    }
+
+    pub(crate) async fn get_showtime_report(&self, caller: Caller, id: ShowtimeId) -> Result<Box<Report>, ServiceError> {
+        self.ctx.get_own_showtime(caller, id).await?;
+        let (answer, _) =
+            self.ctx.cluster.ask_shard(id.group(), &ShardQuery::Report(id), Consistency::Linearizable).await?;
+        match answer {
+            ShardAnswer::Report(Some(report)) => Ok(report),
+            _ => Err(no_such_showtime()),
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! Reading and updating sale settings.
+
+use crate::cache::{Showtime, Status};
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::idempotency::{IdempotencyKey};
+use crate::drand::{with_round};
+use crate::services::context::write_result::{WriteResult};
+use crate::tokens::{Caller};
+use super::accessible_seats::{check_opens_hours};
+use super::service::{SalesService};
+use vestibule_api::bodies::sale::{RoundInput, SaleInput};
+use vestibule_engine::{Sale, SalePatch, ShowtimeId};
+
+/// A partial update of sale settings. `None` fields are unchanged.
+#[derive(Debug, Default)]
+pub(crate) struct SaleChange {
+    /// All settings other than the fields below.
+    pub(crate) settings: SalePatch,
+    /// The draw's beacon round. `Some(None)` removes it.
+    pub(crate) round: Option<Option<RoundInput>>,
+    /// See [`accessible_seats`](super::accessible_seats). `Some(None)` makes accessible seats unrestricted.
+    pub(crate) accessible_opens_hours: Option<Option<u32>>,
+    /// See [`email_limit`](super::email_limit).
+    pub(crate) limit_by_address: Option<bool>,
+}
+
+/// All settings of a sale.
+pub(crate) struct FullSaleSettings {
+    pub(crate) sale: Sale,
+    pub(crate) accessible_opens_hours: Option<u32>,
+    pub(crate) limit_by_address: bool,
+}
+
+impl From<SaleInput> for SaleChange {
+    fn from(input: SaleInput) -> Self {
+        let settings = input.settings();
+        let SaleInput { beacon: round, accessible_opens_hours, limit_by_address, .. } = input;
+        Self { settings, round, accessible_opens_hours, limit_by_address }
+    }
+}
+
+impl SaleChange {
+    /// Validates up front the values that the engine would refuse only after part of the update was applied.
+    pub(crate) fn check(&self) -> Result<(), ServiceError> {
+        check_opens_hours(self.accessible_opens_hours)
+    }
+
+    /// Builds the patch for the settings that the engine stores in [`Sale`].
+    pub(crate) fn patch(self, before: &Sale) -> Result<SalePatch, ServiceError> {
+        if self.settings.waitlist == Some(true) && !before.waitlist {
+            return Err(out_of_bounds("waitlist", "waitlists are not supported yet"));
+        }
+        with_round(self.settings, self.round, before)
+    }
+}
+
+impl SalesService {
+    /// Combines the settings in `status` with those stored separately.
+    pub(crate) async fn get_sale_settings(&self, showtime: &Showtime, status: &Status) -> Result<FullSaleSettings, ServiceError> {
+        Ok(FullSaleSettings {
+            sale: status.view.sale.clone(),
+            accessible_opens_hours: self.accessible_hours(showtime).await?,
+            limit_by_address: self.has_email_limit(showtime.id()).await?,
+        })
+    }
+
+    /// Applies a partial update to a sale's settings.
+    pub(crate) async fn update_sale_settings(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        key: &IdempotencyKey,
+        change: SaleChange,
+    ) -> Result<WriteResult<FullSaleSettings>, ServiceError> {
+        change.check()?;
+        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        let (hours, by_address) = (change.accessible_opens_hours, change.limit_by_address);
+        let patch = change.patch(&showtime.status_now().await?.view.sale)?;
+        let written = self.update_sale(caller, id, key, patch).await?;
+        let accessible_opens_hours = self.update_accessible_hours(caller, id, key, hours).await?;
+        let limit_by_address = self.update_email_limit(caller, id, key, by_address).await?;
+        Ok(written.map(|sale| FullSaleSettings { sale: *sale, accessible_opens_hours, limit_by_address }))
+    }
+}

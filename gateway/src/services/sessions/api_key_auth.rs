@@ -1,0 +1,91 @@
+//! Authentication with API keys.
+
+use crate::common::error::{ServiceError, TokenError};
+use crate::tokens::{AuthSource, Caller, Grant, Verified};
+use sha2::{Digest, Sha256};
+use std::{fmt};
+use super::account_store::{decode_token};
+use super::authentication::{API_KEY_PREFIX};
+use super::service::{SessionService};
+use vestibule_api::rights::{Scopes};
+use vestibule_engine::{Actor, ApiKey, Millis, OrganisationId, Role, StaffCommand, TeamChange, UserId, fingerprint};
+
+/// The minimum interval between updates of a key's last-used time.
+const LAST_USED_INTERVAL: Millis = Millis::from_secs(10 * 60);
+
+
+/// An API key's public id and OAuth `client_id`: the organisation, and the key's id within it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct KeyId(pub(crate) OrganisationId, pub(crate) u64);
+
+
+impl KeyId {
+    pub(crate) fn parse(name: &str) -> Option<Self> {
+        let digits = name.strip_prefix("key_").filter(|digits| digits.len() == 32)?;
+        u128::from_str_radix(digits, 16).ok().map(Self::from_bits)
+    }
+
+    fn from_bits(bits: u128) -> Self {
+        Self(OrganisationId((bits >> 64) as u64), bits as u64)
+    }
+
+    pub(in crate::services) fn bits(self) -> u128 {
+        u128::from(self.0.0) << 64 | u128::from(self.1)
+    }
+}
+
+
+impl fmt::Display for KeyId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "key_{:032x}", self.bits())
+    }
+}
+
+
+
+
+
+impl SessionService {
+
+
+    /// Returns an API key's scopes and updates its last-used time.
+    pub(super) async fn use_api_key(&self, organisation: OrganisationId, id: u64, bypass_cache: bool) -> Result<Scopes, ServiceError> {
+        let key = self.get_active_api_key(KeyId(organisation, id), bypass_cache).await?;
+        if key.used_at.is_none_or(|at| at + LAST_USED_INTERVAL < self.ctx.clock.now()) {
+            let _ = self.send_staff_command(StaffCommand::Team(organisation, Actor::Operator, TeamChange::UseKey(id))).await;
+            self.teams.evict(&(organisation, None, Some(id)));
+        }
+        Ok(Scopes(key.scopes))
+    }
+
+
+    /// Authenticates a caller by an API key's secret.
+    pub(in crate::services) async fn verify_api_key(&self, text: &str, bypass_cache: bool) -> Result<Verified, ServiceError> {
+        let [id, ..] = text.strip_prefix(API_KEY_PREFIX).and_then(decode_token::<3>).ok_or(TokenError::Malformed)?;
+        let id = KeyId::from_bits(id);
+        let key = self.get_active_api_key(id, bypass_cache).await?;
+        if key.hash != Sha256::digest(text)[..] {
+            return Err(TokenError::Revoked.into());
+        }
+        let (user, grant) = (
+            UserId(fingerprint(&[id.to_string().as_bytes()])),
+            Grant::Access { role: Role::Staff, organisation: Some(id.0) },
+        );
+        let caller = Caller { via: AuthSource::Key(id.1), scopes: Scopes(key.scopes), ..Caller::plain(user, grant, false) };
+        Ok(Verified {
+            caller,
+            issued_at: 0,
+            begins_at: 0,
+            expires_at: key.ends_at.0 / 1_000,
+            signed_in_at: None,
+            has_rotated_key: false,
+        })
+    }
+
+
+    /// An API key that has neither expired nor been revoked.
+    pub(in crate::services) async fn get_active_api_key(&self, KeyId(organisation, id): KeyId, bypass_cache: bool) -> Result<ApiKey, ServiceError> {
+        let team = self.get_team_subset((organisation, None, Some(id)), bypass_cache).await?;
+        team.keys.get(&id).filter(|key| self.ctx.clock.now() < key.ends_at).cloned().ok_or(TokenError::Revoked.into())
+    }
+}

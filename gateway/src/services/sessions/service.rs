@@ -1,0 +1,54 @@
+//! The state and dependencies of [`SessionService`].
+
+use crate::common::config::{HeavyWork};
+use crate::common::ttl_cache::{TtlCache};
+use crate::services::context::{Context};
+use crate::services::notifications::{NotificationService};
+use std::sync::{Arc, OnceLock};
+use vestibule_auth::password::{Pool};
+use vestibule_auth::provider::{Provider};
+use vestibule_engine::{AuthLevel, Credentials, OrganisationId, Team, Timestamp, UserId};
+
+/// An active session, with the account credentials that entry gates check.
+#[derive(Debug, Clone)]
+pub(super) struct CachedSession {
+    pub(super) auth_level: AuthLevel,
+    pub(super) began_at: Timestamp,
+    pub(super) authenticated_at: Timestamp,
+    /// Whether the account expires unless it is confirmed.
+    pub(super) is_provisional: bool,
+    pub(in crate::services) credentials: Credentials,
+}
+
+/// An organisation, and optionally one of its members or API keys.
+pub(super) type TeamSubsetKey = (OrganisationId, Option<UserId>, Option<u64>);
+
+/// Authentication: sign-in, sessions and the verification of callers.
+pub(crate) struct SessionService {
+    pub(super) ctx: Arc<Context>,
+    pub(super) notifications: Arc<NotificationService>,
+    pub(crate) passwords: OnceLock<Pool>,
+    pub(crate) providers: OnceLock<Vec<Provider>>,
+    /// By account and session.
+    pub(in crate::services) active: TtlCache<(UserId, u64), Option<CachedSession>>,
+    pub(in crate::services) teams: TtlCache<TeamSubsetKey, Arc<Team>>,
+    /// The expiry time of each operator session, keyed by its secret.
+    pub(super) operator_sessions: TtlCache<u128, Option<Timestamp>>,
+}
+
+impl SessionService {
+    pub(in crate::services) fn new(ctx: &Arc<Context>, notifications: &Arc<NotificationService>) -> Arc<Self> {
+Arc::new(Self {ctx: Arc::clone(ctx),
+notifications: Arc::clone(notifications),
+passwords: OnceLock::new(), providers: OnceLock::new(), active: TtlCache::new(100_000), teams: TtlCache::new(10_000), operator_sessions: TtlCache::new(1_024)})
+}
+
+    pub(in crate::services) fn password_pool(&self) -> &Pool {
+        self.passwords.get_or_init(|| Pool::new(usize::from(self.ctx.config.heavy_work != HeavyWork::Inline)))
+    }
+
+    /// The configured external identity providers.
+    pub(crate) fn providers(&self) -> &[Provider] {
+        self.providers.get().map_or(&[], Vec::as_slice)
+    }
+}
