@@ -108,9 +108,7 @@ pub(crate) async fn restore(args: RestoreArgs) -> anyhow::Result<ExitCode> {
 async fn group_count(cluster: &dyn Cluster) -> anyhow::Result<u32> {
     let query = DirectoryQuery::Groups;
     let answer = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await?;
-    let DirectoryAnswer::Groups(groups) = answer.0 else {
-        bail!("unexpected answer to a groups query: {answer:?}")
-    };
+    let DirectoryAnswer::Groups(groups) = answer.0 else { bail!("unexpected answer to a groups query: {answer:?}") };
     Ok(u32::try_from(groups.len())?)
 }
 

@@ -103,8 +103,8 @@ fn estimate(args: CapacityArgs) -> Estimate {
 
     // A show has three replicas, so it cannot use more nodes.
     let nodes = machines(a_second(|cost| cost.nodes)).clamp(3, 3 * args.shows);
-    let show_bytes =
-        (seats * SEAT_BYTES + buyers * QUEUE_TICKET_BYTES) / shows + (buyers / shows).min(RETAINED_MAX) * RETAINED_BYTES;
+    let show_bytes = (seats * SEAT_BYTES + buyers * QUEUE_TICKET_BYTES) / shows
+        + (buyers / shows).min(RETAINED_MAX) * RETAINED_BYTES;
     let state_bytes = show_bytes * (3 * args.shows).div_ceil(nodes) as f64;
     // One spare gateway is added below, to tolerate a failure.
     let megabits = round_up(a_second(|cost| cost.bytes) * 8.0 / 1e6);
@@ -114,7 +114,9 @@ fn estimate(args: CapacityArgs) -> Estimate {
         node_memory_gigabytes: round_up(HEADROOM * (NODE_BYTES + state_bytes) / 1e9),
         node_disk_gigabytes: round_up(HEADROOM * (LOG_BYTES + DISK_PER_MEMORY * state_bytes) / 1e9),
         gateways: working + 1,
-        gateway_memory_gigabytes: round_up(HEADROOM * (GATEWAY_BYTES + args.connections as f64 * CONNECTION_BYTES) / 1e9),
+        gateway_memory_gigabytes: round_up(
+            HEADROOM * (GATEWAY_BYTES + args.connections as f64 * CONNECTION_BYTES) / 1e9,
+        ),
         megabits_per_second: megabits,
         joins_per_second: round_up(joins),
         statuses_per_second: round_up(statuses),
@@ -147,7 +149,10 @@ pub(crate) fn run(args: CapacityArgs) -> anyhow::Result<ExitCode> {
     );
     println!("network   {} Mbit/s, between buyers, gateways and nodes together", it.megabits_per_second);
     println!();
-    println!("This is twice the capacity needed for {} joins and {} status requests per second.", it.joins_per_second, it.statuses_per_second);
+    println!(
+        "This is twice the capacity needed for {} joins and {} status requests per second.",
+        it.joins_per_second, it.statuses_per_second
+    );
     if it.streams < args.buyers {
         println!(
             "{} waiting buyers can have a live stream. The others poll through a proxy that holds their connections.",

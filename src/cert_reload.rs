@@ -5,7 +5,7 @@ use anyhow::Context;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use time::OffsetDateTime;
-use vestibule_cluster::tls::{GATEWAY, OPERATOR, Reminder, CertificateStatus, CertificateExpiry, Tls};
+use vestibule_cluster::tls::{CertificateExpiry, CertificateStatus, GATEWAY, OPERATOR, Reminder, Tls};
 use vestibule_engine::Timestamp;
 use vestibule_raft::seams::{Clock, SystemClock};
 
@@ -37,7 +37,8 @@ impl CertificateFiles {
         let [authority, certificate, key] = self.read()?;
         let tls = Tls::from_pem(&authority, &certificate, &key);
         let tls = tls.with_context(|| self.certificate.display().to_string())?;
-        let refused = || format!("{} (`{}` renews it)", self.certificate.display(), renew_command(&self.certificate, &tls));
+        let refused =
+            || format!("{} (`{}` renews it)", self.certificate.display(), renew_command(&self.certificate, &tls));
         tls.check(SystemClock.now()).with_context(refused)?;
         Ok(tls)
     }
@@ -111,10 +112,7 @@ impl Reminders {
             Err(error) => {
                 let reason = format!("{error:#}");
                 if self.refusal.as_ref() != Some(&reason) {
-                    tracing::error!(
-                        reason,
-                        "failed to reload certificates; keeping the previous ones"
-                    );
+                    tracing::error!(reason, "failed to reload certificates; keeping the previous ones");
                     self.refusal = Some(reason);
                 }
             }

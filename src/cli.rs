@@ -562,7 +562,10 @@ pub(crate) struct WaitArgs {
 }
 
 fn parse_group(text: &str) -> Result<u32, String> {
-    text.strip_prefix('g').unwrap_or(text).parse().map_err(|_| format!("invalid group {text:?}: expected a number such as 3 or g3"))
+    text.strip_prefix('g')
+        .unwrap_or(text)
+        .parse()
+        .map_err(|_| format!("invalid group {text:?}: expected a number such as 3 or g3"))
 }
 
 #[derive(Debug, Args)]

@@ -8,7 +8,9 @@ use std::mem::{Discriminant, discriminant};
 use std::process::ExitCode;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-use vestibule_cluster::admin::{Admin, LeaderReport, Overview, Rebalanced, HealthIssue, is_short_of_memory, version, voters};
+use vestibule_cluster::admin::{
+    Admin, HealthIssue, LeaderReport, Overview, Rebalanced, is_short_of_memory, version, voters,
+};
 use vestibule_engine::{GroupId, GroupReservation, NodeRecord, NodeState, PlacementRecord, Timestamp};
 use vestibule_proto::v1::{GroupStatus, Move, StatusResponse};
 use vestibule_raft::seams::SystemIds;
@@ -161,7 +163,8 @@ fn print_table(overview: &Overview, faults: &[HealthIssue]) {
             }
             Ok(status) => {
                 let leads = overview.leads(status.node);
-                let is_behind = |fault: &HealthIssue| matches!(fault, HealthIssue::Behind { node, .. } if *node == status.node);
+                let is_behind =
+                    |fault: &HealthIssue| matches!(fault, HealthIssue::Behind { node, .. } if *node == status.node);
                 let state = if faults.iter().any(is_behind) { "behind!" } else { state };
                 let clock = format!("{:+} ms{}", status.clock_ahead_ms, if status.clock_is_wild { "!" } else { "" });
                 let (node, hosts) = (status.node, status.groups.len());
@@ -369,9 +372,7 @@ pub(crate) async fn remove_node(nodes: Nodes, id: u64, force: bool, until: WaitA
     }
     print_node(until, &record);
     if !until.json {
-        println!(
-            "After removal, delete its container or unit too, or a restart policy will keep restarting it."
-        );
+        println!("After removal, delete its container or unit too, or a restart policy will keep restarting it.");
     }
     Ok(ExitCode::SUCCESS)
 }

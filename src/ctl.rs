@@ -15,7 +15,10 @@ const SIGN_IN_LINK_TTL: Duration = Duration::from_secs(15 * 60);
 const LOCAL_GATEWAY: &str = "http://127.0.0.1:8080";
 
 /// Runs `action` on an in-process gateway. If no node is reachable, the error lists the addresses tried and the causes.
-async fn with_gateway<T>(nodes: &Nodes, action: impl AsyncFnOnce(Gateway) -> Result<T, GatewayError>) -> anyhow::Result<T> {
+async fn with_gateway<T>(
+    nodes: &Nodes,
+    action: impl AsyncFnOnce(Gateway) -> Result<T, GatewayError>,
+) -> anyhow::Result<T> {
     let (cluster, config) = (security::cluster(nodes)?, GatewayConfig::default());
     let gateway = gateway::connect_with(cluster.clone(), config, nodes, &AdminArgs::default())?;
     action(gateway).await.map_err(|error| match cluster.isolation() {

@@ -2,11 +2,11 @@
 
 use crate::cli::{DemoArgs, Nodes, SecurityArgs};
 use crate::demo_details::add_details;
-use crate::node::{self, RunningNode};
 use crate::demo_shows::create_extra_shows;
+use crate::node::{self, RunningNode};
 use crate::sale::{OnSale, put_on_sale};
 use crate::security::Security;
-use crate::{shutdown_signal, gateway, open_files, payments, relay, security};
+use crate::{gateway, open_files, payments, relay, security, shutdown_signal};
 use anyhow::Context;
 use futures::FutureExt;
 use serde::{Deserialize, Serialize};
@@ -51,7 +51,9 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     let is_private = gateway::is_private(args.http, &args.public_url);
     // The mailbox holds every buyer's tickets, so other machines must not reach it.
     let mailbox = (!args.relay.settings()?.has_mail() && is_private).then(Arc::<Mailbox>::default);
-    let hosts = PrivateHostAllowlist(["127.0.0.1", "localhost"].into_iter().filter(|_| is_private).map(str::to_owned).collect());
+    let hosts = PrivateHostAllowlist(
+        ["127.0.0.1", "localhost"].into_iter().filter(|_| is_private).map(str::to_owned).collect(),
+    );
     let temporary;
     let root: &Path = if args.ephemeral {
         temporary = tempfile::tempdir().context("cannot make a temporary directory")?;
@@ -66,8 +68,7 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     let url = if has_name { format!("http://localhost:{}", listens.port()) } else { format!("http://{listens}") };
     let (mut state, listeners) = bind_nodes(root, &args).await?;
 
-    let peers: BTreeMap<u64, String> =
-        state.nodes.iter().map(|(id, address)| (*id, address.to_string())).collect();
+    let peers: BTreeMap<u64, String> = state.nodes.iter().map(|(id, address)| (*id, address.to_string())).collect();
     let mut nodes: Vec<RunningNode> = Vec::new();
     for (id, listener) in listeners {
         let directory = node_directory(root, id);
@@ -78,11 +79,15 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     }
     let nodes_at = Nodes { nodes: peers.values().cloned().collect(), security: SecurityArgs::default() };
     let defaults = GatewayConfig::default();
-    let config = GatewayConfig { connections_max: open_files::connection_limit(None, defaults.connections_max)?, ..defaults };
+    let config =
+        GatewayConfig { connections_max: open_files::connection_limit(None, defaults.connections_max)?, ..defaults };
     // No rate limit by address, since a load test may run on this machine.
     let gateway = gateway::connect(config, &nodes_at)?.with_sandbox(accounts)?;
-    let gateway =
-        if has_name { gateway.with_public_url(&url)? } else { gateway::set_public_url(gateway, &args.public_url, listens)? };
+    let gateway = if has_name {
+        gateway.with_public_url(&url)?
+    } else {
+        gateway::set_public_url(gateway, &args.public_url, listens)?
+    };
     let gateway = args.sign_in.configure(gateway.with_drand(&[])?)?;
     let gateway = mailbox.iter().cloned().fold(gateway.with_webhook_hosts(hosts.clone()), Gateway::with_mailbox);
     let (origin, has_mailbox) = (args.public_url.given.as_ref().unwrap_or(&url), mailbox.is_some());

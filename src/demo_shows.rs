@@ -1,6 +1,6 @@
 //! The demo's two additional shows: one with a draw, and one without a queue.
 
-use crate::sale::{Show, Venue, sale_with_hold_ttl, create_show};
+use crate::sale::{Show, Venue, create_show, sale_with_hold_ttl};
 use std::time::{Duration, SystemTime};
 use vestibule_client::{Client, NewArea, Sale, Token};
 use vestibule_engine::plan;

@@ -184,10 +184,14 @@ fn check_randomness(draw: &Draw) -> CheckResult {
             return CheckResult::Failed(format!("The randomness, {name}, was public before the list was closed."));
         }
         Some(opens_at) if published_at <= opens_at.0 => {
-            return CheckResult::Failed(format!("The randomness, {name}, was public before the queue was due to open."));
+            return CheckResult::Failed(format!(
+                "The randomness, {name}, was public before the queue was due to open."
+            ));
         }
         None => {
-            return CheckResult::Failed(format!("The draw waits for {name}, and does not say when the queue was due to open."));
+            return CheckResult::Failed(format!(
+                "The draw waits for {name}, and does not say when the queue was due to open."
+            ));
         }
         Some(_) => {}
     }
@@ -197,9 +201,9 @@ fn check_randomness(draw: &Draw) -> CheckResult {
             format!("The randomness is {name}, signed by drand, and nobody knew it before the queue was due to open."),
             format!("The randomness is not {name}: drand has not signed it."),
         ),
-        None if draw.secret.is_none() => {
-            CheckResult::Passed(format!("The draw waits for {name}, which nobody knows before the queue is due to open."))
-        }
+        None if draw.secret.is_none() => CheckResult::Passed(format!(
+            "The draw waits for {name}, which nobody knows before the queue is due to open."
+        )),
         None => CheckResult::Failed(format!("The draw was to use {name}, and has used none.")),
     }
 }

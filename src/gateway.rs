@@ -2,7 +2,7 @@
 
 use crate::cli::{AdminArgs, GatewayArgs, Nodes, PublicUrl};
 use crate::limits::apply_limits;
-use crate::{shutdown_signal, open_files, payments, security};
+use crate::{open_files, payments, security, shutdown_signal};
 use anyhow::Context;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::process::ExitCode;

@@ -2,7 +2,7 @@
 
 use crate::cli::NodeArgs;
 use crate::security::Security;
-use crate::{shutdown_signal, metrics};
+use crate::{metrics, shutdown_signal};
 use anyhow::{Context, ensure};
 use std::net::SocketAddr;
 use std::path::Path;
@@ -78,10 +78,7 @@ pub(crate) async fn start(
     };
     tokio::spawn(watch_recovery(id, data.aside(), node.metrics()));
     if let Some((segment, offset)) = node.recovery.trimmed {
-        tracing::warn!(
-            node = id,
-            "truncated a possibly incomplete write in segment {segment:016x} at byte {offset}"
-        );
+        tracing::warn!(node = id, "truncated a possibly incomplete write in segment {segment:016x} at byte {offset}");
     }
     Ok(RunningNode { node, _data: data })
 }

@@ -49,7 +49,8 @@ pub(crate) async fn run(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
 async fn write(survivors: &[Survivor], draft: &Path, args: &RecoverArgs) -> anyhow::Result<()> {
     let cluster = survivors.first().context("name a directory with --data")?.cluster.clone();
     ensure!(survivors.iter().all(|survivor| survivor.cluster == cluster), "these nodes are of different clusters");
-    let directory = newest_replica(survivors, GroupId::DIRECTORY).await?.context("no node has a replica of the metadata group")?;
+    let directory =
+        newest_replica(survivors, GroupId::DIRECTORY).await?.context("no node has a replica of the metadata group")?;
     let (groups, nodes) = directory.cluster();
     drop(directory);
     for (node, address) in nodes {
@@ -61,7 +62,8 @@ async fn write(survivors: &[Survivor], draft: &Path, args: &RecoverArgs) -> anyh
         );
     }
 
-    let mut writer = BackupWriter::new(create_private_file(draft)?, &BackupHead { cluster, begun_at: SystemClock.now(), groups })?;
+    let mut writer =
+        BackupWriter::new(create_private_file(draft)?, &BackupHead { cluster, begun_at: SystemClock.now(), groups })?;
     println!("{:>6} {:>5} {:>12} {:>12}  last command", "group", "node", "sure up to", "last entry");
     for group in (0..=groups).map(GroupId) {
         let name = group.to_string();

@@ -1,7 +1,7 @@
 //! `vestibule relay`: the outbox worker, which delivers emails, webhooks and broker events. The demo runs one too.
 
 use crate::cli::Nodes;
-use crate::{shutdown_signal, metrics, security};
+use crate::{metrics, security, shutdown_signal};
 use anyhow::{Context, ensure};
 use axum::Router;
 use axum::extract::State;
@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::Arc;
 use vestibule_cluster::GrpcCluster;
-use vestibule_notifications::{Mailbox, PrivateHostAllowlist, CachedReader, Composer};
+use vestibule_notifications::{CachedReader, Composer, Mailbox, PrivateHostAllowlist};
 use vestibule_raft::seams::{IdSource, SystemClock, SystemIds};
 use vestibule_relay::{Bounces, Outlets, Relay, Settings};
 
@@ -109,7 +109,8 @@ impl RunningRelay {
         mailbox: Option<Arc<Mailbox>>,
     ) -> anyhow::Result<Arc<Self>> {
         let (cluster, clock, ids) = (vestibule_relay::calls(cluster), Arc::new(SystemClock), Arc::new(SystemIds));
-        let writer = Arc::new(Composer::new(Arc::new(CachedReader::new(cluster.clone(), clock.clone(), ids.clone())), origin));
+        let writer =
+            Arc::new(Composer::new(Arc::new(CachedReader::new(cluster.clone(), clock.clone(), ids.clone())), origin));
         let Outlets { couriers: deliverers, park_after, bounces } =
             file.settings()?.outlets(&writer, hosts, mailbox).with_context(|| file.error_context())?;
         Ok(Arc::new(Self { relay: Relay::new(cluster, clock, ids, deliverers, park_after), bounces }))
@@ -150,7 +151,8 @@ pub(crate) async fn run(args: RelayArgs) -> anyhow::Result<ExitCode> {
 }
 
 fn router(running: Arc<RunningRelay>) -> Router {
-    let get_metrics = async |State(running): State<Arc<RunningRelay>>| metrics::open_metrics(running.relay.metrics().await);
+    let get_metrics =
+        async |State(running): State<Arc<RunningRelay>>| metrics::open_metrics(running.relay.metrics().await);
     let ready = async |State(running): State<Arc<RunningRelay>>| {
         metrics::readiness(
             (!running.relay.is_ready().await).then_some("the relay's sinks are not registered in every group yet"),

@@ -6,12 +6,7 @@ use std::process::ExitCode;
 use std::time::Duration;
 use vestibule_raft::data::verify::{Finding, Report, verify};
 
-pub(crate) fn run(
-    directory: &Path,
-    scratch: Option<&Path>,
-    timeout: Duration,
-    json: bool,
-) -> anyhow::Result<ExitCode> {
+pub(crate) fn run(directory: &Path, scratch: Option<&Path>, timeout: Duration, json: bool) -> anyhow::Result<ExitCode> {
     let parent = scratch.map_or_else(std::env::temp_dir, Path::to_path_buf);
     let scratch = tempfile::tempdir_in(&parent)
         .with_context(|| format!("cannot make a directory for a copy of the checkpoints in {}", parent.display()))?;

@@ -1,24 +1,27 @@
 //! Names from earlier releases, kept so that existing programs still compile.
 
 pub(crate) mod bodies {
-pub use crate::bodies::{blocked as kept_back, queue as line};
+    pub use crate::bodies::{blocked as kept_back, queue as line};
 }
 
 pub(crate) mod bodies_teams {
-pub use crate::bodies::teams::{AuditEntryBody as DeedBody, AuditEntryList as DeedList};
+    pub use crate::bodies::teams::{AuditEntryBody as DeedBody, AuditEntryList as DeedList};
 }
 
 pub(crate) mod bodies_webhooks {
-pub use crate::bodies::webhooks::{DeadLetterActionBody as MendedBody, DeadLetterActionInput as MendInput, DeadLetterActionName as MendAction};
+    pub use crate::bodies::webhooks::{
+        DeadLetterActionBody as MendedBody, DeadLetterActionInput as MendInput, DeadLetterActionName as MendAction,
+    };
 }
 
 pub(crate) mod rights {
-pub use crate::rights::{RoutePermission as Duty};
+    pub use crate::rights::RoutePermission as Duty;
 }
 
 impl crate::Code {
-#[doc(hidden)]
-#[deprecated(note = "renamed to `is_server_error`")]
-pub const fn is_accident(self) -> bool { self.is_server_error() }
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `is_server_error`")]
+    pub const fn is_accident(self) -> bool {
+        self.is_server_error()
+    }
 }
-

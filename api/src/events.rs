@@ -199,7 +199,12 @@ impl<'a> EventEnvelope<'a> {
     }
 
     /// Converts to a CloudEvent. `source` is the showtime's public URL, and `prefix` is a reverse domain name.
-    pub fn in_cloud(self, source: &'a str, prefix: &str, organisation: vestibule_engine::OrganisationId) -> CloudEvent<'a> {
+    pub fn in_cloud(
+        self,
+        source: &'a str,
+        prefix: &str,
+        organisation: vestibule_engine::OrganisationId,
+    ) -> CloudEvent<'a> {
         CloudEvent {
             specversion: "1.0",
             id: self.id,
@@ -224,20 +229,26 @@ fn is_public_event(event: &Event) -> bool {
 fn data<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> Option<Data<'a>> {
     let labels = |seats: &[SeatId]| seats.iter().filter_map(|&seat| index.label(seat)).collect();
     let named = |places: &Places| {
-        let areas =
-            places.areas.iter().filter_map(|&(area, quantity)| Some(AreaQuantity { area: &map.area(area)?.name, quantity }));
+        let areas = places
+            .areas
+            .iter()
+            .filter_map(|&(area, quantity)| Some(AreaQuantity { area: &map.area(area)?.name, quantity }));
         LabelledPlaces { seat_ids: labels(&places.seats), areas: areas.collect() }
     };
-    let about = |whose: PrivateData, places: Option<LabelledPlaces<'a>>| Data { whose: Some(whose), places, ..Data::default() };
+    let about =
+        |whose: PrivateData, places: Option<LabelledPlaces<'a>>| Data { whose: Some(whose), places, ..Data::default() };
     let because = |reason: &String| PrivateData { reason: Some(reason.clone()), ..PrivateData::default() };
-    let waiting = |entry: String, user: &UserId| PrivateData { entry_id: Some(entry), ..PrivateData::default() }.with_user(*user);
+    let waiting =
+        |entry: String, user: &UserId| PrivateData { entry_id: Some(entry), ..PrivateData::default() }.with_user(*user);
     Some(match event {
-        Event::SeatsHeld { hold, user, places, expires_at } => {
-            Data { expires_at: Some(Time(*expires_at)), ..about(PrivateData::hold(*hold).with_user(*user), Some(named(places))) }
-        }
-        Event::HoldChanged { hold, user, added, removed } => {
-            Data { removed: Some(named(removed)), ..about(PrivateData::hold(*hold).with_user(*user), Some(named(added))) }
-        }
+        Event::SeatsHeld { hold, user, places, expires_at } => Data {
+            expires_at: Some(Time(*expires_at)),
+            ..about(PrivateData::hold(*hold).with_user(*user), Some(named(places)))
+        },
+        Event::HoldChanged { hold, user, added, removed } => Data {
+            removed: Some(named(removed)),
+            ..about(PrivateData::hold(*hold).with_user(*user), Some(named(added)))
+        },
         Event::HoldReleased { hold, places } | Event::HoldExpired { hold, places } => {
             about(PrivateData::hold(*hold), Some(named(places)))
         }
@@ -268,8 +279,12 @@ fn data<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> Option<Dat
         }
         Event::DrawPublished(bundle) => {
             let (commitment, merkle_root) = (hex(&bundle.commitment), hex(&bundle.merkle_root));
-            let line =
-                QueueData::Drawn { commitment, entrants: bundle.entrants, merkle_root, drawn: DrawnBody::from(&**bundle) };
+            let line = QueueData::Drawn {
+                commitment,
+                entrants: bundle.entrants,
+                merkle_root,
+                drawn: DrawnBody::from(&**bundle),
+            };
             Data { line: Some(line), ..Data::default() }
         }
         Event::WaitlistJoined { entry, user }

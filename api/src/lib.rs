@@ -15,18 +15,18 @@
 //! - [`rights`]: route permissions. [`openapi`]: the OpenAPI document.
 
 pub mod bodies;
-mod compat;
 pub mod code;
+mod compat;
 pub mod events;
 pub mod hex;
 pub mod ids;
 pub mod media;
-mod serde_helpers;
 pub mod money;
 pub mod openapi;
 pub mod pace;
 pub mod problem;
 pub mod rights;
+mod serde_helpers;
 pub mod since;
 pub mod time;
 pub mod words;

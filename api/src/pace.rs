@@ -96,7 +96,8 @@ mod tests {
             ..ticket(ahead + 1, TicketState::Waiting)
         };
         // There is no ETA, as when the queue is paused.
-        let per_second: f64 = poll_histogram(None, waiting).iter().map(|(&secs, &count)| count as f64 / secs as f64).sum();
+        let per_second: f64 =
+            poll_histogram(None, waiting).iter().map(|(&secs, &count)| count as f64 / secs as f64).sum();
         assert!(per_second < 40_000.0, "{per_second}");
         assert!((8..=12).contains(&poll_after_secs(&waiting(100), None)));
     }

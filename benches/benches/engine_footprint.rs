@@ -431,8 +431,12 @@ fn accounts() {
         let (user, email) = (UserId::of_account(GROUP, random), format!("{:012x}@example.org", random as u64 >> 16));
         let link = AccountChange::PutLink(Purpose::Confirm, random, AddressKey::of_mail(&email));
         let origin = Origin::Typed(email, PasswordHash { memory: 19_456, passes: 2, salt: [1; 16], hash: [2; 32] });
-        let wishes =
-            AccountPreferences { name: "Annika Andersson".into(), language: LanguageCode::USUAL, reminders: true, messages: true };
+        let wishes = AccountPreferences {
+            name: "Annika Andersson".into(),
+            language: LanguageCode::USUAL,
+            reminders: true,
+            messages: true,
+        };
         let session =
             NewSession { id: random as u64, secret: random, device: "Firefox on Windows".into(), former: None };
         let [link, confirm] = [link, AccountChange::Confirm(random)].map(|change| PeopleCommand::Change(user, change));

@@ -17,9 +17,9 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
 mod base_url;
-mod compat;
 pub mod buyers;
 pub mod client;
+mod compat;
 mod error;
 pub mod operators;
 pub mod organisers;
@@ -28,7 +28,7 @@ pub mod rush;
 pub mod types;
 
 pub use base_url::{BadUrl, BaseUrl};
-pub use client::{Client, Connector, ClientStats, IdempotencyKey, Settings, entropy_seed};
+pub use client::{Client, ClientStats, Connector, IdempotencyKey, Settings, entropy_seed};
 pub use error::{Error, Problem};
 pub use types::*;
 

@@ -3,7 +3,8 @@
 use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{
-    Client, ClusterStatus, Error, GroupLeader, Health, KeySet, LaneId, Node, Rebalancing, DeadLetterAction, Sinks, Token,
+    Client, ClusterStatus, DeadLetterAction, Error, GroupLeader, Health, KeySet, LaneId, Node, Rebalancing, Sinks,
+    Token,
 };
 use http::Method;
 use serde::Deserialize;
@@ -47,8 +48,10 @@ impl<C: Connector> Client<C> {
 
     /// Transfers a group's leadership to `node`.
     pub async fn transfer_leader(&self, token: &Token, group: u32, node: u64) -> Result<GroupLeader, Error> {
-        self.fetch_json(Call::post(segments!["admin", "groups", group, "transfer"]).token(token).json(&json!({"to": node})))
-            .await
+        self.fetch_json(
+            Call::post(segments!["admin", "groups", group, "transfer"]).token(token).json(&json!({"to": node})),
+        )
+        .await
     }
 
     /// Outbox progress and the dead-letter queue.

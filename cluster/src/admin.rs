@@ -9,7 +9,7 @@ mod health;
 mod nodes;
 
 pub use advice::Advice;
-pub use health::{LeaderReport, HealthIssue, is_short_of_memory, version, voters};
+pub use health::{HealthIssue, LeaderReport, is_short_of_memory, version, voters};
 pub use nodes::Nodes;
 
 #[doc(hidden)]
@@ -181,8 +181,11 @@ impl Admin {
     /// poll.
     pub async fn quick_overview(&self) -> Overview {
         let addresses = self.cluster.addresses();
-        let (mut overview, reports) =
-            join(self.directory_overview(QUICK_OVERVIEW_TIMEOUT), self.fetch_reports(addresses, QUICK_OVERVIEW_TIMEOUT)).await;
+        let (mut overview, reports) = join(
+            self.directory_overview(QUICK_OVERVIEW_TIMEOUT),
+            self.fetch_reports(addresses, QUICK_OVERVIEW_TIMEOUT),
+        )
+        .await;
         overview.reports = reports;
         self.fetch_remaining_reports(&mut overview, QUICK_OVERVIEW_TIMEOUT).await;
         overview

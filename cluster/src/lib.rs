@@ -12,9 +12,9 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
 pub mod admin;
-mod compat;
 pub mod calls;
 pub mod cluster;
+mod compat;
 pub mod grpc;
 pub mod ids;
 pub mod placement;

@@ -118,9 +118,7 @@ pub fn check_address(address: &str) -> Result<(), String> {
     }
     let bare = host.strip_prefix('[').and_then(|host| host.strip_suffix(']')).unwrap_or(host);
     match bare.parse::<IpAddr>() {
-        Ok(ip) if ip.is_unspecified() => {
-            Err(format!("{address:?} is a wildcard address: name one specific address"))
-        }
+        Ok(ip) if ip.is_unspecified() => Err(format!("{address:?} is a wildcard address: name one specific address")),
         _ => Ok(()),
     }
 }

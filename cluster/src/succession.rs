@@ -10,7 +10,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{
     AREA_CAPACITY_MAX, AreaCounts, AreaId, AreaSize, BlockSeats, BlockView, CloseQueue, Directory, DirectoryAnswer,
-    DirectoryQuery, Envelope, GroupId, PLAN_BLOCK_REASON, Outcome, Refusal, SeatId, SeatMap, Shard, ShardAnswer,
+    DirectoryQuery, Envelope, GroupId, Outcome, PLAN_BLOCK_REASON, Refusal, SeatId, SeatMap, Shard, ShardAnswer,
     ShardCommand, ShardQuery, ShowtimeId, SizeArea,
 };
 
@@ -161,7 +161,12 @@ impl Inheritance {
             .map(|((size, _), area)| {
                 let capacity = size.capacity.saturating_sub(self.areas.get(usize::from(area)).copied().unwrap_or(0));
                 let blocked = Some(size.kept_back.min(capacity));
-                ShardCommand::SizeArea(SizeArea { showtime, area: AreaId(area), capacity: Some(capacity), kept_back: blocked })
+                ShardCommand::SizeArea(SizeArea {
+                    showtime,
+                    area: AreaId(area),
+                    capacity: Some(capacity),
+                    kept_back: blocked,
+                })
             })
             .collect();
         let blocks = self.blocks.iter().flat_map(move |block| {

@@ -17,16 +17,16 @@
 //! only check additional permissions.
 
 mod connection;
-mod metrics;
-mod identity;
 mod expiry;
+mod identity;
+mod metrics;
 
 pub use connection::TlsConnector;
 pub use connection::accept;
-pub use metrics::CertificateMetrics;
-pub use identity::{Tls, TlsError, certificate_expiry};
 pub use expiry::runs_out;
-pub use expiry::{Reminder, CertificateStatus, CertificateExpiry, seconds_left};
+pub use expiry::{CertificateExpiry, CertificateStatus, Reminder, seconds_left};
+pub use identity::{Tls, TlsError, certificate_expiry};
+pub use metrics::CertificateMetrics;
 
 #[doc(hidden)]
 pub use crate::compat::tls::*;

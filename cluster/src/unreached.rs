@@ -103,8 +103,9 @@ impl fmt::Display for Unreached {
             Self::NoWay => out.write_str("no route to host"),
             Self::Silent => out.write_str("the request timed out"),
             Self::Closed => out.write_str("the connection was closed before a response"),
-            Self::AsksForCertificates => out
-                .write_str("the node requires TLS, but this client has no certificate: set --tls-ca, --tls-cert and --tls-key"),
+            Self::AsksForCertificates => out.write_str(
+                "the node requires TLS, but this client has no certificate: set --tls-ca, --tls-cert and --tls-key",
+            ),
             Self::SpeaksPlainText => out.write_str(
                 "the node uses plain text, but this client requires TLS: start the nodes with certificates, or \
                  omit --tls-ca, --tls-cert and --tls-key here",
@@ -154,7 +155,9 @@ mod tests {
         let of = |text: &str| Unreached::of_text(text).map(|reason| reason.to_string()).unwrap_or_default();
         assert!(of("received corrupt message of type InvalidContentType").contains("uses plain text"));
         assert!(of("invalid peer certificate: Expired").ends_with("rejected the node's certificate: Expired"));
-        assert!(of("received fatal alert: CertificateExpired").ends_with("this client's certificate: CertificateExpired"));
+        assert!(
+            of("received fatal alert: CertificateExpired").ends_with("this client's certificate: CertificateExpired")
+        );
         assert_eq!(of("something else"), "");
         let refused = Status::permission_denied("the caller's certificate does not name node-1.vestibule");
         assert_eq!(Unreached::of(&refused).to_string(), refused.message());

@@ -1,8 +1,8 @@
 //! State common to both state machines: log time, the idempotency cache, the event log and the limits.
 
 use crate::bounds::Bounds;
-use crate::journal::{Journal, Sink};
 use crate::idempotency::{Fingerprint, IdempotencyCache, Retention};
+use crate::journal::{Journal, Sink};
 use crate::record_log::RecordLog;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
 use crate::{
@@ -257,7 +257,11 @@ impl GroupState {
     }
 
     /// Looks up a request in the idempotency cache. `write_body` encodes the fields that must match the first attempt.
-    pub(crate) fn look_up_reply(&mut self, id: Option<RequestId>, write_body: impl FnOnce(&mut Vec<u8>)) -> ReplyLookup {
+    pub(crate) fn look_up_reply(
+        &mut self,
+        id: Option<RequestId>,
+        write_body: impl FnOnce(&mut Vec<u8>),
+    ) -> ReplyLookup {
         let Some(id) = id else { return ReplyLookup::New(None) };
         self.scratch.clear();
         write_body(&mut self.scratch);

@@ -28,12 +28,11 @@
 #![warn(clippy::disallowed_methods, clippy::disallowed_types)]
 
 mod bounds;
-mod compat;
 pub mod calls;
 pub mod codec;
 pub mod command;
-#[cfg(test)]
-mod test_rng;
+mod compat;
+mod compression;
 pub mod directory;
 pub mod draw;
 pub mod envelope;
@@ -41,10 +40,11 @@ pub mod event;
 #[cfg(test)]
 mod golden;
 mod group_state;
-pub mod ids;
-mod journal;
 mod idempotency;
+pub mod identity;
+pub mod ids;
 mod incremental;
+mod journal;
 mod lookup;
 pub mod machine;
 pub mod merkle;
@@ -53,8 +53,6 @@ pub mod model;
 pub mod money;
 mod neighbours;
 pub mod outcome;
-mod compression;
-pub mod identity;
 pub mod plan;
 #[deprecated(note = "bugs are planted in a copy of the code: see sim/planted")]
 pub mod planted;
@@ -73,6 +71,8 @@ mod spelling;
 pub mod status;
 mod stored_map;
 mod table;
+#[cfg(test)]
+mod test_rng;
 pub mod time;
 pub mod transaction;
 #[cfg(test)]
@@ -83,18 +83,18 @@ pub use command::*;
 pub use directory::Directory;
 pub use envelope::*;
 pub use event::*;
+pub use identity::*;
 pub use ids::*;
-pub use incremental::{QueryStep, QueryContinuation};
+pub use incremental::{QueryContinuation, QueryStep};
 pub use machine::{Growth, Loader, ShareSeatMap, StateMachine};
 pub use money::*;
 pub use outcome::Outcome;
-pub use identity::*;
 pub use query::*;
 pub use refusal::Refusal;
 pub use row::*;
 pub use rules::*;
 pub use sale::*;
-pub use search::{EventText, SEARCH_LEN_MAX, EventMatcher};
+pub use search::{EventMatcher, EventText, SEARCH_LEN_MAX};
 pub use seat_map::*;
 pub use shard::Shard;
 pub use spelling::plain;

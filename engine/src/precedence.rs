@@ -158,7 +158,8 @@ where
         placed.sort_by_key(|(place, _)| *place);
         for (index, (first_place, first)) in placed.iter().enumerate() {
             for (second_place, second) in &placed[index + 1..] {
-                let are_apart = first.incompatible_with.contains(&second.wanted) || second.incompatible_with.contains(&first.wanted);
+                let are_apart = first.incompatible_with.contains(&second.wanted)
+                    || second.incompatible_with.contains(&first.wanted);
                 if first_place == second_place || are_apart {
                     continue;
                 }

@@ -1,21 +1,21 @@
 //! The queries of the state machines and their answers. New variants go at the end of each list.
 
 mod amended;
+mod back_office;
 mod directory;
 mod money;
-mod back_office;
 mod notifications;
 mod views;
 
 use crate::{
-    Calls, CategoryId, Contact, EventId, HoldId, Lane, Money, OfferId, OrderId, OrderState, OrganisationId, PaymentId,
-    Picture, RefundPart, Refusal, RequestId, SeatId, SeatMap, Sequence, ShowtimeId, TicketNumber, Timestamp, DeliveryAttempt,
-    UserId,
+    Calls, CategoryId, Contact, DeliveryAttempt, EventId, HoldId, Lane, Money, OfferId, OrderId, OrderState,
+    OrganisationId, PaymentId, Picture, RefundPart, Refusal, RequestId, SeatId, SeatMap, Sequence, ShowtimeId,
+    TicketNumber, Timestamp, UserId,
 };
 pub use amended::*;
+pub use back_office::*;
 pub use directory::*;
 pub use money::*;
-pub use back_office::*;
 pub use notifications::*;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;

@@ -217,8 +217,9 @@ pub fn check_text(text: &str, len_max: usize) -> Result<(), TextError> {
     let mut before = None;
     let mut letters = text.chars().peekable();
     while let Some(c) = letters.next() {
-        let is_spelling =
-            is_joiner(c) && before.is_some_and(is_joining_script) && letters.peek().is_some_and(|&c| is_joining_script(c));
+        let is_spelling = is_joiner(c)
+            && before.is_some_and(is_joining_script)
+            && letters.peek().is_some_and(|&c| is_joining_script(c));
         if is_ignorable(c) && !is_spelling {
             return Err(TextError::Control(c as u32));
         }

@@ -1,7 +1,7 @@
 //! A paged table of numbered values. The page is the unit of dirty tracking, storage and compression.
 
-use crate::incremental::cost;
 use crate::compression::{compress, decompress};
+use crate::incremental::cost;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value_with_capacity};
 use serde::{Serialize, de::DeserializeOwned};
 use std::collections::{BTreeMap, BTreeSet};
@@ -217,7 +217,8 @@ impl<T: Serialize + DeserializeOwned> Table<T> {
         };
         self.compressed_before = self.compressed_before.max(number + 1);
         if let Some(page) = self.pages.get_mut(&number) {
-            page.compressed = Some(Box::new(CompressedPage { row: compress(&Self::page_row(page)), copy: OnceLock::new() }));
+            page.compressed =
+                Some(Box::new(CompressedPage { row: compress(&Self::page_row(page)), copy: OnceLock::new() }));
             page.slots = Vec::new();
         }
         true

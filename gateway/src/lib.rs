@@ -22,24 +22,24 @@
 
 #![warn(clippy::disallowed_methods, clippy::disallowed_types)]
 
-mod services;
+mod cache;
+mod common;
 mod compat;
 pub mod drand;
-mod server;
-mod common;
 mod http;
 mod live;
-mod cache;
 mod pages;
 mod presence;
 mod routes;
+mod server;
+mod services;
 mod tokens;
 
-pub use server::{Gateway, GatewayError, OldKeys, OrganizerToken, route_permissions, rights, serve};
 pub use common::config::{GatewayConfig, HeavyWork};
 pub use routes::openapi;
+pub use server::{Gateway, GatewayError, OldKeys, OrganizerToken, rights, route_permissions, serve};
 // Release ccc2cee exported `Right` and `Who` in a module named `rights`, too.
-pub use vestibule_api::rights::{self, RoutePermission, Right, Scope, Scopes, Who};
+pub use vestibule_api::rights::{self, Right, RoutePermission, Scope, Scopes, Who};
 pub use vestibule_notifications::{Mailbox, PrivateHostAllowlist};
 pub use vestibule_payments::direct::{Charge, ChargeError, NoPayments, PaymentProvider, Refund, RefundError, Sandbox};
 

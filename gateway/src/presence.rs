@@ -108,7 +108,8 @@ impl Presence {
     /// Updates an entry, creating it unless the stripe is full.
     fn update(&self, key: Key, ticket: Option<KnownTicketState>, change: impl FnOnce(&mut PresenceEntry)) {
         let mut stripe = self.stripe(key.1).lock();
-        let len_max = if matches!(ticket, Some(KnownTicketState::Inside(_))) { 2 * STRIPE_LEN_MAX } else { STRIPE_LEN_MAX };
+        let len_max =
+            if matches!(ticket, Some(KnownTicketState::Inside(_))) { 2 * STRIPE_LEN_MAX } else { STRIPE_LEN_MAX };
         if stripe.len() >= len_max && !stripe.contains_key(&key) {
             return;
         }
@@ -130,7 +131,11 @@ impl Presence {
             stripe.lock().retain(|&(showtime, user), entry| {
                 let active = showtimes.entry(showtime).or_default();
                 if entry.streams > 0 || entry.idle_rounds == 0 {
-                    active.push(ActiveBuyer { user, ticket: entry.ticket, is_stale: entry.ticket_age_rounds >= TICKET_AGE_ROUNDS_MAX });
+                    active.push(ActiveBuyer {
+                        user,
+                        ticket: entry.ticket,
+                        is_stale: entry.ticket_age_rounds >= TICKET_AGE_ROUNDS_MAX,
+                    });
                 }
                 entry.idle_rounds = entry.idle_rounds.saturating_add(1);
                 entry.ticket_age_rounds = entry.ticket_age_rounds.saturating_add(1);

@@ -167,10 +167,7 @@ impl NodeConfig {
     pub fn check(&self) -> Result<(), StartError> {
         let bad = |reason: String| Err(StartError::Config(reason));
         if !is_name(&self.cluster) {
-            return bad(format!(
-                "invalid cluster name {:?}: expected letters, digits, '-', '_' or '.'",
-                self.cluster
-            ));
+            return bad(format!("invalid cluster name {:?}: expected letters, digits, '-', '_' or '.'", self.cluster));
         }
         if self.id == 0 || self.peers.contains_key(&0) {
             return bad("node ids start at 1".to_owned());

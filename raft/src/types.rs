@@ -150,5 +150,6 @@ pub fn encode_membership(membership: &Membership) -> Bytes {
 
 /// Decodes the result of [`encode_membership`].
 pub fn decode_membership(bytes: &[u8]) -> io::Result<Membership> {
-    codec::decode(bytes).map_err(|error| io::Error::new(io::ErrorKind::InvalidData, format!("invalid membership: {error}")))
+    codec::decode(bytes)
+        .map_err(|error| io::Error::new(io::ErrorKind::InvalidData, format!("invalid membership: {error}")))
 }

@@ -19,17 +19,17 @@
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
-mod context;
 mod compat;
+mod consumer;
+mod context;
 mod deliverer;
 mod deliverers;
-mod consumer;
 mod metrics;
 mod relay;
 mod settings;
 mod start_times;
 
-pub use deliverer::{Deliverer, Delivery, Failure, DeliveryOptions, Sent};
+pub use deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent};
 pub use deliverers::{Bounces, EmailTransport};
 pub use relay::{PARK_AFTER, Relay, calls};
 pub use settings::{Outlets, Settings, SettingsError};

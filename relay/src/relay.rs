@@ -1,8 +1,8 @@
 //! The relay's public interface: running, readiness and metrics.
 
+use crate::consumer::{GroupSink, serve_sink};
 use crate::context::{Context, RETRY_DELAY};
 use crate::deliverer::Deliverer;
-use crate::consumer::{GroupSink, serve_sink};
 use crate::metrics::Metrics;
 use crate::start_times::sync_start_times;
 use futures::future::{BoxFuture, join_all};

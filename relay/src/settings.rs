@@ -1,15 +1,17 @@
 //! The relay's configuration file; see `docs/operations/relay.md`. It contains passwords, so errors never quote it.
 
 use crate::deliverer::Deliverer;
-use crate::deliverers::{Bounces, BrokerDeliverer, MailDeliverer, EmailTransport, TextDeliverer, TextSettings, TextChannel, WebhookDeliverer};
+use crate::deliverers::{
+    Bounces, BrokerDeliverer, EmailTransport, MailDeliverer, TextChannel, TextDeliverer, TextSettings, WebhookDeliverer,
+};
 use crate::relay::PARK_AFTER;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_brokers::{Broker, BrokerSettings};
-use vestibule_notifications::{Mailbox, PrivateHostAllowlist, Composer};
 use vestibule_mail::{ImapSettings, Inbox, Smtp, SmtpSettings};
+use vestibule_notifications::{Composer, Mailbox, PrivateHostAllowlist};
 use vestibule_outbound::Outbound;
 
 /// The maximum number of brokers. Each has a sink in every group.
@@ -96,9 +98,12 @@ impl Settings {
         let webhooks = WebhookDeliverer { composer: Arc::clone(composer), outbound: outbound.clone(), own_hosts };
         let mut deliverers: Vec<Arc<dyn Deliverer>> = vec![Arc::new(webhooks)];
         let server = self.mail.as_ref().map(Smtp::new).transpose().map_err(invalid_setting("[mail]"))?;
-        let transport = server.map(|smtp| EmailTransport::Server(Arc::new(smtp))).or(mailbox.map(EmailTransport::Mailbox));
+        let transport =
+            server.map(|smtp| EmailTransport::Server(Arc::new(smtp))).or(mailbox.map(EmailTransport::Mailbox));
         deliverers.extend(transport.iter().flat_map(|transport| MailDeliverer::all(composer, transport)));
-        for (place, channel, settings) in [("[sms]", TextChannel::Sms, self.sms), ("[push]", TextChannel::Push, self.push)] {
+        for (place, channel, settings) in
+            [("[sms]", TextChannel::Sms, self.sms), ("[push]", TextChannel::Push, self.push)]
+        {
             if let Some(settings) = settings {
                 let deliverer = TextDeliverer::new(channel, settings, Arc::clone(composer), outbound.clone());
                 deliverers.push(Arc::new(deliverer.map_err(invalid_setting(place))?));
@@ -121,7 +126,8 @@ impl Settings {
                 composer: Arc::clone(composer),
             }));
         }
-        let poll_interval = parse_seconds("bounces_every_seconds", self.bounces_every_seconds, Duration::from_secs(60))?;
+        let poll_interval =
+            parse_seconds("bounces_every_seconds", self.bounces_every_seconds, Duration::from_secs(60))?;
         let inbox = self.bounces.as_ref().map(Inbox::new).transpose().map_err(invalid_setting("[bounces]"))?;
         let bounces = inbox.map(|inbox| Bounces { inbox, composer: Arc::clone(composer), poll_interval });
         Ok(Outlets {

@@ -20,10 +20,10 @@
 //! `keys/`, so that a signature depends only on the signed text.
 
 mod books;
-mod compat;
 pub mod checkers;
 mod cli;
 pub mod clock;
+mod compat;
 pub mod dice;
 mod director;
 pub mod disk;

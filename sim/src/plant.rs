@@ -1,8 +1,8 @@
 //! The machines of a run and the network between them: what faults act on.
 
 mod effects;
-mod hosts;
 mod exit_checks;
+mod hosts;
 #[cfg(test)]
 mod tests;
 

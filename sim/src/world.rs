@@ -5,9 +5,9 @@
 //!       every step of the simulation: machines run, checkers look
 //! ```
 
+mod health;
 mod looking;
 mod summary;
-mod health;
 
 pub use summary::Summary;
 
@@ -29,11 +29,11 @@ use crate::trace::{Mark, Trace};
 use crate::upgrade::Upgrades;
 use crate::web::webhooks::Webhooks;
 use crate::workload::{Shop, Stage};
+use health::HealthTracker;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
-use health::HealthTracker;
 
 /// The stage from whose beginning the times of a scenario count.
 pub(crate) const SALE: &str = "sale";

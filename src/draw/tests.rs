@@ -39,8 +39,14 @@ fn tampering_is_detected() {
     }
     assert!(count_failures(&check_modified(|draw, _| draw["entrants"] = 6.into())) > 0, "one more");
     assert!(count_failures(&check_modified(|draw, _| draw["rounds"] = 89.into())) > 0, "fewer rounds");
-    assert!(count_failures(&check_modified(|draw, _| draw["beaconPlan"]["round"] = 657_414.into())) > 0, "another round");
-    assert!(count_failures(&check_modified(|draw, _| draw["opensAt"] = "2023-09-15T11:00:03Z".into())) > 0, "a round that was known");
+    assert!(
+        count_failures(&check_modified(|draw, _| draw["beaconPlan"]["round"] = 657_414.into())) > 0,
+        "another round"
+    );
+    assert!(
+        count_failures(&check_modified(|draw, _| draw["opensAt"] = "2023-09-15T11:00:03Z".into())) > 0,
+        "a round that was known"
+    );
     assert!(count_failures(&check_modified(|draw, _| draw["beacon"] = serde_json::Value::Null)) > 0, "no randomness");
     for member in ["subjectHash", "leaf"] {
         assert!(count_failures(&check_modified(|_, receipt| receipt[member] = other.clone())) > 0, "{member}");
@@ -54,7 +60,10 @@ fn tampering_is_detected() {
 fn receipt_of_another_draw_is_not_a_failed_check() {
     let other = serde_json::json!("00".repeat(32));
     let found = check_modified(|_, receipt| receipt["merkleRoot"] = other.clone());
-    assert_eq!((count_failures(&found), found.iter().filter(|found| matches!(found, CheckResult::OtherDraw(_))).count()), (0, 1));
+    assert_eq!(
+        (count_failures(&found), found.iter().filter(|found| matches!(found, CheckResult::OtherDraw(_))).count()),
+        (0, 1)
+    );
     let (holds, text) = verdict(&found);
     assert!(!holds && text.starts_with("The receipt is not of this draw"), "{text}");
     let early = check_modified(|draw, _| {
@@ -64,7 +73,10 @@ fn receipt_of_another_draw_is_not_a_failed_check() {
     });
     assert!(count_failures(&early) == 0 && !verdict(&early).0, "{early:#?}");
     // A receipt without a Merkle root is still checked.
-    assert_eq!(count_failures(&check_modified(|_, receipt| drop(receipt.as_object_mut().unwrap().remove("merkleRoot")))), 0);
+    assert_eq!(
+        count_failures(&check_modified(|_, receipt| drop(receipt.as_object_mut().unwrap().remove("merkleRoot")))),
+        0
+    );
 }
 
 #[test]

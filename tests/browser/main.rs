@@ -1,20 +1,20 @@
 //! Buyers in a real Chromium, from the home page to the ticket.
 
+mod admission;
 mod axe;
 mod cluster;
 mod driver;
+mod identity;
 mod mail;
 mod money;
 mod office;
 mod organiser;
-mod identity;
 mod scripts;
 mod seats;
 mod simulator;
 #[path = "../support/mod.rs"]
 mod support;
 mod tickets;
-mod admission;
 
 use driver::{Driver, ENTER, SPACE, TAB, Window};
 use serde_json::json;

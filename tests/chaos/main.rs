@@ -6,16 +6,16 @@ mod session;
 #[path = "../support/mod.rs"]
 mod support;
 
-mod membership;
 mod damaged;
 mod frozen;
-mod scaling;
 mod killed;
+mod membership;
 mod partition;
 mod power_cut;
 mod receivers;
 mod restarts;
 mod rolled_back;
+mod scaling;
 mod slow_disk;
 mod upgrade;
 

@@ -2,7 +2,7 @@
 
 use crate::buyers::Crowd;
 use crate::support::{
-    Cluster, GROUPS, Origin, PROGRAM, ask, clean_report, eventually, group_of, hex, repetitions, released, turn,
+    Cluster, GROUPS, Origin, PROGRAM, ask, clean_report, eventually, group_of, hex, released, repetitions, turn,
 };
 use serde_json::Value;
 use std::collections::BTreeMap;

@@ -1,6 +1,6 @@
 //! The relay with real brokers. `just brokers` runs this, since it needs the feature `brokers`.
 
-use crate::metrics::{documented, scrape_metrics, health};
+use crate::metrics::{documented, health, scrape_metrics};
 use crate::relay::{buy, runtime};
 use crate::support::relay::Relay;
 use crate::support::{Cluster, GROUPS, eventually};

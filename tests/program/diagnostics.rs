@@ -47,7 +47,12 @@ fn quorum_loss_is_reported_everywhere() {
     let mut cluster = Cluster::start_logging(3, LOG);
     cluster.token();
     cluster.targets();
-    wait_for_log(&cluster, 1, "INFO", &["the node is up: it reaches 2 of 2 other nodes, and", "groups here have a leader"]);
+    wait_for_log(
+        &cluster,
+        1,
+        "INFO",
+        &["the node is up: it reaches 2 of 2 other nodes, and", "groups here have a leader"],
+    );
     eventually("all is ready", || {
         let all = (1..=3).map(|id| cluster.metrics_address(id)).chain([cluster.http_address()]);
         all.map(readiness).all(|ready| ready.is_ok()).then_some(())

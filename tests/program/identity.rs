@@ -62,10 +62,7 @@ async fn gateway_cannot_rotate_keys_or_become_an_operator() {
     let told = nodes.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await;
     assert!(told.is_err());
     let query = DirectoryQuery::Staff(StaffQuery::Keys);
-    nodes
-        .query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT)
-        .await
-        .expect("the others");
+    nodes.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await.expect("the others");
 
     printed(&cluster, &["rotate-keys"]);
     assert_eq!(statuses(), ["200"; 2], "the old keys overlap");

@@ -1,6 +1,6 @@
 //! HAProxy with `deploy/haproxy.cfg` in front of two gateways.
 
-use crate::support::{Cluster, TIMEOUT, Process, ask, eventually, free_addresses};
+use crate::support::{Cluster, Process, TIMEOUT, ask, eventually, free_addresses};
 use serde_json::Value;
 use std::io::{Read, Write};
 use std::net::{SocketAddr, TcpStream};

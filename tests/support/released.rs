@@ -59,7 +59,10 @@ impl Release {
         }
         let showtime = self.recorded_response("showtime").expect("every release recorded that");
         let id = showtime["showtimeId"].as_str().expect("an id");
-        ANSWER_FILES.iter().filter_map(|(name, path)| Some((path.replace("SHOWTIME", id), self.recorded_response(name)?))).collect()
+        ANSWER_FILES
+            .iter()
+            .filter_map(|(name, path)| Some((path.replace("SHOWTIME", id), self.recorded_response(name)?)))
+            .collect()
     }
 
     /// The release's OpenAPI document.

@@ -20,24 +20,24 @@
 
 mod assets;
 mod compat;
-mod qr;
 mod formats;
 mod language;
 mod phrases;
+mod plain_text;
+mod qr;
 mod render;
 mod texts;
 mod times;
 pub mod views;
-mod plain_text;
 
 pub use assets::{Asset, asset, asset_paths, assets_url};
-pub use qr::qr_svg;
 pub use formats::minor_digits;
+pub use plain_text::Words;
+pub use qr::qr_svg;
 pub use render::email::render_email;
 pub use render::queue_banner::render_turns;
 pub use render::{CONTENT_SECURITY_POLICY, RenderError, render, render_with, word};
 pub use views::{Frame, Language, View};
-pub use plain_text::Words;
 
 #[doc(hidden)]
 pub use crate::compat::root::*;

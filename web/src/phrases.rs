@@ -84,7 +84,11 @@ fn to_german(text: &str, depth: usize) -> Option<String> {
                     let (_, value) = found.iter().find(|(other, _)| other == name)?;
                     let is_nested = name.chars().all(|letter| letter.is_ascii_uppercase());
                     // If an inner message has no translation, this line does not match.
-                    if is_nested { translated.push_str(&to_german(value, depth + 1)?) } else { translated.push_str(value) }
+                    if is_nested {
+                        translated.push_str(&to_german(value, depth + 1)?)
+                    } else {
+                        translated.push_str(value)
+                    }
                 }
             }
         }

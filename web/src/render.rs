@@ -2,14 +2,14 @@
 
 mod about;
 pub(crate) mod email;
-mod seats;
 pub(crate) mod queue_banner;
+mod seats;
 
 use crate::{
-    Frame, Language, View, assets_url, qr, formats, phrases,
+    Frame, Language, View, assets_url, formats, phrases, qr,
     texts::{TextError, Texts},
     times::{self, Local},
-    views::{Checkout, Details, HoldItem, Moment, PlanStep, Problem, Seats, QueueViewState},
+    views::{Checkout, Details, HoldItem, Moment, PlanStep, Problem, QueueViewState, Seats},
 };
 use fluent_bundle::FluentArgs;
 use minijinja::{

@@ -5,7 +5,8 @@ use crate::{
     samples::{self, Sample},
     texts::{Texts, used},
     views::{
-        Awaited, ClusterRefusal, EventPage, OrderHistoryEvent, OrderState, PlanStep, Randomness, Seats, SoldBy, QueueViewState, ClusterIssue, Undo,
+        Awaited, ClusterIssue, ClusterRefusal, EventPage, OrderHistoryEvent, OrderState, PlanStep, QueueViewState,
+        Randomness, Seats, SoldBy, Undo,
     },
 };
 use std::{io::Write, time::Instant};
@@ -287,7 +288,9 @@ fn with_texts(mut view: View, text: &str) -> View {
 }
 
 fn notifications_with_texts(page: &mut crate::views::NotificationsPage, text: &str) {
-    use crate::views::NotificationsPage::{Contact, Deliveries, Endpoint, Endpoints, Mailbox, Mails, Messages, Wording};
+    use crate::views::NotificationsPage::{
+        Contact, Deliveries, Endpoint, Endpoints, Mailbox, Mails, Messages, Wording,
+    };
     let mut texts: Vec<&mut String> = Vec::new();
     match page {
         Contact { forms, .. } => texts.extend(forms.values.values_mut().chain(forms.saved.values_mut())),
@@ -328,7 +331,9 @@ fn identity_with_texts(page: &mut crate::views::IdentityPage, text: &str) {
         Topic::Log { deeds: audit_entries, .. } => {
             texts.extend(audit_entries.iter_mut().flat_map(|it| it.detail.iter_mut().chain([&mut it.name])))
         }
-        Topic::Organisations { houses: organisations } => texts.extend(organisations.iter_mut().map(|organisation| &mut organisation.name)),
+        Topic::Organisations { houses: organisations } => {
+            texts.extend(organisations.iter_mut().map(|organisation| &mut organisation.name))
+        }
         _ => {}
     }
     texts.extend(lists.into_iter().flatten().flat_map(|line| [&mut line.name, &mut line.email]));
@@ -371,7 +376,8 @@ fn plan_with_texts(step: &mut PlanStep, text: &str) {
             (show.title, show.category, show.city, show.description) = (other(), other(), other(), other());
         }
         PlanStep::House(organisation) => {
-            (organisation.name, organisation.city, organisation.seats, organisation.rows) = (other(), other(), other(), other());
+            (organisation.name, organisation.city, organisation.seats, organisation.rows) =
+                (other(), other(), other(), other());
             organisation.venues.iter_mut().for_each(|venue| venue.name = other());
             organisation.notes.iter_mut().for_each(|note| (note.place, note.message) = (other(), other()));
             if let Some(taken) = &mut organisation.taken {

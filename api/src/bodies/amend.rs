@@ -1,7 +1,7 @@
 //! Rescheduling, repricing and cancelling a showtime that is on sale.
 
-use crate::serde_helpers::each_once;
 use crate::money::{MoneyBody, MoneyInput, Prices};
+use crate::serde_helpers::each_once;
 use crate::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -2,8 +2,8 @@
 
 use crate::bodies::catalogue::EventInput;
 use crate::bodies::sale::{SaleBody, SaleInput};
-use crate::serde_helpers::each_once;
 use crate::money::{MoneyBody, MoneyInput, Prices};
+use crate::serde_helpers::each_once;
 use crate::time::Time;
 use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;

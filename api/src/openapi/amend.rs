@@ -17,8 +17,10 @@ pub(super) const GROUPS: &[Group] = &[
 fn corrections() -> Vec<Call> {
     vec![
         call("moveShowtime", "POST /showtimes/{showtime}/move", "Reschedules a showtime.")
-            .about("Tickets stay valid. The closing time of a running sale shifts by the same amount. \
-             Showtimes that this one replaced are rescheduled too.")
+            .about(
+                "Tickets stay valid. The closing time of a running sale shifts by the same amount. \
+             Showtimes that this one replaced are rescheduled too.",
+            )
             .takes_idempotency_key()
             .takes::<MoveInput>(json!({"startsAt": "2027-04-10T18:30:00Z", "reason": "The singer is ill."}))
             .returns::<ShowtimeBody>(200, "The updated showtime")
@@ -30,8 +32,10 @@ fn corrections() -> Vec<Call> {
             .returns::<ShowtimeBody>(200, "The updated showtime")
             .errors(&[Code::OutOfBounds, Code::NoSuchCategory, Code::ShowtimeCanceled, Code::AtCapacity]),
         call("cancelShowtime", "POST /showtimes/{showtime}/cancel", "Cancels a showtime permanently.")
-            .about("The sale ends, unpaid orders are cancelled, and all others are refunded. \
-             Refunds run in the background and survive crashes.")
+            .about(
+                "The sale ends, unpaid orders are cancelled, and all others are refunded. \
+             Refunds run in the background and survive crashes.",
+            )
             .takes_idempotency_key()
             .takes::<CancelInput>(json!({"reason": "A storm is coming."}))
             .returns::<RepaymentBody>(202, "The refund progress")
@@ -72,7 +76,9 @@ fn about() -> Vec<Call> {
             .errors(&[Code::OutOfBounds, Code::UnknownTimeZone]),
         call("changeSeller", "PATCH /seller", "Updates your organisation's contact details and terms.")
             .takes_idempotency_key()
-            .takes::<SellerInput>(json!({"email": "tickets@theatre.example", "termsUrl": "https://theatre.example/terms"}))
+            .takes::<SellerInput>(
+                json!({"email": "tickets@theatre.example", "termsUrl": "https://theatre.example/terms"}),
+            )
             .returns_empty(204, "Updated")
             .errors(&[Code::OutOfBounds, Code::SignInAgain]),
     ]

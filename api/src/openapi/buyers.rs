@@ -7,10 +7,10 @@ use crate::bodies::compact_seat_map::CompactSeatMap;
 use crate::bodies::drafts::DraftBody;
 use crate::bodies::draw::{DrawBody, ReceiptBody};
 use crate::bodies::holds::{ChangeInput, HoldBody, HoldInput};
-use crate::bodies::queue::{AdmissionGrant, LinkBody, StatusBody, TicketBody};
 use crate::bodies::money::PaymentUnderWayBody;
 use crate::bodies::orders::{OrderBody, OrderInput, PaidBody, PaymentInput};
 use crate::bodies::passes::PassList;
+use crate::bodies::queue::{AdmissionGrant, LinkBody, StatusBody, TicketBody};
 use crate::bodies::seat_map::SeatMapBody;
 use crate::bodies::seats::{CompactSeats, SeatsBody};
 use crate::bodies::showtimes::ShowtimeBody;
@@ -38,11 +38,13 @@ const STREAM_TOKEN_DESCRIPTION: &str = "The buyer's token, for clients that cann
 fn catalogue() -> Vec<Call> {
     vec![
         call("listEvents", "GET /events", "Lists the events of the catalogue.")
-            .about(
-                "If the gateway's cache is more than one second old, the `Age` header gives its age.",
+            .about("If the gateway's cache is more than one second old, the `Age` header gives its age.")
+            .query(
+                "q",
+                text(),
+                "Words in the title, description, city, performers or venue. More than 1,000 bytes match nothing.",
             )
-            .query("q", text(), "Words in the title, description, city, performers or venue. More than 1,000 bytes match nothing.")
-.query("order", super::call::one_of(&["made", "next"]), "`next` sorts by next showtime. Default `made`.")
+            .query("order", super::call::one_of(&["made", "next"]), "`next` sorts by next showtime. Default `made`.")
             .query("city", text(), "Only events in this city.")
             .query("category", text(), "Only events of this category.")
             .query("from", text(), "Only events with a showtime from this time or venue-local date (`2027-03-13`).")
@@ -114,7 +116,13 @@ fn queue() -> Vec<Call> {
         )
         .takes_idempotency_key()
         .returns::<AdmissionGrant>(200, "The token")
-        .errors(&[Code::NotCalledYet, Code::TicketOver, Code::WrongQueueState, Code::NoLine, Code::SaleRejects]),
+        .errors(&[
+            Code::NotCalledYet,
+            Code::TicketOver,
+            Code::WrongQueueState,
+            Code::NoLine,
+            Code::SaleRejects,
+        ]),
         call(
             "extendTicket",
             "POST /showtimes/{showtime}/queue/entries/{ticket}/extend",
@@ -126,7 +134,13 @@ fn queue() -> Vec<Call> {
         )
         .takes_idempotency_key()
         .returns::<AdmissionGrant>(200, "The token")
-        .errors(&[Code::SessionTotalReached, Code::NotAdmitted, Code::TicketOver, Code::WrongQueueState, Code::NoLine]),
+        .errors(&[
+            Code::SessionTotalReached,
+            Code::NotAdmitted,
+            Code::TicketOver,
+            Code::WrongQueueState,
+            Code::NoLine,
+        ]),
         call("leaveLine", "DELETE /showtimes/{showtime}/queue/entries/{ticket}", "Leaves the queue.")
             .takes_idempotency_key()
             .returns_empty(204, "The buyer has left the queue")
@@ -184,7 +198,9 @@ fn holds() -> Vec<Call> {
             .returns::<HoldBody>(201, "The hold")
             .errors(SEATS)
             .errors(&[Code::CodeRequired, Code::NoSuchCode, Code::NoSuchTicket, Code::NotEligible, Code::AlreadyUsed]),
-        call("getHold", "GET /holds/{hold}", "Returns a hold.").returns::<HoldBody>(200, "The hold").errors(&[Code::HoldGone]),
+        call("getHold", "GET /holds/{hold}", "Returns a hold.")
+            .returns::<HoldBody>(200, "The hold")
+            .errors(&[Code::HoldGone]),
         call("changeHold", "PATCH /holds/{hold}", "Adds and removes seats in a hold atomically.")
             .requires_idempotency_key()
             .takes::<ChangeInput>(json!({"add": {"seats": ["Stalls-C-13"]}, "remove": {"seats": ["Stalls-C-12"]}}))
@@ -194,7 +210,13 @@ fn holds() -> Vec<Call> {
         call("extendHold", "POST /holds/{hold}/extend", "Extends a hold.")
             .takes_idempotency_key()
             .returns::<HoldBody>(200, "The hold with its new expiry")
-            .errors(&[Code::HoldGone, Code::HoldHasOrder, Code::HoldTotalReached, Code::NotAdmitted, Code::WrongQueueState]),
+            .errors(&[
+                Code::HoldGone,
+                Code::HoldHasOrder,
+                Code::HoldTotalReached,
+                Code::NotAdmitted,
+                Code::WrongQueueState,
+            ]),
         call("releaseHold", "DELETE /holds/{hold}", "Releases a hold.")
             .takes_idempotency_key()
             .returns_empty(204, "The seats are free again")
@@ -251,8 +273,10 @@ fn orders() -> Vec<Call> {
             "GET /orders/{order}/passes",
             "Returns the passes of a paid order, one per seat or standing place.",
         )
-        .about("Render `code` as a QR code. Scanners verify it offline with the keys at \
-         `/.well-known/pass-keys.json`.")
+        .about(
+            "Render `code` as a QR code. Scanners verify it offline with the keys at \
+         `/.well-known/pass-keys.json`.",
+        )
         .returns::<PassList>(200, "The passes"),
     ]
 }

@@ -301,8 +301,12 @@ struct PathParam {
 }
 
 fn path_param(name: &str, path: &str) -> PathParam {
-    let id =
-        |about, example: &str, absent| PathParam { about, example: example.into(), absent: Some(absent), is_number: false };
+    let id = |about, example: &str, absent| PathParam {
+        about,
+        example: example.into(),
+        absent: Some(absent),
+        is_number: false,
+    };
     match name {
         ShowtimeId::PARAM => id("The showtime.", "showtime_0008000000001", ShowtimeId::ABSENT),
         TicketId::PARAM => id("The queue ticket.", "ticket_00080000000010000000000001", TicketId::ABSENT),

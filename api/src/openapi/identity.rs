@@ -19,7 +19,11 @@ pub(super) const GROUPS: &[Group] = &[
     Group { name: "Accounts", about: "These operations require an account's access token.", calls: accounts },
     Group { name: "Teams", about: "Members, API keys, the audit log, data retention and erasure.", calls: teams },
     Group { name: "Programs", about: "OAuth 2 and OpenID Connect. A client is an API key.", calls: oauth },
-    Group { name: "Fair places", about: "Entry rules for joining a queue or, without one, holding seats.", calls: entry },
+    Group {
+        name: "Fair places",
+        about: "Entry rules for joining a queue or, without one, holding seats.",
+        calls: entry,
+    },
     Group { name: "Organisations", about: "The tenants of a cluster.", calls: organisations },
 ];
 
@@ -28,7 +32,8 @@ const PASSWORD: &str = "plums ripen in october";
 const TOKEN: &str = "AAGswN5e7QAAAAAAAAAAAQAAAAAAAAAAAAAAAAAAAAI";
 const FORM: &str = "application/x-www-form-urlencoded";
 /// Additional errors when requesting a token scoped to an organisation.
-const ORGANISATION_ERRORS: [Code; 4] = [Code::SecondFactorRequired, Code::SignInAgain, Code::WrongOrganisation, Code::SessionOver];
+const ORGANISATION_ERRORS: [Code; 4] =
+    [Code::SecondFactorRequired, Code::SignInAgain, Code::WrongOrganisation, Code::SessionOver];
 
 /// A free-form object whose fields are defined by an external standard.
 fn object(_: &mut Schemas) -> RefOr<Schema> {
@@ -41,8 +46,10 @@ fn object(_: &mut Schemas) -> RefOr<Schema> {
 fn sessions() -> Vec<Call> {
     vec![
         call("register", "POST /auth/register", "Creates an account and emails a confirmation link.")
-            .about("If the address is already registered, the response is the same and only the email says so. \
-             An unconfirmed account has a guest's permissions, for 30 days.")
+            .about(
+                "If the address is already registered, the response is the same and only the email says so. \
+             An unconfirmed account has a guest's permissions, for 30 days.",
+            )
             .takes_idempotency_key()
             .takes::<RegisterInput>(json!({"email": EMAIL, "password": PASSWORD, "name": "A. Buyer"}))
             .returns::<SignedInBody>(201, "The account's first session")
@@ -54,14 +61,18 @@ fn sessions() -> Vec<Call> {
             .errors(&[Code::WrongCredentials, Code::TooManyTries, Code::InvalidToken])
             .errors(&ORGANISATION_ERRORS),
         call("refresh", "POST /auth/refresh", "Exchanges a refresh token for new tokens.")
-            .about("Reusing a refresh token ends its session, unless the `Idempotency-Key` is also the same. \
+            .about(
+                "Reusing a refresh token ends its session, unless the `Idempotency-Key` is also the same. \
              Access to an organisation expires a day after the second factor, or an hour after the \
-             last refresh.")
+             last refresh.",
+            )
             .takes_idempotency_key()
             .takes::<RefreshInput>(json!({"refreshToken": TOKEN}))
             .returns::<SignedInBody>(200, "The session")
             .errors(&ORGANISATION_ERRORS),
-        call("logout", "POST /auth/logout", "Ends a session.").takes::<LogoutInput>(json!({"refreshToken": TOKEN})).returns_empty(204, "The session has ended"),
+        call("logout", "POST /auth/logout", "Ends a session.")
+            .takes::<LogoutInput>(json!({"refreshToken": TOKEN}))
+            .returns_empty(204, "The session has ended"),
         call("askForLink", "POST /auth/mail", "Emails a magic link or a password reset link.")
             .takes::<MailInput>(json!({"email": EMAIL, "purpose": "signIn"}))
             .returns_empty(202, "Accepted, whether or not the address is registered")
@@ -70,11 +81,23 @@ fn sessions() -> Vec<Call> {
             .takes_idempotency_key()
             .takes::<LinkInput>(json!({"token": TOKEN}))
             .returns::<SignedInBody>(200, "The session")
-            .errors(&[Code::NoSuchSignIn, Code::SecondFactorRequired, Code::WrongCredentials, Code::TooManyTries, Code::InvalidToken]),
+            .errors(&[
+                Code::NoSuchSignIn,
+                Code::SecondFactorRequired,
+                Code::WrongCredentials,
+                Code::TooManyTries,
+                Code::InvalidToken,
+            ]),
         call("confirmAddress", "POST /auth/confirm", "Confirms the address of a new account.")
             .takes::<ConfirmInput>(json!({"token": TOKEN}))
             .returns_empty(204, "Confirmed")
-            .errors(&[Code::NoSuchSignIn, Code::WrongCredentials, Code::TooManyTries, Code::AddressTaken, Code::InvalidToken]),
+            .errors(&[
+                Code::NoSuchSignIn,
+                Code::WrongCredentials,
+                Code::TooManyTries,
+                Code::AddressTaken,
+                Code::InvalidToken,
+            ]),
         call("resetPassword", "POST /auth/reset", "Sets a password with a reset link, and ends all sessions.")
             .takes::<ResetInput>(json!({"token": TOKEN, "password": PASSWORD}))
             .returns_empty(204, "Updated")
@@ -84,13 +107,9 @@ fn sessions() -> Vec<Call> {
 
 fn accounts() -> Vec<Call> {
     let fresh = [
-        call(
-            "closeAccount",
-            "DELETE /account",
-            "Deletes the account. Organisations keep their records of its orders.",
-        )
-        .returns_empty(204, "Deleted")
-        .errors(&[Code::LastAdmin]),
+        call("closeAccount", "DELETE /account", "Deletes the account. Organisations keep their records of its orders.")
+            .returns_empty(204, "Deleted")
+            .errors(&[Code::LastAdmin]),
         call("setPassword", "POST /account/password", "Sets the password, and ends all other sessions.")
             .takes::<PasswordInput>(json!({"password": PASSWORD}))
             .returns_empty(204, "Updated")
@@ -99,15 +118,11 @@ fn accounts() -> Vec<Call> {
             .takes::<AddressInput>(json!({"email": EMAIL}))
             .returns_empty(202, "Accepted, even if another account has the address")
             .errors(&[Code::OutOfBounds, Code::TooManyTries, Code::NotRelayed]),
-        call(
-            "setAuthenticator",
-            "POST /account/authenticator",
-            "Sets up a TOTP authenticator as the second factor.",
-        )
-        .takes_idempotency_key()
-        .takes::<AuthenticatorInput>(json!({"secret": "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ", "code": "287082"}))
-        .returns::<RecoveryBody>(200, "The authenticator is set up, and this session counts as two-factor")
-        .errors(&[Code::OutOfBounds]),
+        call("setAuthenticator", "POST /account/authenticator", "Sets up a TOTP authenticator as the second factor.")
+            .takes_idempotency_key()
+            .takes::<AuthenticatorInput>(json!({"secret": "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ", "code": "287082"}))
+            .returns::<RecoveryBody>(200, "The authenticator is set up, and this session counts as two-factor")
+            .errors(&[Code::OutOfBounds]),
         call("removeAuthenticator", "DELETE /account/authenticator", "Removes the TOTP authenticator.")
             .returns_empty(204, "Removed")
             .errors(&[Code::OutOfBounds]),
@@ -127,7 +142,8 @@ fn accounts() -> Vec<Call> {
             .returns::<ExportBody>(200, "The export, as a download"),
         call("listSessions", "GET /account/sessions", "Lists your sessions.")
             .returns::<SessionList>(200, "The active sessions"),
-        call("endSession", "DELETE /account/sessions/{session}", "Ends a session.").returns_empty(204, "The session has ended"),
+        call("endSession", "DELETE /account/sessions/{session}", "Ends a session.")
+            .returns_empty(204, "The session has ended"),
         call("askForConfirmation", "POST /account/confirmation", "Resends the confirmation email.")
             .returns_empty(202, "Queued for delivery")
             .errors(&[Code::OutOfBounds, Code::TooManyTries]),
@@ -152,8 +168,10 @@ fn accounts() -> Vec<Call> {
 
 fn invitation(id: &'static str, route: &'static str, summary: &'static str) -> Call {
     call(id, route, summary)
-        .about("The invitation is single-use, bound to this address and valid for seven days. \
-         It replaces any earlier one.")
+        .about(
+            "The invitation is single-use, bound to this address and valid for seven days. \
+         It replaces any earlier one.",
+        )
         .takes_idempotency_key()
         .takes::<InvitationInput>(json!({"email": "door@theatre.example", "role": "door"}))
         .returns::<InvitationBody>(201, "The invitation")
@@ -186,7 +204,8 @@ fn teams() -> Vec<Call> {
             .returns::<ApiKeyBody>(201, "The key, which is shown only here")
             .errors(&[Code::OutOfBounds]),
         call("listApiKeys", "GET /api-keys", "Lists API keys.").returns::<ApiKeyList>(200, "The active keys"),
-        call("getApiKey", "GET /api-keys/{key}", "Returns an API key.").returns::<ApiKeyBody>(200, "The key without its secret"),
+        call("getApiKey", "GET /api-keys/{key}", "Returns an API key.")
+            .returns::<ApiKeyBody>(200, "The key without its secret"),
         call("removeApiKey", "DELETE /api-keys/{key}", "Revokes an API key.")
             .returns_empty(204, "The key stops working within five seconds"),
         call("listDeeds", "GET /audit-log", "Lists audit log entries.")
@@ -210,8 +229,10 @@ fn teams() -> Vec<Call> {
 fn oauth() -> Vec<Call> {
     let authorize = |id, route| {
         call(id, route, "Starts the authorisation code flow with PKCE, to sign a user in to a client.")
-            .about("Takes the OpenID Connect parameters. The API key needs the `openid` scope, \
-             and `redirect_uri` must match exactly.")
+            .about(
+                "Takes the OpenID Connect parameters. The API key needs the `openid` scope, \
+             and `redirect_uri` must match exactly.",
+            )
             .returns_empty(303, "A redirect to the consent page, or back to the client with an `error`")
             .errors(&[Code::UnauthorizedClient, Code::MalformedRequest])
     };
@@ -234,33 +255,58 @@ fn oauth() -> Vec<Call> {
         )
         .returns_as(200, "application/json", Some(object), "The OpenID Connect UserInfo response")
         .errors(&[Code::InvalidToken]),
-        call("vouch", "POST /buyers", "Signs in a buyer from your own shop. Requires an API key with the `buyers` scope.")
-            .takes::<VouchInput>(json!({"subject": "customer-4711"}))
-            .returns::<VouchedBody>(201, "The buyer")
-            .errors(&[Code::OutOfBounds, Code::NoSuchShowtime]),
+        call(
+            "vouch",
+            "POST /buyers",
+            "Signs in a buyer from your own shop. Requires an API key with the `buyers` scope.",
+        )
+        .takes::<VouchInput>(json!({"subject": "customer-4711"}))
+        .returns::<VouchedBody>(201, "The buyer")
+        .errors(&[Code::OutOfBounds, Code::NoSuchShowtime]),
     ]
 }
 
 fn entry() -> Vec<Call> {
     vec![
-        call("getEntry", "GET /showtimes/{showtime}/entry", "Returns a sale's entry rules.").returns::<EntryBody>(200, "The entry rules"),
-        call("changeEntry", "PATCH /showtimes/{showtime}/entry", "Updates the entry rules. Queued buyers keep their positions.")
-            .takes::<EntryInput>(json!({"admits": "confirmed"}))
-            .returns::<EntryBody>(200, "The entry rules")
-            .errors(&[Code::OutOfBounds]),
-        call("passEntry", "POST /showtimes/{showtime}/entry", "Submits an invitation code or proof of work before joining.")
-            .about("Each code, email address and sign-in admits one person. Accounts and shop-authenticated \
-             buyers need this request only for a code or proof of work.")
-            .takes_optional::<PassInput>(json!({"code": "7Q2M-X9AB-CDEF"}))
-            .returns_empty(204, "You may take part")
-            .errors(&[Code::NotEligible, Code::NoSuchInvitationCode, Code::AlreadyUsed]),
-        call("getChallenge", "GET /showtimes/{showtime}/challenge", "Returns a proof-of-work challenge (ALTCHA version 2).").returns_as(200, "application/json", Some(object), "The challenge, valid for 30 minutes"),
-        call("addInvitationCodes", "POST /showtimes/{showtime}/invitation-codes", "Adds invitation codes, up to 200,000 in total.")
-            .takes_idempotency_key()
-            .takes::<CodesInput>(json!({"count": 100}))
-            .returns::<CodesBody>(201, "The codes")
-            .errors(&[Code::OutOfBounds]),
-        call("countInvitationCodes", "GET /showtimes/{showtime}/invitation-codes", "Counts a sale's invitation codes.").returns::<CodesBody>(200, "The counts, without the codes"),
+        call("getEntry", "GET /showtimes/{showtime}/entry", "Returns a sale's entry rules.")
+            .returns::<EntryBody>(200, "The entry rules"),
+        call(
+            "changeEntry",
+            "PATCH /showtimes/{showtime}/entry",
+            "Updates the entry rules. Queued buyers keep their positions.",
+        )
+        .takes::<EntryInput>(json!({"admits": "confirmed"}))
+        .returns::<EntryBody>(200, "The entry rules")
+        .errors(&[Code::OutOfBounds]),
+        call(
+            "passEntry",
+            "POST /showtimes/{showtime}/entry",
+            "Submits an invitation code or proof of work before joining.",
+        )
+        .about(
+            "Each code, email address and sign-in admits one person. Accounts and shop-authenticated \
+             buyers need this request only for a code or proof of work.",
+        )
+        .takes_optional::<PassInput>(json!({"code": "7Q2M-X9AB-CDEF"}))
+        .returns_empty(204, "You may take part")
+        .errors(&[Code::NotEligible, Code::NoSuchInvitationCode, Code::AlreadyUsed]),
+        call(
+            "getChallenge",
+            "GET /showtimes/{showtime}/challenge",
+            "Returns a proof-of-work challenge (ALTCHA version 2).",
+        )
+        .returns_as(200, "application/json", Some(object), "The challenge, valid for 30 minutes"),
+        call(
+            "addInvitationCodes",
+            "POST /showtimes/{showtime}/invitation-codes",
+            "Adds invitation codes, up to 200,000 in total.",
+        )
+        .takes_idempotency_key()
+        .takes::<CodesInput>(json!({"count": 100}))
+        .returns::<CodesBody>(201, "The codes")
+        .errors(&[Code::OutOfBounds]),
+        call("countInvitationCodes", "GET /showtimes/{showtime}/invitation-codes", "Counts a sale's invitation codes.")
+            .returns::<CodesBody>(200, "The counts, without the codes"),
     ]
 }
 

@@ -9,11 +9,11 @@
 mod amend;
 mod buyers;
 mod call;
+mod identity;
 mod money;
+mod notifications;
 mod operators;
 mod organisers;
-mod identity;
-mod notifications;
 mod problems;
 mod schemas;
 #[cfg(test)]

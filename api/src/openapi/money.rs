@@ -14,11 +14,7 @@ const XLSX: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.
 pub(super) const GROUPS: &[Group] = &[
     Group { name: "Transfers", about: "Bank transfers, which need no payment provider.", calls: transfers },
     Group { name: "Books", about: "Every payment, refund and dispute.", calls: accounting },
-    Group {
-        name: "Payment providers",
-        about: "Provider webhooks and the payment sandbox.",
-        calls: providers,
-    },
+    Group { name: "Payment providers", about: "Provider webhooks and the payment sandbox.", calls: providers },
 ];
 
 fn transfers() -> Vec<Call> {
@@ -26,8 +22,10 @@ fn transfers() -> Vec<Call> {
         call("getTransferTerms", "GET /showtimes/{showtime}/transfer", "Returns a sale's bank transfer terms.")
             .returns::<TransferTermsBody>(200, "The terms"),
         call("offerTransfer", "POST /showtimes/{showtime}/transfer", "Lets buyers pay by bank transfer.")
-            .about("The seller needs `accountHolder` and `iban` (`changeSeller`). \
-             The payment deadline is never later than the showtime's start.")
+            .about(
+                "The seller needs `accountHolder` and `iban` (`changeSeller`). \
+             The payment deadline is never later than the showtime's start.",
+            )
             .takes_idempotency_key()
             .takes::<TransferTermsInput>(json!({"days": 7, "until": "2027-04-05T22:00:00Z"}))
             .returns_empty(204, "Enabled")
@@ -37,15 +35,19 @@ fn transfers() -> Vec<Call> {
             .takes_idempotency_key()
             .returns_empty(204, "Disabled"),
         call("confirmTransfer", "POST /orders/{order}/transfers", "Records a received bank transfer.")
-            .about("Partial payments accumulate. Overpayments, and payments for an order that has ended \
-             and lost its seats, are owed back to the buyer.")
+            .about(
+                "Partial payments accumulate. Overpayments, and payments for an order that has ended \
+             and lost its seats, are owed back to the buyer.",
+            )
             .requires_idempotency_key()
             .takes::<ArrivedInput>(json!({"amount": {"amount": 9000, "currency": "EUR"}}))
             .returns::<OrderBody>(200, "The order")
             .errors(&[Code::OutOfBounds, Code::WrongOrderState, Code::PaymentIdReused, Code::AtCapacity]),
         call("loadStatement", "POST /statements", "Imports a bank statement, booking each transfer once.")
-            .about("Send the file as the raw body: CAMT.053, MT940 or CSV, at most 16 MiB and 20,000 lines. \
-             Importing it again is safe.")
+            .about(
+                "Send the file as the raw body: CAMT.053, MT940 or CSV, at most 16 MiB and 20,000 lines. \
+             Importing it again is safe.",
+            )
             .query("currency", text(), "The currency of a file that names none. Default `EUR`.")
             .takes_as("application/octet-stream", file, Value::Null)
             .returns::<StatementBody>(200, "The result for each line")
@@ -55,7 +57,13 @@ fn transfers() -> Vec<Call> {
             .requires_idempotency_key()
             .takes::<OwnRefundInput>(json!({"amount": {"amount": 4500, "currency": "EUR"}, "way": "cash"}))
             .returns::<OrderBody>(200, "The order")
-            .errors(&[Code::OutOfBounds, Code::PaymentInProgress, Code::MoreThanDue, Code::PaymentIdReused, Code::AtCapacity]),
+            .errors(&[
+                Code::OutOfBounds,
+                Code::PaymentInProgress,
+                Code::MoreThanDue,
+                Code::PaymentIdReused,
+                Code::AtCapacity,
+            ]),
     ]
 }
 
@@ -90,11 +98,19 @@ fn accounting() -> Vec<Call> {
 fn providers() -> Vec<Call> {
     vec![
         call("takeNotice", "POST /webhooks/payments/{provider}", "Receives a payment provider's webhook.")
-            .about("Uses the provider's signature scheme. A webhook only triggers a status query to the \
-             provider, so duplicates are harmless.")
+            .about(
+                "Uses the provider's signature scheme. A webhook only triggers a status query to the \
+             provider, so duplicates are harmless.",
+            )
             .takes_as("application/octet-stream", file, Value::Null)
             .returns_empty(204, "Processed")
-            .errors(&[Code::InvalidNotice, Code::ProviderUnavailable, Code::MoreThanDue, Code::PaymentIdReused, Code::OutOfBounds]),
+            .errors(&[
+                Code::InvalidNotice,
+                Code::ProviderUnavailable,
+                Code::MoreThanDue,
+                Code::PaymentIdReused,
+                Code::OutOfBounds,
+            ]),
         call("playSandbox", "POST /sandbox/payments/{reference}", "Simulates a buyer's action on the sandbox page.")
             .takes::<SandboxInput>(json!({"action": "pay", "notices": "late"}))
             .returns::<SandboxBody>(200, "The payment's status"),

@@ -5,8 +5,8 @@ use crate::bodies::mail::{
     BounceList, ColourInput, ContactBody, ContactInput, HolderMessageList, MailsBody, TrialMailInput, WordingInput,
 };
 use crate::bodies::webhooks::{
-    DeadLettersBody, DeliveryBody, DeliveryList, EndpointBody, EndpointInput, EndpointList, EndpointPatch, DeadLetterActionInput,
-    DeadLetterActionBody, SecretInput,
+    DeadLetterActionBody, DeadLetterActionInput, DeadLettersBody, DeliveryBody, DeliveryList, EndpointBody,
+    EndpointInput, EndpointList, EndpointPatch, SecretInput,
 };
 use crate::code::Code;
 use serde_json::json;
@@ -43,16 +43,27 @@ fn mail() -> Vec<Call> {
     let wording =
         || json!({"subject": "{show}: a note from {house}", "text": "Hello {name},\n\nthe car park is closed."});
     vec![
-        call("getContact", "GET /showtimes/{showtime}/queue/entries/{ticket}/contact", "Returns a queue ticket's contact details.")
-            .returns::<ContactBody>(200, "The contact details; all `null` if none are set"),
-        call("setContact", "POST /showtimes/{showtime}/queue/entries/{ticket}/contact", "Requests a notification when the ticket is called.")
-            .about("Requires an access token. Replaces the previous contact details; empty details remove them. \
-             They are deleted automatically a day after the showtime.")
-            .takes_idempotency_key()
-            .takes::<ContactInput>(json!({"email": "buyer@example.org"}))
-            .returns::<ContactBody>(200, "The stored contact details")
-            .errors(&[Code::OutOfBounds, Code::NotRelayed, Code::QueueFull]),
-        call("getMails", "GET /mails", "Returns your email templates and brand colour.").returns::<MailsBody>(200, "The email settings"),
+        call(
+            "getContact",
+            "GET /showtimes/{showtime}/queue/entries/{ticket}/contact",
+            "Returns a queue ticket's contact details.",
+        )
+        .returns::<ContactBody>(200, "The contact details; all `null` if none are set"),
+        call(
+            "setContact",
+            "POST /showtimes/{showtime}/queue/entries/{ticket}/contact",
+            "Requests a notification when the ticket is called.",
+        )
+        .about(
+            "Requires an access token. Replaces the previous contact details; empty details remove them. \
+             They are deleted automatically a day after the showtime.",
+        )
+        .takes_idempotency_key()
+        .takes::<ContactInput>(json!({"email": "buyer@example.org"}))
+        .returns::<ContactBody>(200, "The stored contact details")
+        .errors(&[Code::OutOfBounds, Code::NotRelayed, Code::QueueFull]),
+        call("getMails", "GET /mails", "Returns your email templates and brand colour.")
+            .returns::<MailsBody>(200, "The email settings"),
         call("setColour", "PATCH /mails", "Sets the brand colour of your emails and tickets.")
             .takes_idempotency_key()
             .takes::<ColourInput>(json!({"colour": "#7a1f3d"}))
@@ -64,73 +75,114 @@ fn mail() -> Vec<Call> {
             .takes::<WordingInput>(wording())
             .returns_empty(204, "Updated")
             .errors(&[Code::OutOfBounds]),
-        call("resetWording", "DELETE /mails/{kind}/{language}", "Restores the default email template.").takes_idempotency_key().returns_empty(204, "Restored"),
-        call("testMail", "POST /mails/{kind}/{language}/test", "Sends a test email with sample data, up to 30 an hour.")
+        call("resetWording", "DELETE /mails/{kind}/{language}", "Restores the default email template.")
             .takes_idempotency_key()
-            .takes::<TrialMailInput>(json!({"email": "office@theatre.example"}))
-            .returns_empty(202, "Queued for delivery")
-            .errors(&[Code::OutOfBounds, Code::NotRelayed, Code::NoGroups]),
-        call("listMessages", "GET /showtimes/{showtime}/messages", "Lists your messages to ticket holders.").returns::<HolderMessageList>(200, "All messages"),
-        call("writeToHolders", "POST /showtimes/{showtime}/messages", "Emails all current ticket holders, up to 20 times.")
-            .about("For essential information about this showtime only. \
-             Recipients cannot unsubscribe, so do not use it for marketing.")
-            .takes_idempotency_key()
-            .takes::<WordingInput>(wording())
-            .returns_empty(202, "Queued for delivery")
-            .errors(&[Code::OutOfBounds, Code::NotRelayed, Code::AtCapacity]),
+            .returns_empty(204, "Restored"),
+        call(
+            "testMail",
+            "POST /mails/{kind}/{language}/test",
+            "Sends a test email with sample data, up to 30 an hour.",
+        )
+        .takes_idempotency_key()
+        .takes::<TrialMailInput>(json!({"email": "office@theatre.example"}))
+        .returns_empty(202, "Queued for delivery")
+        .errors(&[Code::OutOfBounds, Code::NotRelayed, Code::NoGroups]),
+        call("listMessages", "GET /showtimes/{showtime}/messages", "Lists your messages to ticket holders.")
+            .returns::<HolderMessageList>(200, "All messages"),
+        call(
+            "writeToHolders",
+            "POST /showtimes/{showtime}/messages",
+            "Emails all current ticket holders, up to 20 times.",
+        )
+        .about(
+            "For essential information about this showtime only. \
+             Recipients cannot unsubscribe, so do not use it for marketing.",
+        )
+        .takes_idempotency_key()
+        .takes::<WordingInput>(wording())
+        .returns_empty(202, "Queued for delivery")
+        .errors(&[Code::OutOfBounds, Code::NotRelayed, Code::AtCapacity]),
         call("resendTickets", "POST /orders/{order}/resend", "Sends the tickets of a paid order again.")
             .takes_idempotency_key()
             .returns_empty(202, "Queued for delivery")
             .errors(&[Code::NotRelayed, Code::WrongOrderState]),
-        call("listBounces", "GET /orders/{order}/bounces", "Lists an order's bounced emails.").returns::<BounceList>(200, "The most recent bounces"),
+        call("listBounces", "GET /orders/{order}/bounces", "Lists an order's bounced emails.")
+            .returns::<BounceList>(200, "The most recent bounces"),
     ]
 }
 
 fn webhooks() -> Vec<Call> {
     vec![
         call("addEndpoint", "POST /webhook-endpoints", "Adds an endpoint, up to 10.")
-            .about("The endpoint receives all events after this response. Respond with 2xx within 15 seconds. \
-             A 410, or three days of failures, disables the endpoint.")
+            .about(
+                "The endpoint receives all events after this response. Respond with 2xx within 15 seconds. \
+             A 410, or three days of failures, disables the endpoint.",
+            )
             .takes_idempotency_key()
             .takes::<EndpointInput>(json!({"url": "https://shop.example/hooks", "events": ["orders.*"]}))
             .returns::<EndpointBody>(201, "The endpoint with its secret, which is shown only now")
             .errors(&[Code::OutOfBounds, Code::AtCapacity]),
-        call("listEndpoints", "GET /webhook-endpoints", "Lists your endpoints.").returns::<EndpointList>(200, "All endpoints"),
-        call("getEndpoint", "GET /webhook-endpoints/{endpoint}", "Returns an endpoint.").returns::<EndpointBody>(200, "The endpoint"),
+        call("listEndpoints", "GET /webhook-endpoints", "Lists your endpoints.")
+            .returns::<EndpointList>(200, "All endpoints"),
+        call("getEndpoint", "GET /webhook-endpoints/{endpoint}", "Returns an endpoint.")
+            .returns::<EndpointBody>(200, "The endpoint"),
         call("changeEndpoint", "PATCH /webhook-endpoints/{endpoint}", "Updates, enables or disables an endpoint.")
-            .about("If the endpoint is enabled, pending deliveries are retried immediately. \
-             An empty update therefore triggers a retry.")
+            .about(
+                "If the endpoint is enabled, pending deliveries are retried immediately. \
+             An empty update therefore triggers a retry.",
+            )
             .takes::<EndpointPatch>(json!({"enabled": true}))
             .returns::<EndpointBody>(200, "The updated endpoint")
             .errors(&[Code::OutOfBounds]),
-        call("removeEndpoint", "DELETE /webhook-endpoints/{endpoint}", "Deletes an endpoint and its pending deliveries.").returns_empty(204, "Deleted"),
+        call(
+            "removeEndpoint",
+            "DELETE /webhook-endpoints/{endpoint}",
+            "Deletes an endpoint and its pending deliveries.",
+        )
+        .returns_empty(204, "Deleted"),
         call("renewSecret", "POST /webhook-endpoints/{endpoint}/secret", "Rotates an endpoint's signing secret.")
             .about("For one day, webhooks are signed with both secrets, so you can switch without downtime.")
             .takes_idempotency_key()
             .takes_optional::<SecretInput>(json!({"endFormer": false}))
             .returns::<EndpointBody>(200, "The endpoint with its secret, which is shown only now"),
-        call("testEndpoint", "POST /webhook-endpoints/{endpoint}/test", "Sends an event of the type `webhooks.test`, once.")
-            .takes_idempotency_key()
-            .returns::<DeliveryBody>(200, "The delivery result")
-            .returns_empty(202, "No result yet: check the list of deliveries")
-            .errors(&[Code::NotRelayed, Code::NoGroups]),
-        call("listDeliveries", "GET /webhook-endpoints/{endpoint}/deliveries", "Lists recent deliveries to an endpoint.").returns::<DeliveryList>(200, "The most recent attempts"),
-        call("replayDelivery", "POST /webhook-endpoints/{endpoint}/deliveries/{delivery}/replay", "Resends a delivery with its original id.")
-            .takes_idempotency_key()
-            .returns_empty(202, "Queued for delivery"),
+        call(
+            "testEndpoint",
+            "POST /webhook-endpoints/{endpoint}/test",
+            "Sends an event of the type `webhooks.test`, once.",
+        )
+        .takes_idempotency_key()
+        .returns::<DeliveryBody>(200, "The delivery result")
+        .returns_empty(202, "No result yet: check the list of deliveries")
+        .errors(&[Code::NotRelayed, Code::NoGroups]),
+        call(
+            "listDeliveries",
+            "GET /webhook-endpoints/{endpoint}/deliveries",
+            "Lists recent deliveries to an endpoint.",
+        )
+        .returns::<DeliveryList>(200, "The most recent attempts"),
+        call(
+            "replayDelivery",
+            "POST /webhook-endpoints/{endpoint}/deliveries/{delivery}/replay",
+            "Resends a delivery with its original id.",
+        )
+        .takes_idempotency_key()
+        .returns_empty(202, "Queued for delivery"),
     ]
 }
 
 fn dead_letters() -> Vec<Call> {
     vec![
-        call("getSinks", "GET /admin/sinks", "Returns outbox progress and the dead-letter queue.").returns::<DeadLettersBody>(200, "The current status"),
+        call("getSinks", "GET /admin/sinks", "Returns outbox progress and the dead-letter queue.")
+            .returns::<DeadLettersBody>(200, "The current status"),
         call("mendSink", "POST /admin/sinks/{sink}/dead-letters", "Retries or drops dead letters.")
             .takes::<DeadLetterActionInput>(json!({"action": "retry"}))
             .returns::<DeadLetterActionBody>(200, "The result")
             .errors(&[Code::OutOfBounds, Code::NoSuchDelivery]),
         call("removeSink", "DELETE /admin/sinks/{sink}", "Removes a sink that is no longer served by a relay.")
-            .about("Until the sink is removed, groups retain events for it and pages promise messages \
-             that are never sent. Drop its dead letters first.")
+            .about(
+                "Until the sink is removed, groups retain events for it and pages promise messages \
+             that are never sent. Drop its dead letters first.",
+            )
             .returns_empty(204, "Removed")
             .errors(&[Code::InUse]),
     ]

@@ -22,26 +22,21 @@ fn tokens() -> Vec<Call> {
     vec![
         call("becomeGuest", "POST /auth/guest", "Creates a guest and returns an access token.")
             .returns::<GuestToken>(201, "The token")
-            .about("Reusing a random UUID as `Idempotency-Key` returns the same guest, \
-             so keep that key as secret as the token.")
-.errors(&[Code::GuestsNotAllowed, Code::InvalidIdempotencyKey]),
-call("renewGuest", "POST /auth/guest/renew", "Renews a guest's token before it expires.")
-.returns::<GuestToken>(200, "The token").errors(&[Code::WrongRole]),
+            .about(
+                "Reusing a random UUID as `Idempotency-Key` returns the same guest, \
+             so keep that key as secret as the token.",
+            )
+            .errors(&[Code::GuestsNotAllowed, Code::InvalidIdempotencyKey]),
+        call("renewGuest", "POST /auth/guest/renew", "Renews a guest's token before it expires.")
+            .returns::<GuestToken>(200, "The token")
+            .errors(&[Code::WrongRole]),
         call("getTokenKeys", "GET /.well-known/jwks.json", "Returns the public keys that verify tokens.")
             .returns::<KeySet>(200, "A JSON Web Key Set"),
-        call(
-            "getPassKeys",
-            "GET /.well-known/pass-keys.json",
-            "Returns the public keys that verify pass codes.",
-        )
-        .about("Keys are never changed or removed, so scanners can cache them.")
-        .returns::<KeySet>(200, "A JSON Web Key Set. `kid` is the number of the key in the codes"),
-        call(
-            "getIssuer",
-            "GET /.well-known/openid-configuration",
-            "Returns the OpenID Connect Discovery document.",
-        )
-        .returns::<AnyObject>(200, "The issuer"),
+        call("getPassKeys", "GET /.well-known/pass-keys.json", "Returns the public keys that verify pass codes.")
+            .about("Keys are never changed or removed, so scanners can cache them.")
+            .returns::<KeySet>(200, "A JSON Web Key Set. `kid` is the number of the key in the codes"),
+        call("getIssuer", "GET /.well-known/openid-configuration", "Returns the OpenID Connect Discovery document.")
+            .returns::<AnyObject>(200, "The issuer"),
     ]
 }
 
@@ -88,13 +83,16 @@ fn cluster() -> Vec<Call> {
 
 fn health() -> Vec<Call> {
     vec![
-        call("isLive", "GET /health/live", "Liveness check: the process is running.").returns::<HealthBody>(200, "Live"),
+        call("isLive", "GET /health/live", "Liveness check: the process is running.")
+            .returns::<HealthBody>(200, "Live"),
         call("isReady", "GET /health/ready", "Readiness check: the gateway and the metadata group can serve.")
             .returns::<HealthBody>(200, "Ready")
             .errors(&[Code::NotReady]),
         call("isServing", "GET /health/serving", "Load balancer check: the gateway should receive traffic.")
-            .about("Fails only if another gateway may do better: this one has no token keys yet, \
-             or cannot reach any node.")
+            .about(
+                "Fails only if another gateway may do better: this one has no token keys yet, \
+             or cannot reach any node.",
+            )
             .returns::<HealthBody>(200, "Serving")
             .errors(&[Code::NotReady]),
         call("getMetrics", "GET /metrics", "Returns metrics in the OpenMetrics text format, for Prometheus.")

@@ -2,15 +2,15 @@
 
 use super::call::{Call, Group, JSON, call, file, number, one_of, text};
 use super::schemas::Schemas;
-use crate::bodies::catalogue::{EventBody, EventInput, EventPatch, MadeEvent};
-use crate::bodies::drafts::{CopyInput, DraftBody, DraftInput, DraftList, PublishInput};
-use crate::bodies::draw::BeaconInput;
 use crate::bodies::blocked::{
     AreaChange, AreaList, BlockInput, BlockList, CodeBody, CodeInput, SeatsNamed, UnblockInput,
 };
-use crate::bodies::queue::{LinkBody, MessageInput, StatusBody};
+use crate::bodies::catalogue::{EventBody, EventInput, EventPatch, MadeEvent};
+use crate::bodies::drafts::{CopyInput, DraftBody, DraftInput, DraftList, PublishInput};
+use crate::bodies::draw::BeaconInput;
 use crate::bodies::orders::{OrderBody, OrderChange, OrderList, RefundInput, RefundedBody};
 use crate::bodies::preview::Preview;
+use crate::bodies::queue::{LinkBody, MessageInput, StatusBody};
 use crate::bodies::reports::{FiguresBody, FiguresList, GuestList, SaleReport, SalesBody};
 use crate::bodies::sale::{SaleBody, SaleInput};
 use crate::bodies::showtimes::{MadeShowtime, OwnGroupBody, OwnGroupInput, ShowtimeBody, ShowtimeInput};
@@ -182,21 +182,28 @@ fn showtime_or_draft(schemas: &mut Schemas) -> RefOr<Schema> {
 
 fn queue_control() -> Vec<Call> {
     let control = |id, route, summary| {
-        call(id, route, summary).takes_idempotency_key().returns::<StatusBody<'_>>(200, "The updated queue status").errors(&[
-            Code::WrongQueueState,
-            Code::ShowtimeCanceled,
-            Code::NoLine,
-            Code::SaleRejects,
-            Code::BeaconMissing,
-            Code::OutOfBounds,
-            Code::Replaced,
-        ])
+        call(id, route, summary)
+            .takes_idempotency_key()
+            .returns::<StatusBody<'_>>(200, "The updated queue status")
+            .errors(&[
+                Code::WrongQueueState,
+                Code::ShowtimeCanceled,
+                Code::NoLine,
+                Code::SaleRejects,
+                Code::BeaconMissing,
+                Code::OutOfBounds,
+                Code::Replaced,
+            ])
     };
     vec![
         control("openLine", "POST /showtimes/{showtime}/queue/open", "Opens the queue now and starts calling buyers.")
             .about("A draw announced for later is brought forward. Its status and proof record the original time.")
             .errors(&[Code::DrawAnnounced]),
-        control("pauseLine", "POST /showtimes/{showtime}/queue/pause", "Pauses admissions. Admitted buyers can continue."),
+        control(
+            "pauseLine",
+            "POST /showtimes/{showtime}/queue/pause",
+            "Pauses admissions. Admitted buyers can continue.",
+        ),
         control("resumeLine", "POST /showtimes/{showtime}/queue/resume", "Resumes admissions."),
         control(
             "closeLine",
@@ -289,7 +296,15 @@ fn box_office() -> Vec<Call> {
             .takes_idempotency_key()
             .takes::<RefundInput>(json!({"seats": ["Stalls-C-12"], "reason": "Ill"}))
             .returns::<RefundedBody>(202, "The order, with the refund pending")
-            .errors(&[Code::OutOfBounds, Code::WrongOrderState, Code::MoreThanDue, Code::NotInOrder, Code::NoSuchSeat, Code::NoSuchArea, Code::SeatNamedTwice]),
+            .errors(&[
+                Code::OutOfBounds,
+                Code::WrongOrderState,
+                Code::MoreThanDue,
+                Code::NotInOrder,
+                Code::NoSuchSeat,
+                Code::NoSuchArea,
+                Code::SeatNamedTwice,
+            ]),
     ]
 }
 

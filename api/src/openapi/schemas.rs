@@ -256,7 +256,9 @@ fn set_description(schema: &mut RefOr<Schema>, about: &str) {
         RefOr::Ref(to) => to.description = about.to_owned(),
         RefOr::T(Schema::Object(object)) => object.description = Some(about.to_owned()),
         RefOr::T(Schema::Array(array)) => array.description = Some(about.to_owned()),
-        RefOr::T(Schema::OneOf(either)) => either.items.iter_mut().rev().take(1).for_each(|item| set_description(item, about)),
+        RefOr::T(Schema::OneOf(either)) => {
+            either.items.iter_mut().rev().take(1).for_each(|item| set_description(item, about))
+        }
         _ => {}
     }
 }

@@ -84,8 +84,7 @@ async fn start(directory: &Path, config: NodeConfig) -> (Running, Times) {
 /// How many users have joined, by a linearizable read.
 async fn place_count(cluster: &GrpcCluster) -> u64 {
     let cluster: &dyn Cluster = cluster;
-    let asked =
-        cluster.query::<Shard>(GROUP, &ShardQuery::Showtime(AWAITED), Consistency::Linearizable, TIMEOUT).await;
+    let asked = cluster.query::<Shard>(GROUP, &ShardQuery::Showtime(AWAITED), Consistency::Linearizable, TIMEOUT).await;
     match asked.expect("the group answers").0 {
         ShardAnswer::Showtime(Some(view)) => view.joined,
         other => panic!("the showtime is answered by {other:?}"),

@@ -47,7 +47,9 @@ async fn tell(cluster: &dyn Cluster, command: DirectoryCommand) -> Outcome {
 pub(crate) async fn announce(cluster: &dyn Cluster, count: usize) {
     let by = UserId(1);
     let command = DirectoryCommand::CreateOrganisation(CreateOrganisation { by, name: "Bench".into() });
-    let Outcome::OrganisationCreated { organisation } = tell(cluster, command).await else { panic!("the organisation was not created") };
+    let Outcome::OrganisationCreated { organisation } = tell(cluster, command).await else {
+        panic!("the organisation was not created")
+    };
     let event = |number: usize| {
         let words = (0..100).map(|word| format!("{:x}", (number * 100 + word) * 2_654_435_761 % 1_000_003));
         let description = words.collect::<Vec<_>>().join(" ");

@@ -2,6 +2,6 @@
 
 mod catalogue;
 mod holds;
-mod queue;
 mod orders;
 mod payments;
+mod queue;

@@ -44,7 +44,10 @@ impl<C: Connector> Client<C> {
 
     /// The contact details for notifying the buyer of their turn.
     pub async fn contact(&self, access: &Token, showtime: &ShowtimeId, ticket: &TicketId) -> Result<Contact, Error> {
-        self.fetch_json(Call::get(segments!["showtimes", showtime, "queue", "entries", ticket, "contact"]).token(access)).await
+        self.fetch_json(
+            Call::get(segments!["showtimes", showtime, "queue", "entries", ticket, "contact"]).token(access),
+        )
+        .await
     }
 
     /// Requests a notification when the ticket is called. Replaces the previous contact details; empty details remove
@@ -137,7 +140,8 @@ impl<C: Connector> Client<C> {
         request: &WaitlistRequest,
         key: &IdempotencyKey,
     ) -> Result<Value, Error> {
-        self.fetch_json(Call::post(segments!["showtimes", showtime, "waitlist"]).token(access).key(key).json(request)).await
+        self.fetch_json(Call::post(segments!["showtimes", showtime, "waitlist"]).token(access).key(key).json(request))
+            .await
     }
 
     /// Fetches a waitlist entry.
@@ -147,6 +151,9 @@ impl<C: Connector> Client<C> {
 
     /// Leaves the waitlist.
     pub async fn leave_waitlist(&self, access: &Token, showtime: &ShowtimeId, entry: &EntryId) -> Result<(), Error> {
-        self.send_no_content(Call::new(Method::DELETE, segments!["showtimes", showtime, "waitlist", entry]).token(access)).await
+        self.send_no_content(
+            Call::new(Method::DELETE, segments!["showtimes", showtime, "waitlist", entry]).token(access),
+        )
+        .await
     }
 }

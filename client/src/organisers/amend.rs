@@ -77,7 +77,8 @@ impl<C: Connector> Client<C> {
 
     /// Deletes an event's picture.
     pub async fn remove_picture(&self, token: &Token, event: &EventId, key: &IdempotencyKey) -> Result<(), Error> {
-        self.send_no_content(Call::new(Method::DELETE, segments!["events", event, "picture"]).token(token).key(key)).await
+        self.send_no_content(Call::new(Method::DELETE, segments!["events", event, "picture"]).token(token).key(key))
+            .await
     }
 
     /// Updates a venue, excluding its seats.
@@ -88,7 +89,8 @@ impl<C: Connector> Client<C> {
         change: &VenueChange,
         key: &IdempotencyKey,
     ) -> Result<(), Error> {
-        self.send_no_content(Call::new(Method::PATCH, segments!["venues", venue]).token(token).key(key).json(change)).await
+        self.send_no_content(Call::new(Method::PATCH, segments!["venues", venue]).token(token).key(key).json(change))
+            .await
     }
 
     /// Updates the organisation's contact details and terms.

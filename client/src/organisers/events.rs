@@ -63,6 +63,9 @@ impl<C: Connector> Client<C> {
         version: Option<u64>,
         key: &IdempotencyKey,
     ) -> Result<(), Error> {
-        self.send_no_content(Call::new(Method::DELETE, segments!["events", event]).token(token).key(key).version(version)).await
+        self.send_no_content(
+            Call::new(Method::DELETE, segments!["events", event]).token(token).key(key).version(version),
+        )
+        .await
     }
 }

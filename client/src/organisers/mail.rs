@@ -17,7 +17,8 @@ impl<C: Connector> Client<C> {
 
     /// Sets the brand colour of emails and tickets, such as `#7a1f3d`.
     pub async fn set_colour(&self, token: &Token, colour: &str, key: &IdempotencyKey) -> Result<(), Error> {
-        self.send_no_content(Call::new(Method::PATCH, "/mails").token(token).key(key).json(&json!({"colour": colour}))).await
+        self.send_no_content(Call::new(Method::PATCH, "/mails").token(token).key(key).json(&json!({"colour": colour})))
+            .await
     }
 
     /// Sets an email's subject and opening text. [`mails`](Self::mails) lists the kinds and languages.
@@ -58,7 +59,8 @@ impl<C: Connector> Client<C> {
 
     /// The messages to the ticket holders of a showtime, the oldest first.
     pub async fn messages(&self, token: &Token, showtime: &ShowtimeId) -> Result<Vec<HolderMessage>, Error> {
-        let list: List<_> = self.fetch_json(Call::get(segments!["showtimes", showtime, "messages"]).token(token)).await?;
+        let list: List<_> =
+            self.fetch_json(Call::get(segments!["showtimes", showtime, "messages"]).token(token)).await?;
         Ok(list.items)
     }
 
@@ -71,7 +73,10 @@ impl<C: Connector> Client<C> {
         wording: &NewWording,
         key: &IdempotencyKey,
     ) -> Result<(), Error> {
-        self.send_no_content(Call::post(segments!["showtimes", showtime, "messages"]).token(token).key(key).json(wording)).await
+        self.send_no_content(
+            Call::post(segments!["showtimes", showtime, "messages"]).token(token).key(key).json(wording),
+        )
+        .await
     }
 
     /// Sends the tickets of a paid order again.

@@ -1,12 +1,12 @@
 //! Organiser endpoints: venues, events, showtimes, queue control, box office, accounting, reports, email and webhooks.
 
 mod amend;
+mod blocked;
 mod box_office;
 mod events;
-mod blocked;
 mod ledger;
-mod queue;
 mod mail;
+mod queue;
 mod reports;
 mod showtimes;
 mod transfers;

@@ -47,7 +47,8 @@ impl<C: Connector> Client<C> {
 
     /// The [`showtime_figures`](Self::showtime_figures) of up to 20 showtimes. An empty list selects the next 20.
     pub async fn compare_figures(&self, token: &Token, showtimes: &[ShowtimeId]) -> Result<FiguresList, Error> {
-        self.fetch_json(Call::get(segments!["figures"]).query("showtimeIds", Some(&join_ids(showtimes))).token(token)).await
+        self.fetch_json(Call::get(segments!["figures"]).query("showtimeIds", Some(&join_ids(showtimes))).token(token))
+            .await
     }
 
     /// Exports [`compare_figures`](Self::compare_figures) as a spreadsheet file.

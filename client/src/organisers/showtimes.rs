@@ -53,7 +53,8 @@ impl<C: Connector> Client<C> {
 
     /// Changes settings of a sale, and returns all of them.
     pub async fn update_sale(&self, token: &Token, showtime: &ShowtimeId, change: &Sale) -> Result<Sale, Error> {
-        self.fetch_json(Call::new(Method::PATCH, segments!["showtimes", showtime, "sale"]).token(token).json(change)).await
+        self.fetch_json(Call::new(Method::PATCH, segments!["showtimes", showtime, "sale"]).token(token).json(change))
+            .await
     }
 
     /// Updates a sale's settings and returns all of them. `version` applies to drafts: the call fails unless the draft

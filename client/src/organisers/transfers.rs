@@ -24,7 +24,8 @@ impl<C: Connector> Client<C> {
         offer: &TransferOffer,
         key: &IdempotencyKey,
     ) -> Result<(), Error> {
-        self.send_no_content(Call::post(segments!["showtimes", showtime, "transfer"]).token(token).key(key).json(offer)).await
+        self.send_no_content(Call::post(segments!["showtimes", showtime, "transfer"]).token(token).key(key).json(offer))
+            .await
     }
 
     /// Stops offering bank transfer. Orders already awaiting a transfer keep their deadline.
@@ -34,7 +35,10 @@ impl<C: Connector> Client<C> {
         showtime: &ShowtimeId,
         key: &IdempotencyKey,
     ) -> Result<(), Error> {
-        self.send_no_content(Call::new(Method::DELETE, segments!["showtimes", showtime, "transfer"]).token(token).key(key)).await
+        self.send_no_content(
+            Call::new(Method::DELETE, segments!["showtimes", showtime, "transfer"]).token(token).key(key),
+        )
+        .await
     }
 
     /// Records a received transfer. Partial payments accumulate, and overpayments are owed back to the buyer.

@@ -38,7 +38,10 @@ impl<C: Connector> Client<C> {
         time_zone: &str,
         key: &IdempotencyKey,
     ) -> Result<Venue, Error> {
-        self.fetch_json(Call::post("/venues").token(token).key(key).json(&VenueWithTimeZone { venue, time_zone: Some(time_zone) })).await
+        self.fetch_json(
+            Call::post("/venues").token(token).key(key).json(&VenueWithTimeZone { venue, time_zone: Some(time_zone) }),
+        )
+        .await
     }
 
     /// Like [`create_venue_in_zone`](Self::create_venue_in_zone), with a fully typed response that includes warnings.
@@ -68,7 +71,8 @@ impl<C: Connector> Client<C> {
     ) -> Result<PreviewDetails, Error> {
         let answers: Vec<_> = answers.iter().map(|(number, answer)| format!("{number}:{answer}")).collect();
         let answers = (!answers.is_empty()).then(|| answers.join(","));
-        self.fetch_json(Call::post("/venues/preview").query("answers", answers.as_deref()).token(token).file(file)).await
+        self.fetch_json(Call::post("/venues/preview").query("answers", answers.as_deref()).token(token).file(file))
+            .await
     }
 }
 

@@ -40,7 +40,8 @@ impl<C: Connector> Client<C> {
         endpoint: &EndpointId,
         change: &EndpointChange,
     ) -> Result<Endpoint, Error> {
-        self.fetch_json(Call::new(Method::PATCH, segments!["webhook-endpoints", endpoint]).token(token).json(change)).await
+        self.fetch_json(Call::new(Method::PATCH, segments!["webhook-endpoints", endpoint]).token(token).json(change))
+            .await
     }
 
     /// Deletes an endpoint and its pending deliveries.

@@ -61,7 +61,8 @@ impl Absences {
     /// admitted.
     pub(super) fn draw(&self, mut rng: BuyerRng, has_queue: bool) -> Option<Absence> {
         let roll = rng.roll();
-        let point = [DropoutPoint::Queued, DropoutPoint::Called, DropoutPoint::Admitted][if has_queue { rng.below(3) } else { 2 }];
+        let point = [DropoutPoint::Queued, DropoutPoint::Called, DropoutPoint::Admitted]
+            [if has_queue { rng.below(3) } else { 2 }];
         match roll {
             roll if roll < self.gone => Some(Absence::Gone(point)),
             roll if roll < self.gone + self.leave => Some(Absence::Leaves(point)),

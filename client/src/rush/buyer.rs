@@ -93,7 +93,8 @@ impl<C: Connector> Buyer<'_, C> {
     /// Joins, polls at the pace that the server sets, and claims. Returns the admission token.
     async fn wait_for_admission(&mut self) -> Result<Token, Stop> {
         let showtime = &self.rush.options.showtime;
-        let (ticket, sent, acked) = self.rush.step_with_retry(Step::Join, || self.client.join(&self.access, showtime)).await;
+        let (ticket, sent, acked) =
+            self.rush.step_with_retry(Step::Join, || self.client.join(&self.access, showtime)).await;
         let ticket = ticket.map_err(|error| Stop::Failed("join", error))?;
         let join = {
             let mut record = self.rush.record();
@@ -110,7 +111,8 @@ impl<C: Connector> Buyer<'_, C> {
             match ticket.state {
                 TicketState::Called if self.absence == Some(Absence::Late) => {
                     self.absence = None;
-                    let left = ticket.claim_by.map(|at| Duration::try_from(at - final_checks::now()).unwrap_or_default());
+                    let left =
+                        ticket.claim_by.map(|at| Duration::try_from(at - final_checks::now()).unwrap_or_default());
                     if !self.rush.pause(left.unwrap_or_default() + LATE_BY).await {
                         return Err(Outcome::Unfinished.into());
                     }
@@ -159,8 +161,10 @@ impl<C: Connector> Buyer<'_, C> {
                 self.leave().await?;
                 return Err(Outcome::Unfinished.into());
             }
-            let (polled, asked, _) =
-                self.rush.step_with_retry(Step::Poll, || self.client.ticket(&self.access, showtime, &ticket.ticket_id)).await;
+            let (polled, asked, _) = self
+                .rush
+                .step_with_retry(Step::Poll, || self.client.ticket(&self.access, showtime, &ticket.ticket_id))
+                .await;
             let now = match polled {
                 Ok(now) => now,
                 Err(error) if status_of(&error) == Some(410) => return Err(Outcome::Missed.into()),
@@ -247,7 +251,8 @@ impl<C: Connector> Buyer<'_, C> {
         let mut conflicts = 0;
         loop {
             let since = self.rush.stock().sequence();
-            let (answer, ..) = self.rush.step_with_retry(Step::Look, || self.client.seats_bytes(showtime, Some(since))).await;
+            let (answer, ..) =
+                self.rush.step_with_retry(Step::Look, || self.client.seats_bytes(showtime, Some(since))).await;
             self.rush.record().seat_reads += 1;
             let answer = answer.map_err(|error| Stop::Failed("look", error))?;
             let seats = {
@@ -329,8 +334,10 @@ impl<C: Connector> Buyer<'_, C> {
                 return Ok(Outcome::Vanished);
             }
             Ending::Release => {
-                let (answer, asked, _) =
-                    self.rush.step_with_retry(Step::Release, || self.client.release_hold(&self.access, &hold.hold_id)).await;
+                let (answer, asked, _) = self
+                    .rush
+                    .step_with_retry(Step::Release, || self.client.release_hold(&self.access, &hold.hold_id))
+                    .await;
                 // If the hold is gone, it expired before, and others may have had the seats since.
                 let end = if answer.is_ok() { HoldEnd::Released { asked } } else { HoldEnd::Expired };
                 let answer = answer.or_else(|error| ignore_gone(error, "release"));
@@ -343,8 +350,10 @@ impl<C: Connector> Buyer<'_, C> {
 
         let email = format!("buyer-{}@example.org", self.number);
         let key = self.client.new_key();
-        let (order, ..) =
-            self.rush.step_with_retry(Step::Order, || self.client.order(&self.access, &hold.hold_id, &email, &key)).await;
+        let (order, ..) = self
+            .rush
+            .step_with_retry(Step::Order, || self.client.order(&self.access, &hold.hold_id, &email, &key))
+            .await;
         let order = match order {
             Err(error) if status_of(&error) == Some(410) => {
                 self.end_hold(record, HoldEnd::Expired);
@@ -382,8 +391,10 @@ impl<C: Connector> Buyer<'_, C> {
     /// Cancels the order, and leaves.
     pub(super) async fn cancel(&mut self, order: &Order, record: usize) -> Result<Outcome, Stop> {
         let key = self.client.new_key();
-        let (answer, asked, _) =
-            self.rush.step_with_retry(Step::Cancel, || self.client.cancel_order(&self.access, &order.order_id, &key)).await;
+        let (answer, asked, _) = self
+            .rush
+            .step_with_retry(Step::Cancel, || self.client.cancel_order(&self.access, &order.order_id, &key))
+            .await;
         let answer = answer.map_err(|error| Stop::Failed("cancel", error));
         self.record_end(record, answer, HoldEnd::Released { asked })?;
         self.leave().await?;
@@ -416,8 +427,10 @@ impl<C: Connector> Buyer<'_, C> {
             Ok(payment) => Ok(payment.status),
             Err(error) => {
                 // The order shows whether it was paid in time.
-                let (order, ..) =
-                    self.rush.step_with_retry(Step::Check, || self.client.get_order(&self.access, &order.order_id)).await;
+                let (order, ..) = self
+                    .rush
+                    .step_with_retry(Step::Check, || self.client.get_order(&self.access, &order.order_id))
+                    .await;
                 match order.map(|order| order.state) {
                     Ok(OrderState::Completed) => Ok(PaymentStatus::Succeeded),
                     Ok(OrderState::Expired | OrderState::Canceled) => {
@@ -455,8 +468,10 @@ impl<C: Connector> Buyer<'_, C> {
     async fn leave(&mut self) -> Result<(), Stop> {
         let Some(ticket) = self.ticket.take() else { return Ok(()) };
         let showtime = &self.rush.options.showtime;
-        let (answer, ..) =
-            self.rush.step_with_retry(Step::Leave, || self.client.leave(&self.access, showtime, &ticket.ticket_id)).await;
+        let (answer, ..) = self
+            .rush
+            .step_with_retry(Step::Leave, || self.client.leave(&self.access, showtime, &ticket.ticket_id))
+            .await;
         answer.or_else(|error| ignore_gone(error, "leave"))
     }
 }
@@ -494,7 +509,8 @@ pub(super) async fn probe_admission_control<C: Connector>(rush: &Rush<C>) -> Res
         let request = HoldRequest::Seats { seats: seats.clone() };
         let key = buyer.client.new_key();
         let showtime = &rush.options.showtime;
-        let (answer, ..) = rush.step_with_retry(Step::Probe, || buyer.client.hold(&token, showtime, &request, &key)).await;
+        let (answer, ..) =
+            rush.step_with_retry(Step::Probe, || buyer.client.hold(&token, showtime, &request, &key)).await;
         buyer.record_probe(with, answer);
     }
     Ok(())

@@ -44,11 +44,13 @@ async fn poll_abandoned_holds<C: Connector>(rush: &Rush<C>) {
     };
     let answers = stream::iter(due).map(|(position, hold, vanished)| async move {
         let (gone, is_there) = if let Some(order) = &vanished.order {
-            let (answer, ..) = rush.step_with_retry(Step::Check, || rush.client.get_order(&vanished.access, order)).await;
+            let (answer, ..) =
+                rush.step_with_retry(Step::Check, || rush.client.get_order(&vanished.access, order)).await;
             let is_open = answer.ok().map(|order| order.state == OrderState::PendingPayment);
             (is_open == Some(false), is_open == Some(true))
         } else {
-            let (answer, ..) = rush.step_with_retry(Step::Check, || rush.client.get_hold(&vanished.access, &hold)).await;
+            let (answer, ..) =
+                rush.step_with_retry(Step::Check, || rush.client.get_hold(&vanished.access, &hold)).await;
             (matches!(&answer, Err(Error::Refused(problem)) if matches!(problem.status, 404 | 410)), answer.is_ok())
         };
         let overdue = is_there && now() > vanished.expires_at + EXPIRY_MARGIN;

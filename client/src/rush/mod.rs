@@ -25,10 +25,10 @@
 
 mod absence;
 mod args;
-mod payment_checks;
 mod buyer;
 mod final_checks;
 mod monitor;
+mod payment_checks;
 mod payment_page;
 mod reconcile;
 mod record;
@@ -42,7 +42,7 @@ mod stock;
 pub use absence::{AbsenceArgs, Absences};
 pub use args::{Percent, RushArgs};
 pub use redirect::{RedirectArgs, Redirects};
-pub use redirect_report::{RedirectStats, RedirectReport};
+pub use redirect_report::{RedirectReport, RedirectStats};
 pub use report::{Check, Outcome, RushReport, SeatStats, Step, StepStats, Violation};
 
 #[doc(hidden)]
@@ -299,7 +299,11 @@ impl<C: Connector> Rush<C> {
 
     /// Like [`step`](Self::step), but retries transient errors with exponential backoff, respecting `Retry-After`. The
     /// returned send time is that of the first attempt.
-    async fn step_with_retry<T, F>(&self, step: Step, mut call: impl FnMut() -> F) -> (Result<T, Error>, Instant, Instant)
+    async fn step_with_retry<T, F>(
+        &self,
+        step: Step,
+        mut call: impl FnMut() -> F,
+    ) -> (Result<T, Error>, Instant, Instant)
     where
         F: Future<Output = Result<T, Error>>,
     {

@@ -13,7 +13,8 @@ const REFUNDS: &[&str] = &["refund", "bounce"];
 pub(super) fn check_payments(visits: &[PaymentVisit], accounts: Option<&LedgerSnapshot>, findings: &mut Findings) {
     check_fulfilled_or_refunded(visits, findings);
     check_charged_once(visits, findings);
-    let (looked_at, found) = accounts.map(|accounts| check_ledger_matches_charges(visits, accounts)).unwrap_or_default();
+    let (looked_at, found) =
+        accounts.map(|accounts| check_ledger_matches_charges(visits, accounts)).unwrap_or_default();
     findings.add("the ledger has what was paid on the page", looked_at, true, found);
     let (looked_at, found) = accounts.map(check_ledger_matches_report).unwrap_or_default();
     findings.add("the ledger adds up to the report", looked_at, true, found);
@@ -119,12 +120,23 @@ mod tests {
             access: Token::new("token"),
             total: euros(10),
             hold: 0,
-            behaviour: RedirectBehaviour { webhooks: SandboxNotices::AtOnce, pays_later: false, has_two_tabs: true, walk: None },
+            behaviour: RedirectBehaviour {
+                webhooks: SandboxNotices::AtOnce,
+                pays_later: false,
+                has_two_tabs: true,
+                walk: None,
+            },
             declined: false,
             walked: None,
             paid: (0..pages).map(|page| page.to_string()).collect(),
             saw_completed: false,
-            found: Some(Ok(OrderPayments { state: OrderState::Unknown, captured, refunded, has_tickets, is_late: false })),
+            found: Some(Ok(OrderPayments {
+                state: OrderState::Unknown,
+                captured,
+                refunded,
+                has_tickets,
+                is_late: false,
+            })),
         };
         let line = |kind, amount| {
             json!({"at": "2027-03-13T19:30:00Z", "kind": kind, "way": "sandbox", "amount": euros(amount),

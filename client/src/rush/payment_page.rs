@@ -9,8 +9,8 @@
 //! The redirect URL is never fetched. The gateway's sandbox endpoint simulates the page.
 
 use super::buyer::{Buyer, Stop};
-use super::record::{HoldEnd, Vanished, PaymentVisit};
-use super::redirect::{RedirectBehaviour, Departure};
+use super::record::{HoldEnd, PaymentVisit, Vanished};
+use super::redirect::{Departure, RedirectBehaviour};
 use super::report::{Outcome, Step};
 use super::script::Ending;
 use crate::client::Connector;

@@ -1,7 +1,7 @@
 //! Consistency checks on a load test's recorded responses. A pure function from the record to violations.
 
-use super::payment_checks::check_payments;
 use super::final_checks::FinalSnapshot;
+use super::payment_checks::check_payments;
 use super::record::{HoldEnd, HoldRecord, OrderRecord, Record};
 use super::report::{Check, Violation};
 use super::settling::LedgerSnapshot;
@@ -128,7 +128,10 @@ fn check_admission(input: &CheckInput, findings: &mut Findings) {
         let Some((_, largest)) = before.checked_sub(1).map(|last| claims[last]) else { continue };
         looked_at += 1;
         if largest > place {
-            found.push(format!("ticket {} is still waiting at position {place}, but position {largest} was admitted", join.number));
+            found.push(format!(
+                "ticket {} is still waiting at position {place}, but position {largest} was admitted",
+                join.number
+            ));
         }
     }
     findings.add("nobody is called before a smaller place", looked_at, false, found);
@@ -205,7 +208,10 @@ fn check_rejoin_priority(input: &CheckInput, findings: &mut Findings) {
             && first.cursor < last.cursor
         {
             let (from, to) = (first.cursor, last.cursor);
-            found.push(format!("ticket {} rejoined and waited while the queue advanced from {from} to {to}", back.number));
+            found.push(format!(
+                "ticket {} rejoined and waited while the queue advanced from {from} to {to}",
+                back.number
+            ));
         }
     }
     findings.add("who missed a call is called next", returns.len(), false, found);

@@ -1,6 +1,6 @@
 //! The observations recorded during a load test, which are checked afterwards.
 
-use super::redirect::{RedirectBehaviour, Departure};
+use super::redirect::{Departure, RedirectBehaviour};
 use crate::{HoldId, Money, OrderId, OrderState, SeatState, Token};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -55,7 +55,8 @@ impl Record {
             let height = known.checked_sub(1).map_or(0, |last| self.cursor_marks[last].1);
             if cursor < height && self.cursor_regressions.len() < UNEXPECTED_MAX {
                 let ticket = ticket.number;
-                self.cursor_regressions.push(format!("the queue cursor was at {height}, and then at {cursor} for ticket {ticket}"));
+                self.cursor_regressions
+                    .push(format!("the queue cursor was at {height}, and then at {cursor} for ticket {ticket}"));
             }
         }
     }

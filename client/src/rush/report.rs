@@ -3,7 +3,7 @@
 use super::RushOptions;
 use super::reconcile::CheckInput;
 use super::record::HoldEnd;
-use crate::{Counts, ClientStats, SeatState};
+use crate::{ClientStats, Counts, SeatState};
 use hdrhistogram::Histogram;
 use serde::Serialize;
 use std::collections::BTreeMap;

@@ -4,7 +4,7 @@
 //! on its own.
 
 use super::Rush;
-use super::record::{OrderPayments, HoldEnd, OrderRecord};
+use super::record::{HoldEnd, OrderPayments, OrderRecord};
 use super::report::Step;
 use crate::client::Connector;
 use crate::{Error, Ledger, LedgerFilter, OrderId, OrderState, PassState, PaymentStatus, Report, Token};
@@ -40,7 +40,8 @@ pub(super) async fn settle<C: Connector>(rush: &Rush<C>) {
     for visit in record.visits.iter().filter(|visit| !visit.paid.is_empty()) {
         let (hold, found) = (&mut record.holds[visit.hold], visit.money());
         let is_bought = visit.saw_completed || found.is_some_and(|found| found.state == OrderState::Completed);
-        hold.end = if is_bought && !found.is_some_and(|found| found.is_late) { HoldEnd::Paid } else { HoldEnd::Expired };
+        hold.end =
+            if is_bought && !found.is_some_and(|found| found.is_late) { HoldEnd::Paid } else { HoldEnd::Expired };
         if is_bought {
             let (order, access, paid) = (visit.order.clone(), visit.access.clone(), visit.total.clone());
             record.orders.push(OrderRecord { order, access, seats: hold.seats.clone(), paid, found: None });
@@ -50,7 +51,9 @@ pub(super) async fn settle<C: Connector>(rush: &Rush<C>) {
 
 /// Fetches the ledger and reports, if redirects are enabled and there is an organiser's token.
 pub(super) async fn fetch_ledger_snapshot<C: Connector>(rush: &Rush<C>) -> Result<Option<LedgerSnapshot>, Error> {
-    let Some(token) = rush.redirects.organiser.as_ref().filter(|_| rush.redirects.is_enabled()) else { return Ok(None) };
+    let Some(token) = rush.redirects.organiser.as_ref().filter(|_| rush.redirects.is_enabled()) else {
+        return Ok(None);
+    };
     let filter = LedgerFilter { from: Some(FIRST_DAY.to_owned()), ..LedgerFilter::default() };
     let before = rush.client.report_details(token, &rush.options.showtime).await?;
     let ledger = rush.client.ledger(token, &filter).await?;
@@ -72,7 +75,11 @@ async fn poll_unsettled_orders<C: Connector>(rush: &Rush<C>) {
     }
 }
 
-async fn fetch_order_payments<C: Connector>(rush: &Rush<C>, access: &Token, id: &OrderId) -> Result<OrderPayments, Error> {
+async fn fetch_order_payments<C: Connector>(
+    rush: &Rush<C>,
+    access: &Token,
+    id: &OrderId,
+) -> Result<OrderPayments, Error> {
     let order = rush.step_with_retry(Step::Check, || rush.client.order_details(access, id)).await.0?;
     let has_tickets = order.state == OrderState::Completed && {
         let passes = rush.step_with_retry(Step::Check, || rush.client.passes_details(access, id)).await.0?;

@@ -11,20 +11,20 @@
 //! ```
 
 mod amend;
+mod blocked;
 mod cluster;
 mod draw;
 mod events;
 mod holds;
 mod ids;
-mod blocked;
 mod ledger;
-mod queue;
-mod pagination;
 mod mail;
 mod money;
 mod orders;
+mod pagination;
 mod payments;
 mod preview;
+mod queue;
 mod reports;
 mod sale;
 mod sandbox;
@@ -38,20 +38,20 @@ mod venues;
 mod webhooks;
 
 pub use amend::*;
+pub use blocked::*;
 pub use cluster::*;
 pub use draw::*;
 pub use events::*;
 pub use holds::*;
 pub use ids::*;
-pub use blocked::*;
 pub use ledger::*;
-pub use queue::*;
-pub use pagination::*;
 pub use mail::*;
 pub use money::*;
 pub use orders::*;
+pub use pagination::*;
 pub use payments::*;
 pub use preview::*;
+pub use queue::*;
 pub use reports::*;
 pub use sale::*;
 pub use sandbox::*;

@@ -82,7 +82,12 @@ async fn hold(client: &Client) -> Result<vestibule_client::Hold, Error> {
 
 #[tokio::test]
 async fn retries_reuse_the_idempotency_key() {
-    let replies = [MockReply::RetryAfter(503, "0"), MockReply::Stall(Duration::from_secs(9)), MockReply::CutOff, MockReply::Answer(201, HOLD)];
+    let replies = [
+        MockReply::RetryAfter(503, "0"),
+        MockReply::Stall(Duration::from_secs(9)),
+        MockReply::CutOff,
+        MockReply::Answer(201, HOLD),
+    ];
     let (url, server) = serve(replies).await;
     let client = Client::new([&url], settings(), 1).unwrap();
     let hold = hold(&client).await.unwrap();
@@ -121,8 +126,13 @@ async fn attempts_are_limited_and_unknown_outcomes_reported() {
     assert_eq!(server.seen.lock().unwrap().len(), 4);
 
     // The first attempt may have been carried out, whatever happened to the last one.
-    let (url, _) =
-        serve([MockReply::CutOff, MockReply::RetryAfter(503, "0"), MockReply::RetryAfter(503, "0"), MockReply::RetryAfter(503, "0")]).await;
+    let (url, _) = serve([
+        MockReply::CutOff,
+        MockReply::RetryAfter(503, "0"),
+        MockReply::RetryAfter(503, "0"),
+        MockReply::RetryAfter(503, "0"),
+    ])
+    .await;
     let error = hold(&Client::new([&url], settings(), 1).unwrap()).await.unwrap_err();
     assert!(matches!(&error, Error::OutcomeUnknown { .. }), "{error:?}");
     // Nothing was carried out if the server refused all attempts.

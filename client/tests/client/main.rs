@@ -4,5 +4,5 @@
 
 mod calls;
 mod contract;
-mod rush;
 mod fake_gateway;
+mod rush;

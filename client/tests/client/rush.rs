@@ -1,7 +1,7 @@
 //! The load generator against a correct server, a failing one, and one that violates each rule in turn: every check
 //! must be able to fail.
 
-use crate::fake_gateway::{Fault, FakeGateway, Settings};
+use crate::fake_gateway::{FakeGateway, Fault, Settings};
 use futures::stream::{self, StreamExt};
 use indicatif::ProgressBar;
 use std::collections::BTreeSet;

@@ -259,7 +259,8 @@ impl Overview {
             let report = self.answers().find(|report| report.node == node);
             report.is_some_and(|report| report.groups.iter().all(|status| status.group != group.0))
         };
-        let mut differences: Vec<HealthIssue> = self.silence.iter().cloned().map(HealthIssue::SilentDirectory).collect();
+        let mut differences: Vec<HealthIssue> =
+            self.silence.iter().cloned().map(HealthIssue::SilentDirectory).collect();
         for (&group, placement) in &self.placements {
             let wanted = voters(placement);
             let led = groups.get(&group).and_then(Option::as_ref);
@@ -273,7 +274,8 @@ impl Overview {
             }
             differences.extend(lacking.into_iter().map(|node| HealthIssue::Lacking { node, group }));
         }
-        differences.extend(self.answers().flat_map(|report| report.obstacles.iter().cloned()).map(HealthIssue::Obstacle));
+        differences
+            .extend(self.answers().flat_map(|report| report.obstacles.iter().cloned()).map(HealthIssue::Obstacle));
         differences
     }
 
@@ -412,8 +414,7 @@ impl Overview {
         if reasons.is_empty() {
             // Old nodes are clients too. So old gateways and tools can be told apart only once all nodes are new.
             let used = self.answers().filter(|report| report.clients_level > 0 && report.clients_level < newest);
-            let of_clients =
-                |node| format!("a gateway or tool of an older version recently used node {node}");
+            let of_clients = |node| format!("a gateway or tool of an older version recently used node {node}");
             reasons.extend(used.map(|report| of_clients(report.node)));
         }
         reasons.into_iter().map(|reason| format!("the upgrade to level {newest} is pending: {reason}")).collect()

@@ -49,7 +49,8 @@ impl ClusterCalls {
     /// old for the query.
     pub async fn company(&self, id: ShowtimeId) -> Result<Option<vestibule_engine::GroupOccupancy>, CallError> {
         let query = DirectoryQuery::Company(id);
-        let answer = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable).await?;
+        let answer =
+            self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable).await?;
         Ok(if let Some(DirectoryAnswer::Company(company)) = answer { company } else { None })
     }
 

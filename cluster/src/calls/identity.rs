@@ -42,7 +42,10 @@ impl ClusterCalls {
 
     /// Sends an identity or key query to the directory.
     pub async fn ask_staff(&self, query: StaffQuery, consistency: Consistency) -> Result<StaffAnswer, CallError> {
-        match self.query_if_supported::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Staff(query), consistency).await? {
+        match self
+            .query_if_supported::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Staff(query), consistency)
+            .await?
+        {
             Some(DirectoryAnswer::Staff(answer)) => Ok(answer),
             _ => Err(CallError::Upgrading),
         }

@@ -5,16 +5,16 @@
 //!
 //! `sender` sends any command or query. `directory`, `shard` and the feature modules have one method per query.
 
-mod showtime_changes;
+mod back_office;
+mod circuit_breaker;
 mod directory;
 mod error;
-mod payments;
-mod back_office;
 mod identity;
 mod notifications;
+mod payments;
 mod sender;
 mod shard;
-mod circuit_breaker;
+mod showtime_changes;
 
 pub use error::{CallError, Unanswered};
 pub use sender::{Applied, CallCounter, ClusterCalls};

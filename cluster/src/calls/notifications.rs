@@ -6,9 +6,9 @@ use super::sender::ClusterCalls;
 use crate::Consistency;
 use std::collections::BTreeMap;
 use vestibule_engine::{
-    Addressee, Contact, Directory, DirectoryAnswer, DirectoryQuery, GroupId, HolderMessage, Lane, LaneFilter, LaneView,
-    OrderId, OrganisationId, ParkedView, Reachable, Setting, Shard, ShardAnswer, ShardQuery, ShowtimeId, SinksView,
-    Starts, TicketId, TicketView, Timestamp, DeliveryAttempt,
+    Addressee, Contact, DeliveryAttempt, Directory, DirectoryAnswer, DirectoryQuery, GroupId, HolderMessage, Lane,
+    LaneFilter, LaneView, OrderId, OrganisationId, ParkedView, Reachable, Setting, Shard, ShardAnswer, ShardQuery,
+    ShowtimeId, SinksView, Starts, TicketId, TicketView, Timestamp,
 };
 
 impl ClusterCalls {
@@ -88,7 +88,8 @@ impl ClusterCalls {
     /// An organisation's settings by name (linearizable read). Older nodes have none.
     pub async fn settings(&self, organisation: OrganisationId) -> Result<BTreeMap<String, Setting>, CallError> {
         let query = DirectoryQuery::Settings(organisation);
-        let answer = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable).await?;
+        let answer =
+            self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable).await?;
         Ok(if let Some(DirectoryAnswer::Settings(settings)) = answer { settings } else { BTreeMap::new() })
     }
 

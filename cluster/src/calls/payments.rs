@@ -4,8 +4,8 @@ use super::error::CallError;
 use super::sender::ClusterCalls;
 use crate::Consistency;
 use vestibule_engine::{
-    PaymentHistory, GroupId, LedgerFilter, LedgerLine, MoneyFilter, MoneyPage, MoneyUnderWay, MoneyView, OrderId, PaymentId,
-    Shard, ShardAnswer, ShardQuery,
+    GroupId, LedgerFilter, LedgerLine, MoneyFilter, MoneyPage, MoneyUnderWay, MoneyView, OrderId, PaymentHistory,
+    PaymentId, Shard, ShardAnswer, ShardQuery,
 };
 
 /// The maximum number of orders per page from an older node.
@@ -14,7 +14,10 @@ const OLDER_PAGE_LEN: u32 = 50;
 impl ClusterCalls {
     /// An order with its transactions (linearizable read). Fails with [`CallError::Upgrading`] if the node is too old.
     pub async fn money(&self, order: OrderId) -> Result<Option<Box<MoneyView>>, CallError> {
-        match self.query_if_supported::<Shard>(order.group(), &ShardQuery::Money(order), Consistency::Linearizable).await? {
+        match self
+            .query_if_supported::<Shard>(order.group(), &ShardQuery::Money(order), Consistency::Linearizable)
+            .await?
+        {
             Some(ShardAnswer::Money(view)) => Ok(view),
             _ => Err(CallError::Upgrading),
         }
@@ -51,7 +54,10 @@ impl ClusterCalls {
         group: GroupId,
         references: Vec<String>,
     ) -> Result<Vec<Option<(OrderId, PaymentId)>>, CallError> {
-        match self.query_if_supported::<Shard>(group, &ShardQuery::Referenced(references), Consistency::Linearizable).await? {
+        match self
+            .query_if_supported::<Shard>(group, &ShardQuery::Referenced(references), Consistency::Linearizable)
+            .await?
+        {
             Some(ShardAnswer::Referenced(found)) => Ok(found),
             _ => Err(CallError::Upgrading),
         }

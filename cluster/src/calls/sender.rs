@@ -1,7 +1,7 @@
 //! Sends commands and queries, and classifies their errors.
 
+use super::circuit_breaker::{BreakerKey, CircuitBreaker, Responder, probe_until_recovered};
 use super::error::{CallError, Unanswered};
-use super::circuit_breaker::{Responder, BreakerKey, CircuitBreaker, probe_until_recovered};
 use crate::admin::AdminError;
 use crate::succession::{Inheritance, inherit};
 use crate::{Cluster, Consistency, NodeReach, Position, ProposeError, QueryError, WatchError};
@@ -255,7 +255,9 @@ impl ClusterCalls {
     pub async fn inherit(&self, showtime: ShowtimeId) -> Result<Inheritance, CallError> {
         inherit(&*self.cluster, showtime, self.write_timeout).await.map_err(|error| match error {
             AdminError::Refused(refusal) => CallError::Refused { refusal, replayed: false },
-            AdminError::NotProposed(error) => self.with_connection_errors(CallError::of_command(showtime.group(), error)),
+            AdminError::NotProposed(error) => {
+                self.with_connection_errors(CallError::of_command(showtime.group(), error))
+            }
             AdminError::NotRead(error) => self.with_connection_errors(error.into()),
             other => CallError::Bug(format!("inheriting from the replaced sale failed: {other}")),
         })

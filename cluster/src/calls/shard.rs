@@ -4,7 +4,7 @@ use super::error::CallError;
 use super::sender::ClusterCalls;
 use crate::{Consistency, QueryError};
 use vestibule_engine::{
-    BuyerHoldings, BlockView, BoughtView, Calls, DrawTimes, Entrants, GroupId, HoldAnswer, HoldId, Holder, Inclusion,
+    BlockView, BoughtView, BuyerHoldings, Calls, DrawTimes, Entrants, GroupId, HoldAnswer, HoldId, Holder, Inclusion,
     Money, MoneyUnderWay, OrderFilter, OrderId, Places, PlannedBeacon, RefundPart, Refusal, RequestId, SalesView,
     SeatId, Sequence, Shard, ShardAnswer, ShardQuery, ShowtimeId, TicketId, Timestamp, UserId,
 };
@@ -19,7 +19,9 @@ impl ClusterCalls {
     ) -> Result<Option<(u64, Sequence)>, CallError> {
         match self.query_if_supported::<Shard>(group, &ShardQuery::History, consistency).await? {
             Some(ShardAnswer::History { history, sequence }) => Ok(Some((history, sequence))),
-            Some(other) => Err(CallError::Bug(format!("unexpected response to the history query of {group}: {other:?}"))),
+            Some(other) => {
+                Err(CallError::Bug(format!("unexpected response to the history query of {group}: {other:?}")))
+            }
             None => Ok(None),
         }
     }
@@ -101,7 +103,8 @@ impl ClusterCalls {
 
     /// Whether a group has stored a reply for this request id. `false` if the node is too old for the query.
     pub async fn remembers(&self, group: GroupId, request: RequestId) -> Result<bool, CallError> {
-        let answer = self.query_if_supported::<Shard>(group, &ShardQuery::Remembers(request), Consistency::Linearizable).await?;
+        let answer =
+            self.query_if_supported::<Shard>(group, &ShardQuery::Remembers(request), Consistency::Linearizable).await?;
         Ok(answer == Some(ShardAnswer::Remembers(true)))
     }
 
@@ -206,7 +209,11 @@ impl ClusterCalls {
     }
 
     /// Sends a query that has no fallback. Fails with [`CallError::Upgrading`] if the node is too old.
-    pub(super) async fn query_without_fallback(&self, group: GroupId, query: ShardQuery) -> Result<ShardAnswer, CallError> {
+    pub(super) async fn query_without_fallback(
+        &self,
+        group: GroupId,
+        query: ShardQuery,
+    ) -> Result<ShardAnswer, CallError> {
         let answer = self.query_if_supported::<Shard>(group, &query, Consistency::Linearizable).await?;
         answer.ok_or(CallError::Upgrading)
     }

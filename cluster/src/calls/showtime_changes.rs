@@ -7,22 +7,31 @@ use crate::Consistency;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_engine::{
-    ShowtimeSchedule, Directory, DirectoryAnswer, DirectoryQuery, EventId, GroupId, Level, Money, OrderId, OrganisationId,
-    ShowtimeTerms, Picture, Profile, ProfileOf, RefundProgress, SalesView, Shard, ShardAnswer, ShardQuery, ShowtimeId,
-    Timestamp,
+    Directory, DirectoryAnswer, DirectoryQuery, EventId, GroupId, Level, Money, OrderId, OrganisationId, Picture,
+    Profile, ProfileOf, RefundProgress, SalesView, Shard, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeSchedule,
+    ShowtimeTerms, Timestamp,
 };
 
 impl ClusterCalls {
     /// When and where a showtime takes place.
-    pub async fn showtime_schedule(&self, id: ShowtimeId, consistency: Consistency) -> Result<Option<Box<ShowtimeSchedule>>, CallError> {
-        let answer = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Billing(id), consistency).await?;
+    pub async fn showtime_schedule(
+        &self,
+        id: ShowtimeId,
+        consistency: Consistency,
+    ) -> Result<Option<Box<ShowtimeSchedule>>, CallError> {
+        let answer =
+            self.query_if_supported::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Billing(id), consistency).await?;
         Ok(if let Some(DirectoryAnswer::Billing(billing)) = answer { billing } else { None })
     }
 
     /// The directory's level, read from any replica. Every gateway in use supports this level. `None` if the node is
     /// too old to report it.
     pub async fn level(&self) -> Result<Option<Level>, CallError> {
-        let asked = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Level, Consistency::AppliedMin(0));
+        let asked = self.query_if_supported::<Directory>(
+            GroupId::DIRECTORY,
+            &DirectoryQuery::Level,
+            Consistency::AppliedMin(0),
+        );
         Ok(if let Some(DirectoryAnswer::Level(level)) = asked.await? { Some(level) } else { None })
     }
 
@@ -49,7 +58,10 @@ impl ClusterCalls {
 
     /// The progress of refunds to a showtime's buyers (linearizable read).
     pub async fn repayment(&self, id: ShowtimeId) -> Result<Option<Box<RefundProgress>>, CallError> {
-        match self.query_if_supported::<Shard>(id.group(), &ShardQuery::Repayment(id), Consistency::Linearizable).await? {
+        match self
+            .query_if_supported::<Shard>(id.group(), &ShardQuery::Repayment(id), Consistency::Linearizable)
+            .await?
+        {
             Some(ShardAnswer::Repayment(repayment)) => Ok(repayment),
             _ => Err(CallError::Upgrading),
         }
@@ -68,7 +80,10 @@ impl ClusterCalls {
 
     /// The generation of an order's access link (linearizable read). `None` if there is no such order.
     pub async fn link_generation(&self, order: OrderId) -> Result<Option<u8>, CallError> {
-        match self.query_if_supported::<Shard>(order.group(), &ShardQuery::Link(order), Consistency::Linearizable).await? {
+        match self
+            .query_if_supported::<Shard>(order.group(), &ShardQuery::Link(order), Consistency::Linearizable)
+            .await?
+        {
             Some(ShardAnswer::Link(generation)) => Ok(generation),
             _ => Ok(Some(0)),
         }
@@ -81,8 +96,9 @@ impl ClusterCalls {
         organisation: OrganisationId,
         event: EventId,
     ) -> Result<Option<Arc<Picture>>, CallError> {
-        let answer =
-            self.query_if_supported::<Shard>(group, &ShardQuery::Picture(organisation, event), Consistency::Linearizable).await?;
+        let answer = self
+            .query_if_supported::<Shard>(group, &ShardQuery::Picture(organisation, event), Consistency::Linearizable)
+            .await?;
         Ok(if let Some(ShardAnswer::Picture(picture)) = answer { picture } else { None })
     }
 }

@@ -89,8 +89,9 @@ impl GrpcCluster {
         let is_read = present.iter().any(|member| !member.state.is_empty());
         let (gone, present): (BTreeSet<String>, BTreeSet<String>) = (addresses(gone), addresses(present));
         if is_read && self.is_latest(status) {
-            let is_kept =
-                |address: &String| present.contains(address) || self.configured_seeds.contains(address) && !gone.contains(address);
+            let is_kept = |address: &String| {
+                present.contains(address) || self.configured_seeds.contains(address) && !gone.contains(address)
+            };
             lock(&self.seeds).retain(is_kept);
             lock(&self.sessions).retain(|address, _| is_kept(address));
         }

@@ -235,7 +235,8 @@ impl GrpcCluster {
         let timeout_ms = u32::try_from(timeout.as_millis()).unwrap_or(u32::MAX);
         let request_id = request_id();
         let body = Some(body);
-        let request = v1::Request { id: 0, group: group.0, patience_ms: timeout_ms, request_id, body, forward, sender: None };
+        let request =
+            v1::Request { id: 0, group: group.0, patience_ms: timeout_ms, request_id, body, forward, sender: None };
         let answer = session.ask(request, timeout + Duration::from_millis(100)).await;
         match answer {
             Err(SessionError::Full) => Attempt::NotSent,

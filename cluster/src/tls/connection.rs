@@ -1,7 +1,7 @@
 //! TLS connections in both directions. Each uses the certificates that are current when it is made.
 
-use super::identity::Tls;
 use super::expiry::CertificateExpiry;
+use super::identity::Tls;
 use crate::ids::NodeId;
 use crate::seams::{CONNECT_TIMEOUT, Connector, endpoint};
 use crate::tls::{NODE, node_name};

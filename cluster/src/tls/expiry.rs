@@ -141,7 +141,10 @@ mod tests {
         assert_eq!(reminder.due(end, days(70)), ending(30));
         assert_eq!(reminder.due(end, Timestamp(days(71).0 - 1)), None, "it was said today");
         assert_eq!(reminder.due(end, days(71)), ending(29));
-        assert_eq!(reminder.due(end, Timestamp(days(100).0 - 2_000)), Some(CertificateStatus::Ending { seconds_left: 2 }));
+        assert_eq!(
+            reminder.due(end, Timestamp(days(100).0 - 2_000)),
+            Some(CertificateStatus::Ending { seconds_left: 2 })
+        );
         assert_eq!(reminder.due(end, end), Some(CertificateStatus::Expired), "that is news");
         assert_eq!(reminder.due(end, Timestamp(end.0 + 1)), None);
         assert_eq!(reminder.due(end, days(101)), Some(CertificateStatus::Expired));

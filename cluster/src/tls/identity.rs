@@ -1,6 +1,6 @@
 //! The certificates of one member of a cluster. They can be renewed while it runs.
 
-use super::connection::{LoggingClientVerifier, ExpiryLogThrottle};
+use super::connection::{ExpiryLogThrottle, LoggingClientVerifier};
 use super::expiry::CertificateExpiry;
 use crate::tls::bears;
 use rustls_pki_types::pem::PemObject;

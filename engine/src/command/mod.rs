@@ -7,22 +7,22 @@ mod amend;
 mod directory;
 mod draft;
 mod group;
-mod scaling;
 mod money;
-mod order;
 mod notifications;
+mod order;
 mod relay;
+mod scaling;
 mod shard;
 
 pub use amend::*;
 pub use directory::*;
 pub use draft::*;
 pub use group::*;
-pub use scaling::*;
 pub use money::*;
-pub use order::*;
 pub use notifications::*;
+pub use order::*;
 pub use relay::*;
+pub use scaling::*;
 pub use shard::*;
 
 #[doc(hidden)]

@@ -4,8 +4,8 @@ use super::rows::Dirty;
 use super::{Directory, check_capacity};
 use crate::group_state::{Events, check_text, check_user_text};
 use crate::{
-    ShowtimeSchedule, ChangeProfile, Event, Move, MoveShowtime, Outcome, PROFILE_TEXT_LEN_MAX, PROFILE_TEXTS_MAX, ProfileOf,
-    Refusal, ShowtimeId, ShowtimeState,
+    ChangeProfile, Event, Move, MoveShowtime, Outcome, PROFILE_TEXT_LEN_MAX, PROFILE_TEXTS_MAX, ProfileOf, Refusal,
+    ShowtimeId, ShowtimeSchedule, ShowtimeState,
 };
 
 impl Directory {

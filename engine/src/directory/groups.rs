@@ -8,8 +8,8 @@ use super::rows::Dirty;
 use super::{Directory, check_version};
 use crate::group_state::Events;
 use crate::{
-    GroupOccupancy, Event, GroupId, GroupPlan, GroupRecord, KeepGroup, GroupReservation, Outcome, PlanGroups, Refusal, SetGroups,
-    ShowtimeId, ShowtimeRecord, ShowtimeState,
+    Event, GroupId, GroupOccupancy, GroupPlan, GroupRecord, GroupReservation, KeepGroup, Outcome, PlanGroups, Refusal,
+    SetGroups, ShowtimeId, ShowtimeRecord, ShowtimeState,
 };
 use std::cmp::Reverse;
 
@@ -102,7 +102,8 @@ impl Directory {
     }
 
     pub(super) fn group_plan(&self) -> GroupPlan {
-        let kept = self.reserved_groups.keys().filter_map(|&group| Some((group, self.group_reservation(group)?))).collect();
+        let kept =
+            self.reserved_groups.keys().filter_map(|&group| Some((group, self.group_reservation(group)?))).collect();
         GroupPlan { count: self.group_count, planned: self.last_group(), kept }
     }
 
@@ -161,14 +162,22 @@ impl Directory {
 
     fn group_reservation(&self, group: GroupId) -> Option<GroupReservation> {
         let is_on_sale = |id| self.showtimes.get(id).is_some_and(|record| record.state != ShowtimeState::Archived);
-        self.reserved_groups.get(&group).filter(|kept| kept.until > self.state.now && is_on_sale(&kept.showtime)).copied()
+        self.reserved_groups
+            .get(&group)
+            .filter(|kept| kept.until > self.state.now && is_on_sale(&kept.showtime))
+            .copied()
     }
 
     fn candidates(&self) -> Vec<Candidate> {
         let candidate = |group| {
             let load = self.index.load(group);
             let ever = load.showtimes + load.drafts;
-            Candidate { group, total: ever, load: ever - load.archived, is_reserved: self.group_reservation(group).is_some() }
+            Candidate {
+                group,
+                total: ever,
+                load: ever - load.archived,
+                is_reserved: self.group_reservation(group).is_some(),
+            }
         };
         (1..=self.group_count).map(GroupId).map(candidate).collect()
     }
@@ -182,7 +191,10 @@ impl Directory {
         self.index.starting_after(group, self.state.now) + self.index.load(group).drafts
     }
 
-    fn groups_with_capacity<'a>(&self, candidates: &'a [Candidate]) -> impl Iterator<Item = (usize, &'a Candidate)> + use<'a> {
+    fn groups_with_capacity<'a>(
+        &self,
+        candidates: &'a [Candidate],
+    ) -> impl Iterator<Item = (usize, &'a Candidate)> + use<'a> {
         let max = self.state.bounds.group_showtimes_max;
         candidates.iter().enumerate().filter(move |(_, candidate)| candidate.total < max)
     }

@@ -7,11 +7,11 @@
 mod accessible;
 mod amend;
 mod catalogue;
-mod keys;
 mod draft;
 mod event;
 mod groups;
 mod index;
+mod keys;
 #[cfg(any(test, feature = "model"))]
 pub(crate) mod model;
 mod node;
@@ -35,10 +35,10 @@ use crate::group_state::{Events, GroupState, ReplyLookup};
 use crate::row::{RowWriter, digest_rows};
 use crate::{
     DirectoryAnswer, DirectoryCommand, DirectoryQuery, DirtyRows, DraftRecord, Envelope, EventEntry, EventId,
-    EventRecord, EventText, GroupId, Growth, Level, Loader, QueryStep, Move, Needs, NodeNumber, NodeRecord, OrganisationId,
-    OrganisationRecord, Outcome, PassKey, PlacementRecord, Planned, Profile, ProfileOf, PutDraft, Refusal, Reply, Row,
-    ScheduleShowtime, SeatMap, Sequence, ShowtimeId, ShowtimeRecord, StateMachine, Timestamp, TokenKey, UserId,
-    UserRecord, VenueId, VenueRecord, codec,
+    EventRecord, EventText, GroupId, Growth, Level, Loader, Move, Needs, NodeNumber, NodeRecord, OrganisationId,
+    OrganisationRecord, Outcome, PassKey, PlacementRecord, Planned, Profile, ProfileOf, PutDraft, QueryStep, Refusal,
+    Reply, Row, ScheduleShowtime, SeatMap, Sequence, ShowtimeId, ShowtimeRecord, StateMachine, Timestamp, TokenKey,
+    UserId, UserRecord, VenueId, VenueRecord, codec,
 };
 use index::Index;
 use overlap::ScheduleOptions;

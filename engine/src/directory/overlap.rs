@@ -105,8 +105,12 @@ impl Directory {
                 return Err(Refusal::out_of_bounds(field, format!("{} are more than {NAMED_MAX}", named.len())));
             }
         }
-        let named =
-            ScheduleOptions { is_strict: ask.names_all, is_hot: ask.is_hot, beside: &ask.beside, replaced: &ask.replaced };
+        let named = ScheduleOptions {
+            is_strict: ask.names_all,
+            is_hot: ask.is_hot,
+            beside: &ask.beside,
+            replaced: &ask.replaced,
+        };
         let layout = |record: &ShowtimeRecord| (record.venue, record.seat_map_version);
         let original = ask.original.and_then(|id| Some((id, layout(self.showtimes.get(&id)?))));
         let outcome = self.schedule_planned(&ask.planned, named, events)?;

@@ -4,8 +4,8 @@ use super::Directory;
 use super::index::between;
 use crate::incremental::{QueryBudget, cost};
 use crate::{
-    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, EventText, QueryStep, OrganisationId, ShowtimeId,
-    Timestamp, VenueId, EventMatcher,
+    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, EventMatcher, EventText, OrganisationId,
+    QueryStep, ShowtimeId, Timestamp, VenueId,
 };
 use std::ops::Bound;
 
@@ -122,7 +122,9 @@ impl Directory {
             after = Some(key);
             effort.spend(each);
             if effort.is_spent() {
-                return QueryStep::More(Box::new(move |directory: &Self| directory.list(after, found, each, items, answer)));
+                return QueryStep::More(Box::new(move |directory: &Self| {
+                    directory.list(after, found, each, items, answer)
+                }));
             }
         }
         QueryStep::Answer(answer(found))
@@ -163,7 +165,8 @@ impl Directory {
             // Each has a plan of up to 64 KiB.
             cost::COPY + (64 << 10) / cost::COPY_BYTES_PER_UNIT,
             move |directory, after| {
-                let from = after.map_or(Bound::Included((organisation, ShowtimeId(0))), |id| Bound::Excluded((organisation, id)));
+                let from = after
+                    .map_or(Bound::Included((organisation, ShowtimeId(0))), |id| Bound::Excluded((organisation, id)));
                 let ids = directory.index.drafts.range((from, Bound::Included((organisation, ShowtimeId(u64::MAX)))));
                 Box::new(ids.filter_map(|(_, id)| Some((*id, directory.drafts.get(id)?.clone()))))
             },
@@ -177,7 +180,8 @@ impl Directory {
             Vec::new(),
             cost::COPY,
             move |directory, after| {
-                let from = after.map_or(Bound::Included((organisation, VenueId(0))), |id| Bound::Excluded((organisation, id)));
+                let from =
+                    after.map_or(Bound::Included((organisation, VenueId(0))), |id| Bound::Excluded((organisation, id)));
                 let ids = directory.index.venues.range((from, Bound::Included((organisation, VenueId(u64::MAX)))));
                 Box::new(ids.filter_map(|&(_, id)| Some((id, directory.venue_details(id)?))))
             },
@@ -218,7 +222,8 @@ impl Directory {
         let after = search.after;
         let events: Box<dyn Iterator<Item = EventId>> = match search.organisation {
             Some(organisation) => {
-                let from = after.map_or(Bound::Included((organisation, EventId(0))), |id| Bound::Excluded((organisation, id)));
+                let from =
+                    after.map_or(Bound::Included((organisation, EventId(0))), |id| Bound::Excluded((organisation, id)));
                 let ids = self.index.events.range((from, Bound::Included((organisation, EventId(u64::MAX)))));
                 Box::new(ids.map(|&(_, id)| id))
             }

@@ -235,7 +235,9 @@ impl Directory {
             Dirty::Move(id) => put_or_remove(TABLE_MOVES, id.0, self.moves.get(&id), rows),
             Dirty::Settings(id) => put_or_remove(TABLE_SETTINGS, id.0, self.settings.get(&id), rows),
             Dirty::GroupsPlanned => put_or_remove(TABLE_GROUPS_PLANNED, 0, self.groups_planned.as_ref(), rows),
-            Dirty::ReservedGroup(id) => put_or_remove(TABLE_RESERVED_GROUPS, u64::from(id.0), self.reserved_groups.get(&id), rows),
+            Dirty::ReservedGroup(id) => {
+                put_or_remove(TABLE_RESERVED_GROUPS, u64::from(id.0), self.reserved_groups.get(&id), rows)
+            }
             Dirty::Renamed(id) => put_or_remove(TABLE_RENAMED, id.0, self.renamed.get(&id), rows),
             Dirty::Profile(of) => {
                 let (table, id) = match of {
@@ -383,7 +385,9 @@ impl Directory {
                 self.settings.insert(OrganisationId(id), row.decode()?);
             }
             TABLE_GROUPS_PLANNED => {
-                let [0] = row.key_parts()? else { return Err(row.corrupt("unexpected key for the planned group count")) };
+                let [0] = row.key_parts()? else {
+                    return Err(row.corrupt("unexpected key for the planned group count"));
+                };
                 self.groups_planned = Some(row.decode()?);
             }
             TABLE_RESERVED_GROUPS => {

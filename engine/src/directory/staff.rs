@@ -9,8 +9,9 @@ impl Directory {
     pub(super) fn change_staff(&mut self, command: &StaffCommand, events: &mut Events) -> Result<Outcome, Refusal> {
         let has_organisation = &|organisation| self.organisations.contains_key(&organisation);
         let (now, groups, keys_version) = (self.state.now, self.group_count, self.keys_version);
-        let outcome =
-            self.roster.execute(command, &DirectoryContext { now, groups, keys: &self.keys, keys_version, has_organisation })?;
+        let outcome = self
+            .roster
+            .execute(command, &DirectoryContext { now, groups, keys: &self.keys, keys_version, has_organisation })?;
         if let StaffCommand::TurnKeys(ask) = command {
             self.store_keys(ask.keys.clone(), events);
         }
@@ -20,7 +21,8 @@ impl Directory {
     pub(super) fn answer_staff(&self, query: &StaffQuery) -> StaffAnswer {
         let (now, groups, keys_version) = (self.state.now, self.group_count, self.keys_version);
         let around = DirectoryContext { now, groups, keys: &self.keys, keys_version, has_organisation: &|_| true };
-        let name_of = |organisation| self.organisations.get(&organisation).map(|it| it.name.clone()).unwrap_or_default();
+        let name_of =
+            |organisation| self.organisations.get(&organisation).map(|it| it.name.clone()).unwrap_or_default();
         self.roster.answer(query, &around, name_of, |hash| self.sign_ins.get(&hash)?.operator_expiry())
     }
 }

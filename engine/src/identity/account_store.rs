@@ -185,7 +185,9 @@ impl AccountStore {
             Some(end) => {
                 address.newcomer = Some((ask.user, end));
                 let wanted = address.owner.map(|(owner, _)| (owner, AccountMail::Known));
-                mail = address.take_email_quota(now).then(|| wanted.unwrap_or((ask.user, AccountMail::Link(Purpose::Confirm))));
+                mail = address
+                    .take_email_quota(now)
+                    .then(|| wanted.unwrap_or((ask.user, AccountMail::Link(Purpose::Confirm))));
             }
             None => address.claim(ask.user, now)?,
         }
@@ -217,7 +219,12 @@ impl AccountStore {
         Ok((outcome, mail.filter(|_| was_confirmed).map(|mail| (user, mail))))
     }
 
-    fn apply_address_step(&mut self, key: AddressKey, step: &AddressStep, now: Timestamp) -> Result<(Outcome, Mail), Refusal> {
+    fn apply_address_step(
+        &mut self,
+        key: AddressKey,
+        step: &AddressStep,
+        now: Timestamp,
+    ) -> Result<(Outcome, Mail), Refusal> {
         let (mut address, mut outcome, mut mail) = (self.address(key, now), Outcome::Done, None);
         match *step {
             AddressStep::Try => {

@@ -69,12 +69,17 @@ impl AuditLog {
         limit: u32,
     ) -> Vec<(u64, AuditEntry)> {
         let numbers: Box<dyn Iterator<Item = u64>> = match subject.map(hash_of) {
-            Some(hash) => {
-                Box::new(self.by_subject.range([organisation.0, hash, 0]..[organisation.0, hash, before]).rev().map(|it| it[2]))
+            Some(hash) => Box::new(
+                self.by_subject.range([organisation.0, hash, 0]..[organisation.0, hash, before]).rev().map(|it| it[2]),
+            ),
+            None => {
+                Box::new(self.entries.range([organisation.0, 0]..[organisation.0, before]).rev().map(|(key, _)| key[1]))
             }
-            None => Box::new(self.entries.range([organisation.0, 0]..[organisation.0, before]).rev().map(|(key, _)| key[1])),
         };
-        numbers.take(limit.min(200) as usize).map(|number| (number, self.entries[&[organisation.0, number]].clone())).collect()
+        numbers
+            .take(limit.min(200) as usize)
+            .map(|number| (number, self.entries[&[organisation.0, number]].clone()))
+            .collect()
     }
 
     fn put(&mut self, key: [u64; 2], entry: AuditEntry) {

@@ -8,11 +8,11 @@
 //! `roster` with `audit_log`.
 
 mod account;
-mod changes;
+pub(crate) mod account_store;
 mod audit_log;
+mod changes;
 mod eligibility;
 mod keys;
-pub(crate) mod account_store;
 pub(crate) mod roster;
 mod team;
 #[cfg(test)]

@@ -79,10 +79,16 @@ impl Roster {
     }
 
     /// Executes a command. After [`TurnKeys`] the caller installs the new keys.
-    pub(crate) fn execute(&mut self, command: &StaffCommand, context: &DirectoryContext<'_>) -> Result<Outcome, Refusal> {
+    pub(crate) fn execute(
+        &mut self,
+        command: &StaffCommand,
+        context: &DirectoryContext<'_>,
+    ) -> Result<Outcome, Refusal> {
         let now = context.now;
         let (common, version) = match command {
-            StaffCommand::Team(organisation, ..) if !(context.has_organisation)(*organisation) => return Err(Refusal::NoSuchOrganisation),
+            StaffCommand::Team(organisation, ..) if !(context.has_organisation)(*organisation) => {
+                return Err(Refusal::NoSuchOrganisation);
+            }
             StaffCommand::Team(organisation, by, change) => return self.change_team(*organisation, by, change, now),
             &StaffCommand::NoteErasure(erasure, at, is_done) => return self.record_erasure(erasure, at, is_done, now),
             StaffCommand::FixAccountGroups => {
@@ -190,7 +196,9 @@ impl Roster {
             _ if before.is_some_and(|team| team.is_closed) => return Err(Denial::Closed.into()),
             TeamChange::Begin(action, subjects) => {
                 return Ok(Outcome::Stored {
-                    version: self.audit_log.add(organisation, audit_entry(action, subjects.clone(), Vec::new(), false))?,
+                    version: self
+                        .audit_log
+                        .add(organisation, audit_entry(action, subjects.clone(), Vec::new(), false))?,
                 });
             }
             _ => {}
@@ -210,7 +218,9 @@ impl Roster {
             .for_each(|user| _ = self.memberships.remove(&(*user, organisation)));
         self.memberships.extend(team.members.keys().map(|user| (*user, organisation)));
         self.teams.insert([organisation.0], team);
-        logged.map(|(action, detail)| self.audit_log.add(organisation, audit_entry(action, Vec::new(), detail, true))).transpose()?;
+        logged
+            .map(|(action, detail)| self.audit_log.add(organisation, audit_entry(action, Vec::new(), detail, true)))
+            .transpose()?;
         Ok(Outcome::Done)
     }
 
@@ -245,11 +255,14 @@ impl Roster {
                 }))
             }
             &StaffQuery::Memberships(user) => {
-                let organisations = self.memberships.range((user, OrganisationId(0))..=(user, OrganisationId(u64::MAX)));
+                let organisations =
+                    self.memberships.range((user, OrganisationId(0))..=(user, OrganisationId(u64::MAX)));
                 StaffAnswer::Memberships(
                     organisations
                         .take(200)
-                        .map(|&(_, organisation)| (organisation, name_of(organisation), team(organisation).members[&user].rank))
+                        .map(|&(_, organisation)| {
+                            (organisation, name_of(organisation), team(organisation).members[&user].rank)
+                        })
                         .collect(),
                 )
             }
@@ -263,7 +276,10 @@ impl Roster {
                     is_closed: *is_closed,
                 };
                 StaffAnswer::Houses(
-                    self.teams.iter().map(|(&[organisation], team)| (OrganisationId(organisation), short(team))).collect(),
+                    self.teams
+                        .iter()
+                        .map(|(&[organisation], team)| (OrganisationId(organisation), short(team)))
+                        .collect(),
                 )
             }
             &StaffQuery::Erasures(after, only_undone) => {
@@ -299,7 +315,9 @@ impl Roster {
             TABLE_COMMON => self.common.load(row),
             TABLE_TEAMS => {
                 let [organisation] = self.teams.load(row).and(row.key_parts())?;
-                self.memberships.extend(self.teams[&[organisation]].members.keys().map(|user| (*user, OrganisationId(organisation))));
+                self.memberships.extend(
+                    self.teams[&[organisation]].members.keys().map(|user| (*user, OrganisationId(organisation))),
+                );
                 Ok(())
             }
             TABLE_ERASURES => {
@@ -403,7 +421,9 @@ impl Team {
                 self.keys.insert(*id, key.clone());
                 logged("add-key", &[&key.name])
             }
-            TeamChange::RemoveKey(id) => logged("remove-key", &[&self.keys.remove(id).ok_or(Refusal::NoSuchUser)?.name]),
+            TeamChange::RemoveKey(id) => {
+                logged("remove-key", &[&self.keys.remove(id).ok_or(Refusal::NoSuchUser)?.name])
+            }
             TeamChange::UseKey(id) => {
                 self.keys.get_mut(id).ok_or(Refusal::NoSuchUser)?.used_at = Some(now);
                 None

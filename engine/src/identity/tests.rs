@@ -17,7 +17,8 @@ pub(crate) fn account_id(number: u128) -> UserId {
 
 /// A registration with password 1 and session 1.
 pub(crate) fn registration(number: u128, email: &str) -> Registration {
-    let wishes = AccountPreferences { name: "Ann".into(), language: LanguageCode::USUAL, reminders: true, messages: false };
+    let wishes =
+        AccountPreferences { name: "Ann".into(), language: LanguageCode::USUAL, reminders: true, messages: false };
     Registration {
         user: account_id(number),
         wishes,

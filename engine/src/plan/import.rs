@@ -1,18 +1,18 @@
 //! Imports a seating plan and reports the location of every problem.
 
-use super::third_party::ThirdPartyFlags;
 use super::format::{Area as PlanArea, Category as PlanCategory, Plan, Position, Row, Seat as PlanSeat, Zone};
 use super::json::{List, Members, Part, Scalar};
+use super::keywords::normalised_seat_key;
+use super::location::{Location, LocationFormatter};
 use super::names::{NameMatch, Names};
-use super::location::{LocationFormatter, Location};
 use super::problems::{PlanProblems, excerpt};
 use super::remarks::{Answers, Question};
 use super::text::json_text;
-use super::keywords::normalised_seat_key;
+use super::third_party::ThirdPartyFlags;
 use crate::neighbours::sort_seats_by_position;
 use crate::seat_map::{
     AREA_CAPACITY_MAX, AREAS_MAX, Area, CATEGORIES_MAX, Category, CategoryId, GUID_LEN_MAX, NAME_LEN_MAX,
-    NUMBER_LEN_MAX, POSITION_MAX, SEAT_COMPANION, SEAT_GAP_AFTER, SEAT_BLOCKED, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE,
+    NUMBER_LEN_MAX, POSITION_MAX, SEAT_BLOCKED, SEAT_COMPANION, SEAT_GAP_AFTER, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE,
     SEAT_WHEELCHAIR, SEATS_MAX, SECTIONS_MAX, Seat, SeatMap, SeatRow, Section, TextError, check_text, is_color,
     seat_label,
 };
@@ -127,7 +127,8 @@ fn parse(json: &[u8]) -> Result<Plan, PlanProblems> {
     if json.len() > PLAN_LEN_MAX {
         return Err(plan_level_problem(format!("is {} bytes long, more than the {PLAN_LEN_MAX} allowed", json.len())));
     }
-    let text = json_text(json).ok_or_else(|| plan_level_problem("is in another encoding than UTF-8: save it as UTF-8"))?;
+    let text =
+        json_text(json).ok_or_else(|| plan_level_problem("is in another encoding than UTF-8: save it as UTF-8"))?;
     if text.bytes().filter(|&byte| byte == b'{').count() > OBJECTS_MAX {
         return Err(plan_level_problem(format!("has more than {OBJECTS_MAX} objects")));
     }
@@ -464,7 +465,12 @@ impl<'a> SeatMapBuilder<'a> {
     }
 
     /// Reads the `x-vestibule` fields. Unknown fields are rejected as likely typos.
-    fn extension_fields<const N: usize>(&mut self, place: Location, ours: &Part<Members>, names: [&str; N]) -> Option<[Scalar; N]> {
+    fn extension_fields<const N: usize>(
+        &mut self,
+        place: Location,
+        ours: &Part<Members>,
+        names: [&str; N],
+    ) -> Option<[Scalar; N]> {
         let members = match ours {
             Part::Absent => return None,
             Part::Not(kind) => {
@@ -489,7 +495,9 @@ impl<'a> SeatMapBuilder<'a> {
     }
 
     fn add_zone_area(&mut self, place: Location, area: &PlanArea) {
-        if let Some([name, capacity, category]) = self.extension_fields(place, &area.ours, ["name", "capacity", "category"]) {
+        if let Some([name, capacity, category]) =
+            self.extension_fields(place, &area.ours, ["name", "capacity", "category"])
+        {
             self.add_area(place, "x-vestibule.", [&name, &capacity, &category]);
         }
     }

@@ -2,11 +2,11 @@
 //! The best seats are therefore in the first section listed.
 
 use super::ExtraArea;
-use super::order::{sort_rows_front_to_back, arrange_row_seats};
+use super::order::{arrange_row_seats, sort_rows_front_to_back};
 use super::write::{
     Category, Plan, Position, ROW_DEPTH, Row, SEAT_WIDTH, Seat, SeatExtras, Size, Zone, write_with_areas,
 };
-use crate::seat_map::{SEAT_COMPANION, SEAT_BLOCKED, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE, SEAT_WHEELCHAIR};
+use crate::seat_map::{SEAT_BLOCKED, SEAT_COMPANION, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE, SEAT_WHEELCHAIR};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The distance between two sections.

@@ -46,7 +46,9 @@ impl LocationFormatter<'_> {
     pub(super) fn name(self, place: Location) -> String {
         match place {
             Location::Whole => "the plan".to_owned(),
-            Location::Category(c) => numbered_label("category", c, self.plan.categories.get(c).map(|category| &category.name)),
+            Location::Category(c) => {
+                numbered_label("category", c, self.plan.categories.get(c).map(|category| &category.name))
+            }
             Location::Zone(z) => numbered_label("zone", z, self.zone(z).map(|zone| &zone.name)),
             Location::Row([z, r]) => {
                 let row = numbered_label("row", r, self.row([z, r]).map(|row| &row.row_number));

@@ -25,28 +25,28 @@
 //!
 //! [`read`] reports all problems at once, each with its location.
 
-mod third_party;
 mod format;
 mod generate;
 mod import;
 mod json;
+mod keywords;
 mod lay_out;
+mod location;
 mod names;
 mod order;
-mod location;
 mod problems;
 mod remarks;
 mod text;
-mod keywords;
+mod third_party;
 mod write;
 
 pub use generate::{ARENA_SEATS_MAX, arena, theatre};
 pub use import::{ExtraArea, PLAN_LEN_MAX, PlanError, ReadPlan, import, import_with_areas, read, read_answered};
+pub use keywords::{is_about_seats, is_mark, normalised_seat_key, words};
 pub use lay_out::{ListedSeat, lay_out, lay_out_with_areas};
 pub use problems::{PROBLEMS_MAX, PlanProblem, PlanProblems};
 pub use remarks::{Answer, Answers, Question, Remarks};
 pub use text::json_text;
-pub use keywords::{normalised_seat_key, is_about_seats, is_mark, words};
 
 #[doc(hidden)]
 pub use crate::compat::plan::*;

@@ -1,9 +1,9 @@
 //! Interprets free-form seat remarks in imported files. Recognised remarks become flags. Each kind of unrecognised
 //! remark becomes a question for the user, because a seat that is already taken must not be sold.
 
+use super::keywords::{ColumnKind, is_null_value, parse_remark, parse_yes_no, words};
 use super::problems::{PlanProblems, excerpt};
-use super::keywords::{ColumnKind, is_null_value, parse_remark, words, parse_yes_no};
-use crate::seat_map::{SEAT_COMPANION, SEAT_BLOCKED, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR};
+use crate::seat_map::{SEAT_BLOCKED, SEAT_COMPANION, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::ops::Range;
@@ -147,12 +147,18 @@ impl Remarks {
         warnings: &mut PlanProblems,
     ) -> (Vec<u8>, Vec<Question>) {
         let mut flags = vec![0; count];
-        let mut doubts: Vec<UnresolvedRemark> = self.sources.into_iter().flat_map(|source| source.read(&mut flags)).collect();
+        let mut doubts: Vec<UnresolvedRemark> =
+            self.sources.into_iter().flat_map(|source| source.read(&mut flags)).collect();
         // Skip questions about seats that are blocked anyway.
         doubts.retain(|doubt| seat_indexes(&doubt.seats).any(|seat| flags[seat] & SEAT_BLOCKED == 0));
         if doubts.len() > QUESTIONS_MAX {
             let seats = doubts.drain(QUESTIONS_MAX - 1..).flat_map(|doubt| doubt.seats).collect();
-            doubts.push(UnresolvedRemark { source: OTHERS.into(), text: OTHERS.into(), seats, default_answer: Answer::KeepBack });
+            doubts.push(UnresolvedRemark {
+                source: OTHERS.into(),
+                text: OTHERS.into(),
+                seats,
+                default_answer: Answer::KeepBack,
+            });
         }
         let mut questions = Vec::new();
         for (UnresolvedRemark { source, text, seats, default_answer: usual }, number) in doubts.into_iter().zip(1..) {
@@ -207,7 +213,8 @@ impl Source {
         for (text, seats) in std::mem::take(&mut self.values) {
             let (flag, is_understood) = self.meaning(&text);
             seat_indexes(&seats).for_each(|seat| (flags[seat], is_silent[seat]) = (flags[seat] | flag, false));
-            has_ordinary |= is_understood && flag == 0 || parse_yes_no(&text) == Some(true) && self.sense == ColumnKind::ForSale;
+            has_ordinary |=
+                is_understood && flag == 0 || parse_yes_no(&text) == Some(true) && self.sense == ColumnKind::ForSale;
             has_marks |= flag != 0;
             if !is_understood {
                 let kind = Some(words(&text).concat()).filter(|kind| kind.len() > 2).unwrap_or_else(|| text.clone());
@@ -233,7 +240,10 @@ impl Source {
             kinds.push(("–".to_owned(), silent));
         }
         let usual = if is_of_all { Answer::Sell } else { Answer::KeepBack };
-        kinds.into_iter().map(|(text, seats)| UnresolvedRemark { source: excerpt(&self.title), text, seats, default_answer: usual }).collect()
+        kinds
+            .into_iter()
+            .map(|(text, seats)| UnresolvedRemark { source: excerpt(&self.title), text, seats, default_answer: usual })
+            .collect()
     }
 }
 

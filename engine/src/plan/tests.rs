@@ -1,7 +1,6 @@
 use super::*;
 use crate::seat_map::{
-    AREAS_MAX, SEAT_GAP_AFTER, SEAT_BLOCKED, SEAT_STEP_FREE, SEAT_WHEELCHAIR, SECTIONS_MAX, SeatId, SeatIndex,
-    SeatMap,
+    AREAS_MAX, SEAT_BLOCKED, SEAT_GAP_AFTER, SEAT_STEP_FREE, SEAT_WHEELCHAIR, SECTIONS_MAX, SeatId, SeatIndex, SeatMap,
 };
 use crate::{Needs, Rules};
 use expect_test::{expect, expect_file};

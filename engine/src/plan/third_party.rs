@@ -4,7 +4,7 @@ use super::format::{Others, Plan, Seat};
 use super::json::{Members, Part};
 use super::problems::PlanProblems;
 use super::remarks::{Answers, Question, Remarks};
-use crate::seat_map::{SEAT_COMPANION, SEAT_BLOCKED, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE, SEAT_WHEELCHAIR};
+use crate::seat_map::{SEAT_BLOCKED, SEAT_COMPANION, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE, SEAT_WHEELCHAIR};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -64,7 +64,9 @@ impl ThirdPartyFlags {
             let seat = plan.pointer_mut(&format!("/zones/{z}/rows/{r}/seats/{s}"))?.as_object_mut()?;
             let mut ours = seat.get("x-vestibule").and_then(Value::as_object).cloned().unwrap_or_default();
             ours.insert("keptBack".into(), (flags & SEAT_BLOCKED != 0).into());
-            ours.extend(FLAG_FIELDS.iter().filter(|(_, flag)| flags & flag != 0).map(|&(name, _)| (name.into(), true.into())));
+            ours.extend(
+                FLAG_FIELDS.iter().filter(|(_, flag)| flags & flag != 0).map(|&(name, _)| (name.into(), true.into())),
+            );
             seat.insert("x-vestibule".into(), ours.into());
         }
         Some(file.to_string())

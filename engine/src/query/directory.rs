@@ -1,8 +1,8 @@
 //! The queries to the directory, and its answers.
 
 use crate::{
-    ShowtimeSchedule, EventDetails, EventId, GroupId, Level, Money, NodeNumber, NodeState, OrganisationId, PassKey, Profile,
-    ProfileOf, Role, Sale, SeatMap, Sequence, ShowtimeId, ShowtimeState, Timestamp, TokenKey, UserId, VenueId,
+    EventDetails, EventId, GroupId, Level, Money, NodeNumber, NodeState, OrganisationId, PassKey, Profile, ProfileOf,
+    Role, Sale, SeatMap, Sequence, ShowtimeId, ShowtimeSchedule, ShowtimeState, Timestamp, TokenKey, UserId, VenueId,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

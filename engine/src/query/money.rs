@@ -1,7 +1,8 @@
 //! Query types for payments, refunds and the ledger.
 
 use crate::{
-    PaymentHistory, DueRefund, Money, OrderId, OrderView, OrganisationId, PaymentId, ShowtimeId, Timestamp, TransactionKind,
+    DueRefund, Money, OrderId, OrderView, OrganisationId, PaymentHistory, PaymentId, ShowtimeId, Timestamp,
+    TransactionKind,
 };
 use serde::{Deserialize, Serialize};
 

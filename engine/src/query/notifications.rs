@@ -1,7 +1,8 @@
 //! Query types for relays: sink leases, the dead-letter queue and notification data.
 
 use crate::{
-    BoughtView, Lane, Lanes, LanguageCode, OutboxMessage, Secret, Sequence, DeliveryFailure, ShowtimeId, TicketNumber, Timestamp,
+    BoughtView, DeliveryFailure, Lane, Lanes, LanguageCode, OutboxMessage, Secret, Sequence, ShowtimeId, TicketNumber,
+    Timestamp,
 };
 use serde::{Deserialize, Serialize};
 

@@ -6,9 +6,9 @@
 
 use super::Shard;
 use super::hold::count;
-use super::queue::TicketStanding;
 use super::order::{due_in, owes};
 use super::payment_history::{FAILURES_MAX, check_listed, failures};
+use super::queue::TicketStanding;
 use super::showtime::Buyer;
 use crate::bounds::Bounds;
 use crate::{
@@ -98,7 +98,10 @@ impl Shard {
         }
         for (counter, begun) in self.pending_payments.iter() {
             if self.orders.get(counter).is_none() || begun.begun_at > self.state.now {
-                return Err(format!("pending payment {} has a future start time, or its order {counter} is missing", begun.payment));
+                return Err(format!(
+                    "pending payment {} has a future start time, or its order {counter} is missing",
+                    begun.payment
+                ));
             }
         }
         for (counter, planned) in self.due_refunds.iter() {

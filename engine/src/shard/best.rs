@@ -533,7 +533,9 @@ impl Showtime {
             for avoid_orphans in [true, false] {
                 let mut runs = self.seats.take_best_runs(quantity, avoid_orphans);
                 let search = SeatSearch::new(self, quantity, None);
-                runs.refresh(|stretch| search.best_of(&search.layout.by_distance[stretch], quantity, avoid_orphans, false));
+                runs.refresh(|stretch| {
+                    search.best_of(&search.layout.by_distance[stretch], quantity, avoid_orphans, false)
+                });
                 self.seats.put_best_runs(runs);
             }
         }
@@ -545,7 +547,9 @@ impl Showtime {
             for avoid_orphans in [true, false] {
                 let Some(runs) = self.seats.best_runs(quantity, avoid_orphans) else { continue };
                 let search = SeatSearch::new(self, quantity, None);
-                runs.check(|stretch| search.best_of(&search.layout.by_distance[stretch], quantity, avoid_orphans, false))?;
+                runs.check(|stretch| {
+                    search.best_of(&search.layout.by_distance[stretch], quantity, avoid_orphans, false)
+                })?;
             }
         }
         let categories = (0..self.seats.counts.len()).map(|category| Some(category as u16));

@@ -8,7 +8,7 @@ use super::showtime::Showtime;
 use crate::incremental::{QueryBudget, cost};
 use crate::spelling::{Words, spellings};
 use crate::{
-    BlockView, BoughtView, CategoryId, QueryStep, Money, OrderFilter, OrderId, OrderState, OrderView, PaymentOutcome,
+    BlockView, BoughtView, CategoryId, Money, OrderFilter, OrderId, OrderState, OrderView, PaymentOutcome, QueryStep,
     RefundProgress, Report, ReturnedOnDay, SalesView, SeatId, ShardAnswer, ShowtimeId, SoldOnDay, Timestamp,
 };
 use std::collections::{BTreeMap, BTreeSet};
@@ -203,7 +203,8 @@ impl Shard {
         let sums = RefundProgress { waiting: 0, under_way: 0, failed: 0, refunded: 0, returned, outstanding, failures };
         let add = |sums: &mut RefundProgress, _: &Showtime, order: &OrderView| {
             sums.returned.amount = sums.returned.amount.saturating_add(order.refunded.amount);
-            sums.outstanding.amount = sums.outstanding.amount.saturating_add(net_captured(order) + order.refund_due.amount);
+            sums.outstanding.amount =
+                sums.outstanding.amount.saturating_add(net_captured(order) + order.refund_due.amount);
             let last = order.payments.iter().rfind(|payment| payment.refund);
             match order.state {
                 OrderState::Completed => sums.waiting += 1,

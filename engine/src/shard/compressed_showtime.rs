@@ -2,7 +2,7 @@
 
 use super::Shard;
 use super::address_limit::Addresses;
-use super::layouts::{SharedLayout, MapDigest};
+use super::layouts::{MapDigest, SharedLayout};
 use super::seating::layout::Layout;
 use super::showtime::{self, Buyer, Loading, Showtime};
 use crate::bounds::Bounds;
@@ -78,7 +78,8 @@ impl CompressedShowtime {
             showtime.buyers.iter().map(|(user, it)| (*user, it.taken, it.orders.to_vec())).collect();
         // Ascending numbers compress better.
         buyers.sort_unstable_by_key(|(.., orders)| orders.first().copied());
-        let mut user_hashes: Vec<u32> = showtime.queue.owners().chain(showtime.buyers.keys().copied()).map(user_hash).collect();
+        let mut user_hashes: Vec<u32> =
+            showtime.queue.owners().chain(showtime.buyers.keys().copied()).map(user_hash).collect();
         user_hashes.sort_unstable();
         user_hashes.dedup();
         let (mut bytes, mut rows) = (Vec::new(), RowWriter::default());
@@ -139,7 +140,8 @@ impl CompressedShowtime {
 
     fn content(&self) -> (Derived, Vec<Row>) {
         let (compressed, plain) = self.pieces.split_at(self.compressed);
-        let pieces: Vec<_> = compressed.iter().map(|it| decompress(it)).chain(plain.iter().map(|it| it.to_vec())).collect();
+        let pieces: Vec<_> =
+            compressed.iter().map(|it| decompress(it)).chain(plain.iter().map(|it| it.to_vec())).collect();
         let bytes = pieces.concat();
         let rest = &mut bytes.as_slice();
         let derived = take(rest).and_then(|bytes| codec::decode(bytes).ok()).expect("it was packed here");
@@ -151,7 +153,8 @@ impl CompressedShowtime {
         let (Derived { buyers, addresses }, rows) = self.content();
         let layout = Arc::new(Layout::new(&self.seat_map, self.rules.seats_by_place));
         let laid_out = SharedLayout { digest: self.map_digest, map: Arc::clone(&self.seat_map), layout };
-        let mut showtime = Box::new(Loading::from_rows(&rows, laid_out, bounds).expect("they are the rows of a showtime"));
+        let mut showtime =
+            Box::new(Loading::from_rows(&rows, laid_out, bounds).expect("they are the rows of a showtime"));
         showtime.queue.set_rules(self.rules);
         showtime.orders = buyers.iter().flat_map(|(.., orders)| orders).map(|order| order.counter()).collect();
         showtime.orders.sort_unstable();

@@ -16,7 +16,10 @@ pub(super) struct Watermarks {
 
 impl Shard {
     pub(super) fn tidy_once(&mut self, before: Timestamp) -> bool {
-        if self.compress_next_page() || self.advance_watermarks(before) || self.showtimes.tidy(before, self.state.rules()) {
+        if self.compress_next_page()
+            || self.advance_watermarks(before)
+            || self.showtimes.tidy(before, self.state.rules())
+        {
             return true;
         }
         self.layouts.evict_unused();

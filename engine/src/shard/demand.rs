@@ -9,7 +9,7 @@ use super::queue::Progress;
 use super::showtime::Showtime;
 use crate::incremental::{QueryBudget, cost};
 use crate::{
-    Demand, Funnel, QueryStep, Method, OrderState, OrderView, Places, QueueState, ShardAnswer, ShowtimeId, FunnelStage,
+    Demand, Funnel, FunnelStage, Method, OrderState, OrderView, Places, QueryStep, QueueState, ShardAnswer, ShowtimeId,
     TicketNumber, Timestamp, UserId,
 };
 

@@ -9,40 +9,40 @@
 //! the commands and their timestamps, not on how they were batched.
 
 mod address_limit;
-mod orphans;
 mod audit;
 mod best;
-mod payment_queries;
 mod box_office;
 mod closing;
 mod commands;
+mod compressed_showtime;
+mod compression;
 mod deadlines;
 mod demand;
 mod due_refunds;
-mod optional_field;
 mod hold;
+mod identity;
 mod layouts;
-mod queue;
 mod lottery;
 #[cfg(any(test, feature = "model"))]
 pub(crate) mod model;
+mod notifications;
+mod optional_field;
 mod order;
 mod order_notes;
+mod orphans;
 mod outage;
 pub(crate) mod payment_history;
-mod identity;
+mod payment_queries;
 mod pictures;
-mod notifications;
 mod prices;
 mod queries;
+mod queue;
 mod ranks;
 mod relays;
-mod compressed_showtime;
 mod rows;
 pub(crate) mod seating;
 mod showtime;
 mod showtimes;
-mod compression;
 mod transactions;
 mod waitlist;
 
@@ -54,8 +54,8 @@ use crate::group_state::{Events, GroupState, ReplyLookup};
 use crate::row::{RowWriter, digest_rows};
 use crate::table::Table;
 use crate::{
-    DirtyRows, DueRefund, Envelope, EventRecord, GroupId, Growth, HoldId, Holder, Level, Loader, QueryStep, Needs,
-    OrderView, Outcome, Places, RaiseLevel, Refusal, Reply, Row, Sequence, ShardAnswer, ShardCommand, ShardQuery,
+    DirtyRows, DueRefund, Envelope, EventRecord, GroupId, Growth, HoldId, Holder, Level, Loader, Needs, OrderView,
+    Outcome, Places, QueryStep, RaiseLevel, Refusal, Reply, Row, Sequence, ShardAnswer, ShardCommand, ShardQuery,
     ShareSeatMap, ShowtimeId, StateMachine, Timestamp, codec,
 };
 pub(crate) use address_limit::mailbox;
@@ -329,7 +329,8 @@ impl StateMachine for Shard {
     fn share_seat_maps(&mut self, share: ShareSeatMap) {
         self.layouts.share(share);
         for showtime in self.showtimes.unchanged_mut() {
-            showtime.seat_map = self.layouts.get_or_insert(showtime.map_digest, &showtime.seat_map, self.state.rules()).map;
+            showtime.seat_map =
+                self.layouts.get_or_insert(showtime.map_digest, &showtime.seat_map, self.state.rules()).map;
         }
     }
 

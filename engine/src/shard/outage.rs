@@ -97,7 +97,9 @@ impl Shard {
             Due::Claims(showtime, segment) => return self.showtime_mut(showtime).queue.move_claims(segment, at),
             Due::ClaimAgain(showtime, ticket) => return self.showtime_mut(showtime).queue.move_call_again(ticket, at),
             Due::Prequeue(_) | Due::Lots(_) | Due::Opening(_) | Due::Closing(_) => return,
-            Due::Admission(_) | Due::Offers(_) | Due::Resumption(_) | Due::Repayment(_) | Due::Notifications(_) => return,
+            Due::Admission(_) | Due::Offers(_) | Due::Resumption(_) | Due::Repayment(_) | Due::Notifications(_) => {
+                return;
+            }
         };
         let hold = self.holds.get_mut(hold.counter()).expect("a live hold has a deadline");
         hold.expires_at = at;

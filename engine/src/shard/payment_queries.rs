@@ -3,8 +3,8 @@
 use super::Shard;
 use crate::incremental::{QueryBudget, cost};
 use crate::{
-    LedgerFilter, LedgerLine, QueryStep, Money, MoneyFilter, MoneyPage, MoneyView, OrderId, OrderView, PaymentId,
-    PaymentOutcome, REFERENCES_MAX, ShardAnswer, ShowtimeId, Timestamp, Transaction, TransactionKind as Kind,
+    LedgerFilter, LedgerLine, Money, MoneyFilter, MoneyPage, MoneyView, OrderId, OrderView, PaymentId, PaymentOutcome,
+    QueryStep, REFERENCES_MAX, ShardAnswer, ShowtimeId, Timestamp, Transaction, TransactionKind as Kind,
 };
 use std::collections::BTreeSet;
 
@@ -112,7 +112,8 @@ impl Shard {
             memo: of.memo.clone(),
         };
         let sign = |kind| if kind == Kind::Payment { 1 } else { -1 };
-        let transactions = self.transactions.of(order.order).map_or(&[][..], |payment_history| &payment_history.transactions);
+        let transactions =
+            self.transactions.of(order.order).map_or(&[][..], |payment_history| &payment_history.transactions);
         let mut lines = Vec::new();
         for payment in self.older_payments.of(order.order).chain(&order.payments) {
             let kind = if payment.refund { Kind::Refund } else { Kind::Payment };

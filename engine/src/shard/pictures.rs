@@ -32,7 +32,10 @@ impl Pictures {
     }
 
     fn taken_by(&self, organisation: OrganisationId) -> usize {
-        self.all.range((organisation, EventId(0))..=(organisation, EventId(u64::MAX))).map(|(_, picture)| quota_size(picture)).sum()
+        self.all
+            .range((organisation, EventId(0))..=(organisation, EventId(u64::MAX)))
+            .map(|(_, picture)| quota_size(picture))
+            .sum()
     }
 
     fn put(&mut self, key: Key, picture: Option<Picture>) {

@@ -3,7 +3,7 @@
 
 use super::check_prices;
 use super::showtime::Showtime;
-use crate::{CategoryId, EarlierPrices, HoldId, Money, ShowtimeTerms, Places, SeatState};
+use crate::{CategoryId, EarlierPrices, HoldId, Money, Places, SeatState, ShowtimeTerms};
 
 impl Showtime {
     pub(crate) fn earlier_prices(&self) -> &[EarlierPrices] {

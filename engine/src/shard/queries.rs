@@ -5,9 +5,9 @@ use super::queue::TicketStanding;
 use super::showtime::Showtime;
 use crate::incremental::{QueryBudget, cost};
 use crate::{
-    BuyerHoldings, BoughtView, BuyerView, DrawView, HoldAnswer, HoldId, Holder, QueryStep, Method, OrderView, PlannedBeacon,
-    QueueState, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeView, TicketNumber, TicketState, TicketView,
-    UserId,
+    BoughtView, BuyerHoldings, BuyerView, DrawView, HoldAnswer, HoldId, Holder, Method, OrderView, PlannedBeacon,
+    QueryStep, QueueState, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeView, TicketNumber, TicketState,
+    TicketView, UserId,
 };
 
 /// The maximum number of orders per showtime in a buyer's holdings.
@@ -24,7 +24,11 @@ impl Shard {
         QueryStep::Answer(match query {
             ShardQuery::Report(id) => return self.report(*id),
             ShardQuery::Belongings(user) => {
-                return self.holdings(self.identity.with_merged_guests(*user).collect(), None, BuyerHoldings::default());
+                return self.holdings(
+                    self.identity.with_merged_guests(*user).collect(),
+                    None,
+                    BuyerHoldings::default(),
+                );
             }
             ShardQuery::People(query) => return self.query_identity(query),
             ShardQuery::Beacons => return self.planned_beacons(None, Vec::new()),
@@ -32,11 +36,11 @@ impl Shard {
             ShardQuery::Sales { showtime, days } => return self.sales(*showtime, days),
             ShardQuery::Takings { showtime, days } => return self.takings(*showtime, days),
             ShardQuery::Repayment(id) => return self.repayment(*id),
-            ShardQuery::Particulars(id) => {
-                ShardAnswer::Particulars(of(id).map(|showtime| Box::new(showtime.terms())))
-            }
+            ShardQuery::Particulars(id) => ShardAnswer::Particulars(of(id).map(|showtime| Box::new(showtime.terms()))),
             &ShardQuery::Link(order) => ShardAnswer::Link(self.link_generation(order).ok()),
-            &ShardQuery::Picture(organisation, event) => ShardAnswer::Picture(self.pictures.get(organisation, event).cloned()),
+            &ShardQuery::Picture(organisation, event) => {
+                ShardAnswer::Picture(self.pictures.get(organisation, event).cloned())
+            }
             ShardQuery::Demand(id) => return self.demand(*id),
             ShardQuery::OrderNotes(id) => ShardAnswer::OrderNotes(self.order_notes(*id)),
             ShardQuery::Money(id) => ShardAnswer::Money(self.order(*id).ok().map(|it| Box::new(self.money_view(it)))),
@@ -46,7 +50,9 @@ impl Shard {
             ShardQuery::Sinks(only) => ShardAnswer::Sinks(self.sinks_view(only.as_deref())),
             ShardQuery::Lanes(filter) => ShardAnswer::Lanes(self.lane_views(filter)),
             ShardQuery::Parked { sink, lane, limit } => ShardAnswer::Parked(self.parked_view(sink, *lane, *limit)),
-            ShardQuery::Tries { sink, receiver } => ShardAnswer::Tries(self.relays.attempts_of(sink, *receiver).to_vec()),
+            ShardQuery::Tries { sink, receiver } => {
+                ShardAnswer::Tries(self.relays.attempts_of(sink, *receiver).to_vec())
+            }
             &ShardQuery::Reachable { showtime, from, to } => return self.reachable(showtime, from, to),
             &ShardQuery::Contact { showtime, number } => {
                 ShardAnswer::Contact(self.contact_of(showtime, number).map(Box::new))
@@ -103,16 +109,16 @@ impl Shard {
                 ShardAnswer::History { history: self.state.history(), sequence: self.state.journal.last_sequence() }
             }
             ShardQuery::Entrants(id) => ShardAnswer::Entrants(of(id).and_then(|showtime| showtime.queue.entrants())),
-            ShardQuery::Inclusion { showtime, number } => {
-                ShardAnswer::Inclusion(of(showtime).and_then(|showtime| showtime.queue.inclusion(*number)).map(Box::new))
-            }
+            ShardQuery::Inclusion { showtime, number } => ShardAnswer::Inclusion(
+                of(showtime).and_then(|showtime| showtime.queue.inclusion(*number)).map(Box::new),
+            ),
             ShardQuery::Holder(id) => ShardAnswer::Holder(self.holder(*id)),
             ShardQuery::AccessibleHours(id) => {
                 ShardAnswer::AccessibleHours(of(id).and_then(|showtime| showtime.accessible_hours()))
             }
-            ShardQuery::KeptSeats { showtime, channel } => {
-                ShardAnswer::KeptSeats(of(showtime).map(|showtime| showtime.reserved_for_channel(channel)).unwrap_or_default())
-            }
+            ShardQuery::KeptSeats { showtime, channel } => ShardAnswer::KeptSeats(
+                of(showtime).map(|showtime| showtime.reserved_for_channel(channel)).unwrap_or_default(),
+            ),
             &ShardQuery::PaymentsUnderWay { after, limit } => {
                 ShardAnswer::PaymentsUnderWay(self.payments_under_way(after, limit))
             }
@@ -192,7 +198,12 @@ impl Shard {
 
     /// Collects a buyer's holdings in all showtimes, under each id in `users`. `found` already covers the last id up to
     /// showtime `after`.
-    fn holdings(&self, mut users: Vec<UserId>, mut after: Option<ShowtimeId>, mut found: BuyerHoldings) -> QueryStep<Self> {
+    fn holdings(
+        &self,
+        mut users: Vec<UserId>,
+        mut after: Option<ShowtimeId>,
+        mut found: BuyerHoldings,
+    ) -> QueryStep<Self> {
         let mut effort = QueryBudget::new(&self.state.bounds);
         while let Some(&user) = users.last() {
             for (id, showtime, cost) in self.showtimes.after(after.take(), Some(user)) {

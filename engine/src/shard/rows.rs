@@ -251,7 +251,8 @@ impl Shard {
         }
         for (counter, order) in self.orders.iter() {
             let showtime = self.showtimes.get_mut(&order.showtime);
-            let showtime = showtime.ok_or_else(|| corrupt_state(format!("the showtime of {} is missing", order.order)))?;
+            let showtime =
+                showtime.ok_or_else(|| corrupt_state(format!("the showtime of {} is missing", order.order)))?;
             if order.order != OrderId::new(group, counter) {
                 return Err(corrupt_state(format!("order {counter} has the mismatched id {}", order.order)));
             }
@@ -265,8 +266,11 @@ impl Shard {
         }
         for (counter, entry) in self.entries.iter() {
             let showtime = self.showtimes.get_mut(&entry.showtime);
-            let showtime = showtime.ok_or_else(|| corrupt_state(format!("the showtime of entry {counter} is missing")))?;
-            entry.check(showtime).map_err(|reason| corrupt_state(format!("entry {counter} of the waitlist: {reason}")))?;
+            let showtime =
+                showtime.ok_or_else(|| corrupt_state(format!("the showtime of entry {counter} is missing")))?;
+            entry
+                .check(showtime)
+                .map_err(|reason| corrupt_state(format!("entry {counter} of the waitlist: {reason}")))?;
             showtime.waitlist.add(counter, entry, showtime.taken_by(entry.user));
         }
         self.older_payments.finish_load();

@@ -5,8 +5,8 @@ use crate::group_state::{check_text, check_user_text};
 use crate::row::{CorruptRow, Row, RowWriter};
 use crate::table::Table;
 use crate::{
-    PaymentHistory, MEMO_LEN_MAX, Money, OrderId, Outcome, PaymentId, PaymentOutcome, Refusal, Rules, Timestamp, Transaction,
-    TransactionKind, TransactionState, WAY_LEN_MAX,
+    MEMO_LEN_MAX, Money, OrderId, Outcome, PaymentHistory, PaymentId, PaymentOutcome, Refusal, Rules, Timestamp,
+    Transaction, TransactionKind, TransactionState, WAY_LEN_MAX,
 };
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
@@ -208,8 +208,11 @@ impl Shard {
         }
         for (number, _) in self.transactions.polls.iter() {
             let (counter, is_refund) = (number / 2, number % 2 == 1);
-            if !if is_refund { self.due_refunds.get(counter).is_some() } else { self.pending_payments.get(counter).is_some() }
-            {
+            if !if is_refund {
+                self.due_refunds.get(counter).is_some()
+            } else {
+                self.pending_payments.get(counter).is_some()
+            } {
                 return Err(format!("order {counter} has a scheduled poll but no pending payment or refund"));
             }
         }

@@ -25,8 +25,8 @@ use tokio::sync::{OnceCell, Semaphore, watch};
 use tokio::time::Instant;
 use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{
-    CatalogueEvent, CataloguePart, DirectoryQuery, EventEntry, EventFilter, EventId, EventText, Millis, Sequence,
-    Timestamp, EventMatcher, codec,
+    CatalogueEvent, CataloguePart, DirectoryQuery, EventEntry, EventFilter, EventId, EventMatcher, EventText, Millis,
+    Sequence, Timestamp, codec,
 };
 
 /// A copy this old is refreshed before a search.

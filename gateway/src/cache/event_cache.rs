@@ -124,7 +124,11 @@ impl EventCache {
     }
 }
 
-async fn load_entry(cluster: &ClusterCalls, id: EventId, consistency: Consistency) -> Result<CachedEvent, ServiceError> {
+async fn load_entry(
+    cluster: &ClusterCalls,
+    id: EventId,
+    consistency: Consistency,
+) -> Result<CachedEvent, ServiceError> {
     let (event, showtimes) = read_event_at(cluster, id, consistency, |_| false).await?;
     let venues: BTreeSet<VenueId> = showtimes.iter().map(|showtime| showtime.venue).collect();
     let mut found = BTreeMap::new();

@@ -278,12 +278,23 @@ impl Task {
     }
 
     /// Buffers the events of a showtime from `next` on, and asks for the snapshot to which they are applied.
-    fn load(&self, showtime: &Arc<Showtime>, next: Sequence, loads: &mpsc::UnboundedSender<SnapshotResult>, pause: Duration) {
+    fn load(
+        &self,
+        showtime: &Arc<Showtime>,
+        next: Sequence,
+        loads: &mpsc::UnboundedSender<SnapshotResult>,
+        pause: Duration,
+    ) {
         showtime.start_loading(next);
         self.request_snapshot(showtime, loads, pause);
     }
 
-    fn request_snapshot(&self, showtime: &Arc<Showtime>, loads: &mpsc::UnboundedSender<SnapshotResult>, pause: Duration) {
+    fn request_snapshot(
+        &self,
+        showtime: &Arc<Showtime>,
+        loads: &mpsc::UnboundedSender<SnapshotResult>,
+        pause: Duration,
+    ) {
         let (cluster, events, loads) = (self.cluster.clone(), Arc::clone(&self.events), loads.clone());
         let (id, showtime) = (showtime.id(), Arc::downgrade(showtime));
         tokio::spawn(async move {

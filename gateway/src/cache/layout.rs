@@ -48,8 +48,10 @@ impl Layout {
             seat_keys.push(':');
             seat_key_ends.push(seat_keys.len() as u32);
         }
-        let full = TaggedBody::new(serde_json::to_vec(&SeatMapBody::new(record, &index)).map_err(ServiceError::internal)?);
-        let compact = TaggedBody::new(serde_json::to_vec(&CompactSeatMap::new(record)).map_err(ServiceError::internal)?);
+        let full =
+            TaggedBody::new(serde_json::to_vec(&SeatMapBody::new(record, &index)).map_err(ServiceError::internal)?);
+        let compact =
+            TaggedBody::new(serde_json::to_vec(&CompactSeatMap::new(record)).map_err(ServiceError::internal)?);
         Ok(Self {
             organisation: record.organisation,
             name: record.name.clone(),

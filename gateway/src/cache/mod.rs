@@ -6,29 +6,29 @@
 //! updates the `seats`, which `broadcast` sends to live streams. `catalogue` serves searches. Pages use `event_cache`,
 //! `summaries` and `pictures`.
 
-mod showtime_cache;
+mod broadcast;
 mod catalogue;
+mod event_cache;
 mod events;
 mod feed;
-mod summaries;
 mod holders;
 mod layout;
-mod read_your_writes;
 mod pages;
 mod pictures;
-mod event_cache;
-mod broadcast;
+mod read_your_writes;
 mod seats;
 mod showtime;
+mod showtime_cache;
+mod summaries;
 
-pub(crate) use showtime_cache::ShowtimeCache;
-pub(crate) use catalogue::{DateOptions, CatalogueCache, EventsFound};
-pub(crate) use summaries::SummaryCache;
-pub(crate) use layout::Layout;
-pub(crate) use read_your_writes::SeatWrite;
-pub(crate) use pages::{PageBody, PageCache};
-pub(crate) use pictures::{PictureName, PictureCache, CachedPicture};
-pub(crate) use event_cache::{CachedEvent, EventCache, read_event};
 pub(crate) use broadcast::StatusEvent;
+pub(crate) use catalogue::{CatalogueCache, DateOptions, EventsFound};
+pub(crate) use event_cache::{CachedEvent, EventCache, read_event};
+pub(crate) use layout::Layout;
+pub(crate) use pages::{PageBody, PageCache};
+pub(crate) use pictures::{CachedPicture, PictureCache, PictureName};
+pub(crate) use read_your_writes::SeatWrite;
 pub(crate) use seats::RenderedSeats;
 pub(crate) use showtime::{Showtime, Status};
+pub(crate) use showtime_cache::ShowtimeCache;
+pub(crate) use summaries::SummaryCache;

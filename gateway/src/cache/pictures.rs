@@ -1,8 +1,8 @@
 //! An LRU cache of event pictures.
 
 use crate::common::error::ServiceError;
-use crate::common::single_flight::SingleFlight;
 use crate::common::idempotency::digest;
+use crate::common::single_flight::SingleFlight;
 use bytes::Bytes;
 use lru::LruCache;
 use parking_lot::Mutex;

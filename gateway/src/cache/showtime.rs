@@ -5,15 +5,15 @@ mod mutable_details;
 pub(super) use mutable_details::initial_terms;
 
 use self::mutable_details::MutableDetails;
+use super::broadcast::Broadcasters;
 use super::events::GroupEvents;
 use super::layout::Layout;
-use super::read_your_writes::{AWAIT_MAX, SeatWrite, OwnWrites};
-use super::broadcast::Broadcasters;
+use super::read_your_writes::{AWAIT_MAX, OwnWrites, SeatWrite};
 use super::seats::{RenderedSeats, Seats};
 use crate::common::config::GatewayConfig;
 use crate::common::error::{ServiceError, no_such_showtime};
-use crate::common::single_flight::SingleFlight;
 use crate::common::shared_body::SharedBody;
+use crate::common::single_flight::SingleFlight;
 use parking_lot::Mutex;
 use std::sync::Arc;
 use std::time::Duration;
@@ -194,7 +194,9 @@ impl Showtime {
         let query = ShardQuery::Showtime(self.id());
         let asked = self.cluster.ask_shard(self.group(), &query, Consistency::Linearizable);
         match futures::join!(asked, self.events.history()) {
-            (Ok((ShardAnswer::Showtime(Some(view)), position)), history) => self.store_status(view, history, position).await,
+            (Ok((ShardAnswer::Showtime(Some(view)), position)), history) => {
+                self.store_status(view, history, position).await
+            }
             (Ok(_), _) => Err(no_such_showtime()),
             (Err(error), _) => Err(error.into()),
         }
@@ -209,7 +211,12 @@ impl Showtime {
         self.store_status(view, history, position).await
     }
 
-    async fn store_status(&self, view: Box<ShowtimeView>, history: u64, position: Position) -> Result<Status, ServiceError> {
+    async fn store_status(
+        &self,
+        view: Box<ShowtimeView>,
+        history: u64,
+        position: Position,
+    ) -> Result<Status, ServiceError> {
         self.refresh_terms_if_changed(&view, position.index).await?;
         let body = serde_json::to_vec(&StatusBody::new(&view, history)).map_err(ServiceError::internal)?;
         let (view, body) = (Arc::from(view), SharedBody::new(body));

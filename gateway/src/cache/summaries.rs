@@ -10,7 +10,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
-use vestibule_engine::{ShowtimeTerms, ShowtimeId, ShowtimeRecord};
+use vestibule_engine::{ShowtimeId, ShowtimeRecord, ShowtimeTerms};
 
 const CAPACITY: NonZeroUsize = NonZeroUsize::new(4_096).expect("it is not 0");
 const AGE_MAX: Duration = Duration::from_secs(10);

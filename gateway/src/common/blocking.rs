@@ -34,7 +34,10 @@ impl BlockingPool {
         self.permits.as_ref().is_some_and(|permits| permits.available_permits() == 0)
     }
 
-    pub(crate) async fn run<T: Send + 'static>(&self, work: impl FnOnce() -> T + Send + 'static) -> Result<T, ServiceError> {
+    pub(crate) async fn run<T: Send + 'static>(
+        &self,
+        work: impl FnOnce() -> T + Send + 'static,
+    ) -> Result<T, ServiceError> {
         let Some(permits) = &self.permits else {
             return Ok(work());
         };

@@ -76,9 +76,7 @@ pub(crate) enum ServiceError {
     InvalidSeatList { line: String, reason: String },
     #[error("there is no area called {area:?}")]
     UnknownArea { area: String },
-    #[error(
-        "these seats are reserved for wheelchair users and their companions: set accessible to confirm the need"
-    )]
+    #[error("these seats are reserved for wheelchair users and their companions: set accessible to confirm the need")]
     NeedNotStated { seats: Vec<String> },
     #[error("unknown time zone {name:?}: expected an IANA name such as Europe/Vienna")]
     UnknownTimeZone { name: String },

@@ -118,7 +118,8 @@ mod tests {
         let first = live.try_open("queue").expect("there is room");
         assert_eq!(live.reconnect_window(), RECONNECT_WINDOW_MIN);
         live.set_limit(60_000);
-        let mut permits: Vec<OpenStream> = (1..60_000).map(|_| live.try_open("queue").expect("there is room")).collect();
+        let mut permits: Vec<OpenStream> =
+            (1..60_000).map(|_| live.try_open("queue").expect("there is room")).collect();
         assert!(live.try_open("queue").is_err());
         assert_eq!(live.reconnect_window(), Duration::from_secs(30));
         permits.push(first);

@@ -24,8 +24,7 @@ impl<K: Hash + Eq, T: Clone> TtlCache<K, T> {
         is_usable: impl Fn(&T) -> bool,
         read: impl Future<Output = Result<T, E>>,
     ) -> Result<T, E> {
-        if let Some((value, _)) = self.0.lock().get(&key).filter(|(value, at)| at.elapsed() < TTL && is_usable(value))
-        {
+        if let Some((value, _)) = self.0.lock().get(&key).filter(|(value, at)| at.elapsed() < TTL && is_usable(value)) {
             return Ok(value.clone());
         }
         let asked_at = Instant::now();

@@ -35,12 +35,18 @@ fn round_after(chain: &Chain, opens_at: Timestamp) -> u64 {
     chain.round_from(Timestamp(opens_at.0.saturating_add(ROUND_DELAY.0)))
 }
 
-fn resolve_round(RoundInput { source, round }: RoundInput, opens_at: Option<Timestamp>) -> Result<BeaconPlan, ServiceError> {
+fn resolve_round(
+    RoundInput { source, round }: RoundInput,
+    opens_at: Option<Timestamp>,
+) -> Result<BeaconPlan, ServiceError> {
     let chain = if source == DEFAULT_SOURCE { Some(&Chain::KNOWN[0]) } else { Chain::of(&source) };
     match (chain, round) {
         (None, _) if Chain::is_drand_source(&source) => {
             let known = Chain::KNOWN.map(|chain| format!("drand:{}", chain.name));
-            Err(out_of_bounds("beacon.source", format!("unknown chain {source:?}: expected one of {}", known.join(", "))))
+            Err(out_of_bounds(
+                "beacon.source",
+                format!("unknown chain {source:?}: expected one of {}", known.join(", ")),
+            ))
         }
         (None, None) => Err(out_of_bounds("beacon.round", "a round is required unless the source is drand")),
         (None, Some(round)) => Ok(BeaconPlan { source, round }),
@@ -52,7 +58,8 @@ fn resolve_round(RoundInput { source, round }: RoundInput, opens_at: Option<Time
         (Some(chain), Some(round)) => {
             if opens_at.is_some_and(|opens_at| chain.published_at(round) <= opens_at) {
                 let first = round_after(chain, opens_at.unwrap_or_default());
-                let reason = format!("round {round} is published before the queue opens; use a later one, such as {first}");
+                let reason =
+                    format!("round {round} is published before the queue opens; use a later one, such as {first}");
                 return Err(out_of_bounds("beacon.round", reason));
             }
             Ok(BeaconPlan { source: chain.source(), round })

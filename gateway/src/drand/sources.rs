@@ -55,7 +55,13 @@ impl DrandSources {
         None
     }
 
-    async fn fetch_from(&self, url: &str, chain: &'static Chain, round: u64, pool: &BlockingPool) -> Result<Vec<u8>, FetchError> {
+    async fn fetch_from(
+        &self,
+        url: &str,
+        chain: &'static Chain,
+        round: u64,
+        pool: &BlockingPool,
+    ) -> Result<Vec<u8>, FetchError> {
         let unreadable = |error: &dyn std::fmt::Display| FetchError::Unreadable(error.to_string());
         let address = Address::of_operator(&format!("{url}/{}/public/{round}", chain.hash));
         let Answer { status, body: json, .. } = self.client.get(&address.map_err(|error| unreadable(&error))?).await?;

@@ -2,9 +2,9 @@
 
 use super::language;
 use super::problem::Problem;
-use super::session::{self, Session, buyer_cookie, cookie, clear_organiser_cookie, set_cookie};
-use crate::services::{AppState, IssuedSession, SignInContext};
+use super::session::{self, Session, buyer_cookie, clear_organiser_cookie, cookie, set_cookie};
 use crate::common::idempotency::IdempotencyKey;
+use crate::services::{AppState, IssuedSession, SignInContext};
 use crate::tokens::Caller;
 use http::{HeaderMap, HeaderValue, header};
 use vestibule_engine::AuthLevel;
@@ -55,7 +55,13 @@ pub(crate) async fn sign_in_context(
         None => None,
     };
     let (language, before) = (language::negotiate("", headers, &site), before.map(|verified| verified.caller));
-    Ok(SignInContext { key, device: device(headers), language, previous_caller: before, allows_pending_factor: is_page })
+    Ok(SignInContext {
+        key,
+        device: device(headers),
+        language,
+        previous_caller: before,
+        allows_pending_factor: is_page,
+    })
 }
 
 /// The cookies to set after a sign-in. While a second factor is pending, the browser keeps its previous identity.
@@ -63,7 +69,8 @@ pub(crate) async fn after_sign_in(app: &AppState, entered: &IssuedSession) -> Re
     if entered.strength != AuthLevel::Half {
         return after_authentication(app, entered.caller()).await;
     }
-    let token = app.ctx.tokens.issue_for_caller(Caller { by_cookie: true, ..entered.caller() }, PENDING_SECS, None).await?;
+    let token =
+        app.ctx.tokens.issue_for_caller(Caller { by_cookie: true, ..entered.caller() }, PENDING_SECS, None).await?;
     Ok(vec![set_cookie("pending", &token, PENDING_SECS, &app.ctx.site())?])
 }
 
@@ -92,7 +99,10 @@ pub(crate) fn login_state_cookie(app: &AppState, kept: &str) -> Result<HeaderVal
 }
 
 /// Remembers the sale that a buyer registered for, for the lifetime of the email confirmation link.
-pub(crate) fn intended_sale_cookie(app: &AppState, sale: Option<vestibule_engine::ShowtimeId>) -> Result<HeaderValue, Problem> {
+pub(crate) fn intended_sale_cookie(
+    app: &AppState,
+    sale: Option<vestibule_engine::ShowtimeId>,
+) -> Result<HeaderValue, Problem> {
     let (value, lives_secs) = sale.map_or((String::new(), 0), |sale| (sale.to_string(), 24 * 60 * 60));
     set_cookie("wanted", &value, lives_secs, &app.ctx.site())
 }

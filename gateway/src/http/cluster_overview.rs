@@ -3,7 +3,7 @@
 use crate::services::ClusterOverview;
 use vestibule_api::bodies::cluster::{ClusterBody, FollowerBody, GroupBody, LedBody, NodeBody, ReportBody};
 use vestibule_api::time::Time;
-use vestibule_cluster::admin::{LeaderReport, HealthIssue, is_short_of_memory, version, voters};
+use vestibule_cluster::admin::{HealthIssue, LeaderReport, is_short_of_memory, version, voters};
 
 /// Builds the overview shared by the API and the cluster page.
 pub(crate) fn cluster_body(seen: &ClusterOverview, may_change: bool) -> ClusterBody {

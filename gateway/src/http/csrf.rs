@@ -11,7 +11,9 @@ pub(crate) struct InvalidOrigin(String);
 impl Site {
     /// Parses a configured public URL.
     pub(crate) fn new(url: &str) -> Result<Self, InvalidOrigin> {
-        parse_origin(url).map(|origin| Self { origin, is_configured: true }).ok_or_else(|| InvalidOrigin(url.to_owned()))
+        parse_origin(url)
+            .map(|origin| Self { origin, is_configured: true })
+            .ok_or_else(|| InvalidOrigin(url.to_owned()))
     }
 
     /// Uses the listening socket's URL. Other host names for the socket are accepted too.

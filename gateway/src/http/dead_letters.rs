@@ -13,21 +13,22 @@ pub(crate) fn dead_letters_body(found: DeadLetters) -> DeadLettersBody {
         parked,
         given_up,
     };
-    let lanes = found.lanes.into_iter().map(|(sink, name, LaneView { lane, len, kind, since, setback: failure, .. })| {
-        let is_of_order = [sinks::MAIL, sinks::MAIL_NEWS].contains(&sink.as_str()) && lane.showtime.is_some();
-        LaneBody {
-            lane_id: name.to_string(),
-            showtime_id: lane.showtime.map(|id| id.to_string()),
-            order_id: is_of_order.then(|| OrderId::new(name.group, lane.key).to_string()),
-            endpoint_id: (sink == sinks::WEBHOOKS).then(|| endpoint_name(lane.receiver)),
-            sink,
-            r#type: kind,
-            since: Time(since),
-            parked: len,
-            reason: failure.why,
-            next_try_at: failure.next_at.map(Time),
-        }
-    });
+    let lanes =
+        found.lanes.into_iter().map(|(sink, name, LaneView { lane, len, kind, since, setback: failure, .. })| {
+            let is_of_order = [sinks::MAIL, sinks::MAIL_NEWS].contains(&sink.as_str()) && lane.showtime.is_some();
+            LaneBody {
+                lane_id: name.to_string(),
+                showtime_id: lane.showtime.map(|id| id.to_string()),
+                order_id: is_of_order.then(|| OrderId::new(name.group, lane.key).to_string()),
+                endpoint_id: (sink == sinks::WEBHOOKS).then(|| endpoint_name(lane.receiver)),
+                sink,
+                r#type: kind,
+                since: Time(since),
+                parked: len,
+                reason: failure.why,
+                next_try_at: failure.next_at.map(Time),
+            }
+        });
     let silent_groups = found.unreachable_groups.iter().map(|group| group.0).collect();
     DeadLettersBody { sinks: found.sinks.into_iter().map(sink).collect(), lanes: lanes.collect(), silent_groups }
 }

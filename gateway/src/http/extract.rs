@@ -1,8 +1,8 @@
 //! Request extractors for path ids, idempotency keys, JSON bodies and query strings.
 
 use super::problem::Problem;
-use crate::services::AppState;
 use crate::common::idempotency::IdempotencyKey;
+use crate::services::AppState;
 use axum::extract::{FromRequest, FromRequestParts, RawPathParams, Request};
 use bytes::Bytes;
 use http::header;
@@ -189,8 +189,9 @@ impl Query {
 
     /// Parses an RFC 3339 time, or a date that `of_day` converts to a time.
     pub(crate) fn time(&self, name: &str, of_day: fn(&str) -> Option<Timestamp>) -> Result<Option<Timestamp>, Problem> {
-        let error =
-            || Problem::malformed(format!("the parameter {name} must be an RFC 3339 time or a date")).with("field", name);
+        let error = || {
+            Problem::malformed(format!("the parameter {name} must be an RFC 3339 time or a date")).with("field", name)
+        };
         let read = |text: &str| parse_time(text).or_else(|| of_day(text));
         self.text(name).map(|text| read(text.trim()).ok_or_else(error)).transpose()
     }

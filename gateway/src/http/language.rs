@@ -1,8 +1,8 @@
 //! Language negotiation: an explicit choice takes precedence over `Accept-Language`.
 
 use super::session;
-use crate::services::AppState;
 use crate::common::site::Site;
+use crate::services::AppState;
 use axum::extract::FromRequestParts;
 use http::request::Parts;
 use http::{HeaderMap, header};

@@ -1,7 +1,7 @@
 //! Links that open a buyer's queue position, hold or tickets on another device.
 
-use crate::services::AppState;
 use crate::common::error::ServiceError;
+use crate::services::AppState;
 use crate::tokens::PlaceGrant;
 use vestibule_engine::{OrderId, Timestamp};
 

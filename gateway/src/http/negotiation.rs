@@ -91,7 +91,9 @@ const fn vary(media: Media) -> &'static str {
 pub(crate) fn negotiate_media(headers: &HeaderMap, compact: Media) -> Media {
     let quality = |media: Media| weight(headers, &header::ACCEPT, media.name());
     match quality(compact) {
-        Some(compact_quality) if compact_quality > 0.0 && compact_quality >= quality(Media::Json).unwrap_or(0.0) => compact,
+        Some(compact_quality) if compact_quality > 0.0 && compact_quality >= quality(Media::Json).unwrap_or(0.0) => {
+            compact
+        }
         _ => Media::FullJson,
     }
 }

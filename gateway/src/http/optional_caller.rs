@@ -1,8 +1,8 @@
 //! Optional authentication on public routes, used for presence tracking.
 
 use super::extract::Query;
-use crate::services::AppState;
 use crate::presence::PresenceGuard;
+use crate::services::AppState;
 use crate::tokens::Caller;
 use axum::extract::{FromRequestParts, RawPathParams};
 use http::request::Parts;

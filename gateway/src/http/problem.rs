@@ -130,7 +130,9 @@ impl From<ServiceError> for Problem {
     fn from(service_error: ServiceError) -> Self {
         let problem = Self::new(service_error.code(), service_error.to_string());
         match service_error {
-            ServiceError::Refused { refusal, seats, replayed } => with_refusal_fields(problem, refusal, seats).replayed(replayed),
+            ServiceError::Refused { refusal, seats, replayed } => {
+                with_refusal_fields(problem, refusal, seats).replayed(replayed)
+            }
             ServiceError::InField { field, error: service_error } => Self::from(*service_error).with("field", field),
             ServiceError::CodeRequired | ServiceError::NoSuchCode => problem.with("field", "code"),
             ServiceError::LacksScope(scope) => problem.with("scope", scope.as_str()),
@@ -151,7 +153,9 @@ impl From<ServiceError> for Problem {
             ServiceError::DraftIncomplete { field, .. } => problem.with("field", field),
             ServiceError::OnlyAccessible { replayed } => problem.with("onlyAccessible", true).replayed(replayed),
             ServiceError::SeatNotHeld { seats, replayed } => problem.with("seats", seats).replayed(replayed),
-            ServiceError::AreaNotHeld { replayed } | ServiceError::NotInOrder { replayed } => problem.replayed(replayed),
+            ServiceError::AreaNotHeld { replayed } | ServiceError::NotInOrder { replayed } => {
+                problem.replayed(replayed)
+            }
             ServiceError::OpeningPassed(_) => problem.with("field", "sale.opensAt"),
             ServiceError::VenueTaken(others) => {
                 let named =
@@ -161,7 +165,9 @@ impl From<ServiceError> for Problem {
             ServiceError::Replaced { successor } => problem.with("showtimeId", successor.to_string()),
             ServiceError::UseCommand { command } => problem.with("command", command),
             ServiceError::TooFewNodes { left, .. } => problem.with("left", left),
-            ServiceError::Cluster(_) if problem.code() == Code::ShortOfMemory => problem.with_retry_after(|| LOW_MEMORY_RETRY_SECS),
+            ServiceError::Cluster(_) if problem.code() == Code::ShortOfMemory => {
+                problem.with_retry_after(|| LOW_MEMORY_RETRY_SECS)
+            }
             ServiceError::Cluster(error) => match error.silent_for() {
                 Some(silent) => problem.with(SILENT_SECONDS, silent.as_secs()),
                 None => problem,

@@ -17,10 +17,10 @@
 //! has a bearer token.
 
 use super::problem::Problem;
-use crate::services::AppState;
 use crate::common::error::ServiceError;
 use crate::common::site::Site;
-use crate::tokens::{Caller, Grant, Verified, AuthSource};
+use crate::services::AppState;
+use crate::tokens::{AuthSource, Caller, Grant, Verified};
 use axum::extract::{FromRequestParts, RawPathParams};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -33,7 +33,7 @@ use std::str::FromStr;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::rights::Scope;
-use vestibule_engine::{GroupId, HoldId, OrderId, Role, ACCOUNT_SESSION_TTL, ShowtimeId, ResourceId, TicketId, UserId};
+use vestibule_engine::{ACCOUNT_SESSION_TTL, GroupId, HoldId, OrderId, ResourceId, Role, ShowtimeId, TicketId, UserId};
 
 /// The maximum lifetime of a cookie in browsers, and of a token at any gateway: 400 days.
 const SESSION_SECS: u64 = 400 * 24 * 60 * 60;
@@ -303,7 +303,12 @@ pub(crate) fn place_cookie(
 }
 
 /// The cookie for a channel access code. It expires with the code.
-pub(crate) fn code_cookie(app: &AppState, showtime: ShowtimeId, code: &str, ends_at: u64) -> Result<HeaderValue, Problem> {
+pub(crate) fn code_cookie(
+    app: &AppState,
+    showtime: ShowtimeId,
+    code: &str,
+    ends_at: u64,
+) -> Result<HeaderValue, Problem> {
     let ttl_secs = ends_at.saturating_sub(app.ctx.tokens.now_secs()).min(SESSION_SECS);
     // The name of a channel may hold characters that a cookie may not.
     set_cookie(&format!("code-{showtime}"), &BASE64_URL_SAFE_NO_PAD.encode(code), ttl_secs, &app.ctx.site())

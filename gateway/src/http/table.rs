@@ -3,9 +3,9 @@
 
 use super::problem::Problem;
 use super::session;
-use crate::services::AppState;
 use crate::common::effects;
-use crate::tokens::{Caller, AuthSource};
+use crate::services::AppState;
+use crate::tokens::{AuthSource, Caller};
 use axum::extract::{FromRequestParts, RawPathParams, Request, State};
 use axum::handler::Handler;
 use axum::middleware::{self, Next};
@@ -89,19 +89,18 @@ async fn guard(
         None => (Caller::from_request_parts(&mut parts, &app).await?, None),
     };
     let caller = match (who, need) {
-        (Who::OwnerOrHouse, Some((scope, _))) if caller.require_scope(scope).is_err() && !matches!(caller.via, AuthSource::Key(_)) => {
-            if caller.organiser().is_ok() {
-                caller.as_customer()
-            } else {
-                caller
-            }
+        (Who::OwnerOrHouse, Some((scope, _)))
+            if caller.require_scope(scope).is_err() && !matches!(caller.via, AuthSource::Key(_)) =>
+        {
+            if caller.organiser().is_ok() { caller.as_customer() } else { caller }
         }
         (_, Some((scope, _))) => caller.require_scope(scope).map(|_| caller)?,
         _ => caller.admin().map(|()| caller)?,
     };
     parts.extensions.insert(caller);
     let action = need.and_then(|(_, action)| action);
-    let audit_entry = if caller.organiser().is_ok() { begin_audit(&app, caller, action, &mut parts).await? } else { None };
+    let audit_entry =
+        if caller.organiser().is_ok() { begin_audit(&app, caller, action, &mut parts).await? } else { None };
     let (mut response, mut effects) = effects::track(next.run(Request::from_parts(parts, body))).await;
     if let Some((organisation, number)) = audit_entry {
         effects.has_changed |=
@@ -140,5 +139,9 @@ async fn begin_audit(
             && value.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_')
     };
     let subjects = params.iter().map(|(_, value)| value).filter(is_id).map(str::to_owned).collect();
-    Ok(app.organisations.begin_audit_entry(caller, organisation, action, subjects).await?.map(|number| (organisation, number)))
+    Ok(app
+        .organisations
+        .begin_audit_entry(caller, organisation, action, subjects)
+        .await?
+        .map(|number| (organisation, number)))
 }

@@ -1,13 +1,13 @@
 //! `GET /showtimes/{id}/queue/live`: the public queue status, as server-sent events (SSE).
 
-use crate::services::AppState;
+use crate::cache::{Showtime, Status, StatusEvent};
 use crate::common::metrics::StreamEnd;
 use crate::common::streams::{HEARTBEAT, OpenStream};
-use crate::http::optional_caller::StreamCaller;
 use crate::http::extract::Id;
+use crate::http::optional_caller::StreamCaller;
 use crate::http::problem::Problem;
-use crate::cache::{Showtime, Status, StatusEvent};
 use crate::presence::PresenceGuard;
+use crate::services::AppState;
 use axum::body::Body;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -37,7 +37,8 @@ pub(crate) async fn watch(
 ) -> Result<Response, Problem> {
     let open = app.streams.try_open("queue")?;
     let showtime = app.ctx.cache.showtime(id).await?;
-    let updates = showtime.broadcasters.queue.subscribe(|readers| drop(tokio::spawn(publish(Arc::clone(&showtime), readers))));
+    let updates =
+        showtime.broadcasters.queue.subscribe(|readers| drop(tokio::spawn(publish(Arc::clone(&showtime), readers))));
     let status = showtime.status().await?;
     let last_id = headers.get("last-event-id").and_then(|id| id.to_str().ok()?.parse().ok());
     let has_seen = status.history != 0 && last_id == Some(last_event(&status));
@@ -47,7 +48,8 @@ pub(crate) async fn watch(
         first.extend_from_slice(&seen.event);
     }
     let presence = watcher.track_presence(&app, id);
-    let reader = Subscriber { app, open, updates, seen, first: Some(first.into()), is_over: false, _presence: presence };
+    let reader =
+        Subscriber { app, open, updates, seen, first: Some(first.into()), is_over: false, _presence: presence };
     let body = Body::from_stream(stream::unfold(reader, |mut reader| async {
         let bytes = reader.next().await?;
         Some((Ok::<_, Infallible>(bytes), reader))

@@ -1,13 +1,13 @@
 //! `GET /showtimes/{id}/live`: the seats of a showtime over a WebSocket, first all of them and then the changes.
 
-use crate::services::AppState;
+use crate::cache::{RenderedSeats, Showtime};
 use crate::common::metrics::StreamEnd;
 use crate::common::streams::{HEARTBEAT, OpenStream};
-use crate::http::optional_caller::StreamCaller;
 use crate::http::connection::Connection;
 use crate::http::extract::{Id, Query};
+use crate::http::optional_caller::StreamCaller;
 use crate::http::problem::Problem;
-use crate::cache::{RenderedSeats, Showtime};
+use crate::services::AppState;
 use axum::Extension;
 use axum::extract::State;
 use axum::extract::ws::rejection::WebSocketUpgradeRejection;

@@ -2,9 +2,9 @@
 
 use super::view_models::moment;
 use super::visit::Visit;
-use crate::services::{AppState, PICTURE_FIELD};
-use crate::http::problem::Problem;
 use crate::cache::{CachedEvent, PictureName, Showtime};
+use crate::http::problem::Problem;
+use crate::services::{AppState, PICTURE_FIELD};
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
 use http::header;
@@ -51,14 +51,16 @@ impl Visit {
 
     /// Shows the seller in the header of a list if all its events have the same seller.
     pub(super) fn add_common_seller(&mut self, cached_events: &[Arc<CachedEvent>]) {
-        let is_common =
-            |first: &&Arc<CachedEvent>| cached_events.iter().all(|cached_event| cached_event.event.organisation == first.event.organisation);
+        let is_common = |first: &&Arc<CachedEvent>| {
+            cached_events.iter().all(|cached_event| cached_event.event.organisation == first.event.organisation)
+        };
         self.details.about.seller = cached_events.first().filter(is_common).map(|cached_event| seller(cached_event));
     }
 }
 
 pub(super) fn seller(cached_event: &CachedEvent) -> Seller {
-    let text = |name| cached_event.text(ProfileOf::Organisation(cached_event.event.organisation), name).map(str::to_owned);
+    let text =
+        |name| cached_event.text(ProfileOf::Organisation(cached_event.event.organisation), name).map(str::to_owned);
     let mut seller = Seller::default();
     seller.name.clone_from(&cached_event.seller);
     (seller.email, seller.phone, seller.returns) = (text("email"), text("phone"), text("returns"));
@@ -80,7 +82,10 @@ pub(super) fn venue_directions(cached_event: &CachedEvent, showtime: &Showtime) 
     (way.address, way.access) = (text("address"), text("access"));
     way.map = way.address.as_ref().map(|address| {
         let place = format!("{address}, {}", showtime.schedule().venue.city);
-        format!("{MAP_SEARCH_URL}?{}", form_urlencoded::Serializer::new(String::new()).append_pair("query", &place).finish())
+        format!(
+            "{MAP_SEARCH_URL}?{}",
+            form_urlencoded::Serializer::new(String::new()).append_pair("query", &place).finish()
+        )
     });
     way
 }

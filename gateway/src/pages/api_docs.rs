@@ -1,11 +1,11 @@
 //! The API reference page, rendered from the OpenAPI document.
 
 use super::html::html;
-use crate::services::AppState;
 use crate::common::shared_body::SharedBody;
 use crate::http::negotiation::accepts_gzip;
 use crate::http::problem::Problem;
 use crate::routes::DOCUMENT;
+use crate::services::AppState;
 use axum::extract::State;
 use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
@@ -52,7 +52,9 @@ fn page(document: &OpenApi) -> ApiPage {
             id: tag.name.to_lowercase().replace(' ', "-"),
             name: tag.name.clone(),
             about: tag.description.clone().unwrap_or_default(),
-            calls: calls.map(|(path, method, operation)| describe_operation(document, path, method, operation)).collect(),
+            calls: calls
+                .map(|(path, method, operation)| describe_operation(document, path, method, operation))
+                .collect(),
         }
     };
     ApiPage {

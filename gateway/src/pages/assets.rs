@@ -1,8 +1,8 @@
 //! Static assets (style sheet, scripts and images), embedded in the binary.
 
-use crate::services::AppState;
 use crate::common::shared_body::SharedBody;
 use crate::http::problem::Problem;
+use crate::services::AppState;
 use axum::extract::{Path, State};
 use axum::response::Response;
 use bytes::Bytes;

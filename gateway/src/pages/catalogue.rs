@@ -1,14 +1,14 @@
 //! The list of events, and the page of one event with its showtimes.
 
 use super::about::{event_facts, seller, venue_directions};
-use super::showtime_context::{stale_notice, is_sold_out, available_count};
+use super::showtime_context::{available_count, is_sold_out, stale_notice};
 use super::view_models::{moment, money, show};
 use super::visit::{FrameSettings, Visit};
-use crate::services::AppState;
+use crate::cache::{CachedEvent, DateOptions, EventsFound, Status};
 use crate::common::time_zones;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
-use crate::cache::{DateOptions, EventsFound, CachedEvent, Status};
+use crate::services::AppState;
 use axum::response::Response;
 use futures::future::join_all;
 use http::StatusCode;
@@ -53,7 +53,9 @@ pub(super) async fn home(mut visit: Visit, query: Query) -> Result<Response, Pro
     let cached_events = join_all(events.iter().map(|event| app.ctx.cached_event(event.event))).await;
     let cached_events: Vec<_> = cached_events.into_iter().flatten().collect();
     let mut cards = Vec::with_capacity(cached_events.len());
-    for (card, offer) in join_all(cached_events.iter().map(|cached_event| card(&app, cached_event, now, calendar))).await {
+    for (card, offer) in
+        join_all(cached_events.iter().map(|cached_event| card(&app, cached_event, now, calendar))).await
+    {
         match offer {
             EventAvailability::SoldOut => visit.details.about.sold_out.push(card.event.clone()),
             EventAvailability::Canceled => visit.details.about.canceled.push(card.event.clone()),
@@ -68,7 +70,8 @@ pub(super) async fn home(mut visit: Visit, query: Query) -> Result<Response, Pro
     let [cities, categories] = app.catalogue.event_facets();
     // Needed when the results came from the directory instead of the cache.
     cards.sort_by_key(|card| card.next_at.as_ref().map_or(i64::MAX, |at| at.millis));
-    let view = Home { filters, cities, categories, events: cards, next: next.map(|next| next_page_url(&visit.path, next)) };
+    let view =
+        Home { filters, cities, categories, events: cards, next: next.map(|next| next_page_url(&visit.path, next)) };
     visit.render(StatusCode::OK, &View::Home(view), FrameSettings::default()).await
 }
 
@@ -97,12 +100,15 @@ async fn card(
     now: Timestamp,
     DateOptions { days: [first, _], .. }: DateOptions,
 ) -> (Card, EventAvailability) {
-    let day = |showtime: &ShowtimeRecord| time_zones::day(showtime.starts_at, &time_zones::named(cached_event.zone(showtime.venue)));
+    let day = |showtime: &ShowtimeRecord| {
+        time_zones::day(showtime.starts_at, &time_zones::named(cached_event.zone(showtime.venue)))
+    };
     let is_later =
         |showtime: &&ShowtimeRecord| showtime.starts_at > now && first.is_none_or(|first| day(showtime) >= first);
     let details = &cached_event.event.details;
     let later: Vec<&ShowtimeRecord> = cached_event.on_offer().filter(is_later).collect();
-    let summaries = join_all(later.iter().take(SUMMARIES_MAX).map(|showtime| app.catalogue.showtime_summary(showtime))).await;
+    let summaries =
+        join_all(later.iter().take(SUMMARIES_MAX).map(|showtime| app.catalogue.showtime_summary(showtime))).await;
     let is_on = |at: &usize| summaries.get(*at).is_none_or(|summary| summary.cancellation.is_none());
     let on: Vec<usize> = (0..later.len()).filter(is_on).collect();
     let offer = match on.iter().all(|&at| summaries.get(at).is_some_and(|summary| summary.is_sold_out)) {
@@ -175,7 +181,11 @@ pub(super) async fn event(Id(id): Id<EventId>, mut visit: Visit) -> Result<Respo
 
 /// Builds a showtime's row on the event page, and returns the status used for it. Without a status, the row omits the
 /// sale's state.
-async fn row(app: &AppState, cached_event: &CachedEvent, record: &ShowtimeRecord) -> Option<(ShowtimeRow, Option<Status>)> {
+async fn row(
+    app: &AppState,
+    cached_event: &CachedEvent,
+    record: &ShowtimeRecord,
+) -> Option<(ShowtimeRow, Option<Status>)> {
     let showtime = app.ctx.cache.showtime(record.showtime).await.ok()?;
     let status = showtime.status().await.ok();
     let opens_at = record.sale.opens_at.map(|at| moment(at, cached_event.zone(record.venue)));

@@ -1,21 +1,21 @@
 //! The payment form, used at checkout and again for an unpaid order.
 
 use super::form::Form;
-use super::showtime_context::{ShowtimeContext, path_of};
-use super::seats::hold_view;
 use super::saved_buyer::SavedBuyer;
+use super::seats::hold_view;
+use super::showtime_context::{ShowtimeContext, path_of};
 use super::view_models::moment;
 use super::visit::{Visit, error_notice};
+use crate::cache::{CachedEvent, Showtime};
 use crate::common::idempotency::digest;
 use crate::common::validation;
 use crate::http::problem::Problem;
-use crate::cache::{CachedEvent, Showtime};
 use std::time::Duration;
 use tokio::time::timeout;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
 use vestibule_engine::{BUYER_LEN_MAX, HoldView};
-use vestibule_web::views::{Checkout, FieldProblem, Notice, Pay, TestCard, FormField, PaymentOptions};
+use vestibule_web::views::{Checkout, FieldProblem, FormField, Notice, Pay, PaymentOptions, TestCard};
 
 /// Maximum length of an email address (RFC 5321).
 const EMAIL_LEN_MAX: usize = 254;
@@ -39,16 +39,23 @@ pub(super) async fn checkout(
     visit.details.pay.until = hold.expires_at.0;
     if pay.email.problem.is_some() {
         visit.details.pay.meant = validation::suggest_email(&pay.email.value);
-        visit.details.pay.may_insist = validation::parse_email(&pay.email.value).is_ok() && visit.details.pay.meant.is_some();
+        visit.details.pay.may_insist =
+            validation::parse_email(&pay.email.value).is_ok() && visit.details.pay.meant.is_some();
     }
-    Checkout { show: context.show.clone(), hold: hold_view(context, hold), pay, seats_href: path_of(context.showtime.id()) }
+    Checkout {
+        show: context.show.clone(),
+        hold: hold_view(context, hold),
+        pay,
+        seats_href: path_of(context.showtime.id()),
+    }
 }
 
 /// Like [`blank_form`], but falls back to the name and email address of the visitor's account.
 async fn prefilled_form(visit: &Visit) -> Pay {
     let mut pay = blank_form(visit);
     if let Some(caller) = visit.caller.filter(|caller| caller.session().is_ok() && visit.saved_buyer.is_none())
-        && let Ok(Ok((.., account))) = timeout(ACCOUNT_TIMEOUT, Box::pin(visit.app.sessions.get_own_account(caller))).await
+        && let Ok(Ok((.., account))) =
+            timeout(ACCOUNT_TIMEOUT, Box::pin(visit.app.sessions.get_own_account(caller))).await
     {
         (pay.name.value, pay.email.value) = (account.wishes.name, account.email.unwrap_or_default());
     }
@@ -91,13 +98,20 @@ pub(super) fn pay_form(refused: Option<(&Form, &Problem)>, email: Option<&str>) 
 }
 
 /// Adds the showtime's payment methods to a payment form.
-pub(super) async fn add_payment_methods(visit: &mut Visit, pay: &mut Pay, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
+pub(super) async fn add_payment_methods(
+    visit: &mut Visit,
+    pay: &mut Pay,
+    showtime: &Showtime,
+    cached_event: Option<&CachedEvent>,
+) {
     let abilities = visit.app.payments.provider_capabilities(showtime.info.organisation);
     pay.cards = abilities.test_cards.iter().map(|&(token, pays)| TestCard { token: token.to_owned(), pays }).collect();
     // If this fails, the other payment methods are still offered.
     let deadline = visit.app.payments.bank_transfer_deadline(showtime).await.ok().flatten();
-    let transfer_by = deadline.map(|at| moment(at, cached_event.and_then(|cached_event| cached_event.zone(showtime.info.venue))));
-    visit.details.pay.ways = Some(PaymentOptions { has_page: abilities.has_page, is_test: abilities.is_test, transfer_by });
+    let transfer_by =
+        deadline.map(|at| moment(at, cached_event.and_then(|cached_event| cached_event.zone(showtime.info.venue))));
+    visit.details.pay.ways =
+        Some(PaymentOptions { has_page: abilities.has_page, is_test: abilities.is_test, transfer_by });
 }
 
 /// A short hash of a hold's contents. The checkout form submits it so that changes can be detected.

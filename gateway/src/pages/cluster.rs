@@ -4,22 +4,22 @@
 use super::form::Form;
 use super::view_models::moment;
 use super::visit::{FrameSettings, Visit};
-use crate::services::ClusterOverview;
-use crate::http::extract::Query;
 use crate::http::cluster_overview::cluster_body;
+use crate::http::extract::Query;
 use crate::http::problem::Problem;
+use crate::services::ClusterOverview;
 use axum::response::Response;
 use http::StatusCode;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use vestibule_api::bodies::cluster::{ClusterBody, GroupBody, NodeBody, ReportBody};
-use vestibule_cluster::admin::{Overview, HealthIssue as Fault};
+use vestibule_cluster::admin::{HealthIssue as Fault, Overview};
 use vestibule_cluster::tls::CertificateStatus;
 use vestibule_engine::GroupId;
 use vestibule_web::View;
 use vestibule_web::views::{
-    Cluster, ClusterGroup, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, NodeChange, NodeStatsView, NodeAction,
-    NodeState, ClusterIssue,
+    Cluster, ClusterGroup, ClusterIssue, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, NodeAction, NodeChange,
+    NodeState, NodeStatsView,
 };
 
 const PATH: &str = "/cluster";
@@ -173,12 +173,16 @@ fn list_problems(overview: &Overview, body: &ClusterBody) -> Vec<ClusterIssue> {
     troubles.extend(overview.ailments().into_iter().filter_map(|error| match error {
         Fault::DiskFull(node) => Some(ClusterIssue::DiskFull { node }),
         Fault::ClockOff { node, ahead_ms } => Some(ClusterIssue::ClockOff { node, ahead: ahead_ms }),
-        Fault::Memory { node, used, limit, .. } => Some(ClusterIssue::MemoryShort { node, percent: percent(used, limit) }),
+        Fault::Memory { node, used, limit, .. } => {
+            Some(ClusterIssue::MemoryShort { node, percent: percent(used, limit) })
+        }
         _ => None,
     }));
     let certificates = overview.ailments().into_iter().chain(overview.ending());
     troubles.extend(certificates.filter_map(|error| match error {
-        Fault::Certificate { node, standing } => Some(ClusterIssue::CertificateEnds { node, days: days_until_expiry(standing) }),
+        Fault::Certificate { node, standing } => {
+            Some(ClusterIssue::CertificateEnds { node, days: days_until_expiry(standing) })
+        }
         Fault::Authority { standing, .. } => Some(ClusterIssue::AuthorityEnds { days: days_until_expiry(standing) }),
         _ => None,
     }));
@@ -188,7 +192,9 @@ fn list_problems(overview: &Overview, body: &ClusterBody) -> Vec<ClusterIssue> {
         (percent >= DISK_WARNING_PERCENT).then_some(ClusterIssue::DiskFills { node: node.id, percent })
     }));
     troubles.extend(overview.filling().into_iter().filter_map(|error| match error {
-        Fault::Memory { node, used, limit, .. } => Some(ClusterIssue::MemoryFills { node, percent: percent(used, limit) }),
+        Fault::Memory { node, used, limit, .. } => {
+            Some(ClusterIssue::MemoryFills { node, percent: percent(used, limit) })
+        }
         _ => None,
     }));
     if !body.outdated.is_empty() {

@@ -5,10 +5,10 @@ use super::form::Form;
 use super::showtime_context::{load_event, path_of};
 use super::view_models::show;
 use super::visit::{FrameSettings, Visit, error_notice, with_retry};
-use crate::services::ContactMethods;
 use crate::common::error::no_such_ticket;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
+use crate::services::ContactMethods;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::{ShowtimeId, TicketId};
@@ -22,7 +22,9 @@ fn path(ticket: TicketId) -> String {
 /// `GET /showtimes/{id}/contact?ticket=`
 pub(super) async fn show_page(Id(id): Id<ShowtimeId>, visit: Visit, query: Query) -> Result<Response, Problem> {
     let ticket = query.parsed::<TicketId>("ticket").ok().flatten().filter(|ticket| ticket.showtime == id);
-    let Some(ticket) = ticket.filter(|_| visit.caller.is_some()) else { return visit.redirect(&path_of(id), None, None) };
+    let Some(ticket) = ticket.filter(|_| visit.caller.is_some()) else {
+        return visit.redirect(&path_of(id), None, None);
+    };
     let mut forms = Forms::default();
     forms.done = query.text("done").map(str::to_owned);
     render_page(ticket, visit, forms, None).await
@@ -33,13 +35,16 @@ pub(super) async fn save(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> Re
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     let ticket = form.parsed::<TicketId>("ticket").filter(|ticket| ticket.showtime == id).ok_or_else(no_such_ticket)?;
     let typed = |name| Some(form.text(name)).filter(|text| !text.is_empty() && !form.has("remove"));
-    let (ways, mut forms) = (ContactMethods { email: typed("email"), phone: typed("phone"), push: None }, Forms::default());
+    let (ways, mut forms) =
+        (ContactMethods { email: typed("email"), phone: typed("phone"), push: None }, Forms::default());
     forms.values = ["email", "phone"].map(|name| (name.to_owned(), form.text(name).to_owned())).into();
     if ways.email.or(ways.phone).is_none() && !form.has("remove") {
         forms.wrong.insert(if form.has("email") { "email" } else { "phone" }.to_owned(), "needed");
         return render_page(ticket, visit, forms, None).await;
     }
-    let problem = match with_retry(|| app.queue.set_queue_contact(caller, ticket, &form.key, ways, visit.language)).await {
+    let problem = match with_retry(|| app.queue.set_queue_contact(caller, ticket, &form.key, ways, visit.language))
+        .await
+    {
         Ok(done) => return visit.redirect(&format!("{}&done=1", path(ticket)), Some((id.group(), done.index)), None),
         Err(problem) => problem,
     };
@@ -67,9 +72,14 @@ async fn render_page(
     let showtime = app.ctx.cache.showtime(ticket.showtime).await?;
     let cached_event = load_event(&app, &showtime).await;
     visit.add_showtime_info(&showtime, cached_event.as_deref());
-    (visit.path, visit.details.relayed) = (path(ticket), app.notifications.cached_relay_capabilities(showtime.group()).await);
+    (visit.path, visit.details.relayed) =
+        (path(ticket), app.notifications.cached_relay_capabilities(showtime.group()).await);
     let usual = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    let page = NotificationsPage::Contact { show: show(&showtime, cached_event.as_deref()), ticket: ticket.to_string(), forms };
+    let page = NotificationsPage::Contact {
+        show: show(&showtime, cached_event.as_deref()),
+        ticket: ticket.to_string(),
+        forms,
+    };
     let settings = FrameSettings { notice: problem.as_ref().and_then(error_notice), ..FrameSettings::default() };
     visit.render(problem.map_or(usual, |problem| problem.status()), &View::Post(page), settings).await
 }

@@ -3,10 +3,10 @@
 use super::form::Form;
 use super::view_models::moment;
 use super::visit::{FrameSettings, Visit};
-use crate::services::DeadLetterLaneId;
 use crate::http::dead_letters::dead_letters_body;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
+use crate::services::DeadLetterLaneId;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::bodies::webhooks::{LaneBody, SinkBody};
@@ -18,7 +18,8 @@ const PATH: &str = "/cluster/deliveries";
 
 /// `GET /cluster/deliveries`
 pub(super) async fn show_page(visit: Visit, query: Query) -> Result<Response, Problem> {
-    let (body, now) = (dead_letters_body(visit.app.notifications.list_dead_letters().await?), visit.app.ctx.clock.now());
+    let (body, now) =
+        (dead_letters_body(visit.app.notifications.list_dead_letters().await?), visit.app.ctx.clock.now());
     let sink = |SinkBody { sink, waiting_since, parked, given_up }| SinkRow {
         name: sink,
         delay: waiting_since.map_or(0, |since| now.0.saturating_sub(since.0.0) / 1_000),
@@ -35,7 +36,8 @@ pub(super) async fn show_page(visit: Visit, query: Query) -> Result<Response, Pr
         why: lane.reason,
         next_at: lane.next_try_at.map(|at| moment(at.0, None)),
     };
-    let written = ["retried", "dropped", "removed"].into_iter().find_map(|what| Some((what, query.parsed(what).ok()??)));
+    let written =
+        ["retried", "dropped", "removed"].into_iter().find_map(|what| Some((what, query.parsed(what).ok()??)));
     let (sinks, lanes) = (body.sinks.into_iter().map(sink).collect(), body.lanes.into_iter().map(lane).collect());
     let page = NotificationsPage::Deliveries { sinks, lanes, silent: body.silent_groups.len() as u64, done: written };
     visit.render(StatusCode::OK, &View::Post(page), FrameSettings::default()).await
@@ -46,11 +48,22 @@ pub(super) async fn apply_dead_letter_action(visit: Visit, form: Form) -> Result
     let (app, sink) = (visit.app.clone(), form.text("sink"));
     let lane: Option<DeadLetterLaneId> = form.has("lane").then(|| form.text("lane").parse()).transpose()?;
     let (what, count) = match (form.text("do"), lane) {
-        ("retry", _) => ("retried", app.notifications.retry_or_drop_dead_letters(sink, lane, DeadLetterAction::Retry).await?),
-        ("drop", _) => ("dropped", app.notifications.retry_or_drop_dead_letters(sink, lane, DeadLetterAction::Drop).await?),
-        ("skip", Some(name)) => ("dropped", app.notifications.retry_or_drop_dead_letters(sink, lane, DeadLetterAction::Skip(name.first)).await?),
+        ("retry", _) => {
+            ("retried", app.notifications.retry_or_drop_dead_letters(sink, lane, DeadLetterAction::Retry).await?)
+        }
+        ("drop", _) => {
+            ("dropped", app.notifications.retry_or_drop_dead_letters(sink, lane, DeadLetterAction::Drop).await?)
+        }
+        ("skip", Some(name)) => (
+            "dropped",
+            app.notifications.retry_or_drop_dead_letters(sink, lane, DeadLetterAction::Skip(name.first)).await?,
+        ),
         ("remove", None) => ("removed", app.notifications.remove_sink(sink).await.map(|()| 1)?),
-        _ => return Err(Problem::malformed("invalid `do`: expected retry, drop, skip (with `lane`) or remove (without `lane`)")),
+        _ => {
+            return Err(Problem::malformed(
+                "invalid `do`: expected retry, drop, skip (with `lane`) or remove (without `lane`)",
+            ));
+        }
     };
     visit.redirect(&format!("{PATH}?{what}={count}"), None, None)
 }

@@ -6,10 +6,10 @@
 use super::showtime_context::{load_event, path_of};
 use super::view_models::{moment, show};
 use super::visit::{FrameSettings, Visit};
-use crate::services::AppState;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::http::session::place_cookie;
+use crate::services::AppState;
 use crate::tokens::{Grant, PlaceGrant, Verified};
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
@@ -57,7 +57,11 @@ pub(super) async fn show_link(Path(token): Path<String>, mut visit: Visit, query
 }
 
 /// `POST /place/{token}`
-pub(super) async fn accept_link(Path(token): Path<String>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
+pub(super) async fn accept_link(
+    Path(token): Path<String>,
+    mut visit: Visit,
+    query: Query,
+) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (id, verified, token) = verify_link(&app, &token).await?;
     visit.add_cookie(place_cookie(&app, id, &token, verified.expires_at)?);
@@ -71,7 +75,10 @@ fn linked_order(query: &Query, showtime: ShowtimeId) -> Option<OrderId> {
 }
 
 /// `GET /place/{token}/code.svg`: the link as a QR code.
-pub(super) async fn get_qr_code(State(app): State<Arc<AppState>>, Path(token): Path<String>) -> Result<Response, Problem> {
+pub(super) async fn get_qr_code(
+    State(app): State<Arc<AppState>>,
+    Path(token): Path<String>,
+) -> Result<Response, Problem> {
     verify_link(&app, &token).await?;
     let picture = vestibule_web::qr_svg(&app.ctx.site().url(&format!("/place/{token}")));
     let picture = picture.ok_or_else(|| Problem::internal("the link is too long for a QR code"))?;

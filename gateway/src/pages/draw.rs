@@ -3,10 +3,10 @@
 use super::showtime_context::load_event;
 use super::view_models::{moment, show};
 use super::visit::{FrameSettings, Visit};
+use crate::cache::Showtime;
 use crate::drand::Chain;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
-use crate::cache::Showtime;
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;

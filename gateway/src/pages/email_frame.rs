@@ -2,9 +2,9 @@
 //! in an iframe.
 
 use super::html::html;
-use crate::services::AppState;
 use crate::common::error::ServiceError;
 use crate::http::problem::Problem;
+use crate::services::AppState;
 use axum::response::Response;
 use http::{HeaderValue, StatusCode, header};
 use vestibule_notifications::Email;

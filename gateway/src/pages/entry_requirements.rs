@@ -1,11 +1,11 @@
 //! The hint on a sale's page that lists its entry requirements.
 
 use super::visit::Visit;
-use crate::services::AppState;
 use crate::http::problem::Problem;
 use crate::http::session;
+use crate::services::AppState;
 use std::time::Duration;
-use vestibule_engine::{SaleAudience, Gate, ShowtimeId};
+use vestibule_engine::{Gate, SaleAudience, ShowtimeId};
 use vestibule_web::views::EntryRequirements;
 
 /// After this timeout the page omits the hint. The requirements are still enforced when the buyer joins.

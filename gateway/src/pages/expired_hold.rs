@@ -7,8 +7,8 @@ use super::form::Form;
 use super::showtime_context::{ShowtimeContext, path_of};
 use super::view_models::{items, total};
 use super::visit::{Visit, with_retry};
-use crate::services::{AppState, SeatRequest, seat_ids};
 use crate::http::problem::Problem;
+use crate::services::{AppState, SeatRequest, seat_ids};
 use vestibule_api::Code;
 use vestibule_api::since::Since;
 use vestibule_engine::{AreaId, HoldId, Places, SeatId, SeatState, ShowtimeId, Timestamp};
@@ -61,7 +61,8 @@ pub(super) async fn hold_again(visit: &Visit, id: ShowtimeId, form: &Form) -> Re
     let mut index = None;
     for (step, wanted) in wanted.into_iter().enumerate() {
         let key = form.key.step(&step.to_string());
-        index = Some(with_retry(|| app.checkout.add_to_basket(caller, id, wanted.clone(), channel.clone(), &key)).await?);
+        index =
+            Some(with_retry(|| app.checkout.add_to_basket(caller, id, wanted.clone(), channel.clone(), &key)).await?);
     }
     index.ok_or_else(|| Problem::new(Code::NothingChosen, "no seats were chosen"))
 }

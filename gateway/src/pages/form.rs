@@ -3,12 +3,12 @@
 use super::saved_buyer::SavedBuyer;
 use super::upload::parse_multipart;
 use super::visit::Visit;
-use crate::services::AppState;
 use crate::common::error::{ServiceError, TokenError};
 use crate::common::idempotency::{IdempotencyKey, digest};
 use crate::http::extract::read_body;
 use crate::http::problem::Problem;
 use crate::http::session;
+use crate::services::AppState;
 use crate::tokens::{Caller, Grant};
 use axum::extract::{FromRequest, Request};
 use bytes::Bytes;

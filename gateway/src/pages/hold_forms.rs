@@ -4,13 +4,13 @@
 //! submits its action in the `do` field.
 
 use super::form::Form;
-use super::showtime_context::{path_of, pay_path_of};
 use super::seats::preferences::{self, OfferRequest};
 use super::showtime::{RejectedForm, render_form_error};
+use super::showtime_context::{path_of, pay_path_of};
 use super::visit::{Confirmation, Visit, with_retry};
-use crate::services::{AppState, SeatSearchOutcome, HoldWithShowtime, SeatRequest, BasketRequest, to_best_seats};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
+use crate::services::{AppState, BasketRequest, HoldWithShowtime, SeatRequest, SeatSearchOutcome, to_best_seats};
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_api::Code;
@@ -31,22 +31,34 @@ pub(super) async fn hold(
 pub(super) async fn change(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Result<Response, Problem> {
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     let showtime = visit.showtime_of(id).await?;
-    let Some(back) = parse_removal(&form) else { return choose_seats(showtime, caller, visit, &Query::default(), &form).await };
+    let Some(back) = parse_removal(&form) else {
+        return choose_seats(showtime, caller, visit, &Query::default(), &form).await;
+    };
     match remove_from_hold(&app, caller, id, back, &form).await {
         Ok((index, confirmation)) => {
             visit.redirect(&preferences::path_after(showtime, &form, None), Some((id.group(), index)), confirmation)
         }
-        Err(problem) => render_form_error(showtime, visit, &Query::default(), RejectedForm { problem, form: &form }).await,
+        Err(problem) => {
+            render_form_error(showtime, visit, &Query::default(), RejectedForm { problem, form: &form }).await
+        }
     }
 }
 
 /// Adds the requested seats to the basket, or redirects to a suggested alternative.
-async fn choose_seats(id: ShowtimeId, caller: Caller, visit: Visit, query: &Query, form: &Form) -> Result<Response, Problem> {
+async fn choose_seats(
+    id: ShowtimeId,
+    caller: Caller,
+    visit: Visit,
+    query: &Query,
+    form: &Form,
+) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let channel = app.inventory.channel_from_cookie(id, visit.code_for(id)).await?;
     let shopper = BasketRequest { caller, showtime: id, channel: channel.as_ref(), key: &form.key };
     match with_retry(|| fill_basket(&app, shopper, form)).await {
-        Ok(SeatSearchOutcome::Held(index)) => visit.redirect(&preferences::path_after(id, form, None), Some((id.group(), index)), None),
+        Ok(SeatSearchOutcome::Held(index)) => {
+            visit.redirect(&preferences::path_after(id, form, None), Some((id.group(), index)), None)
+        }
         Ok(SeatSearchOutcome::NeedsOffer) => {
             let asked = if form.text("do") == "beside" { OfferRequest::OneMore } else { OfferRequest::Preferences };
             visit.redirect(&preferences::path_after(id, form, Some(asked)), None, None)
@@ -63,8 +75,14 @@ async fn fill_basket(app: &AppState, shopper: BasketRequest<'_>, form: &Form) ->
     let ticked = [form.all("seats"), form.all("add")].concat();
     let wanted = match form.text("do") {
         "find" => return Ok(app.checkout.find_and_hold_seats(shopper, &wished()?).await?),
-        "beside" => return Ok(app.checkout.add_adjacent_seat(shopper, form.parsed("held").ok_or_else(nothing)?).await?),
-        "swap" => return Ok(SeatSearchOutcome::Held(app.checkout.replace_basket_seats(shopper, &named(form.all("offered"))?, accessible).await?)),
+        "beside" => {
+            return Ok(app.checkout.add_adjacent_seat(shopper, form.parsed("held").ok_or_else(nothing)?).await?);
+        }
+        "swap" => {
+            return Ok(SeatSearchOutcome::Held(
+                app.checkout.replace_basket_seats(shopper, &named(form.all("offered"))?, accessible).await?,
+            ));
+        }
         "accept" => SeatRequest::Seats { labels: named(form.all("offered"))?, accessible },
         action if action == "keep" || !ticked.is_empty() => SeatRequest::Seats { labels: named(ticked)?, accessible },
         _ if form.text("area").is_empty() => SeatRequest::Best(to_best_seats(&wished()?)),
@@ -115,7 +133,9 @@ async fn remove_from_hold(
         let released = with_retry(|| app.checkout.release_hold(caller, id, &form.key)).await;
         return released.map(|written| (written.index, Some(Confirmation::Released)));
     }
-    with_retry(|| app.checkout.change_hold(caller, id, None, Some(back.clone()), &form.key)).await.map(|written| (written.index, None))
+    with_retry(|| app.checkout.change_hold(caller, id, None, Some(back.clone()), &form.key))
+        .await
+        .map(|written| (written.index, None))
 }
 
 /// `POST /holds/{hold}/extend`
@@ -128,7 +148,9 @@ pub(super) async fn extend(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Resu
             let path = if form.text("pay").is_empty() { path_of(showtime) } else { pay_path_of(showtime) };
             visit.redirect(&path, Some((id.group(), written.index)), Some(Confirmation::Extended))
         }
-        Err(problem) => render_form_error(showtime, visit, &Query::default(), RejectedForm { problem, form: &form }).await,
+        Err(problem) => {
+            render_form_error(showtime, visit, &Query::default(), RejectedForm { problem, form: &form }).await
+        }
     }
 }
 
@@ -141,7 +163,9 @@ pub(super) async fn release(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Res
             let path = preferences::path_after(showtime, &form, None);
             visit.redirect(&path, Some((id.group(), written.index)), Some(Confirmation::Released))
         }
-        Err(problem) => render_form_error(showtime, visit, &Query::default(), RejectedForm { problem, form: &form }).await,
+        Err(problem) => {
+            render_form_error(showtime, visit, &Query::default(), RejectedForm { problem, form: &form }).await
+        }
     }
 }
 

@@ -3,10 +3,10 @@
 use super::email_frame::render_email_frame;
 use super::view_models::moment;
 use super::visit::{FrameSettings, Visit};
-use crate::services::AppState;
 use crate::common::error::ServiceError;
-use crate::http::responses::download;
 use crate::http::problem::Problem;
+use crate::http::responses::download;
+use crate::services::AppState;
 use axum::extract::{FromRequestParts, Path, State};
 use axum::response::Response;
 use http::request::Parts;
@@ -37,7 +37,13 @@ impl FromRequestParts<Arc<AppState>> for LocalMailbox {
         let is_here = named.as_ref().or(parts.uri.authority()).is_some_and(|named| is_loopback(named.host()));
         let is_forwarded =
             ["forwarded", "x-forwarded-for", "x-real-ip"].iter().any(|name| parts.headers.contains_key(*name));
-        app.notifications.mailbox.get().filter(|_| is_here && !is_forwarded).cloned().map(Self).ok_or_else(email_not_found)
+        app.notifications
+            .mailbox
+            .get()
+            .filter(|_| is_here && !is_forwarded)
+            .cloned()
+            .map(Self)
+            .ok_or_else(email_not_found)
     }
 }
 
@@ -47,7 +53,11 @@ pub(super) async fn show_newest(LocalMailbox(mailbox): LocalMailbox, visit: Visi
 }
 
 /// `GET /mailbox/{mail}`
-pub(super) async fn show_one(LocalMailbox(mailbox): LocalMailbox, Path(id): Path<String>, visit: Visit) -> Result<Response, Problem> {
+pub(super) async fn show_one(
+    LocalMailbox(mailbox): LocalMailbox,
+    Path(id): Path<String>,
+    visit: Visit,
+) -> Result<Response, Problem> {
     let letter = mailbox.get(&id).ok_or_else(email_not_found)?;
     render_page(&mailbox, visit, Some((id, letter))).await
 }

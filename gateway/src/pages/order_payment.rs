@@ -2,8 +2,8 @@
 
 use super::view_models::{moment, money};
 use super::visit::{Visit, with_retry};
-use crate::services::{BankTransferDetails, OrderWithShowtime, OrderPaymentStatus, NextRefundStatus, PaymentStage};
 use crate::http::problem::Problem;
+use crate::services::{BankTransferDetails, NextRefundStatus, OrderPaymentStatus, OrderWithShowtime, PaymentStage};
 use vestibule_engine::{OrderChanged, OrderState, OrderView, TransactionKind, TransactionState};
 use vestibule_payments::bank::reference::in_blocks;
 use vestibule_web::views::{Awaited, Invoice, Notice};
@@ -11,7 +11,11 @@ use vestibule_web::views::{Awaited, Invoice, Notice};
 /// Loads an order's payment status if the page needs it. If the buyer may have paid on a provider's hosted page, this
 /// queries the provider, because buyers often return before the webhook arrives. `is_leaving` means that the buyer is
 /// only now being redirected there.
-pub(super) async fn load_status(visit: &Visit, here: &OrderWithShowtime, is_leaving: bool) -> Result<Option<OrderPaymentStatus>, Problem> {
+pub(super) async fn load_status(
+    visit: &Visit,
+    here: &OrderWithShowtime,
+    is_leaving: bool,
+) -> Result<Option<OrderPaymentStatus>, Problem> {
     let (app, order) = (&visit.app, &here.order);
     let is_unpaid = order.state == OrderState::PendingPayment;
     if order.state == OrderState::Completed && order.refund_due.amount == 0 {
@@ -47,7 +51,9 @@ pub(super) async fn add_status(
         visit.details.pay.may_arrive = found.view.payment.is_some() || payment_history.awaits_transfer;
         visit.details.pay.repayment = found
             .repayment
-            .filter(|it| !matches!(it, NextRefundStatus::Requested | NextRefundStatus::Unanswered | NextRefundStatus::Disputed))
+            .filter(|it| {
+                !matches!(it, NextRefundStatus::Requested | NextRefundStatus::Unanswered | NextRefundStatus::Disputed)
+            })
             .map(NextRefundStatus::as_str);
         return None;
     }
@@ -79,7 +85,11 @@ async fn unfulfilled_reason(visit: &Visit, found: &OrderPaymentStatus) -> Option
     (!had_tickets).then_some(if payment_history.was_canceled { "canceled" } else { "late" })
 }
 
-fn invoice(order: &OrderView, BankTransferDetails { payee, reference, amount }: &BankTransferDetails, zone: Option<&str>) -> Invoice {
+fn invoice(
+    order: &OrderView,
+    BankTransferDetails { payee, reference, amount }: &BankTransferDetails,
+    zone: Option<&str>,
+) -> Invoice {
     let fields = payee.iter().flat_map(|payee| {
         let texts = [payee.holder.clone(), in_blocks(&payee.iban), payee.bic.clone(), in_blocks(reference)];
         ["accountHolder", "iban", "bic", "reference"].into_iter().zip(texts)

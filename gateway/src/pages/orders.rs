@@ -1,18 +1,18 @@
 //! The buyer's order page, in all its states.
 
 use super::about::{event_facts, venue_directions};
-use super::checkout::{form_level_notice, add_payment_methods, pay_form};
+use super::checkout::{add_payment_methods, form_level_notice, pay_form};
 use super::form::Form;
 use super::order_payment;
 use super::showtime_context::load_event;
-use super::view_models::{self, items, seat_kinds, seat_sort_key, money, order_number, secs_until, show};
+use super::view_models::{self, items, money, order_number, seat_kinds, seat_sort_key, secs_until, show};
 use super::visit::{FrameSettings, Visit, error_notice, with_retry};
-use crate::services::{OrderWithShowtime, left_of};
+use crate::cache::{CachedEvent, Showtime};
 use crate::common::error::no_such_order;
 use crate::http::extract::{Id, Query};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
-use crate::cache::{CachedEvent, Showtime};
+use crate::services::{OrderWithShowtime, left_of};
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::{
@@ -22,7 +22,7 @@ use vestibule_engine::{
 use vestibule_notifications::passes::{self, Spot};
 use vestibule_web::View;
 use vestibule_web::views::{
-    Awaited, HoldItem, RefundView, Notice, Order, OrderState, Pass, PassState, Problem as Shown,
+    Awaited, HoldItem, Notice, Order, OrderState, Pass, PassState, Problem as Shown, RefundView,
 };
 
 /// How often a page reloads while the outcome of a payment is unknown.
@@ -76,7 +76,11 @@ fn is_known(order: &OrderView, payment: PaymentId) -> bool {
 }
 
 /// Renders the page that warns the buyer not to pay again. It reloads until the payment's outcome is known.
-pub(super) async fn render_payment_unknown(mut visit: Visit, id: OrderId, status: StatusCode) -> Result<Response, Problem> {
+pub(super) async fn render_payment_unknown(
+    mut visit: Visit,
+    id: OrderId,
+    status: StatusCode,
+) -> Result<Response, Problem> {
     visit.path = order_path(id);
     let view = View::Problem(Shown::PaymentUnknown { order_href: order_path(id), retry_after: REFRESH_SECS });
     visit.render(status, &view, FrameSettings { refresh_secs: Some(REFRESH_SECS), ..FrameSettings::default() }).await
@@ -133,7 +137,9 @@ pub(super) async fn order_page(
         // The short link does not allow paying.
         State::PendingPayment if matches!(opened, OrderAccess::ByLink { .. }) => return Err(no_such_order().into()),
         // The order is about to be refunded.
-        State::Completed if is_cancelled => OrderState::Refunded(RefundView { amount: money(left_of(order)), done: false }),
+        State::Completed if is_cancelled => {
+            OrderState::Refunded(RefundView { amount: money(left_of(order)), done: false })
+        }
         State::PendingPayment if is_cancelled => OrderState::Canceled,
         State::PendingPayment => {
             let mut pay = pay_form(refused, Some(&order.email));
@@ -238,13 +244,19 @@ async fn passes(visit: &mut Visit, here: &OrderWithShowtime, opened: OrderAccess
 }
 
 /// Adds the order number, the doors-open time and the venue directions to the tickets.
-fn add_ticket_info(visit: &mut Visit, OrderWithShowtime { order, showtime, .. }: &OrderWithShowtime, cached_event: Option<&CachedEvent>) {
+fn add_ticket_info(
+    visit: &mut Visit,
+    OrderWithShowtime { order, showtime, .. }: &OrderWithShowtime,
+    cached_event: Option<&CachedEvent>,
+) {
     let ticket = &mut visit.details.ticket;
-    (ticket.number, ticket.keep_seconds) = (order_number(order.order), offline_ttl_secs(showtime, visit.app.ctx.clock.now()));
+    (ticket.number, ticket.keep_seconds) =
+        (order_number(order.order), offline_ttl_secs(showtime, visit.app.ctx.clock.now()));
     let Some(cached_event) = cached_event else { return };
     let doors_at = |minutes| Timestamp(showtime.starts_at().0.saturating_sub(u64::from(minutes) * 60_000));
     let doors = event_facts(cached_event).doors.filter(|minutes| *minutes > 0);
-    ticket.doors_at = doors.map(|minutes| view_models::moment(doors_at(minutes), cached_event.zone(showtime.info.venue)));
+    ticket.doors_at =
+        doors.map(|minutes| view_models::moment(doors_at(minutes), cached_event.zone(showtime.info.venue)));
     visit.details.about.way = venue_directions(cached_event, showtime);
 }
 

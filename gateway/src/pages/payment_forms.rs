@@ -1,18 +1,18 @@
 //! Form handlers that place, pay and cancel orders.
 
 use super::checkout::hold_fingerprint;
-use super::form::Form;
 use super::expired_hold;
-use super::orders::{render_order_error, order_path, render_payment_unknown};
-use super::showtime_context::{path_of, pay_path_of};
+use super::form::Form;
+use super::orders::{order_path, render_order_error, render_payment_unknown};
 use super::showtime::{RejectedForm, render_form_error};
+use super::showtime_context::{path_of, pay_path_of};
 use super::visit::{Confirmation, Visit, is_transient, with_retry};
-use crate::services::{HostedPayment, PaymentStage};
 use crate::common::error::{ServiceError, no_such_hold, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
+use crate::services::{HostedPayment, PaymentStage};
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
@@ -45,7 +45,13 @@ pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
         Ok(_) if has_unconfirmed_email_typo(&form) => Err(out_of_bounds("email", "the address looks mistyped").into()),
         Ok(_) => {
             with_retry(|| {
-                app.checkout.place_order(caller, id, (form.text("email"), Some(form.text("name"))), visit.language, &place)
+                app.checkout.place_order(
+                    caller,
+                    id,
+                    (form.text("email"), Some(form.text("name"))),
+                    visit.language,
+                    &place,
+                )
             })
             .await
         }
@@ -80,7 +86,11 @@ pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
 ///
 /// `go` selects the action: `seats` returns to seat selection, `more` extends the hold, `again` holds the same seats
 /// again, and `look` only refreshes the page.
-pub(super) async fn handle_checkout_action(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
+pub(super) async fn handle_checkout_action(
+    Id(id): Id<ShowtimeId>,
+    mut visit: Visit,
+    form: Form,
+) -> Result<Response, Problem> {
     if form.text("go") == "seats" {
         visit.save_buyer_details(&form)?;
         return visit.redirect(&path_of(id), None, None);
@@ -106,7 +116,12 @@ pub(super) async fn handle_checkout_action(Id(id): Id<ShowtimeId>, mut visit: Vi
 }
 
 /// Shows the checkout again with an error, or whichever page now applies instead.
-async fn render_checkout_error(id: ShowtimeId, mut visit: Visit, problem: Problem, form: &Form) -> Result<Response, Problem> {
+async fn render_checkout_error(
+    id: ShowtimeId,
+    mut visit: Visit,
+    problem: Problem,
+    form: &Form,
+) -> Result<Response, Problem> {
     visit.save_buyer_details(form)?;
     render_form_error(id, visit, &Query::of("pay", "1"), RejectedForm { problem, form }).await
 }
@@ -153,16 +168,30 @@ async fn charge(visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) ->
 }
 
 /// Times out a provider call shortly before the request's deadline, so that there is always time to render a page.
-async fn with_provider_deadline<T>(visit: &Visit, late: ServiceError, work: impl Future<Output = Result<T, Problem>>) -> Result<T, Problem> {
+async fn with_provider_deadline<T>(
+    visit: &Visit,
+    late: ServiceError,
+    work: impl Future<Output = Result<T, Problem>>,
+) -> Result<T, Problem> {
     let until = visit.started_at + visit.app.ctx.config.request_timeout * 7 / 8;
     tokio::time::timeout_at(until, work).await.unwrap_or_else(|_| Err(late.into()))
 }
 
 /// Redirects to the provider's hosted page via the order page, because the CSP forbids a form from redirecting to
 /// another site.
-async fn redirect_to_provider(visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {
+async fn redirect_to_provider(
+    visit: Visit,
+    id: OrderId,
+    form: &Form,
+    key: &IdempotencyKey,
+) -> Result<Response, Problem> {
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
-    let sent = with_provider_deadline(&visit, ServiceError::ProviderUnavailable, with_retry(|| app.payments.start_hosted_payment(caller, id, key))).await;
+    let sent = with_provider_deadline(
+        &visit,
+        ServiceError::ProviderUnavailable,
+        with_retry(|| app.payments.start_hosted_payment(caller, id, key)),
+    )
+    .await;
     // Redirect even on failure, because a retry needs a new page's idempotency key. The reason goes in the URL because
     // the payment script loads the page twice.
     let query = match sent {
@@ -179,7 +208,13 @@ async fn redirect_to_provider(visit: Visit, id: OrderId, form: &Form, key: &Idem
 
 async fn charge_card(mut visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {
     let (app, caller, card) = (visit.app.clone(), visit.require_caller()?, form.text("card"));
-    match with_provider_deadline(&visit, ServiceError::ProviderTimeout, with_retry(|| app.payments.pay_by_card(caller, id, card, key))).await {
+    match with_provider_deadline(
+        &visit,
+        ServiceError::ProviderTimeout,
+        with_retry(|| app.payments.pay_by_card(caller, id, card, key)),
+    )
+    .await
+    {
         Ok(written) => visit.redirect(&order_path(id), Some((id.group(), written.index)), None),
         Err(problem) if is_transient(&problem) => {
             // The payment must be reconciled even if this browser never comes back.

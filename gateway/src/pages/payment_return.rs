@@ -3,10 +3,10 @@
 use super::orders::order_path;
 use super::view_models::order_number;
 use super::visit::{FrameSettings, Visit, with_retry};
-use crate::services::PaymentStage;
 use crate::common::error::no_such_order;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
+use crate::services::PaymentStage;
 use axum::extract::Path;
 use axum::response::Response;
 use http::StatusCode;

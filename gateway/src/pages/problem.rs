@@ -2,16 +2,16 @@
 
 use super::html::html;
 use super::queue_banner::load_queue_statuses;
-use crate::services::AppState;
 use crate::http::language;
 use crate::http::problem::Problem;
 use crate::http::session::{Session, read_queues_cookie};
+use crate::services::AppState;
 use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use serde_json::Value;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
-use vestibule_web::views::{Details, RefusalInfo, Forms, IdentityPage, Problem as Shown, SignIn, Topic};
+use vestibule_web::views::{Details, Forms, IdentityPage, Problem as Shown, RefusalInfo, SignIn, Topic};
 use vestibule_web::{Frame, View};
 
 /// Path prefixes that always return JSON errors, regardless of the `Accept` header.
@@ -59,7 +59,8 @@ pub(crate) async fn render_error_page(
     // Load the queue banner only for client errors, to avoid extra work on an overloaded or failing gateway.
     if !is_for_organisers && matches!(view, View::Problem(Shown::NotFound | Shown::Gone { .. } | Shown::Refused { .. }))
     {
-        let turns = load_queue_statuses(app, &Session::read(headers, &site), &read_queues_cookie(headers, &site), None).await;
+        let turns =
+            load_queue_statuses(app, &Session::read(headers, &site), &read_queues_cookie(headers, &site), None).await;
         details.line.turns = Some(turns.into_iter().flatten().collect());
     }
     details.office.site = site.url("");

@@ -5,10 +5,10 @@ use super::position::{is_in_queue, queue_position, turns_until};
 use super::showtime_context::{ShowtimeContext, available_count, path_of};
 use super::view_models::{moment, price_groups, secs_until};
 use super::visit::{FrameSettings, Visit};
-use crate::services::AppState;
+use crate::cache::Showtime;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
-use crate::cache::Showtime;
+use crate::services::AppState;
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -17,7 +17,7 @@ use vestibule_engine::{
     Method, Millis, QueueState, ShowtimeState, ShowtimeView, TicketId, TicketState, TicketView, Timestamp,
 };
 use vestibule_web::View;
-use vestibule_web::views::{QueuePageDetails, Lots, Message, OtherShowtime, Place, Show, QueueViewState, QueuePage};
+use vestibule_web::views::{Lots, Message, OtherShowtime, Place, QueuePage, QueuePageDetails, QueueViewState, Show};
 
 /// How often a page reloads while only the organiser can change something.
 const IDLE_REFRESH_SECS: u32 = 30;
@@ -63,7 +63,10 @@ pub(super) async fn view(
         }
         _ => not_queued_state(context),
     };
-    let link = match caller.zip(ticket).map(|(caller, ticket)| app.queue.queue_position_grant(caller, ticket, &context.showtime)) {
+    let link = match caller
+        .zip(ticket)
+        .map(|(caller, ticket)| app.queue.queue_position_grant(caller, ticket, &context.showtime))
+    {
         Some(Ok(grant)) => super::device_link::link(app, grant).await,
         _ => None,
     };
@@ -89,8 +92,10 @@ fn may_reopen(context: &ShowtimeContext) -> bool {
 /// The path of the sale that replaced this one, if any.
 fn replacement_sale_path(context: &ShowtimeContext) -> Option<String> {
     let cached_event = context.cached_event.as_ref().filter(|_| context.status.view.state == QueueState::Closed)?;
-    let own =
-        cached_event.showtimes.iter().find(|it| it.showtime == context.showtime.id() && it.state == ShowtimeState::Archived)?;
+    let own = cached_event
+        .showtimes
+        .iter()
+        .find(|it| it.showtime == context.showtime.id() && it.state == ShowtimeState::Archived)?;
     let same = cached_event.on_offer().find(|other| (other.venue, other.starts_at) == (own.venue, own.starts_at));
     Some(same.map_or_else(|| "/".to_owned(), |new| path_of(new.showtime)))
 }
@@ -98,8 +103,9 @@ fn replacement_sale_path(context: &ShowtimeContext) -> Option<String> {
 /// Builds the additional template data of the queue page.
 pub(super) fn details(context: &ShowtimeContext) -> QueuePageDetails {
     let (status, ticket) = (&context.status.view, context.standing.ticket.as_ref());
-    let has_place =
-        |ticket: &TicketView| is_in_queue(ticket) || matches!(ticket.state, TicketState::Closed | TicketState::Shopping);
+    let has_place = |ticket: &TicketView| {
+        is_in_queue(ticket) || matches!(ticket.state, TicketState::Closed | TicketState::Shopping)
+    };
     let mut details = QueuePageDetails::default();
     details.draw = status.method() == Method::Draw;
     details.lots_until = status.sale.lots_until().map(|at| context.moment(at));
@@ -246,8 +252,15 @@ async fn alternative_showtimes(app: &AppState, context: &ShowtimeContext) -> Vec
         let Ok(status) = showtime.status().await else { continue };
         let left = available_count(&status.view);
         let sells = status.view.state != QueueState::Closed && status.stale_age().is_none();
-        if left > 0 && sells && others.len() < OTHERS_MAX && !app.sales.is_only_accessible_left(&showtime, &status).await {
-            let starts_at = moment(other.starts_at, context.cached_event.as_ref().and_then(|cached_event| cached_event.zone(other.venue)));
+        if left > 0
+            && sells
+            && others.len() < OTHERS_MAX
+            && !app.sales.is_only_accessible_left(&showtime, &status).await
+        {
+            let starts_at = moment(
+                other.starts_at,
+                context.cached_event.as_ref().and_then(|cached_event| cached_event.zone(other.venue)),
+            );
             others.push(OtherShowtime { showtime: other.showtime.to_string(), starts_at, left });
         }
     }

@@ -6,9 +6,9 @@
 use super::position::{is_in_queue, queue_position};
 use super::showtime_context::{self, load_event};
 use super::view_models::{secs_until, show};
-use crate::services::{AppState, BuyerState};
 use crate::http::problem::Problem;
 use crate::http::session::Session;
+use crate::services::{AppState, BuyerState};
 use futures::future::join_all;
 use std::time::Duration;
 use vestibule_engine::{GroupId, QueueState, ShowtimeId, TicketId, TicketState};
@@ -42,7 +42,12 @@ pub(super) async fn load_queue_statuses(
     join_all(showtimes.iter().map(read)).await
 }
 
-async fn load_queue_status(app: &AppState, session: &Session, id: ShowtimeId, index_min: u64) -> Result<Option<Turn>, Problem> {
+async fn load_queue_status(
+    app: &AppState,
+    session: &Session,
+    id: ShowtimeId,
+    index_min: u64,
+) -> Result<Option<Turn>, Problem> {
     let Some(caller) = session.caller_in(app, id).await? else { return Ok(None) };
     let showtime = app.ctx.cache.showtime(id).await?;
     let status = showtime.status().await?;
@@ -61,7 +66,8 @@ async fn load_queue_status(app: &AppState, session: &Session, id: ShowtimeId, in
     };
     Ok(match (ticket.state, queue_position(ticket, &status.view)) {
         (TicketState::Waiting, Some(place)) => {
-            let (paused, full) = (status.view.state == QueueState::Paused, showtime_context::available_count(&status.view) == 0);
+            let (paused, full) =
+                (status.view.state == QueueState::Paused, showtime_context::available_count(&status.view) == 0);
             Some(Turn::Waiting { show, place, paused, full })
         }
         (TicketState::Prequeue | TicketState::Waiting, _) => Some(Turn::Before { show }),

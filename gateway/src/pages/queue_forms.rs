@@ -1,14 +1,14 @@
 //! Form handlers of the queue page.
 
 use super::form::Form;
-use super::showtime_context::path_of;
 use super::showtime::{RejectedForm, render_form_error};
+use super::showtime_context::path_of;
 use super::visit::{Confirmation, Visit, with_retry};
-use crate::services::{WriteResult, QueueJoinResult};
 use crate::common::error::no_such_ticket;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::http::session::set_cookie;
+use crate::services::{QueueJoinResult, WriteResult};
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_api::Code;

@@ -3,8 +3,8 @@
 use super::form::Form;
 use super::view_models::{money, order_number};
 use super::visit::{FrameSettings, Visit, with_retry};
-use crate::services::return_path;
 use crate::http::problem::Problem;
+use crate::services::return_path;
 use axum::extract::Path;
 use axum::response::Response;
 use http::StatusCode;

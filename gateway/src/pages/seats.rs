@@ -8,9 +8,9 @@ pub(super) use details::details;
 use super::form::Form;
 use super::showtime_context::{ShowtimeContext, pay_path_of};
 use super::view_models::{items, money, price_groups, secs_until};
-use crate::services::AppState;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
+use crate::services::AppState;
 use vestibule_api::Code;
 use vestibule_engine::{
     HoldView, SEAT_GAP_AFTER, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatId, SeatState as State, SeatsView, Section,

@@ -5,14 +5,14 @@
 
 use super::form::Form;
 use super::orders::{OrderAccess, order_page, order_path};
-use super::tickets::{COOKIE, LINKS_MAX, CODE_INPUT_LEN_MAX, list, remembered_link_codes};
+use super::tickets::{CODE_INPUT_LEN_MAX, COOKIE, LINKS_MAX, list, remembered_link_codes};
 use super::visit::{Visit, with_retry};
-use crate::services::OrderDocumentKind;
-use crate::http::responses::download;
 use crate::http::extract::{Id, Query};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
+use crate::http::responses::download;
 use crate::http::session::set_cookie;
+use crate::services::OrderDocumentKind;
 use axum::extract::Path;
 use axum::response::Response;
 use http::{HeaderMap, StatusCode};

@@ -7,13 +7,13 @@
 use super::entry_requirements::entry_path_of;
 use super::form::Form;
 use super::orders::order_path;
-use super::showtime_context::{ShowtimeContext, stale_notice, load_event, available_count, path_of, pay_path_of};
-use super::visit::{FrameSettings, Visit, is_transient, error_notice};
-use super::{checkout, expired_hold, queue, seats, queue_banner, view_models};
-use crate::services::{is_unused, quantity};
+use super::showtime_context::{ShowtimeContext, available_count, load_event, path_of, pay_path_of, stale_notice};
+use super::visit::{FrameSettings, Visit, error_notice, is_transient};
+use super::{checkout, expired_hold, queue, queue_banner, seats, view_models};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::http::session::code_cookie;
+use crate::services::{is_unused, quantity};
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
@@ -112,7 +112,17 @@ async fn render_page(
         Err(problem) if is_transient(&problem) => return queue::render_unavailable(visit, &showtime, show).await,
         Err(problem) => return Err(problem),
     };
-    let context = ShowtimeContext { showtime, status, cached_event, show, standing, channel, channel_seats: opened, bypasses_queue, now: app.ctx.clock.now() };
+    let context = ShowtimeContext {
+        showtime,
+        status,
+        cached_event,
+        show,
+        standing,
+        channel,
+        channel_seats: opened,
+        bypasses_queue,
+        now: app.ctx.clock.now(),
+    };
 
     // The submitted checkout form, if any, and the hold that it showed.
     let of_checkout = refused.as_ref().and_then(|refused| Some((refused.form, refused.form.parsed::<HoldId>("hold")?)));
@@ -171,7 +181,8 @@ async fn render_page(
             (View::Line(view), renew_after)
         }
     };
-    let is_new = context.standing.ticket.is_none() && context.standing.holds.is_empty() && context.standing.orders.is_empty();
+    let is_new =
+        context.standing.ticket.is_none() && context.standing.holds.is_empty() && context.standing.orders.is_empty();
     if is_new && context.status.stale_age().is_none() && context.status.view.state != QueueState::Closed {
         Box::pin(visit.add_entry_requirements(id)).await;
     }

@@ -1,8 +1,8 @@
 //! The data shared by all buyer pages of a showtime.
 
 use super::view_models;
-use crate::services::{Channel, AppState, BuyerState};
 use crate::cache::{CachedEvent, Showtime, Status};
+use crate::services::{AppState, BuyerState, Channel};
 use std::sync::Arc;
 use vestibule_engine::{HoldView, Method, QueueState, SeatId, ShowtimeId, ShowtimeView, TicketState, Timestamp};
 use vestibule_web::views::{Moment, Notice, Show};

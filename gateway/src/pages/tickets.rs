@@ -4,10 +4,10 @@ use super::orders::offline_ttl_secs;
 use super::showtime_context::load_event;
 use super::view_models::{money, show};
 use super::visit::{FrameSettings, Visit, with_retry};
-use crate::services::{left_of, quantity};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::http::session::cookie;
+use crate::services::{left_of, quantity};
 use axum::response::Response;
 use futures::future::join_all;
 use http::{HeaderMap, StatusCode};
@@ -58,9 +58,11 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         }
     }
 
-    let (mut waiting, mut cards, mut cached_events, now) = (BTreeSet::new(), Vec::new(), Vec::new(), app.ctx.clock.now());
+    let (mut waiting, mut cards, mut cached_events, now) =
+        (BTreeSet::new(), Vec::new(), Vec::new(), app.ctx.clock.now());
     // Orders that were never paid are not shown.
-    for order in holdings.orders.iter().filter(|order| !matches!(order.state, OrderState::Canceled | OrderState::Expired))
+    for order in
+        holdings.orders.iter().filter(|order| !matches!(order.state, OrderState::Canceled | OrderState::Expired))
     {
         let Ok(showtime) = app.ctx.cache.showtime(order.showtime).await else { continue };
         let cached_event = load_event(&app, &showtime).await;

@@ -63,7 +63,8 @@ mod tests {
         for name in [&b"back\\"[..], b"pl\xe4n.csv", b""] {
             let head = b"--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"";
             let body = [&head[..], name, b"\"\r\n\r\na\r\n--x--"].concat();
-            let parts = parse_multipart("multipart/form-data; boundary=x", body.into()).now_or_never().flatten().unwrap();
+            let parts =
+                parse_multipart("multipart/form-data; boundary=x", body.into()).now_or_never().flatten().unwrap();
             assert!(parts[0].is_file, "{name:?}");
         }
     }

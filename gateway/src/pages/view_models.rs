@@ -1,8 +1,8 @@
 //! Converts engine types into view models for the pages.
 
-use crate::services::OrderWithShowtime;
+use crate::cache::{CachedEvent, Layout, Showtime};
 pub(super) use crate::common::validation::order_number;
-use crate::cache::{Layout, CachedEvent, Showtime};
+use crate::services::OrderWithShowtime;
 use std::collections::BTreeMap;
 use vestibule_engine::{CategoryCounts, HoldId, Places, SeatId, Timestamp};
 use vestibule_notifications::passes::{self, Spot};

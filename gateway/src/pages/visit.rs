@@ -4,13 +4,13 @@ use super::html::html;
 use super::problem::error_view;
 use super::queue_banner::load_queue_statuses;
 use super::saved_buyer::SavedBuyer;
-use crate::services::AppState;
+use crate::cache::PageBody;
 use crate::common::shared_body::SharedBody;
 use crate::http::negotiation::accepts_gzip;
 use crate::http::problem::{Problem, SILENT_SECONDS};
 use crate::http::session::{Session, require_same_origin};
 use crate::http::{language, session};
-use crate::cache::PageBody;
+use crate::services::AppState;
 use crate::tokens::Caller;
 use axum::extract::{FromRequestParts, RawPathParams};
 use axum::response::{IntoResponse, Response};
@@ -312,7 +312,11 @@ impl Visit {
         self.load_queue_banner().await?;
         let frame = Frame::new(self.language, self.path, hex(&self.app.ctx.ids.draw().to_be_bytes()));
         let banner = vestibule_web::render_turns(&frame, &self.details).map_err(Problem::internal)?;
-        Ok(with_cookies(html(StatusCode::OK, banner, self.app.ctx.site().is_https()), self.cookies, self.clears_storage))
+        Ok(with_cookies(
+            html(StatusCode::OK, banner, self.app.ctx.site().is_https()),
+            self.cookies,
+            self.clears_storage,
+        ))
     }
 
     /// Loads the queue banner, and removes finished queues from the cookie.

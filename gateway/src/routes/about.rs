@@ -1,11 +1,11 @@
 //! API handlers for public information about an event, its venues and its seller.
 
-use crate::services::{AppState, WriteResult, PICTURE_FIELD, VenueChange};
+use crate::cache::PictureName;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody, read_body};
 use crate::http::problem::Problem;
-use crate::cache::PictureName;
+use crate::http::responses::{json, replayed};
+use crate::services::{AppState, PICTURE_FIELD, VenueChange, WriteResult};
 use crate::tokens::Caller;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
@@ -65,7 +65,11 @@ pub(super) async fn set_facts(
     key: IdempotencyKey,
     Body(input): Body<FactsInput>,
 ) -> Result<Response, Problem> {
-    Ok(no_content(&app.catalogue.update_event_profile(app.catalogue.get_own_event(caller, id).await?, &key, &input.texts()).await?))
+    Ok(no_content(
+        &app.catalogue
+            .update_event_profile(app.catalogue.get_own_event(caller, id).await?, &key, &input.texts())
+            .await?,
+    ))
 }
 
 /// `POST /events/{id}/picture`: the file is the body.

@@ -1,13 +1,13 @@
 //! API handlers for the caller's account.
 
 use super::orders::order_body;
-use crate::services::{AppState, SecondFactorId};
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::json;
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
+use crate::http::responses::json;
+use crate::services::{AppState, SecondFactorId};
 use crate::tokens::Caller;
 use axum::extract::Path;
 use axum::extract::State;
@@ -18,7 +18,7 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::accounts::*;
 use vestibule_api::time::Time;
-use vestibule_engine::{Account, OrganisationId, Session, AuthLevel, UserId};
+use vestibule_engine::{Account, AuthLevel, OrganisationId, Session, UserId};
 use vestibule_web::Language;
 
 type HandlerResult = Result<Response, Problem>;
@@ -60,7 +60,11 @@ fn session_bodies(account: &Account, own: u64) -> Vec<SessionBody> {
 async fn membership_bodies(app: &AppState, user: UserId) -> Result<Vec<MembershipBody>, ServiceError> {
     let organisations = app.organisations.list_memberships(user).await?.into_iter();
     Ok(organisations
-        .map(|(organisation, name, rank)| MembershipBody { organisation_id: organisation.to_string(), name, role: rank.as_str() })
+        .map(|(organisation, name, rank)| MembershipBody {
+            organisation_id: organisation.to_string(),
+            name,
+            role: rank.as_str(),
+        })
         .collect())
 }
 
@@ -84,20 +88,25 @@ pub(super) async fn show(State(app): State<Arc<AppState>>, caller: Caller) -> Ha
 }
 
 /// `PATCH /account`
-pub(super) async fn change(State(app): State<Arc<AppState>>, caller: Caller, Body(input): Body<AccountPatch>) -> HandlerResult {
+pub(super) async fn change(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    Body(input): Body<AccountPatch>,
+) -> HandlerResult {
     let named = |code: String| {
         Language::OFFERED
             .into_iter()
             .find(|it| it.code() == code)
             .ok_or_else(|| out_of_bounds("language", "expected en or de"))
     };
-    app.accounts.update_preferences(
-        caller,
-        input.name.as_deref(),
-        input.language.map(named).transpose()?,
-        [input.reminders, input.messages],
-    )
-    .await?;
+    app.accounts
+        .update_preferences(
+            caller,
+            input.name.as_deref(),
+            input.language.map(named).transpose()?,
+            [input.reminders, input.messages],
+        )
+        .await?;
     show(State(app), caller).await
 }
 
@@ -189,7 +198,11 @@ pub(super) async fn confirm_email_change(
 }
 
 /// `POST /account/proof`
-pub(super) async fn reauthenticate(State(app): State<Arc<AppState>>, caller: Caller, Body(input): Body<ProofInput>) -> HandlerResult {
+pub(super) async fn reauthenticate(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    Body(input): Body<ProofInput>,
+) -> HandlerResult {
     Ok(app.accounts.reauthenticate(caller, &input.secret).await.map(|()| no_content())?)
 }
 
@@ -202,7 +215,9 @@ pub(super) async fn set_authenticator(
 ) -> HandlerResult {
     json(
         StatusCode::OK,
-        &RecoveryBody { recovery_codes: app.accounts.set_authenticator(caller, &input.secret, &input.code, &key).await? },
+        &RecoveryBody {
+            recovery_codes: app.accounts.set_authenticator(caller, &input.secret, &input.code, &key).await?,
+        },
     )
 }
 
@@ -217,7 +232,11 @@ pub(super) async fn memberships(State(app): State<Arc<AppState>>, caller: Caller
 }
 
 /// `POST /account/memberships`
-pub(super) async fn accept_invitation(State(app): State<Arc<AppState>>, caller: Caller, Body(input): Body<TokenInput>) -> HandlerResult {
+pub(super) async fn accept_invitation(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    Body(input): Body<TokenInput>,
+) -> HandlerResult {
     let invited = app.organisations.accept_invitation(caller, &input.token).await?;
     let (organisation_id, role) = (invited.organisation.to_string(), invited.invitation.rank.as_str());
     json(StatusCode::CREATED, &MembershipBody { organisation_id, name: invited.organisation_name, role })

@@ -1,11 +1,11 @@
 //! API handlers for cluster administration. Long-running changes return as soon as they are recorded; `GET
 //! /admin/cluster` shows their progress.
 
-use crate::services::AppState;
-use crate::http::responses::json;
-use crate::http::extract::{Body, NoBody, Query};
 use crate::http::cluster_overview::cluster_body;
+use crate::http::extract::{Body, NoBody, Query};
 use crate::http::problem::Problem;
+use crate::http::responses::json;
+use crate::services::AppState;
 use axum::extract::{Path, State};
 use axum::response::Response;
 use http::StatusCode;
@@ -64,7 +64,8 @@ pub(super) async fn activate(State(app): State<Arc<AppState>>, Path(id): Path<St
 /// `POST /admin/rebalance`
 pub(super) async fn rebalance(State(app): State<Arc<AppState>>, _: NoBody) -> Result<Response, Problem> {
     let written = app.operations.rebalance().await?;
-    let groups = written.changed.iter().map(|record| MovedGroup { id: record.group.0, wanted: voters(record) }).collect();
+    let groups =
+        written.changed.iter().map(|record| MovedGroup { id: record.group.0, wanted: voters(record) }).collect();
     json(StatusCode::OK, &RebalancedBody { groups, left_out: written.left_out })
 }
 
@@ -75,7 +76,8 @@ pub(super) async fn transfer(
     Body(input): Body<TransferInput>,
 ) -> Result<Response, Problem> {
     let number = id.strip_prefix('g').unwrap_or(&id).parse();
-    let group = number.map_err(|_| Problem::new(Code::NoSuchGroup, "invalid group id: expected a number such as 3 or g3"))?;
+    let group =
+        number.map_err(|_| Problem::new(Code::NoSuchGroup, "invalid group id: expected a number such as 3 or g3"))?;
     app.operations.transfer_leadership(GroupId(group), input.to).await?;
     json(StatusCode::OK, &TransferredBody { id: group, leader: input.to })
 }

@@ -1,11 +1,11 @@
 //! API handlers for rescheduling, repricing and cancelling a showtime that is on sale.
 
 use super::showtimes::showtime_response;
-use crate::services::{AppState, RescheduleRequest};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id};
 use crate::http::problem::Problem;
+use crate::http::responses::{json, replayed};
+use crate::services::{AppState, RescheduleRequest};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;

@@ -1,10 +1,10 @@
 //! API handlers for standing areas during a sale.
 
-use crate::services::{StandingAreaStatus, AppState};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id};
 use crate::http::problem::Problem;
+use crate::http::responses::{json, replayed};
+use crate::services::{AppState, StandingAreaStatus};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;
@@ -19,14 +19,17 @@ pub(super) async fn list(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let items = app.inventory.list_areas(caller, id).await?.into_iter().map(|StandingAreaStatus { name, size, counts }| AreaFigures {
-        area: name,
-        capacity: size.capacity,
-        kept_back: size.kept_back,
-        available: counts.available(),
-        held: counts.held,
-        sold: counts.sold,
-    });
+    let items =
+        app.inventory.list_areas(caller, id).await?.into_iter().map(|StandingAreaStatus { name, size, counts }| {
+            AreaFigures {
+                area: name,
+                capacity: size.capacity,
+                kept_back: size.kept_back,
+                available: counts.available(),
+                held: counts.held,
+                sold: counts.sold,
+            }
+        });
     json(StatusCode::OK, &AreaList { items: items.collect() })
 }
 

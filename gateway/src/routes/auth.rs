@@ -1,12 +1,12 @@
 //! API handlers for guest tokens and public keys (JWKS).
 
-use crate::services::AppState;
 use crate::common::error::{ServiceError, TokenError};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::json;
-use crate::http::responses::json_bytes;
 use crate::http::extract::NoBody;
 use crate::http::problem::Problem;
+use crate::http::responses::json;
+use crate::http::responses::json_bytes;
+use crate::services::AppState;
 use crate::tokens::{Caller, Grant};
 use axum::extract::State;
 use axum::response::Response;
@@ -18,7 +18,11 @@ use vestibule_api::bodies::auth::GuestToken;
 use vestibule_engine::{Role, UserId};
 
 /// `POST /auth/guest`
-pub(super) async fn guest(State(app): State<Arc<AppState>>, key: IdempotencyKey, _: NoBody) -> Result<Response, Problem> {
+pub(super) async fn guest(
+    State(app): State<Arc<AppState>>,
+    key: IdempotencyKey,
+    _: NoBody,
+) -> Result<Response, Problem> {
     if !app.ctx.config.guests {
         return Err(ServiceError::from(TokenError::Guest).into());
     }

@@ -1,10 +1,10 @@
 //! API handlers for blocked seats.
 
-use crate::services::{AppState, seat_ids};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id};
 use crate::http::problem::Problem;
+use crate::http::responses::{json, replayed};
+use crate::services::{AppState, seat_ids};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;
@@ -39,7 +39,8 @@ pub(super) async fn block(
 ) -> Result<Response, Problem> {
     let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
     let seats = seat_ids(&input.seats, &showtime.layout)?;
-    let others = app.inventory.find_conflicting_blocks(caller, id, &seats, (&input.reason, input.channel.as_deref())).await?;
+    let others =
+        app.inventory.find_conflicting_blocks(caller, id, &seats, (&input.reason, input.channel.as_deref())).await?;
     let how = (input.reason, input.channel);
     let written = match input.only_free {
         true => app.inventory.block_free_seats(caller, id, seats, how, &key).await?,

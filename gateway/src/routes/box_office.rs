@@ -1,19 +1,19 @@
 //! API handlers for order management at the box office.
 
 use super::orders::order_body;
-use crate::services::{AppState, OrderSearch};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::links::place_link;
 use crate::http::problem::Problem;
+use crate::http::responses::{json, replayed};
+use crate::services::{AppState, OrderSearch};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
-use vestibule_api::bodies::queue::LinkBody;
 use vestibule_api::bodies::orders::{OrderChange, OrderList};
+use vestibule_api::bodies::queue::LinkBody;
 use vestibule_api::time::Time;
 use vestibule_api::words::order_state;
 use vestibule_engine::OrderId;
@@ -47,7 +47,8 @@ pub(super) async fn update_buyer(
     key: IdempotencyKey,
     Body(input): Body<OrderChange>,
 ) -> Result<Response, Problem> {
-    let written = app.back_office.update_order_buyer(caller, id, (input.email.as_deref(), input.name.as_deref()), &key).await?;
+    let written =
+        app.back_office.update_order_buyer(caller, id, (input.email.as_deref(), input.name.as_deref()), &key).await?;
     Ok(replayed(json(StatusCode::OK, &order_body(&written.value))?, written.replayed))
 }
 

@@ -1,9 +1,9 @@
 //! API handler for channel access codes.
 
-use crate::services::AppState;
-use crate::http::responses::json;
 use crate::http::extract::{Id, OptionalBody};
 use crate::http::problem::Problem;
+use crate::http::responses::json;
+use crate::services::AppState;
 use crate::tokens::Caller;
 use axum::extract::{Path, State};
 use axum::response::Response;

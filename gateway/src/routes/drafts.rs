@@ -1,13 +1,15 @@
 //! Drafts: `POST /showtimes` with `draft`, and the calls that change one.
 
 use super::pagination::paginate;
-use crate::services::{ExpectedDemand, AppState, WriteResult, Draft, DraftChange, PublishBlocker, OverlapResolution, Outline, SaleChange};
 use crate::common::error::no_such_event;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::{json, replayed};
 use crate::http::etag::{expected_version, with_version};
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::problem::Problem;
+use crate::http::responses::{json, replayed};
+use crate::services::{
+    AppState, Draft, DraftChange, ExpectedDemand, Outline, OverlapResolution, PublishBlocker, SaleChange, WriteResult,
+};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -115,7 +117,10 @@ pub(super) async fn update_sale(
 }
 
 /// Parses the ids of the overlapping showtimes listed in `alongside` and `replaces`.
-pub(super) fn parse_overlaps(alongside: Option<&[String]>, replaces: &[String]) -> Result<Option<OverlapResolution>, Problem> {
+pub(super) fn parse_overlaps(
+    alongside: Option<&[String]>,
+    replaces: &[String],
+) -> Result<Option<OverlapResolution>, Problem> {
     if alongside.is_none() && replaces.is_empty() {
         return Ok(None);
     }

@@ -1,13 +1,13 @@
 //! API handlers for order documents, queue contact details, email templates and messages to buyers.
 
 use super::queue::require_ticket_in;
-use crate::services::{AppState, ContactMethods, OrderDocumentKind, WriteResult, validate_email_template};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::{download, json, replayed};
+use crate::http::email_path::EmailPath;
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::language::ReaderLanguage;
-use crate::http::email_path::EmailPath;
 use crate::http::problem::Problem;
+use crate::http::responses::{download, json, replayed};
+use crate::services::{AppState, ContactMethods, OrderDocumentKind, WriteResult, validate_email_template};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -77,8 +77,10 @@ pub(super) async fn set_contact(
     ReaderLanguage(language): ReaderLanguage,
     Body(input): Body<ContactInput>,
 ) -> HandlerResult {
-    let ways = ContactMethods { email: input.email.as_deref(), phone: input.phone.as_deref(), push: input.push.as_deref() };
-    let written = app.queue.set_queue_contact(caller, require_ticket_in(showtime, ticket)?, &key, ways, language).await?;
+    let ways =
+        ContactMethods { email: input.email.as_deref(), phone: input.phone.as_deref(), push: input.push.as_deref() };
+    let written =
+        app.queue.set_queue_contact(caller, require_ticket_in(showtime, ticket)?, &key, ways, language).await?;
     Ok(replayed(contact_response(written.value)?, written.replayed))
 }
 
@@ -90,8 +92,10 @@ pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller) -> Ha
             (organisation.wording(kind, language), organisation.own_wording(kind, language).is_some());
         WordingBody { kind: kind.name(), language: language.code(), subject, text, own }
     };
-    let items = EmailKind::ALL.into_iter().flat_map(|kind| Language::OFFERED.map(|language| body(kind, language))).collect();
-    let sent = app.notifications.fetch_relay_capabilities(app.ctx.organisation_home_group(organisation.id).await?).await?.mail;
+    let items =
+        EmailKind::ALL.into_iter().flat_map(|kind| Language::OFFERED.map(|language| body(kind, language))).collect();
+    let sent =
+        app.notifications.fetch_relay_capabilities(app.ctx.organisation_home_group(organisation.id).await?).await?.mail;
     json(StatusCode::OK, &MailsBody { sent, colour: colour_text(organisation.colour), items })
 }
 
@@ -114,7 +118,10 @@ pub(super) async fn set_template(
     Body(input): Body<WordingInput>,
 ) -> HandlerResult {
     let wording = validate_email_template(Some(which.0), &input.subject, &input.text)?;
-    empty_response(StatusCode::NO_CONTENT, &app.notifications.update_email_template(caller, which, &key, Some(&wording)).await?)
+    empty_response(
+        StatusCode::NO_CONTENT,
+        &app.notifications.update_email_template(caller, which, &key, Some(&wording)).await?,
+    )
 }
 
 /// `DELETE /mails/{kind}/{language}`
@@ -140,11 +147,17 @@ pub(super) async fn test(
 }
 
 /// `GET /showtimes/{id}/messages`
-pub(super) async fn messages(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>, caller: Caller) -> HandlerResult {
+pub(super) async fn messages(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+) -> HandlerResult {
     let body = |HolderMessage { at, subject, text }| HolderMessageBody { at: Time(at), subject, text };
     json(
         StatusCode::OK,
-        &HolderMessageList { items: app.notifications.list_announcements(caller, id).await?.into_iter().map(body).collect() },
+        &HolderMessageList {
+            items: app.notifications.list_announcements(caller, id).await?.into_iter().map(body).collect(),
+        },
     )
 }
 
@@ -174,5 +187,8 @@ pub(super) async fn resend(
 /// `GET /orders/{id}/bounces`
 pub(super) async fn bounces(State(app): State<Arc<AppState>>, Id(id): Id<OrderId>, caller: Caller) -> HandlerResult {
     let body = |(at, email, reason)| BounceBody { at: Time(at), email, reason };
-    json(StatusCode::OK, &BounceList { items: app.notifications.list_bounces(caller, id).await?.into_iter().map(body).collect() })
+    json(
+        StatusCode::OK,
+        &BounceList { items: app.notifications.list_bounces(caller, id).await?.into_iter().map(body).collect() },
+    )
 }

@@ -1,18 +1,18 @@
 //! API handlers for a sale's entry rules, invitation codes and proof of work.
 
-use crate::services::{AppState, GateProofs};
 use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::json;
 use crate::http::extract::{Body, Id, OptionalBody};
 use crate::http::problem::Problem;
+use crate::http::responses::json;
+use crate::services::{AppState, GateProofs};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::teams::{AdmitsName, CodesBody, CodesInput, EntryBody, EntryInput, PassInput};
-use vestibule_engine::{SaleAudience, Gate, ShowtimeId};
+use vestibule_engine::{Gate, SaleAudience, ShowtimeId};
 
 type HandlerResult = Result<Response, Problem>;
 
@@ -63,12 +63,18 @@ pub(super) async fn request_entry(
     caller: Caller,
     OptionalBody(input): OptionalBody<PassInput>,
 ) -> HandlerResult {
-    app.queue.pass_gate(caller, id, GateProofs { code: input.code.as_deref(), altcha: input.altcha.as_deref() }).await?;
+    app.queue
+        .pass_gate(caller, id, GateProofs { code: input.code.as_deref(), altcha: input.altcha.as_deref() })
+        .await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
 /// `GET /showtimes/{id}/challenge`
-pub(super) async fn challenge(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>, caller: Caller) -> HandlerResult {
+pub(super) async fn challenge(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+) -> HandlerResult {
     app.ctx.cache.showtime(id).await?;
     json(StatusCode::OK, &app.queue.create_proof_of_work_challenge(id, caller.buyer()?).await?)
 }
@@ -82,13 +88,19 @@ pub(super) async fn add_codes(
     Body(input): Body<CodesInput>,
 ) -> HandlerResult {
     let own: Vec<&str> = input.codes.iter().map(String::as_str).collect();
-    let (codes, gate) =
-        (app.queue.add_invitation_codes(caller, id, &own, input.count as usize, &key).await?, app.queue.get_gate(id, true).await?);
+    let (codes, gate) = (
+        app.queue.add_invitation_codes(caller, id, &own, input.count as usize, &key).await?,
+        app.queue.get_gate(id, true).await?,
+    );
     json(StatusCode::CREATED, &CodesBody { codes, total: gate.codes, used: gate.codes_used })
 }
 
 /// `GET /showtimes/{id}/invitation-codes`
-pub(super) async fn count_codes(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>, caller: Caller) -> HandlerResult {
+pub(super) async fn count_codes(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+) -> HandlerResult {
     app.ctx.get_own_showtime(caller, id).await?;
     let gate = app.queue.get_gate(id, true).await?;
     json(StatusCode::OK, &CodesBody { codes: Vec::new(), total: gate.codes, used: gate.codes_used })

@@ -1,14 +1,14 @@
 //! API handlers for the event catalogue.
 
-use crate::services::{AppState, EventChange};
+use crate::cache::{DateOptions, EventsFound};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::shared_body::SharedBody;
-use crate::http::responses::{json, replayed};
 use crate::http::etag::{expected_version, with_version};
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::problem::Problem;
+use crate::http::responses::{json, replayed};
 use crate::http::session::OptionalOrganiser;
-use crate::cache::{DateOptions, EventsFound};
+use crate::services::{AppState, EventChange};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -47,7 +47,8 @@ pub(super) async fn update(
     let expected = expected_version(&headers, event.version)?;
     let EventPatch { title, description, category, city, performers } = patch;
     let written = app
-        .catalogue.update_event(event, &key, expected, EventChange { title, description, category, city, performers })
+        .catalogue
+        .update_event(event, &key, expected, EventChange { title, description, category, city, performers })
         .await?;
     let response = json(StatusCode::OK, &EventBody::new(&written.value))?;
     Ok(replayed(with_version(response, written.value.version), written.replayed))
@@ -69,7 +70,11 @@ pub(super) async fn delete(
 }
 
 /// `GET /events`
-pub(super) async fn list(State(app): State<Arc<AppState>>, query: Query, headers: HeaderMap) -> Result<Response, Problem> {
+pub(super) async fn list(
+    State(app): State<Arc<AppState>>,
+    query: Query,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
     let limit = query.parsed("limit")?.unwrap_or(50);
     let text = |name: &str| query.text(name).filter(|text| !text.trim().is_empty()).map(str::to_owned);
     let filter = EventFilter {

@@ -1,8 +1,8 @@
 //! Health checks and metrics.
 
-use crate::services::AppState;
-use crate::http::responses::json;
 use crate::http::problem::Problem;
+use crate::http::responses::json;
+use crate::services::AppState;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
@@ -24,8 +24,11 @@ pub(super) async fn ready(State(app): State<Arc<AppState>>) -> Result<Response, 
 
 /// `GET /health/serving`: checks only for failures local to this gateway.
 pub(super) async fn serving(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
-    let unreached_nodes =
-        app.operations.gateway_health().await.map_err(|why| Problem::new(Code::NotReady, format!("not serving: {why}")))?;
+    let unreached_nodes = app
+        .operations
+        .gateway_health()
+        .await
+        .map_err(|why| Problem::new(Code::NotReady, format!("not serving: {why}")))?;
     json(StatusCode::OK, &HealthBody { status: HealthStatus::Serving, unreached_nodes })
 }
 

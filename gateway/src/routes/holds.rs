@@ -1,11 +1,11 @@
 //! API handlers for holds, which reserve seats for a buyer temporarily.
 
-use crate::services::{AppState, WriteResult, HoldWithShowtime, SeatRequest};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::problem::Problem;
+use crate::http::responses::{json, replayed};
 use crate::http::session::{CodeCookies, seen_cookie};
+use crate::services::{AppState, HoldWithShowtime, SeatRequest, WriteResult};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -52,7 +52,9 @@ pub(super) async fn change(
 ) -> Result<Response, Problem> {
     let read = |field: &str, part: Option<HoldInput>| {
         let wanted = part.map(|part| match part.channel.as_ref().or(part.code.as_ref()) {
-            Some(_) => Err(Problem::malformed("channel and code are not allowed: the channel of a hold cannot be changed")),
+            Some(_) => {
+                Err(Problem::malformed("channel and code are not allowed: the channel of a hold cannot be changed"))
+            }
             None => parse_seat_request(part),
         });
         wanted.transpose().map_err(|problem| problem.with("field", field))
@@ -114,7 +116,9 @@ fn parse_seat_request(input: HoldInput) -> Result<SeatRequest, Problem> {
     let accessible = input.accessible;
     match (input.seats, input.best, input.area, input.quantity) {
         (Some(labels), None, None, None) => Ok(SeatRequest::Seats { labels, accessible: accessible == Some(true) }),
-        _ if accessible.is_some() => Err(Problem::malformed("accessible is only allowed together with seats, or inside best")),
+        _ if accessible.is_some() => {
+            Err(Problem::malformed("accessible is only allowed together with seats, or inside best"))
+        }
         (None, Some(best), None, None) => Ok(SeatRequest::Best(BestSeats {
             quantity: best.quantity,
             category: best.category,

@@ -1,12 +1,15 @@
 //! API handlers for the ledger, bank statement imports and payout reconciliation.
 
 use super::reports::{export_response, parse_format, slug};
-use crate::services::{AppState, Ledger, PayoutReconciliation, LedgerSelection, ledger_line_kind, ledger_line_reference, ledger_line_method};
 use crate::common::spreadsheet::export_text;
-use crate::http::responses::json;
 use crate::http::extract::{Query, read_body};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
+use crate::http::responses::json;
+use crate::services::{
+    AppState, Ledger, LedgerSelection, PayoutReconciliation, ledger_line_kind, ledger_line_method,
+    ledger_line_reference,
+};
 use crate::tokens::Caller;
 use axum::extract::{Request, State};
 use axum::response::Response;
@@ -26,8 +29,12 @@ pub(super) async fn show(
     ReaderLanguage(language): ReaderLanguage,
     query: Query,
 ) -> Result<Response, Problem> {
-    let ([zone, way], kind) = (["timeZone", "way"].map(|name| query.text(name).map(str::to_owned)), parse_format(&query)?);
-    let ledger = app.back_office.get_ledger(caller, &LedgerSelection { from: query.day("from")?, to: query.day("to")?, zone, method: way }).await?;
+    let ([zone, way], kind) =
+        (["timeZone", "way"].map(|name| query.text(name).map(str::to_owned)), parse_format(&query)?);
+    let ledger = app
+        .back_office
+        .get_ledger(caller, &LedgerSelection { from: query.day("from")?, to: query.day("to")?, zone, method: way })
+        .await?;
     let Some(kind) = kind else { return app.ctx.file_pool.run(move || json(StatusCode::OK, &body(&ledger))).await? };
     let name = slug(&format!("{} {} {}", export_text("ledger", "file", language), ledger.from, ledger.to));
     export_response(&app, move || ledger.table(language), kind, &name).await
@@ -68,7 +75,8 @@ pub(super) async fn import_statement(
     request: Request,
 ) -> Result<Response, Problem> {
     let default_currency = Currency::new(query.text("currency").unwrap_or("EUR"));
-    let default_currency = default_currency.ok_or_else(|| Problem::malformed("currency must be an ISO 4217 code such as EUR").with("field", "currency"))?;
+    let default_currency = default_currency
+        .ok_or_else(|| Problem::malformed("currency must be an ISO 4217 code such as EUR").with("field", "currency"))?;
     let file = read_body(request, &app, app.ctx.config.plan_len_max).await?;
     let loaded = app.bank_transfers.import_bank_statement(caller, file, default_currency).await?;
     let items = loaded.lines.into_iter().map(|line| StatementLineBody {

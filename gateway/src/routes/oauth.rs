@@ -1,10 +1,10 @@
 //! OAuth 2 and OpenID Connect endpoints for API clients.
 
-use crate::services::AppState;
-use crate::http::responses::json;
 use crate::http::extract::read_body;
 use crate::http::problem::Problem;
+use crate::http::responses::json;
 use crate::http::session::bearer;
+use crate::services::AppState;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Redirect, Response};
 use base64::Engine;
@@ -40,7 +40,8 @@ impl Parameters {
 pub(super) async fn configuration(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
     // The issuer depends on the key set, so load the keys first.
     app.ctx.tokens.ring().await?;
-    let (site, scopes) = (app.ctx.site(), Scope::ALL.into_iter().filter(|scope| *scope != Scope::Team).map(Scope::as_str));
+    let (site, scopes) =
+        (app.ctx.site(), Scope::ALL.into_iter().filter(|scope| *scope != Scope::Team).map(Scope::as_str));
     json(
         StatusCode::OK,
         &json!({

@@ -1,12 +1,12 @@
 //! API handlers for orders, passes and refunds.
 
-use crate::services::{AppState, OrderWithShowtime, RefundSelection, NextRefundStatus};
 use crate::common::error::no_such_hold;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
+use crate::http::responses::{json, replayed};
+use crate::services::{AppState, NextRefundStatus, OrderWithShowtime, RefundSelection};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;
@@ -78,7 +78,13 @@ pub(super) async fn refund(
     let written = app.payments.refund_order(caller, id, part, keeps_places, reason, &key).await?;
     let order = order_body(&written.value);
     // The refund has succeeded, so a failed read must not fail the request.
-    let by_hand = match app.bank_transfers.get_order_payment_status(&written.value, false).await.ok().and_then(|money| money.repayment) {
+    let by_hand = match app
+        .bank_transfers
+        .get_order_payment_status(&written.value, false)
+        .await
+        .ok()
+        .and_then(|money| money.repayment)
+    {
         Some(repayment) => matches!(repayment, NextRefundStatus::Manual(_)),
         None => !app.payments.provider_capabilities(written.value.showtime.info.organisation).refunds,
     };
@@ -86,7 +92,11 @@ pub(super) async fn refund(
     Ok(replayed(json(StatusCode::ACCEPTED, &RefundedBody { order, paid_back_by })?, written.replayed))
 }
 
-pub(super) fn order_response(status: StatusCode, order: &OrderWithShowtime, was_replayed: bool) -> Result<Response, Problem> {
+pub(super) fn order_response(
+    status: StatusCode,
+    order: &OrderWithShowtime,
+    was_replayed: bool,
+) -> Result<Response, Problem> {
     Ok(replayed(json(status, &order_body(order))?, was_replayed))
 }
 

@@ -1,11 +1,14 @@
 //! API handlers for payments, bank transfers and provider webhooks.
 
-use super::orders::{order_response, order_body};
-use crate::services::{AppState, WriteResult, BankTransferDetails, ManualTransaction, OrderWithShowtime, CardPaymentResult, HostedPayment, PaymentStage, return_path};
+use super::orders::{order_body, order_response};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody, day, read_body};
 use crate::http::problem::Problem;
+use crate::http::responses::{json, replayed};
+use crate::services::{
+    AppState, BankTransferDetails, CardPaymentResult, HostedPayment, ManualTransaction, OrderWithShowtime,
+    PaymentStage, WriteResult, return_path,
+};
 use crate::tokens::Caller;
 use axum::extract::{Path, Request, State};
 use axum::response::{IntoResponse, Response};
@@ -40,20 +43,27 @@ pub(super) async fn pay(
             Ok(replayed(paid_response(&written.value)?, written.replayed))
         }
         PaymentMethod::Card { token: None } => {
-            let HostedPayment { payment, stage, loaded: here } = app.payments.start_hosted_payment(caller, id, &key).await?;
+            let HostedPayment { payment, stage, loaded: here } =
+                app.payments.start_hosted_payment(caller, id, &key).await?;
             let (status, redirect_url) = match stage {
-                PaymentStage::Finished(outcome) => return paid_response(&CardPaymentResult { payment, outcome, loaded: here }),
+                PaymentStage::Finished(outcome) => {
+                    return paid_response(&CardPaymentResult { payment, outcome, loaded: here });
+                }
                 PaymentStage::Redirect(path) if path.starts_with('/') => {
                     (PaymentProgress::RequiresAction, Some(app.ctx.site().url(&path)))
                 }
                 PaymentStage::Redirect(url) => (PaymentProgress::RequiresAction, Some(url)),
                 PaymentStage::Pending => (PaymentProgress::Pending, None),
             };
-            json(StatusCode::ACCEPTED, &PaymentUnderWayBody { redirect_url, ..pending_body(&here, Some(payment), status) })
+            json(
+                StatusCode::ACCEPTED,
+                &PaymentUnderWayBody { redirect_url, ..pending_body(&here, Some(payment), status) },
+            )
         }
         PaymentMethod::Transfer {} => {
             let here = app.bank_transfers.await_transfer(caller, id).await?.value;
-            let transfer = app.bank_transfers.get_order_payment_status(&here, false).await?.transfer.and_then(transfer_body);
+            let transfer =
+                app.bank_transfers.get_order_payment_status(&here, false).await?.transfer.and_then(transfer_body);
             json(
                 StatusCode::ACCEPTED,
                 &PaymentUnderWayBody { transfer, ..pending_body(&here, None, PaymentProgress::AwaitingTransfer) },
@@ -62,7 +72,9 @@ pub(super) async fn pay(
     }
 }
 
-fn paid_response(CardPaymentResult { payment, outcome, loaded: here }: &CardPaymentResult) -> Result<Response, Problem> {
+fn paid_response(
+    CardPaymentResult { payment, outcome, loaded: here }: &CardPaymentResult,
+) -> Result<Response, Problem> {
     let body = PaidBody {
         payment_id: payment.to_string(),
         order_id: here.order.order.to_string(),
@@ -98,7 +110,10 @@ pub(super) async fn transactions(
     caller: Caller,
 ) -> Result<Response, Problem> {
     let here = app.checkout.get_order(caller, id).await?;
-    let (money, is_staff) = (app.bank_transfers.get_order_payment_status(&here, false).await?, caller.is_staff_of(here.showtime.info.organisation));
+    let (money, is_staff) = (
+        app.bank_transfers.get_order_payment_status(&here, false).await?,
+        caller.is_staff_of(here.showtime.info.organisation),
+    );
     let items = money.view.dealings.transactions.iter().map(|it| TransactionBody::new(it, is_staff)).collect();
     json(StatusCode::OK, &TransactionList { items, transfer: money.transfer.and_then(transfer_body) })
 }
@@ -195,8 +210,8 @@ pub(super) async fn simulate_payment(
     Body(input): Body<SandboxInput>,
 ) -> Result<Response, Problem> {
     let choice = Choice::named(&input.action, input.notices.as_deref(), input.refunds.as_deref());
-    let choice = choice
-        .map_err(|field| Problem::malformed(format!("{field}: unknown sandbox option")).with("field", field))?;
+    let choice =
+        choice.map_err(|field| Problem::malformed(format!("{field}: unknown sandbox option")).with("field", field))?;
     let found = app.payments.visit_sandbox_payment(&reference, Some(choice)).await?;
     let status = match found.status {
         Status::Paid { .. } => "paid",
@@ -204,5 +219,8 @@ pub(super) async fn simulate_payment(
         Status::Expired => "expired",
         Status::Unknown | Status::Open | Status::Pending => "pending",
     };
-    json(StatusCode::OK, &SandboxBody { status, return_url: app.ctx.site().url(&return_path(found.order, found.payment)) })
+    json(
+        StatusCode::OK,
+        &SandboxBody { status, return_url: app.ctx.site().url(&return_path(found.order, found.payment)) },
+    )
 }

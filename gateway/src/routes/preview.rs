@@ -1,9 +1,9 @@
 //! API handler that previews the import of a seating plan or seat list.
 
-use crate::services::{AppState, VenueFile, parse_venue_file};
-use crate::http::responses::json_bytes;
 use crate::http::extract::{Query, read_body};
 use crate::http::problem::Problem;
+use crate::http::responses::json_bytes;
+use crate::services::{AppState, VenueFile, parse_venue_file};
 use crate::tokens::Caller;
 use axum::extract::{Request, State};
 use axum::response::Response;
@@ -17,7 +17,7 @@ use vestibule_api::bodies::preview::{
 use vestibule_api::bodies::venues::areas_on_sale;
 use vestibule_api::bodies::venues::{Severity, remarks};
 use vestibule_engine::plan::{Answer, Question};
-use vestibule_engine::{SEAT_COMPANION, SEAT_BLOCKED, SEAT_WHEELCHAIR, SeatMap};
+use vestibule_engine::{SEAT_BLOCKED, SEAT_COMPANION, SEAT_WHEELCHAIR, SeatMap};
 use vestibule_seatlist::{CategoryPrice, Price};
 use vestibule_web::minor_digits;
 
@@ -39,7 +39,8 @@ pub(super) async fn show(
     let answers = answers.map_err(|why| Problem::malformed(format!("answers: {why}")).with("field", "answers"))?;
     let is_csv = media.starts_with("text/csv");
     let body = read_body(request, &app, app.ctx.config.plan_len_max).await?;
-    let understood = app.ctx.file_pool.run(move || render_preview(&parse_venue_file(&body, is_csv, &answers)?)).await??;
+    let understood =
+        app.ctx.file_pool.run(move || render_preview(&parse_venue_file(&body, is_csv, &answers)?)).await??;
     Ok(json_bytes(StatusCode::OK, understood.into(), HeaderValue::from_static("no-store")))
 }
 

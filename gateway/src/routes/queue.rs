@@ -1,12 +1,12 @@
 //! API handlers for buyers in the queue.
 
-use crate::services::{AppState, WriteResult, DrawInclusionProof, QueueJoinResult};
 use crate::common::error::{ServiceError, no_such_ticket};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::{with_age, json, json_bytes, replayed};
 use crate::http::extract::{Id, NoBody};
 use crate::http::links::place_link;
 use crate::http::problem::Problem;
+use crate::http::responses::{json, json_bytes, replayed, with_age};
+use crate::services::{AppState, DrawInclusionProof, QueueJoinResult, WriteResult};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -77,7 +77,12 @@ pub(super) async fn claim(
 }
 
 /// Responds with an admission token that expires with the shopping session.
-async fn admission_response(app: &AppState, caller: Caller, ticket: TicketId, written: WriteResult<Timestamp>) -> Result<Response, Problem> {
+async fn admission_response(
+    app: &AppState,
+    caller: Caller,
+    ticket: TicketId,
+    written: WriteResult<Timestamp>,
+) -> Result<Response, Problem> {
     let admission_token = app.ctx.tokens.issue_admission(caller, ticket.showtime, ticket.number, written.value).await?;
     let body = AdmissionGrant { admission_token, expires_at: Time(written.value) };
     Ok(replayed(json(StatusCode::OK, &body)?, written.replayed))
@@ -139,7 +144,8 @@ pub(super) async fn receipt(
     Id(ticket): Id<TicketId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let DrawInclusionProof { inclusion, place } = app.queue.get_draw_proof(caller, require_ticket_in(showtime, ticket)?).await?;
+    let DrawInclusionProof { inclusion, place } =
+        app.queue.get_draw_proof(caller, require_ticket_in(showtime, ticket)?).await?;
     json(StatusCode::OK, &ReceiptBody::new(*inclusion, place))
 }
 

@@ -1,10 +1,10 @@
 //! API handlers for queue control by organisers. Each returns the updated queue status.
 
-use crate::services::{AppState, QueueControl};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::{json_bytes, replayed};
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::problem::Problem;
+use crate::http::responses::{json_bytes, replayed};
+use crate::services::{AppState, QueueControl};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;

@@ -1,13 +1,13 @@
 //! API handlers for statistics, sales reports and guest lists, as JSON or spreadsheets.
 
-use crate::services::{COMPARED_MAX, AppState, ShowtimeGuestList, DemandReport};
+use crate::cache::Showtime;
 use crate::common::spreadsheet::{ExportFormat, Table, export_text};
 use crate::common::time_zones;
-use crate::http::responses::json;
 use crate::http::extract::{Id, Query};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
-use crate::cache::Showtime;
+use crate::http::responses::json;
+use crate::services::{AppState, COMPARED_MAX, DemandReport, ShowtimeGuestList};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -31,7 +31,8 @@ pub(super) async fn sale_report(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let (report, calls) = futures::try_join!(app.sales.get_showtime_report(caller, id), app.back_office.get_queue_call_history(id))?;
+    let (report, calls) =
+        futures::try_join!(app.sales.get_showtime_report(caller, id), app.back_office.get_queue_call_history(id))?;
     let now = app.ctx.clock.now();
     let let_in = calls.map(|calls| LetInReport {
         last_minute: calls.in_last_minute(now),
@@ -90,7 +91,14 @@ pub(super) async fn compare(
         Some(ids) => ids.split(',').map(|id| id.trim().parse()).collect::<Result<_, _>>().map_err(|_| {
             Problem::malformed("showtimeIds: expected comma-separated showtime ids").with("field", "showtimeIds")
         })?,
-        None => app.back_office.list_upcoming_showtimes(organisation).await?.into_iter().take(COMPARED_MAX).map(|(id, _)| id).collect(),
+        None => app
+            .back_office
+            .list_upcoming_showtimes(organisation)
+            .await?
+            .into_iter()
+            .take(COMPARED_MAX)
+            .map(|(id, _)| id)
+            .collect(),
     };
     let found = app.back_office.compare_demand(caller, ids).await?;
     let Some(kind) = kind else {

@@ -1,10 +1,10 @@
 //! API handler for seat availability.
 
-use crate::services::AppState;
-use crate::http::optional_caller::OptionalCaller;
 use crate::http::extract::{Id, Query};
 use crate::http::negotiation::negotiate_media;
+use crate::http::optional_caller::OptionalCaller;
 use crate::http::problem::Problem;
+use crate::services::AppState;
 use axum::extract::State;
 use axum::response::Response;
 use http::HeaderMap;

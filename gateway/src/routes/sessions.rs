@@ -1,13 +1,13 @@
 //! API handlers for registration, sign-in and token refresh.
 
 use super::accounts::user_body;
-use crate::services::{AppState, IssuedSession};
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::account_cookies::sign_in_context;
-use crate::http::responses::json;
 use crate::http::extract::Body;
 use crate::http::problem::Problem;
+use crate::http::responses::json;
+use crate::services::{AppState, IssuedSession};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -23,15 +23,33 @@ type HandlerResult = Result<Response, Problem>;
 pub(super) const ACCESS_TOKEN_TTL_SECS: u64 = 15 * 60;
 
 /// If an organisation id is given, switches the caller to their membership in it.
-async fn select_organisation(app: &AppState, caller: Caller, organisation: Option<&str>) -> Result<Caller, ServiceError> {
+async fn select_organisation(
+    app: &AppState,
+    caller: Caller,
+    organisation: Option<&str>,
+) -> Result<Caller, ServiceError> {
     let Some(organisation) = organisation else { return Ok(caller) };
-    Ok(app.organisations.begin_staff_session(caller, organisation.parse().map_err(|_| ServiceError::WrongOrganisation)?).await?.0)
+    Ok(app
+        .organisations
+        .begin_staff_session(caller, organisation.parse().map_err(|_| ServiceError::WrongOrganisation)?)
+        .await?
+        .0)
 }
 
-async fn signed_in_response(app: &AppState, status: StatusCode, entered: IssuedSession, caller: Caller) -> HandlerResult {
-    let (user, access_token) =
-        (user_body(entered.user, &entered.account), app.ctx.tokens.issue_for_caller(caller, ACCESS_TOKEN_TTL_SECS, None).await?);
-    json(status, &SignedInBody { user, access_token, refresh_token: entered.refresh_token, expires_in: ACCESS_TOKEN_TTL_SECS })
+async fn signed_in_response(
+    app: &AppState,
+    status: StatusCode,
+    entered: IssuedSession,
+    caller: Caller,
+) -> HandlerResult {
+    let (user, access_token) = (
+        user_body(entered.user, &entered.account),
+        app.ctx.tokens.issue_for_caller(caller, ACCESS_TOKEN_TTL_SECS, None).await?,
+    );
+    json(
+        status,
+        &SignedInBody { user, access_token, refresh_token: entered.refresh_token, expires_in: ACCESS_TOKEN_TTL_SECS },
+    )
 }
 
 /// `POST /auth/register`
@@ -41,8 +59,15 @@ pub(super) async fn register(
     key: IdempotencyKey,
     Body(input): Body<RegisterInput>,
 ) -> HandlerResult {
-    let entered =
-        app.sessions.register_account(&input.email, &input.password, &input.name, &sign_in_context(&app, &headers, key, false).await?).await?;
+    let entered = app
+        .sessions
+        .register_account(
+            &input.email,
+            &input.password,
+            &input.name,
+            &sign_in_context(&app, &headers, key, false).await?,
+        )
+        .await?;
     let caller = entered.caller();
     signed_in_response(&app, StatusCode::CREATED, entered, caller).await
 }
@@ -55,7 +80,8 @@ pub(super) async fn login(
     Body(input): Body<LoginInput>,
 ) -> HandlerResult {
     let arrival = sign_in_context(&app, &headers, key, false).await?;
-    let entered = app.sessions.log_in_by_password(&input.email, &input.password, input.code.as_deref(), &arrival).await?;
+    let entered =
+        app.sessions.log_in_by_password(&input.email, &input.password, input.code.as_deref(), &arrival).await?;
     match select_organisation(&app, entered.caller(), input.organisation_id.as_deref()).await {
         Ok(caller) => signed_in_response(&app, StatusCode::OK, entered, caller).await,
         Err(error) => {
@@ -73,8 +99,10 @@ pub(super) async fn login_by_link(
     key: IdempotencyKey,
     Body(input): Body<LinkInput>,
 ) -> HandlerResult {
-    let entered =
-        app.sessions.log_in_by_magic_link(&input.token, input.code.as_deref(), &sign_in_context(&app, &headers, key, false).await?).await?;
+    let entered = app
+        .sessions
+        .log_in_by_magic_link(&input.token, input.code.as_deref(), &sign_in_context(&app, &headers, key, false).await?)
+        .await?;
     let caller = entered.caller();
     signed_in_response(&app, StatusCode::OK, entered, caller).await
 }
@@ -86,9 +114,19 @@ pub(super) async fn refresh(
     Body(input): Body<RefreshInput>,
 ) -> HandlerResult {
     // Check the membership first, so that a rejection does not consume the refresh token.
-    let caller =
-        select_organisation(&app, app.sessions.peek_refresh_token(&input.refresh_token).await?, input.organisation_id.as_deref()).await?;
-    signed_in_response(&app, StatusCode::OK, app.sessions.rotate_refresh_token(&input.refresh_token, &key).await?, caller).await
+    let caller = select_organisation(
+        &app,
+        app.sessions.peek_refresh_token(&input.refresh_token).await?,
+        input.organisation_id.as_deref(),
+    )
+    .await?;
+    signed_in_response(
+        &app,
+        StatusCode::OK,
+        app.sessions.rotate_refresh_token(&input.refresh_token, &key).await?,
+        caller,
+    )
+    .await
 }
 
 /// `POST /auth/logout`
@@ -103,11 +141,12 @@ pub(super) async fn logout(State(app): State<Arc<AppState>>, Body(input): Body<L
 
 /// `POST /auth/mail`
 pub(super) async fn request_link(State(app): State<Arc<AppState>>, Body(input): Body<MailInput>) -> HandlerResult {
-    app.sessions.request_email_link(
-        &input.email,
-        if matches!(input.purpose, MailPurpose::Reset) { Purpose::Reset } else { Purpose::SignIn },
-    )
-    .await?;
+    app.sessions
+        .request_email_link(
+            &input.email,
+            if matches!(input.purpose, MailPurpose::Reset) { Purpose::Reset } else { Purpose::SignIn },
+        )
+        .await?;
     Ok(StatusCode::ACCEPTED.into_response())
 }
 

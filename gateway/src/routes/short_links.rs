@@ -1,11 +1,11 @@
 //! API handlers for the short link to an order's tickets.
 
-use crate::services::AppState;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::{json, replayed};
 use crate::http::extract::{Id, NoBody};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
+use crate::http::responses::{json, replayed};
+use crate::services::AppState;
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;

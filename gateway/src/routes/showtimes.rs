@@ -1,14 +1,16 @@
 //! API handlers for publishing showtimes and changing their sale settings.
 
 use super::drafts;
-use crate::services::{PublishOptions, ExpectedDemand, AppState, Draft, NewShowtime, DedicatedGroupStatus, SaleChange, FullSaleSettings};
 use crate::common::error::no_such_event;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::{with_age, json, json_bytes, replayed};
 use crate::http::etag::expected_version;
 use crate::http::extract::{Body, Id, OptionalBody, read_body, read_json};
 use crate::http::problem::Problem;
+use crate::http::responses::{json, json_bytes, replayed, with_age};
 use crate::http::session::OptionalOrganiser;
+use crate::services::{
+    AppState, DedicatedGroupStatus, Draft, ExpectedDemand, FullSaleSettings, NewShowtime, PublishOptions, SaleChange,
+};
 use crate::tokens::Caller;
 use axum::extract::{Request, State};
 use axum::response::Response;
@@ -83,10 +85,7 @@ pub(super) async fn showtime_response(app: &AppState, id: ShowtimeId) -> Result<
         seats: showtime.layout.index.seat_count(),
         group: showtime.group().0,
         moved: billing.moved.clone().map(|it| MovedBody { from: Time(it.from), at: Time(it.at), reason: it.reason }),
-        cancellation: terms
-            .cancellation
-            .clone()
-            .map(|it| CancellationBody { at: Time(it.at), reason: it.reason }),
+        cancellation: terms.cancellation.clone().map(|it| CancellationBody { at: Time(it.at), reason: it.reason }),
     };
     let body = serde_json::to_vec(&body).map_err(Problem::internal)?;
     let response = json_bytes(StatusCode::OK, body.into(), HeaderValue::from_static("public, max-age=1"));
@@ -105,7 +104,8 @@ pub(super) async fn update_sale(
     let change = SaleChange::from(input);
     change.check()?;
     if app.ctx.get_own_showtime(caller, id).await.is_err_and(|error| error.is_not_found()) {
-        return drafts::update_sale(&app, caller, key, &headers, app.sales.get_own_draft(caller, id).await?, change).await;
+        return drafts::update_sale(&app, caller, key, &headers, app.sales.get_own_draft(caller, id).await?, change)
+            .await;
     }
     let written = app.sales.update_sale_settings(caller, id, &key, change).await?;
     Ok(replayed(json(StatusCode::OK, &sale_body(&written.value))?, written.replayed))
@@ -155,7 +155,9 @@ pub(super) async fn set_dedicated_group(
     group_response(app.sales.set_dedicated_group(caller, id, &key, own).await?)
 }
 
-fn group_response(DedicatedGroupStatus { showtime, until, others, .. }: DedicatedGroupStatus) -> Result<Response, Problem> {
+fn group_response(
+    DedicatedGroupStatus { showtime, until, others, .. }: DedicatedGroupStatus,
+) -> Result<Response, Problem> {
     let (showtime_id, group) = (showtime.to_string(), showtime.group().0);
     json(StatusCode::OK, &OwnGroupBody { showtime_id, group, own: until.is_some(), until: until.map(Time), others })
 }

@@ -1,13 +1,13 @@
 //! API handlers for team members, API keys, the audit log and data retention, and for operators managing organisations.
 
 use super::sessions::ACCESS_TOKEN_TTL_SECS;
-use crate::services::{ApiKeyParams, AppState, KeyId, OrganisationRow};
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::json;
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
+use crate::http::responses::json;
+use crate::services::{ApiKeyParams, AppState, KeyId, OrganisationRow};
 use crate::tokens::Caller;
 use axum::extract::Path;
 use axum::extract::State;
@@ -19,7 +19,7 @@ use vestibule_api::bodies::teams::*;
 use vestibule_api::rights::Scopes;
 use vestibule_api::time::Time;
 use vestibule_engine::{
-    Actor, ApiKey, AuditEntry, INVITATION_TTL, Invitation, Member, OrganisationId, MemberRole, TeamChange, UserId,
+    Actor, ApiKey, AuditEntry, INVITATION_TTL, Invitation, Member, MemberRole, OrganisationId, TeamChange, UserId,
 };
 
 type HandlerResult = Result<Response, Problem>;
@@ -74,7 +74,10 @@ pub(super) async fn invite_to(
     Body(InvitationInput { email, role }): Body<InvitationInput>,
 ) -> HandlerResult {
     let rank = MemberRole::from(role);
-    let invitation_id = format!("{:016x}", app.organisations.invite_member(caller, organisation, (&email, rank), language, &key).await?);
+    let invitation_id = format!(
+        "{:016x}",
+        app.organisations.invite_member(caller, organisation, (&email, rank), language, &key).await?
+    );
     json(
         StatusCode::CREATED,
         &InvitationBody {
@@ -93,7 +96,12 @@ pub(super) async fn revoke_invitation(
     caller: Caller,
     _: NoBody,
 ) -> HandlerResult {
-    change(&app, caller, TeamChange::Withdraw(u64::from_str_radix(&id, 16).map_err(|_| ServiceError::SignInLinkExpired)?)).await
+    change(
+        &app,
+        caller,
+        TeamChange::Withdraw(u64::from_str_radix(&id, 16).map_err(|_| ServiceError::SignInLinkExpired)?),
+    )
+    .await
 }
 
 /// `PATCH /members/{id}`
@@ -107,12 +115,22 @@ pub(super) async fn set_role(
 }
 
 /// `DELETE /members/{id}`
-pub(super) async fn remove(State(app): State<Arc<AppState>>, Id(user): Id<UserId>, caller: Caller, _: NoBody) -> HandlerResult {
+pub(super) async fn remove(
+    State(app): State<Arc<AppState>>,
+    Id(user): Id<UserId>,
+    caller: Caller,
+    _: NoBody,
+) -> HandlerResult {
     change(&app, caller, TeamChange::Remove(user)).await
 }
 
 /// `DELETE /members/{id}/sessions`
-pub(super) async fn sign_out(State(app): State<Arc<AppState>>, Id(user): Id<UserId>, caller: Caller, _: NoBody) -> HandlerResult {
+pub(super) async fn sign_out(
+    State(app): State<Arc<AppState>>,
+    Id(user): Id<UserId>,
+    caller: Caller,
+    _: NoBody,
+) -> HandlerResult {
     change(&app, caller, TeamChange::SignOut(user)).await
 }
 
@@ -136,13 +154,20 @@ pub(super) async fn add_key(
     key: IdempotencyKey,
     Body(input): Body<ApiKeyInput>,
 ) -> HandlerResult {
-    let showtimes =
-        input.showtime_ids.iter().map(|id| id.parse().map_err(|_| out_of_bounds("showtimeIds", "every entry must be a showtime id")));
+    let showtimes = input
+        .showtime_ids
+        .iter()
+        .map(|id| id.parse().map_err(|_| out_of_bounds("showtimeIds", "every entry must be a showtime id")));
     let (showtimes, ApiKeyInput { name, scopes, expires_at, redirect_uris, .. }) =
         (showtimes.collect::<Result<_, _>>()?, input);
-    let (id, text) =
-        app.organisations.create_api_key(caller, ApiKeyParams { name, scopes, showtimes, redirect_uris, ends_at: expires_at.0 }, &key).await?;
-    json(StatusCode::CREATED, &ApiKeyBody { key: Some(text), ..key_body(app.organisations.get_api_key(caller, &id.to_string()).await?) })
+    let (id, text) = app
+        .organisations
+        .create_api_key(caller, ApiKeyParams { name, scopes, showtimes, redirect_uris, ends_at: expires_at.0 }, &key)
+        .await?;
+    json(
+        StatusCode::CREATED,
+        &ApiKeyBody { key: Some(text), ..key_body(app.organisations.get_api_key(caller, &id.to_string()).await?) },
+    )
 }
 
 /// `GET /api-keys`
@@ -155,7 +180,11 @@ pub(super) async fn keys(State(app): State<Arc<AppState>>, caller: Caller) -> Ha
 }
 
 /// `GET /api-keys/{id}`
-pub(super) async fn show_key(State(app): State<Arc<AppState>>, Path(name): Path<String>, caller: Caller) -> HandlerResult {
+pub(super) async fn show_key(
+    State(app): State<Arc<AppState>>,
+    Path(name): Path<String>,
+    caller: Caller,
+) -> HandlerResult {
     json(StatusCode::OK, &key_body(app.organisations.get_api_key(caller, &name).await?))
 }
 
@@ -170,7 +199,11 @@ pub(super) async fn remove_key(
 }
 
 /// `POST /buyers`
-pub(super) async fn create_buyer_token(State(app): State<Arc<AppState>>, caller: Caller, Body(input): Body<VouchInput>) -> HandlerResult {
+pub(super) async fn create_buyer_token(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    Body(input): Body<VouchInput>,
+) -> HandlerResult {
     let showtime = input.showtime_id.map(|id| id.parse().map_err(|_| no_such_showtime())).transpose()?;
     let (buyer, url) = app.organisations.create_shop_handover(caller, &input.subject, showtime).await?;
     let access_token = app.ctx.tokens.issue_for_caller(buyer, ACCESS_TOKEN_TTL_SECS, None).await?;
@@ -186,7 +219,10 @@ pub(super) async fn list_audit_log(State(app): State<Arc<AppState>>, caller: Cal
     if !(1..=200).contains(&limit) {
         return Err(Problem::malformed("limit is not between 1 and 200").with("field", "limit"));
     }
-    let entries = app.organisations.list_audit_entries(organisation, query.parsed("cursor")?, query.text("subject").map(str::to_owned), limit).await?;
+    let entries = app
+        .organisations
+        .list_audit_entries(organisation, query.parsed("cursor")?, query.text("subject").map(str::to_owned), limit)
+        .await?;
     let next_cursor = entries.last().filter(|_| entries.len() == limit as usize).map(|(number, _)| number.to_string());
     let body = |(_, AuditEntry { at, by, action, subjects, detail, is_done, .. })| {
         let (actor_type, actor_id, actor_name) = match by {
@@ -215,7 +251,11 @@ pub(super) async fn set_retention(
 }
 
 /// `POST /erasures`
-pub(super) async fn erase(State(app): State<Arc<AppState>>, caller: Caller, Body(input): Body<AddressInput>) -> HandlerResult {
+pub(super) async fn erase(
+    State(app): State<Arc<AppState>>,
+    caller: Caller,
+    Body(input): Body<AddressInput>,
+) -> HandlerResult {
     let (orders, complete) = app.accounts.erase_person(caller, &input.email).await?;
     json(StatusCode::OK, &ErasedBody { orders, complete })
 }
@@ -226,7 +266,12 @@ fn organisation_body(OrganisationRow { id, name, members, is_closed }: Organisat
 
 /// `GET /admin/organisations`
 pub(super) async fn list_organisations(State(app): State<Arc<AppState>>) -> HandlerResult {
-    json(StatusCode::OK, &OrganisationList { items: app.organisations.list_organisations().await?.into_iter().map(organisation_body).collect() })
+    json(
+        StatusCode::OK,
+        &OrganisationList {
+            items: app.organisations.list_organisations().await?.into_iter().map(organisation_body).collect(),
+        },
+    )
 }
 
 /// `POST /admin/organisations`
@@ -236,7 +281,14 @@ pub(super) async fn add_organisation(
     key: IdempotencyKey,
     Body(input): Body<OrganisationInput>,
 ) -> HandlerResult {
-    json(StatusCode::CREATED, &organisation_body(app.organisations.get_organisation(app.organisations.create_organisation(caller, &input.name, &key).await?).await?))
+    json(
+        StatusCode::CREATED,
+        &organisation_body(
+            app.organisations
+                .get_organisation(app.organisations.create_organisation(caller, &input.name, &key).await?)
+                .await?,
+        ),
+    )
 }
 
 /// `PATCH /admin/organisations/{id}`
@@ -257,6 +309,9 @@ pub(super) async fn change_organisation(
 }
 
 /// `POST /admin/sign-outs`
-pub(super) async fn sign_account_out(State(app): State<Arc<AppState>>, Body(input): Body<AddressInput>) -> HandlerResult {
+pub(super) async fn sign_account_out(
+    State(app): State<Arc<AppState>>,
+    Body(input): Body<AddressInput>,
+) -> HandlerResult {
     Ok(app.sessions.end_sessions_by_email(&input.email).await.map(|()| StatusCode::NO_CONTENT.into_response())?)
 }

@@ -1,13 +1,13 @@
 //! API handlers for venues and their layouts.
 
 use super::pagination::paginate;
-use crate::services::{AppState, NewVenue, decode_body_text};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::json;
-use crate::http::responses::replayed;
 use crate::http::extract::{Id, Query, read_body, read_json};
 use crate::http::negotiation::negotiate_media;
 use crate::http::problem::Problem;
+use crate::http::responses::json;
+use crate::http::responses::replayed;
+use crate::services::{AppState, NewVenue, decode_body_text};
 use crate::tokens::Caller;
 use axum::extract::{Request, State};
 use axum::response::Response;
@@ -43,7 +43,8 @@ pub(super) async fn create(
     caller.organiser()?.organisation()?;
     let body = read_body(request, &app, app.ctx.config.plan_len_max).await?;
     let (new, read) = app
-        .ctx.file_pool
+        .ctx
+        .file_pool
         .run(move || {
             let input: VenueInput = read_json(decode_body_text(&body)?.as_bytes())?;
             let VenueInput { name, city, country, plan, areas, time_zone } = input;

@@ -1,12 +1,12 @@
 //! API handlers for an organisation's webhook endpoints, and for the operators' dead-letter queue.
 
-use crate::services::{AppState, DeadLetterLaneId, EndpointChange, WebhookLogEntry};
 use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::{json, replayed};
 use crate::http::dead_letters::dead_letters_body;
 use crate::http::extract::{Body, NoBody, OptionalBody};
 use crate::http::problem::Problem;
+use crate::http::responses::{json, replayed};
+use crate::services::{AppState, DeadLetterLaneId, EndpointChange, WebhookLogEntry};
 use crate::tokens::Caller;
 use axum::extract::Path;
 use axum::extract::State;
@@ -14,12 +14,12 @@ use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::webhooks::{
-    DeliveryBody, DeliveryList, EndpointBody, EndpointInput, EndpointList, EndpointPatch, DeadLetterActionName, DeadLetterActionInput,
-    DeadLetterActionBody, SecretInput,
+    DeadLetterActionBody, DeadLetterActionInput, DeadLetterActionName, DeliveryBody, DeliveryList, EndpointBody,
+    EndpointInput, EndpointList, EndpointPatch, SecretInput,
 };
 use vestibule_api::time::Time;
 use vestibule_engine::DeadLetterAction;
-use vestibule_notifications::{Endpoint, DisabledReason, endpoint_name};
+use vestibule_notifications::{DisabledReason, Endpoint, endpoint_name};
 
 type HandlerResult = Result<Response, Problem>;
 
@@ -58,7 +58,14 @@ pub(super) async fn add(
 
 /// `GET /webhook-endpoints`
 pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
-    let items = app.notifications.get_notification_settings(caller).await?.endpoints.iter().map(|endpoint| body(&app, endpoint)).collect();
+    let items = app
+        .notifications
+        .get_notification_settings(caller)
+        .await?
+        .endpoints
+        .iter()
+        .map(|endpoint| body(&app, endpoint))
+        .collect();
     json(StatusCode::OK, &EndpointList { items })
 }
 
@@ -74,7 +81,10 @@ pub(super) async fn change(
     caller: Caller,
     Body(EndpointPatch { url, events, enabled }): Body<EndpointPatch>,
 ) -> HandlerResult {
-    let endpoint = app.notifications.update_webhook_endpoint(caller, &name, EndpointChange { url, events, is_on: enabled }).await?;
+    let endpoint = app
+        .notifications
+        .update_webhook_endpoint(caller, &name, EndpointChange { url, events, is_on: enabled })
+        .await?;
     json(StatusCode::OK, &body(&app, &endpoint))
 }
 
@@ -115,8 +125,15 @@ pub(super) async fn test(
 }
 
 /// `GET /webhook-endpoints/{id}/deliveries`
-pub(super) async fn deliveries(State(app): State<Arc<AppState>>, Path(name): Path<String>, caller: Caller) -> HandlerResult {
-    let (log, lanes) = app.notifications.list_webhook_deliveries(&app.notifications.get_webhook_endpoint(caller, &name).await?).await?;
+pub(super) async fn deliveries(
+    State(app): State<Arc<AppState>>,
+    Path(name): Path<String>,
+    caller: Caller,
+) -> HandlerResult {
+    let (log, lanes) = app
+        .notifications
+        .list_webhook_deliveries(&app.notifications.get_webhook_endpoint(caller, &name).await?)
+        .await?;
     let waiting = lanes.iter().map(|lane| lane.len).sum();
     json(StatusCode::OK, &DeliveryList { items: log.into_iter().map(delivery_body).collect(), waiting })
 }
@@ -148,13 +165,22 @@ pub(super) async fn resolve_dead_letters(
     let action = match input.action {
         DeadLetterActionName::Retry => DeadLetterAction::Retry,
         DeadLetterActionName::Drop => DeadLetterAction::Drop,
-        DeadLetterActionName::Skip => DeadLetterAction::Skip(lane.ok_or_else(|| out_of_bounds("laneId", "required when action is skip"))?.first),
+        DeadLetterActionName::Skip => {
+            DeadLetterAction::Skip(lane.ok_or_else(|| out_of_bounds("laneId", "required when action is skip"))?.first)
+        }
     };
-    json(StatusCode::OK, &DeadLetterActionBody { count: app.notifications.retry_or_drop_dead_letters(&sink, lane, action).await? })
+    json(
+        StatusCode::OK,
+        &DeadLetterActionBody { count: app.notifications.retry_or_drop_dead_letters(&sink, lane, action).await? },
+    )
 }
 
 /// `DELETE /admin/sinks/{sink}`
-pub(super) async fn remove_sink(State(app): State<Arc<AppState>>, Path(sink): Path<String>, _: NoBody) -> HandlerResult {
+pub(super) async fn remove_sink(
+    State(app): State<Arc<AppState>>,
+    Path(sink): Path<String>,
+    _: NoBody,
+) -> HandlerResult {
     app.notifications.remove_sink(&sink).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }

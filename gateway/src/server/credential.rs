@@ -1,7 +1,7 @@
 //! Extracts a request's credential for rate limiting and load shedding. Authorisation happens later.
 
-use crate::services::AppState;
 use crate::http::session::cookie;
+use crate::services::AppState;
 use http::{HeaderMap, header};
 
 /// The prefix of API keys. The middleware does not verify keys, because that needs a cluster query.

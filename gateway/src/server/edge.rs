@@ -2,15 +2,15 @@
 
 use super::cors::{Cors, CorsDecision};
 use super::header_limits::{head_too_large, is_head_too_large};
+use super::load_shed::Slots;
 use super::rate_limit::{AddressLimits, SubjectLimits, apply_rate_limits, peer_of};
-use super::security_headers::{add_security_headers, add_nosniff};
 use super::request_id::{REQUEST_ID, RequestIds};
 use super::reserved_slots::ReservedSlots;
-use super::load_shed::Slots;
-use crate::services::AppState;
+use super::security_headers::{add_nosniff, add_security_headers};
 use crate::common::metrics::{RouteMetrics, ShedReason};
 use crate::http::problem::Problem;
 use crate::pages;
+use crate::services::AppState;
 use axum::extract::{MatchedPath, Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
@@ -143,7 +143,9 @@ async fn handle(Edge { app, limits, subjects, slots, reserve, .. }: &Edge, reque
             app.ctx.metrics.shed(full);
             let detail = match full {
                 ShedReason::Gateway => "too many requests are in flight",
-                ShedReason::Share => "too many requests for this showtime are in flight; other showtimes are unaffected",
+                ShedReason::Share => {
+                    "too many requests for this showtime are in flight; other showtimes are unaffected"
+                }
             };
             return Problem::new(Code::Overloaded, detail).into_response();
         }

@@ -3,8 +3,8 @@
 
 use super::edge::{Edge, STATUS_ROUTE as ROUTE};
 use super::header_limits::is_head_too_large;
-use super::security_headers::add_nosniff;
 use super::request_id::REQUEST_ID;
+use super::security_headers::add_nosniff;
 use crate::routes::cached_status_response;
 use axum::response::Response;
 use http::{Method, Request};

@@ -4,12 +4,12 @@ use super::edge::Edge;
 use super::rate_limit::AddressLimits;
 use super::rate_limit::TrustedProxies;
 use super::router::router;
-use crate::services::{AppState, run_beacon_delivery};
-use crate::drand::DrandSources;
 use crate::common::config::GatewayConfig;
 use crate::common::error::ServiceError;
 use crate::common::site::Site;
+use crate::drand::DrandSources;
 use crate::http::csrf::InvalidOrigin;
+use crate::services::{AppState, run_beacon_delivery};
 use axum::Router;
 use parking_lot::Mutex;
 use sha2::{Digest, Sha256};
@@ -97,7 +97,8 @@ impl Gateway {
     /// Fails if [`GatewayConfig::request_timeout`] is too short for provider calls.
     pub fn with_accounts(self, accounts: Accounts) -> Result<Self, GatewayError> {
         self.app
-            .ctx.config
+            .ctx
+            .config
             .check()
             .map_err(|detail| GatewayError { code: "invalid_request_timeout".to_owned(), detail })?;
         self.app.payments.set_payment_accounts(accounts);

@@ -1,12 +1,12 @@
 //! [`Gateway`] methods for sign-in settings, key rotation and data erasure.
 
 use super::gateway::{Gateway, GatewayError};
-use crate::services::{format_tombstone, parse_tombstones};
 use crate::common::error::ServiceError;
+use crate::services::{format_tombstone, parse_tombstones};
 use std::time::Duration;
-use vestibule_engine::{Millis, ACCOUNT_SESSION_TTL};
 use vestibule_auth::password::Pool;
 use vestibule_auth::provider::Provider;
+use vestibule_engine::{ACCOUNT_SESSION_TTL, Millis};
 
 /// How a key rotation treats the previous keys.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -51,12 +51,24 @@ impl Gateway {
     pub async fn mind_keys(&self, age_max: Option<Duration>) -> Result<bool, GatewayError> {
         self.app.ctx.tokens.operator_key().await?;
         let Some(age_max) = age_max else { return Ok(false) };
-        Ok(self.app.ctx.tokens.rotate_keys(Some(ACCOUNT_SESSION_TTL), Millis::from_secs(age_max.as_secs().max(1))).await?)
+        Ok(self
+            .app
+            .ctx
+            .tokens
+            .rotate_keys(Some(ACCOUNT_SESSION_TTL), Millis::from_secs(age_max.as_secs().max(1)))
+            .await?)
     }
 
     /// Returns a tombstone for each erasure of the last 400 days. Tombstones name no person.
     pub async fn erasures(&self) -> Result<Vec<String>, GatewayError> {
-        Ok(self.app.accounts.list_erasures(false).await?.into_iter().map(|(at, erasure)| format_tombstone(at, erasure)).collect())
+        Ok(self
+            .app
+            .accounts
+            .list_erasures(false)
+            .await?
+            .into_iter()
+            .map(|(at, erasure)| format_tombstone(at, erasure))
+            .collect())
     }
 
     /// Replays the erasures whose tombstones occur in `text`, for a cluster restored from a backup. Returns their

@@ -153,12 +153,25 @@ mod tests {
     #[test]
     fn target_is_parsed_from_path() {
         let id = show(3, 7);
-        assert_eq!(RequestTarget::from_path(&format!("/api/v1/showtimes/{id}/holds")), RequestTarget { group: GroupId(3), show: Some(id) });
+        assert_eq!(
+            RequestTarget::from_path(&format!("/api/v1/showtimes/{id}/holds")),
+            RequestTarget { group: GroupId(3), show: Some(id) }
+        );
         let (hold, order) = (HoldId::new(GroupId(3), 1), OrderId::new(GroupId(4), 1));
-        assert_eq!(RequestTarget::from_path(&format!("/api/v1/holds/{hold}/extend")), RequestTarget { group: GroupId(3), show: None });
-        assert_eq!(RequestTarget::from_path(&format!("/orders/{order}")), RequestTarget { group: GroupId(4), show: None });
+        assert_eq!(
+            RequestTarget::from_path(&format!("/api/v1/holds/{hold}/extend")),
+            RequestTarget { group: GroupId(3), show: None }
+        );
+        assert_eq!(
+            RequestTarget::from_path(&format!("/orders/{order}")),
+            RequestTarget { group: GroupId(4), show: None }
+        );
         for other in ["/", "/api/v1/events", "/slot/a_b.c_d", "/showtimes/showtime_/seats"] {
-            assert_eq!(RequestTarget::from_path(other), RequestTarget { group: GroupId::DIRECTORY, show: None }, "{other}");
+            assert_eq!(
+                RequestTarget::from_path(other),
+                RequestTarget { group: GroupId::DIRECTORY, show: None },
+                "{other}"
+            );
         }
     }
 }

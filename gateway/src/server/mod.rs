@@ -5,23 +5,23 @@
 //! middleware on every request (header limits, request ids, load shedding, rate limits, CORS, security headers),
 //! renders problems and records metrics. `fast_path` serves the queue status ahead of `router`.
 
-mod fast_path;
 mod connection;
 mod cors;
-mod traffic_settings;
+mod credential;
 mod edge;
+mod fast_path;
 mod gateway;
 mod header_limits;
-mod rate_limit;
 mod identity;
-mod security_headers;
+mod load_shed;
+mod rate_limit;
 mod request_id;
 mod reserved_slots;
 mod router;
-mod credential;
-mod load_shed;
+mod security_headers;
+mod traffic_settings;
 
 pub use connection::serve;
 pub use gateway::{Gateway, GatewayError, OrganizerToken};
 pub use identity::OldKeys;
-pub use router::{route_permissions, rights};
+pub use router::{rights, route_permissions};

@@ -4,8 +4,8 @@
 
 use super::credential::{Credential, extract_credential};
 use super::load_shed::{Slot, Slots};
-use crate::services::AppState;
 use crate::pages::ADMISSION_COOKIE;
+use crate::services::AppState;
 use crate::tokens::Grant;
 use http::{HeaderMap, Method};
 use std::sync::Arc;
@@ -32,7 +32,11 @@ impl ReservedSlots {
             (is_buying(method, path) && grant("session").await.is_some())
                 || matches!(grant(ADMISSION_COOKIE).await, Some(Grant::Admission { .. }))
         };
-        tokio::time::timeout(VERIFY_TIMEOUT, is_eligible).await.ok().filter(|is_eligible| *is_eligible).and_then(|_| self.0.take(path).ok())
+        tokio::time::timeout(VERIFY_TIMEOUT, is_eligible)
+            .await
+            .ok()
+            .filter(|is_eligible| *is_eligible)
+            .and_then(|_| self.0.take(path).ok())
     }
 }
 

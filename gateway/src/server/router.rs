@@ -9,7 +9,7 @@ use axum::response::IntoResponse;
 use http::{HeaderMap, Method, Uri};
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_api::rights::{RoutePermission, Right};
+use vestibule_api::rights::{Right, RoutePermission};
 
 /// Lists every route (pages, API and fixed paths) with its access rule.
 pub fn rights() -> Vec<Right> {

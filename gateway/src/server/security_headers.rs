@@ -1,7 +1,7 @@
 //! Security headers (CSP, HSTS, `nosniff`, referrer policy). Pages set their own.
 
-use crate::services::AppState;
 use crate::pages::HSTS;
+use crate::services::AppState;
 use http::{HeaderMap, HeaderValue, header};
 
 const NOSNIFF: HeaderValue = HeaderValue::from_static("nosniff");

@@ -10,71 +10,79 @@
 #![doc = include_str!("layers.txt")]
 //! ```
 
-mod context;
-mod operations;
-mod notifications;
-mod sessions;
-mod organisations;
 mod accounts;
+mod back_office;
+mod bank_transfers;
 mod catalogue;
+mod checkout;
+mod context;
+mod inventory;
+mod notifications;
+mod operations;
+mod organisations;
+mod payments;
 mod queue;
 mod sales;
-mod inventory;
-mod payments;
-mod bank_transfers;
-mod checkout;
-mod back_office;
+mod sessions;
 mod state;
 
+pub(crate) use accounts::AccountService;
 pub(crate) use accounts::privacy::{format_tombstone, parse_tombstones};
 pub(crate) use accounts::second_factors::{Assertion, Attestation, SecondFactorId};
 pub(crate) use back_office::box_office::{OrderSearch, parse_order_id};
 pub(crate) use back_office::demand_report::{COMPARED_MAX, DemandReport};
-pub(crate) use back_office::last_names::{last_name};
-pub(crate) use back_office::ledger::{Ledger, LedgerSelection, PayoutReconciliation, ledger_line_kind, ledger_line_method, ledger_line_reference};
+pub(crate) use back_office::last_names::last_name;
+pub(crate) use back_office::ledger::{
+    Ledger, LedgerSelection, PayoutReconciliation, ledger_line_kind, ledger_line_method, ledger_line_reference,
+};
 pub(crate) use back_office::revenue_report::{RevenueReport, RevenueTotals};
 pub(crate) use back_office::sales_report::{ShowtimeGuestList, quantity, wheelchair_spaces};
-pub(crate) use bank_transfers::bank_statements::{StatementLineStatus};
+pub(crate) use bank_transfers::bank_statements::StatementLineStatus;
 pub(crate) use bank_transfers::transfers::{BankTransferDetails, ManualTransaction, OrderPaymentStatus};
-pub(crate) use catalogue::events::{EventChange};
-pub(crate) use catalogue::profiles::{BANK_ACCOUNT_FIELDS, EVENT_PROFILE_FIELDS, PICTURE_FIELD, ProfileFieldKind, SELLER_PROFILE_FIELDS, VENUE_PROFILE_FIELDS, VenueChange};
+pub(crate) use catalogue::events::EventChange;
+pub(crate) use catalogue::profiles::{
+    BANK_ACCOUNT_FIELDS, EVENT_PROFILE_FIELDS, PICTURE_FIELD, ProfileFieldKind, SELLER_PROFILE_FIELDS,
+    VENUE_PROFILE_FIELDS, VenueChange,
+};
 pub(crate) use catalogue::venues::{NewVenue, VenueFile, decode_body_text, parse_venue_file};
-pub(crate) use checkout::holds::{BasketRequest, HoldWithShowtime, SeatOfferReason, SeatPreferences, SeatRequest, SeatSearchOutcome, seat_ids, to_best_seats};
-pub(crate) use checkout::order_documents::{OrderDocumentKind};
-pub(crate) use context::buyer_state_cache::{BuyerState};
-pub(crate) use context::orders::{OrderWithShowtime};
-pub(crate) use context::write_result::{WriteResult};
-pub(crate) use inventory::areas::{StandingAreaStatus};
-pub(crate) use inventory::blocked_seats::{BlocksChanged};
+pub(crate) use checkout::holds::{
+    BasketRequest, HoldWithShowtime, SeatOfferReason, SeatPreferences, SeatRequest, SeatSearchOutcome, seat_ids,
+    to_best_seats,
+};
+pub(crate) use checkout::order_documents::OrderDocumentKind;
+pub(crate) use context::buyer_state_cache::BuyerState;
+pub(crate) use context::orders::OrderWithShowtime;
+pub(crate) use context::write_result::WriteResult;
+pub(crate) use inventory::areas::StandingAreaStatus;
+pub(crate) use inventory::blocked_seats::BlocksChanged;
 pub(crate) use inventory::channels::{Channel, IssuedChannelCode};
 pub(crate) use inventory::seat_notation::{format_places, format_seats as write_seats, parse as read_seats};
 pub(crate) use notifications::dead_letters::{DeadLetterLaneId, DeadLetters};
-pub(crate) use notifications::emails::{validate_email_template};
+pub(crate) use notifications::emails::validate_email_template;
 pub(crate) use notifications::webhooks::{EndpointChange, WebhookLogEntry};
-pub(crate) use operations::admin_client::{ClusterOverview};
-pub(crate) use operations::health::{monitor_clock_skew};
-pub(crate) use organisations::administration::{OrganisationRow};
-pub(crate) use organisations::api_keys::{ApiKeyParams};
-pub(crate) use organisations::team::{VerifiedInvitation};
-pub(crate) use payments::card_payments::{CardPaymentResult};
+pub(crate) use operations::admin_client::ClusterOverview;
+pub(crate) use operations::health::monitor_clock_skew;
+pub(crate) use organisations::administration::OrganisationRow;
+pub(crate) use organisations::api_keys::ApiKeyParams;
+pub(crate) use organisations::team::VerifiedInvitation;
+pub(crate) use payments::card_payments::CardPaymentResult;
 pub(crate) use payments::hosted_payments::{HostedPayment, PROVIDER_WEBHOOK_PATH, PaymentStage, return_path};
-pub(crate) use payments::refund_processing::{NextRefundStatus};
+pub(crate) use payments::refund_processing::NextRefundStatus;
 pub(crate) use payments::refunds::{RefundPreview, RefundSelection, refundable_amount as left_of};
-pub(crate) use queue::admission::{QueueJoinResult};
-pub(crate) use queue::beacons::{run_beacon_delivery};
-pub(crate) use queue::draw::{DrawInclusionProof};
-pub(crate) use queue::entry_gate::{GateProofs};
-pub(crate) use queue::queue_contacts::{ContactMethods};
+pub(crate) use queue::admission::QueueJoinResult;
+pub(crate) use queue::beacons::run_beacon_delivery;
+pub(crate) use queue::draw::DrawInclusionProof;
+pub(crate) use queue::entry_gate::GateProofs;
+pub(crate) use queue::queue_contacts::ContactMethods;
 pub(crate) use sales::dedicated_group::{DedicatedGroupStatus, DedicatedPlacement, RelocationBlocker, is_unused};
 pub(crate) use sales::draft_outline::{Outline, PublishBlocker, recommended_sale};
 pub(crate) use sales::drafts::{Draft, DraftChange, PublishOptions};
-pub(crate) use sales::expected_demand::{ExpectedDemand};
-pub(crate) use sales::overlap::{OverlapResolution};
-pub(crate) use sales::provisioning::{NewShowtime};
-pub(crate) use sales::queue_control::{QueueControl};
+pub(crate) use sales::expected_demand::ExpectedDemand;
+pub(crate) use sales::overlap::OverlapResolution;
+pub(crate) use sales::provisioning::NewShowtime;
+pub(crate) use sales::queue_control::QueueControl;
 pub(crate) use sales::sale_settings::{FullSaleSettings, SaleChange};
-pub(crate) use sales::showtime_changes::{RescheduleRequest};
-pub(crate) use sessions::api_key_auth::{KeyId};
+pub(crate) use sales::showtime_changes::RescheduleRequest;
+pub(crate) use sessions::api_key_auth::KeyId;
 pub(crate) use sessions::login::{IssuedSession, SignInContext};
-pub(crate) use state::{AppState};
-pub(crate) use accounts::AccountService;
+pub(crate) use state::AppState;

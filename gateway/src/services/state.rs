@@ -1,44 +1,44 @@
 //! Builds the services and connects them.
 
-use crate::cache::{PageCache};
-use crate::common::clock::{CorrectedClock};
-use crate::common::config::{GatewayConfig};
-use crate::common::retry_after::{RetrySchedule};
-use crate::common::streams::{Streams};
-use std::sync::{Arc};
-use super::accounts::{AccountService};
-use super::back_office::{BackOfficeService};
-use super::bank_transfers::{BankTransferService};
-use super::catalogue::{CatalogueService};
-use super::checkout::{CheckoutService};
-use super::context::{Context};
-use super::inventory::{InventoryService};
-use super::notifications::{NotificationService};
-use super::operations::{OperationsService};
-use super::organisations::{OrganisationService};
-use super::payments::{PaymentService};
-use super::queue::{QueueService};
-use super::sales::{SalesService};
-use super::sessions::{SessionService};
-use vestibule_cluster::{Cluster};
+use super::accounts::AccountService;
+use super::back_office::BackOfficeService;
+use super::bank_transfers::BankTransferService;
+use super::catalogue::CatalogueService;
+use super::checkout::CheckoutService;
+use super::context::Context;
+use super::inventory::InventoryService;
+use super::notifications::NotificationService;
+use super::operations::OperationsService;
+use super::organisations::OrganisationService;
+use super::payments::PaymentService;
+use super::queue::QueueService;
+use super::sales::SalesService;
+use super::sessions::SessionService;
+use crate::cache::PageCache;
+use crate::common::clock::CorrectedClock;
+use crate::common::config::GatewayConfig;
+use crate::common::retry_after::RetrySchedule;
+use crate::common::streams::Streams;
+use std::sync::Arc;
+use vestibule_cluster::Cluster;
 use vestibule_cluster::seams::{Clock, IdSource};
 
 /// The state of the HTTP handlers.
 pub(crate) struct AppState {
-pub(crate) ctx: Arc<Context>,
-pub(crate) operations: Arc<OperationsService>,
-pub(crate) notifications: Arc<NotificationService>,
-pub(crate) sessions: Arc<SessionService>,
-pub(crate) organisations: Arc<OrganisationService>,
-pub(crate) accounts: Arc<AccountService>,
-pub(crate) catalogue: Arc<CatalogueService>,
-pub(crate) queue: Arc<QueueService>,
-pub(crate) sales: Arc<SalesService>,
-pub(crate) inventory: Arc<InventoryService>,
-pub(crate) payments: Arc<PaymentService>,
-pub(crate) bank_transfers: Arc<BankTransferService>,
-pub(crate) checkout: Arc<CheckoutService>,
-pub(crate) back_office: Arc<BackOfficeService>,
+    pub(crate) ctx: Arc<Context>,
+    pub(crate) operations: Arc<OperationsService>,
+    pub(crate) notifications: Arc<NotificationService>,
+    pub(crate) sessions: Arc<SessionService>,
+    pub(crate) organisations: Arc<OrganisationService>,
+    pub(crate) accounts: Arc<AccountService>,
+    pub(crate) catalogue: Arc<CatalogueService>,
+    pub(crate) queue: Arc<QueueService>,
+    pub(crate) sales: Arc<SalesService>,
+    pub(crate) inventory: Arc<InventoryService>,
+    pub(crate) payments: Arc<PaymentService>,
+    pub(crate) bank_transfers: Arc<BankTransferService>,
+    pub(crate) checkout: Arc<CheckoutService>,
+    pub(crate) back_office: Arc<BackOfficeService>,
     pub(crate) pages: PageCache,
     pub(crate) streams: Streams,
     /// Computes `Retry-After` for rejected requests.
@@ -46,36 +46,45 @@ pub(crate) back_office: Arc<BackOfficeService>,
 }
 
 impl AppState {
-pub(crate) fn new(config: GatewayConfig, cluster: Arc<dyn Cluster>, clock: Arc<dyn Clock>, ids: Arc<dyn IdSource>) -> Self {
-let clock = CorrectedClock::new(clock);
-let ctx = Context::new(config, cluster, clock.clone(), ids);
-let operations = OperationsService::new(&ctx, clock);
-let notifications = NotificationService::new(&ctx);
-let sessions = SessionService::new(&ctx, &notifications);
-let organisations = OrganisationService::new(&ctx, &notifications, &sessions);
-let accounts = AccountService::new(&ctx, &notifications, &sessions, &organisations);
-let catalogue = CatalogueService::new(&ctx, &sessions);
-let queue = QueueService::new(&ctx, &notifications, &sessions);
-let sales = SalesService::new(&ctx, &queue);
-let inventory = InventoryService::new(&ctx, &sales);
-let payments = PaymentService::new(&ctx);
-let bank_transfers = BankTransferService::new(&ctx, &payments);
-let checkout = CheckoutService::new(&ctx, &notifications, &sessions, &queue, &sales, &inventory, &payments);
-let back_office = BackOfficeService::new(&ctx, &payments);
-Self { pages: PageCache::new(ctx.ids.draw()), streams: Streams::new(&ctx.config, ctx.metrics.clone()), retry_after: RetrySchedule::default(),
-ctx,
-operations,
-notifications,
-sessions,
-organisations,
-accounts,
-catalogue,
-queue,
-sales,
-inventory,
-payments,
-bank_transfers,
-checkout,
-back_office}
-}
+    pub(crate) fn new(
+        config: GatewayConfig,
+        cluster: Arc<dyn Cluster>,
+        clock: Arc<dyn Clock>,
+        ids: Arc<dyn IdSource>,
+    ) -> Self {
+        let clock = CorrectedClock::new(clock);
+        let ctx = Context::new(config, cluster, clock.clone(), ids);
+        let operations = OperationsService::new(&ctx, clock);
+        let notifications = NotificationService::new(&ctx);
+        let sessions = SessionService::new(&ctx, &notifications);
+        let organisations = OrganisationService::new(&ctx, &notifications, &sessions);
+        let accounts = AccountService::new(&ctx, &notifications, &sessions, &organisations);
+        let catalogue = CatalogueService::new(&ctx, &sessions);
+        let queue = QueueService::new(&ctx, &notifications, &sessions);
+        let sales = SalesService::new(&ctx, &queue);
+        let inventory = InventoryService::new(&ctx, &sales);
+        let payments = PaymentService::new(&ctx);
+        let bank_transfers = BankTransferService::new(&ctx, &payments);
+        let checkout = CheckoutService::new(&ctx, &notifications, &sessions, &queue, &sales, &inventory, &payments);
+        let back_office = BackOfficeService::new(&ctx, &payments);
+        Self {
+            pages: PageCache::new(ctx.ids.draw()),
+            streams: Streams::new(&ctx.config, ctx.metrics.clone()),
+            retry_after: RetrySchedule::default(),
+            ctx,
+            operations,
+            notifications,
+            sessions,
+            organisations,
+            accounts,
+            catalogue,
+            queue,
+            sales,
+            inventory,
+            payments,
+            bank_transfers,
+            checkout,
+            back_office,
+        }
+    }
 }

@@ -90,8 +90,9 @@ impl Caller {
 
     /// Requires an organiser with this scope.
     pub(crate) fn require_scope(&self, scope: Scope) -> Result<Organiser, ServiceError> {
-        self.organiser()
-            .and_then(|organiser| if self.scopes.has(scope) { Ok(organiser) } else { Err(ServiceError::LacksScope(scope)) })
+        self.organiser().and_then(|organiser| {
+            if self.scopes.has(scope) { Ok(organiser) } else { Err(ServiceError::LacksScope(scope)) }
+        })
     }
 
     pub(crate) fn is_staff_of(&self, organisation: OrganisationId) -> bool {

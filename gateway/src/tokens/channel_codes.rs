@@ -76,7 +76,8 @@ mod tests {
 
     #[test]
     fn code_is_valid_only_for_its_channel() {
-        let (ring, other) = [7, 8].map(|now| KeyRing::new(&initial_key_set(generate_keys(Timestamp(now)).unwrap())).unwrap()).into();
+        let (ring, other) =
+            [7, 8].map(|now| KeyRing::new(&initial_key_set(generate_keys(Timestamp(now)).unwrap())).unwrap()).into();
         let (showtime, until) = (ShowtimeId(7), Timestamp(1_795_165_200_000));
         for name in ["press", "Freunde des Hauses", "A-1", "ABCD", "клуб", "0"] {
             let code = ring.channel_code(showtime, name, until).unwrap();

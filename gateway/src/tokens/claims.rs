@@ -1,6 +1,6 @@
 //! JWT claims and audiences.
 
-use super::caller::{Caller, Staff, AuthSource};
+use super::caller::{AuthSource, Caller, Staff};
 use serde::{Deserialize, Serialize};
 
 /// The audience of access tokens.

@@ -1,6 +1,6 @@
 //! Tokens for sessions, API keys and operators; key rotation; and HMAC-signed payloads.
 
-use super::caller::{Caller, Grant, AuthSource};
+use super::caller::{AuthSource, Caller, Grant};
 use super::claims::SIGNED_IN;
 use super::issuer::Tokens;
 use super::key_ring::{generate_keys, generate_operator_key, sign_as_operator};
@@ -54,7 +54,11 @@ impl Tokens {
     }
 
     /// Issues an operator access token. The process needs an operator certificate.
-    pub(crate) async fn issue_for_operator(self: &Arc<Self>, user: UserId, ttl_secs: u64) -> Result<String, ServiceError> {
+    pub(crate) async fn issue_for_operator(
+        self: &Arc<Self>,
+        user: UserId,
+        ttl_secs: u64,
+    ) -> Result<String, ServiceError> {
         self.ring().await?;
         let claims = self.access_claims(ttl_secs, user, Role::Admin, None);
         match self.operator_key().await {
@@ -77,13 +81,18 @@ impl Tokens {
             return Err(CallError::Upgrading.into());
         }
         let now = self.clock.now();
-        let (private, public) = self.pool.run(move || generate_operator_key(now)).await?.map_err(ServiceError::internal)?;
+        let (private, public) =
+            self.pool.run(move || generate_operator_key(now)).await?.map_err(ServiceError::internal)?;
         self.cluster.staff(RequestId(self.ids.draw()), StaffCommand::PutOperatorKey(private, public)).await?;
         read().await?.ok_or_else(|| ServiceError::internal("the operator key is missing"))
     }
 
     /// Rotates all keys, unless they are younger than `age_min`. Returns whether they were rotated.
-    pub(crate) async fn rotate_keys(self: &Arc<Self>, overlap: Option<Millis>, age_min: Millis) -> Result<bool, ServiceError> {
+    pub(crate) async fn rotate_keys(
+        self: &Arc<Self>,
+        overlap: Option<Millis>,
+        age_min: Millis,
+    ) -> Result<bool, ServiceError> {
         self.ring().await?;
         let (set, now) = (self.fetch_key_set(Consistency::Linearizable).await?, self.clock.now());
         if age_min.0 > 0 && set.keys.iter().all(|key| now < key.created_at + age_min) {
@@ -118,7 +127,11 @@ impl Tokens {
     }
 
     /// Verifies an unexpired result of [`sign_payload`](Self::sign_payload) and returns the payload.
-    pub(crate) async fn verify_payload<T: DeserializeOwned>(self: &Arc<Self>, purpose: &str, text: &str) -> Result<T, ServiceError> {
+    pub(crate) async fn verify_payload<T: DeserializeOwned>(
+        self: &Arc<Self>,
+        purpose: &str,
+        text: &str,
+    ) -> Result<T, ServiceError> {
         let bytes = BASE64_URL_SAFE_NO_PAD.decode(text).ok().filter(|bytes| bytes.len() <= 4_096).unwrap_or_default();
         let (bytes, given) = bytes.split_last_chunk::<16>().ok_or(ServiceError::SignInLinkExpired)?;
         let mac = self.derive(&[b"seal", purpose.as_bytes(), bytes]).await?;

@@ -1,9 +1,9 @@
 //! Issues and verifies tokens, with keys shared by all gateways.
 
-use super::verified_cache::Keys;
 use super::caller::{Caller, Grant};
 use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, TICKET, jti_prefix};
 use super::key_ring::{KeyRing, generate_keys, initial_key_set};
+use super::verified_cache::Keys;
 use super::verify::{LIFE_SECS_MAX, TOKEN_LEN_MAX, Verified, validate_claims, verify};
 use crate::common::blocking::BlockingPool;
 use crate::common::config::GatewayConfig;
@@ -120,7 +120,11 @@ impl Tokens {
         self.load_as(seen, Consistency::AppliedMin(0)).await
     }
 
-    async fn load_as(self: &Arc<Self>, seen: Option<Instant>, consistency: Consistency) -> Result<Arc<Keys>, ServiceError> {
+    async fn load_as(
+        self: &Arc<Self>,
+        seen: Option<Instant>,
+        consistency: Consistency,
+    ) -> Result<Arc<Keys>, ServiceError> {
         let (tokens, flight) = (Arc::clone(self), (seen, consistency == Consistency::Linearizable));
         self.loading.join(flight, || async move { tokens.read(seen, consistency).await }).await
     }
@@ -243,9 +247,7 @@ impl Tokens {
         let known = if token.len() > TOKEN_LEN_MAX { None } else { ring.cache.get(token, now, leeway) };
         let verified = match known {
             Some(verified) => verified,
-            None => {
-                verify(token, ring, &self.config.issuer, now, leeway).inspect(|it| ring.cache.put(token, *it))?
-            }
+            None => verify(token, ring, &self.config.issuer, now, leeway).inspect(|it| ring.cache.put(token, *it))?,
         };
         // Guests may be allowed on other gateways, or may have been allowed earlier.
         if verified.caller.is_guest && !self.config.guests {
@@ -281,7 +283,8 @@ impl Tokens {
     /// Signs with Ed25519, and caches the token because the next request usually presents it.
     pub(super) fn sign_ed25519(&self, ring: &Keys, claims: &Claims) -> Result<String, ServiceError> {
         let token = ring.sign_ticket(claims).map_err(ServiceError::internal)?;
-        if let Ok(verified) = validate_claims(claims, KeyAlgorithm::Ed25519, self.clock.now(), self.config.token_leeway) {
+        if let Ok(verified) = validate_claims(claims, KeyAlgorithm::Ed25519, self.clock.now(), self.config.token_leeway)
+        {
             ring.cache.put(&token, verified);
         }
         Ok(token)
@@ -370,7 +373,9 @@ impl Tokens {
         showtime: ShowtimeId,
         code: &str,
     ) -> Result<Option<(String, Timestamp)>, ServiceError> {
-        let Some((channel, mut until)) = self.ring().await?.verify_channel_code(showtime, code) else { return Ok(None) };
+        let Some((channel, mut until)) = self.ring().await?.verify_channel_code(showtime, code) else {
+            return Ok(None);
+        };
         if until <= self.clock.now()
             && let Some(schedule) = self.cluster.showtime_schedule(showtime, Consistency::AppliedMin(0)).await?
             && let Some(moved) = &schedule.moved

@@ -18,16 +18,16 @@
 //!
 //! `issuer` loads the keys and issues tokens, `verify` checks them, and `caller` has the authorisation checks.
 
-mod verified_cache;
 mod caller;
-mod claims;
 mod channel_codes;
-mod issuer;
+mod claims;
 mod identity;
-mod place_codes;
+mod issuer;
 mod key_ring;
+mod place_codes;
+mod verified_cache;
 mod verify;
 
-pub(crate) use caller::{Caller, Grant, Organiser, Staff, AuthSource};
+pub(crate) use caller::{AuthSource, Caller, Grant, Organiser, Staff};
 pub(crate) use issuer::{PlaceGrant, Tokens};
 pub(crate) use verify::Verified;

@@ -104,11 +104,7 @@ mod tests {
             ("a.b.d", 1_000, false),
         ] {
             cache.put("a.b.c", valid_from_1000_to_2000());
-            assert_eq!(
-                cache.get(token, Timestamp(secs * 1_000), LEEWAY).is_some(),
-                is_cached,
-                "{token} at {secs}"
-            );
+            assert_eq!(cache.get(token, Timestamp(secs * 1_000), LEEWAY).is_some(), is_cached, "{token} at {secs}");
         }
     }
 

@@ -1,6 +1,6 @@
 //! JWT verification. All tokens are verified here.
 
-use super::caller::{Caller, Grant, Staff, AuthSource};
+use super::caller::{AuthSource, Caller, Grant, Staff};
 use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, SIGNED_IN, STAFF, TICKET};
 use super::key_ring::{KeyRing, PublicKey};
 use crate::common::error::TokenError;
@@ -10,7 +10,7 @@ use serde::Deserialize;
 use std::ops::Range;
 use std::time::Duration;
 use vestibule_api::rights::{Scope, Scopes};
-use vestibule_engine::{KeyAlgorithm, RETIRED_FOR, MemberRole, Role, TicketNumber, Timestamp};
+use vestibule_engine::{KeyAlgorithm, MemberRole, RETIRED_FOR, Role, TicketNumber, Timestamp};
 
 /// The maximum token length, in bytes.
 pub(super) const TOKEN_LEN_MAX: usize = 4_096;
@@ -193,7 +193,9 @@ fn caller_from_claims(claims: &Claims, algorithm: KeyAlgorithm) -> Result<Caller
     let via = auth_source(claims, user, grant).ok_or(TokenError::Malformed)?;
     let scopes = match (grant, via) {
         (Grant::Access { role: Role::Organizer | Role::Admin, .. }, _) => Scopes::of(MemberRole::Admin),
-        (_, AuthSource::Key(_)) => claims.scope.iter().flat_map(|names| names.split(' ')).filter_map(Scope::named).collect(),
+        (_, AuthSource::Key(_)) => {
+            claims.scope.iter().flat_map(|names| names.split(' ')).filter_map(Scope::named).collect()
+        }
         _ => Scopes::default(),
     };
     let staff = match grant {

@@ -21,7 +21,9 @@ async fn short_link_works_in_any_browser_until_replaced() {
     phone.open(&format!("/t?code={spoken}")).await.expect(200, "paid");
     assert_eq!(phone.path, link);
     assert!(
-        phone.page.contains("Ann Byrne") && !phone.page.contains("Replace the link") && !phone.page.contains("ann@example.org")
+        phone.page.contains("Ann Byrne")
+            && !phone.page.contains("Replace the link")
+            && !phone.page.contains("ann@example.org")
     );
     assert!(!phone.open(&format!("{link}?gift=1")).await.contains("Ann Byrne") && !phone.page.contains("€"));
     assert_eq!(phone.open("/tickets").await.link("/t/"), link);
@@ -67,7 +69,11 @@ async fn my_tickets_shows_remainder_after_refund() {
     let mut ann = buyer(&world, &open_sale(&world).await, &["Stalls-A-1", "Stalls-A-2", "Stalls-A-3"]).await;
     let refund = world.post(&format!("{}/refunds", ann.path)).token(&world.organizer().await).key("refund");
     refund.json(json!({"seats": ["Stalls-A-1"], "reason": "ill"})).send().await.expect(StatusCode::ACCEPTED);
-    assert!(ann.open("/tickets").await.contains("2 tickets, €100") && ann.page.contains("Refund: €50"), "{}", ann.page.html);
+    assert!(
+        ann.open("/tickets").await.contains("2 tickets, €100") && ann.page.contains("Refund: €50"),
+        "{}",
+        ann.page.html
+    );
 }
 
 #[tokio::test(start_paused = true)]
@@ -117,7 +123,11 @@ async fn profiles_reach_buyers_as_escaped_text() {
     assert!(visitor.open("/?lang=de").await.contains("<option value=\"theatre\">Schauspiel</option>"));
     assert!(visitor.open("/?q=studio").await.contains("Hamlet, again"));
     let tickets = buyer(&other, &showtime, &["Stalls-A-1"]).await;
-    assert!(tickets.page.contains("18:45") && tickets.page.contains("The Studio") && tickets.page.contains("1 Market Street"));
+    assert!(
+        tickets.page.contains("18:45")
+            && tickets.page.contains("The Studio")
+            && tickets.page.contains("1 Market Street")
+    );
     let about = other.get(&format!("{event}/about")).send().await.expect(StatusCode::OK);
     assert_eq!([&about["ageMin"], &about["seller"]["returns"]], [&json!(12), &json!("Until a day before.")]);
 

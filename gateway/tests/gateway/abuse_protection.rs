@@ -1,7 +1,7 @@
 //! Abuse protection: per-caller rate limits, login throttling, load shedding, CORS and security headers.
 
 use crate::support::browser::{Browser, ORIGIN, signed_in};
-use crate::support::shop::{HOUR, ORGANISATION, MINUTE, SECOND};
+use crate::support::shop::{HOUR, MINUTE, ORGANISATION, SECOND};
 use crate::support::{self, TestResponse, World};
 use axum::body::Body;
 use http::{Request, StatusCode};
@@ -28,8 +28,10 @@ async fn buyer_rate_limit_spans_tokens_and_ips() {
     let (ann, _, admission) = world.admitted(&showtime).await;
     assert_eq!(served(&world, &ann).await, 30, "the library has no limit");
 
-    let world =
-        world.another_gateway_configured(|gateway| gateway.with_subject_limit(25)).with_rate_limit(1_000, &[]).with_public_url(ORIGIN);
+    let world = world
+        .another_gateway_configured(|gateway| gateway.with_subject_limit(25))
+        .with_rate_limit(1_000, &[])
+        .with_public_url(ORIGIN);
     let join = |from| world.post(&format!("/showtimes/{showtime}/queue/entries")).token(&ann).from(from).send();
     let first = join("203.0.113.1").await;
     assert_eq!(first.header("ratelimit"), r#""address";a=990, "subject";a=15"#);

@@ -1,15 +1,15 @@
 //! Account and invitation emails, triggered directly by engine commands.
 
-use crate::support::notifications::{RelayFixture, Receiver, assert_contains_all, link_in};
-use crate::support::shop::{DAY, HOUR, ORGANISATION, MINUTE, SITE};
+use crate::support::notifications::{Receiver, RelayFixture, assert_contains_all, link_in};
+use crate::support::shop::{DAY, HOUR, MINUTE, ORGANISATION, SITE};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use serde_json::{Value, json};
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_engine::{
-    AccountChange, Actor, AddressKey, AddressStep, AskErrand, RelayJob, ExactAddress, GroupId, LanguageCode, NewSession,
-    OrganisationId, Origin, Outcome, PasswordHash, PeopleCommand, Proof, Purpose, MemberRole, Registration, RequestId,
-    ShardCommand, ShowtimeId, StaffCommand, TeamChange, UserId, AccountPreferences, fingerprint,
+    AccountChange, AccountPreferences, Actor, AddressKey, AddressStep, AskErrand, ExactAddress, GroupId, LanguageCode,
+    MemberRole, NewSession, OrganisationId, Origin, Outcome, PasswordHash, PeopleCommand, Proof, Purpose, Registration,
+    RelayJob, RequestId, ShardCommand, ShowtimeId, StaffCommand, TeamChange, UserId, fingerprint,
 };
 use vestibule_notifications::Email;
 
@@ -93,7 +93,9 @@ async fn account_links_work_and_trigger_no_webhooks() {
         let notice = async |paths: &[&str]| {
             let [letter] = fixture.expect_emails().await;
             assert!(letter.to == ANN && !letter.html.contains("letter-"), "{letter:?}");
-            paths.iter().for_each(|path| assert_contains_all(&letter.text, &[&format!("{SITE}/account/{path}?lang={language}")]));
+            paths.iter().for_each(|path| {
+                assert_contains_all(&letter.text, &[&format!("{SITE}/account/{path}?lang={language}")])
+            });
         };
         change(&fixture, user, AccountChange::Confirm(link(ANN, "confirm", day).await)).await;
         register(&fixture, "en").await;

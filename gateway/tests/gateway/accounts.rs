@@ -213,7 +213,11 @@ async fn guest_orders_appear_after_email_confirmation() {
     let ann = world.register("", "ANN@example.org", PASSWORD).await;
     assert_eq!(world.ok(&ann.token, "GET /account/orders", Null).await["items"], json!([]));
     world
-        .ok(&ann.token, "POST /auth/confirm", json!({"token": fixture.link("ANN@example.org", "/account/confirm").await}))
+        .ok(
+            &ann.token,
+            "POST /auth/confirm",
+            json!({"token": fixture.link("ANN@example.org", "/account/confirm").await}),
+        )
         .await;
     let found = world.ok(&ann.token, "GET /account/export", Null).await["orders"][0].take();
     assert_eq!(found["order"]["orderId"], order.id);

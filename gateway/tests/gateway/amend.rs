@@ -76,7 +76,10 @@ impl PaymentProvider for Bank {
 
 #[tokio::test(start_paused = true)]
 async fn cancellation_refunds_all_buyers_and_shows_reason() {
-    let world = World::new().with_public_url(ORIGIN).another_gateway_with_provider(Arc::new(Bank::default())).with_public_url(ORIGIN);
+    let world = World::new()
+        .with_public_url(ORIGIN)
+        .another_gateway_with_provider(Arc::new(Bank::default()))
+        .with_public_url(ORIGIN);
     let other = world.another_gateway_without_payments().with_public_url(ORIGIN);
     let showtime = open_sale(&world).await;
     let (event, page) = (event_of(&world, &showtime).await, format!("/organiser/showtimes/{showtime}/change"));
@@ -90,7 +93,10 @@ async fn cancellation_refunds_all_buyers_and_shows_reason() {
     assert!(office.open(&page).await.contains("2 orders are refunded: €200 in total"), "{}", office.page.html);
     assert_eq!(office.submit(&format!("{page}/cancel"), &[("reason", " ")]).await.status, 422);
     office.submit(&format!("{page}/cancel"), &[("reason", "A <storm> is coming")]).await;
-    assert!(office.page.contains("Cancel the show on") && ann.open(&tickets).await.contains("class=\"qr\""), "it only asks");
+    assert!(
+        office.page.contains("Cancel the show on") && ann.open(&tickets).await.contains("class=\"qr\""),
+        "it only asks"
+    );
     office.submit(&format!("{page}/cancel"), &[("reason", "A <storm> is coming"), ("sure", "1")]).await;
     assert!(office.page.contains("This date is cancelled"), "{}", office.page.html);
     let gateway = world.gateway.clone();
@@ -109,14 +115,21 @@ async fn cancellation_refunds_all_buyers_and_shows_reason() {
 
     for path in [tickets.as_str(), "/tickets", &format!("/events/{event}"), &format!("/showtimes/{showtime}")] {
         let page = ann.open(path).await;
-        assert!(page.contains("Reason: A &lt;storm&gt; is coming") && page.contains("ancelled"), "{path}: {}", page.html);
+        assert!(
+            page.contains("Reason: A &lt;storm&gt; is coming") && page.contains("ancelled"),
+            "{path}: {}",
+            page.html
+        );
     }
     assert!(ann.open(&tickets).await.contains("We refunded €150") && !ann.page.contains("class=\"qr\""));
     assert!(ann.open("/").await.contains("Cancelled") && !ann.page.contains("from €"));
     assert!(office.open("/organiser").await.contains("Cancelled"));
     for part in ["", "/sale", "/seats", "/guests", "/report", "/figures"] {
         let page = office.open(&format!("/organiser/showtimes/{showtime}{part}")).await;
-        assert!(page.contains("Cancelled") && !page.contains("<form class=\"stack") && !page.contains("/seats\""), "{part}");
+        assert!(
+            page.contains("Cancelled") && !page.contains("<form class=\"stack") && !page.contains("/seats\""),
+            "{part}"
+        );
     }
     let order = json!({"holdId": basket["holdId"], "email": "late@example.org"});
     world.post("/orders").token(&late).key("order").json(order).send().await.expect_problem(409, "showtime_canceled");

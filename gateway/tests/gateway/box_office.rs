@@ -373,7 +373,11 @@ async fn order_records_buyer_name() {
         &format!("/organiser/showtimes/{showtime}/guests"),
     ] {
         office.open(path).await;
-        assert!(office.page.contains("=Siobhán ") && office.page.contains("&lt;b&gt;Byrne"), "{path}: {}", office.page.html);
+        assert!(
+            office.page.contains("=Siobhán ") && office.page.contains("&lt;b&gt;Byrne"),
+            "{path}: {}",
+            office.page.html
+        );
     }
 
     let path = format!("/organiser/orders/{id}");
@@ -438,7 +442,11 @@ async fn seats_are_blocked_from_text_input() {
     assert_eq!(state(), "Circle-A-2 Circle-A-3 Stalls-A-1 Stalls-A-2 Stalls-A-3");
 
     office.submit(&path, &[("words", "Stalls Z"), ("reason", "typo"), ("do", "keep")]).await;
-    assert!(office.page.status == 422 && office.page.contains("cannot find these seats: Stalls Z"), "{}", office.page.html);
+    assert!(
+        office.page.status == 422 && office.page.contains("cannot find these seats: Stalls Z"),
+        "{}",
+        office.page.html
+    );
     assert!(office.page.contains("value=\"typo\""), "what was typed stays");
     office.submit(&path, &[("words", "Stalls A 1"), ("do", "release")]).await;
     assert_eq!(state(), "Circle-A-2 Circle-A-3 Stalls-A-2 Stalls-A-3");
@@ -446,7 +454,9 @@ async fn seats_are_blocked_from_text_input() {
     office.submit(&format!("{path}/code"), &[]).await;
     let link = office.page.link(&format!("{ORIGIN}/showtimes/"));
     let mut critic = Browser::new(&world);
-    assert!(critic.open(link.strip_prefix(ORIGIN).unwrap()).await.contains("This code opens") || critic.page.status == 200);
+    assert!(
+        critic.open(link.strip_prefix(ORIGIN).unwrap()).await.contains("This code opens") || critic.page.status == 200
+    );
     office.open(&path).await;
     office.submit(&format!("{path}/release"), &[]).await;
     assert!(office.page.contains("No numbered seats are held."), "{}", office.page.html);

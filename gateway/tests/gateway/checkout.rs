@@ -1,8 +1,8 @@
 //! Checkout without JavaScript. Entered values must survive every outcome.
 
+use crate::queue_pages::advance_in_steps;
 use crate::support::World;
 use crate::support::browser::{Browser, ORIGIN, Page};
-use crate::queue_pages::advance_in_steps;
 use serde_json::json;
 
 const TYPED: [(&str, &str); 3] = [("name", "Ann Ó Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
@@ -62,7 +62,11 @@ async fn expired_hold_offers_same_seats_again() {
     assert_input_preserved(page);
 
     let page = sale.press(&mut ann, "again").await.expect(200, "checkout");
-    assert!(page.contains("Pay for 3 tickets") && page.contains("Stalls-A-1") && page.contains("Stalls-A-2"), "{}", page.html);
+    assert!(
+        page.contains("Pay for 3 tickets") && page.contains("Stalls-A-1") && page.contains("Stalls-A-2"),
+        "{}",
+        page.html
+    );
     assert_input_preserved(page);
     let order = format!("/holds/{}/order", page.hold());
     ann.submit(&order, &TYPED).await.expect(200, "paid");

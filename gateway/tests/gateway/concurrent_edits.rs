@@ -306,7 +306,11 @@ async fn stale_page_does_not_overwrite_emails_or_blocks() {
     bob.open(&path).await;
     ann.submit(&address, &[("email", "right@example.org"), ("name", "")]).await.expect(200, "other");
     bob.submit(&address, &[("email", "ann@example.org"), ("name", "Ann Byrne")]).await.expect(412, "other");
-    assert!(bob.page.contains("value=\"right@example.org\"") && bob.page.contains("value=\"Ann Byrne\""), "{}", bob.page.html);
+    assert!(
+        bob.page.contains("value=\"right@example.org\"") && bob.page.contains("value=\"Ann Byrne\""),
+        "{}",
+        bob.page.html
+    );
     bob.submit(&address, &[("email", "right@example.org"), ("name", "Ann Byrne")]).await.expect(200, "other");
 
     let path = format!("/organiser/showtimes/{showtime}/seats");
@@ -447,7 +451,11 @@ async fn overlap_on_second_plan_of_hall_needs_confirmation() {
     let draft = created(&world, &token, &with(&planned(&world, &token).await, later)).await;
     let (mut ann, publish) = (signed_in(&world, ORGANISATION).await, format!("/organiser/drafts/{draft}/publish"));
     ann.open(&format!("/organiser/drafts/{draft}/review")).await;
-    assert!(ann.page.contains("a different seating plan") && !ann.page.contains("value=\"replace\""), "{}", ann.page.html);
+    assert!(
+        ann.page.contains("a different seating plan") && !ann.page.contains("value=\"replace\""),
+        "{}",
+        ann.page.html
+    );
     ann.submit(&publish, &[]).await.expect(409, "planner");
     ann.submit(&publish, &[(&format!("other-{old}"), "beside")]).await.expect(200, "console");
 }

@@ -99,7 +99,11 @@ async fn early_opening_can_be_undone() {
     assert_eq!(call(&showtime, "wait", "2").await.expect(StatusCode::OK)["state"], "scheduled");
     let announced = world.showtime(json!({"method": "draw", "opensAt": "2026-11-21T09:00:00Z"})).await;
     ann.open(&format!("/organiser/showtimes/{announced}")).await.expect(200, "console");
-    assert!(ann.page.contains("would leave out people") && !ann.page.contains("Open the sale now"), "{}", ann.page.html);
+    assert!(
+        ann.page.contains("would leave out people") && !ann.page.contains("Open the sale now"),
+        "{}",
+        ann.page.html
+    );
     assert_eq!(call(&announced, "open", "early").await.expect(StatusCode::OK)["state"], "open", "it is moved");
     let drawn = world.showtime(json!({"method": "draw"})).await;
     let path = format!("/organiser/showtimes/{drawn}");

@@ -3,7 +3,7 @@
 use crate::concurrent_edits::{created, hold, planned, with};
 use crate::support::browser::ORIGIN;
 use crate::support::browser::{Browser, signed_in};
-use crate::support::{TestResponse, InjectedFault, World, eur};
+use crate::support::{InjectedFault, TestResponse, World, eur};
 use http::StatusCode;
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -145,7 +145,9 @@ async fn organiser_requests_dedicated_group_in_form() {
     ann.open(&terms).await;
     let page = ann.submit(&format!("{terms}/rush"), &[("rush", "yes")]).await;
     assert!(
-        page.contains("This sale is prepared for a rush.") && page.contains("We no longer expect a rush") && !page.contains(&old)
+        page.contains("This sale is prepared for a rush.")
+            && page.contains("We no longer expect a rush")
+            && !page.contains(&old)
     );
 }
 

@@ -383,10 +383,18 @@ async fn concurrent_draft_edit_reports_conflict() {
     bob.submit(&limits, &[("seats", "2"), ("minutes", "5")]).await.expect(200, "planner");
     let mine = [("seats", "4"), ("minutes", "9")];
     ann.submit(&limits, &mine).await.expect(412, "planner");
-    assert!(ann.page.contains("Someone else has saved this draft") && ann.page.contains("<bdi>2</bdi>"), "{}", ann.page.html);
+    assert!(
+        ann.page.contains("Someone else has saved this draft") && ann.page.contains("<bdi>2</bdi>"),
+        "{}",
+        ann.page.html
+    );
     // Fields that only Bob has changed have his values, and those that only Ann has changed have hers.
     assert!(ann.page.contains("name=\"seats\" type=\"number\" min=\"1\" max=\"100\" value=\"2\""), "{}", ann.page.html);
-    assert!(ann.page.contains("name=\"minutes\" type=\"number\" min=\"1\" max=\"120\" value=\"9\""), "{}", ann.page.html);
+    assert!(
+        ann.page.contains("name=\"minutes\" type=\"number\" min=\"1\" max=\"120\" value=\"9\""),
+        "{}",
+        ann.page.html
+    );
     let twice = ann.fill(&limits, &[("seats", "2"), ("minutes", "9")]);
     for _ in 0..2 {
         assert_eq!(ann.send_once("POST", &limits, twice.clone()).await.status, 303, "a double click");
@@ -491,7 +499,11 @@ async fn ambiguous_local_time_prompts_for_choice() {
     ann.open(&path).await.expect(200, "planner");
     let night = [("title", "Club night"), ("date", "2027-10-31T01:30")];
     ann.submit(&path, &night).await.expect(422, "planner");
-    assert!(ann.page.contains("This time occurs twice") && ann.page.contains("name=\"date-which\""), "{}", ann.page.html);
+    assert!(
+        ann.page.contains("This time occurs twice") && ann.page.contains("name=\"date-which\""),
+        "{}",
+        ann.page.html
+    );
     ann.submit(&path, &[night[0], night[1], ("date-which", "second")]).await.expect(200, "planner");
     let starts = async || {
         let seen = world.get(&format!("/showtimes/{id}")).token(&token).send().await.expect(StatusCode::OK);

@@ -2,8 +2,8 @@
 
 use crate::amend::{buyer, event_of};
 use crate::support::browser::{Browser, signed_in};
-use crate::support::notifications::{RelayFixture, Receiver, assert_contains_all, link_in};
-use crate::support::shop::{DAY, HOUR, ORGANISATION, MINUTE, Order, SECOND, SITE, lines, text};
+use crate::support::notifications::{Receiver, RelayFixture, assert_contains_all, link_in};
+use crate::support::shop::{DAY, HOUR, MINUTE, ORGANISATION, Order, SECOND, SITE, lines, text};
 use crate::support::{TestResponse, World, eur, venue};
 use http::StatusCode;
 use serde_json::{Value, json};
@@ -76,7 +76,10 @@ async fn ticket_email_uses_buyer_language_and_custom_template() {
     assert_eq!((&*german.to, &*german.subject), ("de@example.org", "Hamlet im Theatre Royal"));
     assert_eq!((&*german.house, german.reply_to.as_deref()), (ORGANISATION, Some("office@theatre.example")));
     assert_contains_all(&german.text, &["Hallo Jörg <i>{show},", "<b>bis bald</b>", "24. Dezember"]);
-    assert_contains_all(&german.html, &["#7a1f3d", "lang=\"de\"", "&lt;b&gt;bis bald", "Jörg &lt;i&gt;", "cid:ticket-1.png"]);
+    assert_contains_all(
+        &german.html,
+        &["#7a1f3d", "lang=\"de\"", "&lt;b&gt;bis bald", "Jörg &lt;i&gt;", "cid:ticket-1.png"],
+    );
     assert_contains_all(&english.subject, &["Your tickets for Hamlet", "24 December"]);
     assert_contains_all(&english.text, &["Thank you for your order", "€50"]);
     let files = english.attachments().unwrap();
@@ -110,7 +113,9 @@ async fn order_documents_require_buyer_staff_or_link() {
     let by_link = async |file: &str| world.plain("GET", &format!("{link}/{file}")).send().await;
     let files = [("passes.pdf", "application/pdf", "%PDF-"), ("calendar.ics", "text/calendar", "BEGIN:VCALENDAR")];
     for (file, media, start) in files {
-        for answer in [get(&order, file, &order.token).await, get(&order, file, &staff_token).await, by_link(file).await] {
+        for answer in
+            [get(&order, file, &order.token).await, get(&order, file, &staff_token).await, by_link(file).await]
+        {
             assert_eq!((answer.status, answer.header("cache-control")), (StatusCode::OK, "no-store"), "{file}");
             assert!(answer.header("content-type").starts_with(media) && answer.body.starts_with(start.as_bytes()));
         }
@@ -149,7 +154,10 @@ async fn refund_sends_email_but_partial_transfer_does_not() {
     let (slow, lost) = (fixture.order("B-1").await, fixture.order("B-2").await);
     let reference = text(&fixture.choose_transfer(&slow).await["reference"]);
     let [details] = fixture.expect_emails().await;
-    assert_contains_all(&details.text, &["Please transfer €50", "Theatre Royal Ltd", "DE89 3704 0044 0532 0130 00", "27 November"]);
+    assert_contains_all(
+        &details.text,
+        &["Please transfer €50", "Theatre Royal Ltd", "DE89 3704 0044 0532 0130 00", "27 November"],
+    );
     assert_contains_all(&details.text.replace(' ', ""), &[&reference]);
     assert!(details.attachment_names().is_empty());
     fixture.book(&slow, "transfers", json!({"amount": eur(2_000)})).await.expect(StatusCode::OK);
@@ -296,14 +304,23 @@ async fn organiser_previews_template_and_sends_test_email() {
     let typed = [("subject", "Sorry from {house}"), ("text", "<script>Come again</script>")];
     let preview = office.send_once("POST", &format!("{page}/preview"), office.fill(page, &typed)).await;
     assert_contains_all(&preview.html, &["Sorry from Theatre Royal", "&lt;script&gt;Come again", "#004488"]);
-    assert_contains_all(preview.headers["content-security-policy"].to_str().unwrap(), &["default-src 'none'", "sandbox"]);
-    assert!(!office.send_once("GET", &format!("{page}/preview"), String::new()).await.contains("Sorry from"), "it is not saved");
+    assert_contains_all(
+        preview.headers["content-security-policy"].to_str().unwrap(),
+        &["default-src 'none'", "sandbox"],
+    );
+    assert!(
+        !office.send_once("GET", &format!("{page}/preview"), String::new()).await.contains("Sorry from"),
+        "it is not saved"
+    );
     assert_eq!(office.submit(page, &[("subject", ""), ("text", "Hello")]).await.status, 422);
     assert_contains_all(&office.submit(page, &typed).await.html, &["Buyers get this text from now on"]);
 
     let form = format!("{page}/test#test");
     for (to, status) in [("nobody", 422), ("me@theatre.example", 303)] {
-        assert_eq!(office.send_once("POST", &format!("{page}/test"), office.fill(&form, &[("to", to)])).await.status, status);
+        assert_eq!(
+            office.send_once("POST", &format!("{page}/test"), office.fill(&form, &[("to", to)])).await.status,
+            status
+        );
     }
     let [trial] = fixture.expect_emails().await;
     assert_eq!((&*trial.to, &*trial.subject), ("me@theatre.example", "[Test] Sorry from Theatre Royal"));
@@ -325,7 +342,14 @@ async fn the_box_office_sees_a_bounce_until_it_sends_the_tickets_again() {
     let [_] = fixture.expect_emails().await;
     let order: OrderId = id.parse().unwrap();
     let note = NoteMailBounce { order, address: Some("ann@example.org".to_owned()), why: "550 <full>".to_owned() };
-    fixture.world.calls().tell_shard(order.group(), ShardCommand::NoteMailBounce(note)).await.unwrap().outcome().unwrap();
+    fixture
+        .world
+        .calls()
+        .tell_shard(order.group(), ShardCommand::NoteMailBounce(note))
+        .await
+        .unwrap()
+        .outcome()
+        .unwrap();
     let bounces = fixture.read(&format!("/orders/{id}/bounces")).await;
     assert_eq!(lines(&bounces["items"], &["/email", "/reason"]), ["ann@example.org 550 <full>"]);
     let (mut office, page) = (signed_in(&fixture.world, ORGANISATION).await, format!("/organiser/orders/{id}"));
@@ -415,11 +439,16 @@ async fn notifications_are_not_offered_without_relay() {
         [
             waiting.submit(&format!("{page}/join"), &[]).await.contains("/contact?"),
             buyer(&fixture.world, &fixture.showtime, &[seat]).await.page.contains("We also email them"),
-            !signed_in(&fixture.world, ORGANISATION).await.open("/organiser/mail").await.contains("No emails are sent yet"),
+            !signed_in(&fixture.world, ORGANISATION)
+                .await
+                .open("/organiser/mail")
+                .await
+                .contains("No emails are sent yet"),
             fixture.read("/mails").await["sent"] == true,
         ]
     };
-    let leave = async |fixture: &RelayFixture, ways: Value| fixture.world.post(&contact).token(&token).json(ways).send().await;
+    let leave =
+        async |fixture: &RelayFixture, ways: Value| fixture.world.post(&contact).token(&token).json(ways).send().await;
     assert_eq!(promises(&fixture, "Stalls-A-1").await, [false; 4]);
     let (email, message) = (json!({"email": "ann@example.org"}), json!({"subject": "Coats", "text": "Bring one."}));
     for refused in [
@@ -454,7 +483,8 @@ async fn mailbox_is_localhost_only() {
         for host in ["tickets.example", "localhost.tickets.example", "127.0.0.1.tickets.example"] {
             assert_eq!(get(&fixture.world, &path, host).await.status, 404, "{path} at {host}");
         }
-        let proxied = fixture.world.plain("GET", &path).header("host", "localhost").header("x-forwarded-for", "192.0.2.1");
+        let proxied =
+            fixture.world.plain("GET", &path).header("host", "localhost").header("x-forwarded-for", "192.0.2.1");
         assert_eq!(proxied.send().await.status, 404, "{path} through a proxy");
         assert_eq!(get(&without, &path, "localhost").await.status, 404, "{path} without a mailbox");
     }

@@ -86,7 +86,8 @@ async fn proof_of_work_is_bound_to_user_and_expires() {
     let fixture = RelayFixture::open().await;
     let (world, (show, join)) = (&fixture.world, sale(&fixture, "fifo", json!({"proofOfWork": true})).await);
     let (ann, bob) = (world.guest().await, world.guest().await);
-    let solved = vestibule_auth::proof_of_work::solve(&world.ok(&ann, &format!("GET {show}/challenge"), Null).await).unwrap();
+    let solved =
+        vestibule_auth::proof_of_work::solve(&world.ok(&ann, &format!("GET {show}/challenge"), Null).await).unwrap();
     let pass =
         async |token: &str| world.api(token, &format!("POST {show}/entry"), json!({"altcha": solved})).await.status;
     assert_eq!(world.result(&ann, &join).await, "not_eligible");

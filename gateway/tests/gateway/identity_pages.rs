@@ -2,11 +2,11 @@
 
 use crate::support::browser::{Browser, ORIGIN, Page, signed_in};
 use crate::support::notifications::{RelayFixture, assert_contains_all, link_in};
-use crate::support::shop::{ORGANISATION, MINUTE, SECOND, text};
+use crate::support::shop::{MINUTE, ORGANISATION, SECOND, text};
 use http::StatusCode;
 use serde_json::{Value, json};
+use vestibule_auth::{proof_of_work, provider, totp};
 use vestibule_cluster::seams::Clock;
-use vestibule_auth::{totp, provider, proof_of_work};
 
 const PASSWORD: &str = " purple lamp under water ";
 const TEAM: &str = "/organiser/team";
@@ -157,12 +157,16 @@ async fn an_admin_invites_two_colleagues_and_one_leaves() {
     let mut ann = colleague(&fixture, &mut signed_in(&fixture.world, ORGANISATION).await, "ann", "admin").await;
     let mut tom = colleague(&fixture, &mut ann, "tom", "door").await;
     assert!(!tom.page.contains("€") && !tom.page.contains("/organiser/orders") && !tom.page.contains("/organiser/new"));
-    assert_page_contains(&mut tom, &format!("/organiser/showtimes/{}/guests", fixture.showtime), "ann@example.org").await;
+    assert_page_contains(&mut tom, &format!("/organiser/showtimes/{}/guests", fixture.showtime), "ann@example.org")
+        .await;
     assert_page_contains(&mut tom, "/organiser/money", "Your role does not include this").await;
 
     let mut eve = colleague(&fixture, &mut ann, "eve", "staff").await;
     assert!(!eve.open(&order).await.contains("/refund"));
-    assert_contains_all(&eve.submit(&format!("{order}/resend"), &[]).await.html, &["Sent tickets again</td><td><bdi>eve</bdi>"]);
+    assert_contains_all(
+        &eve.submit(&format!("{order}/resend"), &[]).await.html,
+        &["Sent tickets again</td><td><bdi>eve</bdi>"],
+    );
     eve.open("/account").await;
     let organisation = between(&eve.page, "name=\"id\" value=\"", "\"");
     send(&mut eve, &[("do", "leave"), ("id", &organisation)], "You have left the team").await;
@@ -258,8 +262,11 @@ async fn api_key_is_shown_once_and_supports_handover_and_oauth() {
     let (secret, id) = (organisation.page.link("vst_"), organisation.page.link("key_"));
     assert!(!organisation.open("/organiser/keys").await.contains(&secret));
 
-    let vouch =
-        fixture.world.post("/api/v1/buyers").token(&secret).json(json!({"subject": "7", "showtimeId": fixture.showtime}));
+    let vouch = fixture
+        .world
+        .post("/api/v1/buyers")
+        .token(&secret)
+        .json(json!({"subject": "7", "showtimeId": fixture.showtime}));
     let url = text(&vouch.send().await.expect(StatusCode::CREATED)["url"]);
     let mut buyer = Browser::new(&fixture.world);
     buyer.open(url.strip_prefix(ORIGIN).unwrap()).await;
@@ -287,7 +294,10 @@ async fn erasure_needs_confirmation() {
     organisation.open("/organiser/privacy").await;
     send(&mut organisation, &[("months", "a year")], "from 1 to 120").await;
     send(&mut organisation, &[("months", "24")], "value=\"24\"").await;
-    assert_contains_all(&organisation.submit(erase, &[("email", "ann@example.org")]).await.html, &["Erase ann@example.org?"]);
+    assert_contains_all(
+        &organisation.submit(erase, &[("email", "ann@example.org")]).await.html,
+        &["Erase ann@example.org?"],
+    );
     assert_page_contains(&mut organisation.at(&fixture.world), &order, "ann@example.org").await;
     assert_contains_all(&organisation.submit(erase, &[("sure", "1")]).await.html, &["are erased from the orders"]);
     assert!(!organisation.open(&order).await.contains("ann@example.org"));

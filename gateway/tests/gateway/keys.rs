@@ -60,9 +60,9 @@ async fn compromised_key_rotation_keeps_only_positions_codes_and_passes() {
         (world.organizer().await, world.gateway.admin_token().await.unwrap(), fixture.sold("A-1").await);
     let blocks = json!({"seats": ["Stalls-A-2"], "reason": "press", "channel": "press"});
     world.ok(&staff, &format!("POST /showtimes/{}/blocks", fixture.showtime), blocks).await;
-    let code =
-        world.ok(&staff, &format!("POST /showtimes/{}/channels/press/codes", fixture.showtime), json!({})).await["code"]
-            .take();
+    let code = world.ok(&staff, &format!("POST /showtimes/{}/channels/press/codes", fixture.showtime), json!({})).await
+        ["code"]
+        .take();
     let joined = other.ok(&order.token, &format!("POST /showtimes/{show}/queue/entries"), Null).await;
     let (place, passes) = (
         format!("GET /showtimes/{show}/queue/entries/{}", text(&joined["ticketId"])),

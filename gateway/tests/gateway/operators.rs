@@ -95,7 +95,9 @@ async fn cluster_routes_require_operator() {
 async fn unreachable_node_is_reported_first_without_blocking() {
     let world = world(3, true);
     let mut admin = signed_in(&world).await;
-    assert!(admin.page.contains("All systems are healthy") && admin.page.contains("Any one node can fail without loss."));
+    assert!(
+        admin.page.contains("All systems are healthy") && admin.page.contains("Any one node can fail without loss.")
+    );
     let body = get_cluster(&world).await;
     assert_eq!((&body["troubles"], &body["groups"][1]["leader"]), (&json!([]), &json!(2)), "{body}");
     assert_eq!(
@@ -150,7 +152,11 @@ async fn node_is_drained_and_reactivated() {
     let world = world(4, true);
     let mut admin = signed_in(&world).await;
     admin.submit("/cluster", &[("drain", "4")]).await.expect(200, "cluster");
-    assert!(admin.page.contains("Node 4 is handing over its groups.") && admin.page.contains("Drained"), "{}", admin.page.html);
+    assert!(
+        admin.page.contains("Node 4 is handing over its groups.") && admin.page.contains("Drained"),
+        "{}",
+        admin.page.html
+    );
     assert_eq!(get_cluster(&world).await["nodes"][3]["state"], "draining");
     admin.submit("/cluster", &[("activate", "4"), ("undo", "1")]).await.expect(200, "cluster");
     assert!(!admin.page.contains("class=\"toast\""));
@@ -203,7 +209,11 @@ async fn invalid_change_is_refused_with_reason() {
 async fn read_only_gateway_suggests_cli_command() {
     let world = world(4, false);
     let mut admin = signed_in(&world).await;
-    assert!(admin.page.contains("vestibule ctl drain 3") && !admin.page.contains("name=\"drain\""), "{}", admin.page.html);
+    assert!(
+        admin.page.contains("vestibule ctl drain 3") && !admin.page.contains("name=\"drain\""),
+        "{}",
+        admin.page.html
+    );
     assert_eq!(get_cluster(&world).await["mayChange"], false);
     assert_eq!(world.gateway.admin_token().await.unwrap_err().code, "only_operators");
     let token = world.another_gateway().gateway.admin_token().await.unwrap();

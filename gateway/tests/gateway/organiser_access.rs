@@ -3,7 +3,7 @@
 use crate::support;
 use crate::support::World;
 use crate::support::browser::{Browser, ORIGIN, signed_in};
-use crate::support::notifications::{RelayFixture, Receiver};
+use crate::support::notifications::{Receiver, RelayFixture};
 use crate::support::shop::text;
 use http::StatusCode;
 use serde_json::{Value, json};
@@ -178,7 +178,8 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str) -> Value {
 async fn organisations_are_isolated() {
     let (fixture, hook) = (RelayFixture::open().await, Receiver::start().await.url("/shop"));
     let (world, showtime) = (&fixture.world, &fixture.showtime);
-    let (kept, spare) = (fixture.endpoint(&hook, &["waitlist.*"]).await, fixture.endpoint(&hook, &["waitlist.*"]).await);
+    let (kept, spare) =
+        (fixture.endpoint(&hook, &["waitlist.*"]).await, fixture.endpoint(&hook, &["waitlist.*"]).await);
     let delivery = fixture.staff("POST", &format!("{}/test", kept.path), Value::Null).await.expect(StatusCode::OK);
     let member = fixture.member("bob@theatre.example", "door").await.id;
     let invitation =

@@ -1,7 +1,7 @@
 //! Failure isolation: other sales continue while part of the cluster is unreachable or one showtime is overloaded.
 
 use crate::support::browser::ORIGIN;
-use crate::support::{TestResponse, START, World, config};
+use crate::support::{START, TestResponse, World, config};
 use futures::future::join_all;
 use http::StatusCode;
 use serde_json::json;

@@ -1,7 +1,7 @@
 //! Payment pages without JavaScript: the messages that buyers see for each failure, and manual bookings by staff.
 
 use crate::support::browser::{Browser, Page, signed_in};
-use crate::support::shop::{ORGANISATION, MINUTE, Order, SECOND, SERVICES, SITE, Shop, TIME_TO_PAY, text};
+use crate::support::shop::{MINUTE, ORGANISATION, Order, SECOND, SERVICES, SITE, Shop, TIME_TO_PAY, text};
 use crate::support::{World, eur};
 use http::StatusCode;
 use serde_json::json;
@@ -109,7 +109,10 @@ async fn a_bank_that_answers_too_late_is_explained() {
     shop.run(10 * SECOND, SECOND).await;
     assert_text(reload(&mut ann).await, "did not reach us while its seats were available");
     assert_text(&ann.page, "It is still on its way");
-    assert_text(signed_in(&shop.world, ORGANISATION).await.open("/organiser/money").await, "Refund pending at the provider");
+    assert_text(
+        signed_in(&shop.world, ORGANISATION).await.open("/organiser/money").await,
+        "Refund pending at the provider",
+    );
     fake.end_refunds(true);
     shop.deliver_webhooks(&fake).await;
     assert_text(reload(&mut ann).await, "We refunded €50");
@@ -195,7 +198,11 @@ async fn staff_confirm_transfer_once_and_refund_manually() {
     staff.submit(&book, &[("returned", "5"), ("way", "cash"), ("receipt", "Receipt 114")]).await;
     assert_text(reload(&mut ann).await, "We refunded €5");
     let books = staff.open("/organiser/money?way=cash").await;
-    assert!(books.contains("Receipt 114") && !books.contains("€35") && !books.contains("id=\"owing\""), "{}", books.html);
+    assert!(
+        books.contains("Receipt 114") && !books.contains("€35") && !books.contains("id=\"owing\""),
+        "{}",
+        books.html
+    );
     assert_eq!(staff.open("/organiser/money?from=2030-01-01").await.status, 422);
     assert!(!signed_in(&shop.world, "Opera").await.open("/organiser/money").await.contains("Receipt 114"));
 

@@ -57,7 +57,8 @@ async fn retention_erases_past_orders_and_unpaid_ones_sooner() {
     let erased = async |days| {
         world.advance(days * DAY).await;
         world.gateway.forget_due().await.unwrap();
-        [order_of(&fixture, &paid).await, order_of(&fixture, &unpaid).await].map(|order| order["email"] == ERASED_ADDRESS)
+        [order_of(&fixture, &paid).await, order_of(&fixture, &unpaid).await]
+            .map(|order| order["email"] == ERASED_ADDRESS)
     };
     fixture.cancel(&unpaid).await;
     fixture.stop_reconciling();

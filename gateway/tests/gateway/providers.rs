@@ -1,6 +1,6 @@
 //! Payments on the hosted pages of Stripe and Mollie, including failure cases.
 
-use crate::support::shop::{ORGANISATION, MINUTE, SECOND, SERVICES, SITE, Shop, TIME_TO_PAY, lines, text};
+use crate::support::shop::{MINUTE, ORGANISATION, SECOND, SERVICES, SITE, Shop, TIME_TO_PAY, lines, text};
 use crate::support::{InjectedFault, START, World, config, eur};
 use bytes::Bytes;
 use futures::future::BoxFuture;
@@ -141,7 +141,10 @@ async fn late_payment_buys_free_seats_or_is_refunded() {
         assert_eq!(shop.pay(&lucky, "pay").await.expect(StatusCode::ACCEPTED)["status"], "pending");
         shop.pay(&lucky, "another tab").await.expect_problem(409, "payment_in_progress");
         shop.until(&late, "state", "expired").await;
-        assert_eq!((&*shop.transaction_summary(&late).await, &*shop.seat("A-1")), ("payment pending 5000", "available"));
+        assert_eq!(
+            (&*shop.transaction_summary(&late).await, &*shop.seat("A-1")),
+            ("payment pending 5000", "available")
+        );
         shop.order("B-1").await;
 
         references.iter().for_each(|reference| fake.settle(reference, true));

@@ -203,6 +203,10 @@ async fn page_before_draw_shows_time_zone_and_no_position() {
     assert!(ann.page.contains("you do have to trust whoever runs the sale"));
     for page in [path.clone(), format!("{path}/draw")] {
         let page = ann.open(&page).await;
-        assert!(page.contains("Your draw ticket (not your place)") && !page.contains("class=\"figure\""), "{}", page.html);
+        assert!(
+            page.contains("Your draw ticket (not your place)") && !page.contains("class=\"figure\""),
+            "{}",
+            page.html
+        );
     }
 }

@@ -264,7 +264,10 @@ async fn refund_stays_due_if_provider_does_not_pay_it() {
     while !figures().await.contains("vestibule_gateway_refunds_due 1") {
         fixture.world.advance(Duration::from_secs(1)).await;
     }
-    assert_eq!((fixture.get_order(&order).await["state"].clone(), bank.refund_requests.load(Ordering::SeqCst)), (json!("refundDue"), 0));
+    assert_eq!(
+        (fixture.get_order(&order).await["state"].clone(), bank.refund_requests.load(Ordering::SeqCst)),
+        (json!("refundDue"), 0)
+    );
 }
 
 #[tokio::test(start_paused = true)]

@@ -34,7 +34,10 @@ async fn refunds_of_every_kind_arrive() {
             shop.deliver_webhooks(&fake).await;
         }
         assert_eq!(shop.transaction_summary(&standing).await, "payment done 7500, refund done 2500, refund done 5000");
-        assert_eq!([&shop.get_order(&seated).await["state"], &shop.get_order(&standing).await["state"]], ["refunded", "completed"]);
+        assert_eq!(
+            [&shop.get_order(&seated).await["state"], &shop.get_order(&standing).await["state"]],
+            ["refunded", "completed"]
+        );
         assert_eq!((fake.kept(), fake.refund_count()), (0, 5));
     }
 }
@@ -106,7 +109,8 @@ async fn failed_or_bounced_refund_is_retried() {
         shop.run(3 * DAY, DAY).await;
         fake.bounce_refunds();
         shop.deliver_webhooks(&fake).await;
-        shop.until_transactions(&order, "payment done 5000, refund failed 5000, refund failed 5000, refund done 5000").await;
+        shop.until_transactions(&order, "payment done 5000, refund failed 5000, refund failed 5000, refund done 5000")
+            .await;
         shop.deliver_webhooks(&fake).await;
         let view = shop.get_order(&order).await;
         assert_eq!((&view["state"], &view["refunded"], fake.kept()), (&json!("refunded"), &eur(5_000), 0));
@@ -123,7 +127,10 @@ async fn refund_retry_after_a_day_checks_status_first() {
         fake.trouble(Trouble::Down, u32::MAX);
         shop.refund(&order, json!({"amount": eur(1_000)})).await;
         shop.run(25 * HOUR, HOUR).await;
-        assert_eq!((&*shop.transaction_summary(&order).await, fake.kept()), ("payment done 5000, refund open 1000", 4_000));
+        assert_eq!(
+            (&*shop.transaction_summary(&order).await, fake.kept()),
+            ("payment done 5000, refund open 1000", 4_000)
+        );
         fake.recover();
         shop.run(2 * HOUR, HOUR).await;
         shop.until(&order, "refunded", eur(1_000)).await;

@@ -57,7 +57,11 @@ async fn payment_is_booked_once_regardless_of_webhook_delivery() {
             assert_eq!(one.transaction_summary(&order).await, "payment open 5000", "{notices}");
         }
         one.run(12 * SECOND, SECOND).await;
-        assert_eq!((&*one.transaction_summary(&order).await, &*one.seat("A-1")), ("payment done 5000", "sold"), "{notices}");
+        assert_eq!(
+            (&*one.transaction_summary(&order).await, &*one.seat("A-1")),
+            ("payment done 5000", "sold"),
+            "{notices}"
+        );
     }
 }
 

@@ -208,7 +208,11 @@ async fn new_search_offers_swap_and_keeps_hold() {
     // The preferences are kept after the seats are released.
     let release = format!("/holds/{}/release", ann.page.hold());
     let page = ann.submit(&release, &[]).await;
-    assert!(page.contains("name=\"quantity\" value=\"5\"") && page.contains("value=\"Circle\" selected"), "{}", page.html);
+    assert!(
+        page.contains("name=\"quantity\" value=\"5\"") && page.contains("value=\"Circle\" selected"),
+        "{}",
+        page.html
+    );
     assert!(page.contains("?section=Circle&amp;quantity=5&amp;category=Circle#list"), "{}", page.html);
 }
 
@@ -252,7 +256,11 @@ async fn access_code_selects_its_seats() {
     let link = sale.for_press(&["Circle-B-1", "Circle-B-2", "Circle-B-3", "Circle-B-4"]).await;
     let mut ann = Browser::new(&sale.world);
     let page = ann.open(&link).await;
-    assert!(page.contains("data-section=\"Circle\"") && page.contains("<details data-row=\"B\" open>"), "{}", page.html);
+    assert!(
+        page.contains("data-section=\"Circle\"") && page.contains("<details data-row=\"B\" open>"),
+        "{}",
+        page.html
+    );
     assert_eq!(page_text(page).matches(", with your code").count(), 4);
     assert_eq!(held(press(&mut ann, "find", &[("quantity", "2")]).await), "Circle-B-1 Circle-B-2");
 
@@ -300,7 +308,10 @@ async fn seat_limit_is_explained() {
     press(&mut ann, "find", &[("quantity", "2")]).await;
     pay(&mut ann).await;
     assert!(ann.page.contains("/hold\" novalidate>"), "the browser has no bubble of its own");
-    assert_text(press(&mut ann, "find", &[("quantity", "5")]).await, "The limit is 6 per person, and you already have 2.");
+    assert_text(
+        press(&mut ann, "find", &[("quantity", "5")]).await,
+        "The limit is 6 per person, and you already have 2.",
+    );
     let page = press(&mut ann, "find", &[("quantity", "500")]).await;
     assert_text(page, "The limit is 6 tickets per person. You already have 2, so you can choose 4 more.");
     press(&mut ann, "keep", &[("seats", "Stalls-A-1"), ("seats", "Stalls-A-2"), ("seats", "Stalls-A-3")]).await;

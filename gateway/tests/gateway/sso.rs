@@ -68,8 +68,9 @@ async fn buyers_and_staff_sign_in_at_a_real_issuer() {
     let back = ["club", "house"].map(|name| format!("{SITE}/account/with/{name}/back"));
     let Some(issuer) = Issuer::start(&back).await else { return };
     let (client, organisation) = (issuer.settings(), fixture.organisation_id().await);
-    let settings =
-        format!("[providers.club]\n{client}[providers.house]\n{client}organisation = '{organisation}'\ntwo_factors = true");
+    let settings = format!(
+        "[providers.club]\n{client}[providers.house]\n{client}organisation = '{organisation}'\ntwo_factors = true"
+    );
     let (world, other) = (with_providers(&fixture.world, &settings), with_providers(&fixture.world, &settings));
 
     // The callback works on any gateway, but only once and only in the browser that started the login.
@@ -78,7 +79,10 @@ async fn buyers_and_staff_sign_in_at_a_real_issuer() {
     let back = back.strip_prefix(SITE).unwrap();
     start_login(&mut stranger, "club").await;
     assert_contains_all(&stranger.open(back).await.html, &["You were not signed in"]);
-    assert_contains_all(&ann.at(&world).open(&back.replace("iss=http", "iss=https")).await.html, &["You were not signed in"]);
+    assert_contains_all(
+        &ann.at(&world).open(&back.replace("iss=http", "iss=https")).await.html,
+        &["You were not signed in"],
+    );
     let mut there = ann.at(&other);
     there.open(back).await;
     let first = account(&mut there).await;
@@ -87,7 +91,10 @@ async fn buyers_and_staff_sign_in_at_a_real_issuer() {
 
     // Accounts are identified by issuer and subject, never by email address.
     assert_eq!(account(&mut log_in_at_issuer(&world, &issuer, "club", "ann").await).await["userId"], first["userId"]);
-    assert_contains_all(&log_in_at_issuer(&world, &issuer, "club", "ann-2").await.page.html, &["There is already an account"]);
+    assert_contains_all(
+        &log_in_at_issuer(&world, &issuer, "club", "ann-2").await.page.html,
+        &["There is already an account"],
+    );
     let unverified = account(&mut log_in_at_issuer(&world, &issuer, "club", "unverified").await).await;
     assert!(unverified["userId"].is_string() && unverified["email"].is_null(), "{unverified}");
 
@@ -103,7 +110,10 @@ async fn buyers_and_staff_sign_in_at_a_real_issuer() {
 
     // An organisation's provider signs in only members who have linked it to their account.
     for subject in ["ann", "bob"] {
-        assert_contains_all(&log_in_at_issuer(&world, &issuer, "house", subject).await.page.html, &["You are not in a team"]);
+        assert_contains_all(
+            &log_in_at_issuer(&world, &issuer, "house", subject).await.page.html,
+            &["You are not in a team"],
+        );
     }
     let mut browser = by_password(&world, "bob@example.org").await;
     browser.open("/account").await;

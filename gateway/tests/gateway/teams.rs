@@ -7,7 +7,7 @@ use http::StatusCode;
 use serde_json::{Value::Null, json};
 use std::collections::BTreeSet;
 use vestibule_engine::{GroupId, MemberRole};
-use vestibule_gateway::{Scopes, Who, route_permissions, rights};
+use vestibule_gateway::{Scopes, Who, rights, route_permissions};
 
 #[tokio::test(start_paused = true)]
 async fn roles_grant_their_scopes_and_no_cluster_routes() {
@@ -17,7 +17,8 @@ async fn roles_grant_their_scopes_and_no_cluster_routes() {
         let member = fixture.member(&format!("{}@theatre.example", rank.as_str()), rank.as_str()).await;
         table += &format!("{}: {}\n", rank.as_str(), Scopes::of(rank).names().join(" "));
         for right in rights().into_iter().filter(|right| matches!(right.who, Who::House | Who::Admin)) {
-            let duty = route_permissions().into_iter().find(|duty| (duty.method, duty.path) == (right.method, right.path));
+            let duty =
+                route_permissions().into_iter().find(|duty| (duty.method, duty.path) == (right.method, right.path));
             let path = right
                 .path
                 .split('/')
@@ -76,10 +77,11 @@ async fn removed_member_loses_access_everywhere_within_five_seconds() {
     one.advance(2 * SECOND).await;
     assert_eq!(other.api(&staff.token, &guests, Null).await.status, 503);
     one.cluster.unreachable_groups.lock().clear();
-    fixture.until("the directory answers", async || {
-        other.result(&staff.token, &guests).await == "200" && one.result(&admin.token, &guests).await == "200"
-    })
-    .await;
+    fixture
+        .until("the directory answers", async || {
+            other.result(&staff.token, &guests).await == "200" && one.result(&admin.token, &guests).await == "200"
+        })
+        .await;
 
     one.ok(&admin.token, &format!("DELETE /members/{}", staff.id), Null).await;
     one.advance(2 * SECOND).await;
@@ -104,7 +106,9 @@ async fn staff_need_an_invitation_to_their_address_and_two_factors() {
     assert_eq!(world.result(&ann.token, "GET /orders").await, "wrong_role", "the token of a buyer");
 
     let work = async |person: &Person| {
-        world.api("", "POST /auth/refresh", json!({"refreshToken": person.refresh, "organisationId": organisation})).await
+        world
+            .api("", "POST /auth/refresh", json!({"refreshToken": person.refresh, "organisationId": organisation}))
+            .await
     };
     work(&ann).await.expect_problem(401, "second_factor_required");
     work(&eve).await.expect_problem(403, "wrong_organisation");

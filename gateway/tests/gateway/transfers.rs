@@ -111,7 +111,10 @@ async fn a_transfer_after_the_deadline_buys_free_seats_or_is_owed() {
     let [first, second] = references.map(|told| text(&told["reference"]));
     let loaded = load(&shop, &statements(&[(50, &first), (50, &second)])[2]).await;
     assert_eq!(lines(&loaded, &["/result"]), ["paid", "toReturn"]);
-    assert_eq!([&shop.get_order(&lucky).await["state"], &shop.get_order(&late).await["state"]], ["completed", "refundDue"]);
+    assert_eq!(
+        [&shop.get_order(&lucky).await["state"], &shop.get_order(&late).await["state"]],
+        ["completed", "refundDue"]
+    );
 }
 
 #[tokio::test(start_paused = true)]

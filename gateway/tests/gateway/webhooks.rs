@@ -1,9 +1,9 @@
 //! Outgoing webhooks, and the dead-letter queue.
 
 use crate::support::browser::{Browser, signed_in};
-use crate::support::notifications::{RelayFixture, Received, Receiver, assert_contains_all, link_in};
-use crate::support::shop::{DAY, ORGANISATION, MINUTE, SECOND, SITE, Shop, lines, text};
-use crate::support::{TestResponse, START};
+use crate::support::notifications::{Received, Receiver, RelayFixture, assert_contains_all, link_in};
+use crate::support::shop::{DAY, MINUTE, ORGANISATION, SECOND, SITE, Shop, lines, text};
+use crate::support::{START, TestResponse};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use http::StatusCode;
@@ -125,7 +125,8 @@ async fn secret_is_shown_once_and_rotates_with_overlap() {
 #[tokio::test(start_paused = true)]
 async fn organiser_configures_endpoint_in_browser() {
     let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
-    let (mut office, all, url) = (signed_in(&fixture.world, ORGANISATION).await, "/organiser/webhooks", server.url("/shop"));
+    let (mut office, all, url) =
+        (signed_in(&fixture.world, ORGANISATION).await, "/organiser/webhooks", server.url("/shop"));
     office.open(all).await;
     assert_eq!(office.submit(all, &[("url", &url)]).await.status, 422, "nothing is ticked");
     let form = office.fill(all, &[("url", &url), ("events", "orders.completed")]);

@@ -66,9 +66,7 @@ impl Key {
             |at: i8| member(&map, at)?.as_bytes().cloned(),
         );
         Some(match (number(1)?, number(3)?, number(-1)) {
-            (2, -7, Some(1)) => {
-                Self::Raw(&signature::ECDSA_P256_SHA256_ASN1, [vec![4], part(-2)?, part(-3)?].concat())
-            }
+            (2, -7, Some(1)) => Self::Raw(&signature::ECDSA_P256_SHA256_ASN1, [vec![4], part(-2)?, part(-3)?].concat()),
             (1, -8, Some(6)) => Self::Raw(&signature::ED25519, part(-2)?),
             (3, -257, _) => Self::Rsa(RsaPublicKeyComponents { n: part(-1)?, e: part(-2)? }),
             _ => return None,

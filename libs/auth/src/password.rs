@@ -89,7 +89,11 @@ pub struct Busy;
 impl Pool {
     /// Creates a pool. With zero threads, hashing runs inline in the caller's task, for simulations.
     pub fn new(threads: usize) -> Self {
-        Self { threads, permits: Arc::new(Semaphore::new(threads.clamp(1, 256) * QUEUE_LEN_PER_THREAD)), jobs: OnceLock::new() }
+        Self {
+            threads,
+            permits: Arc::new(Semaphore::new(threads.clamp(1, 256) * QUEUE_LEN_PER_THREAD)),
+            jobs: OnceLock::new(),
+        }
     }
 
     /// Reserves a slot. Call this first, so that excess requests are shed before they cause any other work.
@@ -136,7 +140,8 @@ impl HashPermit<'_> {
             let made = hash(&password, stored.as_ref().unwrap_or(&dummy_hash()), memory);
             stored.zip(made).is_some_and(|(stored, made)| verify_slices_are_equal(&stored.hash, &made).is_ok())
         };
-        self.run(move |memory| hashes.map(|stored| is_match(stored, memory)).iter().position(|is_match| *is_match)).await
+        self.run(move |memory| hashes.map(|stored| is_match(stored, memory)).iter().position(|is_match| *is_match))
+            .await
     }
 
     async fn run<T: Send + 'static>(self, work: impl FnOnce(&mut Vec<Block>) -> T + Send + 'static) -> Result<T, Busy> {

@@ -6,9 +6,9 @@ use krilla::paint::{Fill, Stroke, StrokeDash};
 use krilla::surface::Surface;
 use krilla::tagging::{ArtifactType, ContentTag, SpanTag, Tag, TagGroup, TagKind};
 
-use crate::text_block::Block;
-use crate::qr_code::Code;
 use crate::colour::INK;
+use crate::qr_code::Code;
+use crate::text_block::Block;
 
 /// A page being drawn. Measures are in points from the top left corner. Things are read aloud in the order of drawing.
 pub(crate) struct Canvas<'a> {

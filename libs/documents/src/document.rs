@@ -11,11 +11,11 @@ use krilla::tagging::TagTree;
 use krilla::{Document, SerializeSettings};
 
 use crate::canvas::Canvas;
-use crate::qr_code::Code;
 use crate::page::{Layout, PAGE_SIZE};
 use crate::paragraph::{Fonts, sanitise};
+use crate::qr_code::Code;
 use crate::time::utc;
-use crate::{DocumentError, TicketDocument, TICKETS_MAX};
+use crate::{DocumentError, TICKETS_MAX, TicketDocument};
 
 /// The tickets as an accessible PDF (PDF/UA-1), one to a page.
 pub fn pdf(content: &TicketDocument) -> Result<Vec<u8>, DocumentError> {
@@ -25,7 +25,9 @@ pub fn pdf(content: &TicketDocument) -> Result<Vec<u8>, DocumentError> {
     let codes = content.tickets.iter().map(|ticket| Code::new(&ticket.code)).collect::<Result<Vec<_>, _>>()?;
     // A corrupt system font is detected only when it is embedded. Retry with the built-in fonts: placeholder boxes in a
     // name are better than no ticket.
-    write(content, &codes, Fonts::All).or_else(|_| write(content, &codes, Fonts::BuiltIn)).map_err(DocumentError::unwritable)
+    write(content, &codes, Fonts::All)
+        .or_else(|_| write(content, &codes, Fonts::BuiltIn))
+        .map_err(DocumentError::unwritable)
 }
 
 fn write(content: &TicketDocument, codes: &[Code], fonts: Fonts) -> KrillaResult<Vec<u8>> {

@@ -10,27 +10,27 @@
 //! - Text: `text_block` (fitting), `paragraph` (shaping), `typeface`, `system_fonts`, `colour` (contrast).
 //! - Other formats: `qr_code`, `calendar`.
 
-mod text_block;
-mod compat;
 mod calendar;
 mod canvas;
-mod qr_code;
 mod colour;
+mod compat;
 mod document;
 mod error;
-mod system_fonts;
 mod page;
 mod paragraph;
+mod qr_code;
+mod system_fonts;
+mod text_block;
 mod ticket_document;
 mod time;
 mod typeface;
 
 pub use calendar::{Appointment, calendar};
-pub use qr_code::{CODE_LEN_MAX, code_png};
 pub use colour::text_colour_on;
 pub use document::pdf;
 pub use error::DocumentError;
-pub use ticket_document::{FACTS_MAX, TicketDocument, TICKETS_MAX, Ticket};
+pub use qr_code::{CODE_LEN_MAX, code_png};
+pub use ticket_document::{FACTS_MAX, TICKETS_MAX, Ticket, TicketDocument};
 
 #[doc(hidden)]
 pub use crate::compat::root::*;

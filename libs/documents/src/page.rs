@@ -18,13 +18,13 @@ use std::num::NonZeroU16;
 
 use krilla::tagging::{Tag, TagKind};
 
-use crate::text_block::{Block, Style};
 use crate::canvas::Canvas;
-use crate::qr_code::{Code, QUIET_MODULES};
 use crate::colour::{GREY, INK, text_colour_on};
 use crate::paragraph::{Fonts, Paragraph, sanitise};
+use crate::qr_code::{Code, QUIET_MODULES};
+use crate::text_block::{Block, Style};
 use crate::typeface::Weight::{Bold, Regular};
-use crate::{FACTS_MAX, TicketDocument, Ticket};
+use crate::{FACTS_MAX, Ticket, TicketDocument};
 
 /// As wide as A4 and as high as Letter, so that it fits on both unscaled.
 pub(crate) const PAGE_SIZE: (f32, f32) = (595.0, 792.0);

@@ -6,7 +6,7 @@
 
 use std::process::Command;
 
-use vestibule_documents::{DocumentError, TicketDocument, Ticket, code_png, pdf};
+use vestibule_documents::{DocumentError, Ticket, TicketDocument, code_png, pdf};
 
 #[test]
 fn pdf_is_small_tagged_and_deterministic() {
@@ -44,7 +44,10 @@ fn names_can_be_extracted_as_text() {
         "李小龍",
         "🦩\u{e000}",
     ];
-    let mut sheets = TicketDocument { colour: [0x7a, 0x10, 0x30], show: "שלום (Shalom) 2027: 暴風雨".into(), ..sample_document() };
+    let mut sheets =
+        TicketDocument {
+            colour: [0x7a, 0x10, 0x30], show: "שלום (Shalom) 2027: 暴風雨".into(), ..sample_document()
+        };
     sheets.tickets[0].facts = names.map(|name| ("Name".to_owned(), name.to_owned())).into();
     let others = ["प्रिया शर्मा", "สมชาย ใจดี", "عائشہ چوہدری", "김민준", "عَبْدُ السَّلَام (Abdul) 12", "Zoë 李"];
     sheets.tickets[1].facts = others.map(|name| ("Name".to_owned(), name.to_owned())).into();
@@ -134,7 +137,10 @@ fn any_mix_of_characters_prints() {
 #[test]
 fn tickets_and_codes_are_bounded() {
     for count in [0, 1_001] {
-        assert_eq!(pdf(&TicketDocument { tickets: vec![ticket(7); count], ..sample_document() }), Err(DocumentError::TicketCount(count)));
+        assert_eq!(
+            pdf(&TicketDocument { tickets: vec![ticket(7); count], ..sample_document() }),
+            Err(DocumentError::TicketCount(count))
+        );
     }
     for len in [0, 257] {
         let code = "A".repeat(len);

@@ -3,10 +3,10 @@
 //! Link secrets are generated here, and only their fingerprints enter the Raft log. These emails never contain a
 //! person's name, because the user who entered the name may not own the address.
 
+use crate::composer::{Composer, language_of};
+use crate::email::Email;
 use crate::error::ComposeError;
 use crate::organisation::OrganisationSettings;
-use crate::email::Email;
-use crate::composer::{Composer, language_of};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use std::collections::BTreeMap;
@@ -27,7 +27,13 @@ fn is_stored(answer: Result<Outcome, CallError>) -> Result<bool, CallError> {
 }
 
 /// Builds an email from the Fluent messages for `name`. The `said` part is the highlighted text.
-fn view(organisation: &OrganisationSettings, language: Language, name: &str, values: &[(&str, &str)], link: String) -> EmailView {
+fn view(
+    organisation: &OrganisationSettings,
+    language: Language,
+    name: &str,
+    values: &[(&str, &str)],
+    link: String,
+) -> EmailView {
     let say = |part| Words::of(language).say(&format!("letter-{name}-{part}"), values);
     EmailView {
         head: say("head"),
@@ -67,7 +73,8 @@ impl Composer {
         }
         let language = language_of(account.wishes.language);
         let url = |path: &str| self.url(&format!("{path}?lang={}", language.code()));
-        let site = OrganisationSettings::new(OrganisationId(0), self.host().to_owned(), Profile::default(), &BTreeMap::new());
+        let site =
+            OrganisationSettings::new(OrganisationId(0), self.host().to_owned(), Profile::default(), &BTreeMap::new());
         let values = [("site", self.host()), ("reset", &url("/account/reset"))];
         let view = view(&site, language, &format!("account-{name}"), &values, url(&path));
         Email::from_view(&view, &site, to.to_owned(), self.now()).map(Some)

@@ -1,7 +1,7 @@
 //! An order's attachments: the ticket PDF, QR code images and the calendar entry.
 
-use crate::error::ComposeError;
 use crate::booking_details::{BookingDetails, Ticket};
+use crate::error::ComposeError;
 use vestibule_documents::{Appointment, TicketDocument};
 
 /// A generated file and its download name.
@@ -34,8 +34,11 @@ impl BookingDetails {
                 code_text: words.say("pass-code", &[("seat", &ticket.place)]),
             }
         };
-        let notes =
-            [Some(words.word("letter-paper-how")), self.organisation.text("returns").map(str::to_owned), self.contact_sentence()];
+        let notes = [
+            Some(words.word("letter-paper-how")),
+            self.organisation.text("returns").map(str::to_owned),
+            self.contact_sentence(),
+        ];
         let document = TicketDocument {
             language: self.language.code().to_owned(),
             title: words.say("letter-paper-title", &[("show", &self.show.title), ("date", &self.date())]),

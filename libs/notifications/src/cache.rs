@@ -46,7 +46,8 @@ impl<K: Hash + Eq, T: Clone> Cache<K, T> {
         let value = read.await;
         let has_failed = value.is_err();
         let value = value.or_else(|error| last.take().and_then(|old| old.value.ok()).ok_or(error));
-        *last = Some(CacheEntry { value: value.clone(), at: if has_failed { Instant::now() } else { begun }, has_failed });
+        *last =
+            Some(CacheEntry { value: value.clone(), at: if has_failed { Instant::now() } else { begun }, has_failed });
         value
     }
 

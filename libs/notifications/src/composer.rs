@@ -3,19 +3,19 @@
 //! Events contain no names or addresses. A delayed email therefore goes to the order's current address, and an outdated
 //! one is not sent at all.
 
-use crate::webhook_endpoint::{DisabledReason, endpoint_name};
-use crate::error::ComposeError;
 use crate::booking_details::{self, BookingDetails, Show, money};
-use crate::organisation::OrganisationSettings;
 use crate::email::{Email, EmailReason, PendingTransfer};
-use crate::links::order_number;
-use crate::reader::CachedReader;
 use crate::email_template::{EmailKind, EmailTemplate};
+use crate::error::ComposeError;
+use crate::links::order_number;
+use crate::organisation::OrganisationSettings;
+use crate::reader::CachedReader;
+use crate::webhook_endpoint::{DisabledReason, endpoint_name};
 use std::sync::Arc;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    AddressKey, BoughtView, Contact, RelayJob, Event, EventRecord, LanguageCode, Money, News, OrderId, OrderState,
-    OrderView, OrganisationId, PaymentOutcome, RequestId, TicketId, Timestamp,
+    AddressKey, BoughtView, Contact, Event, EventRecord, LanguageCode, Money, News, OrderId, OrderState, OrderView,
+    OrganisationId, PaymentOutcome, RelayJob, RequestId, TicketId, Timestamp,
 };
 use vestibule_payments::bank::reference;
 use vestibule_web::Language;
@@ -47,7 +47,9 @@ pub(crate) fn language_of(code: LanguageCode) -> Language {
 
 /// Returns the bank details for paying an order. Empty if the organisation has removed its bank account.
 pub(crate) fn bank_details(organisation: &OrganisationSettings, order: OrderId) -> Vec<(&'static str, String)> {
-    let Some((holder, iban)) = organisation.text("accountHolder").zip(organisation.text("iban")) else { return Vec::new() };
+    let Some((holder, iban)) = organisation.text("accountHolder").zip(organisation.text("iban")) else {
+        return Vec::new();
+    };
     let bic = organisation.text("bic").map(|bic| ("bic", bic.to_owned()));
     let fields = [("accountHolder", holder.to_owned()), ("iban", reference::in_blocks(iban))].into_iter().chain(bic);
     fields.chain([("reference", reference::in_blocks(&reference::of(order)))]).collect()
@@ -106,10 +108,18 @@ impl Composer {
     }
 
     /// Loads an order's booking details. `link` is the generation of its ticket link.
-    pub async fn facts(&self, bought: &BoughtView, link: u8, language: Language) -> Result<BookingDetails, ComposeError> {
+    pub async fn facts(
+        &self,
+        bought: &BoughtView,
+        link: u8,
+        language: Language,
+    ) -> Result<BookingDetails, ComposeError> {
         let (order, reader) = (&bought.order, &self.reader);
-        let (seating, info, keys) =
-            (reader.showtime_seats(order.showtime).await?, reader.showtime_info(order.showtime).await?, reader.keys().await?);
+        let (seating, info, keys) = (
+            reader.showtime_seats(order.showtime).await?,
+            reader.showtime_info(order.showtime).await?,
+            reader.keys().await?,
+        );
         let show = Show::new(&info, format!("{}@{}", order.order, self.host()));
         let passes = if show.is_canceled { Vec::new() } else { keys.0.of_order(bought)? };
         let had_tickets = order.state == OrderState::Completed || bought.refunded != Default::default();
@@ -257,8 +267,11 @@ impl Composer {
             "letter-turn-short",
             &[("show", &short), ("clock", &words.clock(&booking.moment(claim_by))), ("link", &link)],
         );
-        let email =
-            contact.email.clone().map(|to| Email::compose(booking, &EmailReason::Turn { claim_by }, None, to)).transpose()?;
+        let email = contact
+            .email
+            .clone()
+            .map(|to| Email::compose(booking, &EmailReason::Turn { claim_by }, None, to))
+            .transpose()?;
         Ok(Some(TurnNotification { contact, letter: email, title: words.word("letter-turn-head"), text, link }))
     }
 
@@ -269,9 +282,14 @@ impl Composer {
         language: Language,
         template: EmailTemplate,
     ) -> Result<Email, ComposeError> {
-        let (organisation, info) = (self.reader.organisation(self.reader.organisation_of(id).await?).await?, self.reader.showtime_info(id).await?);
-        let booking =
-            BookingDetails { show: Show::new(&info, String::new()), ..BookingDetails::sample(organisation, language, self.now(), self.url("/")) };
+        let (organisation, info) = (
+            self.reader.organisation(self.reader.organisation_of(id).await?).await?,
+            self.reader.showtime_info(id).await?,
+        );
+        let booking = BookingDetails {
+            show: Show::new(&info, String::new()),
+            ..BookingDetails::sample(organisation, language, self.now(), self.url("/"))
+        };
         Email::compose(booking, &EmailReason::Message(template), None, String::new())
     }
 

@@ -1,10 +1,10 @@
 //! Renders one email as plain text and HTML.
 
-use crate::error::ComposeError;
-use crate::booking_details::BookingDetails;
 use crate::attachments::{File, qr_image_name};
-use crate::organisation::colour_text;
+use crate::booking_details::BookingDetails;
 use crate::email_template::{EmailKind, EmailTemplate, fill};
+use crate::error::ComposeError;
+use crate::organisation::colour_text;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use vestibule_engine::{OrderId, Timestamp};
@@ -142,7 +142,8 @@ fn paragraphs(text: &str) -> Vec<Vec<String>> {
 
 /// Returns an empty email with the organisation's branding.
 pub(crate) fn blank_view(organisation: &crate::OrganisationSettings, language: Language, subject: String) -> EmailView {
-    let (colour, ink) = (colour_text(organisation.colour), colour_text(vestibule_documents::text_colour_on(organisation.colour)));
+    let (colour, ink) =
+        (colour_text(organisation.colour), colour_text(vestibule_documents::text_colour_on(organisation.colour)));
     EmailView { language, house: organisation.name.clone(), colour, ink, subject, ..EmailView::default() }
 }
 
@@ -164,7 +165,8 @@ impl Email {
                 (template.cloned().unwrap_or_else(|| organisation.wording(kind, booking.language)), Some(head))
             }
         };
-        let (name, number) = (booking.name.as_deref().unwrap_or_default(), booking.number.as_deref().unwrap_or_default());
+        let (name, number) =
+            (booking.name.as_deref().unwrap_or_default(), booking.number.as_deref().unwrap_or_default());
         let values = [
             ("name", name),
             ("show", &show.title),
@@ -175,8 +177,10 @@ impl Email {
         ];
         let subject = fill(&template.subject, &values);
         let (said, button) = occasion.fixed_text(&booking);
-        let shows_tickets =
-            matches!(occasion, EmailReason::Tickets | EmailReason::Reminder | EmailReason::Moved(_) | EmailReason::Refund { .. });
+        let shows_tickets = matches!(
+            occasion,
+            EmailReason::Tickets | EmailReason::Reminder | EmailReason::Moved(_) | EmailReason::Refund { .. }
+        );
         let count = if shows_tickets { booking.tickets.len() } else { 0 };
         let pictures = if count <= INLINE_CODES_MAX { count } else { 0 };
         let has_pdf = (1..=ATTACHED_TICKETS_MAX).contains(&count) && !matches!(occasion, EmailReason::Reminder);
@@ -274,13 +278,19 @@ impl Email {
     }
 
     /// Composes an email of this kind from sample data. `template` overrides the organisation's template.
-    pub fn sample(kind: EmailKind, mut booking: BookingDetails, template: Option<&EmailTemplate>, to: String) -> Result<Self, ComposeError> {
+    pub fn sample(
+        kind: EmailKind,
+        mut booking: BookingDetails,
+        template: Option<&EmailTemplate>,
+        to: String,
+    ) -> Result<Self, ComposeError> {
         let (words, soon) = (booking.words(), |millis| Timestamp(booking.now.0 + millis));
         let amount = booking.paid.clone().unwrap_or_default();
         let occasion = match kind {
             EmailKind::Tickets => EmailReason::Tickets,
             EmailKind::Transfer => {
-                let account = crate::composer::bank_details(&booking.organisation, OrderId::new(vestibule_engine::GroupId(1), 1));
+                let account =
+                    crate::composer::bank_details(&booking.organisation, OrderId::new(vestibule_engine::GroupId(1), 1));
                 EmailReason::Transfer(PendingTransfer { amount, pay_by: soon(7 * 24 * 3_600_000), account })
             }
             EmailKind::Lapsed => EmailReason::Lapsed,
@@ -291,13 +301,16 @@ impl Email {
             EmailKind::Refund => EmailReason::Refund { amount },
         };
         match kind {
-            EmailKind::Moved => booking.show.moved = Some((Timestamp(booking.show.starts_at.0 - 7 * 24 * 3_600_000), booking.now)),
+            EmailKind::Moved => {
+                booking.show.moved = Some((Timestamp(booking.show.starts_at.0 - 7 * 24 * 3_600_000), booking.now))
+            }
             EmailKind::Turn => (booking.name, booking.number, booking.tickets) = (None, None, Vec::new()),
             EmailKind::Lapsed => (booking.paid, booking.tickets) = (None, Vec::new()),
             EmailKind::Canceled | EmailKind::Refund => booking.tickets.clear(),
             _ => {}
         }
-        (booking.show.reason, booking.show.is_canceled) = (words.word("letter-sample-reason"), kind == EmailKind::Canceled);
+        (booking.show.reason, booking.show.is_canceled) =
+            (words.word("letter-sample-reason"), kind == EmailKind::Canceled);
         Self::compose(booking, &occasion, template, to)
     }
 

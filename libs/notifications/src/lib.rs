@@ -18,32 +18,35 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
 mod accounts;
-mod compat;
-mod cache;
-mod webhook_endpoint;
-mod error;
-mod booking_details;
 mod attachments;
-mod organisation;
+mod booking_details;
+mod cache;
+mod compat;
+mod composer;
 mod email;
+mod email_template;
+mod error;
 pub mod links;
 mod mailbox;
+mod organisation;
 pub mod passes;
 mod reader;
 pub mod seats;
-mod email_template;
-mod composer;
+mod webhook_endpoint;
 
-pub use webhook_endpoint::{ENDPOINTS_MAX, Endpoint, DisabledReason, PrivateHostAllowlist, SECRET_OVERLAP, endpoint_name, parse_endpoint_name, matches_event_type};
-pub use error::ComposeError;
-pub use booking_details::BookingDetails;
 pub use attachments::File;
-pub use organisation::{OrganisationSettings, DEFAULT_COLOUR, parse_colour, colour_text};
+pub use booking_details::BookingDetails;
+pub use composer::{Composer, TurnNotification};
 pub use email::Email;
+pub use email_template::{EmailKind, EmailTemplate, PLACEHOLDERS, fill, unknown_placeholder};
+pub use error::ComposeError;
 pub use mailbox::{MAILBOX_LEN_MAX, Mailbox};
+pub use organisation::{DEFAULT_COLOUR, OrganisationSettings, colour_text, parse_colour};
 pub use reader::{AGE_MAX, CachedReader, ShowtimeSeats};
-pub use email_template::{EmailKind, PLACEHOLDERS, EmailTemplate, fill, unknown_placeholder};
-pub use composer::{TurnNotification, Composer};
+pub use webhook_endpoint::{
+    DisabledReason, ENDPOINTS_MAX, Endpoint, PrivateHostAllowlist, SECRET_OVERLAP, endpoint_name, matches_event_type,
+    parse_endpoint_name,
+};
 
 #[doc(hidden)]
 pub use crate::compat::root::*;

@@ -41,7 +41,8 @@ impl LinkKey {
         let counter_len = (u64::BITS - order.counter().leading_zeros()).div_ceil(5) as usize;
         // Shards are numbered from 1 to 1,024.
         let head = u64::from(generation) << 10 | u64::from(order.group().0.saturating_sub(1));
-        let all = encode_base32(head, PREFIX_LEN).chain(encode_base32(order.counter(), counter_len.max(COUNTER_LEN_MIN)));
+        let all =
+            encode_base32(head, PREFIX_LEN).chain(encode_base32(order.counter(), counter_len.max(COUNTER_LEN_MIN)));
         let mut code = String::new();
         for (place, letter) in all.chain(encode_base32(seal, MAC_LEN)).enumerate() {
             code.extend((place > 0 && place % 4 == 0).then_some('-'));

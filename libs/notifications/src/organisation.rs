@@ -1,7 +1,7 @@
 //! An organisation's notification settings: profile, brand colour, email templates and webhook endpoints.
 
-use crate::webhook_endpoint::{self, Endpoint};
 use crate::email_template::{EmailKind, EmailTemplate};
+use crate::webhook_endpoint::{self, Endpoint};
 use serde::Serialize;
 use std::collections::BTreeMap;
 use vestibule_engine::{DirectoryCommand, OrganisationId, Profile, PutSetting, Secret, Setting};
@@ -69,7 +69,8 @@ impl OrganisationSettings {
         endpoints.sort_by_key(|endpoint| endpoint.created_at);
         let templates =
             named("mail_").filter_map(|(name, it)| Some((name.clone(), serde_json::from_str(&it.value.0).ok()?)));
-        let colour = settings.get(COLOUR).and_then(|it| serde_json::from_str(&it.value.0).ok()).unwrap_or(DEFAULT_COLOUR);
+        let colour =
+            settings.get(COLOUR).and_then(|it| serde_json::from_str(&it.value.0).ok()).unwrap_or(DEFAULT_COLOUR);
         Self { id, name, profile, colour, endpoints, templates: templates.collect() }
     }
 

@@ -1,19 +1,19 @@
 //! Cached reads of the cluster data that many emails share: organisations, showtimes, seat maps and keys.
 
 use crate::cache::Cache;
-use crate::error::ComposeError;
-use crate::organisation::OrganisationSettings;
-use crate::links::LinkKey;
-use crate::passes::{PassKeys, stored_pass_keys};
 use crate::email_template::EmailTemplate;
+use crate::error::ComposeError;
+use crate::links::LinkKey;
+use crate::organisation::OrganisationSettings;
+use crate::passes::{PassKeys, stored_pass_keys};
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::Consistency::Linearizable;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{CallError, ClusterCalls};
 use vestibule_engine::{
-    ShowtimeSchedule, DirectoryAnswer, DirectoryQuery, OrganisationId, ShowtimeTerms, Profile, ProfileOf, SeatIndex, SeatMap,
-    ShardAnswer, ShardQuery, ShowtimeId,
+    DirectoryAnswer, DirectoryQuery, OrganisationId, Profile, ProfileOf, SeatIndex, SeatMap, ShardAnswer, ShardQuery,
+    ShowtimeId, ShowtimeSchedule, ShowtimeTerms,
 };
 
 /// The cache TTL: the longest delay before a change becomes visible.
@@ -95,7 +95,9 @@ impl CachedReader {
         let read = async {
             let organisation = self.organisation_of(id).await?;
             match self.cluster.ask_shard(id.group(), &ShardQuery::SeatMap(id), Linearizable).await?.0 {
-                ShardAnswer::SeatMap(Some(map)) => Ok(Arc::new(ShowtimeSeats { house: organisation, index: SeatIndex::new(&map), map })),
+                ShardAnswer::SeatMap(Some(map)) => {
+                    Ok(Arc::new(ShowtimeSeats { house: organisation, index: SeatIndex::new(&map), map }))
+                }
                 _ => Err(missing(id)),
             }
         };

@@ -169,9 +169,13 @@ mod tests {
             switched,
             made_by: 1,
         };
-        for (off, at) in
-            [(Some(DisabledReason::Gone), 20), (Some(DisabledReason::ByHand), 25), (None, 30), (None, 35), (Some(DisabledReason::ByHand), 40)]
-        {
+        for (off, at) in [
+            (Some(DisabledReason::Gone), 20),
+            (Some(DisabledReason::ByHand), 25),
+            (None, 30),
+            (None, 35),
+            (Some(DisabledReason::ByHand), 40),
+        ] {
             endpoint.switch(off, Timestamp(at));
         }
         let wanted = [9, 19, 20, 29, 30, 39, 40].map(|at| endpoint.wants("orders.completed", Timestamp(at)));
@@ -185,6 +189,9 @@ mod tests {
     #[test]
     fn wildcard_matches_whole_segments() {
         let patterns = ["*", "orders.*", "orders.completed", "orders", "ord*", "orders.completed.*"];
-        assert_eq!(patterns.map(|it| matches_event_type("orders.completed", it)), [true, true, true, false, false, false]);
+        assert_eq!(
+            patterns.map(|it| matches_event_type("orders.completed", it)),
+            [true, true, true, false, false, false]
+        );
     }
 }

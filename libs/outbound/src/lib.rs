@@ -17,8 +17,8 @@
 //! sends requests.
 
 mod address;
-mod compat;
 mod client;
+mod compat;
 mod public_ip;
 mod resolver;
 

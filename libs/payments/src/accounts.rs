@@ -35,7 +35,9 @@ impl Accounts {
     pub fn add(&mut self, name: &str, provider: Arc<dyn Provider>, organisations: Option<&[OrganisationId]>) {
         self.by_name.insert(name.to_owned(), Account { name: name.to_owned(), provider });
         match organisations {
-            Some(organisations) => self.by_organisation.extend(organisations.iter().map(|&organisation| (organisation, name.to_owned()))),
+            Some(organisations) => {
+                self.by_organisation.extend(organisations.iter().map(|&organisation| (organisation, name.to_owned())))
+            }
             None => self.default_account = Some(name.to_owned()),
         }
     }

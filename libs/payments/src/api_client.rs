@@ -109,7 +109,9 @@ impl ApiClient {
 
     /// Requests a resource that must exist. A 404 means that the API key now belongs to a different account.
     pub(crate) async fn request<T: DeserializeOwned>(&self, call: Call) -> Result<T, ProviderError> {
-        self.request_optional(call).await?.ok_or_else(|| ProviderError::BadKey("404: the resource does not exist in this account".to_owned()))
+        self.request_optional(call)
+            .await?
+            .ok_or_else(|| ProviderError::BadKey("404: the resource does not exist in this account".to_owned()))
     }
 
     async fn send_with_retries(&self, call: &Call) -> Result<Reply, ProviderError> {

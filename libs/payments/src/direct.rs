@@ -2,8 +2,8 @@
 //! [`Provider`].
 
 use crate::{
-    Capabilities, ProviderFuture, InvalidWebhook, BeginRequest, BeginOutcome, Cancel, Cause, WebhookEvent, Payment, Provider, ProviderError, ProviderRefundRequest, Return,
-    ReturnState, Status,
+    BeginOutcome, BeginRequest, Cancel, Capabilities, Cause, InvalidWebhook, Payment, Provider, ProviderError,
+    ProviderFuture, ProviderRefundRequest, Return, ReturnState, Status, WebhookEvent,
 };
 use futures::future::BoxFuture;
 use std::sync::Arc;

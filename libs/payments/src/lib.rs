@@ -21,18 +21,18 @@
 #![warn(clippy::disallowed_methods)]
 
 mod accounts;
-mod compat;
 mod amounts;
+mod api_client;
 pub mod bank;
+mod compat;
 pub mod direct;
 pub mod mollie;
-mod rate_limit;
 mod provider;
+mod rate_limit;
 pub mod sandbox;
 pub mod settings;
 pub mod stripe;
-mod api_client;
 
 pub use accounts::{Account, Accounts};
-pub use provider::*;
 pub use api_client::{Reply, Transport};
+pub use provider::*;

@@ -2,11 +2,11 @@
 //! unsigned.
 
 use crate::amounts::{decimal, from_decimal};
+use crate::api_client::{self, ApiClient, Call, Transport};
 use crate::rate_limit::{Limits, RateLimiter};
-use crate::api_client::{self, Call, Transport, ApiClient};
 use crate::{
-    Capabilities, ProviderFuture, InvalidWebhook, BeginRequest, BeginOutcome, Cancel, Cause, WebhookEvent, Payment, Provider, ProviderError, ProviderRefundRequest, Return,
-    ReturnState, Status,
+    BeginOutcome, BeginRequest, Cancel, Capabilities, Cause, InvalidWebhook, Payment, Provider, ProviderError,
+    ProviderFuture, ProviderRefundRequest, Return, ReturnState, Status, WebhookEvent,
 };
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -98,14 +98,21 @@ impl Mollie {
         limits: Limits,
     ) -> Result<Self, http::Error> {
         let (headers, base) = (api_client::headers(key, &[("content-type", "application/json")])?, base.to_owned());
-        let wire = ApiClient { transport, base, headers, limiter: RateLimiter::new(limits), reason: |body| body["detail"].as_str() };
+        let wire = ApiClient {
+            transport,
+            base,
+            headers,
+            limiter: RateLimiter::new(limits),
+            reason: |body| body["detail"].as_str(),
+        };
         Ok(Self { api: wire, methods, is_test: key.starts_with("test_") })
     }
 
     async fn list(&self, what: &'static str, payment: &str) -> Result<Vec<Resource>, ProviderError> {
         let (mut all, mut query) = (Vec::new(), format!("limit={PAGE_LEN}"));
         for _ in 0..PAGES_MAX {
-            let page: List = self.api.request(Call::get(what, format!("/v2/payments/{payment}/{what}?{query}"))).await?;
+            let page: List =
+                self.api.request(Call::get(what, format!("/v2/payments/{payment}/{what}?{query}"))).await?;
             all.extend(page.lists.into_values().flatten());
             // Use only the query string of the next-page link, so that the API key is never sent to another host.
             match page.links["next"]["href"].as_str().and_then(|href| href.split_once('?')) {
@@ -198,7 +205,11 @@ impl Provider for Mollie {
             let reference = &payment.reference;
             let (refunds, chargebacks) =
                 futures::try_join!(self.list("refunds", reference), self.list("chargebacks", reference))?;
-            refunds.into_iter().map(Resource::into_refund).chain(chargebacks.into_iter().map(Resource::into_chargeback)).collect()
+            refunds
+                .into_iter()
+                .map(Resource::into_refund)
+                .chain(chargebacks.into_iter().map(Resource::into_chargeback))
+                .collect()
         })
     }
 

@@ -29,7 +29,12 @@ pub trait Provider: Send + Sync + 'static {
 
     /// Parses a provider webhook. Header names must be in lower case. Returns `None` for irrelevant events. Webhooks
     /// are untrusted: they only trigger a status query.
-    fn notice(&self, headers: &[(&str, &str)], body: &[u8], now: Timestamp) -> Result<Option<WebhookEvent>, InvalidWebhook>;
+    fn notice(
+        &self,
+        headers: &[(&str, &str)],
+        body: &[u8],
+        now: Timestamp,
+    ) -> Result<Option<WebhookEvent>, InvalidWebhook>;
 }
 
 /// The features that a provider supports.

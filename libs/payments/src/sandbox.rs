@@ -5,13 +5,13 @@
 
 use crate::direct::{self, Direct};
 use crate::{
-    Capabilities, ProviderFuture, InvalidWebhook, BeginRequest, BeginOutcome, Cancel, Cause, WebhookEvent, Payment, Provider, ProviderError, ProviderRefundRequest, Return,
-    ReturnState, Status,
+    BeginOutcome, BeginRequest, Cancel, Capabilities, Cause, InvalidWebhook, Payment, Provider, ProviderError,
+    ProviderFuture, ProviderRefundRequest, Return, ReturnState, Status, WebhookEvent,
 };
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use std::time::Duration;
-use vestibule_engine::{PaymentHistory, Money, OrderId, PaymentId, Timestamp, Transaction, TransactionKind};
+use vestibule_engine::{Money, OrderId, PaymentHistory, PaymentId, Timestamp, Transaction, TransactionKind};
 
 #[doc(hidden)]
 pub use crate::compat::sandbox::*;
@@ -251,8 +251,10 @@ impl Provider for Sandbox {
         }
         Box::pin(async move {
             let payment_history = self.store.read(order).await?;
-            let choice = payment_history.get(payment.id).and_then(|it| Memo::<Choice>::of(&it.memo)).map(|memo| memo.what);
-            let is_first = !payment_history.transactions.iter().any(|it| it.of == Some(payment.id) && it.id != repay.id);
+            let choice =
+                payment_history.get(payment.id).and_then(|it| Memo::<Choice>::of(&it.memo)).map(|memo| memo.what);
+            let is_first =
+                !payment_history.transactions.iter().any(|it| it.of == Some(payment.id) && it.id != repay.id);
             let outcome = choice.filter(|_| is_first).map_or(Refunds::Arrive, |choice| choice.refunds);
             let memo = self.write_memo(order, repay.id, outcome).await?;
             if let (Some(choice), Refunds::Hang | Refunds::Bounce) = (choice, outcome) {

@@ -135,7 +135,8 @@ impl Entry {
                 let limits = limits(if stripe::is_test_key(&key) { 25 } else { 100 });
                 let version = version.as_deref().unwrap_or(stripe::VERSION);
                 Ok(Arc::new(
-                    Stripe::new(transport, &base(stripe::URL)?, (&key, version), secrets, limits).map_err(invalid_header)?,
+                    Stripe::new(transport, &base(stripe::URL)?, (&key, version), secrets, limits)
+                        .map_err(invalid_header)?,
                 ))
             }
             "mollie" if version.is_some() || webhook_secrets.is_some() => {
@@ -147,7 +148,9 @@ impl Entry {
             "mollie" => {
                 let methods =
                     methods.filter(|all| !all.is_empty()).unwrap_or_else(|| MOLLIE_METHODS.map(String::from).into());
-                Ok(Arc::new(Mollie::new(transport, &base(mollie::URL)?, &key, methods, limits(100)).map_err(invalid_header)?))
+                Ok(Arc::new(
+                    Mollie::new(transport, &base(mollie::URL)?, &key, methods, limits(100)).map_err(invalid_header)?,
+                ))
             }
             _ => Err("provider must be \"stripe\" or \"mollie\"".to_owned()),
         }

@@ -1,6 +1,5 @@
 //! Names from earlier releases, kept so that existing programs still compile.
 
 pub(crate) mod root {
-pub use crate::{ImageError as Unfit};
+    pub use crate::ImageError as Unfit;
 }
-

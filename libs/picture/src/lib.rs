@@ -4,8 +4,8 @@
 //!
 //! [`posters`] draws the demo's images.
 
-pub mod posters;
 mod compat;
+pub mod posters;
 
 use image::codecs::jpeg::JpegEncoder;
 use image::{DynamicImage, ImageDecoder, ImageFormat, ImageReader, Limits, Rgb, RgbImage};
@@ -64,13 +64,15 @@ fn decode(file: &[u8]) -> Result<DynamicImage, ImageError> {
     if file.len() > FILE_LEN_MAX {
         return Err(ImageError::TooLarge);
     }
-    let is_supported = |format: &ImageFormat| matches!(format, ImageFormat::Jpeg | ImageFormat::Png | ImageFormat::WebP);
+    let is_supported =
+        |format: &ImageFormat| matches!(format, ImageFormat::Jpeg | ImageFormat::Png | ImageFormat::WebP);
     let format = image::guess_format(file).ok().filter(is_supported).ok_or(ImageError::Kind)?;
     let mut reader = ImageReader::with_format(Cursor::new(file), format);
     let mut limits = Limits::default();
     limits.max_alloc = Some(PIXELS_MAX * 10);
     reader.limits(limits);
-    let to_error = |error| if matches!(error, image::ImageError::Limits(_)) { ImageError::TooLarge } else { ImageError::Damaged };
+    let to_error =
+        |error| if matches!(error, image::ImageError::Limits(_)) { ImageError::TooLarge } else { ImageError::Damaged };
     let mut decoder = reader.into_decoder().map_err(to_error)?;
     let (width, height) = decoder.dimensions();
     if u64::from(width) * u64::from(height) > PIXELS_MAX {

@@ -149,7 +149,8 @@ impl Columns {
         {
             level.field = Some(Field::Section);
         }
-        let has_places = columns.at(Field::Seat).is_some() || columns.at(Field::Capacity).is_some_and(|it| it.score > 3);
+        let has_places =
+            columns.at(Field::Seat).is_some() || columns.at(Field::Capacity).is_some_and(|it| it.score > 3);
         has_places.then_some(columns)
     }
 
@@ -178,7 +179,9 @@ impl Columns {
     /// Columns with reduced prices.
     pub(crate) fn reduced_price_columns(&self) -> impl Iterator<Item = &Column> {
         let is_reduced = |word: &str| word == "erm" || REDUCED.split(' ').any(|stem| word.starts_with(stem));
-        self.0.iter().filter(move |column| column.field.is_none() && normalise(&column.title).split(' ').any(is_reduced))
+        self.0
+            .iter()
+            .filter(move |column| column.field.is_none() && normalise(&column.title).split(' ').any(is_reduced))
     }
 
     /// Columns that are unused because another column matches their field better.

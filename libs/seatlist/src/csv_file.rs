@@ -2,7 +2,7 @@
 
 use crate::columns::Columns;
 use crate::line::{COLUMNS_MAX, Cell, Line};
-use crate::parser::{HEADER_SEARCH_LINES, SeatListParser, SeatList};
+use crate::parser::{HEADER_SEARCH_LINES, SeatList, SeatListParser};
 use csv::{ReaderBuilder, StringRecord};
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 
@@ -18,7 +18,11 @@ pub(crate) fn read(file: &[u8], mut parser: SeatListParser) -> Result<SeatList, 
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
     let header = |delimiter| {
         let lines = lines(&text, delimiter).take(HEADER_SEARCH_LINES).filter_map(Result::ok);
-        lines.filter_map(|line| Columns::find(&line, &[])).map(|columns| columns.recognised_count()).max().unwrap_or_default()
+        lines
+            .filter_map(|line| Columns::find(&line, &[]))
+            .map(|columns| columns.recognised_count())
+            .max()
+            .unwrap_or_default()
     };
     // On a tie, the earliest delimiter in the list wins.
     let delimiter = DELIMITERS.into_iter().rev().max_by_key(|&delimiter| header(delimiter)).unwrap_or(b';');

@@ -12,11 +12,11 @@
 
 mod columns;
 mod compat;
+mod csv_file;
 mod line;
 mod parser;
-mod seat_names;
 mod prices;
-mod csv_file;
+mod seat_names;
 mod workbook;
 
 pub use parser::{CategoryPrice, SEATS_MAX, SeatList};

@@ -2,12 +2,12 @@
 
 use crate::columns::{Columns, Field, normalise};
 use crate::line::{Cell, Line};
-use crate::seat_names;
 use crate::prices::{self, Price};
+use crate::seat_names;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use vestibule_engine::plan::{
-    Answers, ExtraArea, ListedSeat, PlanProblems, Question, Remarks, normalised_seat_key, lay_out_with_areas,
+    Answers, ExtraArea, ListedSeat, PlanProblems, Question, Remarks, lay_out_with_areas, normalised_seat_key,
 };
 use vestibule_engine::{AREA_CAPACITY_MAX, NAME_LEN_MAX, NUMBER_LEN_MAX, SEAT_BLOCKED, check_text};
 
@@ -316,7 +316,8 @@ impl SeatListParser {
         if let Some(count) = last.filter(|_| is_called_standing && lacks_row) {
             return Some((Field::Seat, count.to_owned()));
         }
-        let is_of_standing = self.columns.at(Field::Capacity).is_some_and(|column| seat_names::is_standing(&column.title));
+        let is_of_standing =
+            self.columns.at(Field::Capacity).is_some_and(|column| seat_names::is_standing(&column.title));
         let has_no_seat = seat_names::is_standing(&seat)
             || seat.is_empty() && (is_of_standing || row.is_empty() || seat_names::is_standing(&row));
         has_no_seat.then_some((Field::Capacity, capacity)).filter(|(_, count)| !count.is_empty() || !seat.is_empty())
@@ -381,7 +382,11 @@ impl SeatListParser {
             self.warn(line, Field::Seat, WITH_I_AND_O);
         }
         self.listed_count += self.rows.len() * seats.numbers.len();
-        let Some((category, flags)) = self.category_and_flags(line, is_named).filter(|_| self.listed_count <= SEATS_MAX) else { return };
+        let Some((category, flags)) =
+            self.category_and_flags(line, is_named).filter(|_| self.listed_count <= SEATS_MAX)
+        else {
+            return;
+        };
         let section = self.section.clone();
         self.check_spelling(line, Field::Section, "", &section);
         self.check_spelling(line, Field::Category, "", &category);
@@ -419,7 +424,8 @@ impl SeatListParser {
             }
         }
         let is_reduced_price = |at, text: &str| {
-            text.contains(|letter: char| letter.is_ascii_digit()) && self.columns.reduced_price_columns().any(|it| it.at == at)
+            text.contains(|letter: char| letter.is_ascii_digit())
+                && self.columns.reduced_price_columns().any(|it| it.at == at)
         };
         for (at, cell) in line.filled() {
             let (title, text, seats) = (self.title_of(at), cell.text(), seats.clone());

@@ -26,7 +26,9 @@ pub(crate) fn name(text: &str) -> Result<&str, String> {
             "“{text}” is a date: the spreadsheet took the name for one. Type it again in a cell of text"
         ));
     }
-    if text.starts_with('#') && text.ends_with(['!', '?', 'A']) || MISSING_VALUES.contains(&text.to_lowercase().as_str()) {
+    if text.starts_with('#') && text.ends_with(['!', '?', 'A'])
+        || MISSING_VALUES.contains(&text.to_lowercase().as_str())
+    {
         return Err(format!("“{text}” is what a program writes where it has nothing"));
     }
     let start = text.char_indices().find(|(_, letter)| *letter == ' ').map_or(0, |(at, _)| at + 1);

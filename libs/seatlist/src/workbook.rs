@@ -2,7 +2,7 @@
 
 use crate::columns::Columns;
 use crate::line::{COLUMNS_MAX, Cell, Line};
-use crate::parser::{HEADER_SEARCH_LINES, SeatListParser, SeatList};
+use crate::parser::{HEADER_SEARCH_LINES, SeatList, SeatListParser};
 use calamine::{DataRef, Reader, SheetType, SheetVisible, Xlsx};
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read, copy, sink};

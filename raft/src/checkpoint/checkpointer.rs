@@ -3,7 +3,7 @@
 use super::attached::Attached;
 use super::meta::{IDENTITY_KEY, META_KEY, check_identity, damaged, identity, row_key, seal, unseal, unseal_row};
 use super::outage::Outage;
-use super::progress::{Condition, CheckpointerProgress};
+use super::progress::{CheckpointerProgress, Condition};
 use super::slot::Slot;
 use super::{CATALOG, CheckpointMeta, Saved, namespace, next_index};
 use crate::seams::{CheckpointStore, StoredChanges};

@@ -20,13 +20,13 @@ mod checkpointer;
 mod final_error;
 mod meta;
 mod outage;
-mod throttle;
 mod progress;
 mod reading;
 mod removal;
 mod slot;
 #[cfg(test)]
 mod tests;
+mod throttle;
 mod transfer;
 mod verify;
 
@@ -34,7 +34,7 @@ pub(crate) use meta::is_damage_of_group;
 pub use meta::{CheckpointMeta, ForeignCheckpoints};
 pub use progress::NoAnswer;
 pub use reading::Reading;
-pub(crate) use removal::{drop_superseded, delete_group_data};
+pub(crate) use removal::{delete_group_data, drop_superseded};
 pub(crate) use verify::verify;
 
 use crate::seams::CheckpointStore;
@@ -45,13 +45,13 @@ use checkpointer::{Checkpointer, Job, Request};
 use final_error::FinalError;
 use futures::FutureExt;
 use futures::future::{BoxFuture, ready};
-use throttle::Throttle;
-use progress::{Condition, CheckpointerProgress};
+use progress::{CheckpointerProgress, Condition};
 use std::collections::BTreeMap;
 use std::io;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
+use throttle::Throttle;
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::Instant;
 use vestibule_engine::{GroupId, Row};
@@ -157,7 +157,17 @@ impl Checkpoints {
             save,
         };
         (
-            Self { requests, progress: pulse, condition, saved, pace: Arc::default(), dirt, page_bytes, all_attached, interval },
+            Self {
+                requests,
+                progress: pulse,
+                condition,
+                saved,
+                pace: Arc::default(),
+                dirt,
+                page_bytes,
+                all_attached,
+                interval,
+            },
             task.run(received),
         )
     }
@@ -324,9 +334,8 @@ impl Checkpoints {
         if self.progress.is_stalled() {
             return Err(io::Error::new(io::ErrorKind::TimedOut, NoAnswer::Stalled(HUNG_AFTER)));
         }
-        let late = || {
-            io::Error::new(io::ErrorKind::TimedOut, format!("the checkpointer has not closed in {CLOSE_TIMEOUT:?}"))
-        };
+        let late =
+            || io::Error::new(io::ErrorKind::TimedOut, format!("the checkpointer has not closed in {CLOSE_TIMEOUT:?}"));
         let closed = async {
             let (answer, answered) = oneshot::channel();
             self.send(Request::Close(answer)).await?;

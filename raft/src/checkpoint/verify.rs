@@ -54,7 +54,11 @@ pub(crate) async fn verify(
             }
             _ => {
                 if !store.scan(name, None, 1).await?.is_empty() {
-                    report.add(finding(None, None, format!("the namespace {name:?} contains rows but belongs to no group")));
+                    report.add(finding(
+                        None,
+                        None,
+                        format!("the namespace {name:?} contains rows but belongs to no group"),
+                    ));
                 }
             }
         }
@@ -121,8 +125,10 @@ async fn verify_slot(
         report.received.insert(group);
     }
     if (found.row_count, found.digest) != (expected.row_count, expected.digest) {
-        let reason =
-            format!("the {} rows found do not match the {} rows that were written", found.row_count, expected.row_count);
+        let reason = format!(
+            "the {} rows found do not match the {} rows that were written",
+            found.row_count, expected.row_count
+        );
         report.add(finding(Some(group), None, reason));
     } else if are_good {
         let audited = machine::load(group, rows.into_iter())

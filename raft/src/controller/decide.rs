@@ -50,7 +50,9 @@ impl std::fmt::Display for Step {
             Self::Place { group, voters, .. } => write!(out, "place {group} on nodes {}", list(voters)),
             Self::Form { group, voters, .. } => write!(out, "form {group} on nodes {}", list(voters)),
             Self::AddLearner { group, node, .. } => write!(out, "add node {node} to {group}"),
-            Self::SetVoters { group, voters, .. } if voters.is_empty() => write!(out, "finish the membership change of {group}"),
+            Self::SetVoters { group, voters, .. } if voters.is_empty() => {
+                write!(out, "finish the membership change of {group}")
+            }
             Self::SetVoters { group, voters, .. } => write!(out, "let nodes {} vote in {group}", list(voters)),
             Self::RemoveLearner { group, node, .. } => write!(out, "take node {node} out of {group}"),
             Self::Transfer { group, to, .. } => write!(out, "let node {to} lead {group}"),

@@ -40,7 +40,8 @@ pub(super) fn busy_cost(group: &SeenGroup) -> Option<u64> {
 }
 
 pub(super) fn leader_loads(view: &View) -> BTreeMap<NodeId, LeaderLoad> {
-    let mut burdens: BTreeMap<NodeId, LeaderLoad> = view.nodes.keys().map(|node| (*node, LeaderLoad::default())).collect();
+    let mut burdens: BTreeMap<NodeId, LeaderLoad> =
+        view.nodes.keys().map(|node| (*node, LeaderLoad::default())).collect();
     for group in view.groups.values() {
         if let Some(burden) = group.led.as_ref().and_then(|led| burdens.get_mut(&led.leader)) {
             burden.cost += busy_cost(group).unwrap_or(0);

@@ -182,7 +182,10 @@ impl Controller {
                 tracing::info!(obstacle, "the controller is waiting");
             }
             if new.len() > OBSTACLES_NAMED {
-                tracing::info!(count = new.len() - OBSTACLES_NAMED, "the controller is waiting for further reasons, not logged");
+                tracing::info!(
+                    count = new.len() - OBSTACLES_NAMED,
+                    "the controller is waiting for further reasons, not logged"
+                );
             }
             *known = obstacles;
             is_news

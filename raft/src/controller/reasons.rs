@@ -1,7 +1,7 @@
 //! Explains the controller's moves to operators.
 
 use super::decide::Step;
-use super::leaders::{leader_loads, busy_cost};
+use super::leaders::{busy_cost, leader_loads};
 use super::view::View;
 use crate::types::NodeId;
 use std::collections::BTreeSet;

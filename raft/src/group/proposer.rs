@@ -101,7 +101,11 @@ impl BusyGroups {
 
 /// Proposes one entry after another, with all commands that have arrived since the last. All of it happens in this task, so
 /// entries reach Raft in the order in which they were taken.
-pub(super) async fn propose(group: std::sync::Weak<Group>, queue: Arc<ProposalQueue<Proposal>>, stamps: ProposerContext) {
+pub(super) async fn propose(
+    group: std::sync::Weak<Group>,
+    queue: Arc<ProposalQueue<Proposal>>,
+    stamps: ProposerContext,
+) {
     let (group, queue, stamps) = (&group, &queue, &stamps);
     let entries = futures::stream::unfold(None, move |crowd: Option<oneshot::Receiver<()>>| async move {
         if let Some(ended) = crowd {

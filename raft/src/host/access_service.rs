@@ -133,8 +133,12 @@ async fn propose(group: &Group, command: bytes::Bytes, asked: &RequestInfo, limi
 
 /// The error message, if the client's level is too old for the group's.
 fn outdated(client: Level, group: Level) -> Option<String> {
-    let reason = || format!("the cluster is at level {group}, but this client supports only up to {client}: upgrade to a newer \
-     version");
+    let reason = || {
+        format!(
+            "the cluster is at level {group}, but this client supports only up to {client}: upgrade to a newer \
+     version"
+        )
+    };
     (client < group).then(reason)
 }
 
@@ -244,7 +248,10 @@ async fn query(group: &Group, query: v1::Query, timeout: Duration, limits: &Limi
             }
         }
         Some(v1::query::Consistency::AppliedMin(_)) if group.log.is_out_of_room() && !group.is_leader() => {
-            return Err(unavailable(format!("node {} has no disk space for new entries and is falling behind", group.node)));
+            return Err(unavailable(format!(
+                "node {} has no disk space for new entries and is falling behind",
+                group.node
+            )));
         }
         Some(v1::query::Consistency::AppliedMin(index)) if index > 0 => {
             let mut progress = group.state.watch();
@@ -478,8 +485,9 @@ impl Access for AccessService {
                     // gets.
                     Err(_) => {
                         instruments.watches_cut_off.fetch_add(1, Ordering::Relaxed);
-                        let reason =
-                            format!("nothing was read for {READER_TIMEOUT:?}: resume the watch after the last event received");
+                        let reason = format!(
+                            "nothing was read for {READER_TIMEOUT:?}: resume the watch after the last event received"
+                        );
                         let _ = end.send(Status::resource_exhausted(reason));
                         return;
                     }

@@ -6,11 +6,11 @@ use crate::host::heartbeats::Heartbeats;
 use crate::host::replicas::Replicas;
 use crate::host::steps;
 use crate::host::vote_recovery;
-use crate::peers::rollback::RolledBack;
 use crate::peers::convert;
 use crate::peers::metadata::{
     CLUSTER_KEY, FROM_ADDRESS_KEY, FROM_INCARNATION_KEY, FROM_KEY, TO_INCARNATION_KEY, TO_KEY,
 };
+use crate::peers::rollback::RolledBack;
 use crate::peers::roster::permanent_rejection;
 use crate::peers::snapshot;
 use crate::types::NodeId;

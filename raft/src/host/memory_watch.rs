@@ -24,7 +24,8 @@ use vestibule_engine::Growth;
 use vestibule_proto::v1::MemoryState;
 
 /// The memory usage, in percent, at which each state begins.
-const THRESHOLDS: [(MemoryState, u64); 3] = [(MemoryState::Spent, 90), (MemoryState::Short, 80), (MemoryState::Scarce, 70)];
+const THRESHOLDS: [(MemoryState, u64); 3] =
+    [(MemoryState::Spent, 90), (MemoryState::Short, 80), (MemoryState::Scarce, 70)];
 /// How many percentage points usage must fall below a threshold to leave its state. This prevents flapping.
 const HYSTERESIS: u64 = 5;
 /// How long an unreachable node's last report stays valid. A node that was killed for lack of memory has usually

@@ -14,6 +14,7 @@
 
 pub(crate) mod access_service;
 pub(crate) mod clients;
+pub(crate) mod compaction;
 pub(crate) mod consensus_service;
 pub(crate) mod desired_placement;
 pub(crate) mod forwarding;
@@ -24,6 +25,5 @@ pub(crate) mod replicas;
 pub(crate) mod reporter;
 pub(crate) mod step_down;
 pub(crate) mod steps;
-pub(crate) mod compaction;
 mod transitions;
 pub(crate) mod vote_recovery;

@@ -12,7 +12,7 @@
 //! node must not forget its vote if the group comes back.
 
 use crate::checkpoint::{Checkpoints, is_damage_of_group};
-use crate::checkpoint::{drop_superseded, delete_group_data};
+use crate::checkpoint::{delete_group_data, drop_superseded};
 use crate::config::StartError;
 use crate::group::Shared;
 use crate::group::log_store::LogStore;

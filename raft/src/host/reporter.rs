@@ -325,7 +325,9 @@ impl Reporter {
         }
         Some(match (heard, others) {
             _ if is_whole => LogLine::Good(counts),
-            (0, 1..) => LogLine::Bad(format!("the node is up, and reaches none of the others: {}; {led}", sight.silent())),
+            (0, 1..) => {
+                LogLine::Bad(format!("the node is up, and reaches none of the others: {}; {led}", sight.silent()))
+            }
             _ if heard == others => LogLine::Notable(counts),
             _ => LogLine::Notable(format!("{counts}; {}", sight.silent())),
         })
@@ -338,8 +340,12 @@ impl Reporter {
         for (&node, Peer { address, silence }) in &sight.peers {
             let was_there = self.peers.get(&node).copied();
             match (was_there, silence) {
-                (Some(true), Some(why)) => news.push(LogLine::Notable(format!("node {node} at {address} is unreachable: {why}"))),
-                (Some(false), None) => news.push(LogLine::Notable(format!("node {node} at {address} is reachable again"))),
+                (Some(true), Some(why)) => {
+                    news.push(LogLine::Notable(format!("node {node} at {address} is unreachable: {why}")))
+                }
+                (Some(false), None) => {
+                    news.push(LogLine::Notable(format!("node {node} at {address} is reachable again")))
+                }
                 (None, None) => news.push(LogLine::Good(format!("node {node} at {address} has joined"))),
                 // A node that was just added is about to call.
                 (None, Some(_)) => continue,
@@ -580,7 +586,9 @@ mod tests {
         let (mut reporter, mut now, _) = begun(&sight(3));
         let mut told = |percent, state, span| told(&mut reporter, &mut now, &with(percent, state), span);
         let says = |news: &[LogLine], part: &str| match news {
-            [LogLine::Notable(text) | LogLine::Bad(text) | LogLine::Good(text)] => assert!(text.contains(part), "{text}"),
+            [LogLine::Notable(text) | LogLine::Bad(text) | LogLine::Good(text)] => {
+                assert!(text.contains(part), "{text}")
+            }
             _ => panic!("{news:?}"),
         };
         says(&told(72, Scarce, MINUTE), "uses 288 of 400 MiB of memory. From 320 MiB on");

@@ -76,7 +76,8 @@ impl Unsettled {
     /// Whether this node may vote for a candidate whose log ends at `last`. Pass the node's own last entry to check
     /// whether it may stand.
     pub(crate) fn may_vote(&self, group: GroupId, last: Option<LogId>) -> bool {
-        let reaches = |case: &GroupRecovery| case.is_caught_up || case.farthest.is_some_and(|farthest| last >= farthest);
+        let reaches =
+            |case: &GroupRecovery| case.is_caught_up || case.farthest.is_some_and(|farthest| last >= farthest);
         !self.is_any() || self.cases().get(&group).is_some_and(reaches)
     }
 

@@ -63,12 +63,7 @@ async fn is_ours(cluster: &GrpcCluster, config: &NodeConfig, foreign: &mut Optio
     };
     if foreign.as_ref() != Some(&theirs) {
         let (node, ours) = (config.id, &config.cluster);
-        tracing::error!(
-            node,
-            ours,
-            theirs,
-            "not joining: the configured nodes belong to another cluster"
-        );
+        tracing::error!(node, ours, theirs, "not joining: the configured nodes belong to another cluster");
         *foreign = Some(theirs);
     }
     false

@@ -380,7 +380,9 @@ mod tests {
         assert!(close(&watch, &clock, false));
         tokio::time::advance(Duration::from_secs(3)).await;
         assert_eq!(watch.stamp(&clock), Ok(Timestamp(1_003_000)));
-        for (step, is_small) in [(SKEW_MAX_MS, true), (SKEW_MAX_MS + 1, false), (-SKEW_MAX_MS, true), (-SKEW_MAX_MS - 1, false)] {
+        for (step, is_small) in
+            [(SKEW_MAX_MS, true), (SKEW_MAX_MS + 1, false), (-SKEW_MAX_MS, true), (-SKEW_MAX_MS - 1, false)]
+        {
             clock.1.store(step, Ordering::SeqCst);
             assert_eq!(watch.stamp(&clock).is_ok(), is_small, "{step}");
         }

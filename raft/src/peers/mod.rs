@@ -5,22 +5,22 @@
 //! pipelines its appends on its own stream. Every call has a deadline, and an append stream is closed when a response
 //! is several deadlines late. Keep-alive probes usually detect a dead node sooner.
 
-pub(crate) mod rollback;
 pub(crate) mod clock_watch;
 mod contacts;
 pub(crate) mod convert;
 pub(crate) mod guard;
 pub(crate) mod metadata;
+pub(crate) mod rollback;
 pub(crate) mod roster;
 pub(crate) mod snapshot;
 
 use crate::checkpoint::Checkpoints;
 use crate::instruments::Instruments;
-use crate::peers::rollback::Ages;
 use crate::peers::contacts::Contacts;
 use crate::peers::metadata::{
     CLUSTER_KEY, FROM_ADDRESS_KEY, FROM_INCARNATION_KEY, FROM_KEY, SHUT_OUT_KEY, TO_INCARNATION_KEY, TO_KEY,
 };
+use crate::peers::rollback::Ages;
 use crate::peers::roster::Roster;
 use crate::peers::snapshot::Received;
 use crate::seams::Connector;

@@ -110,7 +110,12 @@ impl Ages {
 
     /// Checks the ages that a caller reports for both nodes. `Err` identifies the rolled-back node, and is returned to
     /// the caller. Older versions report nothing.
-    pub(crate) fn check_metadata(&self, from: NodeId, incarnation: u128, metadata: &MetadataMap) -> Result<(), RolledBack> {
+    pub(crate) fn check_metadata(
+        &self,
+        from: NodeId,
+        incarnation: u128,
+        metadata: &MetadataMap,
+    ) -> Result<(), RolledBack> {
         if from == self.roster.own() {
             return Ok(());
         }

@@ -115,7 +115,9 @@ impl Roster {
         }
         match known.state {
             Some(_) => Err(permanent_rejection(incarnation_mismatch(node))),
-            None => Err(Status::unavailable(format!("node {node} is not registered yet, and was first seen with a different data directory"))),
+            None => Err(Status::unavailable(format!(
+                "node {node} is not registered yet, and was first seen with a different data directory"
+            ))),
         }
     }
 

@@ -5,8 +5,8 @@ use std::any::Any;
 use std::marker::PhantomData;
 use vestibule_engine::codec::{self, DecodeError};
 use vestibule_engine::{
-    CorruptRow, Directory, DirectoryCommand, DirtyRows, Envelope, GroupId, Growth, LEVEL_MAX, Level, Loader, QueryStep,
-    Needs, Reply, QueryContinuation, Row, Sequence, Shard, ShardCommand, StateMachine, Timestamp,
+    CorruptRow, Directory, DirectoryCommand, DirtyRows, Envelope, GroupId, Growth, LEVEL_MAX, Level, Loader, Needs,
+    QueryContinuation, QueryStep, Reply, Row, Sequence, Shard, ShardCommand, StateMachine, Timestamp,
 };
 
 /// A state machine that works on encoded commands, queries and events.
@@ -88,7 +88,8 @@ impl<M: StateMachine> Machine for Typed<M> {
     }
 
     fn look_on(&self, at: Option<Timestamp>, rest: Unfinished) -> QueryProgress {
-        let rest: Box<QueryContinuation<M>> = rest.0.downcast().expect("the machine of a group is always of the same kind");
+        let rest: Box<QueryContinuation<M>> =
+            rest.0.downcast().expect("the machine of a group is always of the same kind");
         self.looked(at, rest(&self.machine))
     }
 

@@ -4,7 +4,7 @@ mod cost;
 pub(crate) mod machine;
 mod seat_maps;
 
-use crate::state::machine::{QueryProgress, Machine, Unfinished};
+use crate::state::machine::{Machine, QueryProgress, Unfinished};
 use crate::types::{Batch, Entry, LogId, Replies, StoredMembership};
 use bytes::Bytes;
 use std::io;

@@ -12,9 +12,9 @@
 //! So a crash between two steps leaves at most one extra segment at the end, without a frame in it, or some extra ones
 //! at the beginning. They are removed on opening. A crash never leaves a segment missing.
 
-use super::torn_tail;
 use super::recover::OpenError;
 use super::stamp::{self, BadStamp, Owner};
+use super::torn_tail;
 use crate::seams::{Disk, DiskFile};
 use std::io;
 use std::sync::Arc;

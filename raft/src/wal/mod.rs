@@ -15,31 +15,31 @@
 //! purge are copied to the end of the log, so that they do not keep old segments. A manifest lists the segments.
 
 mod cold_reader;
-mod torn_tail;
 mod group_log;
 mod manifest;
 mod move_up;
+mod peer_positions;
 mod record;
 mod recover;
 mod resident;
-mod peer_positions;
 mod segment;
 mod space;
 mod stamp;
 mod syncer;
 #[cfg(test)]
 mod tests;
+mod torn_tail;
 #[expect(clippy::disallowed_methods, reason = "it reads the files of a node that does not run")]
 mod verify;
 
-pub use torn_tail::accept;
 pub(crate) use manifest::MANIFEST_NAME;
 pub use move_up::MovedUp;
+pub(crate) use peer_positions::{Seen, Sighting};
 pub use record::{Ballot, EntryBody};
 pub use recover::{OpenError, RecoveryReport};
-pub(crate) use peer_positions::{Seen, Sighting};
 pub use stamp::Owner;
 pub(crate) use stamp::{BadStamp, decode as decode_stamp, encode as encode_stamp};
+pub use torn_tail::accept;
 pub(crate) use verify::verify;
 pub use vestibule_cluster::LogPosition;
 

@@ -16,7 +16,6 @@
 //! being dropped: they are removed. Frames are numbered without gaps over all segments, so a segment that was exchanged
 //! is noticed. Within a group, each record carries a hash over the records before it.
 
-use super::torn_tail;
 use super::group_log::{GroupLog, Place};
 use super::manifest::{MANIFEST_NAME, Manifest};
 use super::record::{self, FRAME_HEADER_LEN, Record, RecordBody};
@@ -24,6 +23,7 @@ use super::resident;
 use super::segment::{self, BadHeader, SEGMENT_HEADER_LEN, Segment};
 use super::stamp::{BadStamp, FORMAT, Owner};
 use super::syncer::{Extents, Head, Written};
+use super::torn_tail;
 use super::{WalConfig, lock};
 use crate::seams::{Disk, DiskFile};
 use bytes::Bytes;
@@ -322,10 +322,7 @@ impl Reader<'_> {
             if due != Some(record.link) && !unlinked {
                 // This can be an unfinished write: in a reused file, a sector that was not written may still hold a
                 // whole old record.
-                return Err(Unreadable::Unfinished(format!(
-                    "a record of {} breaks the hash chain",
-                    record.group
-                )));
+                return Err(Unreadable::Unfinished(format!("a record of {} breaks the hash chain", record.group)));
             }
             links.insert(record.group, *link);
         }

@@ -3,13 +3,13 @@
 //! Opening a log stops at the first error. This applies the same rules, continues after each error, and changes
 //! nothing.
 
-use super::torn_tail;
 use super::manifest::{Extent, MANIFEST_NAME, Slots};
+use super::peer_positions::{self, SEEN_NAME};
 use super::record::{self, FRAME_HEADER_LEN, RecordBody};
 use super::recover::later_frame;
-use super::peer_positions::{self, SEEN_NAME};
 use super::segment::{self, BadHeader, SEGMENT_HEADER_LEN};
 use super::stamp::{BadStamp, Owner};
+use super::torn_tail;
 use crate::findings::{Finding, Report};
 use bytes::Bytes;
 use std::collections::BTreeMap;

@@ -3,14 +3,13 @@
 mod support;
 
 mod backup;
+mod cancelled_calls;
 mod checkpoint_damage;
 mod checkpoint_faults;
 mod cluster;
-mod forwarding;
-mod torn_tail;
 mod feed;
+mod forwarding;
 mod full_disk;
-mod cancelled_calls;
 mod identity;
 mod lagging;
 mod membership;
@@ -21,4 +20,5 @@ mod rolled_back;
 mod sled_full;
 mod slow_disk;
 mod storage_suite;
+mod torn_tail;
 mod verify_data;

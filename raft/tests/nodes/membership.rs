@@ -308,7 +308,10 @@ async fn leadership_is_not_offered_to_a_node_that_is_gone() {
     })
     .await;
     let refused = world.admin().transfer(GroupId::DIRECTORY, gone).await;
-    assert!(matches!(&refused, Err(AdminError::Failed(reason)) if reason.contains("not responded recently")), "{refused:?}");
+    assert!(
+        matches!(&refused, Err(AdminError::Failed(reason)) if reason.contains("not responded recently")),
+        "{refused:?}"
+    );
     assert!(create(&*world.client_of_all(), 1).await.result.is_ok());
     world.stop_all().await;
 }
@@ -396,7 +399,8 @@ async fn clocks_that_all_leap_together_do_not_move_log_time() {
     let cluster = world.client_of_all();
     assert!(create(&*cluster, 1).await.result.is_ok());
     let set = |ms: i64| world.clocks.values().for_each(|clock| clock.0.store(ms, Ordering::SeqCst));
-    let ailments = async || world.admin().quick_overview().await.ailments().iter().map(ToString::to_string).collect::<Vec<_>>();
+    let ailments =
+        async || world.admin().quick_overview().await.ailments().iter().map(ToString::to_string).collect::<Vec<_>>();
 
     set(7_200_000);
     let said = eventually("all three say so", || async { Some(ailments().await).filter(|said| said.len() == 3) }).await;

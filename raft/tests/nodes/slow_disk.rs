@@ -117,7 +117,8 @@ async fn long_a_slow_disk_under_steady_load_starves_no_checkpoint() {
         let node = &world.nodes[&slow].node;
         world.delays[&slow].store(u64::try_from(SLOWER.as_millis()).expect("short"), Ordering::SeqCst);
         let (is_over, askers) = load(&world, 1_000_000 * (turn as u128 + 1));
-        let saved = || (directory_metric(node, "applied_index") + 1).saturating_sub(directory_metric(node, "checkpoint_lag"));
+        let saved =
+            || (directory_metric(node, "applied_index") + 1).saturating_sub(directory_metric(node, "checkpoint_lag"));
         let longest_log = AtomicU64::new(0);
         for round in 0..ROUNDS {
             // More entries than a snapshot is made after.

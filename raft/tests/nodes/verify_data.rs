@@ -281,7 +281,11 @@ async fn checkpoints_are_found_where_a_replacement_was_cut_short() {
 
     let (there, old, new) = (path.join("checkpoint"), path.join("checkpoint.old"), path.join("checkpoint.new"));
     std::fs::rename(&there, &old).expect("directories can be renamed");
-    assert_eq!(verify_with_retry(&path).expect("it can be looked through"), whole, "the new one is gone, the old one counts");
+    assert_eq!(
+        verify_with_retry(&path).expect("it can be looked through"),
+        whole,
+        "the new one is gone, the old one counts"
+    );
     std::fs::rename(&old, &new).expect("directories can be renamed");
     std::fs::create_dir(&old).expect("directories can be made");
     assert_eq!(verify_with_retry(&path).expect("it can be looked through"), whole, "the new one is complete");

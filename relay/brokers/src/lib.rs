@@ -24,8 +24,8 @@
 #![cfg_attr(not(all(feature = "nats", feature = "kafka", feature = "rabbitmq")), allow(dead_code, unused_imports))]
 
 mod broker;
-mod compat;
 mod client;
+mod compat;
 mod endpoint;
 #[cfg(feature = "kafka")]
 mod kafka;

@@ -64,7 +64,8 @@ impl Client for Nats {
             headers.insert(name, value.parse::<HeaderValue>().map_err(|error| Failure::Final(error.to_string()))?);
         }
         // Use half the timeout, which leaves time to reconnect if the connection has died silently.
-        let request = Request::new().headers(headers).payload(message.body.clone().into()).timeout(Some(PUBLISH_TIMEOUT / 2));
+        let request =
+            Request::new().headers(headers).payload(message.body.clone().into()).timeout(Some(PUBLISH_TIMEOUT / 2));
         let reply = link.send_request(subject.clone(), request).await.map_err(|error| failure(&error, &subject))?;
         match serde_json::from_slice(&reply.payload) {
             Ok(PublishReply::Error { error }) if error.err_code == MESSAGE_TOO_LARGE => {

@@ -53,7 +53,8 @@ impl<C: Client> Pool<C> {
     }
 
     async fn send_all(&self, messages: &[Message], published: &mut usize) -> Result<(), Failure> {
-        let invalid = messages.iter().enumerate().find_map(|(index, message)| Some((index, message.validation_error()?)));
+        let invalid =
+            messages.iter().enumerate().find_map(|(index, message)| Some((index, message.validation_error()?)));
         let valid = &messages[..invalid.map_or(messages.len(), |(index, _)| index)];
         if !valid.is_empty() {
             let _permit = self.permits.acquire().await;

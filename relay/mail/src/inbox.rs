@@ -6,10 +6,10 @@
 
 use crate::bounce::Bounce;
 use crate::header::one_line;
+use crate::send_error::REASON_CHARS_MAX;
 use crate::server::Server;
 use crate::settings::{ImapSettings, MailError, Security};
 use crate::smtp::MAIL_TIMEOUT;
-use crate::send_error::REASON_CHARS_MAX;
 use async_imap::Client;
 use async_imap::error::Error as ImapError;
 use async_imap::types::Flag;
@@ -99,8 +99,10 @@ impl Inbox {
                 flags.push("\\Seen");
             }
             if !flags.is_empty() {
-                with_timeout(session.run_command_and_check_ok(format!("UID STORE {uid} +FLAGS.SILENT ({})", flags.join(" "))))
-                    .await?;
+                with_timeout(
+                    session.run_command_and_check_ok(format!("UID STORE {uid} +FLAGS.SILENT ({})", flags.join(" "))),
+                )
+                .await?;
             }
             cursor.first_unprocessed = unprocessed_before;
             processed += 1;

@@ -12,22 +12,22 @@
 //! - Bounces: `inbox` (IMAP), `bounce` (parsing).
 
 mod address;
-mod compat;
 mod bounce;
+mod compat;
 mod header;
 mod inbox;
 mod mail;
+mod send_error;
 mod server;
 mod settings;
 mod smtp;
-mod send_error;
 
 pub use bounce::Bounce;
 pub use inbox::{Inbox, MESSAGES_PER_READ_MAX};
 pub use mail::{Mail, Part, TAG_LEN_MAX};
+pub use send_error::Unsent;
 pub use settings::{ImapSettings, MailError, Security, SmtpSettings};
 pub use smtp::{MAIL_TIMEOUT, Smtp};
-pub use send_error::Unsent;
 
 #[doc(hidden)]
 pub use crate::compat::root::*;

@@ -45,7 +45,8 @@ const SENDER_KEYWORDS: &[&str] = &[
     "submissionquota",
 ];
 /// Substrings that concern the sender before the server has seen the message, and the content afterwards.
-const POLICY_KEYWORDS: &[&str] = &["spam", "blocked", "banned", "policy", "denied", "prohibit", "not permitted", "listed"];
+const POLICY_KEYWORDS: &[&str] =
+    &["spam", "blocked", "banned", "policy", "denied", "prohibit", "not permitted", "listed"];
 
 /// Why an email was not sent. The reason is one line of up to 200 characters.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]

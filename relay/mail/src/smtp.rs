@@ -6,9 +6,9 @@
 
 use crate::address;
 use crate::mail::{Mail, TAG_LEN_MAX, is_tag};
+use crate::send_error::Unsent;
 use crate::server::Server;
 use crate::settings::{MailError, Security, SmtpSettings};
-use crate::send_error::Unsent;
 use lettre::Address;
 use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 use lettre::transport::smtp::client::{AsyncSmtpConnection, AsyncTokioStream, TlsParameters};
@@ -60,7 +60,8 @@ impl Smtp {
         let starttls = (settings.security == Security::StartTls).then(|| server.tls_parameters()).transpose()?;
 
         let from = parse_address_setting("from", &settings.from)?;
-        let bounces_to = settings.bounces_to.as_deref().map(|text| parse_address_setting("bounces_to", text)).transpose()?;
+        let bounces_to =
+            settings.bounces_to.as_deref().map(|text| parse_address_setting("bounces_to", text)).transpose()?;
         if bounces_to.as_ref().is_some_and(|address| address.user().len() > BOUNCES_LOCAL_LEN_MAX) {
             let problem = format!("may have {BOUNCES_LOCAL_LEN_MAX} characters before the @, to leave room for a tag");
             return Err(MailError::setting("bounces_to", problem));

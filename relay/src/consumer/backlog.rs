@@ -12,7 +12,7 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_engine::{Lane, MESSAGES_PER_COMMAND_MAX, OutboxMessage, ParkDelivery, Sequence, DeliveryFailure};
+use vestibule_engine::{DeliveryFailure, Lane, MESSAGES_PER_COMMAND_MAX, OutboxMessage, ParkDelivery, Sequence};
 
 /// The backpressure limit: with this many buffered messages, further events stay in the log.
 const LEN_MAX: usize = 20_000;

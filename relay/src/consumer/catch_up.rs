@@ -41,7 +41,8 @@ pub(super) async fn catch_up(target: &GroupSink, gap: Gap, out: &Sender<ReadBatc
                         let record =
                             EventRecord { sequence: gap.sequence, at, showtime: Some(id), event, chain: [0; 32] };
                         let lanes = route(target, &record).await.into_iter();
-                        read.messages.extend(lanes.map(|(lane, _)| (lane, OutboxMessage { record: record.clone(), part })));
+                        read.messages
+                            .extend(lanes.map(|(lane, _)| (lane, OutboxMessage { record: record.clone(), part })));
                     }
                 }
             }
@@ -56,7 +57,10 @@ pub(super) async fn catch_up(target: &GroupSink, gap: Gap, out: &Sender<ReadBatc
 
 /// Synthesises an order's events: final state, refund due, refund paid and showtime cancelled. Timestamps are
 /// approximated from the order.
-fn synthesise_events(view: &OrderView, cancellation: Option<&Cancellation>) -> [Option<(Timestamp, Event)>; PARTS as usize] {
+fn synthesise_events(
+    view: &OrderView,
+    cancellation: Option<&Cancellation>,
+) -> [Option<(Timestamp, Event)>; PARTS as usize] {
     let (order, user, places, total) = (view.order, view.user, view.places.clone(), view.total);
     let mut succeeded = view.payments.iter().filter(|payment| payment.outcome == PaymentOutcome::Succeeded);
     let paid = succeeded.clone().rfind(|payment| !payment.refund);

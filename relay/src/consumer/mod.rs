@@ -14,8 +14,8 @@ mod backlog;
 mod catch_up;
 mod reader;
 mod sending;
-mod worker;
 mod standby;
+mod worker;
 
 pub(crate) use standby::serve_sink;
 

@@ -46,7 +46,8 @@ pub(super) async fn read(target: GroupSink, gap: Option<Gap>, acknowledged: Sequ
                         read.dead_letters_changed |=
                             matches!(&record.event, Event::LanesMended { sink } if sink == target.deliverer.sink());
                         let lanes = route(&target, &record).await.into_iter();
-                        read.messages.extend(lanes.map(|(lane, part)| (lane, OutboxMessage { record: record.clone(), part })));
+                        read.messages
+                            .extend(lanes.map(|(lane, part)| (lane, OutboxMessage { record: record.clone(), part })));
                     }
                     Err(WatchError::TooOld(_)) => return,
                     Err(WatchError::Interrupted(_)) => is_broken = true,

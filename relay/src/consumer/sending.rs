@@ -11,7 +11,7 @@ use std::task::Poll;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_api::since::Since;
-use vestibule_engine::{Lane, OutboxMessage, OutboxMessageId, Sequence, DeliveryAttempt};
+use vestibule_engine::{DeliveryAttempt, Lane, OutboxMessage, OutboxMessageId, Sequence};
 
 /// A job starts no further batch after this long, so that its progress is acknowledged promptly.
 const JOB_TIME: Duration = Duration::from_millis(500);
@@ -40,9 +40,9 @@ pub(super) struct JobReport {
 /// taken over.
 pub(super) async fn send(target: GroupSink, lease_state: Arc<LeaseState>, job: Job) -> Option<JobReport> {
     let mut work = pin!(work(&target, &lease_state, job));
-    poll_fn(
-        |cx| if Instant::now() < *lease_state.until.lock() { work.as_mut().poll(cx).map(Some) } else { Poll::Ready(None) },
-    )
+    poll_fn(|cx| {
+        if Instant::now() < *lease_state.until.lock() { work.as_mut().poll(cx).map(Some) } else { Poll::Ready(None) }
+    })
     .await
 }
 
@@ -62,7 +62,10 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, Job { lane, messages
             }
         },
     };
-    let deliveries: Vec<_> = messages.into_iter().map(|message| Delivery { id: lease_state.delivery_id(&message), parcel: message }).collect();
+    let deliveries: Vec<_> = messages
+        .into_iter()
+        .map(|message| Delivery { id: lease_state.delivery_id(&message), parcel: message })
+        .collect();
     let begun = Instant::now();
     for batch in deliveries.chunks(options.batch.max(1)) {
         let (at, called_at) = (context.clock.now(), Instant::now());
@@ -80,7 +83,14 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, Job { lane, messages
             let tried = batch.iter().take(count + 1).enumerate().filter(|_| options.is_shared);
             report.tries.extend(tried.map(|(index, Delivery { parcel: message, .. })| {
                 let (receiver, is_delivered) = (lane.receiver, index < arrived);
-                DeliveryAttempt { receiver, parcel: message.clone(), at, took, is_delivered, said: truncate_response(said) }
+                DeliveryAttempt {
+                    receiver,
+                    parcel: message.clone(),
+                    at,
+                    took,
+                    is_delivered,
+                    said: truncate_response(said),
+                }
             }));
         }
         if let Sent::Until(_, failure) = sent {

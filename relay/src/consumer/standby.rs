@@ -45,7 +45,8 @@ async fn acquire_lease(target: &GroupSink) -> Result<SinkWorker, CallError> {
     // behind.
     let mut seen = (Timestamp::default(), Instant::now());
     loop {
-        let view = context.cluster.sinks(target.group, Some(target.deliverer.sink()), Consistency::AppliedMin(0)).await?;
+        let view =
+            context.cluster.sinks(target.group, Some(target.deliverer.sink()), Consistency::AppliedMin(0)).await?;
         let Some(sink) = view.sinks.first() else {
             lease(target, Duration::ZERO).await?;
             continue;

@@ -18,8 +18,8 @@ use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep_until, timeout_at};
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    AcknowledgeLeased, Gap, Lane, LaneFilter, LaneProgress, Lanes, Lease, Outcome, MESSAGES_PER_COMMAND_MAX,
-    PARKED_PER_ANSWER_MAX, ParkDeliveries, Refusal, Sequence, DeliveryFailure, ShardCommand, DeliveryAttempt, codec,
+    AcknowledgeLeased, DeliveryAttempt, DeliveryFailure, Gap, Lane, LaneFilter, LaneProgress, Lanes, Lease,
+    MESSAGES_PER_COMMAND_MAX, Outcome, PARKED_PER_ANSWER_MAX, ParkDeliveries, Refusal, Sequence, ShardCommand, codec,
 };
 
 /// The minimum interval between acknowledgements. Messages sent since the last one are redelivered after a crash.
@@ -69,7 +69,10 @@ impl SinkWorker {
         Self {
             target,
             owner,
-            lease_state: Arc::new(LeaseState { until: Mutex::new(asked_at + LEASE_DURATION - CLOCK_DRIFT_MARGIN), histories: lease.histories }),
+            lease_state: Arc::new(LeaseState {
+                until: Mutex::new(asked_at + LEASE_DURATION - CLOCK_DRIFT_MARGIN),
+                histories: lease.histories,
+            }),
             backlog: Backlog::default(),
             jobs: JoinSet::new(),
             background_tasks: JoinSet::new(),
@@ -161,7 +164,8 @@ impl SinkWorker {
     }
 
     fn handle_report(&mut self, JobReport { lane, parked, delivered, failure, tries }: JobReport) {
-        let (now, context, options) = (Instant::now(), Arc::clone(&self.target.context), self.target.deliverer.manner());
+        let (now, context, options) =
+            (Instant::now(), Arc::clone(&self.target.context), self.target.deliverer.manner());
         self.backlog.release_slot(lane);
         self.tries.extend(tries);
         self.tries.drain(..self.tries.len().saturating_sub(ATTEMPTS_MAX));
@@ -184,7 +188,9 @@ impl SinkWorker {
             tracing::warn!(sink = self.target.deliverer.sink(), why, "delivery failed, will retry");
         }
         let retry = match &failure {
-            None if blocks_others => DeliveryFailure { next_at: Some(context.clock.now()), why: "it is slow".to_owned() },
+            None if blocks_others => {
+                DeliveryFailure { next_at: Some(context.clock.now()), why: "it is slow".to_owned() }
+            }
             None => return self.backlog.finish_job(lane, Some(now)),
             Some(Failure::Later(_)) if failing_for < context.park_after && !blocks_others => {
                 let pause = (RETRY_DELAY * (1 << before.min(4))).min(BACKOFF_MAX);
@@ -208,7 +214,10 @@ impl SinkWorker {
         if pause.is_none() && matches!(failure, Failure::Later(_)) {
             self.give_up(lane);
         }
-        DeliveryFailure { next_at: pause.map(|pause| self.target.context.jittered_deadline(pause)), why: truncate_response(failure.why()) }
+        DeliveryFailure {
+            next_at: pause.map(|pause| self.target.context.jittered_deadline(pause)),
+            why: truncate_response(failure.why()),
+        }
     }
 
     fn give_up(&mut self, lane: Lane) {
@@ -245,7 +254,10 @@ impl SinkWorker {
             let Outcome::Parked { parked } = self.submit(ShardCommand::ParkDeliveries(ask)).await? else {
                 return Err(CallError::Bug("unexpected outcome from ParkDeliveries".to_owned()));
             };
-            counts.into_iter().zip(parked).for_each(|((lane, count), has_room)| self.handle_park_result(lane, count, has_room));
+            counts
+                .into_iter()
+                .zip(parked)
+                .for_each(|((lane, count), has_room)| self.handle_park_result(lane, count, has_room));
         }
         Ok(())
     }
@@ -305,7 +317,8 @@ impl SinkWorker {
     async fn read_parked(&mut self) -> Result<(), CallError> {
         let (context, mut missing, mut after) = (&self.target.context, self.backlog.parked_lanes(), None);
         loop {
-            let filter = LaneFilter { sink: self.target.sink(), lanes: Lanes::All, after, limit: PARKED_PER_ANSWER_MAX };
+            let filter =
+                LaneFilter { sink: self.target.sink(), lanes: Lanes::All, after, limit: PARKED_PER_ANSWER_MAX };
             let lanes = context.cluster.lanes(self.target.group, filter).await?;
             after = lanes.last().filter(|_| lanes.len() == PARKED_PER_ANSWER_MAX as usize).map(|last| last.lane);
             for view in lanes {

@@ -6,8 +6,8 @@ use crate::deliverer::truncate_response;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{NoteMailBounce, ShardCommand};
-use vestibule_notifications::{ComposeError, Composer};
 use vestibule_mail::{Bounce, Inbox, MESSAGES_PER_READ_MAX};
+use vestibule_notifications::{ComposeError, Composer};
 
 /// The bounce mailbox poller.
 pub struct Bounces {

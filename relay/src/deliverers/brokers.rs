@@ -1,6 +1,6 @@
 //! Publishes the events of all organisations to an operator's broker, as CloudEvents in structured mode.
 
-use crate::deliverer::{Deliverer, Delivery, Failure, DeliveryOptions, Sent};
+use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent};
 use futures::future::BoxFuture;
 use std::sync::Arc;
 use vestibule_api::events::{Audience, EVENT_TYPES, EventEnvelope};

@@ -3,16 +3,16 @@
 
 use super::quota::Quota;
 use super::turns;
-use crate::deliverer::{Deliverer, Delivery, Failure, DeliveryOptions, Sent, truncate_response};
+use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent, truncate_response};
 use futures::future::BoxFuture;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    ERASED_ADDRESS, RelayJob, Event, EventRecord, GroupId, Lane, NoteMailBounce, OrderId, OrganisationId, ShardCommand,
+    ERASED_ADDRESS, Event, EventRecord, GroupId, Lane, NoteMailBounce, OrderId, OrganisationId, RelayJob, ShardCommand,
 };
-use vestibule_notifications::{Email, ComposeError, Mailbox, Composer, sinks};
 use vestibule_mail::{Mail, Part, Smtp, Unsent};
+use vestibule_notifications::{ComposeError, Composer, Email, Mailbox, sinks};
 
 const RESENT_PER_HOUR: usize = 300;
 /// A per-organisation rate limit, because an organisation can invite any address.
@@ -54,9 +54,10 @@ pub(crate) struct MailDeliverer {
 impl MailDeliverer {
     pub(crate) fn all(composer: &Arc<Composer>, transport: &EmailTransport) -> [Arc<dyn Deliverer>; 4] {
         let concurrency = if let EmailTransport::Server(smtp) = transport { smtp.connections() } else { 2 };
-        [(Stream::Orders, 30), (Stream::Announcements, 0), (Stream::Turns, 3), (Stream::Accounts, INVITED_PER_HOUR)].map(
-            |(stream, per_hour)| {
-                let (composer, transport, slots) = (Arc::clone(composer), transport.clone(), Semaphore::new(concurrency));
+        [(Stream::Orders, 30), (Stream::Announcements, 0), (Stream::Turns, 3), (Stream::Accounts, INVITED_PER_HOUR)]
+            .map(|(stream, per_hour)| {
+                let (composer, transport, slots) =
+                    (Arc::clone(composer), transport.clone(), Semaphore::new(concurrency));
                 Arc::new(Self {
                     stream,
                     composer,
@@ -66,8 +67,7 @@ impl MailDeliverer {
                     quota: Quota::new(per_hour),
                     resent: Quota::new(RESENT_PER_HOUR),
                 }) as _
-            },
-        )
+            })
     }
 
     /// Returns an event's lane key, if this stream handles the event.
@@ -102,7 +102,9 @@ impl MailDeliverer {
                 let email = self.composer.turn(ticket).await?.and_then(|turn| turn.letter);
                 email.filter(|email| self.quota.allows(&email.to, id))
             }
-            (Event::ErrandAsked { organisation, errand: job }, _) => self.compose_for_job(*organisation, job, id).await?,
+            (Event::ErrandAsked { organisation, errand: job }, _) => {
+                self.compose_for_job(*organisation, job, id).await?
+            }
             (Event::TicketsRequested { .. }, _) if !self.resent.allows(&format!("{:?}", lane.showtime), id) => {
                 return Err(Failure::Later(format!("tickets were sent again {RESENT_PER_HOUR} times in an hour")));
             }
@@ -110,7 +112,12 @@ impl MailDeliverer {
         })
     }
 
-    async fn compose_for_job(&self, organisation: OrganisationId, job: &RelayJob, id: &str) -> Result<Option<Email>, Failure> {
+    async fn compose_for_job(
+        &self,
+        organisation: OrganisationId,
+        job: &RelayJob,
+        id: &str,
+    ) -> Result<Option<Email>, Failure> {
         let is_allowed = || self.quota.allows(&organisation.to_string(), id);
         Ok(match job {
             RelayJob::AccountMail(user, mail) => self.composer.about_account(*user, mail).await?,
@@ -167,7 +174,8 @@ fn build_mail(id: String, email: Email) -> Result<Mail, ComposeError> {
         files.into_iter().map(|file| Part { name: file.name, media_type: file.media_type, bytes: file.bytes }).collect()
     };
     let (inline, attachments) = (parts(email.pictures()?), parts(email.attachments()?));
-    let Email { to, to_name, house: organisation, reply_to, language, subject, text, html, order, written_at, .. } = email;
+    let Email { to, to_name, house: organisation, reply_to, language, subject, text, html, order, written_at, .. } =
+        email;
     let (tag, date_secs, language) = (order.map(|(_, tag)| tag), written_at.0 / 1_000, language.code().to_owned());
     Ok(Mail {
         id,

@@ -20,7 +20,7 @@ mod webhooks;
 
 pub use bounces::Bounces;
 pub(crate) use brokers::BrokerDeliverer;
-pub(crate) use mail::MailDeliverer;
 pub use mail::EmailTransport;
-pub(crate) use sms_push::{TextDeliverer, TextSettings, TextChannel};
+pub(crate) use mail::MailDeliverer;
+pub(crate) use sms_push::{TextChannel, TextDeliverer, TextSettings};
 pub(crate) use webhooks::WebhookDeliverer;

@@ -2,7 +2,7 @@
 
 use super::quota::Quota;
 use super::turns;
-use crate::deliverer::{Deliverer, Delivery, Failure, DeliveryOptions, Sent};
+use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent};
 use futures::future::BoxFuture;
 use http::header::CONTENT_TYPE;
 use http::{HeaderMap, HeaderName, HeaderValue, Method};
@@ -80,7 +80,8 @@ impl TextDeliverer {
         let mut headers = HeaderMap::from_iter([(CONTENT_TYPE, HeaderValue::from_static(media))]);
         for (name, value) in &settings.headers {
             let header = HeaderName::try_from(name).ok().zip(HeaderValue::try_from(value).ok());
-            let (name, value) = header.ok_or_else(|| format!("headers: {name} is not a valid HTTP header name or has an invalid value"))?;
+            let (name, value) = header
+                .ok_or_else(|| format!("headers: {name} is not a valid HTTP header name or has an invalid value"))?;
             headers.insert(name, value);
         }
         let (mut unknown, mut has_recipient) = (None, false);
@@ -106,7 +107,9 @@ impl TextDeliverer {
             }
         }
         match unknown {
-            Some(name) => Err(format!("body: unknown placeholder {{{name}}}, expected one of {}", PLACEHOLDERS.join(", "))),
+            Some(name) => {
+                Err(format!("body: unknown placeholder {{{name}}}, expected one of {}", PLACEHOLDERS.join(", ")))
+            }
             None => Ok(Self { channel, address, headers, settings, composer, outbound, quota: Quota::new(3) }),
         }
     }

@@ -1,6 +1,6 @@
 //! Delivers webhooks to organisations' endpoints, signed according to Standard Webhooks.
 
-use crate::deliverer::{Deliverer, Delivery, Failure, DeliveryOptions, Sent};
+use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent};
 use aws_lc_rs::hmac;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -11,8 +11,8 @@ use std::time::Duration;
 use vestibule_api::events::{Audience, EVENT_TYPES, EventEnvelope, TRIAL_TYPE};
 use vestibule_api::time::time_text;
 use vestibule_cluster::CallError;
-use vestibule_engine::{AskErrand, RelayJob, Event, EventRecord, GroupId, Lane, OrganisationId, ShardCommand};
-use vestibule_notifications::{Endpoint, DisabledReason, PrivateHostAllowlist, Composer, endpoint_name, sinks};
+use vestibule_engine::{AskErrand, Event, EventRecord, GroupId, Lane, OrganisationId, RelayJob, ShardCommand};
+use vestibule_notifications::{Composer, DisabledReason, Endpoint, PrivateHostAllowlist, endpoint_name, sinks};
 use vestibule_outbound::{Outbound, OutboundError};
 
 /// The backoff schedule of a dead-lettered lane, in minutes: three days in total.
@@ -39,8 +39,14 @@ fn test_webhook_target(event: &Event) -> Option<(OrganisationId, u64)> {
 }
 
 impl WebhookDeliverer {
-    async fn deliver(&self, group: GroupId, lane: Lane, Delivery { id, parcel: message }: &Delivery) -> Result<Sent, Failure> {
-        let (reader, record, trial) = (self.composer.reader(), &message.record, test_webhook_target(&message.record.event));
+    async fn deliver(
+        &self,
+        group: GroupId,
+        lane: Lane,
+        Delivery { id, parcel: message }: &Delivery,
+    ) -> Result<Sent, Failure> {
+        let (reader, record, trial) =
+            (self.composer.reader(), &message.record, test_webhook_target(&message.record.event));
         let (organisation, body) = match (trial, record.showtime) {
             (Some((organisation, endpoint)), _) => {
                 let data = serde_json::json!({ "endpointId": endpoint_name(endpoint) });
@@ -102,8 +108,15 @@ impl WebhookDeliverer {
     }
 
     /// Disables an endpoint and notifies its organisation.
-    async fn disable_endpoint(&self, group: GroupId, organisation: OrganisationId, id: u64, why: DisabledReason) -> Result<(), CallError> {
-        let (cluster, found) = (self.composer.cluster(), self.composer.reader().organisation_uncached(organisation).await?);
+    async fn disable_endpoint(
+        &self,
+        group: GroupId,
+        organisation: OrganisationId,
+        id: u64,
+        why: DisabledReason,
+    ) -> Result<(), CallError> {
+        let (cluster, found) =
+            (self.composer.cluster(), self.composer.reader().organisation_uncached(organisation).await?);
         let Some(endpoint) = found.endpoint(id).filter(|endpoint| endpoint.off.is_none()) else { return Ok(()) };
         let mut endpoint = endpoint.clone();
         endpoint.switch(Some(why), self.composer.now());
@@ -130,7 +143,10 @@ impl Deliverer for WebhookDeliverer {
             let (reader, kind) = (self.composer.reader(), record.event.kind());
             let lane = |receiver| (Lane { receiver, showtime: record.showtime, key: 0 }, 0);
             let Some(showtime) = record.showtime.filter(|_| EVENT_TYPES.contains(&kind)) else {
-                return Ok(test_webhook_target(&record.event).map(|(_, endpoint)| lane(endpoint)).into_iter().collect());
+                return Ok(test_webhook_target(&record.event)
+                    .map(|(_, endpoint)| lane(endpoint))
+                    .into_iter()
+                    .collect());
             };
             let organisation = match reader.organisation(reader.organisation_of(showtime).await?).await {
                 // A restored directory may lack the organisation. Treat it as having no endpoints, so that it does not
@@ -153,7 +169,8 @@ impl Deliverer for WebhookDeliverer {
         Box::pin(async move {
             let Some(showtime) = lane.showtime else { return };
             let organisation = self.composer.reader().organisation_of(showtime).await;
-            let switched = async { self.disable_endpoint(group, organisation?, lane.receiver, DisabledReason::Failing).await };
+            let switched =
+                async { self.disable_endpoint(group, organisation?, lane.receiver, DisabledReason::Failing).await };
             if let Err(error) = switched.await {
                 tracing::warn!(%error, "cannot disable a failing webhook endpoint");
             }

@@ -10,7 +10,7 @@ use crate::names::PROVIDER;
 use crate::visits::Charged;
 use std::time::Duration;
 use vestibule_engine::{Money, OrderId, PaymentId, PaymentOutcome};
-use vestibule_payments::{BeginRequest, Cancel, WebhookEvent, Status};
+use vestibule_payments::{BeginRequest, Cancel, Status, WebhookEvent};
 
 /// What a buyer does on the page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -6,7 +6,7 @@ use crate::names::PROVIDER;
 use crate::visits::Refunded;
 use std::time::Duration;
 use vestibule_engine::{PaymentId, PaymentOutcome};
-use vestibule_payments::{Cause, WebhookEvent, ProviderRefundRequest, Return, ReturnState};
+use vestibule_payments::{Cause, ProviderRefundRequest, Return, ReturnState, WebhookEvent};
 
 /// What becomes of a new refund.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -54,7 +54,12 @@ impl Refund {
 impl Books {
     /// Makes a refund. `None` is an error. A key that is younger than `keys_for` moves no more money, and another amount
     /// under it is noted in `visits`. At most one refund of an order fails or bounces.
-    pub(crate) fn refund(&self, repay: &ProviderRefundRequest, mut course: Course, keys_for: Duration) -> Option<Return> {
+    pub(crate) fn refund(
+        &self,
+        repay: &ProviderRefundRequest,
+        mut course: Course,
+        keys_for: Duration,
+    ) -> Option<Return> {
         let (mut inner, now) = (self.lock(), self.trace.now());
         let (page, order) = (repay.of.reference.clone(), repay.of.order);
         let of = (!page.is_empty()).then_some(repay.of.id);

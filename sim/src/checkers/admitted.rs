@@ -4,7 +4,7 @@
 use super::outages::Move;
 use super::{Checker, Look};
 use crate::history::{Ask, Happening};
-use crate::visits::{HttpAction, Event, Said};
+use crate::visits::{Event, HttpAction, Said};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use vestibule_engine::{Method, Millis, ShardCommand, ShowtimeId, TicketNumber, Timestamp, UserId};

@@ -51,7 +51,7 @@ impl Checker for Audits {
 
 #[cfg(test)]
 mod tests {
-    use super::super::stage::{StubReplica, Stage};
+    use super::super::stage::{Stage, StubReplica};
     use super::*;
 
     #[test]

@@ -117,7 +117,7 @@ impl Checker for Chains {
 
 #[cfg(test)]
 mod tests {
-    use super::super::stage::{StubReplica, Stage};
+    use super::super::stage::{Stage, StubReplica};
     use super::*;
     use std::rc::Rc;
     use vestibule_engine::Event;
@@ -171,8 +171,9 @@ mod tests {
         checker.finish(&look).expect("as it was");
         let mut events: Vec<_> = look.played.iter().flat_map(|played| played.events().cloned()).collect();
         events[1].at.0 += 1;
-        let puppet =
-            |events| -> Rc<dyn super::super::replica::Replica> { Rc::new(StubReplica { events, ..StubReplica::default() }) };
+        let puppet = |events| -> Rc<dyn super::super::replica::Replica> {
+            Rc::new(StubReplica { events, ..StubReplica::default() })
+        };
         look.replicas.insert((2, stage.group()), puppet(events.clone()));
         Chains::default().observe(&look).expect_err("event 2 is of another time");
         events.truncate(1);

@@ -2,7 +2,7 @@
 //! unknown id or seat, and no refusal of a legitimate request.
 
 use super::{Checker, Look};
-use crate::visits::{HttpAction, Event, Said};
+use crate::visits::{Event, HttpAction, Said};
 
 /// See the module's documentation.
 pub struct Contract;
@@ -10,7 +10,11 @@ pub struct Contract;
 /// Whether this request may be refused with this status.
 fn may_refuse(action: &HttpAction, status: u16) -> bool {
     match action {
-        HttpAction::Guest | HttpAction::SeeLine(_) | HttpAction::SeeSeats(..) | HttpAction::SeeDraw(_) | HttpAction::SeeHealth => false,
+        HttpAction::Guest
+        | HttpAction::SeeLine(_)
+        | HttpAction::SeeSeats(..)
+        | HttpAction::SeeDraw(_)
+        | HttpAction::SeeHealth => false,
         // A buyer who returns may have bought as many tickets as allowed.
         HttpAction::Join(_) => matches!(status, 409 | 422),
         HttpAction::SeeTicket(_) | HttpAction::SeeOrder(_) | HttpAction::SeeLedger => false,

@@ -10,7 +10,7 @@ use crate::player::Told;
 use crate::post::{Arrival, SINK, lanes_of};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
-use vestibule_engine::{EventRecord, GroupId, Lane, Outcome, OutboxMessageId, Sequence, ShardCommand};
+use vestibule_engine::{EventRecord, GroupId, Lane, OutboxMessageId, Outcome, Sequence, ShardCommand};
 
 /// See the module's documentation.
 #[derive(Default, Clone)]

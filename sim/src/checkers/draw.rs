@@ -8,7 +8,7 @@
 use super::{Checker, Look};
 use crate::history::Ask;
 use crate::player::Played;
-use crate::visits::{HttpAction, Event as Step, Said};
+use crate::visits::{Event as Step, HttpAction, Said};
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
@@ -309,7 +309,7 @@ impl Checker for Draw {
 
 #[cfg(test)]
 mod tests {
-    use super::super::stage::{StubReplica, Stage, joined, visited};
+    use super::super::stage::{Stage, StubReplica, joined, visited};
     use super::*;
     use std::rc::Rc;
     use vestibule_engine::{
@@ -434,8 +434,10 @@ mod tests {
         let mut wrong = receipt;
         wrong.place += 1;
         check_receipt(line, 5, &wrong).expect_err("another place");
-        last.replicas
-            .insert((1, stage.group()), Rc::new(StubReplica { answer: Some(ShardAnswer::Draw(None)), ..StubReplica::default() }));
+        last.replicas.insert(
+            (1, stage.group()),
+            Rc::new(StubReplica { answer: Some(ShardAnswer::Draw(None)), ..StubReplica::default() }),
+        );
         checker.finish(&last).expect_err("the draw is not published there");
     }
     #[test]

@@ -300,7 +300,7 @@ impl Checker for Durability {
 
 #[cfg(test)]
 mod tests {
-    use super::super::stage::{StubReplica, Stage, joined};
+    use super::super::stage::{Stage, StubReplica, joined};
     use super::*;
     use std::rc::Rc;
     use vestibule_engine::{
@@ -409,7 +409,8 @@ mod tests {
         let id = OrganisationId(1);
         checker.directory.push((id.to_string(), DirectoryQuery::Organisation(id)));
         let mut end = |knows| {
-            let puppet: Rc<dyn super::super::replica::Replica> = Rc::new(StubReplica { knows, ..StubReplica::default() });
+            let puppet: Rc<dyn super::super::replica::Replica> =
+                Rc::new(StubReplica { knows, ..StubReplica::default() });
             checker.finish(&Look { replicas: [((1, GroupId::DIRECTORY), puppet)].into(), ..Look::default() })
         };
         end(true).expect("it is known");

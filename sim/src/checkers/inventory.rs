@@ -418,8 +418,8 @@ impl Checker for Inventory {
                     view.availability.iter().map(of).sum()
                 };
                 let told = counts(|count| count.available + count.held + count.sold + count.blocked);
-                let capacity = venue.seats.len() as u32
-                    + venue.areas.iter().map(|area| area.capacity + area.blocked).sum::<u32>();
+                let capacity =
+                    venue.seats.len() as u32 + venue.areas.iter().map(|area| area.capacity + area.blocked).sum::<u32>();
                 let sold = states.iter().filter(|&&state| state == 2).count() as u32
                     + venue.areas.iter().map(|area| area.sold).sum::<u32>();
                 if told != capacity || counts(|count| count.sold) != sold {
@@ -435,7 +435,7 @@ impl Checker for Inventory {
 
 #[cfg(test)]
 mod tests {
-    use super::super::stage::{StubReplica, Stage, joined};
+    use super::super::stage::{Stage, StubReplica, joined};
     use super::*;
     use std::rc::Rc;
     use vestibule_engine::{CancelOrder, RefundOrder, ReleaseHold};

@@ -3,7 +3,7 @@
 
 use super::{Checker, Look, taken_back};
 use crate::history::Ask;
-use crate::visits::{HttpAction, Event, HoldSeen, OrderSeen, Said};
+use crate::visits::{Event, HoldSeen, HttpAction, OrderSeen, Said};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_client::{OrderState as Seen, PaymentStatus};
 use vestibule_engine::{

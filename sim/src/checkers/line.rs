@@ -528,7 +528,7 @@ impl Checker for Lines {
 
 #[cfg(test)]
 pub(super) mod tests {
-    use super::super::stage::{StubReplica, Stage, joined};
+    use super::super::stage::{Stage, StubReplica, joined};
     use super::*;
     use std::rc::Rc;
     use vestibule_engine::{Admission, ClaimAdmission, JoinQueue, LEVEL_MAX, LeaveQueue, Millis, RaiseLevel};

@@ -253,7 +253,7 @@ impl Checker for MoneyAtRest {
 
 #[cfg(test)]
 mod tests {
-    use super::super::stage::{StubReplica, Stage, joined};
+    use super::super::stage::{Stage, StubReplica, joined};
     use super::*;
     use std::rc::Rc;
     use vestibule_engine::{AreaId, PaymentOutcome, RecordRefund, RefundOrder, SeatId, UserId};

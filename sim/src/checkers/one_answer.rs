@@ -4,7 +4,7 @@
 
 use super::{Checker, Look};
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};
-use crate::visits::{HttpAction, Event, Said};
+use crate::visits::{Event, HttpAction, Said};
 use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_engine::{Event as Fact, UserId};

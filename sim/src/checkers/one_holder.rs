@@ -6,7 +6,7 @@
 
 use super::{Checker, Look, undone};
 use crate::history::{Ask, Happening};
-use crate::visits::{HttpAction, Event, HoldSeen, Said};
+use crate::visits::{Event, HoldSeen, HttpAction, Said};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use vestibule_client::OrderState;

@@ -255,7 +255,7 @@ impl Checker for Provider {
 
 #[cfg(test)]
 mod tests {
-    use super::super::stage::{PRICE, StubReplica, Stage, joined, visited};
+    use super::super::stage::{PRICE, Stage, StubReplica, joined, visited};
     use super::*;
     use crate::visits::{HttpAction, OrderSeen};
     use std::rc::Rc;

@@ -36,7 +36,7 @@ impl Checker for Served {
 mod tests {
     use super::super::stage::visited;
     use super::*;
-    use crate::visits::{HttpAction, Endured, Offence};
+    use crate::visits::{Endured, HttpAction, Offence};
     use std::time::Duration;
 
     #[test]
@@ -48,8 +48,9 @@ mod tests {
             served_after: Some(secs(1)),
             served_max: secs(2),
         };
-        let check =
-            |endured: Endured| Served.observe(&visited(&[(None, HttpAction::Offend(Offence::Rush), Said::Endured(endured))]));
+        let check = |endured: Endured| {
+            Served.observe(&visited(&[(None, HttpAction::Offend(Offence::Rush), Said::Endured(endured))]))
+        };
         check(well.clone()).expect("as it should be");
         check(Endured { borne: Some((secs(3), secs(2))), ..well.clone() }).expect_err("too long");
         check(Endured { turned_away: (3, 4), ..well.clone() }).expect_err("no room");

@@ -113,14 +113,15 @@ impl Checker for Sessions {
 mod tests {
     use super::super::stage::{Stage, joined};
     use super::*;
-    use vestibule_engine::{LanguageCode, Origin, PasswordHash, Proof, Registration, AccountPreferences};
+    use vestibule_engine::{AccountPreferences, LanguageCode, Origin, PasswordHash, Proof, Registration};
 
     #[test]
     fn a_session_that_is_lost_or_returns_and_a_token_that_works_twice_are_noticed() {
         let mut stage = Stage::without_line();
         let user = UserId::of_account(stage.group(), 1);
         let session = NewSession { id: 1, secret: 10, device: String::new(), former: None };
-        let wishes = AccountPreferences { name: String::new(), language: LanguageCode::USUAL, reminders: true, messages: true };
+        let wishes =
+            AccountPreferences { name: String::new(), language: LanguageCode::USUAL, reminders: true, messages: true };
         let origin =
             Origin::Typed("a@b".to_owned(), PasswordHash { memory: 1, passes: 1, salt: [1; 16], hash: [1; 32] });
         let change = |change| PeopleCommand::Change(user, change);

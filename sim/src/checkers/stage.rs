@@ -4,7 +4,7 @@ use super::replica::Replica;
 use super::{AppliedEntry, Look};
 use crate::history::{Answer, Ask, Call, Happening};
 use crate::player::Player;
-use crate::visits::{HttpAction, Event, Said, Visit};
+use crate::visits::{Event, HttpAction, Said, Visit};
 use crate::workload::{layout, prices};
 use std::cell::RefCell;
 use std::collections::BTreeMap;

@@ -7,7 +7,7 @@
 
 use super::{Checker, Look};
 use crate::history::Ask;
-use crate::visits::{HttpAction, Event, LineSeen, Said, TicketSeen, Visit};
+use crate::visits::{Event, HttpAction, LineSeen, Said, TicketSeen, Visit};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_client::TicketState;
 use vestibule_engine::{ShardCommand, ShowtimeId, TicketId, UserId};
@@ -132,7 +132,9 @@ impl Checker for Tickets {
                 (HttpAction::SeeLine(showtime), Said::Line(seen), _) if *showtime == seen.showtime => {
                     self.line(visit, *through, seen)
                 }
-                (HttpAction::SeeLine(showtime), Said::Line(seen), _) => Err(format!("{showtime} was asked for: {seen:?}")),
+                (HttpAction::SeeLine(showtime), Said::Line(seen), _) => {
+                    Err(format!("{showtime} was asked for: {seen:?}"))
+                }
                 _ => Ok(()),
             };
             checked.map_err(|what| format!("visit @{}: {what}", visit.number))?;
@@ -193,7 +195,8 @@ mod tests {
             for (number, &(life, sequence, cursor)) in looks.iter().enumerate() {
                 let line = LineSeen { showtime: SHOWTIME, sequence, cursor, joined: 9, entrants: 0 };
                 let (through, action) = (Some((1, life)), HttpAction::SeeLine(SHOWTIME));
-                look.visits.extend(visit_of(Visit { number, through, deed: action, ..blank_visit() }, Said::Line(line)));
+                look.visits
+                    .extend(visit_of(Visit { number, through, deed: action, ..blank_visit() }, Said::Line(line)));
             }
             Tickets::default().observe(&look)
         };

@@ -3,7 +3,7 @@
 //! shown an older state.
 
 use super::{Checker, Look};
-use crate::visits::{HttpAction, Event, Said, SeatsSeen};
+use crate::visits::{Event, HttpAction, Said, SeatsSeen};
 use std::collections::BTreeMap;
 use vestibule_client::SeatState;
 use vestibule_engine::{Event as Fact, GroupId, SeatId, Sequence, ShowtimeId};

@@ -233,7 +233,7 @@ impl Checker for Waitlist {
 
 #[cfg(test)]
 mod tests {
-    use super::super::stage::{PRICE, StubReplica, Stage, joined};
+    use super::super::stage::{PRICE, Stage, StubReplica, joined};
     use super::*;
     use std::rc::Rc;
     use vestibule_engine::{HoldId, LeaveWaitlist, Method, ReleaseHold, SalePatch, SeatId, UpdateSale};

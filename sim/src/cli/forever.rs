@@ -94,7 +94,9 @@ fn note(folder: &mut Folder, seed: u64, ended: io::Result<Output>) -> io::Result
     }
     let what = text.lines().find_map(|line| line.strip_prefix("FAILED ")).unwrap_or("without a word");
     say!("seed {seed}: FAILED {what}");
-    folder.note_failed(seed, what, FailureReport::of(&text).map(|fall| fall.signature).as_deref(), &text).map(|()| false)
+    folder
+        .note_failed(seed, what, FailureReport::of(&text).map(|fall| fall.signature).as_deref(), &text)
+        .map(|()| false)
 }
 
 /// The seed of a failure that lacks a file, and the command that makes it.

@@ -7,10 +7,10 @@ macro_rules! say {
     };
 }
 
+mod determinism;
 mod explain;
 mod folder;
 mod forever;
-mod determinism;
 mod mutants;
 mod operations;
 mod play;
@@ -19,8 +19,8 @@ mod run;
 mod shrink;
 mod shrink_candidates;
 mod sweep;
-mod verdict;
 mod syntax;
+mod verdict;
 
 use crate::checkers::{Checker, Look};
 use crate::names::is_taken;

@@ -76,9 +76,11 @@ impl<'a> Shrinking<'a> {
         let played =
             start(&run.script, &folder.join("first.txt"), Some(&written)).and_then(|playing| playing.wait(TIMEOUT));
         let text = String::from_utf8_lossy(&played.map_err(|error| error.to_string())?.stdout).into_owned();
-        let fall = FailureReport::of(&text).ok_or_else(|| match text.lines().find_map(|line| line.strip_prefix("FAILED ")) {
-            Some(why) => format!("{} shows no fault that could be made smaller: {why}", run.name),
-            None => format!("{} does not fail, so there is nothing to shrink", run.name),
+        let fall = FailureReport::of(&text).ok_or_else(|| {
+            match text.lines().find_map(|line| line.strip_prefix("FAILED ")) {
+                Some(why) => format!("{} shows no fault that could be made smaller: {why}", run.name),
+                None => format!("{} does not fail, so there is nothing to shrink", run.name),
+            }
         })?;
         eprintln!("{} fails with {}", run.name, fall.what);
         let (script, plan, played) = (run.script.clone(), run.plan.clone(), BTreeSet::new());
@@ -131,7 +133,8 @@ impl<'a> Shrinking<'a> {
             }
             let Candidate { change, script } = &some[index];
             self.played.insert(script.to_string());
-            let fall = one.wait(TIMEOUT).ok().and_then(|output| FailureReport::of(&String::from_utf8_lossy(&output.stdout)));
+            let fall =
+                one.wait(TIMEOUT).ok().and_then(|output| FailureReport::of(&String::from_utf8_lossy(&output.stdout)));
             if let Some(fall) = fall.filter(|fall| fall.signature == self.fall.signature) {
                 self.script = cut(script, &plan, fall.into_sale);
                 (self.plan, self.fall) = (self.script.plan(&self.added).map_err(io::Error::other)?, fall);

@@ -29,7 +29,8 @@ impl Faults {
     /// effect. With nothing to damage, it becomes a kill.
     pub(crate) fn strike(&mut self, fault: &Sentence, plant: &mut Plant) -> Option<Sentence> {
         let kind = fault.kind()?;
-        let luck = FaultRandomness { seed: self.seed, kind, at: plant.elapsed() - *self.begun.get_or_insert(plant.elapsed()) };
+        let luck =
+            FaultRandomness { seed: self.seed, kind, at: plant.elapsed() - *self.begun.get_or_insert(plant.elapsed()) };
         let mut fault = choose(fault, luck, plant)?;
         if matches!(kind, Kind::KillInWrite | Kind::PowerCutInWrite) && fault.who.is_none() && fault.edge.is_none() {
             self.choose_edge(&mut fault, kind, &mut luck.of("edge"), plant)?;

@@ -11,7 +11,7 @@ use tokio::sync::Notify;
 use tokio::time::sleep;
 use vestibule_cluster::CallError;
 use vestibule_engine::{EventRecord, GroupId, Lane};
-use vestibule_relay::{Deliverer, Delivery, Failure, DeliveryOptions, Sent};
+use vestibule_relay::{Deliverer, Delivery, DeliveryOptions, Failure, Sent};
 
 /// A parked lane is given up after so many failures.
 const FAILURES_MAX: u32 = 3;

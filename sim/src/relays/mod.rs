@@ -18,7 +18,7 @@ use crate::player::Told;
 use crate::post::{Arrival, RECEIVERS, SINK};
 use crate::trace::Trace;
 use crate::web::recorder::Recorder;
-use deliverer::{RelayFault, ReceiverBehaviour, Outside, SimDeliverer, lock};
+use deliverer::{Outside, ReceiverBehaviour, RelayFault, SimDeliverer, lock};
 use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
@@ -94,8 +94,12 @@ impl Relays {
         let mut outside = lock(&self.outside);
         for receiver in RECEIVERS {
             if self.moods_until.get(&receiver).is_none_or(|until| *until <= now) {
-                let mood =
-                    *self.dice.weighted(&[(ReceiverBehaviour::Well, 4), (ReceiverBehaviour::Down, 2), (ReceiverBehaviour::Slow, 2), (ReceiverBehaviour::Refusing, 1)]);
+                let mood = *self.dice.weighted(&[
+                    (ReceiverBehaviour::Well, 4),
+                    (ReceiverBehaviour::Down, 2),
+                    (ReceiverBehaviour::Slow, 2),
+                    (ReceiverBehaviour::Refusing, 1),
+                ]);
                 self.trace.note("world", format!("receiver {receiver} is {mood:?}"));
                 outside.moods.insert(receiver, mood);
                 self.moods_until.insert(receiver, now + self.dice.millis(500..=3_500));

@@ -6,7 +6,7 @@ use crate::dice::Dice;
 use crate::names::gateway_name;
 use crate::options::Options;
 use crate::trace::Trace;
-use crate::visits::{HttpAction, HoldSeen, LineSeen, OrderSeen, Said, SeatsSeen, TicketSeen, Visit};
+use crate::visits::{HoldSeen, HttpAction, LineSeen, OrderSeen, Said, SeatsSeen, TicketSeen, Visit};
 use crate::web_state::Web;
 use crate::workload::{SaleCatalogue, Shop};
 use base64::Engine;
@@ -75,7 +75,18 @@ impl Browser {
         let ids = (0..map.seat_count() as u32).map(SeatId);
         let seats = ids.filter_map(|seat| Some((map.label(seat)?, seat))).collect();
         let web = shop.web.clone();
-        Self { name, web, trace: trace.clone(), roaming, pinned, catalogue, seats, user: None, seen: BTreeMap::new(), dice }
+        Self {
+            name,
+            web,
+            trace: trace.clone(),
+            roaming,
+            pinned,
+            catalogue,
+            seats,
+            user: None,
+            seen: BTreeMap::new(),
+            dice,
+        }
     }
 
     pub(super) fn client(&self, way: Way) -> Client<HttpConnector> {

@@ -32,7 +32,10 @@ pub(super) async fn inspect(mut browser: Browser, shop: &Shop) {
             let (path, headers) = ("/ledger".to_owned(), vec![("authorization", format!("Bearer {}", token.as_str()))]);
             let (request, gateway) =
                 (Request { method: "GET", path, headers, body: String::new() }, browser.some_gateway());
-            if !matches!(browser.send(gateway, None, HttpAction::SeeLedger, request, read_ledger).await, Said::Unknown(_)) {
+            if !matches!(
+                browser.send(gateway, None, HttpAction::SeeLedger, request, read_ledger).await,
+                Said::Unknown(_)
+            ) {
                 break;
             }
             browser.pause(50..=200).await;

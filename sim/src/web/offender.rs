@@ -7,7 +7,7 @@ use crate::names::gateway_name;
 use crate::net::Connection;
 use crate::options::Options;
 use crate::trace::Trace;
-use crate::visits::{HttpAction, Endured, Offence, Said, Visit};
+use crate::visits::{Endured, HttpAction, Offence, Said, Visit};
 use crate::web_state::Web;
 use crate::workload::{SaleCatalogue, Shop, Stage};
 use std::io;

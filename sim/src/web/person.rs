@@ -183,7 +183,8 @@ impl Buying<'_> {
         let id = api::HoldId(hold.to_string());
         let ask =
             async |client: &Http, key: &IdempotencyKey| client.order(self.token(), &id, "buyer@example.org", key).await;
-        self.order = self.insist(HttpAction::Order(hold), true, ask, Browser::read_order).await?.1.order_id.0.parse().ok();
+        self.order =
+            self.insist(HttpAction::Order(hold), true, ask, Browser::read_order).await?.1.order_id.0.parse().ok();
         Ok(())
     }
 

@@ -20,7 +20,8 @@ use std::sync::Mutex;
 use std::time::Duration;
 use vestibule_engine::{Currency, Money, PaymentOutcome, Timestamp};
 use vestibule_payments::{
-    Capabilities, ProviderFuture, InvalidWebhook, BeginRequest, BeginOutcome, Cancel, WebhookEvent, Payment, Provider, ProviderError, ProviderRefundRequest, Return, Status,
+    BeginOutcome, BeginRequest, Cancel, Capabilities, InvalidWebhook, Payment, Provider, ProviderError, ProviderFuture,
+    ProviderRefundRequest, Return, Status, WebhookEvent,
 };
 
 /// The name of its account at the gateways.
@@ -67,7 +68,11 @@ impl SimProvider {
     }
 
     /// Carries a call to the books and its answer back. `work` gives `None` for an error of the provider's own.
-    fn call<'a, T: Send>(&'a self, is_page: bool, work: impl FnOnce() -> Option<T> + Send + 'a) -> ProviderFuture<'a, T> {
+    fn call<'a, T: Send>(
+        &'a self,
+        is_page: bool,
+        work: impl FnOnce() -> Option<T> + Send + 'a,
+    ) -> ProviderFuture<'a, T> {
         Box::pin(async move {
             let (now, books) = (self.shop.history.trace().now().as_millis(), &self.shop.web.books);
             let ([there, back], is_down, is_busy, is_missed, is_lost) = self.draw(|options, dice| {
@@ -175,7 +180,12 @@ impl Provider for SimProvider {
         self.call(true, || Some(self.shop.web.books.returns(payment.id)))
     }
 
-    fn notice(&self, headers: &[(&str, &str)], body: &[u8], _: Timestamp) -> Result<Option<WebhookEvent>, InvalidWebhook> {
+    fn notice(
+        &self,
+        headers: &[(&str, &str)],
+        body: &[u8],
+        _: Timestamp,
+    ) -> Result<Option<WebhookEvent>, InvalidWebhook> {
         if !headers.contains(&(SIGNATURE, signature_of(body).as_str())) {
             return Err(InvalidWebhook::Forged);
         }

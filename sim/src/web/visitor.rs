@@ -5,7 +5,7 @@ mod hosted_payment;
 
 use super::browser::{Browser, Reading, Way};
 use crate::options::Options;
-use crate::visits::{HttpAction, HoldSeen, Said};
+use crate::visits::{HoldSeen, HttpAction, Said};
 use crate::workload::{Shop, Stage};
 use serde_json::Value;
 use std::time::Duration;
@@ -331,7 +331,8 @@ impl Visitor<'_> {
         let (browser, order_id) = (&self.browser, &vestibule_client::OrderId(order.to_string()));
         let pay = |way, key| async move {
             let client = browser.client(way);
-            let (action, asked) = (HttpAction::Pay(order, "tok_ok".to_owned()), client.pay(access, order_id, "tok_ok", key));
+            let (action, asked) =
+                (HttpAction::Pay(order, "tok_ok".to_owned()), client.pay(access, order_id, "tok_ok", key));
             browser.note(way, Some(key), action, asked, |paid| browser.read_payment(paid)).await.0
         };
         let (one, other) = futures::join!(pay(ways[0], &keys[0]), pay(ways[1], &keys[1]));
@@ -358,7 +359,9 @@ impl Visitor<'_> {
             let (order_id, key) = (&order_id, &key);
             async move { client.cancel_order(access, order_id, key).await }
         };
-        self.browser.insist(again, &key, HttpAction::Cancel(order), ask, |browser, order| browser.read_order(order)).await;
+        self.browser
+            .insist(again, &key, HttpAction::Cancel(order), ask, |browser, order| browser.read_order(order))
+            .await;
     }
 
     /// The last visit, after all faults: every gateway has to answer for every showtime.
@@ -368,7 +371,9 @@ impl Visitor<'_> {
             loop {
                 let client = self.browser.client(way);
                 let asked = client.health_ready();
-                if self.browser.note(way, None, HttpAction::SeeHealth, asked, |()| Some(Said::Done)).await.0 == Said::Done {
+                if self.browser.note(way, None, HttpAction::SeeHealth, asked, |()| Some(Said::Done)).await.0
+                    == Said::Done
+                {
                     break;
                 }
                 self.browser.pause(50..=200).await;

@@ -8,10 +8,11 @@ use crate::options::Options;
 use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_engine::{
-    AccountChange, ActivateShowtime, Actor, AddressKey, Admission, SaleAudience, ClaimAdmission, CreateShowtime, Credentials,
-    DirectoryCommand, Gate, GroupId, HoldSeats, JoinQueue, LanguageCode, Method, Millis, NewSession, OpenQueue, Origin,
-    Outcome, PasswordHash, PeopleCommand, PeopleQuery, Proof, Purpose, Refusal, Registration, Sale, ScheduleShowtime,
-    SeatChoice, SeatId, ShardCommand, ShardQuery, ShowtimeId, StaffCommand, TeamChange, Timestamp, UserId, AccountPreferences,
+    AccountChange, AccountPreferences, ActivateShowtime, Actor, AddressKey, Admission, ClaimAdmission, CreateShowtime,
+    Credentials, DirectoryCommand, Gate, GroupId, HoldSeats, JoinQueue, LanguageCode, Method, Millis, NewSession,
+    OpenQueue, Origin, Outcome, PasswordHash, PeopleCommand, PeopleQuery, Proof, Purpose, Refusal, Registration, Sale,
+    SaleAudience, ScheduleShowtime, SeatChoice, SeatId, ShardCommand, ShardQuery, ShowtimeId, StaffCommand, TeamChange,
+    Timestamp, UserId,
 };
 
 /// The invitation codes are the numbers below this. People pick them blindly, so some pick one that was used.
@@ -149,7 +150,12 @@ impl Person<'_> {
         let key = AddressKey::of_mail(&email);
         let (home, link) = (key.home(groups), self.dice.wide());
         let (user, session) = (UserId::of_account(home, self.dice.wide()), self.come_as_guest().await?);
-        let wishes = AccountPreferences { name: "Ann".to_owned(), language: LanguageCode::USUAL, reminders: true, messages: true };
+        let wishes = AccountPreferences {
+            name: "Ann".to_owned(),
+            language: LanguageCode::USUAL,
+            reminders: true,
+            messages: true,
+        };
         let ask = Registration { user, wishes, origin: Origin::Typed(email, PASSWORD), session: session.clone() };
         caller.shard(home, people(PeopleCommand::Register(ask))).await?.ok()?;
         self.selves.push(user);

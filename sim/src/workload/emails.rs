@@ -7,9 +7,9 @@ use crate::post::{RECEIVERS, SINK};
 use std::sync::atomic::Ordering;
 use tokio::time::sleep;
 use vestibule_engine::{
-    AskErrand, Contact, DirectoryCommand, RelayJob, GroupId, JoinQueue, Lanes, LanguageCode, MendLanes, NoteMailBounce,
-    OrderId, OrganisationId, PutContact, PutSetting, Redeliver, DeadLetterAction, ResendTickets, Secret, SetLanguage,
-    ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, UserId, WriteToHolders,
+    AskErrand, Contact, DeadLetterAction, DirectoryCommand, GroupId, JoinQueue, Lanes, LanguageCode, MendLanes,
+    NoteMailBounce, OrderId, OrganisationId, PutContact, PutSetting, Redeliver, RelayJob, ResendTickets, Secret,
+    SetLanguage, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, UserId, WriteToHolders,
 };
 
 const LANGUAGE: LanguageCode = LanguageCode(*b"de");

@@ -7,30 +7,30 @@
 
 mod accounts;
 mod buyers;
-mod retention;
+mod cancellation;
+mod catalogue_changes;
 mod client;
 mod closing;
-mod emails;
 mod crowd;
-mod setup;
+mod emails;
 mod organiser;
-mod catalogue_changes;
+mod retention;
+mod setup;
 mod shop;
-mod cancellation;
 mod transfers;
 
 pub use crate::options::market::{Market, Opening};
 pub use accounts::keep_accounts;
 pub use buyers::buy;
-pub use retention::{bound, relay};
+pub use catalogue_changes::keep_catalogue;
 pub use client::Client;
 pub use closing::close;
 pub use emails::correspond;
+pub use organiser::organise;
+pub use retention::{bound, relay};
 pub use setup::ORGANISATION;
 #[cfg(test)]
 pub(crate) use setup::{layout, prices};
-pub use organiser::organise;
-pub use catalogue_changes::keep_catalogue;
 pub use shop::{SaleCatalogue, Shop, Stage};
 
 #[doc(hidden)]

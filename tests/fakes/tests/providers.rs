@@ -8,8 +8,8 @@ use vestibule_engine::{Currency, Money, OrderId, PaymentId, Timestamp};
 use vestibule_fakes::{Fake, RefundFate, Sent, Service, Trouble};
 use vestibule_payments::bank::payout;
 use vestibule_payments::{
-    InvalidWebhook, BeginRequest, BeginOutcome, Cancel, Cause, WebhookEvent, Payment, Provider, ProviderError, ProviderRefundRequest, ReturnState, Status,
-    Transport, settings,
+    BeginOutcome, BeginRequest, Cancel, Cause, InvalidWebhook, Payment, Provider, ProviderError, ProviderRefundRequest,
+    ReturnState, Status, Transport, WebhookEvent, settings,
 };
 
 const START_MILLIS: u64 = 1_798_000_000_000;
@@ -38,7 +38,12 @@ fn euros(amount: i64) -> Money {
 }
 
 fn repay(id: u64, amount: i64, of: &Payment) -> ProviderRefundRequest {
-    ProviderRefundRequest { id: PaymentId(1_000_000 + id), amount: euros(amount), of: of.clone(), payments: vec![of.id] }
+    ProviderRefundRequest {
+        id: PaymentId(1_000_000 + id),
+        amount: euros(amount),
+        of: of.clone(),
+        payments: vec![of.id],
+    }
 }
 
 impl Rig {

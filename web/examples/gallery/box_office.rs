@@ -4,8 +4,8 @@ use super::{Change, DAY, HOUR, OPENING, SATURDAY, euros, hold, moment, show};
 use vestibule_web::{
     Frame, View,
     views::{
-        OrderHistoryEvent, FieldProblem, FoundOrder, FoundOrders, OrderHistoryEntry, HoldItem, OrganiserOrder, OrderDone, Outcome,
-        RefundQuestion, RefundRow, Search, OrderStatusView, TicketLink, FormField,
+        FieldProblem, FormField, FoundOrder, FoundOrders, HoldItem, OrderDone, OrderHistoryEntry, OrderHistoryEvent,
+        OrderStatusView, OrganiserOrder, Outcome, RefundQuestion, RefundRow, Search, TicketLink,
     },
 };
 
@@ -48,7 +48,11 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
         Some(TicketLink { url: "https://tickets.example/place/abc.def".to_owned(), ends_at: moment(SATURDAY + DAY) });
     let done = Some(OrderDone::Refund);
     let (standing, left) = (OrderStatusView::PartBack, Some(euros(95)));
-    add("house-order-link", View::HouseOrder(OrganiserOrder { link, done, standing, left, ..order() }), &of_organisation);
+    add(
+        "house-order-link",
+        View::HouseOrder(OrganiserOrder { link, done, standing, left, ..order() }),
+        &of_organisation,
+    );
     let email = FormField { value: "ann.example.org".to_owned(), problem: Some(FieldProblem::NoAt) };
     let (name, called) = (None, FormField { value: "A\u{7}".to_owned(), problem: Some(FieldProblem::Wrong) });
     let over = OrganiserOrder {

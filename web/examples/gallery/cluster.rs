@@ -4,8 +4,8 @@ use super::Change;
 use vestibule_web::{
     Frame, View,
     views::{
-        Cluster, ClusterGroup, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, Moment, NodeChange, NodeStatsView,
-        NodeAction, NodeState, ClusterIssue,
+        Cluster, ClusterGroup, ClusterIssue, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, Moment, NodeAction,
+        NodeChange, NodeState, NodeStatsView,
     },
 };
 

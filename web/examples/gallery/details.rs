@@ -3,8 +3,8 @@
 use super::{DAY, HOUR, OPENING, Sample, bare, euros, figures, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{
-    AreaPlaces, RevenueRow, RevenueTables, Details, ShowtimeListRow, Lots, MovedDraw, DedicatedGroupView, SaleState, SavedField, SeatQuestion,
-    SeatsUndo, SoldBy,
+    AreaPlaces, DedicatedGroupView, Details, Lots, MovedDraw, RevenueRow, RevenueTables, SaleState, SavedField,
+    SeatQuestion, SeatsUndo, ShowtimeListRow, SoldBy,
 };
 
 /// Adds a copy of the sample named `base`.

@@ -4,7 +4,8 @@ use super::details::{like, with};
 use super::{DAY, OPENING, Sample, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{
-    AccountView, EntryRequirements, CurrentMember, AuditEntryRow, Forms, OrganisationRow, KeyRow, Listed, NewPasskey, IdentityPage, SignIn, Topic,
+    AccountView, AuditEntryRow, CurrentMember, EntryRequirements, Forms, IdentityPage, KeyRow, Listed, NewPasskey,
+    OrganisationRow, SignIn, Topic,
 };
 
 const STEPS: &str = "register forgotten mailed reset confirm confirm-password link move over failed taken closed invited \
@@ -154,7 +155,8 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
     let operator = like(samples, "home", "people-operator");
     (operator.view, operator.frame.path) = (View::SignIn(SignIn { code: None, over: false }), "/cluster".to_owned());
     let order = with(samples, "house-order", "box-office");
-    (order.colleague, order.deeds) = (Some(colleague("staff", &SCOPES[..3])), vec![audit_entry("refund"), audit_entry("resend")]);
+    (order.colleague, order.deeds) =
+        (Some(colleague("staff", &SCOPES[..3])), vec![audit_entry("refund"), audit_entry("resend")]);
     let list = samples.iter().find(|it| matches!(&it.view, View::Evenings(list) if !list.rows.is_empty()));
     let list = list.expect("a list of evenings").name.clone();
     like(samples, &list, "people-door").details.colleague = Some(colleague("door", &SCOPES[..2]));

@@ -4,8 +4,9 @@ use super::office::like;
 use super::{DAY, HOUR, OPENING, Sample, euros, moment};
 use vestibule_web::View;
 use vestibule_web::views::{
-    Awaited, Forms, Invoice, LedgerPart, MoneyPage, MoneyRow, Notice, OrderFinances, OrderState, OwingRow, PaidElsewhere,
-    PayoutPage, PayoutRow, SandboxPage, OrderStatusView, StatementPage, StatementRow, Unreadable, PaymentOptions,
+    Awaited, Forms, Invoice, LedgerPart, MoneyPage, MoneyRow, Notice, OrderFinances, OrderState, OrderStatusView,
+    OwingRow, PaidElsewhere, PaymentOptions, PayoutPage, PayoutRow, SandboxPage, StatementPage, StatementRow,
+    Unreadable,
 };
 
 const REFERENCE: &str = "RF18 5390 0754 7034";
@@ -43,8 +44,11 @@ fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&
 
 fn add_buyer_pages(samples: &mut Vec<Sample>) {
     let ways = PaymentOptions { has_page: true, is_test: false, transfer_by: Some(moment(OPENING + 7 * DAY)) };
-    for (what, ways) in [("ways", ways.clone()), ("test", PaymentOptions { is_test: true, ..ways }), ("no-way", PaymentOptions::default())]
-    {
+    for (what, ways) in [
+        ("ways", ways.clone()),
+        ("test", PaymentOptions { is_test: true, ..ways }),
+        ("no-way", PaymentOptions::default()),
+    ] {
         let sample = like(samples, "checkout", what);
         sample.details.pay.ways = Some(ways);
         if let View::Checkout(checkout) = &mut sample.view {
@@ -141,8 +145,12 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         rows: rows(),
         count: 812,
     };
-    let owing =
-        OPEN_ITEM_KINDS.map(|state| OwingRow { order: order(), email: "ann@example.org".to_owned(), amount: euros(72), state });
+    let owing = OPEN_ITEM_KINDS.map(|state| OwingRow {
+        order: order(),
+        email: "ann@example.org".to_owned(),
+        amount: euros(72),
+        state,
+    });
     let values = [
         ("from", "2027-01-01"),
         ("to", "2027-01-31"),
@@ -171,7 +179,9 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
     }
 
     let values = [("booked", "1"), ("arrived", "90.00"), ("returned", "72.00")];
-    for (state, done) in OPEN_ITEM_KINDS.into_iter().zip(["transfer", "own", "cancel", "outdated", "busy", "busy", "own"]) {
+    for (state, done) in
+        OPEN_ITEM_KINDS.into_iter().zip(["transfer", "own", "cancel", "outdated", "busy", "busy", "own"])
+    {
         let wrong: &[_] = if state == "asked" { &[("arrived", "amount"), ("returned", "more")] } else { &[] };
         let transfer =
             ["asked", "part"].contains(&state).then(|| (REFERENCE.to_owned(), euros(90), moment(OPENING + 7 * DAY)));

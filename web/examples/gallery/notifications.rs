@@ -3,7 +3,10 @@
 use super::details::{like, with};
 use super::{OPENING, Sample, moment, show};
 use vestibule_web::View;
-use vestibule_web::views::{Awaited, EndpointRow, Forms, LaneRow, MailRow, OrderNoteView, NotificationsPage, EnabledChannels, SinkRow, DeliveryAttemptRow};
+use vestibule_web::views::{
+    Awaited, DeliveryAttemptRow, EnabledChannels, EndpointRow, Forms, LaneRow, MailRow, NotificationsPage,
+    OrderNoteView, SinkRow,
+};
 
 const KINDS: [&str; 8] = ["turn", "transfer", "lapsed", "tickets", "reminder", "moved", "canceled", "refund"];
 
@@ -133,7 +136,12 @@ fn add_webhook_pages(samples: &mut Vec<Sample>) {
     add(
         samples,
         "endpoints",
-        NotificationsPage::Endpoints { endpoints, forms: forms(&[], &[], Some("removed")), types: types(), has_room: false },
+        NotificationsPage::Endpoints {
+            endpoints,
+            forms: forms(&[], &[], Some("removed")),
+            types: types(),
+            has_room: false,
+        },
     );
     let tried = |is_delivered| DeliveryAttemptRow {
         id: "1-42-0".to_owned(),

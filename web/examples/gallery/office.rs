@@ -3,8 +3,8 @@
 use super::{DAY, HOUR, OPENING, SATURDAY, Sample, euros, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{
-    AreaPlaces, Comparison, ShowtimeListPage, FunnelStep, GuestMarks, HeldSeats, OrderNoteView, OfficeDetails, SeatsDone, Show,
-    ShowChoice, ShowtimeStatsView, OrderSelection,
+    AreaPlaces, Comparison, FunnelStep, GuestMarks, HeldSeats, OfficeDetails, OrderNoteView, OrderSelection, SeatsDone,
+    Show, ShowChoice, ShowtimeListPage, ShowtimeStatsView,
 };
 
 /// Adds a copy of the sample named `base`.
@@ -72,7 +72,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         (vec![held("City Bank", Some("City Bank")), held("", None)], vec![area.clone()]);
 
     let ticked = vec!["order_1".to_owned(), "order_2".to_owned()];
-    let ticks = OrderSelection { elsewhere: ticked.clone(), ticked, next: "1f".to_owned(), ..OrderSelection::default() };
+    let ticks =
+        OrderSelection { elsewhere: ticked.clone(), ticked, next: "1f".to_owned(), ..OrderSelection::default() };
     with(samples, "house-orders", "ticked").ticks = ticks.clone();
     with(samples, "house-orders", "ticked-full").ticks = OrderSelection { is_full: true, ..ticks };
 

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use vestibule_web::{
     View,
     views::{
-        CurrencyChoice, DraftRow, Drawing, ShowtimeListPage, VenuePart, VenueStep, LimitsStep, Missing, PlanNote, PlanStep,
-        Planner, PriceField, PricedGroup, PricesStep, ReviewStep, SavedField, ScheduleStep, ShowStep, ChosenVenue,
-        VenueChoice, PlannerFieldError,
+        ChosenVenue, CurrencyChoice, DraftRow, Drawing, LimitsStep, Missing, PlanNote, PlanStep, Planner,
+        PlannerFieldError, PriceField, PricedGroup, PricesStep, ReviewStep, SavedField, ScheduleStep, ShowStep,
+        ShowtimeListPage, VenueChoice, VenuePart, VenueStep,
     },
 };
 

@@ -4,8 +4,8 @@ use super::{Change, DAY, OPENING, SATURDAY, euros, moment, show};
 use vestibule_web::{
     Frame, View,
     views::{
-        ChannelCode, Guest, GuestList, VenuePlanView, BlockRow, BlockedSeatsPage, PlanText, SalesReport, SeatsDone, SeatsTyped,
-        SoldBy, SoldLine,
+        BlockRow, BlockedSeatsPage, ChannelCode, Guest, GuestList, PlanText, SalesReport, SeatsDone, SeatsTyped,
+        SoldBy, SoldLine, VenuePlanView,
     },
 };
 
@@ -31,12 +31,17 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
         ends_at: moment(SATURDAY),
     };
     let done = Some(SeatsDone::Kept);
-    add("house-seats-wrong", View::KeptSeats(BlockedSeatsPage { typed, code: Some(code), done, ..blocked_seats() }), &at("seats"));
+    add(
+        "house-seats-wrong",
+        View::KeptSeats(BlockedSeatsPage { typed, code: Some(code), done, ..blocked_seats() }),
+        &at("seats"),
+    );
     let taken = vec!["Stalls A 1–4".to_owned()];
     add("house-seats-taken", View::KeptSeats(BlockedSeatsPage { taken, ..blocked_seats() }), &at("seats"));
     let (taken, done) = (vec!["Stalls A 3".to_owned()], Some(SeatsDone::Kept));
     add("house-seats-but", View::KeptSeats(BlockedSeatsPage { taken, done, ..blocked_seats() }), &at("seats"));
-    let nothing = BlockedSeatsPage { blocks: Vec::new(), has_seats: false, done: Some(SeatsDone::Released), ..blocked_seats() };
+    let nothing =
+        BlockedSeatsPage { blocks: Vec::new(), has_seats: false, done: Some(SeatsDone::Released), ..blocked_seats() };
     add("house-seats-none", View::KeptSeats(nothing), &at("seats"));
 }
 

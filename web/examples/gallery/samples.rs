@@ -6,36 +6,36 @@ mod about;
 mod api;
 #[path = "box_office.rs"]
 mod box_office;
-#[path = "seat_selection.rs"]
-mod seat_selection;
 #[path = "cluster.rs"]
 mod cluster;
 #[path = "details.rs"]
 mod details;
-#[path = "money.rs"]
-mod money;
-#[path = "office.rs"]
-mod office;
 #[path = "identity.rs"]
 mod identity;
-#[path = "planner.rs"]
-mod planner;
+#[path = "money.rs"]
+mod money;
 #[path = "notifications.rs"]
 mod notifications;
+#[path = "office.rs"]
+mod office;
+#[path = "planner.rs"]
+mod planner;
 #[path = "reports.rs"]
 mod reports;
+#[path = "seat_selection.rs"]
+mod seat_selection;
 #[path = "turns.rs"]
 mod turns;
 
 use vestibule_web::{
     Frame, Language, View,
     views::{
-        Area, BestForm, Card, Checkout, Code, Console, SalesChart, Details, DrawPage, DrawState, Entrants, ShowtimeListRow,
-        ShowtimeListPage, EventPage, FieldProblem, SaleStatsView, Filters, Fixed, Hold, HoldItem, Home, QueueStatsView, QueueAction,
-        Message, Moment, Money, RefundView, MyNumber, MyTickets, Notice, OpenSection, Order, OrderCard, OrderState,
-        OtherShowtime, Pass, PassState, Pay, Place, PlaceLink, PlacePage, PriceGroup, Problem, Randomness, Row,
-        SaleState, SaleTerms, Seat, SeatName, SeatState, Seats, SectionLink, Show, ShowtimeRow, ShowtimeState, SignIn,
-        QueueViewState, QueuePage, TestCard, FormField, Undo, PlannerFieldError,
+        Area, BestForm, Card, Checkout, Code, Console, Details, DrawPage, DrawState, Entrants, EventPage, FieldProblem,
+        Filters, Fixed, FormField, Hold, HoldItem, Home, Message, Moment, Money, MyNumber, MyTickets, Notice,
+        OpenSection, Order, OrderCard, OrderState, OtherShowtime, Pass, PassState, Pay, Place, PlaceLink, PlacePage,
+        PlannerFieldError, PriceGroup, Problem, QueueAction, QueuePage, QueueStatsView, QueueViewState, Randomness,
+        RefundView, Row, SaleState, SaleStatsView, SaleTerms, SalesChart, Seat, SeatName, SeatState, Seats,
+        SectionLink, Show, ShowtimeListPage, ShowtimeListRow, ShowtimeRow, ShowtimeState, SignIn, TestCard, Undo,
     },
 };
 
@@ -148,7 +148,9 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     for notice in notices() {
         let name = format!("{notice:?}").to_lowercase();
         let name = name.split(' ').next().unwrap_or_default().to_owned();
-        add(&format!("notice-{name}"), View::Line(queue_page(waiting())), &move |frame| frame.notice = Some(notice.clone()));
+        add(&format!("notice-{name}"), View::Line(queue_page(waiting())), &move |frame| {
+            frame.notice = Some(notice.clone())
+        });
     }
     details::add_all(&mut samples);
     about::add_all(&mut samples);
@@ -229,7 +231,11 @@ fn add_organiser_pages(add: &mut dyn FnMut(&str, View, Change<'_>)) {
         let name = format!("organiser-live-{state:?}").to_lowercase();
         add(&name, console(state, Some(Undo::Order { given, back: given.back() })), &of_organisation);
     }
-    add("organiser-live-pace", console(SaleState::Selling, Some(Undo::Pace { rate: 30, inside: 60 })), &of_organisation);
+    add(
+        "organiser-live-pace",
+        console(SaleState::Selling, Some(Undo::Pace { rate: 30, inside: 60 })),
+        &of_organisation,
+    );
     let text = "Doors at seven".to_owned();
     add("organiser-live-message", console(SaleState::SoldOut, Some(Undo::Message { text })), &of_organisation);
     let of_free = |state, given: QueueAction| {
@@ -242,11 +248,19 @@ fn add_organiser_pages(add: &mut dyn FnMut(&str, View, Change<'_>)) {
     let plain = |figures| View::Console(bare(figures));
     let by_hand = SaleStatsView { opens_at: None, ..figures(SaleState::Soon, 0) };
     add("organiser-live-by-hand", plain(by_hand), &of_organisation);
-    add("organiser-live-new", View::Console(Console { is_new: true, ..bare(figures(SaleState::Soon, 0)) }), &of_organisation);
+    add(
+        "organiser-live-new",
+        View::Console(Console { is_new: true, ..bare(figures(SaleState::Soon, 0)) }),
+        &of_organisation,
+    );
     let drawn = Console { opens_for_good: true, ..bare(figures(SaleState::Soon, 0)) };
     add("organiser-live-drawn", View::Console(drawn), &of_organisation);
     let by_hand = SaleStatsView { opens_at: None, ..figures(SaleState::Soon, 0) };
-    add("organiser-live-drawn-by-hand", View::Console(Console { opens_for_good: true, ..bare(by_hand) }), &of_organisation);
+    add(
+        "organiser-live-drawn-by-hand",
+        View::Console(Console { opens_for_good: true, ..bare(by_hand) }),
+        &of_organisation,
+    );
     let open = Console { is_new: true, ..bare(figures(SaleState::Selling, 0)) };
     add("organiser-live-new-open", View::Console(open), &of_organisation);
     for (name, line) in
@@ -260,8 +274,12 @@ fn add_organiser_pages(add: &mut dyn FnMut(&str, View, Change<'_>)) {
     add("organiser-live-waits", View::Console(Console { undo, ..bare(figures(SaleState::Soon, 3)) }), &of_organisation);
 
     add("organiser-terms", View::SaleTerms(terms()), &of_organisation);
-    let wrong =
-        [("opens", PlannerFieldError::Passed), ("closes", PlannerFieldError::Order), ("seats", PlannerFieldError::Number), ("choose", PlannerFieldError::Needed)];
+    let wrong = [
+        ("opens", PlannerFieldError::Passed),
+        ("closes", PlannerFieldError::Order),
+        ("seats", PlannerFieldError::Number),
+        ("choose", PlannerFieldError::Needed),
+    ];
     let wrong = wrong.map(|(field, wrong)| (field.to_owned(), wrong)).into();
     add("organiser-terms-wrong", View::SaleTerms(SaleTerms { wrong, ..terms() }), &of_organisation);
     let fixed = |at| Some(Fixed { at });

@@ -34,7 +34,10 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     like(samples, "queue-waiting", "standstill").details.line.delay = Some(Delay::Still);
     like(samples, "queue-before", "beacon").details.line.has_beacon = true;
     for (what, stand) in [
-        ("empty", QueueViewState::Outside { opens_at: None, opens_in: None, draw: false, waiting: Some(0), paused: false }),
+        (
+            "empty",
+            QueueViewState::Outside { opens_at: None, opens_in: None, draw: false, waiting: Some(0), paused: false },
+        ),
         ("over", QueueViewState::Missed { rejoin: true, waiting: Some(0), left: Some(12) }),
     ] {
         if let View::Line(line) = &mut like(samples, "queue-outside", what).view {

@@ -1,6 +1,6 @@
 //! Organisers' pages for orders: the list, refunds, and a single order.
 
-use super::{HoldItem, Moment, Money, Show, FormField};
+use super::{FormField, HoldItem, Moment, Money, Show};
 use serde::Serialize;
 
 /// The order search page of an organisation.

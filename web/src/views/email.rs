@@ -53,8 +53,9 @@ pub struct EmailTicketView {
 impl EmailView {
     /// Renders the plain text part.
     pub fn as_text(&self) -> String {
-        let ticket =
-            |it: &EmailTicketView| it.mark.iter().fold(format!("  {}", it.place), |line, mark| format!("{line} ({mark})"));
+        let ticket = |it: &EmailTicketView| {
+            it.mark.iter().fold(format!("  {}", it.place), |line, mark| format!("{line} ({mark})"))
+        };
         let mut blocks = vec![self.head.clone()];
         blocks.extend(self.paragraphs.iter().map(|lines| lines.join("\n")));
         blocks.extend([self.said.join("\n"), self.show.join("\n")]);

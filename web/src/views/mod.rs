@@ -6,20 +6,20 @@ mod api;
 mod box_office;
 mod catalogue;
 mod cluster;
-mod sales_chart;
 mod details;
 mod draw;
-mod frame;
-mod organiser;
 mod email;
-mod queue;
-mod money;
-mod order;
+mod frame;
 mod identity;
-mod planner;
+mod money;
 mod notifications;
+mod order;
+mod organiser;
+mod planner;
 mod problem;
+mod queue;
 mod reports;
+mod sales_chart;
 mod seats;
 mod terms;
 mod values;
@@ -27,41 +27,48 @@ mod values;
 pub use amend::{ChangeShow, DescribeShow, Forms, Repayment};
 pub use api::{ApiAnswer, ApiCall, ApiGroup, ApiMember, ApiPage, ApiProblem, ApiRule};
 pub use box_office::{
-    OrderHistoryEvent, FoundOrder, FoundOrders, OrderHistoryEntry, OrganiserOrder, OrderDone, Outcome, RefundQuestion, RefundRow, Search,
-    OrderStatusView, TicketLink,
+    FoundOrder, FoundOrders, OrderDone, OrderHistoryEntry, OrderHistoryEvent, OrderStatusView, OrganiserOrder, Outcome,
+    RefundQuestion, RefundRow, Search, TicketLink,
 };
 pub use catalogue::{Card, EventPage, Filters, Home, ShowtimeRow, ShowtimeState};
 pub use cluster::{
-    Cluster, ClusterGroup, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, NodeChange, NodeStatsView, NodeAction,
-    NodeState, ClusterIssue,
+    Cluster, ClusterGroup, ClusterIssue, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, NodeAction, NodeChange,
+    NodeState, NodeStatsView,
 };
-pub use sales_chart::{SalesChart, AdmissionChart};
 pub use details::*;
 pub use draw::{DrawPage, DrawState, Entrants, MyNumber, Randomness};
-pub use frame::{RefusalInfo, Frame, Language, Notice};
-pub use organiser::{Console, ShowtimeListRow, ShowtimeListPage, SaleStatsView, QueueStatsView, QueueAction, SaleState, SignIn, Undo};
 pub use email::{EmailTicketView, EmailView};
-pub use queue::{Message, OtherShowtime, Place, PlaceLink, PriceGroup, QueueViewState, QueuePage};
+pub use frame::{Frame, Language, Notice, RefusalInfo};
+pub use identity::{
+    AccountView, AuditEntryRow, CurrentMember, EntryRequirements, IdentityPage, KeyRow, Listed, NewPasskey,
+    OrganisationRow, Topic,
+};
 pub use money::{
-    Awaited, Invoice, LedgerPart, MoneyPage, MoneyRow, OrderFinances, OwingRow, PaidElsewhere, PayoutPage, PayoutRow,
-    SandboxPage, StatementPage, StatementRow, Unreadable, PaymentOptions,
+    Awaited, Invoice, LedgerPart, MoneyPage, MoneyRow, OrderFinances, OwingRow, PaidElsewhere, PaymentOptions,
+    PayoutPage, PayoutRow, SandboxPage, StatementPage, StatementRow, Unreadable,
+};
+pub use notifications::{
+    DeliveryAttemptRow, EnabledChannels, EndpointRow, LaneRow, MailRow, NotificationsPage, SinkRow,
 };
 pub use order::{
-    Checkout, FieldProblem, RefundView, MyTickets, Order, OrderCard, OrderLine, OrderState, Pass, PassState, Pay,
-    PlacePage, TestCard, FormField,
+    Checkout, FieldProblem, FormField, MyTickets, Order, OrderCard, OrderLine, OrderState, Pass, PassState, Pay,
+    PlacePage, RefundView, TestCard,
 };
-pub use identity::{AccountView, EntryRequirements, CurrentMember, AuditEntryRow, OrganisationRow, KeyRow, Listed, NewPasskey, IdentityPage, Topic};
+pub use organiser::{
+    Console, QueueAction, QueueStatsView, SaleState, SaleStatsView, ShowtimeListPage, ShowtimeListRow, SignIn, Undo,
+};
 pub use planner::{
-    CurrencyChoice, DraftRow, Drawing, VenuePart, VenueStep, LimitsStep, Missing, PlanNote, PlanStep, Planner,
-    PriceField, PricedGroup, PricesStep, ReviewStep, SavedField, ScheduleStep, ShowStep, ChosenVenue, VenueChoice,
-    PlannerFieldError,
+    ChosenVenue, CurrencyChoice, DraftRow, Drawing, LimitsStep, Missing, PlanNote, PlanStep, Planner,
+    PlannerFieldError, PriceField, PricedGroup, PricesStep, ReviewStep, SavedField, ScheduleStep, ShowStep,
+    VenueChoice, VenuePart, VenueStep,
 };
-pub use notifications::{EndpointRow, LaneRow, MailRow, NotificationsPage, EnabledChannels, SinkRow, DeliveryAttemptRow};
 pub use problem::Problem;
+pub use queue::{Message, OtherShowtime, Place, PlaceLink, PriceGroup, QueuePage, QueueViewState};
 pub use reports::{
-    ChannelCode, Guest, GuestList, VenuePlanView, BlockRow, BlockedSeatsPage, PlanText, SalesReport, SeatsDone, SeatsTyped,
-    SoldBy, SoldLine,
+    BlockRow, BlockedSeatsPage, ChannelCode, Guest, GuestList, PlanText, SalesReport, SeatsDone, SeatsTyped, SoldBy,
+    SoldLine, VenuePlanView,
 };
+pub use sales_chart::{AdmissionChart, SalesChart};
 pub use seats::{Area, BestForm, Code, Hold, HoldItem, OpenSection, Row, Seat, SeatState, Seats, SectionLink};
 pub use terms::{Fixed, SaleTerms};
 pub use values::{Moment, Money, SeatName, Show};

@@ -1,6 +1,6 @@
 //! Organiser pages: sign-in, the showtime list and the live sale console.
 
-use super::{SalesChart, DraftRow, Moment, Money, Show};
+use super::{DraftRow, Moment, Money, SalesChart, Show};
 use serde::Serialize;
 
 /// The page for signing in.

@@ -125,8 +125,11 @@ impl SalesChart {
             let top = up(rate).min(ADMISSIONS_BOTTOM - 1.0);
             format!("M{left:.1} {top:.1}H{:.1}V{ADMISSIONS_BOTTOM}H{left:.1}Z", left + (right - left) * 0.8)
         };
-        self.let_in =
-            Some(AdmissionChart { bars: steps.iter().map(bar).collect(), limit_at: up(f64::from(limit)).round() as i64, limit });
+        self.let_in = Some(AdmissionChart {
+            bars: steps.iter().map(bar).collect(),
+            limit_at: up(f64::from(limit)).round() as i64,
+            limit,
+        });
     }
 }
 

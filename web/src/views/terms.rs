@@ -1,6 +1,6 @@
 //! The settings of a sale that can be changed later: its times, and the limits for each buyer.
 
-use super::{Moment, Show, PlannerFieldError};
+use super::{Moment, PlannerFieldError, Show};
 use serde::Serialize;
 use std::collections::BTreeMap;
 

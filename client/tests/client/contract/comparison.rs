@@ -4,7 +4,7 @@
 //! `extra` therefore does not count.
 
 use super::recorder::Recorder;
-use super::schema::{Schema, ExampleValue, list};
+use super::schema::{ExampleValue, Schema, list};
 use bytes::Bytes;
 use futures::future::LocalBoxFuture;
 use http::{Request, StatusCode};
@@ -160,7 +160,12 @@ impl<'a> Comparison<'a> {
     }
 
     /// Feeds a call a response with every field, then every variation that changes a single value.
-    async fn check_variations(&mut self, make: CallFn<'_>, status: StatusCode, schema: &Schema<'_>) -> Result<(), String> {
+    async fn check_variations(
+        &mut self,
+        make: CallFn<'_>,
+        status: StatusCode,
+        schema: &Schema<'_>,
+    ) -> Result<(), String> {
         let (full, spots) = schema.example();
         self.wanted.extend(spots.iter().map(|spot| format!("{} is not known", spot.name)));
         let read = self.call_with_response(make, status, &full).await?;
@@ -186,7 +191,9 @@ impl<'a> Comparison<'a> {
             for value in absent.into_iter().chain(null).chain(values.iter().cloned().map(Some)) {
                 let shown = value.as_ref().map_or("absent".to_owned(), Value::to_string);
                 match self.call_with_response(make, status, &with(value)).await {
-                    Ok(read) => self.require_coverage(format!("{name} is not known as {shown}"), !read.contains("Unknown")),
+                    Ok(read) => {
+                        self.require_coverage(format!("{name} is not known as {shown}"), !read.contains("Unknown"))
+                    }
                     Err(_) => drop(self.differences.insert(format!("{result} fails if {name} is {shown}"))),
                 }
             }

@@ -1,6 +1,6 @@
 //! Exercises every client call. A call with optional fields is made once with all of them and once with none.
 
-use super::comparison::{Comparison, CallFn};
+use super::comparison::{CallFn, Comparison};
 use bytes::Bytes;
 use serde_json::json;
 use serde_json::value::RawValue;

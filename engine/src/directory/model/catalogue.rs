@@ -202,7 +202,11 @@ impl Model {
         Ok(Outcome::Done)
     }
 
-    pub(super) fn schedule_showtime(&mut self, ask: &ScheduleShowtime, said: &DeclaredOverlaps) -> Result<Outcome, Refusal> {
+    pub(super) fn schedule_showtime(
+        &mut self,
+        ask: &ScheduleShowtime,
+        said: &DeclaredOverlaps,
+    ) -> Result<Outcome, Refusal> {
         // Reuses the settings' validation, which is tested separately.
         ask.sale.validate()?;
         check_each_price(&ask.prices)?;

@@ -16,11 +16,11 @@ mod catalogue;
 mod cluster;
 mod drafts;
 mod group;
-mod scaling;
-mod overlap;
 mod identity;
+mod overlap;
 #[cfg(test)]
 mod random;
+mod scaling;
 mod settings;
 mod staff;
 

@@ -6,9 +6,9 @@
 
 use super::Model;
 use crate::bounds::Bounds;
-use crate::test_rng::SeededRng;
 use crate::directory::tests::{commands, load, precedence};
 use crate::precedence::{name_of, variants};
+use crate::test_rng::SeededRng;
 use crate::*;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;

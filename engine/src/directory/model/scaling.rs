@@ -137,6 +137,7 @@ impl Model {
     /// earlier.
     pub(super) fn keep_for(&mut self, record: &ShowtimeRecord) {
         let week_after = record.sale.opens_at.map_or(u64::MAX, |at| at.0.max(self.now.0).saturating_add(604_800_000));
-        self.kept.push(GroupReservation { showtime: record.showtime, until: Timestamp(record.starts_at.0.min(week_after)) });
+        self.kept
+            .push(GroupReservation { showtime: record.showtime, until: Timestamp(record.starts_at.0.min(week_after)) });
     }
 }

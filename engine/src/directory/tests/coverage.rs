@@ -5,7 +5,7 @@
 use super::commands::ENTRIES;
 use super::precedence;
 use crate::precedence::name_of;
-use crate::transcript::{matches_refusal, lines, refusals};
+use crate::transcript::{lines, matches_refusal, refusals};
 use std::collections::BTreeMap;
 
 const TRANSCRIPTS: [&str; 10] = [

@@ -54,9 +54,13 @@ impl Bench<Directory> {
     }
 
     fn log(&self, subject: Option<&str>) -> Vec<String> {
-        let query = StaffQuery::Deeds { house: ORGANISATION, before: u64::MAX, subject: subject.map(Into::into), limit: 9 };
+        let query =
+            StaffQuery::Deeds { house: ORGANISATION, before: u64::MAX, subject: subject.map(Into::into), limit: 9 };
         let StaffAnswer::Deeds(audit_entries) = self.look(query) else { panic!() };
-        audit_entries.into_iter().map(|(_, audit_entry)| [vec![audit_entry.action], audit_entry.subjects].concat().join(" ")).collect()
+        audit_entries
+            .into_iter()
+            .map(|(_, audit_entry)| [vec![audit_entry.action], audit_entry.subjects].concat().join(" "))
+            .collect()
     }
 
     /// The ids of retired keys and operator keys, each with the minute until which it is trusted.
@@ -106,9 +110,12 @@ fn removed_member_cannot_regain_access() {
     bench.offer(2, 4, MemberRole::Admin);
     bench.team(1, Remove(UserId(2))).unwrap();
     assert_eq!(bench.accept(4), Err(Refusal::NoSuchSignIn));
-    for change in
-        [invite(5, MemberRole::Admin), SetRank(UserId(3), MemberRole::Admin), Remove(UserId(3)), AddKey(1, api_key(Timestamp(DAY)))]
-    {
+    for change in [
+        invite(5, MemberRole::Admin),
+        SetRank(UserId(3), MemberRole::Admin),
+        Remove(UserId(3)),
+        AddKey(1, api_key(Timestamp(DAY))),
+    ] {
         assert_eq!(bench.team(2, change), Err(Refusal::NoSuchUser));
     }
     assert_eq!(bench.team(3, SetRank(UserId(3), MemberRole::Admin)), Err(Refusal::NoSuchUser));
@@ -133,12 +140,20 @@ fn completed_audit_entry_is_immutable() {
 fn oldest_audit_entries_are_evicted() {
     let (mut audit_entries, other) = (AuditLog::default(), OrganisationId(2));
     let subjects: Vec<String> = (0..499).map(|number| number.to_string()).collect();
-    let audit_entry =
-        AuditEntry { at: Timestamp(1), by: Actor::Operator, action: "block".into(), subjects, detail: vec![], is_done: true };
+    let audit_entry = AuditEntry {
+        at: Timestamp(1),
+        by: Actor::Operator,
+        action: "block".into(),
+        subjects,
+        detail: vec![],
+        is_done: true,
+    };
     for organisation in [other].into_iter().chain([ORGANISATION; 402]) {
         audit_entries.add(organisation, audit_entry.clone()).unwrap();
     }
-    let numbers = |organisation, subject| Vec::from_iter(audit_entries.page(organisation, 5, subject, 9).into_iter().map(|it| it.0));
+    let numbers = |organisation, subject| {
+        Vec::from_iter(audit_entries.page(organisation, 5, subject, 9).into_iter().map(|it| it.0))
+    };
     assert_eq!(
         [numbers(ORGANISATION, None), numbers(ORGANISATION, Some("7")), numbers(other, None)],
         [vec![4, 3], vec![4, 3], vec![1]]

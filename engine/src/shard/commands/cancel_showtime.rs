@@ -98,6 +98,7 @@ impl Shard {
         if showtime.queue.head.state != crate::QueueState::Closed {
             return Err("a cancelled showtime is on sale".into());
         }
-        check_user_text(self.state.rules(), "reason", &progress.cancellation.reason, 1, 200).map_err(|it| it.to_string())
+        check_user_text(self.state.rules(), "reason", &progress.cancellation.reason, 1, 200)
+            .map_err(|it| it.to_string())
     }
 }

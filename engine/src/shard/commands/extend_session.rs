@@ -20,7 +20,9 @@ impl Shard {
         let until = match standing {
             TicketStanding::Shopping { until } => until,
             TicketStanding::Done | TicketStanding::Left | TicketStanding::Expired => return Err(Refusal::TicketOver),
-            TicketStanding::Prequeue | TicketStanding::Waiting | TicketStanding::Called { .. } => return Err(Refusal::NotAdmitted),
+            TicketStanding::Prequeue | TicketStanding::Waiting | TicketStanding::Called { .. } => {
+                return Err(Refusal::NotAdmitted);
+            }
         };
         if showtime.more_time_for(ticket) == Millis(0) {
             return Err(Refusal::SessionTotalReached);
@@ -57,7 +59,12 @@ impl Shard {
 
     /// Extends an expiring session that still has a hold, and returns whether it did. The caller has already removed
     /// the deadline.
-    pub(crate) fn extend_session_for_hold(&mut self, id: ShowtimeId, ticket: TicketNumber, events: &mut Events) -> bool {
+    pub(crate) fn extend_session_for_hold(
+        &mut self,
+        id: ShowtimeId,
+        ticket: TicketNumber,
+        events: &mut Events,
+    ) -> bool {
         let showtime = &self.showtimes[&id];
         let TicketStanding::Shopping { until } = showtime.queue.standing(ticket) else { return false };
         let buyer = showtime.queue.owner(ticket).and_then(|owner| showtime.buyers.get(&owner));

@@ -10,7 +10,12 @@ impl Shard {
     }
 
     /// Joins the queue. `passes` is true if this command also takes the buyer through the sale's gate.
-    pub(crate) fn enqueue_buyer(&mut self, ask: &JoinQueue, passes: bool, events: &mut Events) -> Result<Outcome, Refusal> {
+    pub(crate) fn enqueue_buyer(
+        &mut self,
+        ask: &JoinQueue,
+        passes: bool,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
         let showtime = self.showtime(ask.showtime)?;
         match showtime.sale().method {
             Method::Draw | Method::Fifo => {}

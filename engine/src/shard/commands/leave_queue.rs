@@ -22,7 +22,10 @@ impl Shard {
         match standing {
             TicketStanding::Done | TicketStanding::Expired => return Err(Refusal::TicketOver),
             TicketStanding::Left => return Ok(Outcome::Done),
-            TicketStanding::Prequeue | TicketStanding::Waiting | TicketStanding::Called { .. } | TicketStanding::Shopping { .. } => {}
+            TicketStanding::Prequeue
+            | TicketStanding::Waiting
+            | TicketStanding::Called { .. }
+            | TicketStanding::Shopping { .. } => {}
         }
 
         let holds: Vec<HoldId> =

@@ -4,7 +4,7 @@
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
-use crate::shard::queue::{Segment, TicketStanding, Step};
+use crate::shard::queue::{Segment, Step, TicketStanding};
 use crate::shard::showtime::Showtime;
 use crate::{
     CloseQueue, CloseUnused, Event, Method, OpenQueue, Outcome, PauseQueue, QueueState, Refusal, ResumeQueue,

@@ -113,7 +113,8 @@ impl Shard {
             PaymentOutcome::Succeeded => {
                 capture(order, amount, !matches!(purpose, PaymentEffect::Return(_)));
                 events.push(showtime, Event::PaymentSucceeded { order: id, payment: ask.payment, amount });
-                let surplus = if let PaymentEffect::Return(_) = purpose { 0 } else { amount.amount - order.total.amount };
+                let surplus =
+                    if let PaymentEffect::Return(_) = purpose { 0 } else { amount.amount - order.total.amount };
                 order.refund_due.amount += surplus;
                 match purpose {
                     PaymentEffect::Complete => self.complete_order(id, events),

@@ -47,7 +47,10 @@ impl Shard {
         // Two gateways may report the same refund, and a stale success may arrive after the bounce.
         let noted = self.transactions.get(ask.order, ask.refund).map(|it| (it.kind, it.state));
         if noted == Some((TransactionKind::Refund, TransactionState::Failed)) {
-            return Ok(RefundEffect::None(Outcome::PaymentKnown { payment: ask.refund, order: Box::new(order.clone()) }));
+            return Ok(RefundEffect::None(Outcome::PaymentKnown {
+                payment: ask.refund,
+                order: Box::new(order.clone()),
+            }));
         }
         let (mut known, mut is_known) = (None, false);
         if let Some((index, refund)) = self.known_payment(order, ask.refund) {
@@ -113,7 +116,11 @@ impl Shard {
     /// due again.
     fn bounce_refund(&mut self, ask: &RecordRefund, known: Option<usize>, events: &mut Events) -> Outcome {
         let (id, refund, amount, at) = (ask.order, ask.refund, ask.amount, self.state.now);
-        self.record_refund_bounce(id, known, PaymentView { payment: refund, outcome: ask.outcome, amount, at, refund: true });
+        self.record_refund_bounce(
+            id,
+            known,
+            PaymentView { payment: refund, outcome: ask.outcome, amount, at, refund: true },
+        );
         let order = self.order_mut(id);
         if amount.currency == order.total.currency {
             order.refunded.amount -= amount.amount;

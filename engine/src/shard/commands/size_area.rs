@@ -12,8 +12,7 @@ impl Shard {
         let showtime = self.showtime(ask.showtime)?;
         let area = showtime.area_sizes().zip(&showtime.areas).nth(ask.area.0.into());
         let (before, counts) = area.ok_or(Refusal::NoSuchArea(ask.area))?;
-        let (capacity, blocked) =
-            (ask.capacity.unwrap_or(before.capacity), ask.kept_back.unwrap_or(before.kept_back));
+        let (capacity, blocked) = (ask.capacity.unwrap_or(before.capacity), ask.kept_back.unwrap_or(before.kept_back));
         let taken = counts.held + counts.sold;
         if capacity < taken.saturating_add(blocked) {
             let reason = format!("{capacity} places are too few for {taken} held or sold and {blocked} kept back");

@@ -3,7 +3,9 @@
 use crate::group_state::{Events, check_text};
 use crate::identity::{check_capacity, split_u128};
 use crate::shard::Shard;
-use crate::{SaleAudience, CODES_AT_ONCE_MAX, Credentials, Denial, Gate, JoinQueue, Outcome, Refusal, ShowtimeId, UserId};
+use crate::{
+    CODES_AT_ONCE_MAX, Credentials, Denial, Gate, JoinQueue, Outcome, Refusal, SaleAudience, ShowtimeId, UserId,
+};
 
 /// The maximum number of invitation codes per sale.
 const CODES_MAX: usize = 200_000;
@@ -70,7 +72,9 @@ impl Shard {
             SaleAudience::Anybody => Some(None),
             SaleAudience::Confirmed => shown.address.map(|address| Some(address.0)),
             SaleAudience::Invited => shown.code.map(Some),
-            SaleAudience::Provider(name) => shown.logins.iter().find(|it| it.provider == *name).map(|it| Some(it.key.0)),
+            SaleAudience::Provider(name) => {
+                shown.logins.iter().find(|it| it.provider == *name).map(|it| Some(it.key.0))
+            }
             SaleAudience::Shop => (shown.shop == Some(organisation)).then_some(None),
         };
         let claim = claim.filter(|_| shown.has_worked || !view.gate.needs_work).ok_or(Denial::NotEligible)?;
@@ -78,7 +82,9 @@ impl Shard {
         let before = claim.and_then(|claim| self.identity.claims.get(&claim).copied());
         match before {
             None if view.gate.admits == SaleAudience::Invited => return Err(Denial::NoSuchCode.into()),
-            Some(Some(other)) if self.identity.canonical_id(other) != self.identity.canonical_id(user) => return Err(Denial::Used.into()),
+            Some(Some(other)) if self.identity.canonical_id(other) != self.identity.canonical_id(user) => {
+                return Err(Denial::Used.into());
+            }
             _ => check_capacity("people who have passed a gate", self.identity.passed.len(), PASSED_MAX)?,
         }
 

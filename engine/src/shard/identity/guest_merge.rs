@@ -3,12 +3,14 @@
 
 use super::IdentityState;
 use crate::group_state::Events;
-use crate::incremental::QueryBudget;
 use crate::identity::{check_capacity, split_u128};
+use crate::incremental::QueryBudget;
 use crate::shard::Shard;
 use crate::shard::queue::TicketStanding;
 use crate::shard::showtime::Showtime;
-use crate::{Denial, LeaveQueue, QueryStep, Outcome, PeopleAnswer, Refusal, ShardAnswer, ShowtimeId, ResourceId, UserId};
+use crate::{
+    Denial, LeaveQueue, Outcome, PeopleAnswer, QueryStep, Refusal, ResourceId, ShardAnswer, ShowtimeId, UserId,
+};
 use std::collections::BTreeSet;
 
 /// The maximum number of merged guests per account in one group.
@@ -70,7 +72,12 @@ impl Shard {
             Some(first) if *first != heir => return Ok(Outcome::Done),
             Some(_) => {}
             None => {
-                let formers: Vec<UserId> = self.identity.with_merged_guests(heir).skip(1).chain(self.identity.with_merged_guests(former)).collect();
+                let formers: Vec<UserId> = self
+                    .identity
+                    .with_merged_guests(heir)
+                    .skip(1)
+                    .chain(self.identity.with_merged_guests(former))
+                    .collect();
                 check_capacity("former selves of the account", formers.len(), MERGED_GUESTS_MAX + 1)?;
                 self.identity.merged_into.extend(formers.iter().map(|former| (*former, heir)));
                 self.identity.merged_guests.remove(split_u128(former.0));
@@ -79,7 +86,8 @@ impl Shard {
         }
         for &id in showtimes {
             let Some(showtime) = self.showtimes.get(&id) else { continue };
-            let mut in_line: Vec<UserId> = self.identity.with_merged_guests(heir).filter(|user| showtime.has_active_ticket(*user)).collect();
+            let mut in_line: Vec<UserId> =
+                self.identity.with_merged_guests(heir).filter(|user| showtime.has_active_ticket(*user)).collect();
             in_line.sort_by_key(|user| showtime.id_priority(*user));
             let later = in_line.into_iter().skip(1).filter_map(|user| Some((user, showtime.queue.ticket_of(user)?)));
             let waits = |(_, ticket): &(_, _)| {
@@ -102,7 +110,8 @@ impl Shard {
 
     /// Refuses if `has_one` is true for another of the buyer's ids, so that one person cannot get two positions.
     pub(crate) fn check_one_place(&self, user: UserId, has_one: impl Fn(UserId) -> bool) -> Result<(), Denial> {
-        let has_other = !self.identity.merged_into.is_empty() && self.identity.linked_ids(user).any(|it| it != user && has_one(it));
+        let has_other =
+            !self.identity.merged_into.is_empty() && self.identity.linked_ids(user).any(|it| it != user && has_one(it));
         if has_other { Err(Denial::HasPlace) } else { Ok(()) }
     }
 
@@ -111,10 +120,13 @@ impl Shard {
             return user;
         }
         let owner = match thing {
-            ResourceId::Showtime(id) => {
-                self.showtimes.get(&id).and_then(|it| self.identity.with_merged_guests(user).min_by_key(|user| it.id_priority(*user)))
+            ResourceId::Showtime(id) => self
+                .showtimes
+                .get(&id)
+                .and_then(|it| self.identity.with_merged_guests(user).min_by_key(|user| it.id_priority(*user))),
+            ResourceId::Ticket(id) => {
+                self.showtimes.get(&id.showtime).and_then(|showtime| showtime.queue.owner(id.number))
             }
-            ResourceId::Ticket(id) => self.showtimes.get(&id.showtime).and_then(|showtime| showtime.queue.owner(id.number)),
             ResourceId::Hold(id) => self.holder(id).map(|holder| holder.user),
             ResourceId::Order(id) => self.order(id).ok().map(|order| order.user),
         };
@@ -132,7 +144,8 @@ impl Shard {
         let mut effort = QueryBudget::new(&self.state.bounds);
         while let Some(&user) = users.last() {
             for (id, showtime, cost) in self.showtimes.after(after.take(), Some(user)) {
-                let has_passed = self.identity.passed.contains_key(&[id.0, split_u128(user.0)[0], split_u128(user.0)[1]]);
+                let has_passed =
+                    self.identity.passed.contains_key(&[id.0, split_u128(user.0)[0], split_u128(user.0)[1]]);
                 let knows = |it: &Showtime| {
                     it.queue.ticket_of(user).is_some() || it.buyers.contains_key(&user) || it.waitlist.has(user)
                 };

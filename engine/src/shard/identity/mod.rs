@@ -11,8 +11,8 @@ use crate::identity::account_store::{self, AccountStore};
 use crate::row::{CorruptRow, Row, RowWriter};
 use crate::stored_map::StoredMap;
 use crate::{
-    RelayJob, Event, ErasureLevel, GateView, QueryStep, OrganisationId, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery,
-    Refusal, ShardAnswer, ShowtimeId, UserId,
+    ErasureLevel, Event, GateView, OrganisationId, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery, QueryStep,
+    Refusal, RelayJob, ShardAnswer, ShowtimeId, UserId,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -72,7 +72,9 @@ impl IdentityState {
             TABLE_PASSED => self.passed.load(row),
             TABLE_MERGED_GUESTS => {
                 let key = self.merged_guests.load(row).and(row.key_parts())?;
-                self.merged_into.extend(self.merged_guests[&key].iter().map(|former| (*former, UserId(crate::identity::join_u128(key)))));
+                self.merged_into.extend(
+                    self.merged_guests[&key].iter().map(|former| (*former, UserId(crate::identity::join_u128(key)))),
+                );
                 Ok(())
             }
             TABLE_FORGOTTEN => self.forgotten.load(row),
@@ -82,7 +84,11 @@ impl IdentityState {
 }
 
 impl Shard {
-    pub(super) fn execute_identity_command(&mut self, command: &PeopleCommand, events: &mut Events) -> Result<Outcome, Refusal> {
+    pub(super) fn execute_identity_command(
+        &mut self,
+        command: &PeopleCommand,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
         if let Some(result) = self.identity.register.execute(command, self.state.now) {
             let (outcome, mail) = result?;
             if let Some((user, mail)) = mail {
@@ -111,7 +117,9 @@ impl Shard {
             PeopleQuery::Address(key) => PeopleAnswer::Address(people.register.address(key, now)),
             PeopleQuery::Gate(id) => PeopleAnswer::Gate(people.gates.get(&[id.0]).cloned().unwrap_or_default()),
             PeopleQuery::Acting(user, thing) => PeopleAnswer::Acting(self.acting_user(user, thing)),
-            PeopleQuery::Traces(user) => return self.traces(people.with_merged_guests(user).collect(), None, BTreeSet::new()),
+            PeopleQuery::Traces(user) => {
+                return self.traces(people.with_merged_guests(user).collect(), None, BTreeSet::new());
+            }
             PeopleQuery::Orders(address) => {
                 let orders = self.orders_of_address(address).take(200);
                 PeopleAnswer::Orders(

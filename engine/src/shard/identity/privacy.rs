@@ -4,7 +4,7 @@
 use super::IdentityState;
 use crate::shard::Shard;
 use crate::{
-    ERASED_ADDRESS, ExactAddress, ErasureLevel, OrderChanged, OrderId, OrderState, OrderView, OrganisationId, Outcome,
+    ERASED_ADDRESS, ErasureLevel, ExactAddress, OrderChanged, OrderId, OrderState, OrderView, OrganisationId, Outcome,
     PutContact, Refusal, ShowtimeId, Timestamp,
 };
 use std::collections::BTreeMap;
@@ -57,7 +57,9 @@ impl Shard {
                 has_more = true;
                 break;
             }
-            if ExactAddress::of(&order.email) == address && self.showtimes.is_of_organisation(order.showtime, organisation) {
+            if ExactAddress::of(&order.email) == address
+                && self.showtimes.is_of_organisation(order.showtime, organisation)
+            {
                 has_more |= is_open(order);
                 found.extend((!is_open(order)).then_some(order.order));
             }
@@ -70,8 +72,12 @@ impl Shard {
         self.showtime(id)?;
 
         let IdentityState { claims, passed, .. } = &mut self.identity;
-        let keys: Vec<_> =
-            claims.with_prefix(&[id.0]).map(|it| *it.0).chain(passed.with_prefix(&[id.0]).map(|it| *it.0)).take(BATCH_LEN).collect();
+        let keys: Vec<_> = claims
+            .with_prefix(&[id.0])
+            .map(|it| *it.0)
+            .chain(passed.with_prefix(&[id.0]).map(|it| *it.0))
+            .take(BATCH_LEN)
+            .collect();
         keys.iter().for_each(|&key| _ = (claims.remove(key), passed.remove(key)));
         if keys.len() == BATCH_LEN {
             return Ok(Outcome::Mended { count: from, has_more: true });
@@ -87,7 +93,9 @@ impl Shard {
         // If an order was skipped or may still be placed, leave the showtime unmarked so that it is revisited.
         let is_left = what == ErasureLevel::All && self.identity.addressed.get(&id).is_some_and(|count| *count > 0);
         if to == len && !is_left && (what == ErasureLevel::Entries || self.showtimes[&id].live_holds == 0) {
-            self.identity.forgotten.insert([id.0], what.max(self.identity.forgotten.get(&[id.0]).copied().unwrap_or(what)));
+            self.identity
+                .forgotten
+                .insert([id.0], what.max(self.identity.forgotten.get(&[id.0]).copied().unwrap_or(what)));
         }
         Ok(Outcome::Mended { count: to as u64, has_more: to < len })
     }
@@ -109,8 +117,14 @@ impl Shard {
         organisations: &[OrganisationId],
     ) -> Vec<(ShowtimeId, Option<OrganisationId>, Option<ErasureLevel>)> {
         let mut all: BTreeMap<_, _> = self.identity.gates.keys().map(|&[id]| (ShowtimeId(id), None)).collect();
-        all.extend(organisations.iter().flat_map(|&organisation| self.showtimes.of_organisation(organisation).map(move |id| (id, Some(organisation)))));
-        let all = all.into_iter().map(|(id, organisation)| (id, organisation, self.identity.forgotten.get(&[id.0]).copied()));
-        all.filter(|(_, organisation, done)| done.is_none() || organisation.is_some() && *done != Some(ErasureLevel::All)).collect()
+        all.extend(organisations.iter().flat_map(|&organisation| {
+            self.showtimes.of_organisation(organisation).map(move |id| (id, Some(organisation)))
+        }));
+        let all =
+            all.into_iter().map(|(id, organisation)| (id, organisation, self.identity.forgotten.get(&[id.0]).copied()));
+        all.filter(|(_, organisation, done)| {
+            done.is_none() || organisation.is_some() && *done != Some(ErasureLevel::All)
+        })
+        .collect()
     }
 }

@@ -1,7 +1,7 @@
 //! Model of seat ownership, holds and blocks.
 
 use super::layout::{Need, Wanted};
-use super::show::{ModelTicketState, ModelBlock, Show};
+use super::show::{ModelBlock, ModelTicketState, Show};
 use super::{Model, bounds, check_len, size};
 use crate::*;
 use std::collections::BTreeSet;

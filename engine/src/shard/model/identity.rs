@@ -40,7 +40,16 @@ impl Show {
     }
 
     pub(super) fn has_place(&self, user: UserId) -> bool {
-        matches!(self.last_ticket(user), Some((_, ModelTicketState::InLine | ModelTicketState::Back | ModelTicketState::Called(_) | ModelTicketState::Shopping(_))))
+        matches!(
+            self.last_ticket(user),
+            Some((
+                _,
+                ModelTicketState::InLine
+                    | ModelTicketState::Back
+                    | ModelTicketState::Called(_)
+                    | ModelTicketState::Shopping(_)
+            ))
+        )
     }
 }
 
@@ -113,7 +122,9 @@ impl Model {
             SaleAudience::Shop => (None, shown.shop == Some(show.created.organisation)),
             SaleAudience::Confirmed => (shown.address.map(|address| address.0), false),
             SaleAudience::Invited => (shown.code, false),
-            SaleAudience::Provider(name) => (shown.logins.iter().find(|it| it.provider == *name).map(|it| it.key.0), false),
+            SaleAudience::Provider(name) => {
+                (shown.logins.iter().find(|it| it.provider == *name).map(|it| it.key.0), false)
+            }
         };
         let before = claim.and_then(|claim| self.people.claims.get(&(id, claim)).copied());
         if is_asked {
@@ -284,10 +295,11 @@ impl Model {
             }
             PeopleQuery::Unforgotten(ref organisations) => {
                 let unforgotten = |(&id, show): (&ShowtimeId, &Show)| {
-                    let organisation = Some(show.created.organisation).filter(|organisation| organisations.contains(organisation));
+                    let organisation =
+                        Some(show.created.organisation).filter(|organisation| organisations.contains(organisation));
                     let done = forgotten.iter().filter(|(of, _)| *of == id).map(|(_, what)| *what).max();
-                    let is_due =
-                        organisation.is_some() && done < Some(ErasureLevel::All) || gates.contains_key(&id) && done.is_none();
+                    let is_due = organisation.is_some() && done < Some(ErasureLevel::All)
+                        || gates.contains_key(&id) && done.is_none();
                     is_due.then_some((id, organisation, done))
                 };
                 PeopleAnswer::Unforgotten(self.shows.iter().filter_map(unforgotten).collect())

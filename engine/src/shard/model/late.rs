@@ -53,7 +53,9 @@ impl Model {
         }
         match show.tickets[index].at {
             ModelTicketState::Shopping(_) => {}
-            ModelTicketState::Done | ModelTicketState::Left | ModelTicketState::Missed | ModelTicketState::Expired => return Err(Refusal::TicketOver),
+            ModelTicketState::Done | ModelTicketState::Left | ModelTicketState::Missed | ModelTicketState::Expired => {
+                return Err(Refusal::TicketOver);
+            }
             _ => return Err(Refusal::NotAdmitted),
         }
         if show.time_left(ask.ticket.0) == 0 {

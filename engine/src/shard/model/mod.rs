@@ -12,13 +12,13 @@
 mod amend;
 mod group;
 mod holds;
-mod presence;
+mod identity;
 mod late;
 mod layout;
-mod queue;
 mod money;
-mod identity;
 mod notifications;
+mod presence;
+mod queue;
 mod relays;
 mod sale;
 mod show;
@@ -32,9 +32,9 @@ use group::{Answered, ModelSink};
 use holds::ModelHold;
 use relays::{ModelLane, ModelLease, ModelLog};
 use sha2::{Digest, Sha256};
-pub(crate) use show::ModelTicketState;
 #[cfg(test)]
 pub(crate) use show::ModelTicket;
+pub(crate) use show::ModelTicketState;
 pub(crate) use show::Show;
 use std::collections::{BTreeMap, BTreeSet};
 use waitlist::ModelEntry;

@@ -330,7 +330,8 @@ impl Model {
         let showtime = order.showtime;
         let there = ask.amount.amount + order.refund_due.amount;
         let is_right = ask.amount == order.total || adds_up && !is_foreign && (1..=there).contains(&order.total.amount);
-        let was_canceled = self.payment_history.get(&ask.order).is_some_and(|payment_history| payment_history.was_canceled);
+        let was_canceled =
+            self.payment_history.get(&ask.order).is_some_and(|payment_history| payment_history.was_canceled);
         let is_canceled = self.level >= 3 && (was_canceled || order.state == OrderState::Canceled);
         let is_closed = self.level >= 3 && self.shows[&showtime].state == QueueState::Closed;
         let is_lost = !matches!(order.state, OrderState::PendingPayment | OrderState::Completed);

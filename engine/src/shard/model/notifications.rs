@@ -179,7 +179,8 @@ impl Model {
         let mut post = self.shows[&id].post.clone();
         post.announcements.retain(|(news, _)| takes_place || matches!(news, News::Message(_)));
         for _ in 0..self.bounds.notified_per_step {
-            let Some((news, Some(order))) = post.announcements.first_mut().map(|(news, left)| (*news, left.pop())) else {
+            let Some((news, Some(order))) = post.announcements.first_mut().map(|(news, left)| (*news, left.pop()))
+            else {
                 break;
             };
             let state = self.orders[self.order_index(order).unwrap()].state;

@@ -42,7 +42,8 @@ impl Model {
             show.sells_openly |= available > 0 && show.state == QueueState::Open;
             show.free = u64::from(if available > 0 || show.sells_openly { available } else { behind_codes });
             for (ticket, number) in show.tickets.iter_mut().zip(1..) {
-                ticket.is_holding = matches!(ticket.at, ModelTicketState::Shopping(_)) && with_tickets.contains(&number);
+                ticket.is_holding =
+                    matches!(ticket.at, ModelTicketState::Shopping(_)) && with_tickets.contains(&number);
                 if ticket.is_holding && ticket.is_gone {
                     (ticket.is_gone, ticket.heard_at) = (false, Some(now));
                 }

@@ -1,7 +1,7 @@
 //! Model of queue tickets: joining, leaving, calling and claiming.
 
 use super::Model;
-use super::show::{ModelTicketState, CALL, Call, ModelTicket};
+use super::show::{CALL, Call, ModelTicket, ModelTicketState};
 use crate::*;
 
 impl Model {
@@ -27,7 +27,10 @@ impl Model {
         }
         let before = show.tickets.iter().rposition(|ticket| ticket.user == ask.user);
         let is_over = |index: usize| {
-            matches!(show.tickets[index].at, ModelTicketState::Done | ModelTicketState::Left | ModelTicketState::Missed | ModelTicketState::Expired) && self.level >= 2
+            matches!(
+                show.tickets[index].at,
+                ModelTicketState::Done | ModelTicketState::Left | ModelTicketState::Missed | ModelTicketState::Expired
+            ) && self.level >= 2
         };
         let comes_again = before.is_some_and(is_over);
         let kept = before.filter(|index| show.tickets[*index].at == ModelTicketState::Missed && self.level >= 3);
@@ -89,9 +92,14 @@ impl Model {
         let show = self.show(ask.showtime)?;
         let index = show.ticket_of(ask.ticket, ask.user)?;
         match show.tickets[index].at {
-            ModelTicketState::Done | ModelTicketState::Missed | ModelTicketState::Expired => return Err(Refusal::TicketOver),
+            ModelTicketState::Done | ModelTicketState::Missed | ModelTicketState::Expired => {
+                return Err(Refusal::TicketOver);
+            }
             ModelTicketState::Left => return Ok(Outcome::Done),
-            ModelTicketState::InLine | ModelTicketState::Back | ModelTicketState::Called(_) | ModelTicketState::Shopping(_) => {}
+            ModelTicketState::InLine
+            | ModelTicketState::Back
+            | ModelTicketState::Called(_)
+            | ModelTicketState::Shopping(_) => {}
         }
         let show = self.show_mut(ask.showtime);
         show.tickets[index].put(ModelTicketState::Left);
@@ -119,7 +127,9 @@ impl Model {
         let show = self.show(id)?;
         let index = show.ticket_of(ask.ticket, ask.user)?;
         let at = show.tickets[index].at.clone();
-        if show.is_ahead() && matches!(at, ModelTicketState::InLine | ModelTicketState::Back) || show.state == QueueState::Closed {
+        if show.is_ahead() && matches!(at, ModelTicketState::InLine | ModelTicketState::Back)
+            || show.state == QueueState::Closed
+        {
             return Err(show.wrong_state());
         }
         let expires_at = match at {
@@ -138,7 +148,9 @@ impl Model {
                 expires_at
             }
             ModelTicketState::Shopping(expires_at) => expires_at,
-            ModelTicketState::Done | ModelTicketState::Left | ModelTicketState::Missed | ModelTicketState::Expired => return Err(Refusal::TicketOver),
+            ModelTicketState::Done | ModelTicketState::Left | ModelTicketState::Missed | ModelTicketState::Expired => {
+                return Err(Refusal::TicketOver);
+            }
         };
         Ok(Outcome::Claimed { ticket: Box::new(self.ticket_view(id, ask.ticket.0)), expires_at })
     }

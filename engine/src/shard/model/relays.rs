@@ -223,7 +223,9 @@ impl Model {
             let is_fresh = parked.failures == 0 && parked.failure.next_at.is_some_and(|at| at <= now);
             match ask.remedy {
                 DeadLetterAction::Retry if !is_fresh && is_in_time() => parked.make_due(now),
-                DeadLetterAction::Skip(id) if parked.messages.iter().any(|message| message.id() == id) && is_in_time() => {
+                DeadLetterAction::Skip(id)
+                    if parked.messages.iter().any(|message| message.id() == id) && is_in_time() =>
+                {
                     parked.messages.retain(|message| message.id() != id);
                     parked.make_due(now);
                 }

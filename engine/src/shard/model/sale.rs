@@ -1,7 +1,7 @@
 //! Model of showtime creation, sale settings, and opening and closing the queue.
 
 use super::show::ModelTicket;
-use super::{ModelTicketState, Model, Show, bounds};
+use super::{Model, ModelTicketState, Show, bounds};
 use crate::*;
 use sha2::{Digest, Sha256};
 
@@ -200,7 +200,8 @@ impl Model {
         }
         let entrants = if show.awaits_beacon { show.entrants as usize } else { show.tickets.len() };
         let tickets = show.tickets[..entrants].iter().zip(1..);
-        show.unplaced.extend(tickets.filter(|(ticket, _)| ticket.at == ModelTicketState::Left).map(|(_, number)| number));
+        show.unplaced
+            .extend(tickets.filter(|(ticket, _)| ticket.at == ModelTicketState::Left).map(|(_, number)| number));
         show.state = QueueState::Scheduled;
         match self.shows[&id].awaits_beacon {
             true => self.start_prequeue(id),

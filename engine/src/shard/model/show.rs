@@ -317,7 +317,11 @@ impl Show {
 
     /// Tickets waiting to be called again, ordered by position.
     pub(super) fn back(&self) -> Vec<u64> {
-        self.line.iter().copied().filter(|number| self.tickets[*number as usize - 1].at == ModelTicketState::Back).collect()
+        self.line
+            .iter()
+            .copied()
+            .filter(|number| self.tickets[*number as usize - 1].at == ModelTicketState::Back)
+            .collect()
     }
 
     pub(super) fn count_at(&self, at: ModelTicketState) -> u64 {
@@ -326,8 +330,11 @@ impl Show {
 
     /// Queue positions waiting to be called, in order.
     pub(super) fn waiting(&self) -> Vec<u64> {
-        let places =
-            self.line.iter().zip(1..).filter(|(number, _)| self.tickets[**number as usize - 1].at == ModelTicketState::InLine);
+        let places = self
+            .line
+            .iter()
+            .zip(1..)
+            .filter(|(number, _)| self.tickets[**number as usize - 1].at == ModelTicketState::InLine);
         places.map(|(_, place)| place).collect()
     }
 

@@ -14,7 +14,9 @@ impl Model {
             && show.state == QueueState::Closed
             && matches!(ticket.at, ModelTicketState::InLine | ModelTicketState::Back | ModelTicketState::Called(_));
         let ahead = place.filter(|_| !is_closed).map(|place| show.ahead(place));
-        let moves = matches!(ticket.at, ModelTicketState::InLine | ModelTicketState::Back) && show.state == QueueState::Open && show.free > 0;
+        let moves = matches!(ticket.at, ModelTicketState::InLine | ModelTicketState::Back)
+            && show.state == QueueState::Open
+            && show.free > 0;
         TicketView {
             showtime: id,
             number: TicketNumber(number),

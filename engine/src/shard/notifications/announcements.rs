@@ -102,7 +102,8 @@ impl Shard {
     pub(super) fn remind(&self, id: ShowtimeId, schedule: &mut NotificationSchedule, events: &mut Events) {
         let (now, showtime) = (self.state.now, &self.showtimes[&id]);
         if schedule.remind_at.take_if(|at| *at <= now).is_some()
-            && let Some((starts_at, _)) = schedule.start.filter(|(at, _)| *at > now && showtime.require_not_cancelled().is_ok())
+            && let Some((starts_at, _)) =
+                schedule.start.filter(|(at, _)| *at > now && showtime.require_not_cancelled().is_ok())
         {
             schedule.add(News::Reminder, showtime.orders.len(), now);
             events.push(id, Event::ReminderDue { starts_at });

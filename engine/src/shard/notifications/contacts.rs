@@ -5,7 +5,7 @@ use crate::group_state::{check_email, check_text};
 use crate::incremental::{QueryBudget, cost};
 use crate::shard::Shard;
 use crate::{
-    Contact, QueryStep, Outcome, PLACES_PER_ANSWER_MAX, PutContact, Reachable, Refusal, ShardAnswer, ShowtimeId,
+    Contact, Outcome, PLACES_PER_ANSWER_MAX, PutContact, QueryStep, Reachable, Refusal, ShardAnswer, ShowtimeId,
     TicketNumber, TicketView, UserId,
 };
 use std::ops::RangeInclusive;
@@ -46,7 +46,10 @@ impl Shard {
     /// Removes one batch of a showtime's contacts.
     pub(super) fn erase_contacts(&mut self, id: ShowtimeId) {
         let some = self.notifications.contacts.with_prefix(&[id.0]).take(self.state.bounds.ended_per_step);
-        some.map(|(key, _)| *key).collect::<Vec<_>>().into_iter().for_each(|key| _ = self.notifications.contacts.remove(key));
+        some.map(|(key, _)| *key)
+            .collect::<Vec<_>>()
+            .into_iter()
+            .for_each(|key| _ = self.notifications.contacts.remove(key));
     }
 
     pub(crate) fn contact_of(&self, id: ShowtimeId, number: TicketNumber) -> Option<(TicketView, Contact)> {
@@ -56,7 +59,8 @@ impl Shard {
     }
 
     pub(crate) fn reachable(&self, id: ShowtimeId, from: u64, to: u64) -> QueryStep<Self> {
-        let showtime = self.showtimes.get(&id).filter(|_| self.notifications.contacts.with_prefix(&[id.0]).next().is_some());
+        let showtime =
+            self.showtimes.get(&id).filter(|_| self.notifications.contacts.with_prefix(&[id.0]).next().is_some());
         let Some(showtime) = showtime else { return QueryStep::Answer(ShardAnswer::Reachable(Reachable::default())) };
         let to = to.min(showtime.queue.head.joined);
         let last = to.min(from.saturating_add(PLACES_PER_ANSWER_MAX - 1));
@@ -67,7 +71,10 @@ impl Shard {
         let mut effort = QueryBudget::new(&self.state.bounds);
         while let (Some(showtime), Some(place)) = (self.showtimes.get(&id), places.next()) {
             let has_contact = |number: &TicketNumber| {
-                showtime.queue.owner(*number).is_some_and(|user| self.notifications.contacts.contains_key(&key(id, user)))
+                showtime
+                    .queue
+                    .owner(*number)
+                    .is_some_and(|user| self.notifications.contacts.contains_key(&key(id, user)))
             };
             found.tickets.extend(showtime.queue.ticket_at(place, showtime.sale().method).filter(has_contact));
             effort.spend(cost::DRAW_POSITION);

@@ -41,7 +41,8 @@ impl Notifications {
     fn due(&self, id: ShowtimeId) -> Option<Timestamp> {
         let schedule = self.schedules.get(&[id.0])?;
         let announcement = schedule.announcements.front().map(|_| schedule.step_at);
-        let contacts = self.contacts.with_prefix(&[id.0]).next().and(schedule.contacts_end()).map(|at| at.max(schedule.step_at));
+        let contacts =
+            self.contacts.with_prefix(&[id.0]).next().and(schedule.contacts_end()).map(|at| at.max(schedule.step_at));
         [schedule.remind_at, announcement, contacts].into_iter().flatten().min()
     }
 

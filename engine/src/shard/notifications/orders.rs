@@ -4,8 +4,8 @@ use crate::group_state::{Events, check_email, check_text};
 use crate::shard::Shard;
 use crate::shard::relays::check_response_text;
 use crate::{
-    Addressee, AskErrand, RelayJob, Event, LanguageCode, NoteMailBounce, OrderChanged, OrderId, OrderState, Outcome,
-    Refusal, ResendTickets, SetLanguage,
+    Addressee, AskErrand, Event, LanguageCode, NoteMailBounce, OrderChanged, OrderId, OrderState, Outcome, Refusal,
+    RelayJob, ResendTickets, SetLanguage,
 };
 
 pub(super) fn check_language(language: LanguageCode) -> Result<(), Refusal> {

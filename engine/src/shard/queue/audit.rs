@@ -4,7 +4,7 @@ use super::admission::credit_max;
 use super::drawing::leaf_of;
 use super::gaps::Gaps;
 use super::ticket::Flag;
-use super::{Queue, PAGE_LEN, TicketStanding};
+use super::{PAGE_LEN, Queue, TicketStanding};
 use crate::draw::{self, Shuffle};
 use crate::merkle::{Frontier, Hash, node_hash};
 use crate::{Method, QueueReport, QueueState, Sale, Timestamp};

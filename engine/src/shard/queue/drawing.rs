@@ -1,7 +1,7 @@
 //! Opening the queue, running the draw, and the Merkle proofs that the draw was fair.
 
 use super::admission::burst;
-use super::{Drawn, Queue, PAGE_LEN};
+use super::{Drawn, PAGE_LEN, Queue};
 use crate::draw::{self, Shuffle};
 use crate::merkle::{self, Hash};
 use crate::{Calls, Entrants, Inclusion, QueueState, Receipt, Sale, TicketNumber, Timestamp, UserId};

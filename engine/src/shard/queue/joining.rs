@@ -2,7 +2,7 @@
 
 use super::drawing::leaf_of;
 use super::ticket::{Flag, Ticket};
-use super::{Queue, PAGE_LEN, TicketStanding};
+use super::{PAGE_LEN, Queue, TicketStanding};
 use crate::{TicketNumber, Timestamp, UserId};
 use std::hash::BuildHasher;
 

@@ -252,7 +252,8 @@ impl Queue {
 
     /// Verifies the derived state. `holders` are the tickets that have a hold.
     pub(crate) fn audit_presence(&self, holders: &BTreeSet<u64>) -> Result<(), String> {
-        let is_inside = |number: &&u64| matches!(self.standing(TicketNumber(**number)), TicketStanding::Shopping { .. });
+        let is_inside =
+            |number: &&u64| matches!(self.standing(TicketNumber(**number)), TicketStanding::Shopping { .. });
         if !holders.iter().filter(is_inside).eq(&self.presence.holders) {
             return Err("the tickets that hold something do not match the holds".into());
         }

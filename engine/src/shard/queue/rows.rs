@@ -3,7 +3,7 @@
 use super::gaps::Gaps;
 use super::presence::Reports;
 use super::ticket::{Flag, Ticket};
-use super::{Queue, PAGE_LEN};
+use super::{PAGE_LEN, Queue};
 use crate::TicketNumber;
 use crate::draw::Shuffle;
 use crate::group_state::TICKETS_MAX;

@@ -4,7 +4,7 @@ use super::{Relays, encoded_len};
 use crate::bounds::Bounds;
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::{Event, Lane, Outcome, ParkDelivery, Redeliver, Refusal, DeliveryFailure, DeliveryAttempt};
+use crate::{DeliveryAttempt, DeliveryFailure, Event, Lane, Outcome, ParkDelivery, Redeliver, Refusal};
 use std::collections::BTreeMap;
 
 /// The maximum size of a log, in bytes. The newest attempt is kept regardless of its size.
@@ -47,7 +47,11 @@ impl Shard {
         let message = attempt.ok_or(Refusal::NoSuchDelivery)?.parcel.clone();
         let (now, lane) = (self.state.now, Lane { receiver: ask.receiver, showtime: message.record.showtime, key: 0 });
         let failure = DeliveryFailure { next_at: Some(now), why: String::new() };
-        if !self.relays.dead_letters.park(sink, &ParkDelivery { lane, parcels: vec![message], setback: failure }, &self.state.bounds) {
+        if !self.relays.dead_letters.park(
+            sink,
+            &ParkDelivery { lane, parcels: vec![message], setback: failure },
+            &self.state.bounds,
+        ) {
             return Err(Refusal::AtCapacity { what: "parked deliveries".into() });
         }
 

@@ -6,8 +6,9 @@ use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::stored_map::StoredMap;
 use crate::{
-    Event, Lane, LaneFilter, LaneProgress, LaneView, Lanes, MendLanes, Outcome, PARKED_PER_ANSWER_MAX, OutboxMessage,
-    OutboxMessageId, ParkDeliveries, ParkDelivery, ParkedView, Refusal, DeadLetterAction, DeliveryFailure, ShowtimeId, Timestamp,
+    DeadLetterAction, DeliveryFailure, Event, Lane, LaneFilter, LaneProgress, LaneView, Lanes, MendLanes,
+    OutboxMessage, OutboxMessageId, Outcome, PARKED_PER_ANSWER_MAX, ParkDeliveries, ParkDelivery, ParkedView, Refusal,
+    ShowtimeId, Timestamp,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -209,7 +210,8 @@ impl Shard {
     pub(crate) fn mend_lanes(&mut self, ask: &MendLanes, events: &mut Events) -> Result<Outcome, Refusal> {
         let sink = self.relays.number(&ask.sink).ok_or(Refusal::NoSuchSink)?;
 
-        let (now, max, dead_letters) = (self.state.now, self.state.bounds.dead_letters_per_step, &mut self.relays.dead_letters);
+        let (now, max, dead_letters) =
+            (self.state.now, self.state.bounds.dead_letters_per_step, &mut self.relays.dead_letters);
         let prefix = prefix(sink, ask.lanes);
         let lanes = dead_letters.lanes.with_prefix(&prefix);
         let mut chosen: Vec<(LaneKey, Option<OutboxMessageId>)> = match ask.remedy {
@@ -242,11 +244,14 @@ impl Shard {
     }
 
     pub(crate) fn lane_views(&self, filter: &LaneFilter) -> Vec<LaneView> {
-        let (Some(sink), dead_letters) = (self.relays.number(&filter.sink), &self.relays.dead_letters) else { return Vec::new() };
+        let (Some(sink), dead_letters) = (self.relays.number(&filter.sink), &self.relays.dead_letters) else {
+            return Vec::new();
+        };
         let prefix = prefix(sink, filter.lanes);
         let Some((&first, _)) = dead_letters.lanes.with_prefix(&prefix).next() else { return Vec::new() };
         let after = filter.after.map(|lane| key_of(sink, lane));
-        let lanes = dead_letters.lanes.range(first.max(after.unwrap_or(first))..).filter(|(key, _)| Some(**key) != after);
+        let lanes =
+            dead_letters.lanes.range(first.max(after.unwrap_or(first))..).filter(|(key, _)| Some(**key) != after);
         let view = |(key, parked): (&LaneKey, &ParkedLane)| {
             let (_, first) = dead_letters.messages.with_prefix(key).next().expect("a lane has at least one message");
             LaneView {

@@ -63,7 +63,9 @@ impl Shard {
             (now + Millis::from_secs(ask.seconds.into()), journal.sinks[&ask.sink].acknowledged);
         let free = || (0..).find(|number| !self.relays.leases.contains_key(&[*number]));
         let number = number.or_else(free).expect("sinks are few");
-        self.relays.leases.insert([number], SinkLease { sink: ask.sink.clone(), owner: ask.owner, until, reached, gap });
+        self.relays
+            .leases
+            .insert([number], SinkLease { sink: ask.sink.clone(), owner: ask.owner, until, reached, gap });
         Ok(Outcome::Leased { lease: Box::new(Lease { until, acknowledged, gap, histories: self.state.histories() }) })
     }
 
@@ -97,7 +99,8 @@ impl Shard {
 
     /// Acknowledges events for a sink that no relay serves.
     pub(crate) fn acknowledge_unleased(&mut self, ask: &AcknowledgeEvents) -> Result<Outcome, Refusal> {
-        self.require_unleased(&ask.sink).or_else(|refusal| self.state.check_sequence(ask.sequence).and(Err(refusal)))?;
+        self.require_unleased(&ask.sink)
+            .or_else(|refusal| self.state.check_sequence(ask.sequence).and(Err(refusal)))?;
         self.state.acknowledge_events(ask)
     }
 

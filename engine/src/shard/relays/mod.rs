@@ -1,17 +1,17 @@
 //! Outbox delivery state that relays store in a group: sink `leases`, the dead-letter queue (`dead_letters`) and the
 //! logs of delivery `attempts`.
 
-mod leases;
-mod dead_letters;
 mod attempts;
+mod dead_letters;
+mod leases;
 
 use super::Shard;
 use crate::group_state::check_text;
 use crate::row::{CorruptRow, Row, RowWriter};
 use crate::stored_map::StoredMap;
-use crate::{Refusal, RESPONSE_TEXT_LEN_MAX, DeliveryAttempt};
-use leases::SinkLease;
+use crate::{DeliveryAttempt, RESPONSE_TEXT_LEN_MAX, Refusal};
 use dead_letters::DeadLetterQueue;
+use leases::SinkLease;
 
 const TABLE_LEASES: u8 = 0x42;
 const TABLE_LANES: u8 = 0x43;

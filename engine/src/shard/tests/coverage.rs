@@ -7,7 +7,7 @@ use super::commands::ENTRIES;
 use super::*;
 use crate::directory::tests::precedence::reasons as directory_reasons;
 use crate::precedence::name_of;
-use crate::transcript::{MARK, matches_refusal, lines, refusals};
+use crate::transcript::{MARK, lines, matches_refusal, refusals};
 use std::collections::BTreeSet;
 
 const TRANSCRIPTS: [&str; 18] = [

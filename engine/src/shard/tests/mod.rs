@@ -11,21 +11,22 @@ mod best;
 mod best_oracle;
 mod bounds;
 mod commands;
+mod compression;
 mod coverage;
-mod drawing;
 mod determinism;
+mod drawing;
 mod golden;
 mod growth;
 mod holds;
 mod hostile;
 mod idempotency;
+mod identity;
 mod incremental;
 mod money;
+mod notifications;
 mod on_sale;
 mod outage;
 mod payments;
-mod identity;
-mod notifications;
 mod precedence;
 mod presence;
 mod random;
@@ -33,7 +34,6 @@ mod refusals;
 mod relays;
 mod sinks;
 mod storage;
-mod compression;
 mod transactions;
 mod waitlist;
 
@@ -246,8 +246,7 @@ impl World {
             "find" => self.find(&words),
             _ => {
                 let words = &words[..];
-                let line =
-                    Line { words, who, user, showtime, ticket, known, channel, area, price, capacity, blocked };
+                let line = Line { words, who, user, showtime, ticket, known, channel, area, price, capacity, blocked };
                 self.apply(at, request, commands::read(verb, line))
             }
         }

@@ -7,7 +7,8 @@ impl World {
     /// Renders the sink `mail`, its dead-lettered lanes or its delivery logs.
     pub(super) fn show_relays(&self, what: &str) -> String {
         let sink = || "mail".to_owned();
-        let numbers = |messages: Vec<OutboxMessage>| list(messages.iter().map(|it| it.record.sequence.to_string()), ",");
+        let numbers =
+            |messages: Vec<OutboxMessage>| list(messages.iter().map(|it| it.record.sequence.to_string()), ",");
         match what {
             "sink" => {
                 let ShardAnswer::Sinks(view) = self.shard.query(&ShardQuery::Sinks(Some(sink()))) else { panic!() };

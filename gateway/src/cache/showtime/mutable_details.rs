@@ -13,8 +13,8 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    ShowtimeSchedule, GroupId, HoldId, Money, ShowtimeTerms, Places, QueueState, ShowtimeRecord, ShowtimeView, Timestamp,
-    VenueDetails,
+    GroupId, HoldId, Money, Places, QueueState, ShowtimeRecord, ShowtimeSchedule, ShowtimeTerms, ShowtimeView,
+    Timestamp, VenueDetails,
 };
 
 /// A value this old is refreshed.

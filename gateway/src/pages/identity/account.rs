@@ -1,12 +1,11 @@
 //! The account settings page and its actions.
 
-use super::two_factor::{add_passkey, new_passkey, render_recovery_codes, required_auth_step};
 use super::shared::{
-    ACCOUNT, PageResult, SIGN_IN, form_with_confirmation, form_with_values, parse_language, form_with_error, unknown_action, password, providers, with_next_param,
-    to_credential_error,
+    ACCOUNT, PageResult, SIGN_IN, form_with_confirmation, form_with_error, form_with_values, parse_language, password,
+    providers, to_credential_error, unknown_action, with_next_param,
 };
 use super::sign_in::sign_out;
-use crate::services::{AppState, SecondFactorId};
+use super::two_factor::{add_passkey, new_passkey, render_recovery_codes, required_auth_step};
 use crate::common::error::ServiceError;
 use crate::http::account_cookies;
 use crate::http::extract::Query;
@@ -14,10 +13,11 @@ use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::view_models::moment;
 use crate::pages::visit::{Visit, with_retry};
+use crate::services::{AppState, SecondFactorId};
 use crate::tokens::Caller;
 use http::HeaderMap;
 use std::cmp::Reverse;
-use vestibule_engine::{OrganisationId, MemberRole, AuthLevel};
+use vestibule_engine::{AuthLevel, MemberRole, OrganisationId};
 use vestibule_web::views::{AccountView, Forms, Listed, Topic};
 
 /// The result of an action on the account page.
@@ -76,21 +76,28 @@ async fn change(app: &AppState, caller: Caller, headers: &HeaderMap, form: &Form
             (app.accounts.update_preferences(caller, Some(form.text("name")), parse_language(form), mails).await, saved)
         }
         "resend" => (app.accounts.resend_confirmation_email(caller).await, ActionOutcome::Message("mailed")),
-        "email" => (app.accounts.request_email_change(caller, form.text("email")).await, ActionOutcome::Message("mailed")),
+        "email" => {
+            (app.accounts.request_email_change(caller, form.text("email")).await, ActionOutcome::Message("mailed"))
+        }
         "password" => (app.accounts.set_password(caller, &password(form)).await, ActionOutcome::Message("password")),
         "passkey" => return add_passkey(app, caller, headers, form).await.map(ActionOutcome::RecoveryCodes),
-        "recovery" => return Ok(ActionOutcome::RecoveryCodes(app.accounts.regenerate_recovery_codes(caller, &form.key).await?)),
+        "recovery" => {
+            return Ok(ActionOutcome::RecoveryCodes(app.accounts.regenerate_recovery_codes(caller, &form.key).await?));
+        }
         "remove-passkey" => {
             let passkey = SecondFactorId::Passkey(form.parsed("id").ok_or_else(unknown_action)?);
             (app.accounts.remove_factor(caller, passkey).await, removed)
         }
         "remove-app" => (app.accounts.remove_factor(caller, SecondFactorId::Authenticator).await, removed),
         "link" => {
-            let (url, kept) = app.accounts.begin_external_login(id, &format!("{ACCOUNT}?done=saved"), Some(caller)).await?;
+            let (url, kept) =
+                app.accounts.begin_external_login(id, &format!("{ACCOUNT}?done=saved"), Some(caller)).await?;
             return Ok(ActionOutcome::ProviderRedirect(url, kept));
         }
         "unlink" => {
-            for login in app.sessions.get_own_account(caller).await?.2.logins.iter().filter(|login| login.provider == id) {
+            for login in
+                app.sessions.get_own_account(caller).await?.2.logins.iter().filter(|login| login.provider == id)
+            {
                 app.accounts.unlink_external_login(caller, login.key).await?;
             }
             (Ok(()), removed)
@@ -100,7 +107,10 @@ async fn change(app: &AppState, caller: Caller, headers: &HeaderMap, form: &Form
             (app.sessions.end_session(caller, Some(session)).await, ActionOutcome::Message("signed-out"))
         }
         "end-others" => (app.sessions.end_other_sessions(caller).await, ActionOutcome::Message("signed-out")),
-        "leave" => (app.organisations.leave_organisation(caller, form.parsed("id").ok_or_else(unknown_action)?).await, ActionOutcome::Message("left")),
+        "leave" => (
+            app.organisations.leave_organisation(caller, form.parsed("id").ok_or_else(unknown_action)?).await,
+            ActionOutcome::Message("left"),
+        ),
         "close" => (app.accounts.close_account(caller).await, ActionOutcome::Closed),
         _ => return Err(unknown_action()),
     };
@@ -141,7 +151,11 @@ async fn render_page(mut visit: Visit, mut forms: Forms) -> PageResult {
         has_password: account.password.is_some(),
         has_app: account.authenticator.is_some(),
         recovery: account.recovery.len() as u64,
-        houses: with_retry(|| app.organisations.list_memberships(user)).await?.into_iter().map(membership_row).collect(),
+        houses: with_retry(|| app.organisations.list_memberships(user))
+            .await?
+            .into_iter()
+            .map(membership_row)
+            .collect(),
         passkeys: account
             .passkeys
             .iter()

@@ -1,11 +1,11 @@
 //! The audit log page of an organisation.
 
 use super::shared::PageResult;
-use crate::services::AppState;
 use crate::http::extract::Query;
 use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{moment, order_number};
 use crate::pages::visit::{Visit, with_retry};
+use crate::services::AppState;
 use crate::tokens::Caller;
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -33,7 +33,8 @@ pub(crate) fn row(audit_entry: AuditEntry, zone: Option<&str>) -> AuditEntryRow 
 /// `GET /organiser/log`
 pub(crate) async fn show(caller: Caller, visit: Visit, query: Query) -> PageResult {
     let (app, organisation, before) = (visit.app.clone(), caller.organiser()?.organisation()?, query.parsed("before")?);
-    let mut found = with_retry(|| app.organisations.list_audit_entries(organisation, before, None, PAGE_LEN as u32 + 1)).await?;
+    let mut found =
+        with_retry(|| app.organisations.list_audit_entries(organisation, before, None, PAGE_LEN as u32 + 1)).await?;
     let older = (found.len() > PAGE_LEN).then(|| format!("/organiser/log?before={}", found[PAGE_LEN - 1].0));
     found.truncate(PAGE_LEN);
     let until = Instant::now() + NAME_LOOKUP_TIMEOUT;
@@ -47,7 +48,11 @@ pub(crate) async fn show(caller: Caller, visit: Visit, query: Query) -> PageResu
             }
             subjects.extend(known.get(id).cloned());
         }
-        audit_entries.push(AuditEntryRow { subjects, more: ids.len().saturating_sub(SUBJECTS_MAX) as u64, ..row(audit_entry, None) });
+        audit_entries.push(AuditEntryRow {
+            subjects,
+            more: ids.len().saturating_sub(SUBJECTS_MAX) as u64,
+            ..row(audit_entry, None)
+        });
     }
     visit.render_identity_page(Topic::Log { deeds: audit_entries, older }, Forms::default()).await
 }

@@ -57,7 +57,8 @@ pub(crate) async fn confirm(Path(token): Path<String>, mut visit: Visit, headers
     };
     let is_own = is_own(&visit, user);
     if let Err(error) = app.accounts.confirm_email(&token, visit.caller, Some(&password)).await {
-        return render_step_error(visit, if is_own { "confirm" } else { "confirm-password" }, &form, error.into()).await;
+        return render_step_error(visit, if is_own { "confirm" } else { "confirm-password" }, &form, error.into())
+            .await;
     }
     if is_own {
         let sale = session::cookie(&headers, "wanted", &app.ctx.site()).and_then(|sale| sale.parse().ok());
@@ -82,7 +83,12 @@ pub(crate) async fn show_magic_link(Path(token): Path<String>, visit: Visit) -> 
 }
 
 /// `POST /account/link/{token}`
-pub(crate) async fn redeem_magic_link(Path(token): Path<String>, visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
+pub(crate) async fn redeem_magic_link(
+    Path(token): Path<String>,
+    visit: Visit,
+    headers: HeaderMap,
+    form: Form,
+) -> PageResult {
     let (app, arrival) = (visit.app.clone(), visit.login_context(&headers, &form).await?);
     match with_retry(|| app.sessions.log_in_by_magic_link(&token, None, &arrival)).await {
         Ok(entered) => visit.complete_login(&entered, ACCOUNT).await,

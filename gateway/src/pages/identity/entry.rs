@@ -1,20 +1,23 @@
 //! Entry gates: the page where organisers restrict who may take part in a sale, and the page where buyers prove their
 //! eligibility.
 
-use super::shared::{PageResult, form_with_confirmation, form_with_values, form_with_error, unknown_action, providers, with_next_param, to_field_error};
-use crate::services::GateProofs;
+use super::shared::{
+    PageResult, form_with_confirmation, form_with_error, form_with_values, providers, to_field_error, unknown_action,
+    with_next_param,
+};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
-use crate::pages::entry_requirements::{requirements_view, entry_path_of};
+use crate::pages::entry_requirements::{entry_path_of, requirements_view};
 use crate::pages::form::Form;
 use crate::pages::queue_forms;
 use crate::pages::showtime_context::{load_event, path_of};
 use crate::pages::view_models::show;
 use crate::pages::visit::{Visit, with_retry};
-use crate::tokens::{Caller, AuthSource};
+use crate::services::GateProofs;
+use crate::tokens::{AuthSource, Caller};
 use http::StatusCode;
 use vestibule_api::Code;
-use vestibule_engine::{SaleAudience, Gate, OrganisationId, QueueState, ShowtimeId};
+use vestibule_engine::{Gate, OrganisationId, QueueState, SaleAudience, ShowtimeId};
 use vestibule_web::views::{Forms, Topic};
 
 /// `GET /organiser/showtimes/{id}/entry`
@@ -43,7 +46,14 @@ pub(crate) async fn change_gate(Id(id): Id<ShowtimeId>, caller: Caller, visit: V
         Ok(made) if made.is_empty() => visit.redirect_to(&format!("/organiser{}?done=saved", entry_path_of(id))),
         Ok(made) => render_gate(id, caller, visit, Forms::default(), made).await,
         Err(problem) => {
-            render_gate(id, caller, visit, form_with_error(&form, &["count", "codes"], to_field_error(problem)?), Vec::new()).await
+            render_gate(
+                id,
+                caller,
+                visit,
+                form_with_error(&form, &["count", "codes"], to_field_error(problem)?),
+                Vec::new(),
+            )
+            .await
         }
     }
 }
@@ -58,7 +68,13 @@ fn parse_admits(form: &Form) -> Option<SaleAudience> {
     })
 }
 
-async fn render_gate(id: ShowtimeId, caller: Caller, mut visit: Visit, mut forms: Forms, made: Vec<String>) -> PageResult {
+async fn render_gate(
+    id: ShowtimeId,
+    caller: Caller,
+    mut visit: Visit,
+    mut forms: Forms,
+    made: Vec<String>,
+) -> PageResult {
     let app = visit.app.clone();
     let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     let view = with_retry(|| app.queue.get_gate(id, true)).await?;
@@ -66,11 +82,15 @@ async fn render_gate(id: ShowtimeId, caller: Caller, mut visit: Visit, mut forms
         SaleAudience::Provider(name) => format!("provider:{name}"),
         _ => requirements_view(&app, &view.gate).admits.to_owned(),
     };
-    forms.values.extend(form_with_values(&[("admits", &admits), ("work", if view.gate.needs_work { "1" } else { "" })]).values);
+    forms
+        .values
+        .extend(form_with_values(&[("admits", &admits), ("work", if view.gate.needs_work { "1" } else { "" })]).values);
     visit.add_schedule_change(&showtime, Some(&cached_event));
     (visit.path, visit.details.office.site) = (format!("/organiser{}", entry_path_of(id)), app.ctx.site().url(""));
     let (show, providers) = (show(&showtime, Some(&cached_event)), providers(&app));
-    visit.render_identity_page(Topic::Gate { show, providers, codes: view.codes, used: view.codes_used, made }, forms).await
+    visit
+        .render_identity_page(Topic::Gate { show, providers, codes: view.codes, used: view.codes_used, made }, forms)
+        .await
 }
 
 /// `GET /showtimes/{id}/entry`
@@ -89,7 +109,9 @@ pub(crate) async fn pass_gate(Id(id): Id<ShowtimeId>, mut visit: Visit, mut form
         Err(problem) if problem.code() == Code::NotEligible && form.has("invitation") && code.is_none() => {
             return render_entry(id, visit, form_with_error(&form, &[], ("invitation", "needed"))).await;
         }
-        Err(problem) => return render_entry(id, visit, form_with_error(&form, &["invitation"], to_field_error(problem)?)).await,
+        Err(problem) => {
+            return render_entry(id, visit, form_with_error(&form, &["invitation"], to_field_error(problem)?)).await;
+        }
     }
     if app.ctx.cache.showtime(id).await?.status().await.is_ok_and(|status| status.view.state == QueueState::Scheduled) {
         return visit.redirect_to(&path_of(id));
@@ -99,8 +121,15 @@ pub(crate) async fn pass_gate(Id(id): Id<ShowtimeId>, mut visit: Visit, mut form
 }
 
 /// The step that the visitor must complete elsewhere before passing the gate, if any.
-async fn missing_requirement(visit: &Visit, gate: &Gate, organisation: OrganisationId) -> Result<Option<&'static str>, Problem> {
-    let account = match visit.signed_in().filter(|_| matches!(gate.admits, SaleAudience::Confirmed | SaleAudience::Provider(_))) {
+async fn missing_requirement(
+    visit: &Visit,
+    gate: &Gate,
+    organisation: OrganisationId,
+) -> Result<Option<&'static str>, Problem> {
+    let account = match visit
+        .signed_in()
+        .filter(|_| matches!(gate.admits, SaleAudience::Confirmed | SaleAudience::Provider(_)))
+    {
         Some(caller) => Some(with_retry(|| visit.app.sessions.get_own_account(caller)).await?.2),
         None => None,
     };
@@ -111,7 +140,9 @@ async fn missing_requirement(visit: &Visit, gate: &Gate, organisation: Organisat
         (SaleAudience::Provider(name), Some(account)) => {
             account.logins.iter().all(|it| it.provider != *name).then_some("link")
         }
-        (SaleAudience::Shop, _) => visit.caller.is_none_or(|caller| caller.via != AuthSource::Shop(organisation)).then_some("shop"),
+        (SaleAudience::Shop, _) => {
+            visit.caller.is_none_or(|caller| caller.via != AuthSource::Shop(organisation)).then_some("shop")
+        }
         _ => (visit.caller.is_none() && !visit.app.ctx.config.guests).then_some("sign-in"),
     })
 }
@@ -127,7 +158,8 @@ async fn render_entry(id: ShowtimeId, mut visit: Visit, mut forms: Forms) -> Pag
     if gate == Gate::default() {
         return visit.redirect_to(&path_of(id));
     }
-    let (cached_event, lacks) = (load_event(&app, &showtime).await, missing_requirement(&visit, &gate, showtime.info.organisation).await?);
+    let (cached_event, lacks) =
+        (load_event(&app, &showtime).await, missing_requirement(&visit, &gate, showtime.info.organisation).await?);
     visit.add_showtime_info(&showtime, cached_event.as_deref());
     if let SaleAudience::Provider(name) = &gate.admits {
         forms.values.insert("url".to_owned(), with_next_param(&format!("/account/with/{name}"), &here));
@@ -137,6 +169,11 @@ async fn render_entry(id: ShowtimeId, mut visit: Visit, mut forms: Forms) -> Pag
         false => None,
     };
     let status = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    let topic = Topic::Entry { show: show(&showtime, cached_event.as_deref()), asks: requirements_view(&app, &gate), lacks, challenge };
+    let topic = Topic::Entry {
+        show: show(&showtime, cached_event.as_deref()),
+        asks: requirements_view(&app, &gate),
+        lacks,
+        challenge,
+    };
     visit.render_identity_page_with(status, topic, forms, Some(&here)).await
 }

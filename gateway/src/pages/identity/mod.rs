@@ -11,13 +11,13 @@
 //! can show the secret again.
 
 pub(super) mod account;
-pub(super) mod entry;
-pub(super) mod two_factor;
-pub(super) mod email_links;
 pub(super) mod audit_log;
+pub(super) mod email_links;
+pub(super) mod entry;
 pub(super) mod organisations;
-pub(super) mod sso;
 mod shared;
 pub(super) mod sign_in;
-pub(super) mod team;
+pub(super) mod sso;
 pub(super) mod staff_access;
+pub(super) mod team;
+pub(super) mod two_factor;

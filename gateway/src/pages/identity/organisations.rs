@@ -1,6 +1,6 @@
 //! The page where operators create, rename and close organisations, and invite their first admin.
 
-use super::shared::{PageResult, form_with_confirmation, form_with_error, unknown_action, to_field_error};
+use super::shared::{PageResult, form_with_confirmation, form_with_error, to_field_error, unknown_action};
 use crate::http::extract::Query;
 use crate::pages::form::Form;
 use crate::pages::visit::{Visit, with_retry};
@@ -22,21 +22,33 @@ pub(crate) async fn change(caller: Caller, visit: Visit, form: Form) -> PageResu
     let (app, name, what) = (visit.app.clone(), form.text("name"), form.text("do"));
     let changed = match (what, form.parsed("id")) {
         ("make", _) => with_retry(|| app.organisations.create_organisation(caller, name, &form.key)).await,
-        ("rename", Some(id)) => with_retry(|| app.organisations.rename_organisation(caller, id, name)).await.map(|()| id),
-        ("shut" | "reopen", Some(id)) => with_retry(|| app.organisations.set_organisation_closed(id, what == "shut")).await.map(|()| id),
+        ("rename", Some(id)) => {
+            with_retry(|| app.organisations.rename_organisation(caller, id, name)).await.map(|()| id)
+        }
+        ("shut" | "reopen", Some(id)) => {
+            with_retry(|| app.organisations.set_organisation_closed(id, what == "shut")).await.map(|()| id)
+        }
         ("invite", Some(id)) => {
             let whom = (form.text("email"), MemberRole::Admin);
-            with_retry(|| app.organisations.invite_member(caller, id, whom, visit.language, &form.key)).await.map(|_| id)
+            with_retry(|| app.organisations.invite_member(caller, id, whom, visit.language, &form.key))
+                .await
+                .map(|_| id)
         }
         _ => return Err(unknown_action()),
     };
     match changed.map_err(to_field_error) {
-        Ok(id) => visit.redirect_to(&format!("{PATH}?id={id}&done={}", if what == "invite" { "invited" } else { "saved" })),
+        Ok(id) => {
+            visit.redirect_to(&format!("{PATH}?id={id}&done={}", if what == "invite" { "invited" } else { "saved" }))
+        }
         Err(wrong) if what == "make" => render_page(visit, form_with_error(&form, &["name"], wrong?)).await,
         Err(wrong) => {
             render_page(
                 visit,
-                form_with_error(&form, &["id"], ("page", if what == "rename" { wrong.map(|_| "exists")? } else { wrong?.1 })),
+                form_with_error(
+                    &form,
+                    &["id"],
+                    ("page", if what == "rename" { wrong.map(|_| "exists")? } else { wrong?.1 }),
+                ),
             )
             .await
         }

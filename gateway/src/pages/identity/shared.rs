@@ -1,17 +1,17 @@
 //! Helpers shared by the identity pages: form state, validation errors and redirects.
 
-use crate::services::{AppState, Assertion, IssuedSession, SignInContext};
 use crate::http::account_cookies;
 use crate::http::extract::Query;
 use crate::http::language;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::visit::{FrameSettings, Visit};
+use crate::services::{AppState, Assertion, IssuedSession, SignInContext};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
-use vestibule_engine::{GroupId, AuthLevel};
+use vestibule_engine::{AuthLevel, GroupId};
 use vestibule_web::views::{Forms, IdentityPage, Topic};
 use vestibule_web::{Language, View};
 
@@ -109,7 +109,11 @@ pub(super) fn to_credential_error(
     problem: Problem,
     refusal: (&'static str, &'static str),
 ) -> Result<(&'static str, &'static str), Problem> {
-    if matches!(problem.code(), Code::WrongCredentials | Code::NoSuchSignIn) { Ok(refusal) } else { to_field_error(problem) }
+    if matches!(problem.code(), Code::WrongCredentials | Code::NoSuchSignIn) {
+        Ok(refusal)
+    } else {
+        to_field_error(problem)
+    }
 }
 
 /// The submitted password. Leading and trailing spaces are preserved.
@@ -173,14 +177,21 @@ impl Visit {
 
     /// Sets the cookies of a new session.
     pub(super) async fn set_session_cookies(&mut self, entered: &IssuedSession) -> Result<(), Problem> {
-        account_cookies::after_sign_in(&self.app, entered).await?.into_iter().for_each(|cookie| self.add_cookie(cookie));
+        account_cookies::after_sign_in(&self.app, entered)
+            .await?
+            .into_iter()
+            .for_each(|cookie| self.add_cookie(cookie));
         Ok(())
     }
 
     /// Sets the session cookies and redirects to `next`, via 2FA verification if the session requires it.
     pub(super) async fn complete_login(mut self, entered: &IssuedSession, next: &str) -> PageResult {
         self.set_session_cookies(entered).await?;
-        if entered.strength == AuthLevel::Half { self.redirect_to(&with_next_param(VERIFY, next)) } else { self.redirect_to(next) }
+        if entered.strength == AuthLevel::Half {
+            self.redirect_to(&with_next_param(VERIFY, next))
+        } else {
+            self.redirect_to(next)
+        }
     }
 
     /// Renders an identity page.
@@ -223,7 +234,10 @@ impl Visit {
     pub(super) async fn render_expired_link(self, problem: impl Into<Problem>) -> PageResult {
         match problem.into() {
             problem if problem.code() != Code::NoSuchSignIn => Err(problem),
-            _ => self.render_identity_page_with(StatusCode::GONE, Topic::Step { step: "over" }, Forms::default(), None).await,
+            _ => {
+                self.render_identity_page_with(StatusCode::GONE, Topic::Step { step: "over" }, Forms::default(), None)
+                    .await
+            }
         }
     }
 }

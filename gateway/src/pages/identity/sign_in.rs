@@ -1,6 +1,9 @@
 //! Sign-in, sign-out, registration and password reset requests.
 
-use super::shared::{PageResult, assertion, form_with_confirmation, form_with_values, form_with_error, password, providers, to_field_error, to_credential_error};
+use super::shared::{
+    PageResult, assertion, form_with_confirmation, form_with_error, form_with_values, password, providers,
+    to_credential_error, to_field_error,
+};
 use crate::http::account_cookies;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
@@ -25,18 +28,24 @@ pub(crate) async fn submit(visit: Visit, headers: HeaderMap, form: Form) -> Page
             Err(error) => (Err(error), ("email", "own-email")),
         },
         "passkey" => (app.accounts.log_in_by_passkey(&assertion(&form), arrival).await, ("page", "passkey")),
-        _ if password.is_empty() => return render_page(visit, form_with_error(&form, &["email"], ("password", "needed"))).await,
+        _ if password.is_empty() => {
+            return render_page(visit, form_with_error(&form, &["email"], ("password", "needed"))).await;
+        }
         _ => (app.sessions.log_in_by_password(email, &password, None, &arrival).await, ("page", "credentials")),
     };
     match entered {
         Ok(entered) => visit.complete_login(&entered, &next).await,
-        Err(error) => render_page(visit, form_with_error(&form, &["email"], to_credential_error(error.into(), refusal)?)).await,
+        Err(error) => {
+            render_page(visit, form_with_error(&form, &["email"], to_credential_error(error.into(), refusal)?)).await
+        }
     }
 }
 
 async fn render_page(visit: Visit, forms: Forms) -> PageResult {
-    let topic =
-        Topic::SignIn { challenge: visit.app.accounts.create_passkey_challenge(None).await?, providers: providers(&visit.app) };
+    let topic = Topic::SignIn {
+        challenge: visit.app.accounts.create_passkey_challenge(None).await?,
+        providers: providers(&visit.app),
+    };
     visit.render_identity_page(topic, forms).await
 }
 
@@ -59,7 +68,9 @@ pub(crate) async fn register(mut visit: Visit, headers: HeaderMap, form: Form) -
             }
             visit.render_step("mailed", form_with_values(&[("email", email), ("url", &next)])).await
         }
-        Err(problem) => visit.render_step("register", form_with_error(&form, &["name", "email"], to_field_error(problem)?)).await,
+        Err(problem) => {
+            visit.render_step("register", form_with_error(&form, &["name", "email"], to_field_error(problem)?)).await
+        }
     }
 }
 
@@ -72,7 +83,9 @@ pub(crate) async fn show_forgot_password(visit: Visit) -> PageResult {
 pub(crate) async fn request_password_reset(visit: Visit, form: Form) -> PageResult {
     match visit.app.sessions.request_email_link(form.text("email"), Purpose::Reset).await {
         Ok(()) => visit.render_step("mailed", form_with_values(&[("email", form.text("email"))])).await,
-        Err(error) => visit.render_step("forgotten", form_with_error(&form, &["email"], to_field_error(error.into())?)).await,
+        Err(error) => {
+            visit.render_step("forgotten", form_with_error(&form, &["email"], to_field_error(error.into())?)).await
+        }
     }
 }
 

@@ -2,7 +2,6 @@
 //! organisation's own shop.
 
 use super::shared::{PageResult, SIGN_IN, form_with_values};
-use crate::services::SignInContext;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
@@ -10,6 +9,7 @@ use crate::http::{account_cookies, session};
 use crate::pages::form::Form;
 use crate::pages::showtime_context::path_of;
 use crate::pages::visit::{Visit, with_retry};
+use crate::services::SignInContext;
 use axum::extract::Path;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
@@ -36,9 +36,16 @@ pub(crate) async fn handle_callback(
     let app = visit.app.clone();
     let kept = session::cookie(&headers, "login", &app.ctx.site()).unwrap_or_default();
     let key = IdempotencyKey::new(Some("login".to_owned()));
-    let arrival = SignInContext { language: visit.language, ..account_cookies::sign_in_context(&app, &headers, key, true).await? };
+    let arrival = SignInContext {
+        language: visit.language,
+        ..account_cookies::sign_in_context(&app, &headers, key, true).await?
+    };
     visit.add_cookie(account_cookies::login_state_cookie(&app, "")?);
-    match app.accounts.finish_external_login(&provider, &kept, ["state", "code", "iss"].map(|name| query.text(name)), &arrival).await {
+    match app
+        .accounts
+        .finish_external_login(&provider, &kept, ["state", "code", "iss"].map(|name| query.text(name)), &arrival)
+        .await
+    {
         Ok((Some(entered), next)) => visit.complete_login(&entered, &next).await,
         Ok((None, next)) => visit.redirect_to(&next),
         Err(error) => render_login_error(visit, error.into()).await,
@@ -65,7 +72,12 @@ pub(crate) async fn show_consent(visit: Visit, query: Query) -> PageResult {
     }
     let Some(caller) = visit.signed_in() else { return visit.redirect_via(SIGN_IN) };
     let email = with_retry(|| visit.app.sessions.get_own_account(caller)).await?.2.email.unwrap_or_default();
-    visit.render_step("authorize", form_with_values(&[("program", &asked.client_name), ("house", &asked.organisation), ("email", &email)])).await
+    visit
+        .render_step(
+            "authorize",
+            form_with_values(&[("program", &asked.client_name), ("house", &asked.organisation), ("email", &email)]),
+        )
+        .await
 }
 
 /// `POST /account/authorize`. The CSP forbids a form from redirecting to another site, so this renders an interstitial
@@ -73,7 +85,11 @@ pub(crate) async fn show_consent(visit: Visit, query: Query) -> PageResult {
 pub(crate) async fn submit_consent(visit: Visit, query: Query, form: Form) -> PageResult {
     let asked = visit.app.organisations.parse_authorization_request(|name| query.text(name)).await?;
     let Some(caller) = visit.signed_in() else { return visit.redirect_via(SIGN_IN) };
-    let url = visit.app.organisations.authorization_redirect_url(&asked, Some(caller).filter(|_| !form.has("refuse"))).await?;
+    let url = visit
+        .app
+        .organisations
+        .authorization_redirect_url(&asked, Some(caller).filter(|_| !form.has("refuse")))
+        .await?;
     visit.render_step("leaving", form_with_values(&[("url", &url)])).await
 }
 

@@ -1,15 +1,17 @@
 //! Staff access to an organisation: accepting an invitation, and the daily sign-in with two factors.
 
 use super::account::membership_row;
-use super::two_factor::required_auth_step;
-use super::shared::{PageResult, SIGN_IN, VERIFY, form_with_values, form_with_error, password, with_next_param, to_field_error};
+use super::shared::{
+    PageResult, SIGN_IN, VERIFY, form_with_error, form_with_values, password, to_field_error, with_next_param,
+};
 use super::sign_in::sign_out;
-use crate::services::VerifiedInvitation;
+use super::two_factor::required_auth_step;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::http::session;
 use crate::pages::form::Form;
 use crate::pages::visit::{Visit, with_retry};
+use crate::services::VerifiedInvitation;
 use axum::extract::Path;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
@@ -46,13 +48,21 @@ async fn start_staff_session(mut visit: Visit, wanted: Option<OrganisationId>) -
     let organisation = match organisations[..] {
         [] => {
             return visit
-                .render_identity_page_with(StatusCode::FORBIDDEN, Topic::Step { step: "no-house" }, Forms::default(), None)
+                .render_identity_page_with(
+                    StatusCode::FORBIDDEN,
+                    Topic::Step { step: "no-house" },
+                    Forms::default(),
+                    None,
+                )
                 .await;
         }
         [(organisation, ..)] => organisation,
         _ => {
             return visit
-                .render_identity_page(Topic::Work { houses: organisations.into_iter().map(membership_row).collect() }, Forms::default())
+                .render_identity_page(
+                    Topic::Work { houses: organisations.into_iter().map(membership_row).collect() },
+                    Forms::default(),
+                )
                 .await;
         }
     };
@@ -102,7 +112,11 @@ pub(crate) async fn accept(Path(token): Path<String>, mut visit: Visit, headers:
         },
         ("invited-new", _) => {
             let arrival = visit.login_context(&headers, &form).await?;
-            match app.organisations.accept_invitation_with_new_account(&token, form.text("name"), &password(&form), &arrival).await {
+            match app
+                .organisations
+                .accept_invitation_with_new_account(&token, form.text("name"), &password(&form), &arrival)
+                .await
+            {
                 Ok(entered) => return visit.complete_login(&entered, &staff_access_url(invited.organisation)).await,
                 Err(error) => error,
             }
@@ -115,7 +129,8 @@ pub(crate) async fn accept(Path(token): Path<String>, mut visit: Visit, headers:
 
 async fn render_invitation(visit: Visit, invited: &VerifiedInvitation, mut forms: Forms) -> PageResult {
     let (step, here, invitation) = (invitation_step(&visit, invited).await?, visit.path.clone(), &invited.invitation);
-    let told = [("house", &*invited.organisation_name), ("email", &invitation.email), ("role", invitation.rank.as_str())];
+    let told =
+        [("house", &*invited.organisation_name), ("email", &invitation.email), ("role", invitation.rank.as_str())];
     forms.values.extend(form_with_values(&told).values);
     let status = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
     visit.render_identity_page_with(status, Topic::Step { step }, forms, Some(&here)).await

@@ -1,14 +1,17 @@
 //! Organisation admin pages: team members, API keys, and retention and erasure of personal data.
 
-use super::shared::{PageResult, form_with_confirmation, form_with_values, parse_language, form_with_error, unknown_action, to_field_error};
-use crate::services::{KeyId, ApiKeyParams};
+use super::shared::{
+    PageResult, form_with_confirmation, form_with_error, form_with_values, parse_language, to_field_error,
+    unknown_action,
+};
 use crate::common::error::out_of_bounds;
-use crate::common::{validation, time_zones};
+use crate::common::{time_zones, validation};
 use crate::http::extract::{Query, day};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::view_models::moment;
 use crate::pages::visit::{Visit, with_retry};
+use crate::services::{ApiKeyParams, KeyId};
 use crate::tokens::Caller;
 use jiff::tz::TimeZone;
 use vestibule_api::Code;
@@ -36,7 +39,12 @@ pub(crate) async fn change_team(caller: Caller, visit: Visit, form: Form) -> Pag
     let (changed, written) = match form.text("do") {
         "invite" => {
             let (whom, language) = ((form.text("email"), rank()?), parse_language(&form).unwrap_or(visit.language));
-            (with_retry(|| app.organisations.invite_member(caller, organisation, whom, language, &form.key)).await.map(drop), "invited")
+            (
+                with_retry(|| app.organisations.invite_member(caller, organisation, whom, language, &form.key))
+                    .await
+                    .map(drop),
+                "invited",
+            )
         }
         "withdraw" => (change(TeamChange::Withdraw(form.parsed("id").ok_or_else(unknown_action)?)).await, "removed"),
         "role" => (change(TeamChange::SetRank(member()?, rank()?)).await, "saved"),
@@ -46,7 +54,9 @@ pub(crate) async fn change_team(caller: Caller, visit: Visit, form: Form) -> Pag
     };
     match changed {
         // An admin who demoted themselves can no longer see this page.
-        Ok(()) if member().is_ok_and(|user| user == caller.user) && rank().is_ok_and(|rank| rank != MemberRole::Admin) => {
+        Ok(())
+            if member().is_ok_and(|user| user == caller.user) && rank().is_ok_and(|rank| rank != MemberRole::Admin) =>
+        {
             visit.redirect_to("/organiser")
         }
         Ok(()) => visit.redirect_to(&format!("{TEAM}?done={written}")),
@@ -98,7 +108,8 @@ pub(crate) async fn change_keys(caller: Caller, visit: Visit, form: Form) -> Pag
     match made.await {
         Ok((id, secret)) => render_keys(caller, visit, Forms::default(), &[], Some((id.to_string(), secret))).await,
         Err(problem) => {
-            let forms = form_with_error(&form, &["name", "expiresAt", "showtimeIds", "redirectUris"], to_field_error(problem)?);
+            let forms =
+                form_with_error(&form, &["name", "expiresAt", "showtimeIds", "redirectUris"], to_field_error(problem)?);
             render_keys(caller, visit, forms, &form.all("scopes"), None).await
         }
     }
@@ -111,7 +122,9 @@ fn parse_new_key(form: &Form) -> Result<ApiKeyParams, Problem> {
     Ok(ApiKeyParams {
         name: form.text("name").to_owned(),
         scopes: form.all("scopes"),
-        showtimes: showtimes.collect::<Result<_, _>>().map_err(|_| out_of_bounds("showtimeIds", "expected showtime ids separated by commas or spaces"))?,
+        showtimes: showtimes
+            .collect::<Result<_, _>>()
+            .map_err(|_| out_of_bounds("showtimeIds", "expected showtime ids separated by commas or spaces"))?,
         redirect_uris: form.text("redirectUris").split_whitespace().map(str::to_owned).collect(),
         ends_at,
     })
@@ -124,7 +137,8 @@ async fn render_keys(
     ticked: &[String],
     made: Option<(String, String)>,
 ) -> PageResult {
-    let (organisation, team) = (caller.organiser()?.organisation()?, *with_retry(|| visit.app.organisations.get_team(caller)).await?);
+    let (organisation, team) =
+        (caller.organiser()?.organisation()?, *with_retry(|| visit.app.organisations.get_team(caller)).await?);
     let row = |(id, key): (u64, ApiKey)| KeyRow {
         id: KeyId(organisation, id).to_string(),
         name: key.name,
@@ -154,7 +168,9 @@ pub(crate) async fn set_retention(caller: Caller, visit: Visit, form: Form) -> P
     let months = Some(form.parsed("months").unwrap_or(0)).filter(|_| !form.text("months").is_empty());
     match with_retry(|| visit.app.organisations.change_team(caller, TeamChange::SetRetention(months))).await {
         Ok(()) => visit.redirect_to(&format!("{PRIVACY}?done=saved")),
-        Err(problem) => render_privacy(caller, visit, form_with_error(&form, &["months"], to_field_error(problem)?), false).await,
+        Err(problem) => {
+            render_privacy(caller, visit, form_with_error(&form, &["months"], to_field_error(problem)?), false).await
+        }
     }
 }
 
@@ -173,7 +189,9 @@ pub(crate) async fn erase(caller: Caller, visit: Visit, form: Form) -> PageResul
             visit.redirect_to(&format!("{PRIVACY}?done={written}"))
         }
         Ok(email) => render_privacy(caller, visit, form_with_values(&[("email", &email)]), true).await,
-        Err(problem) => render_privacy(caller, visit, form_with_error(&form, &["email"], to_field_error(problem)?), false).await,
+        Err(problem) => {
+            render_privacy(caller, visit, form_with_error(&form, &["email"], to_field_error(problem)?), false).await
+        }
     }
 }
 

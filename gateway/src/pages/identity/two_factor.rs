@@ -1,14 +1,15 @@
 //! Two-factor authentication (2FA): verifying and enrolling passkeys and TOTP authenticator apps.
 
 use super::shared::{
-    ACCOUNT, PageResult, SIGN_IN, VERIFY, assertion, form_with_values, form_with_error, password, with_next_param, to_field_error, to_credential_error,
+    ACCOUNT, PageResult, SIGN_IN, VERIFY, assertion, form_with_error, form_with_values, password, to_credential_error,
+    to_field_error, with_next_param,
 };
 use super::sign_in::sign_out;
-use crate::services::{AccountService, AppState, Attestation};
 use crate::http::account_cookies;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::visit::{Visit, with_retry};
+use crate::services::{AccountService, AppState, Attestation};
 use crate::tokens::Caller;
 use http::HeaderMap;
 use vestibule_api::Code;
@@ -17,7 +18,8 @@ use vestibule_web::views::{Forms, NewPasskey, Topic};
 
 /// The session to verify: a pending login that awaits its second factor, or else the visitor's current session.
 async fn session_to_verify(visit: &Visit, headers: &HeaderMap) -> Result<Option<(Caller, Box<Account>)>, Problem> {
-    for caller in [account_cookies::pending_session(&visit.app, headers).await, visit.signed_in()].into_iter().flatten() {
+    for caller in [account_cookies::pending_session(&visit.app, headers).await, visit.signed_in()].into_iter().flatten()
+    {
         match with_retry(|| visit.app.accounts.get_authenticating_account(caller)).await {
             Ok((_, account)) => return Ok(Some((caller, account))),
             Err(problem) if problem.code() == Code::SessionOver => {}
@@ -30,14 +32,18 @@ async fn session_to_verify(visit: &Visit, headers: &HeaderMap) -> Result<Option<
 /// `GET /account/verify`
 pub(crate) async fn show_verify(visit: Visit, headers: HeaderMap) -> PageResult {
     let next = visit.next_path();
-    let Some((caller, account)) = session_to_verify(&visit, &headers).await? else { return visit.redirect_to(&with_next_param(SIGN_IN, &next)) };
+    let Some((caller, account)) = session_to_verify(&visit, &headers).await? else {
+        return visit.redirect_to(&with_next_param(SIGN_IN, &next));
+    };
     render_verify(visit, caller, &account, Forms::default()).await
 }
 
 /// `POST /account/verify`
 pub(crate) async fn verify(mut visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
     let (app, next) = (visit.app.clone(), visit.next_path());
-    let Some((caller, account)) = session_to_verify(&visit, &headers).await? else { return visit.redirect_to(&with_next_param(SIGN_IN, &next)) };
+    let Some((caller, account)) = session_to_verify(&visit, &headers).await? else {
+        return visit.redirect_to(&with_next_param(SIGN_IN, &next));
+    };
     let (proved, refusal) = match form.text("do") {
         "sign-out" => {
             sign_out(&mut visit, &headers).await?;
@@ -48,17 +54,31 @@ pub(crate) async fn verify(mut visit: Visit, headers: HeaderMap, form: Form) -> 
         _ => (app.accounts.reauthenticate(caller, &password(&form)).await, ("password", "password")),
     };
     if let Err(error) = proved {
-        return render_verify(visit, caller, &account, form_with_error(&form, &[], to_credential_error(error.into(), refusal)?)).await;
+        return render_verify(
+            visit,
+            caller,
+            &account,
+            form_with_error(&form, &[], to_credential_error(error.into(), refusal)?),
+        )
+        .await;
     }
     account_cookies::after_authentication(&app, caller).await?.into_iter().for_each(|cookie| visit.add_cookie(cookie));
     visit.redirect_to(&next)
 }
 
 async fn render_verify(visit: Visit, caller: Caller, account: &Account, forms: Forms) -> PageResult {
-    let challenge =
-        if account.passkeys.is_empty() { None } else { Some(visit.app.accounts.create_passkey_challenge(Some(caller)).await?) };
+    let challenge = if account.passkeys.is_empty() {
+        None
+    } else {
+        Some(visit.app.accounts.create_passkey_challenge(Some(caller)).await?)
+    };
     let (has_app, has_password) = (account.authenticator.is_some(), account.password.is_some());
-    visit.render_identity_page(Topic::Verify { has_factor: account.has_factor(), has_app, has_password, challenge }, forms).await
+    visit
+        .render_identity_page(
+            Topic::Verify { has_factor: account.has_factor(), has_app, has_password, challenge },
+            forms,
+        )
+        .await
 }
 
 /// Maps an authentication problem to the path of the step that resolves it. Returns other problems as errors.
@@ -86,7 +106,10 @@ fn label(account: &Account) -> &str {
 }
 
 pub(super) async fn new_passkey(app: &AppState, caller: Caller, account: &Account) -> Result<NewPasskey, Problem> {
-    let (challenge, user) = (app.accounts.create_passkey_challenge(Some(caller)).await?, AccountService::passkey_user_handle(caller.session()?.0));
+    let (challenge, user) = (
+        app.accounts.create_passkey_challenge(Some(caller)).await?,
+        AccountService::passkey_user_handle(caller.session()?.0),
+    );
     Ok(NewPasskey { challenge, user, name: label(account).to_owned() })
 }
 
@@ -125,7 +148,9 @@ pub(crate) async fn choose_passkey(visit: Visit, headers: HeaderMap, form: Form)
     };
     match add_passkey(&visit.app, caller, &headers, &form).await {
         Ok(codes) => render_recovery_codes(visit, codes).await,
-        Err(problem) => render_choice(visit, form_with_error(&form, &[], to_credential_error(problem, ("page", "passkey"))?)).await,
+        Err(problem) => {
+            render_choice(visit, form_with_error(&form, &[], to_credential_error(problem, ("page", "passkey"))?)).await
+        }
     }
 }
 
@@ -157,7 +182,9 @@ pub(crate) async fn enable_totp(visit: Visit, form: Form) -> PageResult {
     let secret = form.text("secret");
     match with_retry(|| visit.app.accounts.set_authenticator(caller, secret, form.text("code"), &form.key)).await {
         Ok(codes) => render_recovery_codes(visit, codes).await,
-        Err(problem) => render_totp_setup(visit, &account, secret, form_with_error(&form, &[], to_field_error(problem)?)).await,
+        Err(problem) => {
+            render_totp_setup(visit, &account, secret, form_with_error(&form, &[], to_field_error(problem)?)).await
+        }
     }
 }
 

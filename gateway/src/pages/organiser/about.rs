@@ -1,15 +1,18 @@
 //! Forms for the public profiles of an event, its venue and its seller. Field names and validation match the API.
 
 use super::change::field_of;
-use super::edited_fields::{RejectedForm, FieldErrors, edited_value, form_state};
+use super::edited_fields::{FieldErrors, RejectedForm, edited_value, form_state};
 use super::planner::local_time::ZONES;
-use crate::services::{AppState, EventChange, ProfileFieldKind, EVENT_PROFILE_FIELDS, SELLER_PROFILE_FIELDS, VENUE_PROFILE_FIELDS, VenueChange};
 use crate::common::error::ServiceError;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::view_models::show;
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
+use crate::services::{
+    AppState, EVENT_PROFILE_FIELDS, EventChange, ProfileFieldKind, SELLER_PROFILE_FIELDS, VENUE_PROFILE_FIELDS,
+    VenueChange,
+};
 use crate::tokens::Caller;
 use axum::extract::Request;
 use axum::response::Response;
@@ -33,9 +36,14 @@ pub(crate) async fn show_page(
 }
 
 /// Parses the edited fields of a profile. Also returns an error for each invalid field and each empty `needed` field.
-pub(super) fn parse_profile_form(form: &Form, kinds: &[(&str, ProfileFieldKind)], needed: &[&str]) -> (Profile, FieldErrors) {
+pub(super) fn parse_profile_form(
+    form: &Form,
+    kinds: &[(&str, ProfileFieldKind)],
+    needed: &[&str],
+) -> (Profile, FieldErrors) {
     let empty = needed.iter().filter(|name| form.text(name).is_empty());
-    let (mut texts, mut wrong) = (Profile::new(), empty.map(|&name| (name.to_owned(), "needed")).collect::<FieldErrors>());
+    let (mut texts, mut wrong) =
+        (Profile::new(), empty.map(|&name| (name.to_owned(), "needed")).collect::<FieldErrors>());
     for &(name, kind) in kinds {
         let why = match kind {
             ProfileFieldKind::Number(_) => "number",
@@ -86,8 +94,13 @@ async fn store_show(
     let event = app.catalogue.get_own_event(caller, event).await?;
     let [title, description, category] = ["title", "description", "category"].map(|name| edited_value(form, name));
     let names = |text: String| text.lines().map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned).collect();
-    let change =
-        EventChange { title, description, category, city: None, performers: edited_value(form, "performers").map(names) };
+    let change = EventChange {
+        title,
+        description,
+        category,
+        city: None,
+        performers: edited_value(form, "performers").map(names),
+    };
     app.catalogue.update_event(event, &form.key, None, change).await?;
     if !texts.is_empty() {
         app.catalogue.update_event_profile(event, &form.key.step("facts"), texts).await?;
@@ -120,7 +133,9 @@ pub(crate) async fn save_venue(
     let change = VenueChange { name, city, time_zone, texts };
     let mut saved = Ok(());
     if wrong.is_empty() {
-        saved = with_retry(|| app.catalogue.update_venue(caller, showtime.info.venue, &form.key, change.clone())).await.map(drop);
+        saved = with_retry(|| app.catalogue.update_venue(caller, showtime.info.venue, &form.key, change.clone()))
+            .await
+            .map(drop);
     }
     redirect_or_render(id, caller, visit, "venue", RejectedForm { form: &form, errors: wrong }, saved).await
 }
@@ -137,7 +152,10 @@ pub(crate) async fn save_seller(
     let (texts, wrong) = parse_profile_form(&form, SELLER_PROFILE_FIELDS, &[]);
     let mut saved = Ok(());
     if wrong.is_empty() {
-        saved = with_retry(|| app.catalogue.update_seller_profile(caller, showtime.info.organisation, &form.key, &texts)).await.map(drop);
+        saved =
+            with_retry(|| app.catalogue.update_seller_profile(caller, showtime.info.organisation, &form.key, &texts))
+                .await
+                .map(drop);
     }
     redirect_or_render(id, caller, visit, "seller", RejectedForm { form: &form, errors: wrong }, saved).await
 }
@@ -194,7 +212,9 @@ async fn render_page(
     ];
     for (of, kinds) in profiles {
         saved.extend(
-            kinds.iter().map(|&(name, _)| (name.to_owned(), cached_event.text(of, name).unwrap_or_default().to_owned())),
+            kinds
+                .iter()
+                .map(|&(name, _)| (name.to_owned(), cached_event.text(of, name).unwrap_or_default().to_owned())),
         );
     }
     let status = match (&problem, &refused) {
@@ -202,8 +222,11 @@ async fn render_page(
         (None, Some(_)) => StatusCode::UNPROCESSABLE_ENTITY,
         (None, None) => StatusCode::OK,
     };
-    let view =
-        DescribeShow { show: show(&showtime, Some(&cached_event)), forms: form_state(saved, refused, written), zones: ZONES.clone() };
+    let view = DescribeShow {
+        show: show(&showtime, Some(&cached_event)),
+        forms: form_state(saved, refused, written),
+        zones: ZONES.clone(),
+    };
     let (heading, notice) = (Some(cached_event.seller.clone()), problem.as_ref().and_then(error_notice));
     visit.render(status, &View::DescribeShow(view), FrameSettings { heading, refresh_secs: None, notice }).await
 }

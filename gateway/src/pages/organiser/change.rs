@@ -1,15 +1,15 @@
 //! Reschedules, reprices or cancels a showtime. After a cancellation, the page shows the progress of the refunds.
 
 use super::cancelled::path_of;
-use super::edited_fields::{RejectedForm, FieldErrors, edited_value, form_state};
+use super::edited_fields::{FieldErrors, RejectedForm, edited_value, form_state};
 use super::planner::local_time::VenueTimeZone;
-use super::planner::prices::{parse_amount, format_amount};
-use crate::services::{WriteResult, RescheduleRequest};
+use super::planner::prices::{format_amount, parse_amount};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::view_models::{moment, money, order_number, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
+use crate::services::{RescheduleRequest, WriteResult};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -53,9 +53,15 @@ pub(crate) async fn reschedule(
     };
     let start = RescheduleRequest { starts_at, reason: form.text("why").to_owned(), alongside: form.has("alongside") };
     match with_retry(|| app.sales.move_showtime(caller, id, &form.key, start.clone())).await {
-        Err(problem) if problem.code() == Code::VenueTaken => render_field_error(id, caller, visit, &form, "starts", "taken").await,
-        Err(problem) if field_of(&problem) == "startsAt" => render_field_error(id, caller, visit, &form, "starts", "passed").await,
-        Err(problem) if field_of(&problem) == "reason" => render_field_error(id, caller, visit, &form, "why", "text").await,
+        Err(problem) if problem.code() == Code::VenueTaken => {
+            render_field_error(id, caller, visit, &form, "starts", "taken").await
+        }
+        Err(problem) if field_of(&problem) == "startsAt" => {
+            render_field_error(id, caller, visit, &form, "starts", "passed").await
+        }
+        Err(problem) if field_of(&problem) == "reason" => {
+            render_field_error(id, caller, visit, &form, "why", "text").await
+        }
         moved => redirect_or_render(id, caller, visit, &form, "move", moved).await,
     }
 }
@@ -97,10 +103,20 @@ pub(crate) async fn cancel(
         return render_field_error(id, caller, visit, &form, "reason", "needed").await;
     }
     if !form.has("sure") {
-        return render_page(id, caller, visit, Some(CONFIRM_CANCEL), Some(RejectedForm { form: &form, errors: FieldErrors::new() }), None).await;
+        return render_page(
+            id,
+            caller,
+            visit,
+            Some(CONFIRM_CANCEL),
+            Some(RejectedForm { form: &form, errors: FieldErrors::new() }),
+            None,
+        )
+        .await;
     }
     match with_retry(|| app.sales.cancel_showtime(caller, id, &form.key, reason)).await {
-        Err(problem) if field_of(&problem) == "reason" => render_field_error(id, caller, visit, &form, "reason", "text").await,
+        Err(problem) if field_of(&problem) == "reason" => {
+            render_field_error(id, caller, visit, &form, "reason", "text").await
+        }
         canceled => redirect_or_render(id, caller, visit, &form, "cancel", canceled).await,
     }
 }
@@ -118,7 +134,8 @@ async fn render_field_error(
     field: &str,
     why: &'static str,
 ) -> Result<Response, Problem> {
-    render_page(id, caller, visit, None, Some(RejectedForm { form, errors: [(field.to_owned(), why)].into() }), None).await
+    render_page(id, caller, visit, None, Some(RejectedForm { form, errors: [(field.to_owned(), why)].into() }), None)
+        .await
 }
 
 async fn redirect_or_render(
@@ -132,7 +149,8 @@ async fn redirect_or_render(
     match result {
         Ok(_) => visit.redirect(&format!("{}?done={what}", path_of(id)), None, None),
         Err(problem) => {
-            render_page(id, caller, visit, None, Some(RejectedForm { form, errors: FieldErrors::new() }), Some(problem)).await
+            render_page(id, caller, visit, None, Some(RejectedForm { form, errors: FieldErrors::new() }), Some(problem))
+                .await
         }
     }
 }
@@ -155,7 +173,10 @@ async fn render_page(
     let written =
         |(at, price): (usize, &Money)| (format!("price-{at}"), format_amount(price.amount, minor_digits(&currency)));
     let mut saved: BTreeMap<_, _> = terms.prices.iter().enumerate().map(written).collect();
-    saved.insert("starts".to_owned(), VenueTimeZone::of(cached_event.zone(showtime.info.venue)).format(showtime.starts_at()));
+    saved.insert(
+        "starts".to_owned(),
+        VenueTimeZone::of(cached_event.zone(showtime.info.venue)).format(showtime.starts_at()),
+    );
     let status = match (&problem, &refused) {
         (Some(problem), _) => problem.status(),
         (None, Some(refused)) if !refused.errors.is_empty() => StatusCode::UNPROCESSABLE_ENTITY,

@@ -1,16 +1,16 @@
 //! The live dashboard of a sale: statistics and queue controls. Reversible changes need no confirmation; the next page
 //! offers an undo and carries the previous values in its URL.
 
+use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
 use super::sales_chart::build_sales_chart;
 use super::stats::sale_stats;
-use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
-use crate::services::QueueControl;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{moment, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
+use crate::services::QueueControl;
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -166,7 +166,13 @@ fn parse_queue_action(name: &str) -> Option<QueueAction> {
 }
 
 /// Redirects to the page, which offers to undo the change.
-fn redirect_with_undo(visit: Visit, form: &Form, id: ShowtimeId, index: u64, undo: &[(&str, &str)]) -> Result<Response, Problem> {
+fn redirect_with_undo(
+    visit: Visit,
+    form: &Form,
+    id: ShowtimeId,
+    index: u64,
+    undo: &[(&str, &str)],
+) -> Result<Response, Problem> {
     let mut path = path_of(id);
     // An undo cannot itself be undone.
     if form.text("undo").is_empty() && !undo.is_empty() {
@@ -183,8 +189,8 @@ pub(crate) async fn control_queue(
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let given =
-        parse_queue_action(form.text("order")).ok_or_else(|| Problem::malformed("invalid `order`: expected pause, resume, open, close or wait"))?;
+    let given = parse_queue_action(form.text("order"))
+        .ok_or_else(|| Problem::malformed("invalid `order`: expected pause, resume, open, close or wait"))?;
     let queue_control = match given {
         QueueAction::Pause => QueueControl::Pause,
         QueueAction::Resume => QueueControl::Resume,
@@ -196,7 +202,8 @@ pub(crate) async fn control_queue(
     let before = with_retry(|| showtime.status_now()).await?.view.state;
     if !is_action_current(&form, given, before) {
         // Another user has closed or opened the sale, so this action was meant for a different state.
-        return render_page(id, caller, visit, Extras { conflicts: Some((Vec::new(), &form)), ..Extras::default() }).await;
+        return render_page(id, caller, visit, Extras { conflicts: Some((Vec::new(), &form)), ..Extras::default() })
+            .await;
     }
     match with_retry(|| app.sales.control_queue(caller, id, &form.key, queue_control.clone())).await {
         Ok(status) => {
@@ -234,7 +241,8 @@ pub(crate) async fn set_admission_rate(
     };
     let wanted = (patch.rate_per_minute, patch.active_max);
     if !conflicts.is_empty() && wanted != (Some(before.rate_per_minute), Some(before.active_max)) {
-        return render_page(id, caller, visit, Extras { conflicts: Some((conflicts, &both)), ..Extras::default() }).await;
+        return render_page(id, caller, visit, Extras { conflicts: Some((conflicts, &both)), ..Extras::default() })
+            .await;
     }
     match with_retry(|| app.sales.update_sale(caller, id, &form.key, patch.clone())).await {
         Ok(sale) => {
@@ -260,7 +268,8 @@ pub(crate) async fn set_queue_message(
     let before = view.message.clone().unwrap_or_default();
     let conflicts = merge_concurrent_changes(fields(&view).1, &mut form.clone());
     if !conflicts.is_empty() {
-        return render_page(id, caller, visit, Extras { conflicts: Some((conflicts, &form)), ..Extras::default() }).await;
+        return render_page(id, caller, visit, Extras { conflicts: Some((conflicts, &form)), ..Extras::default() })
+            .await;
     }
     let message = QueueControl::Message(Some(text).filter(|text| !text.is_empty()));
     match with_retry(|| app.sales.control_queue(caller, id, &form.key, message.clone())).await {

@@ -1,10 +1,10 @@
 //! Demand statistics: the conversion funnel of one showtime, and a comparison of several.
 
-use crate::services::{COMPARED_MAX, AppState, DemandReport};
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::view_models::{moment, money, show};
 use crate::pages::visit::{FrameSettings, Visit, with_retry};
+use crate::services::{AppState, COMPARED_MAX, DemandReport};
 use crate::tokens::Caller;
 use axum::extract::RawQuery;
 use axum::response::Response;
@@ -12,7 +12,7 @@ use futures::stream::{self, StreamExt};
 use http::StatusCode;
 use vestibule_engine::{Demand, OrganisationId, QueueState, ShowtimeId, Timestamp};
 use vestibule_web::View;
-use vestibule_web::views::{Comparison, ShowtimeListPage, FunnelStep, ShowChoice, ShowtimeStatsView};
+use vestibule_web::views::{Comparison, FunnelStep, ShowChoice, ShowtimeListPage, ShowtimeStatsView};
 
 /// Maximum numbers of events and showtimes offered for comparison. The showtimes nearest to today are offered.
 const EVENTS_MAX: u32 = 100;
@@ -69,7 +69,8 @@ pub(crate) async fn compare(caller: Caller, mut visit: Visit, RawQuery(query): R
 
 /// The template is selected by `visit.details`, not by the view.
 async fn render_page(visit: Visit, organisation: OrganisationId) -> Result<Response, Problem> {
-    let settings = FrameSettings { heading: visit.app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
+    let settings =
+        FrameSettings { heading: visit.app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
     visit.render(StatusCode::OK, &View::Evenings(ShowtimeListPage::default()), settings).await
 }
 
@@ -78,7 +79,11 @@ async fn choices(app: &AppState, organisation: OrganisationId) -> Result<Vec<(Sh
     let mut all = Vec::new();
     for event in app.ctx.list_organisation_events(organisation, None, EVENTS_MAX).await?.0 {
         let Ok(cached_event) = app.ctx.cached_event(event).await else { continue };
-        all.extend(cached_event.on_offer().map(|record| (record.starts_at, record.showtime, record.venue, cached_event.clone())));
+        all.extend(
+            cached_event
+                .on_offer()
+                .map(|record| (record.starts_at, record.showtime, record.venue, cached_event.clone())),
+        );
     }
     let now = app.ctx.clock.now();
     all.sort_by_key(|(at, id, ..)| (at.0.abs_diff(now.0), *id));

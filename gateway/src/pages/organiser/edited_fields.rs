@@ -21,11 +21,17 @@ pub(super) fn edited_value(form: &Form, name: &str) -> Option<String> {
 }
 
 /// Builds a page's form state: the saved values, overridden by the edits in a rejected form.
-pub(super) fn form_state(saved: BTreeMap<String, String>, refused: Option<RejectedForm<'_>>, written: Option<&str>) -> Forms {
+pub(super) fn form_state(
+    saved: BTreeMap<String, String>,
+    refused: Option<RejectedForm<'_>>,
+    written: Option<&str>,
+) -> Forms {
     let mut forms = Forms::default();
     (forms.values, forms.saved, forms.done) = (saved.clone(), saved, written.map(str::to_owned));
     if let Some(RejectedForm { form, errors: wrong }) = refused {
-        forms.values.extend(form.fields_with_prefix("").filter_map(|(name, _)| Some((name.to_owned(), edited_value(form, name)?))));
+        forms.values.extend(
+            form.fields_with_prefix("").filter_map(|(name, _)| Some((name.to_owned(), edited_value(form, name)?))),
+        );
         forms.wrong = wrong;
     }
     forms

@@ -1,11 +1,10 @@
 //! The back office page of one order: history, refunds, changing the email address, and the ticket link.
 
+use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
 use super::edited_fields::RejectedForm;
 use super::order_transactions::transactions_view;
 use super::orders::order_status_view;
-use super::refund_confirmation::{render_refund_confirmation, refund_row};
-use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
-use crate::services::{OrderWithShowtime, RefundSelection, left_of, format_places};
+use super::refund_confirmation::{refund_row, render_refund_confirmation};
 use crate::http::extract::{Id, Query};
 use crate::http::links::{place_link, short_link};
 use crate::http::problem::Problem;
@@ -14,6 +13,7 @@ use crate::pages::identity::audit_log;
 use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{items, moment, money, order_number, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
+use crate::services::{OrderWithShowtime, RefundSelection, format_places, left_of};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -23,7 +23,8 @@ use vestibule_engine::{
 };
 use vestibule_web::View;
 use vestibule_web::views::{
-    OrderHistoryEvent, FieldProblem, OrderHistoryEntry, OrganiserOrder, Moment, OrderNoteView, OrderDone, SavedField, TicketLink, FormField,
+    FieldProblem, FormField, Moment, OrderDone, OrderHistoryEntry, OrderHistoryEvent, OrderNoteView, OrganiserOrder,
+    SavedField, TicketLink,
 };
 
 /// Maximum number of audit log entries on an order's page, and the timeout for loading them.
@@ -90,14 +91,19 @@ pub(crate) async fn refund(Id(id): Id<OrderId>, caller: Caller, visit: Visit, fo
         }
         let plan = || app.payments.preview_refund(caller, id, &parts, keeps_places, form.text("reason"));
         return match with_retry(plan).await {
-            Ok(plan) => render_refund_confirmation(caller, visit, &form, vec![refund_row(&app, plan).await], path_of(id)).await,
-            Err(problem) => render_order(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
+            Ok(plan) => {
+                render_refund_confirmation(caller, visit, &form, vec![refund_row(&app, plan).await], path_of(id)).await
+            }
+            Err(problem) => {
+                render_order(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await
+            }
         };
     }
     // Each part is a separate refund. If one is refused, the earlier ones remain in effect and appear on the page.
     for (number, part) in parts.into_iter().enumerate() {
         let key = form.key.step(&number.to_string());
-        let refund = || app.payments.refund_order(caller, id, part.clone(), keeps_places, form.text("reason").to_owned(), &key);
+        let refund =
+            || app.payments.refund_order(caller, id, part.clone(), keeps_places, form.text("reason").to_owned(), &key);
         match with_retry(refund).await {
             Ok(written) => index = written.index,
             Err(problem) => {
@@ -124,7 +130,8 @@ fn parse_refund_parts(form: &Form) -> Vec<RefundSelection> {
         return Vec::new();
     }
     let places = areas.into_iter().zip(places);
-    let places = places.map(|(area, quantity)| RefundSelection::Area { area, quantity: quantity.trim().parse().unwrap_or(0) });
+    let places =
+        places.map(|(area, quantity)| RefundSelection::Area { area, quantity: quantity.trim().parse().unwrap_or(0) });
     let places = places.filter(|part| !matches!(part, RefundSelection::Area { quantity: 0, .. }));
     seats.map(RefundSelection::Seats).into_iter().chain(places).collect()
 }
@@ -143,7 +150,8 @@ pub(crate) async fn change_buyer(
     let typed = |name: &str| both.text(name).to_owned();
     if !conflicts.is_empty() && (typed("email"), typed("name")) != (order.email.clone(), name.unwrap_or_default()) {
         let typed = Some((typed("email"), typed("name")));
-        return render_order(id, caller, visit, Extras { typed, conflicts: Some(conflicts), ..Extras::default() }).await;
+        return render_order(id, caller, visit, Extras { typed, conflicts: Some(conflicts), ..Extras::default() })
+            .await;
     }
     let form = both;
     // An empty name means no change, since an order may have none.
@@ -224,7 +232,8 @@ pub(super) async fn render_order(
     // A partial payment counts as a refund due until the rest arrives, so hide that entry.
     history.retain(|happened| found.transfer.is_none() || !matches!(happened.what, OrderHistoryEvent::Due { .. }));
     let is_unbooked = extras.rejected_booking.is_some();
-    visit.details.office.books = Some(transactions_view(&found, zone.as_deref(), extras.rejected_booking, extras.booked));
+    visit.details.office.books =
+        Some(transactions_view(&found, zone.as_deref(), extras.rejected_booking, extras.booked));
     if let Some(place) = app.back_office.buyer_queue_position(&order).await {
         history.insert(0, OrderHistoryEntry { what: OrderHistoryEvent::CameIn { place }, at: None });
     }
@@ -238,7 +247,8 @@ pub(super) async fn render_order(
     };
     let wrong = extras.refused.as_ref().and_then(|problem| problem.member("field")?.as_str()).unwrap_or_default();
     let (email, called) = extras.typed.unwrap_or_else(|| (order.email.clone(), name.clone().unwrap_or_default()));
-    let field = |field: &str, value: String| FormField { problem: (wrong == field).then(|| error(field, &value)), value };
+    let field =
+        |field: &str, value: String| FormField { problem: (wrong == field).then(|| error(field, &value)), value };
     let (email, called) = (field("email", email), field("name", called));
     let is_beside = email.problem.is_some() || called.problem.is_some();
     let is_gone = |problem: &Problem| {
@@ -255,9 +265,14 @@ pub(super) async fn render_order(
     visit.details.seen = field_fingerprints(&fields(&order.email, name.as_deref()));
     visit.details.theirs = extras.conflicts;
     // The page must work while the directory, which stores the audit log, is unavailable.
-    let audit_entries = app.organisations.list_audit_entries(showtime.info.organisation, None, Some(id.to_string()), AUDIT_ENTRIES_MAX);
+    let audit_entries =
+        app.organisations.list_audit_entries(showtime.info.organisation, None, Some(id.to_string()), AUDIT_ENTRIES_MAX);
     if let Ok(Ok(audit_entries)) = tokio::time::timeout(AUDIT_ENTRIES_TIMEOUT, audit_entries).await {
-        visit.details.deeds = audit_entries.into_iter().rev().map(|(_, audit_entry)| audit_log::row(audit_entry, zone.as_deref())).collect();
+        visit.details.deeds = audit_entries
+            .into_iter()
+            .rev()
+            .map(|(_, audit_entry)| audit_log::row(audit_entry, zone.as_deref()))
+            .collect();
     }
     visit.details.ticket.number = order_number(id);
     if order.state == OrderState::Completed {
@@ -301,7 +316,11 @@ fn refundable_amount(order: &OrderView) -> Option<Money> {
 }
 
 /// Converts a note and positions it in the history: after the purchase, and before any refund that it caused.
-fn note_view(note: OrderNote, history: &[OrderHistoryEntry], at: &dyn Fn(Timestamp) -> Moment) -> Option<OrderNoteView> {
+fn note_view(
+    note: OrderNote,
+    history: &[OrderHistoryEntry],
+    at: &dyn Fn(Timestamp) -> Moment,
+) -> Option<OrderNoteView> {
     let (what, amount, text) = match note.change {
         OrderChanged::Refunded { amount, reason } => ("refunded", Some(money(amount)), reason),
         OrderChanged::Readdressed { from } => ("readdressed", None, from),
@@ -323,8 +342,10 @@ fn note_view(note: OrderNote, history: &[OrderHistoryEntry], at: &dyn Fn(Timesta
 
 /// The history of an order, the oldest entry first. Entries without a known time are at the end.
 fn order_history(order: &OrderView, returned: Vec<String>, at: &dyn Fn(Timestamp) -> Moment) -> Vec<OrderHistoryEntry> {
-    let mut history =
-        vec![OrderHistoryEntry { what: OrderHistoryEvent::Ordered { channel: order.channel.clone() }, at: Some(at(order.placed_at)) }];
+    let mut history = vec![OrderHistoryEntry {
+        what: OrderHistoryEvent::Ordered { channel: order.channel.clone() },
+        at: Some(at(order.placed_at)),
+    }];
     let mut payments: Vec<_> = order.payments.iter().collect();
     payments.sort_by_key(|payment| payment.at);
     history.extend(payments.into_iter().map(|payment| {
@@ -339,7 +360,9 @@ fn order_history(order: &OrderView, returned: Vec<String>, at: &dyn Fn(Timestamp
     }));
     let never = |what| OrderHistoryEntry { what, at: None };
     match order.state {
-        OrderState::Expired => history.push(OrderHistoryEntry { what: OrderHistoryEvent::Expired, at: Some(at(order.pay_by)) }),
+        OrderState::Expired => {
+            history.push(OrderHistoryEntry { what: OrderHistoryEvent::Expired, at: Some(at(order.pay_by)) })
+        }
         OrderState::Canceled => history.push(never(OrderHistoryEvent::Canceled)),
         _ => {}
     }

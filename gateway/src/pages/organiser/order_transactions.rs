@@ -2,8 +2,8 @@
 
 use super::edited_fields::{RejectedForm, form_state};
 use super::planner::prices::format_amount;
-use crate::services::{OrderPaymentStatus, NextRefundStatus};
 use crate::pages::view_models::{moment, money, order_number};
+use crate::services::{NextRefundStatus, OrderPaymentStatus};
 use std::collections::BTreeMap;
 use vestibule_engine::{BY_TRANSFER, Money, OrderId, OrderState, Transaction, TransactionKind, TransactionState};
 use vestibule_payments::bank::reference;

@@ -1,14 +1,14 @@
 //! Order search for the box office, and bulk refunds.
 
-use super::refund_confirmation::{render_refund_confirmation, empty_row, refund_row};
-use crate::services::{AppState, OrderWithShowtime, OrderSearch, RefundSelection, format_places};
+use super::refund_confirmation::{empty_row, refund_row, render_refund_confirmation};
+use crate::cache::CachedEvent;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
-use crate::cache::CachedEvent;
 use crate::pages::form::Form;
 use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{moment, money, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
+use crate::services::{AppState, OrderSearch, OrderWithShowtime, RefundSelection, format_places};
 use crate::tokens::Caller;
 use axum::response::Response;
 use futures::stream::{self, StreamExt, TryStreamExt};
@@ -19,7 +19,7 @@ use vestibule_api::Code;
 use vestibule_api::words::order_state;
 use vestibule_engine::{OrderId, OrderState, OrderView};
 use vestibule_web::View;
-use vestibule_web::views::{FoundOrder, FoundOrders, Outcome, Search, OrderStatusView, OrderSelection};
+use vestibule_web::views::{FoundOrder, FoundOrders, OrderSelection, OrderStatusView, Outcome, Search};
 
 /// The number of orders on a page.
 const PAGE_LEN: u32 = 50;
@@ -59,7 +59,9 @@ pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> 
     let mut seen = BTreeSet::new();
     orders.retain(|id| seen.insert(*id));
     if orders.len() > TICKED_MAX {
-        return Err(Problem::malformed(format!("too many orders selected: at most {TICKED_MAX} can be refunded at once")));
+        return Err(Problem::malformed(format!(
+            "too many orders selected: at most {TICKED_MAX} can be refunded at once"
+        )));
     }
     if form.has("more") || form.has("tick") {
         let cursor = Some(typed(if form.has("more") { "more" } else { "cursor" })).filter(|cursor| !cursor.is_empty());
@@ -158,7 +160,11 @@ async fn render_page(
         .render(
             status,
             &view,
-            FrameSettings { heading: app.ctx.organisation_name(organisation).await, notice, ..FrameSettings::default() },
+            FrameSettings {
+                heading: app.ctx.organisation_name(organisation).await,
+                notice,
+                ..FrameSettings::default()
+            },
         )
         .await
 }
@@ -184,7 +190,9 @@ pub(super) fn order_status_view(order: &OrderView) -> OrderStatusView {
     match order.state {
         OrderState::PendingPayment => OrderStatusView::ToPay,
         // Refunding an overpayment does not make the order partially refunded.
-        OrderState::Completed if crate::services::left_of(order).amount < order.total.amount => OrderStatusView::PartBack,
+        OrderState::Completed if crate::services::left_of(order).amount < order.total.amount => {
+            OrderStatusView::PartBack
+        }
         OrderState::Completed => OrderStatusView::Paid,
         OrderState::Canceled => OrderStatusView::Canceled,
         OrderState::Expired => OrderStatusView::Expired,

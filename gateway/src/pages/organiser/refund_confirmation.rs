@@ -1,11 +1,11 @@
 //! The confirmation page for refunds, which cannot be undone.
 
-use crate::services::{AppState, OrderWithShowtime, RefundPreview, format_places};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{money, show};
 use crate::pages::visit::{FrameSettings, Visit};
+use crate::services::{AppState, OrderWithShowtime, RefundPreview, format_places};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -31,7 +31,9 @@ pub(super) async fn render_refund_confirmation(
         rows,
         keeps_seats: !form.text("keep").is_empty(),
     };
-    visit.render(StatusCode::OK, &View::RefundQuestion(view), FrameSettings { heading, ..FrameSettings::default() }).await
+    visit
+        .render(StatusCode::OK, &View::RefundQuestion(view), FrameSettings { heading, ..FrameSettings::default() })
+        .await
 }
 
 /// The sum of all amounts; `None` if there is none, or they have several currencies.

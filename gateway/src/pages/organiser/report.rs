@@ -2,18 +2,22 @@
 
 use super::seat_plan;
 use super::seats::area_places;
-use crate::services::{ShowtimeGuestList, RevenueReport, RevenueTotals, last_name, quantity, wheelchair_spaces, format_places, write_seats};
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::view_models::{moment, money, show};
 use crate::pages::visit::{FrameSettings, Visit, with_retry};
+use crate::services::{
+    RevenueReport, RevenueTotals, ShowtimeGuestList, format_places, last_name, quantity, wheelchair_spaces, write_seats,
+};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_engine::{BlockView, PLAN_BLOCK_REASON, ShowtimeId, Timestamp};
 use vestibule_web::View;
-use vestibule_web::views::{RevenueRow, RevenueTables, Guest, GuestList, GuestMarks, HeldSeats, Moment, SalesReport, SoldBy};
+use vestibule_web::views::{
+    Guest, GuestList, GuestMarks, HeldSeats, Moment, RevenueRow, RevenueTables, SalesReport, SoldBy,
+};
 
 /// Maximum number of orders on a printed guest list. The spreadsheet export holds more.
 const PRINTED_MAX: usize = 10_000;
@@ -21,8 +25,10 @@ const PRINTED_MAX: usize = 10_000;
 /// `GET /organiser/showtimes/{id}/report`
 pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (movements, report) =
-        futures::try_join!(with_retry(|| app.back_office.get_revenue_report(caller, id)), with_retry(|| app.sales.get_showtime_report(caller, id)))?;
+    let (movements, report) = futures::try_join!(
+        with_retry(|| app.back_office.get_revenue_report(caller, id)),
+        with_retry(|| app.sales.get_showtime_report(caller, id))
+    )?;
     let showtime = movements.showtime.clone();
     let cached_event = app.ctx.cached_event(showtime.info.event).await.ok();
     let show = show(&showtime, cached_event.as_deref());
@@ -39,8 +45,10 @@ pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit
         due: money(report.refund_due),
         show,
     };
-    let settings =
-        FrameSettings { heading: app.ctx.organisation_name(showtime.info.organisation).await, ..FrameSettings::default() };
+    let settings = FrameSettings {
+        heading: app.ctx.organisation_name(showtime.info.organisation).await,
+        ..FrameSettings::default()
+    };
     visit.render(StatusCode::OK, &View::SalesReport(view), settings).await
 }
 
@@ -70,8 +78,10 @@ fn sales_breakdown(movements: &RevenueReport) -> RevenueTables {
 /// `GET /organiser/showtimes/{id}/guests`: the plan of the venue and the guest list.
 pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    let (guests, states) =
-        futures::try_join!(with_retry(|| app.back_office.get_guest_list(caller, id)), with_retry(|| app.back_office.get_seat_states(caller, id)))?;
+    let (guests, states) = futures::try_join!(
+        with_retry(|| app.back_office.get_guest_list(caller, id)),
+        with_retry(|| app.back_office.get_seat_states(caller, id))
+    )?;
     if let Some(path) = super::cancelled::redirect_path(&guests.showtime).await {
         return visit.redirect(&path, None, None);
     }
@@ -81,12 +91,17 @@ pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visi
     let work = move || (guest_list(&guests, &states, now), guest_highlights(&guests), reserved_seats(blocks, &guests));
     let view;
     (view, visit.details.office.guests, visit.details.office.held) = app.ctx.file_pool.run(work).await?;
-    visit.details.areas = with_retry(|| app.inventory.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
+    visit.details.areas =
+        with_retry(|| app.inventory.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
     visit.details.earlier = app.sales.get_showtime_replacements(id).await?.0.iter().map(ToString::to_string).collect();
     visit.render(StatusCode::OK, &View::GuestList(view), FrameSettings { heading, ..FrameSettings::default() }).await
 }
 
-fn guest_list(ShowtimeGuestList { showtime, cached_event, list, is_complete: is_whole }: &ShowtimeGuestList, states: &[u8], now: Timestamp) -> GuestList {
+fn guest_list(
+    ShowtimeGuestList { showtime, cached_event, list, is_complete: is_whole }: &ShowtimeGuestList,
+    states: &[u8],
+    now: Timestamp,
+) -> GuestList {
     let rows = list.iter().take(PRINTED_MAX).map(|guest| Guest {
         name: guest.name.clone(),
         email: guest.email.clone(),

@@ -1,12 +1,12 @@
 //! The sales chart: seats sold and buyers admitted over time, with a sell-out forecast.
 
-use crate::services::AppState;
-use crate::http::problem::Problem;
 use crate::cache::{Showtime, Status};
+use crate::http::problem::Problem;
 use crate::pages::view_models::moment;
+use crate::services::AppState;
 use std::sync::Arc;
 use vestibule_engine::{Calls, QueueState, Timestamp};
-use vestibule_web::views::{SalesChart, SaleStatsView, SaleState};
+use vestibule_web::views::{SaleState, SaleStatsView, SalesChart};
 
 /// The number of points of a curve.
 const POINTS: u64 = 48;
@@ -36,7 +36,8 @@ pub(super) async fn build_sales_chart(
     let latest = until.0.saturating_sub(SPAN_MIN);
     // The admission history starts when the queue opens, or later if the group was then on an older level.
     let opened_at = calls.map(|calls| calls.since).into_iter().chain(sale.opens_at).min();
-    let mut from = opened_at.map_or(until.0.saturating_sub(MANUAL_OPENING_LOOKBACK), |opened_at| opened_at.0).min(latest);
+    let mut from =
+        opened_at.map_or(until.0.saturating_sub(MANUAL_OPENING_LOOKBACK), |opened_at| opened_at.0).min(latest);
     let (mut sold, mut step) = sold_between(app, showtime, from, until.0).await?;
     // Narrows the range down to the first order: each pass is 48 times finer than the one before.
     for _ in 0..2 {

@@ -3,7 +3,7 @@
 use crate::cache::Layout;
 use std::fmt::Write;
 use vestibule_engine::SeatRow;
-use vestibule_web::views::{VenuePlanView, PlanText};
+use vestibule_web::views::{PlanText, VenuePlanView};
 
 /// The distance between two seats, in units of the drawing.
 const PITCH: f64 = 10.0;
@@ -67,7 +67,8 @@ fn pitch(layout: &Layout) -> f64 {
         let pairs = row.seats.windows(2);
         pairs.map(|pair| f64::from(pair[0].x - pair[1].x).hypot(f64::from(pair[0].y - pair[1].y))).collect()
     };
-    let mut all: Vec<f64> = layout.display_map.sections.iter().flat_map(|section| &section.rows).flat_map(apart).collect();
+    let mut all: Vec<f64> =
+        layout.display_map.sections.iter().flat_map(|section| &section.rows).flat_map(apart).collect();
     all.retain(|distance| *distance > 0.0);
     all.sort_by(f64::total_cmp);
     all.get(all.len() / 4).copied().unwrap_or(1_000.0)

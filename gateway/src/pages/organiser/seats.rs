@@ -1,7 +1,6 @@
 //! Seats that are blocked or reserved for a channel. Organisers choose them on the map, or write them as text.
 
 use super::edit_conflicts::short_hash;
-use crate::services::{StandingAreaStatus, BlocksChanged, AppState, WriteResult, IssuedChannelCode, read_seats, write_seats};
 use crate::common::error::out_of_bounds;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
@@ -9,6 +8,9 @@ use crate::pages::form::Form;
 use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{moment, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
+use crate::services::{
+    AppState, BlocksChanged, IssuedChannelCode, StandingAreaStatus, WriteResult, read_seats, write_seats,
+};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -19,7 +21,7 @@ use vestibule_engine::{BlockView, SeatId, ShowtimeId};
 use vestibule_seatlist::whole_number;
 use vestibule_web::View;
 use vestibule_web::views::{
-    AreaPlaces, ChannelCode, BlockRow, BlockedSeatsPage, SavedField, SeatsDone, SeatsTyped, SeatsUndo,
+    AreaPlaces, BlockRow, BlockedSeatsPage, ChannelCode, SavedField, SeatsDone, SeatsTyped, SeatsUndo,
 };
 
 /// How many rows of seats are named for each block.
@@ -72,7 +74,9 @@ async fn find_conflicting_blocks(
     let (showtime, blocks) = app.inventory.list_seat_blocks(caller, id).await?;
     let is_unseen = |block: &&BlockView| {
         let is_wanted = wanted == Some((&block.reason, block.channel.as_deref()));
-        !is_wanted && block.seats.iter().any(|seat| seats.contains(seat)) && !seen.contains(&block_fingerprint(block).as_str())
+        !is_wanted
+            && block.seats.iter().any(|seat| seats.contains(seat))
+            && !seen.contains(&block_fingerprint(block).as_str())
     };
     let theirs = blocks.iter().filter(is_unseen).map(|block| {
         let mut places = write_seats(&block.seats, &showtime.layout);
@@ -110,7 +114,8 @@ pub(crate) async fn change(
     let channel = Some(named.clone()).filter(|channel| !channel.is_empty());
     let typed = |wrong| SeatsTyped { words: text("words"), reason: text("reason"), channel: named.clone(), wrong };
     if wants_code && channel.is_none() {
-        return render_page(id, caller, visit, Extras { typed: typed(None), lacks_name: true, ..Extras::default() }).await;
+        return render_page(id, caller, visit, Extras { typed: typed(None), lacks_name: true, ..Extras::default() })
+            .await;
     }
     let change = async || {
         let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
@@ -140,7 +145,9 @@ pub(crate) async fn change(
         }
         Ok(Ok(match written {
             SeatsDone::Released => app.inventory.unblock_seats(caller, id, seats, &form.key).await?,
-            SeatsDone::Kept => app.inventory.block_free_seats(caller, id, seats, (reason, channel.clone()), &form.key).await?,
+            SeatsDone::Kept => {
+                app.inventory.block_free_seats(caller, id, seats, (reason, channel.clone()), &form.key).await?
+            }
         }))
     };
     match with_retry(change).await {
@@ -148,15 +155,21 @@ pub(crate) async fn change(
             let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
             // If creating the code fails, the seats stay blocked and the block shows a retry button.
             let code = with_retry(|| app.inventory.create_channel_code(&showtime, &named, None)).await.ok();
-            let extras =
-                Extras { done: Some(written), changed: changed.value, code, code_for: named.clone(), ..Extras::default() };
+            let extras = Extras {
+                done: Some(written),
+                changed: changed.value,
+                code,
+                code_for: named.clone(),
+                ..Extras::default()
+            };
             render_page(id, caller, visit, extras).await
         }
         Ok(Ok(changed)) => render_result(id, caller, visit, (written, changed)).await,
         Ok(Err(extras)) => render_page(id, caller, visit, Extras { typed: typed(None), ..extras }).await,
         Err(problem) => {
             let wrong = problem.member("line").and_then(|line| line.as_str()).map(str::to_owned);
-            render_page(id, caller, visit, Extras { typed: typed(wrong), refused: Some(problem), ..Extras::default() }).await
+            render_page(id, caller, visit, Extras { typed: typed(wrong), refused: Some(problem), ..Extras::default() })
+                .await
         }
     }
 }
@@ -192,7 +205,9 @@ pub(crate) async fn release(
     match with_retry(release).await {
         Ok(Ok(Some(changed))) => render_result(id, caller, visit, (SeatsDone::Released, changed)).await,
         Ok(Ok(None)) => redirect_to_blocks(visit, id, SeatsDone::Released, 0),
-        Ok(Err(theirs)) => render_page(id, caller, visit, Extras { conflicts: Some(theirs), ..Extras::default() }).await,
+        Ok(Err(theirs)) => {
+            render_page(id, caller, visit, Extras { conflicts: Some(theirs), ..Extras::default() }).await
+        }
         Err(problem) => render_page(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
     }
 }
@@ -327,7 +342,8 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
     };
     let undo = extras.changed.unblocked.into_iter().map(in_words);
     visit.details.overlaps = extras.overlaps.into_iter().map(in_words).collect();
-    visit.details.areas = with_retry(|| app.inventory.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
+    visit.details.areas =
+        with_retry(|| app.inventory.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
     visit.details.office.code_for = extras.code_for;
     visit.details.office.lacks_name = extras.lacks_name;
     let view = BlockedSeatsPage {

@@ -1,11 +1,11 @@
 //! The list of an organisation's showtimes, with their sales statistics.
 
 use super::stats::sale_stats;
-use crate::services::{AppState, Draft};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::view_models::{moment, show};
 use crate::pages::visit::{FrameSettings, Visit, with_retry};
+use crate::services::{AppState, Draft};
 use crate::tokens::Caller;
 use axum::response::Response;
 use futures::stream::{self, StreamExt};
@@ -14,7 +14,7 @@ use std::cmp::Reverse;
 use vestibule_api::rights::Scope;
 use vestibule_cluster::Consistency;
 use vestibule_web::View;
-use vestibule_web::views::{DraftRow, ShowtimeListRow, ShowtimeListPage};
+use vestibule_web::views::{DraftRow, ShowtimeListPage, ShowtimeListRow};
 
 /// How many events are on a page of the list.
 const EVENTS_MAX: u32 = 50;
@@ -32,9 +32,14 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
     if query.text("drafts").is_some() {
         caller.require_scope(Scope::Sales)?;
         let drafts = Some(draft_rows(&app, caller, drafts).await?);
-        let settings = FrameSettings { heading: app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
+        let settings =
+            FrameSettings { heading: app.ctx.organisation_name(organisation).await, ..FrameSettings::default() };
         return visit
-            .render(StatusCode::OK, &View::Evenings(ShowtimeListPage { draft_count, drafts, ..ShowtimeListPage::default() }), settings)
+            .render(
+                StatusCode::OK,
+                &View::Evenings(ShowtimeListPage { draft_count, drafts, ..ShowtimeListPage::default() }),
+                settings,
+            )
             .await;
     }
     let past = query.text("past").is_some();
@@ -67,7 +72,11 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
     let name = app.ctx.organisation_name(organisation).await;
     let settings = FrameSettings { heading: name, ..FrameSettings::default() };
     visit
-        .render(StatusCode::OK, &View::Evenings(ShowtimeListPage { rows, past, next, draft_count, drafts: None }), settings)
+        .render(
+            StatusCode::OK,
+            &View::Evenings(ShowtimeListPage { rows, past, next, draft_count, drafts: None }),
+            settings,
+        )
         .await
 }
 

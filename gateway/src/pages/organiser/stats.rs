@@ -1,13 +1,13 @@
 //! Sales statistics for the live dashboard and the showtime list.
 
-use crate::services::AppState;
-use crate::http::problem::Problem;
 use crate::cache::{CachedEvent, Showtime, Status};
+use crate::http::problem::Problem;
 use crate::pages::view_models::{moment, money};
+use crate::services::AppState;
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_engine::{Method, OrderState, QueueState};
-use vestibule_web::views::{SaleStatsView, QueueStatsView, SaleState};
+use vestibule_web::views::{QueueStatsView, SaleState, SaleStatsView};
 
 /// Builds a sale's statistics from its status and report.
 pub(super) async fn sale_stats(
@@ -44,7 +44,10 @@ pub(super) async fn sale_stats(
     paid.amount -= report.refunded.amount;
     Ok(SaleStatsView {
         state,
-        opens_at: view.sale.opens_at.map(|at| moment(at, cached_event.and_then(|cached_event| cached_event.zone(showtime.info.venue)))),
+        opens_at: view
+            .sale
+            .opens_at
+            .map(|at| moment(at, cached_event.and_then(|cached_event| cached_event.zone(showtime.info.venue)))),
         sold,
         held,
         blocked,

@@ -2,19 +2,19 @@
 //! for choosing and paying. The form is turned into the body of `PATCH /showtimes/{id}/sale`, so both have the same
 //! checks.
 
+use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
 use super::edited_fields::RejectedForm;
 use super::fields::{FieldErrors, parse_number_field, submitted_or_saved};
 use super::planner::local_time::VenueTimeZone;
-use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
 use super::transfer_terms;
-use crate::services::{AppState, RelocationBlocker, DedicatedGroupStatus, SaleChange, DedicatedPlacement};
+use crate::cache::{CachedEvent, Showtime, Status};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
-use crate::cache::{CachedEvent, Showtime, Status};
 use crate::pages::form::Form;
 use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{moment, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
+use crate::services::{AppState, DedicatedGroupStatus, DedicatedPlacement, RelocationBlocker, SaleChange};
 use crate::tokens::Caller;
 use axum::response::Response;
 use futures::stream::{self, StreamExt};
@@ -24,7 +24,7 @@ use vestibule_api::bodies::sale::SaleInput;
 use vestibule_api::time::Time;
 use vestibule_engine::{Method, Millis, QueueState, SEATS_PER_HOLD_MAX, Sale, SalePatch, ShowtimeId, Timestamp};
 use vestibule_web::View;
-use vestibule_web::views::{Fixed, DedicatedGroupView, SaleTerms, SavedField, PlannerFieldError};
+use vestibule_web::views::{DedicatedGroupView, Fixed, PlannerFieldError, SaleTerms, SavedField};
 
 const MINUTE: u64 = 60_000;
 /// Maximum time for choosing seats, in minutes: one day.
@@ -87,7 +87,8 @@ pub(crate) async fn change(
     let (_, showtime) = with_retry(|| app.ctx.get_own_showtime(caller, id)).await?;
     let status = with_retry(|| showtime.status_now()).await?;
     let cached_event = load_event(&app, &showtime).await;
-    let clock = VenueTimeZone::of(cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue)));
+    let clock =
+        VenueTimeZone::of(cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue)));
     let mut wrong = FieldErrors::new();
     let mut both = form.clone();
     let conflicts = merge_concurrent_changes(fields(&status, &clock), &mut both);
@@ -95,7 +96,14 @@ pub(crate) async fn change(
     // There is no conflict if this form changes nothing.
     let conflicts = Some(conflicts).filter(|conflicts| !conflicts.is_empty() && !body.is_empty());
     if !wrong.is_empty() || conflicts.is_some() {
-        return render_page(id, caller, visit, false, Extras { form: Some(&both), errors: wrong, conflicts, ..Extras::default() }).await;
+        return render_page(
+            id,
+            caller,
+            visit,
+            false,
+            Extras { form: Some(&both), errors: wrong, conflicts, ..Extras::default() },
+        )
+        .await;
     }
     if body.is_empty() {
         return copy_limits_and_respond(&showtime, caller, visit, &form, (&status.view.sale, None)).await;
@@ -177,7 +185,9 @@ pub(crate) async fn set_limit_by_email(
     let (app, counts) = (visit.app.clone(), Some(form.text("count") == "yes"));
     match with_retry(|| app.sales.update_email_limit(caller, id, &form.key, counts)).await {
         Ok(_) => visit.redirect(&format!("/organiser/showtimes/{id}/sale?done=1"), None, None),
-        Err(problem) => render_page(id, caller, visit, false, Extras { problem: Some(problem), ..Extras::default() }).await,
+        Err(problem) => {
+            render_page(id, caller, visit, false, Extras { problem: Some(problem), ..Extras::default() }).await
+        }
     }
 }
 
@@ -194,7 +204,9 @@ pub(crate) async fn set_dedicated_group(
             let did = if showtime == id { "done" } else { "moved" };
             visit.redirect(&format!("/organiser/showtimes/{showtime}/sale?{did}=1"), None, None)
         }
-        Err(problem) => render_page(id, caller, visit, false, Extras { problem: Some(problem), ..Extras::default() }).await,
+        Err(problem) => {
+            render_page(id, caller, visit, false, Extras { problem: Some(problem), ..Extras::default() }).await
+        }
     }
 }
 
@@ -223,7 +235,9 @@ pub(crate) async fn offer_transfers(
     let terms = (!form.has("stop")).then(|| transfer_terms::parse_form(&form, &showtime, &clock, app.ctx.clock.now()));
     let extras = match terms.transpose() {
         Ok(terms) => match with_retry(|| app.bank_transfers.offer_transfer(caller, id, &form.key, terms)).await {
-            Ok(_) => return visit.redirect(&format!("/organiser/showtimes/{id}/sale?transfers=1#transfers"), None, None),
+            Ok(_) => {
+                return visit.redirect(&format!("/organiser/showtimes/{id}/sale?transfers=1#transfers"), None, None);
+            }
             Err(problem) => Extras { problem: Some(problem), ..Extras::default() },
         },
         Err(wrong) => Extras { offer: Some(RejectedForm { form: &form, errors: wrong }), ..Extras::default() },
@@ -374,16 +388,20 @@ async fn render_page(
         wrong,
         done: written,
     };
-    visit.details.office.other_dates = cached_event.as_deref().map_or(0, |cached_event| other_dates(&app, id, cached_event).len() as u64);
+    visit.details.office.other_dates =
+        cached_event.as_deref().map_or(0, |cached_event| other_dates(&app, id, cached_event).len() as u64);
     visit.details.office.is_for_all_dates |= form.is_some_and(|form| !form.text("all").is_empty());
     let (offered, has_account) = with_retry(|| app.bank_transfers.get_transfer_terms(caller, id)).await?;
     let transfers = transfer_terms::fields(offered, (&showtime, &clock), offer, is_offer_saved);
     visit.details.office.transfers = Some((transfers, has_account));
     // The page still works if this query fails, for example during an upgrade.
-    visit.details.office.rush = app.sales.get_dedicated_group(caller, id).await.ok().map(|group| dedicated_group_view(group, zone));
+    visit.details.office.rush =
+        app.sales.get_dedicated_group(caller, id).await.ok().map(|group| dedicated_group_view(group, zone));
     visit.details.by_address = with_retry(|| app.sales.has_email_limit(id)).await?;
     (visit.details.seen, visit.details.theirs) = (field_fingerprints(&fields(&status, &clock)), conflicts);
     let notice = problem.as_ref().filter(|_| view.wrong.is_empty()).and_then(error_notice);
     let heading = app.ctx.organisation_name(showtime.info.organisation).await;
-    visit.render(status_code, &View::SaleTerms(view), FrameSettings { heading, notice, ..FrameSettings::default() }).await
+    visit
+        .render(status_code, &View::SaleTerms(view), FrameSettings { heading, notice, ..FrameSettings::default() })
+        .await
 }

@@ -1,6 +1,6 @@
 //! The form that sets a sale's payment deadline for bank transfers.
 
-use super::edited_fields::{RejectedForm, FieldErrors, form_state};
+use super::edited_fields::{FieldErrors, RejectedForm, form_state};
 use super::planner::local_time::VenueTimeZone;
 use crate::cache::Showtime;
 use crate::pages::form::Form;
@@ -13,7 +13,12 @@ const DAY: u64 = 24 * 60 * 60 * 1_000;
 const DEFAULT_DAYS: u32 = 7;
 const DEFAULT_BEFORE_START: u64 = 2 * DAY;
 
-pub(super) fn parse_form(form: &Form, showtime: &Showtime, clock: &VenueTimeZone, now: Timestamp) -> Result<TransferTerms, FieldErrors> {
+pub(super) fn parse_form(
+    form: &Form,
+    showtime: &Showtime,
+    clock: &VenueTimeZone,
+    now: Timestamp,
+) -> Result<TransferTerms, FieldErrors> {
     let days = form.parsed("days").filter(|days| (1..=TRANSFER_DAYS_MAX).contains(days));
     let until = clock.parse(form.text("until"), "first", &[]).ok();
     let until = until.filter(|until| (now + Millis(DAY)..=showtime.starts_at()).contains(until));
@@ -28,8 +33,10 @@ pub(super) fn fields(
     refused: Option<RejectedForm<'_>>,
     is_done: bool,
 ) -> Forms {
-    let usual =
-        TransferTerms { days: DEFAULT_DAYS, until: Timestamp(showtime.starts_at().0.saturating_sub(DEFAULT_BEFORE_START)) };
+    let usual = TransferTerms {
+        days: DEFAULT_DAYS,
+        until: Timestamp(showtime.starts_at().0.saturating_sub(DEFAULT_BEFORE_START)),
+    };
     let (TransferTerms { days, until }, offered) = (terms.unwrap_or(usual), if terms.is_some() { "yes" } else { "" });
     let mut forms = form_state(BTreeMap::new(), refused, is_done.then_some("transfers"));
     for (name, text) in [("days", days.to_string()), ("until", clock.format(until)), ("offered", offered.to_owned())] {

@@ -1,11 +1,11 @@
 //! Additional template data for seat selection: accessible seats, limits and suggested seats.
 
 use super::preferences::{self, OfferRequest};
-use crate::services::{AppState, SeatOfferReason, SeatPreferences, quantity};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::showtime_context::ShowtimeContext;
 use crate::pages::view_models::{items, seat_kinds, total};
+use crate::services::{AppState, SeatOfferReason, SeatPreferences, quantity};
 use vestibule_engine::{Places, SeatId};
 use vestibule_web::View;
 use vestibule_web::views::{OfferReason, SeatDetails, SeatOffer, Seats};

@@ -1,10 +1,10 @@
 //! Carries a buyer's seat preferences between pages. A form has them as separate fields or encoded in `wishes`; the
 //! next page gets them in its query string.
 
-use crate::services::SeatPreferences;
 use crate::http::extract::Query;
 use crate::pages::form::Form;
 use crate::pages::showtime_context::{ShowtimeContext, path_of};
+use crate::services::SeatPreferences;
 use vestibule_engine::{NAME_LEN_MAX, ShowtimeId};
 use vestibule_web::views::BestForm;
 
@@ -40,7 +40,9 @@ pub(in crate::pages) fn from_form(form: &Form) -> SeatPreferences {
 
 /// The URL to redirect to after a form.
 pub(in crate::pages) fn path_after(id: ShowtimeId, form: &Form, asked: Option<OfferRequest>) -> String {
-    let mut query = form_urlencoded::Serializer::new(carried_preferences(form).map(|wishes| to_query_string(&wishes)).unwrap_or_default());
+    let mut query = form_urlencoded::Serializer::new(
+        carried_preferences(form).map(|wishes| to_query_string(&wishes)).unwrap_or_default(),
+    );
     query.extend_pairs(asked.map(|asked| ("offer", asked.name())));
     match query.finish() {
         query if query.is_empty() => path_of(id),
@@ -49,7 +51,12 @@ pub(in crate::pages) fn path_after(id: ShowtimeId, form: &Form, asked: Option<Of
 }
 
 /// Prefills the search form with the submitted preferences, or else to match the seats in the basket.
-pub(super) fn search_form(context: &ShowtimeContext, query: &Query, refused: Option<&Form>, max_seats: u32) -> BestForm {
+pub(super) fn search_form(
+    context: &ShowtimeContext,
+    query: &Query,
+    refused: Option<&Form>,
+    max_seats: u32,
+) -> BestForm {
     let wishes = refused.and_then(carried_preferences).unwrap_or_else(|| from_query(query));
     let held = context.current_hold().map(|hold| &*hold.places.seats).unwrap_or_default();
     let usual = u32::try_from(held.len()).ok().filter(|&count| count > 0).unwrap_or(DEFAULT_QUANTITY);
@@ -82,8 +89,9 @@ fn carried_preferences(form: &Form) -> Option<SeatPreferences> {
         return Some(from_form(form));
     }
     let pairs = || form_urlencoded::parse(form.text("wishes").as_bytes());
-    form.has("wishes")
-        .then(|| parse_preferences(|name| pairs().find(|(other, _)| other == name).map(|(_, value)| value.into_owned())))
+    form.has("wishes").then(|| {
+        parse_preferences(|name| pairs().find(|(other, _)| other == name).map(|(_, value)| value.into_owned()))
+    })
 }
 
 fn parse_preferences(value: impl Fn(&str) -> Option<String>) -> SeatPreferences {

@@ -6,10 +6,10 @@
 //!   After an early response, the rest of the request is therefore drained, within limits: the head by
 //!   [`FinalResponse`], the body by [`DrainedBody`].
 
+use crate::http::problem::Problem;
 use crate::server::edge::Edge;
 use crate::server::header_limits::head_too_large;
 use crate::server::security_headers::add_security_headers;
-use crate::http::problem::Problem;
 use bytes::Bytes;
 use http::{HeaderMap, StatusCode};
 use http_body_util::BodyExt;

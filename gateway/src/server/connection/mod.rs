@@ -7,8 +7,8 @@ mod write_timeout;
 
 use super::gateway::Gateway;
 use super::header_limits::{HEAD_LEN_MAX, HEADERS_MAX, HTTP2_HEAD_LEN_MAX};
-use crate::services::monitor_clock_skew;
 use crate::http::connection::Connection;
+use crate::services::monitor_clock_skew;
 use axum::extract::ConnectInfo;
 use axum::serve::Listener;
 use final_response::{DrainedBody, FinalResponse};

@@ -76,7 +76,8 @@ impl RateLimiter {
         let known = set.iter().position(|entry| entry.key == key);
         let at = known.or_else(|| (0..SET_LEN).min_by_key(|&at| set[at].full_at)).unwrap_or_default();
         let spent = known.map_or(Duration::ZERO, |at| set[at].full_at.saturating_sub(now));
-        let left = |spent: Duration| (self.window.saturating_sub(spent).as_nanos() / self.refill_interval.as_nanos()) as u64;
+        let left =
+            |spent: Duration| (self.window.saturating_sub(spent).as_nanos() / self.refill_interval.as_nanos()) as u64;
         let more = spent + self.refill_interval * count;
         if more > spent_max {
             return Err(QuotaExceeded { left: left(spent), wait: more - spent_max });

@@ -7,20 +7,20 @@
 //! The address limit is off until [`Gateway::with_address_limit`](crate::Gateway::with_address_limit) sets the trusted
 //! proxies, because all clients behind an unknown proxy would share one quota. Each gateway counts separately.
 
-mod proxies;
 mod gcra;
+mod proxies;
 mod subjects;
 
-use crate::services::AppState;
 use crate::http::links::SHORT_LINKS;
 use crate::http::problem::Problem;
+use crate::services::AppState;
 use axum::extract::{ConnectInfo, Request};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
+use gcra::{QuotaExceeded, RateLimiter, address_key};
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode};
 pub(crate) use proxies::TrustedProxies;
 use proxies::is_forwarded;
-use gcra::{QuotaExceeded, RateLimiter, address_key};
 use std::net::{IpAddr, SocketAddr};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -82,7 +82,8 @@ impl Quota {
 impl AddressLimits {
     /// `salt` must be secret.
     pub(crate) fn new(per_minute: u32, proxies: TrustedProxies, salt: u64) -> Self {
-        let (quota, guessed) = (Quota::new("address", per_minute, salt), RateLimiter::new(LINK_GUESSES_PER_MINUTE, salt));
+        let (quota, guessed) =
+            (Quota::new("address", per_minute, salt), RateLimiter::new(LINK_GUESSES_PER_MINUTE, salt));
         let failed = RateLimiter::with_window(Duration::from_secs(60 * 60), FAILED_SIGN_INS_PER_HOUR, salt);
         Self { proxies, quota, link_guesses: guessed, failed_sign_ins: failed, has_warned: AtomicBool::new(false) }
     }

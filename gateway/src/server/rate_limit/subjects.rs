@@ -4,8 +4,8 @@
 
 use super::gcra::QuotaExceeded;
 use super::{Quota, request_cost, too_many_requests};
-use crate::services::AppState;
 use crate::server::credential::{Credential, extract_credential};
+use crate::services::AppState;
 use axum::extract::Request;
 use axum::middleware::Next;
 use axum::response::Response;
@@ -46,7 +46,14 @@ impl SubjectLimits {
         }
     }
 
-    async fn count(&self, app: &AppState, credential: Credential, count: u32, request: Request, next: Next) -> Response {
+    async fn count(
+        &self,
+        app: &AppState,
+        credential: Credential,
+        count: u32,
+        request: Request,
+        next: Next,
+    ) -> Response {
         let Some((quota, key, who)) = self.quota_of(app, credential).await else { return next.run(request).await };
         let (left, mut response) = match quota.limiter.take(key, count) {
             Ok(left) => (left, next.run(request).await),
@@ -61,7 +68,9 @@ impl SubjectLimits {
     /// Returns the applicable quota, the subject's key and a description for error messages. Operators are not limited.
     async fn quota_of(&self, app: &AppState, credential: Credential) -> Option<(&Quota, u64, &'static str)> {
         let caller = match credential {
-            Credential::ApiKey(key) => return Some((self.organisations.get()?, fingerprint(&[key.as_bytes()]) as u64, "this key")),
+            Credential::ApiKey(key) => {
+                return Some((self.organisations.get()?, fingerprint(&[key.as_bytes()]) as u64, "this key"));
+            }
             Credential::Token(token) => app.ctx.tokens.verify(&token).await.ok()?.caller,
         };
         match caller.organiser() {

@@ -1,15 +1,18 @@
 //! Account self-service: preferences, email confirmation and change, password reset and order history.
 
-use crate::common::{validation};
+use super::service::AccountService;
 use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::validation;
 use crate::services::sessions::account_store::{extract_number, parse_link_token};
-use crate::services::sessions::login::{language_code};
-use crate::tokens::{Caller};
-use std::cmp::{Reverse};
-use super::service::{AccountService};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{Account, AccountChange, AccountPreferences, AddressKey, AddressStep, Denial, ExactAddress, OrderView, PeopleAnswer, PeopleQuery, Purpose};
-use vestibule_web::{Language};
+use crate::services::sessions::login::language_code;
+use crate::tokens::Caller;
+use std::cmp::Reverse;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    Account, AccountChange, AccountPreferences, AddressKey, AddressStep, Denial, ExactAddress, OrderView, PeopleAnswer,
+    PeopleQuery, Purpose,
+};
+use vestibule_web::Language;
 
 /// An order of an account.
 pub(crate) struct AccountOrderEntry {
@@ -19,7 +22,6 @@ pub(crate) struct AccountOrderEntry {
 }
 
 impl AccountService {
-
     /// Updates the name, language and notification preferences. `None` values are unchanged.
     pub(crate) async fn update_preferences(
         &self,
@@ -42,7 +44,9 @@ impl AccountService {
     pub(crate) async fn resend_confirmation_email(&self, caller: Caller) -> Result<(), ServiceError> {
         let (user, _, account) = self.sessions.get_own_account(caller).await?;
         let email = account.email.as_deref().filter(|_| !account.is_confirmed);
-        let key = AddressKey::of_mail(email.ok_or_else(|| out_of_bounds("email", "the account has no unconfirmed email address"))?);
+        let key = AddressKey::of_mail(
+            email.ok_or_else(|| out_of_bounds("email", "the account has no unconfirmed email address"))?,
+        );
         self.sessions.find_address_owner(key).await?;
         self.sessions.send_address_step(key, AddressStep::MailFor(user, Purpose::Confirm)).await.map(drop)
     }
@@ -65,10 +69,14 @@ impl AccountService {
     }
 
     pub(super) async fn verify_account_password(&self, account: &Account, password: &str) -> Result<(), ServiceError> {
-        let (turn, key) =
-            (self.sessions.password_pool().turn()?, AddressKey::of_mail(account.email.as_deref().ok_or(Denial::Credentials)?));
+        let (turn, key) = (
+            self.sessions.password_pool().turn()?,
+            AddressKey::of_mail(account.email.as_deref().ok_or(Denial::Credentials)?),
+        );
         let is_attempt_allowed = extract_number(self.sessions.send_address_step(key, AddressStep::Try).await?)? == 1;
-        turn.find(password, [account.password.clone().filter(|_| is_attempt_allowed)]).await?.ok_or(Denial::Credentials)?;
+        turn.find(password, [account.password.clone().filter(|_| is_attempt_allowed)])
+            .await?
+            .ok_or(Denial::Credentials)?;
         if account.is_confirmed {
             self.sessions.reset_login_throttle(account).await;
         }
@@ -80,7 +88,11 @@ impl AccountService {
         let (user, account) = self.sessions.verify_email_link(token, Purpose::Reset).await?;
         let email = account.email.clone().unwrap_or_default();
         self.sessions.check_password_policy(password, &[&email, &account.wishes.name])?;
-        self.sessions.change_account(user, AccountChange::Reset(parse_link_token(token)?.1, self.sessions.hash_password(password).await?))
+        self.sessions
+            .change_account(
+                user,
+                AccountChange::Reset(parse_link_token(token)?.1, self.sessions.hash_password(password).await?),
+            )
             .await?;
         self.sessions.evict_cached_sessions(user, &account);
         self.sessions.reset_login_throttle(&account).await;
@@ -90,9 +102,14 @@ impl AccountService {
     /// Sets the caller's password, and ends their other sessions.
     pub(crate) async fn set_password(&self, caller: Caller, password: &str) -> Result<(), ServiceError> {
         let (user, session, account) = self.sessions.require_recent_auth(caller).await?;
-        let email = account.email.as_deref().ok_or_else(|| out_of_bounds("email", "add an email address before setting a password"))?;
+        let email = account
+            .email
+            .as_deref()
+            .ok_or_else(|| out_of_bounds("email", "add an email address before setting a password"))?;
         self.sessions.check_password_policy(password, &[email, &account.wishes.name])?;
-        self.sessions.change_account(user, AccountChange::SetPassword(self.sessions.hash_password(password).await?, session)).await?;
+        self.sessions
+            .change_account(user, AccountChange::SetPassword(self.sessions.hash_password(password).await?, session))
+            .await?;
         self.sessions.evict_cached_sessions(user, &account);
         Ok(())
     }
@@ -117,7 +134,9 @@ impl AccountService {
         }
         let email = account.new_email.clone().ok_or(ServiceError::SignInLinkExpired)?;
         let claimed_at = self.sessions.claim_address(AddressKey::of_mail(&email), user).await?;
-        self.sessions.change_account(user, AccountChange::TakeAddress(email, claimed_at, Some(parse_link_token(token)?.1))).await?;
+        self.sessions
+            .change_account(user, AccountChange::TakeAddress(email, claimed_at, Some(parse_link_token(token)?.1)))
+            .await?;
         self.sessions.evict_cached_sessions(user, &account);
         if let Some(old) = account.confirmed() {
             self.sessions.release_address(AddressKey::of_mail(old), user).await;
@@ -126,24 +145,35 @@ impl AccountService {
     }
 
     /// The orders placed with the caller's confirmed email address, and whether all groups responded.
-    pub(crate) async fn list_orders_by_email(&self, caller: Caller) -> Result<(Vec<AccountOrderEntry>, bool), ServiceError> {
+    pub(crate) async fn list_orders_by_email(
+        &self,
+        caller: Caller,
+    ) -> Result<(Vec<AccountOrderEntry>, bool), ServiceError> {
         let (user, _, account) = self.sessions.get_own_account(caller).await?;
         self.sessions.merge_guests(user, &account).await;
         let Some(email) = account.confirmed() else { return Ok((Vec::new(), true)) };
-        let (answers, is_complete) =
-            self.sessions.query_identity_shards(&PeopleQuery::Orders(ExactAddress::of(email)), Consistency::AppliedMin(0)).await?;
+        let (answers, is_complete) = self
+            .sessions
+            .query_identity_shards(&PeopleQuery::Orders(ExactAddress::of(email)), Consistency::AppliedMin(0))
+            .await?;
         let mut orders = Vec::new();
         for (_, answer) in answers {
             let PeopleAnswer::Orders(found) = answer else { continue };
             for (order, generation) in found {
-                orders.push(AccountOrderEntry { code: Some(self.ctx.link_key().await?.code(order.order, generation)), order });
+                orders.push(AccountOrderEntry {
+                    code: Some(self.ctx.link_key().await?.code(order.order, generation)),
+                    order,
+                });
             }
         }
         Ok((orders, is_complete))
     }
 
     /// Loads the buyer name and showtime of an account's order.
-    pub(crate) async fn load_account_order(&self, own: AccountOrderEntry) -> Result<crate::services::context::orders::OrderWithShowtime, ServiceError> {
+    pub(crate) async fn load_account_order(
+        &self,
+        own: AccountOrderEntry,
+    ) -> Result<crate::services::context::orders::OrderWithShowtime, ServiceError> {
         Ok(self.ctx.find_order_with_showtime(own.order.order).await?.0)
     }
 

@@ -1,11 +1,11 @@
 //! Single sign-on (SSO) through external identity providers. Accounts are matched by issuer and subject, never by the
 //! email address that a provider reports.
 
-use crate::common::{validation};
-use crate::common::error::{ServiceError};
+use super::service::AccountService;
+use crate::common::error::ServiceError;
+use crate::common::validation;
 use crate::services::sessions::login::{IssuedSession, SignInContext};
-use crate::tokens::{Caller};
-use super::service::{AccountService};
+use crate::tokens::Caller;
 use vestibule_auth::provider::{Attempt, Failure, Identity, Provider};
 use vestibule_engine::{AccountChange, AddressKey, Denial, Login, Millis, Origin, Proof, UserId};
 
@@ -22,8 +22,12 @@ fn login_error(provider: &Provider, failure: &Failure) -> ServiceError {
 
 impl AccountService {
     fn login_provider(&self, name: &str) -> Result<(&Provider, String), ServiceError> {
-        let provider =
-            self.sessions.providers().iter().find(|provider| provider.name == name).ok_or(ServiceError::NoSuchAccount)?;
+        let provider = self
+            .sessions
+            .providers()
+            .iter()
+            .find(|provider| provider.name == name)
+            .ok_or(ServiceError::NoSuchAccount)?;
         Ok((provider, self.ctx.site().url(&format!("/account/with/{name}/back"))))
     }
 
@@ -61,15 +65,19 @@ impl AccountService {
         let (secret, next, link_to): LoginCookieState = self.ctx.tokens.verify_payload(&callback_url, cookie).await?;
         // A missing code means that the sign-in was declined at the provider.
         answer[1].ok_or(Denial::Credentials)?;
-        let identity =
-            provider.finish(Attempt { secret: &secret, redirect_uri: &callback_url }, answer, self.ctx.tokens.now_secs()).await;
+        let identity = provider
+            .finish(Attempt { secret: &secret, redirect_uri: &callback_url }, answer, self.ctx.tokens.now_secs())
+            .await;
         let Identity { key, email, name } = identity.map_err(|failure| login_error(provider, &failure))?;
         let login = Login { key, provider: provider.name.clone() };
         if let Some(session @ (user, _)) = link_to {
-            let caller = sign_in.previous_caller.filter(|caller| caller.session() == Ok(session)).ok_or(Denial::SessionOver)?;
+            let caller =
+                sign_in.previous_caller.filter(|caller| caller.session() == Ok(session)).ok_or(Denial::SessionOver)?;
             let (.., account) = self.sessions.get_own_account(caller).await?;
             self.require_provider_membership(provider, user).await?;
-            self.sessions.change_account(user, AccountChange::AddLogin(login, self.sessions.claim_address(key, user).await?)).await?;
+            self.sessions
+                .change_account(user, AccountChange::AddLogin(login, self.sessions.claim_address(key, user).await?))
+                .await?;
             self.sessions.evict_cached_sessions(user, &account);
             return Ok((None, next));
         }
@@ -77,13 +85,21 @@ impl AccountService {
         let issued = match self.sessions.find_address_owner(key).await? {
             Some((user, _)) => {
                 self.require_provider_membership(provider, user).await?;
-                self.sessions.open_session(user, (Proof::Login(key, provider.has_two_factors), None), &secret, sign_in).await?
+                self.sessions
+                    .open_session(user, (Proof::Login(key, provider.has_two_factors), None), &secret, sign_in)
+                    .await?
             }
             None if provider.organisation.is_some() => return Err(ServiceError::WrongOrganisation),
             // The user must sign in to the account with this email address and link the login from there.
             None if self.is_email_taken(email.as_deref()).await? => return Err(Denial::Taken.into()),
             None => {
-                self.sessions.create_account(Origin::Login(login), validation::parse_buyer_name(&name).unwrap_or_default(), &secret, sign_in)
+                self.sessions
+                    .create_account(
+                        Origin::Login(login),
+                        validation::parse_buyer_name(&name).unwrap_or_default(),
+                        &secret,
+                        sign_in,
+                    )
                     .await?
             }
         };
@@ -104,7 +120,8 @@ impl AccountService {
     /// An organisation's own provider may sign in only that organisation's members.
     async fn require_provider_membership(&self, provider: &Provider, user: UserId) -> Result<(), ServiceError> {
         let Some(organisation) = provider.organisation else { return Ok(()) };
-        self.sessions.get_team_subset((organisation, Some(user), None), true)
+        self.sessions
+            .get_team_subset((organisation, Some(user), None), true)
             .await?
             .members
             .get(&user)

@@ -1,15 +1,18 @@
 //! Erasure of personal data (GDPR), on request and when the retention period after a show ends.
 
-use crate::common::{validation};
+use super::service::AccountService;
 use crate::common::error::{ServiceError, unexpected};
-use crate::services::sessions::account_store::{is_refusal};
-use crate::tokens::{Caller};
-use std::collections::{BTreeMap};
-use std::time::{Duration};
-use super::service::{AccountService};
-use vestibule_api::rights::{Scope};
+use crate::common::validation;
+use crate::services::sessions::account_store::is_refusal;
+use crate::tokens::Caller;
+use std::collections::BTreeMap;
+use std::time::Duration;
+use vestibule_api::rights::Scope;
 use vestibule_cluster::{CallError, Consistency};
-use vestibule_engine::{AccountChange, Denial, Erasure, ErasureLevel, ExactAddress, GroupId, MemberRole, Millis, OrganisationId, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery, StaffAnswer, StaffCommand, StaffQuery, Timestamp, UserId};
+use vestibule_engine::{
+    AccountChange, Denial, Erasure, ErasureLevel, ExactAddress, GroupId, MemberRole, Millis, OrganisationId, Outcome,
+    PeopleAnswer, PeopleCommand, PeopleQuery, StaffAnswer, StaffCommand, StaffQuery, Timestamp, UserId,
+};
 
 /// This long after a show, its gate data is erased. If the organisation has a retention period, so are the details of
 /// buyers who never paid.
@@ -66,8 +69,10 @@ impl AccountService {
     /// Erases the name and email address from all orders placed with `email` at the caller's organisation. Returns the
     /// number erased and whether the erasure is complete. The retention job finishes any remainder.
     pub(crate) async fn erase_person(&self, caller: Caller, email: &str) -> Result<(u64, bool), ServiceError> {
-        let erasure =
-            Erasure::Orders(caller.require_scope(Scope::Privacy)?.organisation()?, ExactAddress::of(&validation::parse_email(email)?));
+        let erasure = Erasure::Orders(
+            caller.require_scope(Scope::Privacy)?.organisation()?,
+            ExactAddress::of(&validation::parse_email(email)?),
+        );
         self.begin_erasure(self.ctx.clock.now(), erasure).await
     }
 
@@ -76,7 +81,15 @@ impl AccountService {
         let (user, ..) = self.sessions.require_recent_auth(caller).await?;
         let organisations = self.organisations.list_memberships(user).await?;
         for (organisation, ..) in organisations.iter().filter(|(.., rank)| *rank == MemberRole::Admin) {
-            if self.ctx.cluster.team(*organisation).await?.members.values().filter(|member| member.rank == MemberRole::Admin).count()
+            if self
+                .ctx
+                .cluster
+                .team(*organisation)
+                .await?
+                .members
+                .values()
+                .filter(|member| member.rank == MemberRole::Admin)
+                .count()
                 == 1
             {
                 return Err(Denial::LastAdmin.into());
@@ -115,7 +128,8 @@ impl AccountService {
         for (organisation, ..) in self.organisations.list_memberships(user).await? {
             // After a restore, the user may be the last admin again. That is harmless: the account cannot sign in, and
             // an operator can invite another admin.
-            self.organisations.end_membership(user, organisation)
+            self.organisations
+                .end_membership(user, organisation)
                 .await
                 .or_else(|error| if is_refusal(&error, Denial::LastAdmin) { Ok(()) } else { Err(error) })?;
         }
@@ -128,13 +142,15 @@ impl AccountService {
         address: ExactAddress,
         at: Timestamp,
     ) -> Result<(u64, bool), ServiceError> {
-        let (answers, mut is_complete) = self.sessions.query_identity_shards(&PeopleQuery::Orders(address), Consistency::Linearizable).await?;
+        let (answers, mut is_complete) =
+            self.sessions.query_identity_shards(&PeopleQuery::Orders(address), Consistency::Linearizable).await?;
         let mut all = 0;
         for (group, _) in answers.into_iter().filter(|(_, answer)| *answer != PeopleAnswer::Orders(Vec::new())) {
             loop {
                 // The clock of this gateway may be a little behind log time.
-                let (count, has_more) =
-                    self.send_erasure_batch(group, PeopleCommand::Erase(organisation, address, at + Millis::from_secs(2))).await?;
+                let (count, has_more) = self
+                    .send_erasure_batch(group, PeopleCommand::Erase(organisation, address, at + Millis::from_secs(2)))
+                    .await?;
                 all += count;
                 if count == 0 || !has_more {
                     is_complete &= !has_more;
@@ -157,7 +173,8 @@ impl AccountService {
         let mut all = Vec::new();
         loop {
             match self
-                .ctx.cluster
+                .ctx
+                .cluster
                 .ask_staff(StaffQuery::Erasures(all.last().copied(), only_pending), Consistency::Linearizable)
                 .await?
             {
@@ -173,20 +190,37 @@ impl AccountService {
         for (at, erasure) in self.list_erasures(true).await? {
             result = result.and(self.execute_erasure(at, erasure).await.map(drop));
         }
-        let months: BTreeMap<_, _> =
-            self.organisations.list_team_summaries().await?.into_iter().filter_map(|(organisation, it)| Some((organisation, it.retention_months?))).collect();
+        let months: BTreeMap<_, _> = self
+            .organisations
+            .list_team_summaries()
+            .await?
+            .into_iter()
+            .filter_map(|(organisation, it)| Some((organisation, it.retention_months?)))
+            .collect();
         let (answers, _) = self
-            .sessions.query_identity_shards(&PeopleQuery::Unforgotten(months.keys().copied().collect()), Consistency::AppliedMin(0))
+            .sessions
+            .query_identity_shards(
+                &PeopleQuery::Unforgotten(months.keys().copied().collect()),
+                Consistency::AppliedMin(0),
+            )
             .await?;
         let shows: Vec<_> = answers
             .into_iter()
             .flat_map(|(_, it)| if let PeopleAnswer::Unforgotten(shows) = it { shows } else { Vec::new() })
             .collect();
-        let starts = if shows.is_empty() { BTreeMap::new() } else { self.organisations.list_showtime_starts(Timestamp(0)).await? };
+        let starts = if shows.is_empty() {
+            BTreeMap::new()
+        } else {
+            self.organisations.list_showtime_starts(Timestamp(0)).await?
+        };
         for (id, organisation, written) in shows {
-            let due = starts
-                .get(&id)
-                .and_then(|at| due_erasure(*at, organisation.and_then(|organisation| months.get(&organisation).copied()), self.ctx.clock.now()));
+            let due = starts.get(&id).and_then(|at| {
+                due_erasure(
+                    *at,
+                    organisation.and_then(|organisation| months.get(&organisation).copied()),
+                    self.ctx.clock.now(),
+                )
+            });
             let Some(due) = due.filter(|due| Some(*due) > written) else { continue };
             let mut step = Ok((0, true));
             while let Ok((from, true)) = step {

@@ -1,14 +1,16 @@
 //! Two-factor authentication (2FA): TOTP authenticator apps, recovery codes and WebAuthn passkeys.
 
+use super::service::AccountService;
 use crate::common::error::{ServiceError, out_of_bounds};
-use crate::common::idempotency::{IdempotencyKey};
+use crate::common::idempotency::IdempotencyKey;
 use crate::services::sessions::account_store::{decode_token, encode_token};
 use crate::services::sessions::login::{IssuedSession, SignInContext, hash_code};
-use crate::tokens::{Caller};
-use super::service::{AccountService};
+use crate::tokens::Caller;
 use vestibule_auth::{passkey, totp};
-use vestibule_engine::{Account, AccountChange, Authenticator, Denial, Factor, Millis, Passkey, Proof, UserId, fingerprint};
-use vestibule_notifications::links::{LETTERS};
+use vestibule_engine::{
+    Account, AccountChange, Authenticator, Denial, Factor, Millis, Passkey, Proof, UserId, fingerprint,
+};
+use vestibule_notifications::links::LETTERS;
 
 /// The lifetime of a passkey challenge.
 const CHALLENGE_TTL: Millis = Millis::from_secs(10 * 60);
@@ -52,7 +54,6 @@ pub(in crate::services) fn format_code(bits: u128, len: usize) -> String {
 }
 
 impl AccountService {
-
     /// Re-authenticates the caller's session, or completes its sign-in. The input is a code if the account has a second
     /// factor, and the password otherwise.
     pub(crate) async fn reauthenticate(&self, caller: Caller, typed: &str) -> Result<(), ServiceError> {
@@ -65,20 +66,36 @@ impl AccountService {
     }
 
     /// Like `reauthenticate`, with a passkey.
-    pub(crate) async fn reauthenticate_by_passkey(&self, caller: Caller, answer: &Assertion<'_>) -> Result<(), ServiceError> {
+    pub(crate) async fn reauthenticate_by_passkey(
+        &self,
+        caller: Caller,
+        answer: &Assertion<'_>,
+    ) -> Result<(), ServiceError> {
         let (_, account) = self.get_authenticating_account(caller).await?;
         let factor = self.verify_passkey(&account, Some(caller), answer).await?;
         self.record_reauthentication(caller, &account, Some(factor)).await
     }
 
     /// The caller's account, even if the session still awaits its second factor.
-    pub(crate) async fn get_authenticating_account(&self, caller: Caller) -> Result<(UserId, Box<Account>), ServiceError> {
+    pub(crate) async fn get_authenticating_account(
+        &self,
+        caller: Caller,
+    ) -> Result<(UserId, Box<Account>), ServiceError> {
         let (user, id) = caller.session()?;
-        let account = self.sessions.read_account(user).await?.filter(|account| account.session(id, self.ctx.clock.now()).is_some());
+        let account = self
+            .sessions
+            .read_account(user)
+            .await?
+            .filter(|account| account.session(id, self.ctx.clock.now()).is_some());
         Ok((user, account.ok_or(Denial::SessionOver)?))
     }
 
-    async fn record_reauthentication(&self, caller: Caller, account: &Account, factor: Option<Factor>) -> Result<(), ServiceError> {
+    async fn record_reauthentication(
+        &self,
+        caller: Caller,
+        account: &Account,
+        factor: Option<Factor>,
+    ) -> Result<(), ServiceError> {
         let (user, id) = caller.session()?;
         self.sessions.change_account(user, AccountChange::Prove(id, factor)).await?;
         self.sessions.active.evict(&(user, id));
@@ -102,11 +119,11 @@ impl AccountService {
         key: &IdempotencyKey,
     ) -> Result<Vec<String>, ServiceError> {
         let (user, session, account) = self.sessions.require_recent_auth(caller).await?;
-        let secret =
-            totp::read_secret(secret).ok_or_else(|| out_of_bounds("secret", "expected 20 bytes in base32"))?;
+        let secret = totp::read_secret(secret).ok_or_else(|| out_of_bounds("secret", "expected 20 bytes in base32"))?;
         let step = totp::step_of(&secret, typed, self.ctx.tokens.now_secs());
         let step = step.ok_or_else(|| out_of_bounds("code", "does not match the authenticator app's current code"))?;
-        self.sessions.change_account(user, AccountChange::SetAuthenticator(Some(Authenticator { secret, step }), session))
+        self.sessions
+            .change_account(user, AccountChange::SetAuthenticator(Some(Authenticator { secret, step }), session))
             .await?;
         self.issue_initial_recovery_codes(caller, &account, key).await
     }
@@ -124,7 +141,11 @@ impl AccountService {
 
     async fn check_passkey_challenge(&self, caller: Option<Caller>, challenge: &str) -> Result<(), ServiceError> {
         let (session, _): (Option<(UserId, u64)>, u128) = self.ctx.tokens.verify_payload("passkey", challenge).await?;
-        if session == caller.and_then(|caller| caller.session().ok()) { Ok(()) } else { Err(ServiceError::SignInLinkExpired) }
+        if session == caller.and_then(|caller| caller.session().ok()) {
+            Ok(())
+        } else {
+            Err(ServiceError::SignInLinkExpired)
+        }
     }
 
     /// Adds a passkey to the caller's account. Returns recovery codes if the account had no second factor before.
@@ -155,17 +176,23 @@ impl AccountService {
         let id = fingerprint(&[&passkey::decode(answer.id).unwrap_or_default()]);
         let stored = account.passkeys.iter().find(|passkey| passkey.id == id).ok_or(Denial::Credentials)?;
         let asked = passkey::Ceremony { origin: &self.ctx.site().origin, challenge: answer.challenge };
-        let count = asked.verify_assertion(&stored.key, answer.client_data, answer.authenticator_data, answer.signature);
+        let count =
+            asked.verify_assertion(&stored.key, answer.client_data, answer.authenticator_data, answer.signature);
         Ok(Factor::Passkey(id, count.ok_or(Denial::Credentials)?))
     }
 
     /// Signs in with a passkey. Each challenge creates at most one session, even if the response is replayed.
-    pub(crate) async fn log_in_by_passkey(&self, answer: &Assertion<'_>, sign_in: SignInContext) -> Result<IssuedSession, ServiceError> {
+    pub(crate) async fn log_in_by_passkey(
+        &self,
+        answer: &Assertion<'_>,
+        sign_in: SignInContext,
+    ) -> Result<IssuedSession, ServiceError> {
         let [user] = decode_token(answer.user).ok_or(Denial::Credentials)?.map(UserId);
         let account = self.sessions.read_account(user).await?.ok_or(Denial::Credentials)?;
         let factor = self.verify_passkey(&account, None, answer).await?;
         let sign_in = SignInContext { key: IdempotencyKey::new(Some("passkey".to_owned())), ..sign_in };
-        let issued = self.sessions.open_session(user, (Proof::Passkey, Some(factor)), answer.challenge, &sign_in).await?;
+        let issued =
+            self.sessions.open_session(user, (Proof::Passkey, Some(factor)), answer.challenge, &sign_in).await?;
         self.sessions.reset_login_throttle(&account).await;
         Ok(issued)
     }
@@ -194,11 +221,19 @@ impl AccountService {
         // A retry shows the same codes again.
         let is_retry =
             codes.first().is_some_and(|code| before.recovery.contains(&hash_code(&user.0.to_be_bytes(), code)));
-        if before.recovery.is_empty() || is_retry { self.store_recovery_codes(user, codes).await } else { Ok(Vec::new()) }
+        if before.recovery.is_empty() || is_retry {
+            self.store_recovery_codes(user, codes).await
+        } else {
+            Ok(Vec::new())
+        }
     }
 
     /// Replaces the caller's recovery codes. Each works once in place of a second factor.
-    pub(crate) async fn regenerate_recovery_codes(&self, caller: Caller, key: &IdempotencyKey) -> Result<Vec<String>, ServiceError> {
+    pub(crate) async fn regenerate_recovery_codes(
+        &self,
+        caller: Caller,
+        key: &IdempotencyKey,
+    ) -> Result<Vec<String>, ServiceError> {
         let (user, _, account) = self.sessions.require_recent_auth(caller).await?;
         if !account.has_factor() {
             return Err(ServiceError::SecondFactor);

@@ -1,10 +1,10 @@
 //! The state and dependencies of [`AccountService`].
 
-use crate::services::context::{Context};
-use crate::services::notifications::{NotificationService};
-use crate::services::organisations::{OrganisationService};
-use crate::services::sessions::{SessionService};
-use std::sync::{Arc};
+use crate::services::context::Context;
+use crate::services::notifications::NotificationService;
+use crate::services::organisations::OrganisationService;
+use crate::services::sessions::SessionService;
+use std::sync::Arc;
 
 /// User accounts: profile, second factors, single sign-on and erasure.
 pub(crate) struct AccountService {
@@ -15,11 +15,17 @@ pub(crate) struct AccountService {
 }
 
 impl AccountService {
-    pub(in crate::services) fn new(ctx: &Arc<Context>, notifications: &Arc<NotificationService>, sessions: &Arc<SessionService>, organisations: &Arc<OrganisationService>) -> Arc<Self> {
-Arc::new(Self {ctx: Arc::clone(ctx),
-notifications: Arc::clone(notifications),
-sessions: Arc::clone(sessions),
-organisations: Arc::clone(organisations),
-})
-}
+    pub(in crate::services) fn new(
+        ctx: &Arc<Context>,
+        notifications: &Arc<NotificationService>,
+        sessions: &Arc<SessionService>,
+        organisations: &Arc<OrganisationService>,
+    ) -> Arc<Self> {
+        Arc::new(Self {
+            ctx: Arc::clone(ctx),
+            notifications: Arc::clone(notifications),
+            sessions: Arc::clone(sessions),
+            organisations: Arc::clone(organisations),
+        })
+    }
 }

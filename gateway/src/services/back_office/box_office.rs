@@ -1,20 +1,23 @@
 //! The box office: order search and customer support for organisers.
 
-use crate::cache::{CachedEvent};
-use crate::common::{validation};
-use crate::common::error::{ServiceError};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::services::checkout::orders::{extract_order};
-use crate::services::context::orders::{OrderWithShowtime};
+use super::service::BackOfficeService;
+use crate::cache::CachedEvent;
+use crate::common::error::ServiceError;
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation;
+use crate::services::checkout::orders::extract_order;
+use crate::services::context::orders::OrderWithShowtime;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::services::inventory::{seat_notation};
+use crate::services::inventory::seat_notation;
 use crate::tokens::{Caller, PlaceGrant};
-use futures::stream::{StreamExt, TryStreamExt, self};
-use std::cmp::{Reverse};
-use std::sync::{Arc};
-use super::service::{BackOfficeService};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{BoughtView, EventFilter, GroupId, OrderFilter, OrderId, OrderNote, OrderState, OrderView, OrganisationId, ReaddressOrder, RenameOrder, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketId};
+use futures::stream::{self, StreamExt, TryStreamExt};
+use std::cmp::Reverse;
+use std::sync::Arc;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    BoughtView, EventFilter, GroupId, OrderFilter, OrderId, OrderNote, OrderState, OrderView, OrganisationId,
+    ReaddressOrder, RenameOrder, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketId,
+};
 
 /// The maximum page size.
 const LIMIT_MAX: u32 = 1_000;
@@ -54,7 +57,11 @@ pub(crate) struct OrderSearchResults {
 
 impl BackOfficeService {
     /// Searches the orders of the caller's organisation, with cursor pagination.
-    pub(crate) async fn search_orders(&self, caller: Caller, search: &OrderSearch) -> Result<OrderSearchResults, ServiceError> {
+    pub(crate) async fn search_orders(
+        &self,
+        caller: Caller,
+        search: &OrderSearch,
+    ) -> Result<OrderSearchResults, ServiceError> {
         if !(1..=LIMIT_MAX).contains(&search.limit) {
             return Err(ServiceError::Malformed(format!("limit must be between 1 and {LIMIT_MAX}")).for_field("limit"));
         }
@@ -87,10 +94,13 @@ impl BackOfficeService {
             limit: search.limit,
         };
         let group_cursors = parse_cursor(search.cursor.as_deref(), &groups)?;
-        let pages = stream::iter(group_cursors.clone()).map(|group_cursor| self.search_orders_in_group(&filter, group_cursor)).buffered(CONCURRENCY);
+        let pages = stream::iter(group_cursors.clone())
+            .map(|group_cursor| self.search_orders_in_group(&filter, group_cursor))
+            .buffered(CONCURRENCY);
         let (orders, group_cursors) = merge_pages(pages.try_collect().await?, &group_cursors, search.limit as usize);
         let next = group_cursors.iter().any(|group_cursor| group_cursor.counter() > 0).then(|| {
-            let group_cursors: Vec<String> = group_cursors.iter().map(|group_cursor| format!("{:x}", group_cursor.counter())).collect();
+            let group_cursors: Vec<String> =
+                group_cursors.iter().map(|group_cursor| format!("{:x}", group_cursor.counter())).collect();
             group_cursors.join("-")
         });
         let orders = stream::iter(orders).map(|bought| self.ctx.with_showtime(Box::new(bought.order), bought.name));
@@ -99,7 +109,12 @@ impl BackOfficeService {
     }
 
     /// The order with this id, if it matches the search.
-    async fn search_orders_by_id(&self, caller: Caller, id: OrderId, search: &OrderSearch) -> Result<OrderSearchResults, ServiceError> {
+    async fn search_orders_by_id(
+        &self,
+        caller: Caller,
+        id: OrderId,
+        search: &OrderSearch,
+    ) -> Result<OrderSearchResults, ServiceError> {
         let found = match self.ctx.get_organisation_order(caller, id).await.map(|(loaded, _)| loaded) {
             Err(error) if !error.is_server_error() => None,
             found => Some(found?),
@@ -112,7 +127,11 @@ impl BackOfficeService {
     }
 
     /// Returns one group's orders before a cursor, and the next cursor, whose counter is 0 if no orders remain.
-    async fn search_orders_in_group(&self, filter: &OrderFilter, group_cursor: OrderId) -> Result<(Vec<BoughtView>, OrderId), ServiceError> {
+    async fn search_orders_in_group(
+        &self,
+        filter: &OrderFilter,
+        group_cursor: OrderId,
+    ) -> Result<(Vec<BoughtView>, OrderId), ServiceError> {
         let (mut found, mut group_cursor, limit) = (Vec::new(), group_cursor, filter.limit as usize);
         for _ in 0..QUERIES_MAX {
             if found.len() >= limit || group_cursor.counter() == 0 {
@@ -160,8 +179,12 @@ impl BackOfficeService {
         organisation: OrganisationId,
     ) -> Result<Vec<(ShowtimeId, Arc<CachedEvent>)>, ServiceError> {
         let now = self.ctx.clock.now();
-        let filter =
-            EventFilter { organisation: Some(organisation), from: Some(now), limit: EVENTS_MAX, ..EventFilter::default() };
+        let filter = EventFilter {
+            organisation: Some(organisation),
+            from: Some(now),
+            limit: EVENTS_MAX,
+            ..EventFilter::default()
+        };
         let mut coming = Vec::new();
         for event in self.ctx.list_events(filter).await?.events.iter() {
             let Ok(cached_event) = self.ctx.cached_event(event.event).await else { continue };
@@ -201,15 +224,19 @@ impl BackOfficeService {
         let mut changed = None;
         if let Some(email) = email {
             let command = ShardCommand::ReaddressOrder(ReaddressOrder { order: id, email });
-            let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
+            let applied =
+                self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
             changed = Some(applied.into_write_result(None, extract_order)?);
         }
         if let Some(name) = &name {
             let command = ShardCommand::RenameOrder(RenameOrder { order: id, name: name.clone() });
             let request = key.step("name").request_id(&*self.ctx.ids, organiser.user);
-            changed = Some(self.ctx.cluster.shard(id.group(), request, command).await?.into_write_result(None, extract_order)?);
+            changed = Some(
+                self.ctx.cluster.shard(id.group(), request, command).await?.into_write_result(None, extract_order)?,
+            );
         }
-        let changed = changed.ok_or_else(|| ServiceError::Malformed("at least one of email and name is required".to_owned()))?;
+        let changed =
+            changed.ok_or_else(|| ServiceError::Malformed("at least one of email and name is required".to_owned()))?;
         Ok(changed.map(|order| OrderWithShowtime { order, name: name.or(before.name), showtime: before.showtime }))
     }
 
@@ -238,14 +265,22 @@ pub(crate) fn parse_order_id(text: &str) -> Option<OrderId> {
 /// order.
 fn parse_cursor(cursor: Option<&str>, groups: &[GroupId]) -> Result<Vec<OrderId>, ServiceError> {
     let Some(cursor) = cursor else { return Ok(groups.iter().map(|&group| OrderId::new(group, u64::MAX)).collect()) };
-    let counters: Option<Vec<u64>> = cursor.split('-').map(|group_cursor| u64::from_str_radix(group_cursor, 16).ok()).collect();
-    let error = || ServiceError::Malformed("invalid cursor: use the one from the previous page of this list".to_owned()).for_field("cursor");
+    let counters: Option<Vec<u64>> =
+        cursor.split('-').map(|group_cursor| u64::from_str_radix(group_cursor, 16).ok()).collect();
+    let error = || {
+        ServiceError::Malformed("invalid cursor: use the one from the previous page of this list".to_owned())
+            .for_field("cursor")
+    };
     let counters = counters.filter(|counters| counters.len() == groups.len()).ok_or_else(error)?;
     Ok(groups.iter().zip(counters).map(|(&group, counter)| OrderId::new(group, counter)).collect())
 }
 
 /// Returns the newest `limit` orders across all groups, and each group's next cursor.
-fn merge_pages(pages: Vec<(Vec<BoughtView>, OrderId)>, before: &[OrderId], limit: usize) -> (Vec<BoughtView>, Vec<OrderId>) {
+fn merge_pages(
+    pages: Vec<(Vec<BoughtView>, OrderId)>,
+    before: &[OrderId],
+    limit: usize,
+) -> (Vec<BoughtView>, Vec<OrderId>) {
     let lens: Vec<usize> = pages.iter().map(|(orders, _)| orders.len()).collect();
     let mut group_cursors: Vec<OrderId> = pages.iter().map(|(_, group_cursor)| *group_cursor).collect();
     let orders =

@@ -1,15 +1,15 @@
 //! Demand reports: the conversion funnel, drop-off and sales speed of one or several showtimes.
 
+use super::service::BackOfficeService;
 use crate::cache::{CachedEvent, Showtime};
-use crate::common::{time_zones};
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::spreadsheet::{Cell, Table, headers};
-use crate::tokens::{Caller};
-use futures::stream::{StreamExt, TryStreamExt, self};
-use std::sync::{Arc};
-use super::service::{BackOfficeService};
+use crate::common::time_zones;
+use crate::tokens::Caller;
+use futures::stream::{self, StreamExt, TryStreamExt};
+use std::sync::Arc;
 use vestibule_engine::{Demand, FunnelStage, Money, ShowtimeId, Timestamp};
-use vestibule_web::{Language};
+use vestibule_web::Language;
 
 /// The maximum number of showtimes in a comparison.
 pub(crate) const COMPARED_MAX: usize = 20;
@@ -47,10 +47,17 @@ impl BackOfficeService {
     }
 
     /// The demand reports for several showtimes, in the order given.
-    pub(crate) async fn compare_demand(&self, caller: Caller, ids: Vec<ShowtimeId>) -> Result<Vec<DemandReport>, ServiceError> {
+    pub(crate) async fn compare_demand(
+        &self,
+        caller: Caller,
+        ids: Vec<ShowtimeId>,
+    ) -> Result<Vec<DemandReport>, ServiceError> {
         caller.organiser()?;
         if ids.len() > COMPARED_MAX {
-            return Err(out_of_bounds("showtimeIds", format!("got {} ids, expected at most {COMPARED_MAX}", ids.len())));
+            return Err(out_of_bounds(
+                "showtimeIds",
+                format!("got {} ids, expected at most {COMPARED_MAX}", ids.len()),
+            ));
         }
         stream::iter(ids).map(|id| self.get_demand_report(caller, id)).buffered(CONCURRENCY).try_collect().await
     }
@@ -112,8 +119,8 @@ impl DemandReport {
         };
         let step = |name: &str| steps.iter().find(|step| step.name == name);
         let zone = time_zones::named(self.cached_event.zone(info.venue));
-        let time =
-            time_zones::local(self.showtime.starts_at(), &zone).map(|at| format!("{:02}:{:02}", at.hour(), at.minute()));
+        let time = time_zones::local(self.showtime.starts_at(), &zone)
+            .map(|at| format!("{:02}:{:02}", at.hour(), at.minute()));
         let mut row = vec![
             Cell::Text(self.cached_event.event.details.title.clone()),
             Cell::Day(time_zones::day(self.showtime.starts_at(), &zone)),
@@ -122,7 +129,8 @@ impl DemandReport {
         row.extend(DemandFunnelStep::NAMES.map(|name| number(step(name).map(|step| step.reached))));
         row.extend(DemandFunnelStep::NAMES[..5].iter().map(|name| number(step(name).map(|step| step.stage.gave_up))));
         let still = steps.iter().map(|step| step.stage.still).sum();
-        let counts = [still, self.paid_without_queue(), demand.for_sale, demand.sold].into_iter().chain(demand.sold_within);
+        let counts =
+            [still, self.paid_without_queue(), demand.for_sale, demand.sold].into_iter().chain(demand.sold_within);
         row.extend(counts.map(|count| number(Some(count))));
         row.extend(self.sold_after_secs().map(|secs| number(secs.map(|secs| secs.div_ceil(60)))));
         let money = self.money();

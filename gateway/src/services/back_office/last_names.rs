@@ -1,6 +1,6 @@
 //! Last-name extraction for sorting guest lists.
 
-use std::ops::{Range};
+use std::ops::Range;
 
 /// Name suffixes that are not part of the last name.
 const SUFFIXES: [&str; 9] = ["jr", "sr", "jun", "sen", "ii", "iii", "iv", "phd", "md"];

@@ -1,21 +1,24 @@
 //! An organisation's ledger: transactions in a date range, outstanding refunds, and reconciliation of provider payouts.
 
-use bytes::{Bytes};
-use crate::common::{time_zones};
+use super::service::BackOfficeService;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::spreadsheet::{Cell, Table, export_text, headers};
-use crate::common::validation::{order_number};
-use crate::services::catalogue::venues::{time_zone};
+use crate::common::time_zones;
+use crate::common::validation::order_number;
+use crate::services::catalogue::venues::time_zone;
 use crate::services::payments::refund_processing::{NextRefundStatus, OFFSET_METHOD};
-use crate::tokens::{Caller};
-use futures::stream::{StreamExt, TryStreamExt, self};
-use jiff::civil::{Date};
+use crate::tokens::Caller;
+use bytes::Bytes;
+use futures::stream::{self, StreamExt, TryStreamExt};
+use jiff::civil::Date;
 use std::collections::{BTreeMap, BTreeSet};
-use super::service::{BackOfficeService};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{Currency, GroupId, LedgerFilter, LedgerLine, Millis, Money, MoneyFilter, OrderId, OrderState, OrganisationId, ShowtimeId, Timestamp, TransactionKind};
-use vestibule_payments::bank::payout::{Comparison, Row, Verdict, self};
-use vestibule_web::{Language};
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    Currency, GroupId, LedgerFilter, LedgerLine, Millis, Money, MoneyFilter, OrderId, OrderState, OrganisationId,
+    ShowtimeId, Timestamp, TransactionKind,
+};
+use vestibule_payments::bank::payout::{self, Comparison, Row, Verdict};
+use vestibule_web::Language;
 
 /// The maximum number of ledger lines, and of outstanding refunds.
 const LINES_MAX: usize = 200_000;
@@ -164,11 +167,22 @@ impl Ledger {
 }
 
 impl BackOfficeService {
-
     /// The currency of an organisation's first showtime.
-    pub(crate) async fn organisation_currency(&self, organisation: OrganisationId) -> Result<Option<Currency>, ServiceError> {
-        let Some(&event) = self.ctx.list_organisation_events(organisation, None, 1).await?.0.first() else { return Ok(None) };
-        Ok(self.ctx.cached_event(event).await?.showtimes.iter().find_map(|it| it.prices.first()).map(|price| price.currency))
+    pub(crate) async fn organisation_currency(
+        &self,
+        organisation: OrganisationId,
+    ) -> Result<Option<Currency>, ServiceError> {
+        let Some(&event) = self.ctx.list_organisation_events(organisation, None, 1).await?.0.first() else {
+            return Ok(None);
+        };
+        Ok(self
+            .ctx
+            .cached_event(event)
+            .await?
+            .showtimes
+            .iter()
+            .find_map(|it| it.prices.first())
+            .map(|price| price.currency))
     }
 
     pub(crate) async fn get_ledger(&self, caller: Caller, span: &LedgerSelection) -> Result<Ledger, ServiceError> {
@@ -189,7 +203,8 @@ impl BackOfficeService {
         let mut lines = self.ledger_lines(organisation, begin(from).unwrap_or_default(), until).await?;
         lines.retain(|line| span.method.as_deref().is_none_or(|method| method == ledger_line_method(line)));
         let showtimes: BTreeSet<ShowtimeId> = lines.iter().map(|line| line.showtime).collect();
-        let titles = stream::iter(showtimes).take(TITLES_MAX).map(|id| self.ledger_showtime_title(id)).buffered(CONCURRENCY);
+        let titles =
+            stream::iter(showtimes).take(TITLES_MAX).map(|id| self.ledger_showtime_title(id)).buffered(CONCURRENCY);
         let titles = titles.filter_map(std::future::ready).collect().await;
         Ok(Ledger { from, to, zone: name, lines, titles })
     }
@@ -197,7 +212,8 @@ impl BackOfficeService {
     async fn ledger_showtime_title(&self, id: ShowtimeId) -> Option<(ShowtimeId, String)> {
         let showtime = self.ctx.cache.showtime(id).await.ok()?;
         let cached_event = self.ctx.cached_event(showtime.info.event).await.ok()?;
-        let starts = time_zones::local(showtime.starts_at(), &time_zones::named(cached_event.zone(showtime.info.venue)))?;
+        let starts =
+            time_zones::local(showtime.starts_at(), &time_zones::named(cached_event.zone(showtime.info.venue)))?;
         Some((id, format!("{}, {}", cached_event.event.details.title, starts.strftime("%Y-%m-%d %H:%M"))))
     }
 
@@ -210,7 +226,8 @@ impl BackOfficeService {
         until: Timestamp,
     ) -> Result<Vec<LedgerLine>, ServiceError> {
         let of_group = async |group| {
-            let (mut filter, mut lines) = (LedgerFilter { organisation: organisation, from, until, before: None }, Vec::new());
+            let (mut filter, mut lines) =
+                (LedgerFilter { organisation: organisation, from, until, before: None }, Vec::new());
             loop {
                 let (page, next) = self.ctx.cluster.ledger(GroupId(group), filter).await?;
                 lines.extend(page);
@@ -242,10 +259,14 @@ impl BackOfficeService {
     }
 
     /// The orders of the caller's organisation that have a refund due.
-    pub(crate) async fn list_outstanding_refunds(&self, caller: Caller) -> Result<Vec<OutstandingRefund>, ServiceError> {
+    pub(crate) async fn list_outstanding_refunds(
+        &self,
+        caller: Caller,
+    ) -> Result<Vec<OutstandingRefund>, ServiceError> {
         let (organisation, mut all) = (caller.organiser()?.organisation()?, Vec::new());
         let groups = stream::iter(1..=self.ctx.cache.group_count().await?);
-        let mut groups = groups.map(|group| self.outstanding_refunds_in_group(GroupId(group), organisation)).buffered(CONCURRENCY);
+        let mut groups =
+            groups.map(|group| self.outstanding_refunds_in_group(GroupId(group), organisation)).buffered(CONCURRENCY);
         while let Some(more) = groups.next().await {
             all.extend(more?);
             if all.len() > LINES_MAX {
@@ -255,19 +276,31 @@ impl BackOfficeService {
         Ok(all)
     }
 
-    async fn outstanding_refunds_in_group(&self, group: GroupId, organisation: OrganisationId) -> Result<Vec<OutstandingRefund>, ServiceError> {
+    async fn outstanding_refunds_in_group(
+        &self,
+        group: GroupId,
+        organisation: OrganisationId,
+    ) -> Result<Vec<OutstandingRefund>, ServiceError> {
         let mut all = Vec::new();
         let mut filter = MoneyFilter { owed_by: Some(organisation), ..MoneyFilter::default() };
         loop {
             let page = self.ctx.cluster.money_due(group, filter, Consistency::Linearizable).await?;
             for view in page.orders {
                 // Older nodes ignore the filter and return the orders of all organisations.
-                let (Some(due), true) = (view.refund, self.ctx.order_organisation(&view).await? == organisation) else { continue };
+                let (Some(due), true) = (view.refund, self.ctx.order_organisation(&view).await? == organisation) else {
+                    continue;
+                };
                 let Some(repayment) = self.payments.next_refund_status(organisation, &view) else { continue };
                 let is_own = due.amount.currency == view.order.total.currency;
                 let is_part = is_own && view.dealings.awaits_transfer && view.order.state == OrderState::PendingPayment;
                 let amount = if is_own { view.order.refund_due } else { due.amount };
-                all.push(OutstandingRefund { order: view.order.order, email: view.order.email, amount, repayment, is_partial_payment: is_part });
+                all.push(OutstandingRefund {
+                    order: view.order.order,
+                    email: view.order.email,
+                    amount,
+                    repayment,
+                    is_partial_payment: is_part,
+                });
             }
             if all.len() > LINES_MAX {
                 return Err(ServiceError::TooManyOrders);
@@ -281,14 +314,22 @@ impl BackOfficeService {
     }
 
     /// Compares a provider's payout list with the ledger. Changes nothing.
-    pub(crate) async fn compare_payout(&self, caller: Caller, file: Bytes) -> Result<PayoutReconciliation, ServiceError> {
+    pub(crate) async fn compare_payout(
+        &self,
+        caller: Caller,
+        file: Bytes,
+    ) -> Result<PayoutReconciliation, ServiceError> {
         let organisation = caller.organiser()?.organisation()?;
         let rows = self.ctx.file_pool.run(move || payout::read(&file)).await?.map_err(ServiceError::BadFile)?;
-        let days = || rows.iter().filter_map(|row| time_zones::instant(row.day?.at(0, 0, 0, 0), &time_zones::named(None)));
+        let days =
+            || rows.iter().filter_map(|row| time_zones::instant(row.day?.at(0, 0, 0, 0), &time_zones::named(None)));
         let from = days().min().map_or(Timestamp(0), |first| Timestamp(first.0.saturating_sub(PAYOUT_MARGIN.0)));
         let until = days().max().map_or(Timestamp(u64::MAX), |last| last + PAYOUT_MARGIN);
         let ledger = self.ledger_lines(organisation, from, until).await?;
-        self.ctx.file_pool.run(move || PayoutReconciliation { comparison: payout::compare(&rows, &ledger), rows, ledger }).await
+        self.ctx
+            .file_pool
+            .run(move || PayoutReconciliation { comparison: payout::compare(&rows, &ledger), rows, ledger })
+            .await
     }
 }
 

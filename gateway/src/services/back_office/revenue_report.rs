@@ -1,19 +1,21 @@
 //! A showtime's revenue report: every payment and refund, dated by the day it occurred.
 
-use crate::cache::{Showtime};
-use crate::common::{time_zones};
-use crate::common::error::{ServiceError};
+use super::sales_report::quantity;
+use super::service::BackOfficeService;
+use crate::cache::Showtime;
+use crate::common::error::ServiceError;
 use crate::common::spreadsheet::{Cell, Table, export_text, headers};
-use crate::tokens::{Caller};
-use jiff::civil::{Date};
-use jiff::tz::{TimeZone};
-use std::collections::{BTreeMap};
-use std::sync::{Arc};
-use super::sales_report::{quantity};
-use super::service::{BackOfficeService};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{BoughtView, Money, OrderFilter, OrderId, OrderState, PaymentOutcome, Places, ShowtimeId, Timestamp};
-use vestibule_web::{Language};
+use crate::common::time_zones;
+use crate::tokens::Caller;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    BoughtView, Money, OrderFilter, OrderId, OrderState, PaymentOutcome, Places, ShowtimeId, Timestamp,
+};
+use vestibule_web::Language;
 
 /// The page size and page limit for reading orders. The report fails for a showtime with more orders.
 const PAGE_LEN: u32 = 1_000;
@@ -57,7 +59,11 @@ pub(crate) struct RevenueReport {
 }
 
 impl BackOfficeService {
-    pub(crate) async fn get_revenue_report(&self, caller: Caller, id: ShowtimeId) -> Result<RevenueReport, ServiceError> {
+    pub(crate) async fn get_revenue_report(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<RevenueReport, ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         let zone = time_zones::named(self.ctx.cached_event(showtime.info.event).await?.zone(showtime.info.venue));
         let categories: Vec<usize> = showtime.layout.map.seats().map(|seat| seat.category.0.into()).collect();
@@ -101,7 +107,13 @@ impl RevenueReport {
         let kept = (order.state == OrderState::Completed).then_some(&order.places);
         let sold = self.count_by_category(kept.into_iter().chain([refunded]), categories);
         let returned = order.refunded.amount.saturating_add(order.refund_due.amount);
-        self.add_to_categories(prices, &sold, &self.count_by_category([refunded], categories), order.captured.amount, returned);
+        self.add_to_categories(
+            prices,
+            &sold,
+            &self.count_by_category([refunded], categories),
+            order.captured.amount,
+            returned,
+        );
         let mut moved: Vec<_> = order.payments.iter().collect();
         moved.retain(|payment| {
             payment.outcome == PaymentOutcome::Succeeded && payment.amount.currency == order.total.currency
@@ -110,9 +122,16 @@ impl RevenueReport {
             moved.iter().position(|payment| !sold.is_empty() && !payment.refund && payment.amount == order.total);
         let paid_at = paid.map_or(order.placed_at, |at| moved.remove(at).at);
 
-        let (came, went) = (|gross| RevenueTotals { gross, ..RevenueTotals::default() }, |returned| RevenueTotals { returned, ..RevenueTotals::default() });
+        let (came, went) = (
+            |gross| RevenueTotals { gross, ..RevenueTotals::default() },
+            |returned| RevenueTotals { returned, ..RevenueTotals::default() },
+        );
         let sale = |(category, seats): (usize, i64)| {
-            (paid_at, RevenueEntryKind::Sale(category), RevenueTotals { seats, ..came(face_value(prices, category, seats)) })
+            (
+                paid_at,
+                RevenueEntryKind::Sale(category),
+                RevenueTotals { seats, ..came(face_value(prices, category, seats)) },
+            )
         };
         let mut lines: Vec<_> = sold.into_iter().map(sale).collect();
         lines.extend(moved.iter().map(|payment| match payment.refund {
@@ -124,8 +143,10 @@ impl RevenueReport {
         lines.push((paid_at, RevenueEntryKind::Refund, went(order.refunded.amount - listed.returned)));
         lines.push((now, RevenueEntryKind::PendingRefund, went(order.refund_due.amount)));
         // Refunds do not record their seats, so returned seats are attributed to the largest refund.
-        let refunds =
-            lines.iter_mut().rev().filter(|(_, purpose, _)| matches!(purpose, RevenueEntryKind::Refund | RevenueEntryKind::PendingRefund));
+        let refunds = lines
+            .iter_mut()
+            .rev()
+            .filter(|(_, purpose, _)| matches!(purpose, RevenueEntryKind::Refund | RevenueEntryKind::PendingRefund));
         if let Some((.., sums)) = refunds.max_by_key(|(.., sums)| sums.returned) {
             sums.seats = -i64::from(quantity(refunded));
         }
@@ -140,7 +161,11 @@ impl RevenueReport {
     }
 
     /// Counts seats and standing places per category.
-    fn count_by_category<'a>(&self, all: impl IntoIterator<Item = &'a Places>, categories: &[usize]) -> BTreeMap<usize, i64> {
+    fn count_by_category<'a>(
+        &self,
+        all: impl IntoIterator<Item = &'a Places>,
+        categories: &[usize],
+    ) -> BTreeMap<usize, i64> {
         let mut counts = BTreeMap::new();
         for places in all {
             let seats = places.seats.iter().filter_map(|seat| Some((*categories.get(seat.0 as usize)?, 1)));
@@ -172,7 +197,9 @@ impl RevenueReport {
             (rest.gross, rest.returned) = (rest.gross - gross, rest.returned - returned);
             shares.push((category, RevenueTotals { seats: seats - back, gross, returned }));
         }
-        for (category, share) in shares.into_iter().chain((rest != RevenueTotals::default()).then_some((usize::MAX, rest))) {
+        for (category, share) in
+            shares.into_iter().chain((rest != RevenueTotals::default()).then_some((usize::MAX, rest)))
+        {
             let sums = self.by_category.entry(category).or_default();
             *sums = sums.plus(share);
         }

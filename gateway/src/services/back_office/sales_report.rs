@@ -1,19 +1,22 @@
 //! Sales reports and guest lists.
 
+use super::last_names::last_name;
+use super::service::BackOfficeService;
 use crate::cache::{CachedEvent, Layout, Showtime};
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::spreadsheet::{Cell, Table, headers};
-use crate::services::inventory::seat_notation::{format_places};
-use crate::tokens::{Caller};
+use crate::services::inventory::seat_notation::format_places;
+use crate::tokens::Caller;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
 use jiff::{Span, Timestamp as Instant};
-use jiff::civil::{Date};
-use jiff::tz::{TimeZone};
-use std::sync::{Arc};
-use super::last_names::{last_name};
-use super::service::{BackOfficeService};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{BoughtView, Calls, Money, OrderFilter, OrderId, OrderState, Places, SEAT_WHEELCHAIR, SalesView, ShardAnswer, ShardQuery, ShowtimeId, Timestamp, plain};
-use vestibule_web::{Language};
+use std::sync::Arc;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    BoughtView, Calls, Money, OrderFilter, OrderId, OrderState, Places, SEAT_WHEELCHAIR, SalesView, ShardAnswer,
+    ShardQuery, ShowtimeId, Timestamp, plain,
+};
+use vestibule_web::Language;
 
 /// The number of days reported, ending today. Earlier sales count towards the first day.
 const DAYS_MAX: i64 = 400;
@@ -75,10 +78,16 @@ pub(crate) struct ShowtimeGuestList {
 
 impl BackOfficeService {
     /// Sales by day, channel and category.
-    pub(crate) async fn get_sales_report(&self, caller: Caller, id: ShowtimeId) -> Result<DailySalesReport, ServiceError> {
+    pub(crate) async fn get_sales_report(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<DailySalesReport, ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         let cached_event = self.ctx.cached_event(showtime.info.event).await.ok();
-        let zone = crate::common::time_zones::named(cached_event.as_ref().and_then(|cached_event| cached_event.zone(showtime.info.venue)));
+        let zone = crate::common::time_zones::named(
+            cached_event.as_ref().and_then(|cached_event| cached_event.zone(showtime.info.venue)),
+        );
         let days = days_until(self.ctx.clock.now(), &zone)?;
         let (found, worth) = self.sales_with_revenue(&showtime, days.iter().map(|(_, at)| *at).collect()).await?;
         let sold = found.sold.into_iter().zip(worth).filter_map(|(sold, revenue)| {
@@ -92,7 +101,11 @@ impl BackOfficeService {
     }
 
     /// The sales, and the revenue of each row in `sold`.
-    async fn sales_with_revenue(&self, showtime: &Showtime, begins: Vec<Timestamp>) -> Result<(SalesView, Vec<Money>), ServiceError> {
+    async fn sales_with_revenue(
+        &self,
+        showtime: &Showtime,
+        begins: Vec<Timestamp>,
+    ) -> Result<(SalesView, Vec<Money>), ServiceError> {
         if let Some(takings) = self.ctx.cluster.takings(showtime.id(), begins.clone()).await? {
             return Ok(takings);
         }
@@ -108,7 +121,11 @@ impl BackOfficeService {
     }
 
     /// A showtime's sales in periods that start at the given times. Ownership must already have been checked.
-    pub(crate) async fn sales_by_period(&self, showtime: &Showtime, begins: Vec<Timestamp>) -> Result<SalesView, ServiceError> {
+    pub(crate) async fn sales_by_period(
+        &self,
+        showtime: &Showtime,
+        begins: Vec<Timestamp>,
+    ) -> Result<SalesView, ServiceError> {
         Ok(self.ctx.cluster.sales(showtime.id(), begins).await?)
     }
 
@@ -127,7 +144,11 @@ impl BackOfficeService {
     }
 
     /// A showtime's guests and their seats.
-    pub(crate) async fn get_guest_list(&self, caller: Caller, id: ShowtimeId) -> Result<ShowtimeGuestList, ServiceError> {
+    pub(crate) async fn get_guest_list(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<ShowtimeGuestList, ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         let cached_event = self.ctx.cached_event(showtime.info.event).await.ok();
         let mut filter = OrderFilter {

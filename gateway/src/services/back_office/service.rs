@@ -1,8 +1,8 @@
 //! The state and dependencies of [`BackOfficeService`].
 
-use crate::services::context::{Context};
-use crate::services::payments::{PaymentService};
-use std::sync::{Arc};
+use crate::services::context::Context;
+use crate::services::payments::PaymentService;
+use std::sync::Arc;
 
 /// Order search, reports and the ledger.
 pub(crate) struct BackOfficeService {
@@ -12,8 +12,6 @@ pub(crate) struct BackOfficeService {
 
 impl BackOfficeService {
     pub(in crate::services) fn new(ctx: &Arc<Context>, payments: &Arc<PaymentService>) -> Arc<Self> {
-Arc::new(Self {ctx: Arc::clone(ctx),
-payments: Arc::clone(payments),
-})
-}
+        Arc::new(Self { ctx: Arc::clone(ctx), payments: Arc::clone(payments) })
+    }
 }

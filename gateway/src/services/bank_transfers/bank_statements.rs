@@ -1,18 +1,21 @@
 //! Bank statement import. The engine stores each line's id, so importing a statement again is safe, even after a crash.
 
-use bytes::{Bytes};
-use crate::common::{time_zones};
+use super::service::BankTransferService;
 use crate::common::error::{ServiceError, out_of_bounds, unexpected};
-use crate::common::idempotency::{digest};
-use crate::services::payments::card_payments::{payment_id};
-use crate::tokens::{Caller};
-use futures::stream::{StreamExt, TryStreamExt, self};
-use jiff::tz::{TimeZone};
-use std::collections::{BTreeSet};
-use super::service::{BankTransferService};
-use vestibule_api::hex::{hex};
-use vestibule_engine::{BY_TRANSFER, Currency, GroupId, MEMO_LEN_MAX, Millis, Money, OrderId, OrderState, OrderView, OrganisationId, Outcome, PaymentHistory, REFERENCES_MAX, RecordTransfer, RequestId, ShardCommand, Timestamp, TransactionKind};
-use vestibule_payments::bank::statement::{Credit, self};
+use crate::common::idempotency::digest;
+use crate::common::time_zones;
+use crate::services::payments::card_payments::payment_id;
+use crate::tokens::Caller;
+use bytes::Bytes;
+use futures::stream::{self, StreamExt, TryStreamExt};
+use jiff::tz::TimeZone;
+use std::collections::BTreeSet;
+use vestibule_api::hex::hex;
+use vestibule_engine::{
+    BY_TRANSFER, Currency, GroupId, MEMO_LEN_MAX, Millis, Money, OrderId, OrderState, OrderView, OrganisationId,
+    Outcome, PaymentHistory, REFERENCES_MAX, RecordTransfer, RequestId, ShardCommand, Timestamp, TransactionKind,
+};
+use vestibule_payments::bank::statement::{self, Credit};
 
 /// How many lines are recorded concurrently.
 const CONCURRENCY: usize = 16;
@@ -79,7 +82,12 @@ pub(crate) struct ImportedStatement {
 
 /// Whether a line may duplicate a transfer recorded manually or from another export. `file` has the ids of all lines in
 /// this statement.
-fn is_possible_duplicate(payment_history: &PaymentHistory, amount: Money, at: Timestamp, file: &BTreeSet<String>) -> bool {
+fn is_possible_duplicate(
+    payment_history: &PaymentHistory,
+    amount: Money,
+    at: Timestamp,
+    file: &BTreeSet<String>,
+) -> bool {
     let transfers =
         payment_history.transactions.iter().filter(|it| it.kind == TransactionKind::Payment && it.way == BY_TRANSFER);
     let (by_hand, by_line): (Vec<_>, Vec<_>) = transfers.partition(|it| it.reference.is_empty());
@@ -94,23 +102,38 @@ fn is_possible_duplicate(payment_history: &PaymentHistory, amount: Money, at: Ti
 impl BankTransferService {
     /// Records every line that references an order of the caller's organisation. `default_currency` applies if the file
     /// specifies none.
-    pub(crate) async fn import_bank_statement(&self, caller: Caller, file: Bytes, default_currency: Currency) -> Result<ImportedStatement, ServiceError> {
+    pub(crate) async fn import_bank_statement(
+        &self,
+        caller: Caller,
+        file: Bytes,
+        default_currency: Currency,
+    ) -> Result<ImportedStatement, ServiceError> {
         let organisation = caller.organiser()?.organisation()?;
-        let read = self.ctx.file_pool.run(move || statement::read(&file, default_currency)).await?.map_err(ServiceError::BadFile)?;
+        let read = self
+            .ctx
+            .file_pool
+            .run(move || statement::read(&file, default_currency))
+            .await?
+            .map_err(ServiceError::BadFile)?;
         let id_of = |credit: &Credit| {
             format!("{LINE_PREFIX}{}", hex(&digest(&[&organisation.0.to_be_bytes(), credit.checksum.as_bytes()])[..16]))
         };
         let ids: Vec<String> = read.credits.iter().map(id_of).collect();
-        let (before, zone) = (self.find_recorded_statement_lines(&ids).await?, time_zones::named(self.ctx.organisation_time_zone(organisation).await?.as_deref()));
+        let (before, zone) = (
+            self.find_recorded_statement_lines(&ids).await?,
+            time_zones::named(self.ctx.organisation_time_zone(organisation).await?.as_deref()),
+        );
         let file: BTreeSet<String> = ids.iter().cloned().collect();
         let lines = read.credits.into_iter().zip(ids).zip(before).map(|((credit, id), order)| {
-            let status = if order.is_some() { StatementLineStatus::AlreadyRecorded } else { StatementLineStatus::Unmatched };
+            let status =
+                if order.is_some() { StatementLineStatus::AlreadyRecorded } else { StatementLineStatus::Unmatched };
             StatementLine { id, credit, status, order }
         });
         let mut lines: Vec<StatementLine> = lines.collect();
         // Two passes: a possible duplicate is cleared once another line matches the manually confirmed transfer.
         for required_status in [StatementLineStatus::Unmatched, StatementLineStatus::PossibleDuplicate] {
-            let booked = stream::iter(lines).map(|line| self.record_statement_line(organisation, (&zone, &file), required_status, line));
+            let booked = stream::iter(lines)
+                .map(|line| self.record_statement_line(organisation, (&zone, &file), required_status, line));
             lines = booked.buffered(CONCURRENCY).try_collect().await?;
         }
         tracing::info!(house = %organisation, by = %caller.user, "bank statement imported");
@@ -161,7 +184,8 @@ impl BankTransferService {
     async fn find_recorded_statement_lines(&self, ids: &[String]) -> Result<Vec<Option<OrderId>>, ServiceError> {
         let (groups, mut booked) = (self.ctx.cache.group_count().await?, vec![None; ids.len()]);
         for (ids, booked) in ids.chunks(REFERENCES_MAX).zip(booked.chunks_mut(REFERENCES_MAX)) {
-            let answers = stream::iter(1..=groups).map(|group| self.ctx.cluster.referenced(GroupId(group), ids.to_vec()));
+            let answers =
+                stream::iter(1..=groups).map(|group| self.ctx.cluster.referenced(GroupId(group), ids.to_vec()));
             let mut answers = answers.buffered(CONCURRENCY);
             while let Some(found) = answers.try_next().await? {
                 for (booked, found) in booked.iter_mut().zip(found) {

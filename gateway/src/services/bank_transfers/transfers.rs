@@ -1,23 +1,26 @@
 //! Payments without a provider: bank transfers and manual refunds.
 
-use crate::common::{time_zones};
+use super::service::BankTransferService;
 use crate::common::error::{ServiceError, out_of_bounds};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::common::validation::{check_line};
-use crate::services::checkout::orders::{extract_order};
-use crate::services::context::orders::{OrderWithShowtime};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::time_zones;
+use crate::common::validation::check_line;
+use crate::services::checkout::orders::extract_order;
+use crate::services::context::orders::OrderWithShowtime;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::payments::card_payments::{extract_recorded_order, payment_id};
-use crate::services::payments::refund_processing::{NextRefundStatus};
-use crate::services::payments::transfer_terms::{payee_from_profile};
-use crate::tokens::{Caller};
-use jiff::civil::{Date};
-use super::service::{BankTransferService};
-use vestibule_api::time::{time_text};
+use crate::services::payments::refund_processing::NextRefundStatus;
+use crate::services::payments::transfer_terms::payee_from_profile;
+use crate::tokens::Caller;
+use jiff::civil::Date;
+use vestibule_api::time::time_text;
 use vestibule_cluster::{CallError, Consistency};
-use vestibule_engine::{AwaitTransfer, BoughtView, Money, MoneyView, OfferTransfer, OrderId, OrderState, OrganisationId, PaymentHistory, Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RequestId, ShardCommand, ShowtimeId, Timestamp, TransferTerms};
-use vestibule_payments::bank::{reference};
-use vestibule_payments::bank::payee::{Payee};
+use vestibule_engine::{
+    AwaitTransfer, BoughtView, Money, MoneyView, OfferTransfer, OrderId, OrderState, OrganisationId, PaymentHistory,
+    Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RequestId, ShardCommand, ShowtimeId, Timestamp, TransferTerms,
+};
+use vestibule_payments::bank::payee::Payee;
+use vestibule_payments::bank::reference;
 
 /// The payment instructions shown to the buyer.
 pub(crate) struct BankTransferDetails {
@@ -49,7 +52,11 @@ pub(crate) struct ManualTransaction {
 
 impl BankTransferService {
     /// An organisation's profile, including its bank account.
-    pub(crate) async fn get_organisation_profile(&self, organisation: OrganisationId, consistency: Consistency) -> Result<Profile, ServiceError> {
+    pub(crate) async fn get_organisation_profile(
+        &self,
+        organisation: OrganisationId,
+        consistency: Consistency,
+    ) -> Result<Profile, ServiceError> {
         let of = ProfileOf::Organisation(organisation);
         Ok(self.ctx.cluster.profiles(vec![of], consistency).await?.remove(&of).unwrap_or_default())
     }
@@ -88,7 +95,8 @@ impl BankTransferService {
         }
         let command = ShardCommand::OfferTransfer(OfferTransfer { showtime: id, terms });
         let written = self
-            .ctx.cluster
+            .ctx
+            .cluster
             .shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command)
             .await?
             .into_write_result(None, |_| Ok(()))?;
@@ -97,17 +105,27 @@ impl BankTransferService {
     }
 
     /// Keeps an order open for a bank transfer. Any open hosted-page payment is cancelled first.
-    pub(crate) async fn await_transfer(&self, caller: Caller, id: OrderId) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+    pub(crate) async fn await_transfer(
+        &self,
+        caller: Caller,
+        id: OrderId,
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         let BoughtView { order, name, .. } = *self.ctx.get_own_order(caller, id).await?;
         let loaded = self.ctx.with_showtime(Box::new(order), name).await?;
-        if self.payments.bank_transfer_deadline(&loaded.showtime).await?.is_none() && !self.payments.get_order_transactions(id).await?.dealings.awaits_transfer {
+        if self.payments.bank_transfer_deadline(&loaded.showtime).await?.is_none()
+            && !self.payments.get_order_transactions(id).await?.dealings.awaits_transfer
+        {
             return Err(out_of_bounds("method", "this sale takes no transfers now"));
         }
         let ask = AwaitTransfer { order: id, user: loaded.order.user, latest: loaded.showtime.starts_at() };
         // The command is idempotent, so it needs no idempotency key.
         let send = async || {
             let command = ShardCommand::AwaitTransfer(ask.clone());
-            self.ctx.cluster.shard(id.group(), RequestId(self.ctx.ids.draw()), command).await?.into_write_result(None, extract_order)
+            self.ctx
+                .cluster
+                .shard(id.group(), RequestId(self.ctx.ids.draw()), command)
+                .await?
+                .into_write_result(None, extract_order)
         };
         let written = match send().await {
             Err(error) if self.payments.clear_blocking_payment(&loaded.order, &error).await? => send().await,
@@ -123,14 +141,22 @@ impl BankTransferService {
 
     /// The payment status of an order whose access has already been checked. With `should_poll`, the provider is polled
     /// for the payment in progress.
-    pub(crate) async fn get_order_payment_status(&self, loaded: &OrderWithShowtime, should_poll: bool) -> Result<OrderPaymentStatus, ServiceError> {
+    pub(crate) async fn get_order_payment_status(
+        &self,
+        loaded: &OrderWithShowtime,
+        should_poll: bool,
+    ) -> Result<OrderPaymentStatus, ServiceError> {
         let view = match self.payments.get_order_transactions(loaded.order.order).await {
-            Err(ServiceError::Cluster(CallError::Upgrading)) => {
-                MoneyView { order: (*loaded.order).clone(), dealings: PaymentHistory::default(), payment: None, refund: None }
-            }
+            Err(ServiceError::Cluster(CallError::Upgrading)) => MoneyView {
+                order: (*loaded.order).clone(),
+                dealings: PaymentHistory::default(),
+                payment: None,
+                refund: None,
+            },
             view => view?,
         };
-        let (view, is_current) = if should_poll { self.payments.poll_payment_for_buyer(view).await? } else { (view, true) };
+        let (view, is_current) =
+            if should_poll { self.payments.poll_payment_for_buyer(view).await? } else { (view, true) };
         let order = &view.order;
         let mut transfer = None;
         if view.dealings.awaits_transfer && order.state == OrderState::PendingPayment {
@@ -147,10 +173,15 @@ impl BankTransferService {
 
     /// Noon on `day` in the organisation's time zone. For `None`, or if noon is still ahead, the engine uses its own
     /// time.
-    pub(super) async fn manual_transaction_time(&self, organisation: OrganisationId, day: Option<Date>) -> Result<Timestamp, ServiceError> {
+    pub(super) async fn manual_transaction_time(
+        &self,
+        organisation: OrganisationId,
+        day: Option<Date>,
+    ) -> Result<Timestamp, ServiceError> {
         let Some(day) = day else { return Ok(Timestamp(u64::MAX)) };
         let zone = time_zones::named(self.ctx.organisation_time_zone(organisation).await?.as_deref());
-        let noon = time_zones::instant(day.at(12, 0, 0, 0), &zone).filter(|_| day <= time_zones::day(self.ctx.clock.now(), &zone));
+        let noon = time_zones::instant(day.at(12, 0, 0, 0), &zone)
+            .filter(|_| day <= time_zones::day(self.ctx.clock.now(), &zone));
         noon.ok_or_else(|| out_of_bounds("day", "must be between 1970 and today"))
     }
 
@@ -167,13 +198,16 @@ impl BankTransferService {
         if let Some(line) = line {
             self.check_statement_line_unused(line, id).await?;
         }
-        let (at, line) =
-            (self.manual_transaction_time(loaded.showtime.info.organisation, transaction.day).await?, line.unwrap_or_default().to_owned());
+        let (at, line) = (
+            self.manual_transaction_time(loaded.showtime.info.organisation, transaction.day).await?,
+            line.unwrap_or_default().to_owned(),
+        );
         let payment = payment_id(
             id,
             if line.is_empty() { key.step("transfer").required()?.to_owned() } else { line.clone() }.as_str(),
         );
-        let record = RecordTransfer { order: id, payment, amount: transaction.amount, at, line, memo: transaction.note };
+        let record =
+            RecordTransfer { order: id, payment, amount: transaction.amount, at, line, memo: transaction.note };
         self.record_manual_transaction(caller, loaded, key, ShardCommand::RecordTransfer(record)).await
     }
 
@@ -189,8 +223,14 @@ impl BankTransferService {
         let (loaded, _) = self.ctx.get_organisation_order(caller, id).await?;
         let at = self.manual_transaction_time(loaded.showtime.info.organisation, transaction.day).await?;
         let refund = payment_id(id, key.step("own refund").required()?);
-        let record =
-            RecordOwnRefund { order: id, refund, amount: transaction.amount, way: way.to_owned(), at, memo: transaction.note };
+        let record = RecordOwnRefund {
+            order: id,
+            refund,
+            amount: transaction.amount,
+            way: way.to_owned(),
+            at,
+            memo: transaction.note,
+        };
         self.record_manual_transaction(caller, loaded, key, ShardCommand::RecordOwnRefund(record)).await
     }
 
@@ -202,7 +242,12 @@ impl BankTransferService {
         command: ShardCommand,
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         let (order, request) = (loaded.order.order, key.request_id(&*self.ctx.ids, caller.user));
-        let written = self.ctx.cluster.shard(order.group(), request, command).await?.into_write_result(None, extract_recorded_order)?;
+        let written = self
+            .ctx
+            .cluster
+            .shard(order.group(), request, command)
+            .await?
+            .into_write_result(None, extract_recorded_order)?;
         tracing::info!(%order, by = %caller.user, "manual transaction recorded");
         self.payments.expedite_refund(&written.value);
         Ok(written.map(|order| OrderWithShowtime { order, ..loaded }))

@@ -1,14 +1,13 @@
 //! The public catalogue of events and showtimes.
 
-use crate::cache::{read_event};
-use crate::common::error::{ServiceError};
-use crate::tokens::{Caller};
-use std::sync::{Arc};
-use super::service::{CatalogueService};
+use super::service::CatalogueService;
+use crate::cache::read_event;
+use crate::common::error::ServiceError;
+use crate::tokens::Caller;
+use std::sync::Arc;
 use vestibule_engine::{EventEntry, EventId, ShowtimeRecord, ShowtimeTerms};
 
 impl CatalogueService {
-
     /// The cities and categories of the events covered by the last search.
     pub(crate) fn event_facets(&self) -> [Vec<String>; 2] {
         self.ctx.catalogue.facets()
@@ -27,7 +26,9 @@ impl CatalogueService {
         asked_by: Option<Caller>,
     ) -> Result<(Box<EventEntry>, Vec<ShowtimeRecord>), ServiceError> {
         let organiser = asked_by.and_then(|caller| caller.organiser().ok());
-        read_event(&self.ctx.cluster, id, |organisation| organiser.is_some_and(|organiser| organiser.require_owner(organisation).is_ok()))
-            .await
+        read_event(&self.ctx.cluster, id, |organisation| {
+            organiser.is_some_and(|organiser| organiser.require_owner(organisation).is_ok())
+        })
+        .await
     }
 }

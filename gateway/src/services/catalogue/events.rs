@@ -1,13 +1,16 @@
 //! Event management: organisers create, update and delete their events.
 
+use super::service::CatalogueService;
 use crate::common::error::{ServiceError, no_such_event};
-use crate::common::idempotency::{IdempotencyKey};
+use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::{check_line, check_lines, check_name};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::tokens::{Caller};
-use super::service::{CatalogueService};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{CreateEvent, DeleteEvent, DirectoryCommand, EventDetails, EventEntry, EventId, OrganisationId, Outcome, UpdateEvent, UserId};
+use crate::tokens::Caller;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    CreateEvent, DeleteEvent, DirectoryCommand, EventDetails, EventEntry, EventId, OrganisationId, Outcome,
+    UpdateEvent, UserId,
+};
 
 /// An event that the caller may modify. Only constructed after authorisation.
 #[derive(Debug, Clone, Copy)]
@@ -40,10 +43,13 @@ impl CatalogueService {
         check_event_details(&details)?;
         let (by, organisation) = (organiser.user, organiser.organisation()?);
         let command = DirectoryCommand::CreateEvent(CreateEvent { by, organisation, details });
-        self.ctx.cluster.directory(key.request_id(&*self.ctx.ids, by), command).await?.into_write_result(None, |outcome| match outcome {
-            Outcome::EventStored { event, version } => Ok((event, version)),
-            other => Err(other),
-        })
+        self.ctx.cluster.directory(key.request_id(&*self.ctx.ids, by), command).await?.into_write_result(
+            None,
+            |outcome| match outcome {
+                Outcome::EventStored { event, version } => Ok((event, version)),
+                other => Err(other),
+            },
+        )
     }
 
     /// An event of the caller's organisation.
@@ -70,8 +76,11 @@ impl CatalogueService {
         let texts = [title.as_ref(), description.as_ref(), category.as_ref(), city.as_ref()];
         check_texts(texts, performers.as_deref().unwrap_or_default())?;
         let update = UpdateEvent { by, event: id, expected_version, title, description, category, city, performers };
-        let applied =
-            self.ctx.cluster.directory(key.request_id(&*self.ctx.ids, by), DirectoryCommand::UpdateEvent(update)).await?;
+        let applied = self
+            .ctx
+            .cluster
+            .directory(key.request_id(&*self.ctx.ids, by), DirectoryCommand::UpdateEvent(update))
+            .await?;
         let written = applied.into_write_result(None, |_| Ok(()))?;
         self.ctx.event_cache.evict(id);
         let event = self.ctx.find_event(id, Consistency::Linearizable).await?.ok_or_else(no_such_event)?;
@@ -87,7 +96,12 @@ impl CatalogueService {
     ) -> Result<WriteResult<()>, ServiceError> {
         let picture = self.picture_name(id).await?;
         let command = DirectoryCommand::DeleteEvent(DeleteEvent { by, event: id, expected_version });
-        let written = self.ctx.cluster.directory(key.request_id(&*self.ctx.ids, by), command).await?.into_write_result(None, |_| Ok(()))?;
+        let written = self
+            .ctx
+            .cluster
+            .directory(key.request_id(&*self.ctx.ids, by), command)
+            .await?
+            .into_write_result(None, |_| Ok(()))?;
         if let Some(name) = picture {
             self.store_picture(event, name.group, &key.step("picture"), None).await?;
         }

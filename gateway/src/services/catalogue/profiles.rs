@@ -1,19 +1,22 @@
 //! Profiles shown to buyers: an event's details and picture, a venue's address and access, and the seller's contact
 //! details.
 
-use bytes::{Bytes};
+use super::events::OwnEvent;
+use super::service::CatalogueService;
+use super::venues::time_zone;
 use crate::cache::{CachedPicture, PictureName};
 use crate::common::error::{ServiceError, out_of_bounds};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::common::validation::{check_line, check_lines, check_name, self};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation::{self, check_line, check_lines, check_name};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::tokens::{Caller};
-use super::events::{OwnEvent};
-use super::service::{CatalogueService};
-use super::venues::{time_zone};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{ChangeProfile, DescribeVenue, DirectoryCommand, EventId, GroupId, OrganisationId, PROFILE_TEXT_LEN_MAX, Picture, Profile, ProfileOf, PutPicture, ShardCommand, UpdateVenue, UserId, VenueId};
-use vestibule_payments::bank::{payee};
+use crate::tokens::Caller;
+use bytes::Bytes;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    ChangeProfile, DescribeVenue, DirectoryCommand, EventId, GroupId, OrganisationId, PROFILE_TEXT_LEN_MAX, Picture,
+    Profile, ProfileOf, PutPicture, ShardCommand, UpdateVenue, UserId, VenueId,
+};
+use vestibule_payments::bank::payee;
 
 /// The event profile field that stores the [`PictureName`].
 pub(crate) const PICTURE_FIELD: &str = "picture";
@@ -43,7 +46,8 @@ pub(crate) const EVENT_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] = &[
     ("ageMin", ProfileFieldKind::Number(99)),
     ("pictureText", ProfileFieldKind::Line),
 ];
-pub(crate) const VENUE_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] = &[("address", ProfileFieldKind::Line), ("access", ProfileFieldKind::Lines)];
+pub(crate) const VENUE_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] =
+    &[("address", ProfileFieldKind::Line), ("access", ProfileFieldKind::Lines)];
 pub(crate) const SELLER_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] = &[
     ("email", ProfileFieldKind::Email),
     ("phone", ProfileFieldKind::Phone),
@@ -76,7 +80,9 @@ impl ProfileFieldKind {
                 return refuse("must be at most 70 characters");
             }
             Self::Holder => check_line(name, text)?,
-            Self::Iban => return payee::iban(text).map_or_else(|| refuse("expected an IBAN with a valid checksum"), Ok),
+            Self::Iban => {
+                return payee::iban(text).map_or_else(|| refuse("expected an IBAN with a valid checksum"), Ok);
+            }
             Self::Bic => return payee::bic(text).map_or_else(|| refuse("expected a valid BIC"), Ok),
             Self::Phone if is_phone(text) => {}
             Self::Phone => return refuse("expected a telephone number with 3 to 20 digits"),
@@ -182,8 +188,12 @@ impl CatalogueService {
     ) -> Result<WriteResult<()>, ServiceError> {
         let picture = match file {
             Some(file) => {
-                let made =
-                    self.ctx.file_pool.run(move || vestibule_picture::prepare(&file)).await?.map_err(ServiceError::InvalidImage)?;
+                let made = self
+                    .ctx
+                    .file_pool
+                    .run(move || vestibule_picture::prepare(&file))
+                    .await?
+                    .map_err(ServiceError::InvalidImage)?;
                 Some(Picture { small: made.small, large: made.large })
             }
             None => None,
@@ -212,7 +222,8 @@ impl CatalogueService {
         key: &IdempotencyKey,
         picture: Option<Picture>,
     ) -> Result<(), ServiceError> {
-        let command = ShardCommand::PutPicture(PutPicture { organisation: event.organisation, event: event.id, picture });
+        let command =
+            ShardCommand::PutPicture(PutPicture { organisation: event.organisation, event: event.id, picture });
         self.ctx.cluster.shard(group, key.request_id(&*self.ctx.ids, event.by), command).await?.outcome()?;
         Ok(())
     }
@@ -220,7 +231,9 @@ impl CatalogueService {
     /// The picture of an event, if it has one.
     pub(crate) async fn get_picture(&self, id: EventId) -> Result<Option<CachedPicture>, ServiceError> {
         let cached_event = self.ctx.cached_event(id).await?;
-        let Some(name) = cached_event.text(ProfileOf::Event(id), PICTURE_FIELD).and_then(PictureName::parse) else { return Ok(None) };
+        let Some(name) = cached_event.text(ProfileOf::Event(id), PICTURE_FIELD).and_then(PictureName::parse) else {
+            return Ok(None);
+        };
         self.pictures.get(&self.ctx.cluster, cached_event.event.organisation, (id, name)).await
     }
 
@@ -241,7 +254,12 @@ impl CatalogueService {
         key: &IdempotencyKey,
         command: DirectoryCommand,
     ) -> Result<WriteResult<()>, ServiceError> {
-        let written = self.ctx.cluster.directory(key.request_id(&*self.ctx.ids, by), command).await?.into_write_result(None, |_| Ok(()))?;
+        let written = self
+            .ctx
+            .cluster
+            .directory(key.request_id(&*self.ctx.ids, by), command)
+            .await?
+            .into_write_result(None, |_| Ok(()))?;
         self.ctx.event_cache.evict_all();
         Ok(written)
     }

@@ -1,9 +1,9 @@
 //! The state and dependencies of [`CatalogueService`].
 
-use crate::cache::{PictureCache};
-use crate::services::context::{Context};
-use crate::services::sessions::{SessionService};
-use std::sync::{Arc};
+use crate::cache::PictureCache;
+use crate::services::context::Context;
+use crate::services::sessions::SessionService;
+use std::sync::Arc;
 
 /// Events, venues and their public profiles.
 pub(crate) struct CatalogueService {
@@ -14,8 +14,6 @@ pub(crate) struct CatalogueService {
 
 impl CatalogueService {
     pub(in crate::services) fn new(ctx: &Arc<Context>, sessions: &Arc<SessionService>) -> Arc<Self> {
-Arc::new(Self {ctx: Arc::clone(ctx),
-sessions: Arc::clone(sessions),
-pictures: PictureCache::default()})
-}
+        Arc::new(Self { ctx: Arc::clone(ctx), sessions: Arc::clone(sessions), pictures: PictureCache::default() })
+    }
 }

@@ -1,20 +1,20 @@
 //! Venue creation from imported seating plans and seat lists.
 
+use super::service::CatalogueService;
 use crate::common::error::{ServiceError, unexpected};
 use crate::common::idempotency::{IdempotencyKey, step};
 use crate::common::validation::{check_line, check_name};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::tokens::{Caller};
-use jiff::tz::{TimeZoneDatabase};
-use serde::{Deserialize};
-use serde_json::{Error};
-use serde_json::value::{RawValue};
-use std::borrow::{Cow};
-use std::sync::{Arc};
-use super::service::{CatalogueService};
+use crate::tokens::Caller;
+use jiff::tz::TimeZoneDatabase;
+use serde::Deserialize;
+use serde_json::Error;
+use serde_json::value::RawValue;
+use std::borrow::Cow;
+use std::sync::Arc;
+use vestibule_engine::plan::{self, Answers, ExtraArea, PlanProblems, Question};
 use vestibule_engine::{CreateVenue, DescribeVenue, DirectoryCommand, Outcome, SeatMap, VenueDetails, VenueId};
-use vestibule_engine::plan::{Answers, ExtraArea, PlanProblems, Question, self};
-use vestibule_seatlist::{CategoryPrice};
+use vestibule_seatlist::CategoryPrice;
 
 /// The result of parsing a seating plan or seat list.
 #[derive(Default)]
@@ -31,8 +31,8 @@ pub(crate) struct VenueFile {
 
 /// Decodes a UTF-8 or UTF-16 body, and strips the extra byte order mark that a pasted plan may contain.
 pub(crate) fn decode_body_text(body: &[u8]) -> Result<Cow<'_, str>, ServiceError> {
-    let text =
-        plan::json_text(body).ok_or_else(|| ServiceError::Malformed("the body is neither UTF-8 nor UTF-16".to_owned()))?;
+    let text = plan::json_text(body)
+        .ok_or_else(|| ServiceError::Malformed("the body is neither UTF-8 nor UTF-16".to_owned()))?;
     Ok(if text.contains("\u{feff}{") { Cow::Owned(text.replace("\u{feff}{", "{")) } else { text })
 }
 
@@ -140,10 +140,11 @@ impl CatalogueService {
         let NewVenue { name, city, country, time_zone } = new;
         let request = key.request_id(&*self.ctx.ids, by);
         let create = DirectoryCommand::CreateVenue(CreateVenue { by, organisation, name, city, country, map });
-        let written = self.ctx.cluster.directory(request, create).await?.into_write_result(None, |outcome| match outcome {
-            Outcome::VenueCreated { venue, version } => Ok((venue, version)),
-            other => Err(other),
-        })?;
+        let written =
+            self.ctx.cluster.directory(request, create).await?.into_write_result(None, |outcome| match outcome {
+                Outcome::VenueCreated { venue, version } => Ok((venue, version)),
+                other => Err(other),
+            })?;
         if let Some(time_zone) = time_zone {
             let describe = DirectoryCommand::DescribeVenue(DescribeVenue { by, venue: written.value.0, time_zone });
             match self.ctx.cluster.directory(step(request, "time zone"), describe).await?.outcome()? {

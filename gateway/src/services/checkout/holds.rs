@@ -7,20 +7,23 @@ mod basket;
 mod offers;
 mod search;
 
-pub(crate) use basket::{SeatSearchOutcome, BasketRequest, to_best_seats};
+pub(crate) use basket::{BasketRequest, SeatSearchOutcome, to_best_seats};
 pub(crate) use offers::{SeatOfferReason, SeatPreferences};
 
+use super::service::CheckoutService;
 use crate::cache::{Layout, SeatWrite, Showtime};
 use crate::common::error::{ServiceError, no_such_hold, no_such_showtime};
-use crate::common::idempotency::{IdempotencyKey};
+use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::services::inventory::channels::{Channel};
+use crate::services::inventory::channels::Channel;
 use crate::tokens::{Caller, Grant};
-use std::collections::{BTreeSet};
-use std::sync::{Arc};
-use super::service::{CheckoutService};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{BestSeats, ChangeHold, ExtendHold, HoldAnswer, HoldId, HoldSeats, HoldView, Outcome, Refusal, ReleaseHold, SeatChoice, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketNumber, UserId};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    BestSeats, ChangeHold, ExtendHold, HoldAnswer, HoldId, HoldSeats, HoldView, Outcome, Refusal, ReleaseHold,
+    SeatChoice, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketNumber, UserId,
+};
 
 /// The maximum number of seats in a request. No sale allows a hold of more than a tenth of this.
 const REQUESTED_SEATS_MAX: usize = 1_000;
@@ -69,7 +72,10 @@ pub(crate) struct HoldWithShowtime {
 }
 
 /// Pairs a new or changed hold with its showtime, and loads the hold's prices if needed.
-async fn attach_showtime(written: WriteResult<Box<HoldView>>, showtime: Arc<Showtime>) -> WriteResult<HoldWithShowtime> {
+async fn attach_showtime(
+    written: WriteResult<Box<HoldView>>,
+    showtime: Arc<Showtime>,
+) -> WriteResult<HoldWithShowtime> {
     showtime.ensure_prices(written.value.hold, &written.value.places, written.value.total).await;
     written.map(|hold| HoldWithShowtime { hold, showtime })
 }
@@ -94,7 +100,9 @@ impl CheckoutService {
                 return Err(ServiceError::NotAdmitted("this token is for another queue"));
             }
             // Pages send no admission token. The engine checks whether this ticket was admitted.
-            Grant::Access { .. } | Grant::Place { .. } if caller.by_cookie => self.latest_ticket_number(caller.user, id).await?,
+            Grant::Access { .. } | Grant::Place { .. } if caller.by_cookie => {
+                self.latest_ticket_number(caller.user, id).await?
+            }
             // Without a queue ticket, the engine allows a hold only if the sale has no queue.
             Grant::Access { .. } | Grant::Place { .. } => None,
             Grant::Ticket { .. } => {
@@ -111,7 +119,11 @@ impl CheckoutService {
         let mut applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, user), command).await?;
         if let Some(command) = again.filter(|_| applied.result == Err(vestibule_engine::Denial::NotEligible.into())) {
             Box::pin(self.queue.pass_gate(caller, id, Default::default())).await?;
-            applied = self.ctx.cluster.shard(id.group(), key.step("passed").request_id(&*self.ctx.ids, user), command).await?;
+            applied = self
+                .ctx
+                .cluster
+                .shard(id.group(), key.step("passed").request_id(&*self.ctx.ids, user), command)
+                .await?;
         }
         if applied.result == Err(vestibule_engine::Refusal::NoSeatsFit)
             && !is_accessible
@@ -149,7 +161,11 @@ impl CheckoutService {
     }
 
     /// The number of the user's newest ticket.
-    async fn latest_ticket_number(&self, user: UserId, showtime: ShowtimeId) -> Result<Option<TicketNumber>, ServiceError> {
+    async fn latest_ticket_number(
+        &self,
+        user: UserId,
+        showtime: ShowtimeId,
+    ) -> Result<Option<TicketNumber>, ServiceError> {
         self.ctx.cache.check_group(showtime.group(), no_such_showtime).await?;
         let query = ShardQuery::TicketOf { showtime, user };
         match self.ctx.cluster.ask_shard(showtime.group(), &query, Consistency::Linearizable).await? {

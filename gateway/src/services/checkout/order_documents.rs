@@ -1,11 +1,11 @@
 //! Order documents: PDF tickets and calendar files.
 
+use super::service::CheckoutService;
 use crate::common::error::{ServiceError, no_such_order};
-use crate::tokens::{Caller};
-use super::service::{CheckoutService};
+use crate::tokens::Caller;
 use vestibule_engine::{BoughtView, OrderId, OrderState, Refusal};
-use vestibule_notifications::{File};
-use vestibule_web::{Language};
+use vestibule_notifications::File;
+use vestibule_web::Language;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum OrderDocumentKind {
@@ -25,11 +25,17 @@ impl CheckoutService {
         language: Language,
     ) -> Result<File, ServiceError> {
         self.get_order(caller, id).await?;
-        self.render_order_document(&*self.ctx.cluster.bought(id).await?.ok_or_else(no_such_order)?, kind, language).await
+        self.render_order_document(&*self.ctx.cluster.bought(id).await?.ok_or_else(no_such_order)?, kind, language)
+            .await
     }
 
     /// Renders a document for an order whose access has already been checked, for example through a ticket link.
-    pub(crate) async fn render_order_document(&self, bought: &BoughtView, kind: OrderDocumentKind, language: Language) -> Result<File, ServiceError> {
+    pub(crate) async fn render_order_document(
+        &self,
+        bought: &BoughtView,
+        kind: OrderDocumentKind,
+        language: Language,
+    ) -> Result<File, ServiceError> {
         let state = bought.order.state;
         if state != OrderState::Completed {
             return Err(Refusal::WrongOrderState { state }.into());
@@ -40,7 +46,9 @@ impl CheckoutService {
             OrderDocumentKind::Calendar => Ok(facts.calendar()),
             _ if !facts.has_tickets() => Err(Refusal::ShowtimeCanceled.into()),
             OrderDocumentKind::Tickets => Ok(self.notifications.render_pool.run(move || facts.pdf()).await??),
-            OrderDocumentKind::Gift => Ok(self.notifications.render_pool.run(move || facts.into_gift().pdf()).await??),
+            OrderDocumentKind::Gift => {
+                Ok(self.notifications.render_pool.run(move || facts.into_gift().pdf()).await??)
+            }
         }
     }
 }

@@ -1,15 +1,15 @@
 //! Order lookup and cancellation.
 
-use crate::cache::{SeatWrite};
-use crate::common::error::{ServiceError};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::services::context::orders::{OrderWithShowtime};
+use super::service::CheckoutService;
+use crate::cache::SeatWrite;
+use crate::common::error::ServiceError;
+use crate::common::idempotency::IdempotencyKey;
+use crate::services::context::orders::OrderWithShowtime;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::tokens::{Caller};
-use std::sync::{Arc};
-use super::service::{CheckoutService};
+use crate::tokens::Caller;
+use std::sync::Arc;
 use vestibule_engine::{BoughtView, CancelOrder, OrderId, OrderView, Outcome, ShardCommand, ShowtimeId};
-use vestibule_notifications::passes::{Pass};
+use vestibule_notifications::passes::Pass;
 
 impl CheckoutService {
     /// An order of the caller or the caller's organisation.
@@ -23,10 +23,15 @@ impl CheckoutService {
     }
 
     /// An order of the caller or the caller's organisation, with a pass for each seat and standing place.
-    pub(crate) async fn get_order_passes(&self, caller: Caller, id: OrderId) -> Result<(OrderWithShowtime, Vec<Pass>), ServiceError> {
+    pub(crate) async fn get_order_passes(
+        &self,
+        caller: Caller,
+        id: OrderId,
+    ) -> Result<(OrderWithShowtime, Vec<Pass>), ServiceError> {
         let bought = match self.ctx.get_own_order(caller, id).await {
             Err(error) if error.is_not_found() && caller.organiser().is_ok() => {
-                let (OrderWithShowtime { order, name, .. }, refunded) = self.ctx.get_organisation_order(caller, id).await?;
+                let (OrderWithShowtime { order, name, .. }, refunded) =
+                    self.ctx.get_organisation_order(caller, id).await?;
                 Box::new(BoughtView { order: *order, refunded, name })
             }
             bought => bought?,

@@ -1,8 +1,8 @@
 //! The keys that sign the codes of passes.
 
-use crate::common::error::{ServiceError};
-use super::service::{CheckoutService};
-use vestibule_notifications::passes::{PassKeys};
+use super::service::CheckoutService;
+use crate::common::error::ServiceError;
+use vestibule_notifications::passes::PassKeys;
 
 impl CheckoutService {
     /// Returns the pass signing keys, creating them if the cluster has none.

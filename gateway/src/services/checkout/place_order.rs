@@ -1,18 +1,20 @@
 //! Checkout: turns a hold into an order.
 
-use crate::cache::{SeatWrite};
-use crate::common::{validation};
+use super::orders::extract_order;
+use super::service::CheckoutService;
+use crate::cache::SeatWrite;
 use crate::common::error::{ServiceError, no_such_hold};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::services::context::orders::{OrderWithShowtime};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation;
+use crate::services::context::orders::OrderWithShowtime;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::services::payments::card_payments::{payment_id};
-use crate::tokens::{Caller};
-use super::orders::{extract_order};
-use super::service::{CheckoutService};
+use crate::services::payments::card_payments::payment_id;
+use crate::tokens::Caller;
 use vestibule_cluster::{Applied, CallError};
-use vestibule_engine::{HoldId, OrderState, PaymentOutcome, PlaceNamedOrder, PlaceOrder, Refusal, RequestId, ShardCommand};
-use vestibule_web::{Language};
+use vestibule_engine::{
+    HoldId, OrderState, PaymentOutcome, PlaceNamedOrder, PlaceOrder, Refusal, RequestId, ShardCommand,
+};
+use vestibule_web::Language;
 
 impl CheckoutService {
     /// Creates an order from a hold. A free order is marked as paid immediately.
@@ -29,8 +31,9 @@ impl CheckoutService {
         let caller = self.sessions.resolve_acting_user(caller, vestibule_engine::ResourceId::Hold(hold)).await?;
         let user = self.require_hold_owner(caller, hold).await?;
         self.payments.require_payable(hold).await?;
-        let (applied, name) =
-            self.place_named_order(PlaceOrder { hold, user, email }, name, key.request_id(&*self.ctx.ids, user)).await?;
+        let (applied, name) = self
+            .place_named_order(PlaceOrder { hold, user, email }, name, key.request_id(&*self.ctx.ids, user))
+            .await?;
         let WriteResult { value: order, replayed, index } = applied.into_write_result(None, extract_order)?;
         // A replayed response may refer to a hold that has since ended, so its showtime was not checked above.
         if !caller.covers_showtime(order.showtime) {

@@ -1,13 +1,13 @@
 //! The state and dependencies of [`CheckoutService`].
 
-use crate::services::context::{Context};
-use crate::services::inventory::{InventoryService};
-use crate::services::notifications::{NotificationService};
-use crate::services::payments::{PaymentService};
-use crate::services::queue::{QueueService};
-use crate::services::sales::{SalesService};
-use crate::services::sessions::{SessionService};
-use std::sync::{Arc};
+use crate::services::context::Context;
+use crate::services::inventory::InventoryService;
+use crate::services::notifications::NotificationService;
+use crate::services::payments::PaymentService;
+use crate::services::queue::QueueService;
+use crate::services::sales::SalesService;
+use crate::services::sessions::SessionService;
+use std::sync::Arc;
 
 /// Holds, orders and tickets.
 pub(crate) struct CheckoutService {
@@ -21,14 +21,23 @@ pub(crate) struct CheckoutService {
 }
 
 impl CheckoutService {
-    pub(in crate::services) fn new(ctx: &Arc<Context>, notifications: &Arc<NotificationService>, sessions: &Arc<SessionService>, queue: &Arc<QueueService>, sales: &Arc<SalesService>, inventory: &Arc<InventoryService>, payments: &Arc<PaymentService>) -> Arc<Self> {
-Arc::new(Self {ctx: Arc::clone(ctx),
-notifications: Arc::clone(notifications),
-sessions: Arc::clone(sessions),
-queue: Arc::clone(queue),
-sales: Arc::clone(sales),
-inventory: Arc::clone(inventory),
-payments: Arc::clone(payments),
-})
-}
+    pub(in crate::services) fn new(
+        ctx: &Arc<Context>,
+        notifications: &Arc<NotificationService>,
+        sessions: &Arc<SessionService>,
+        queue: &Arc<QueueService>,
+        sales: &Arc<SalesService>,
+        inventory: &Arc<InventoryService>,
+        payments: &Arc<PaymentService>,
+    ) -> Arc<Self> {
+        Arc::new(Self {
+            ctx: Arc::clone(ctx),
+            notifications: Arc::clone(notifications),
+            sessions: Arc::clone(sessions),
+            queue: Arc::clone(queue),
+            sales: Arc::clone(sales),
+            inventory: Arc::clone(inventory),
+            payments: Arc::clone(payments),
+        })
+    }
 }

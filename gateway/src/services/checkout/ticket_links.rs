@@ -1,13 +1,13 @@
 //! Ticket links: short URLs that show one order's tickets in any browser and grant no other access.
 
+use super::service::CheckoutService;
 use crate::common::error::{ServiceError, no_such_order};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::services::context::orders::{OrderWithShowtime};
+use crate::common::idempotency::IdempotencyKey;
+use crate::services::context::orders::OrderWithShowtime;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::tokens::{Caller};
-use super::service::{CheckoutService};
+use crate::tokens::Caller;
 use vestibule_engine::{BoughtView, OrderId, Outcome, RenewLink, ShardCommand};
-use vestibule_notifications::passes::{Pass};
+use vestibule_notifications::passes::Pass;
 
 impl CheckoutService {
     /// The link code for an order of the caller or the caller's organisation.
@@ -36,7 +36,8 @@ impl CheckoutService {
     ) -> Result<WriteResult<String>, ServiceError> {
         self.get_order(caller, id).await?;
         let (link_key, request) = (self.ctx.link_key().await?, key.request_id(&*self.ctx.ids, caller.user));
-        let applied = self.ctx.cluster.shard(id.group(), request, ShardCommand::RenewLink(RenewLink { order: id })).await?;
+        let applied =
+            self.ctx.cluster.shard(id.group(), request, ShardCommand::RenewLink(RenewLink { order: id })).await?;
         applied.into_write_result(None, |outcome| match outcome {
             Outcome::Stored { version } => Ok(link_key.code(id, version as u8)),
             other => Err(other),

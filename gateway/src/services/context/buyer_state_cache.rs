@@ -1,12 +1,12 @@
 //! An LRU cache of each buyer's state per showtime.
 
-use crate::cache::{Status};
-use lru::{LruCache};
-use parking_lot::{Mutex};
-use std::num::{NonZeroUsize};
-use std::sync::{Arc};
-use std::time::{Duration};
-use tokio::time::{Instant};
+use crate::cache::Status;
+use lru::LruCache;
+use parking_lot::Mutex;
+use std::num::NonZeroUsize;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::Instant;
 use vestibule_engine::{HoldView, OrderView, QueueState, ShowtimeId, TicketState, TicketView, Timestamp, UserId};
 
 /// The maximum number of cached buyers. Each takes a few hundred bytes.
@@ -31,7 +31,9 @@ pub(crate) struct BuyerState {
     pub(crate) taken: u32,
 }
 
-pub(in crate::services) struct BuyerStateCache(pub(in crate::services) Mutex<LruCache<(ShowtimeId, UserId), CachedBuyerState>>);
+pub(in crate::services) struct BuyerStateCache(
+    pub(in crate::services) Mutex<LruCache<(ShowtimeId, UserId), CachedBuyerState>>,
+);
 
 #[derive(Clone)]
 pub(in crate::services) struct CachedBuyerState {

@@ -1,9 +1,9 @@
 //! Groups in which refunds have just become due.
 
-use parking_lot::{Mutex};
-use std::collections::{BTreeSet};
-use tokio::sync::{Notify};
-use vestibule_engine::{GroupId};
+use parking_lot::Mutex;
+use std::collections::BTreeSet;
+use tokio::sync::Notify;
+use vestibule_engine::GroupId;
 
 /// Groups that the reconciler should process before its next regular round.
 #[derive(Default)]

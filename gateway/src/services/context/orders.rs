@@ -1,11 +1,11 @@
 //! Lookups of orders and of a buyer's holdings.
 
-use crate::cache::{Showtime};
+use super::service::Context;
+use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_order};
-use crate::tokens::{Caller};
-use futures::stream::{StreamExt, self};
-use std::sync::{Arc};
-use super::service::{Context};
+use crate::tokens::Caller;
+use futures::stream::{self, StreamExt};
+use std::sync::Arc;
 use vestibule_engine::{BoughtView, BuyerHoldings, GroupId, OrderId, OrderView, Places};
 
 /// An order with its showtime, which provides seat labels and prices.
@@ -16,7 +16,6 @@ pub(crate) struct OrderWithShowtime {
     pub(crate) showtime: Arc<Showtime>,
 }
 
-
 impl OrderWithShowtime {
     /// Returns the order if it belongs to the caller's organisation, and a not-found error otherwise.
     pub(in crate::services) fn require_organiser(self, caller: Caller) -> Result<Self, ServiceError> {
@@ -25,48 +24,49 @@ impl OrderWithShowtime {
     }
 }
 
-
-
-
-
-
-
 const GROUP_CONCURRENCY: usize = 16;
 
-
-
 impl Context {
-
-
-    pub(in crate::services) async fn with_showtime(&self, order: Box<OrderView>, name: Option<String>) -> Result<OrderWithShowtime, ServiceError> {
+    pub(in crate::services) async fn with_showtime(
+        &self,
+        order: Box<OrderView>,
+        name: Option<String>,
+    ) -> Result<OrderWithShowtime, ServiceError> {
         let showtime = self.cache.showtime(order.showtime).await?;
         showtime.ensure_prices(order.hold, &order.places, order.total).await;
         Ok(OrderWithShowtime { order, name, showtime })
     }
 
-
     /// An order with its refunded seats and standing places.
-    pub(in crate::services) async fn find_order_with_showtime(&self, id: OrderId) -> Result<(OrderWithShowtime, Places), ServiceError> {
+    pub(in crate::services) async fn find_order_with_showtime(
+        &self,
+        id: OrderId,
+    ) -> Result<(OrderWithShowtime, Places), ServiceError> {
         let BoughtView { order, refunded, name } = *self.find_order(id).await?;
         Ok((self.with_showtime(Box::new(order), name).await?, refunded))
     }
 
-
-    pub(in crate::services) async fn get_own_order(&self, caller: Caller, id: OrderId) -> Result<Box<BoughtView>, ServiceError> {
+    pub(in crate::services) async fn get_own_order(
+        &self,
+        caller: Caller,
+        id: OrderId,
+    ) -> Result<Box<BoughtView>, ServiceError> {
         let user = caller.buyer()?;
         let bought = self.find_order(id).await?;
         let is_theirs = bought.order.user == user && caller.covers_showtime(bought.order.showtime);
         if is_theirs { Ok(bought) } else { Err(no_such_order()) }
     }
 
-
     /// An order of the caller's organisation, with its refunded seats and standing places.
-    pub(crate) async fn get_organisation_order(&self, caller: Caller, id: OrderId) -> Result<(OrderWithShowtime, Places), ServiceError> {
+    pub(crate) async fn get_organisation_order(
+        &self,
+        caller: Caller,
+        id: OrderId,
+    ) -> Result<(OrderWithShowtime, Places), ServiceError> {
         caller.organiser()?;
         let (loaded, refunded) = self.find_order_with_showtime(id).await?;
         Ok((loaded.require_organiser(caller)?, refunded))
     }
-
 
     /// The caller's orders and queue positions across all showtimes, and whether the result is complete. Groups that
     /// have been unreachable for a long time are skipped.
@@ -88,7 +88,6 @@ impl Context {
         }
         Ok((all, is_complete))
     }
-
 
     pub(in crate::services) async fn find_order(&self, id: OrderId) -> Result<Box<BoughtView>, ServiceError> {
         self.cache.check_group(id.group(), no_such_order).await?;

@@ -1,19 +1,19 @@
 //! The state that all services share.
 
+use super::buyer_state_cache::BuyerStateCache;
+use super::due_groups::DueGroups;
 use crate::cache::{CatalogueCache, EventCache, ShowtimeCache, SummaryCache};
-use crate::common::blocking::{BlockingPool};
-use crate::common::config::{GatewayConfig};
-use crate::common::metrics::{Metrics};
-use crate::common::site::{Site};
-use crate::tokens::{Tokens};
-use parking_lot::{RwLock};
-use std::sync::{Arc};
-use super::buyer_state_cache::{BuyerStateCache};
-use super::due_groups::{DueGroups};
-use tokio::time::{Instant};
-use vestibule_cluster::{Cluster, ClusterCalls};
+use crate::common::blocking::BlockingPool;
+use crate::common::config::GatewayConfig;
+use crate::common::metrics::Metrics;
+use crate::common::site::Site;
+use crate::tokens::Tokens;
+use parking_lot::RwLock;
+use std::sync::Arc;
+use tokio::time::Instant;
 use vestibule_cluster::seams::{Clock, IdSource};
-use vestibule_notifications::links::{LinkKey};
+use vestibule_cluster::{Cluster, ClusterCalls};
+use vestibule_notifications::links::LinkKey;
 
 /// Settings, caches and lookups that every service needs. Only services can access its cluster client.
 pub(crate) struct Context {
@@ -39,20 +39,41 @@ pub(crate) struct Context {
 }
 
 impl Context {
-    pub(in crate::services) fn new(config: GatewayConfig, cluster: Arc<dyn Cluster>, clock: Arc<dyn Clock>, ids: Arc<dyn IdSource>) -> Arc<Self> {
+    pub(in crate::services) fn new(
+        config: GatewayConfig,
+        cluster: Arc<dyn Cluster>,
+        clock: Arc<dyn Clock>,
+        ids: Arc<dyn IdSource>,
+    ) -> Arc<Self> {
         let config = Arc::new(config);
         let metrics = Metrics::new(Arc::clone(&clock));
-        let cluster = ClusterCalls::new(cluster, Arc::new(metrics.clone()), config.write_patience, config.read_patience);
+        let cluster =
+            ClusterCalls::new(cluster, Arc::new(metrics.clone()), config.write_patience, config.read_patience);
         let blocking_pool = BlockingPool::new(config.heavy_work);
-        let tokens = Tokens::new(cluster.clone(), Arc::clone(&clock), Arc::clone(&ids), Arc::clone(&config), blocking_pool.clone());
+        let tokens = Tokens::new(
+            cluster.clone(),
+            Arc::clone(&clock),
+            Arc::clone(&ids),
+            Arc::clone(&config),
+            blocking_pool.clone(),
+        );
         Arc::new(Self {
             tokens: Arc::new(tokens),
             cache: Arc::new(ShowtimeCache::new(cluster.clone(), Arc::clone(&config), metrics.clone())),
             file_pool: BlockingPool::serial(config.heavy_work),
             catalogue: CatalogueCache::new(cluster.clone()),
-            event_cache: EventCache::default(), summaries: SummaryCache::default(), link_key: RwLock::default(),
-            buyer_states: BuyerStateCache::default(), due_groups: DueGroups::default(), site: RwLock::default(),
-            config, clock, ids, metrics, blocking_pool, cluster,
+            event_cache: EventCache::default(),
+            summaries: SummaryCache::default(),
+            link_key: RwLock::default(),
+            buyer_states: BuyerStateCache::default(),
+            due_groups: DueGroups::default(),
+            site: RwLock::default(),
+            config,
+            clock,
+            ids,
+            metrics,
+            blocking_pool,
+            cluster,
         })
     }
 

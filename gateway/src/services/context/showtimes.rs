@@ -1,31 +1,22 @@
 //! Lookups of showtimes and events.
 
+use super::service::Context;
 use crate::cache::{CachedEvent, DateOptions, EventsFound, Showtime};
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::tokens::{Caller, Organiser};
-use std::sync::{Arc};
-use super::service::{Context};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, OrganisationId, SEARCH_LEN_MAX, ShowtimeId};
-
-
-
-
+use std::sync::Arc;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, OrganisationId, SEARCH_LEN_MAX, ShowtimeId,
+};
 
 /// The maximum number of replaced sales that are updated along with a showtime.
 const REPLACED_SALES_MAX: usize = 100;
-
-
-
-
-
-
 
 /// The maximum page size.
 const LIMIT_MAX: u32 = 1_000;
 
 impl Context {
-
     /// A showtime of the caller's organisation.
     pub(crate) async fn get_own_showtime(
         &self,
@@ -38,21 +29,25 @@ impl Context {
         Ok((organiser, showtime))
     }
 
-
     /// A cached event with its showtimes, for pages. See [`EventCache::event`](crate::cache::EventCache::event).
     pub(crate) async fn cached_event(&self, id: EventId) -> Result<Arc<CachedEvent>, ServiceError> {
         self.event_cache.event(&self.cluster, id).await
     }
 
-
     /// The sales that a showtime replaced, directly or transitively, oldest first. Their tickets are valid for the same
     /// show.
-    pub(in crate::services) async fn list_replaced_showtimes(&self, id: ShowtimeId) -> Result<Vec<Arc<Showtime>>, ServiceError> {
+    pub(in crate::services) async fn list_replaced_showtimes(
+        &self,
+        id: ShowtimeId,
+    ) -> Result<Vec<Arc<Showtime>>, ServiceError> {
         let (mut found, mut open) = (Vec::new(), vec![id]);
         while let Some(id) = open.pop() {
             for old in self.cluster.succession(id).await?.0 {
                 if found.len() == REPLACED_SALES_MAX {
-                    return Err(out_of_bounds("showtimeId", format!("the showtime has replaced more than {REPLACED_SALES_MAX} sales")));
+                    return Err(out_of_bounds(
+                        "showtimeId",
+                        format!("the showtime has replaced more than {REPLACED_SALES_MAX} sales"),
+                    ));
                 }
                 found.push(self.cache.showtime(old).await?);
                 open.push(old);
@@ -61,7 +56,6 @@ impl Context {
         found.reverse();
         Ok(found)
     }
-
 
     /// An event, whether or not it is public.
     pub(crate) async fn find_event(
@@ -80,7 +74,6 @@ impl Context {
         self.list_events_by_calendar(filter, DateOptions::default()).await
     }
 
-
     /// One page of an organisation's events, and the cursor of the next page.
     pub(crate) async fn list_organisation_events(
         &self,
@@ -93,9 +86,12 @@ impl Context {
         Ok((events.iter().map(|event| event.event).collect(), next))
     }
 
-
     /// Lists matching events, with dates interpreted in each venue's local calendar.
-    pub(crate) async fn list_events_by_calendar(&self, filter: EventFilter, calendar: DateOptions) -> Result<EventsFound, ServiceError> {
+    pub(crate) async fn list_events_by_calendar(
+        &self,
+        filter: EventFilter,
+        calendar: DateOptions,
+    ) -> Result<EventsFound, ServiceError> {
         if !(1..=LIMIT_MAX).contains(&filter.limit) {
             return Err(ServiceError::Malformed(format!("limit must be between 1 and {LIMIT_MAX}")).for_field("limit"));
         }

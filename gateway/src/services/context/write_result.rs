@@ -1,9 +1,9 @@
 //! The result of a committed write.
 
-use crate::cache::{Layout};
+use crate::cache::Layout;
 use crate::common::error::{ServiceError, unexpected};
-use vestibule_cluster::{Applied};
-use vestibule_engine::{Outcome};
+use vestibule_cluster::Applied;
+use vestibule_engine::Outcome;
 
 /// A write's return value, with its replay flag and log index.
 pub(crate) struct WriteResult<T> {
@@ -39,8 +39,9 @@ impl IntoWriteResult for Applied {
         pick: impl FnOnce(Outcome) -> Result<T, Outcome>,
     ) -> Result<WriteResult<T>, ServiceError> {
         let (replayed, index) = (self.replayed, self.position.index);
-        let outcome =
-            self.result.map_err(|refusal| ServiceError::refused(refusal, layout.map(|layout| &layout.index), replayed))?;
+        let outcome = self
+            .result
+            .map_err(|refusal| ServiceError::refused(refusal, layout.map(|layout| &layout.index), replayed))?;
         let value = pick(outcome).map_err(|other| unexpected(&other))?;
         Ok(WriteResult { value, replayed, index })
     }

@@ -1,11 +1,11 @@
 //! Standing areas: their capacity and blocked places in a showtime.
 
+use super::service::InventoryService;
 use crate::common::error::{ServiceError, no_such_showtime};
-use crate::common::idempotency::{IdempotencyKey};
+use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::tokens::{Caller};
-use super::service::{InventoryService};
-use vestibule_cluster::{Consistency};
+use crate::tokens::Caller;
+use vestibule_cluster::Consistency;
 use vestibule_engine::{AreaCounts, AreaSize, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, SizeArea};
 
 /// The organiser's view of a standing area.
@@ -17,12 +17,17 @@ pub(crate) struct StandingAreaStatus {
 
 impl InventoryService {
     /// The areas of a showtime, in the order of the layout.
-    pub(crate) async fn list_areas(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<StandingAreaStatus>, ServiceError> {
+    pub(crate) async fn list_areas(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<Vec<StandingAreaStatus>, ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         if showtime.layout.map.areas.is_empty() {
             return Ok(Vec::new());
         }
-        let (answer, _) = self.ctx.cluster.ask_shard(id.group(), &ShardQuery::Seats(id), Consistency::Linearizable).await?;
+        let (answer, _) =
+            self.ctx.cluster.ask_shard(id.group(), &ShardQuery::Seats(id), Consistency::Linearizable).await?;
         let ShardAnswer::Seats(Some(seats)) = answer else { return Err(no_such_showtime()) };
         let mut sizes = self.ctx.cluster.area_sizes(id).await?.into_iter();
         let areas = showtime.layout.map.areas.iter().zip(seats.areas).map(|(area, counts)| {
@@ -42,9 +47,11 @@ impl InventoryService {
         key: &IdempotencyKey,
     ) -> Result<WriteResult<()>, ServiceError> {
         let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        let area = showtime.layout.map.area_id(name).ok_or_else(|| ServiceError::UnknownArea { area: name.to_owned() })?;
+        let area =
+            showtime.layout.map.area_id(name).ok_or_else(|| ServiceError::UnknownArea { area: name.to_owned() })?;
         let command = ShardCommand::SizeArea(SizeArea { showtime: id, area, capacity, kept_back: blocked });
-        let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
+        let applied =
+            self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
         showtime.record_change(applied.position.index);
         applied.into_write_result(None, |_| Ok(()))
     }

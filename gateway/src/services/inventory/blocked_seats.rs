@@ -1,14 +1,14 @@
 //! Seats that are blocked, or reserved for a channel.
 
-use crate::cache::{Showtime};
+use super::service::InventoryService;
+use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_showtime};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::common::validation::{check_line};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation::check_line;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::tokens::{Caller};
-use std::sync::{Arc};
-use super::service::{InventoryService};
-use vestibule_cluster::{CallError};
+use crate::tokens::Caller;
+use std::sync::Arc;
+use vestibule_cluster::CallError;
 use vestibule_engine::{BlockSeats, BlockView, Outcome, SeatId, ShardCommand, ShowtimeId, UnblockSeats};
 
 /// The result of blocking or unblocking seats.
@@ -79,7 +79,8 @@ impl InventoryService {
         key: &IdempotencyKey,
     ) -> Result<WriteResult<BlocksChanged>, ServiceError> {
         let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-        let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
+        let applied =
+            self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
         applied.into_write_result(Some(&showtime.layout), |outcome| match outcome {
             Outcome::Done => Ok(BlocksChanged::default()),
             Outcome::SeatsUnblocked { blocks } => Ok(BlocksChanged { unblocked: blocks, taken: Vec::new() }),

@@ -1,10 +1,10 @@
 //! Sales channels: seats reserved for buyers with an access code and for the organisation's staff.
 
-use crate::cache::{Showtime};
+use super::service::InventoryService;
+use crate::cache::Showtime;
 use crate::common::error::{ServiceError, out_of_bounds};
-use crate::common::validation::{check_line};
-use crate::tokens::{Caller};
-use super::service::{InventoryService};
+use crate::common::validation::check_line;
+use crate::tokens::Caller;
 use vestibule_engine::{SeatId, ShowtimeId, Timestamp};
 
 /// A channel that the caller may use. Only constructed after authorisation.
@@ -54,7 +54,11 @@ impl InventoryService {
     }
 
     /// The channel of the code in a browser's cookie. `None` if the code has expired.
-    pub(crate) async fn channel_from_cookie(&self, id: ShowtimeId, code: Option<&String>) -> Result<Option<Channel>, ServiceError> {
+    pub(crate) async fn channel_from_cookie(
+        &self,
+        id: ShowtimeId,
+        code: Option<&String>,
+    ) -> Result<Option<Channel>, ServiceError> {
         let Some(code) = code else { return Ok(None) };
         Ok(self.ctx.tokens.verify_channel_code(id, code).await?.map(|(channel, _)| Channel(channel)))
     }
@@ -64,7 +68,11 @@ impl InventoryService {
     }
 
     /// The free seats of a channel.
-    pub(crate) async fn list_channel_seats(&self, id: ShowtimeId, channel: &Channel) -> Result<Vec<SeatId>, ServiceError> {
+    pub(crate) async fn list_channel_seats(
+        &self,
+        id: ShowtimeId,
+        channel: &Channel,
+    ) -> Result<Vec<SeatId>, ServiceError> {
         Ok(self.ctx.cluster.kept_seats(id, &channel.0).await?)
     }
 

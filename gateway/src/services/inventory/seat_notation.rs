@@ -1,7 +1,7 @@
 //! Parsing and formatting of human-readable seat notation: `Stalls H 7–9, 12`.
 
-use crate::cache::{Layout};
-use crate::common::error::{ServiceError};
+use crate::cache::Layout;
+use crate::common::error::ServiceError;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{Places, RowSpan, SeatId, SeatRow, Section};
 
@@ -13,7 +13,8 @@ const SEATS_NAMED_MAX: usize = 1_000_000;
 /// Parses one selection per line: `Stalls`, `Stalls H`, `Stalls H–K`, `Stalls H 7–9, 12`, or an API seat label such as
 /// `Stalls-H-7`.
 pub(crate) fn parse(text: &str, layout: &Layout) -> Result<Vec<SeatId>, ServiceError> {
-    let refused = |line: &str, reason: &str| ServiceError::InvalidSeatList { line: line.to_owned(), reason: reason.to_owned() };
+    let refused =
+        |line: &str, reason: &str| ServiceError::InvalidSeatList { line: line.to_owned(), reason: reason.to_owned() };
     let (mut seats, mut named) = (BTreeSet::new(), 0);
     for (index, line) in text.lines().map(str::trim).filter(|line| !line.is_empty()).enumerate() {
         if index == LINES_MAX {
@@ -39,7 +40,8 @@ pub(crate) fn parse(text: &str, layout: &Layout) -> Result<Vec<SeatId>, ServiceE
 /// Finds the seats that match a search text. If the text has no section, all sections are searched.
 pub(crate) fn find(text: &str, layout: &Layout) -> Vec<SeatId> {
     parse(text, layout).unwrap_or_else(|_| {
-        let (text, mut rows, mut found) = (strip_row_and_seat_words(&format!(", {text}")), layout.index.rows(), Vec::new());
+        let (text, mut rows, mut found) =
+            (strip_row_and_seat_words(&format!(", {text}")), layout.index.rows(), Vec::new());
         let text = text.trim_start_matches([',', ' ']);
         for section in layout.map.sections.iter().filter(|_| text.contains(' ')) {
             let (spans, others) = rows.split_at(section.rows.len());

@@ -1,13 +1,16 @@
 //! The dead-letter queue: operators inspect each outbox sink's progress, and retry or drop undelivered messages.
 
-use crate::common::error::{ServiceError};
+use super::service::NotificationService;
+use crate::common::error::ServiceError;
 use futures::future::{join_all, try_join_all};
-use std::{fmt};
-use std::collections::{BTreeMap};
-use std::str::{FromStr};
-use super::service::{NotificationService};
+use std::collections::BTreeMap;
+use std::fmt;
+use std::str::FromStr;
 use vestibule_cluster::{CallError, Consistency};
-use vestibule_engine::{DeadLetterAction, GroupId, Lane, LaneFilter, LaneView, Lanes, MendLanes, OutboxMessageId, Outcome, Refusal, RemoveSink, ShardCommand, ShowtimeId, SinkView};
+use vestibule_engine::{
+    DeadLetterAction, GroupId, Lane, LaneFilter, LaneView, Lanes, MendLanes, OutboxMessageId, Outcome, Refusal,
+    RemoveSink, ShardCommand, ShowtimeId, SinkView,
+};
 
 /// The maximum number of lanes listed per sink.
 const LISTED_MAX: usize = 50;
@@ -65,8 +68,10 @@ impl NotificationService {
         for (group, view) in join_all(self.ctx.all_groups().await?.map(of_group)).await {
             found.unreachable_groups.extend(view.is_err().then_some(group));
             for sink in view.into_iter().flat_map(|view| view.sinks) {
-                let (_, listed) =
-                    sums.entry(sink.sink.clone()).and_modify(|(sum, _)| accumulate_sink(sum, &sink)).or_insert((sink.clone(), 0));
+                let (_, listed) = sums
+                    .entry(sink.sink.clone())
+                    .and_modify(|(sum, _)| accumulate_sink(sum, &sink))
+                    .or_insert((sink.clone(), 0));
                 if sink.parked > 0 && *listed < LISTED_MAX {
                     let filter = LaneFilter {
                         sink: sink.sink.clone(),
@@ -77,9 +82,9 @@ impl NotificationService {
                     let lanes = self.ctx.cluster.lanes(group, filter).await.unwrap_or_default();
                     *listed += lanes.len();
                     found.lanes.extend(
-                        lanes
-                            .into_iter()
-                            .map(|it| (sink.sink.clone(), DeadLetterLaneId { group, lane: it.lane, first: it.first }, it)),
+                        lanes.into_iter().map(|it| {
+                            (sink.sink.clone(), DeadLetterLaneId { group, lane: it.lane, first: it.first }, it)
+                        }),
                     );
                 }
             }
@@ -89,7 +94,12 @@ impl NotificationService {
     }
 
     /// Retries or drops one or all lanes of a sink. Returns the number of lanes retried or messages dropped.
-    pub(crate) async fn retry_or_drop_dead_letters(&self, sink: &str, lane: Option<DeadLetterLaneId>, action: DeadLetterAction) -> Result<u64, ServiceError> {
+    pub(crate) async fn retry_or_drop_dead_letters(
+        &self,
+        sink: &str,
+        lane: Option<DeadLetterLaneId>,
+        action: DeadLetterAction,
+    ) -> Result<u64, ServiceError> {
         match lane {
             Some(DeadLetterLaneId { group, lane, .. }) => {
                 self.ctx.cache.check_group(group, || Refusal::NoSuchDelivery.into()).await?;
@@ -107,7 +117,8 @@ impl NotificationService {
             return Err(if groups.is_empty() { Refusal::NoSuchSink } else { Refusal::InUse }.into());
         }
         for (group, _) in groups {
-            self.ctx.cluster
+            self.ctx
+                .cluster
                 .tell_shard(group, ShardCommand::RemoveSink(RemoveSink { sink: sink.to_owned() }))
                 .await?
                 .outcome()?;
@@ -124,18 +135,33 @@ impl NotificationService {
         Ok(try_join_all(self.ctx.all_groups().await?.map(of_group)).await?.into_iter().flatten().collect())
     }
 
-    pub(super) async fn retry_or_drop_in_all_groups(&self, sink: &str, lanes: Lanes, action: DeadLetterAction) -> Result<u64, ServiceError> {
+    pub(super) async fn retry_or_drop_in_all_groups(
+        &self,
+        sink: &str,
+        lanes: Lanes,
+        action: DeadLetterAction,
+    ) -> Result<u64, ServiceError> {
         let groups = self.groups_with_sink(sink).await?.into_iter().filter(|(_, view)| view.parked > 0);
-        Ok(try_join_all(groups.map(|(group, _)| self.retry_or_drop_in_group(group, sink, lanes, action))).await?.into_iter().sum())
+        Ok(try_join_all(groups.map(|(group, _)| self.retry_or_drop_in_group(group, sink, lanes, action)))
+            .await?
+            .into_iter()
+            .sum())
     }
 
-    async fn retry_or_drop_in_group(&self, group: GroupId, sink: &str, lanes: Lanes, action: DeadLetterAction) -> Result<u64, ServiceError> {
+    async fn retry_or_drop_in_group(
+        &self,
+        group: GroupId,
+        sink: &str,
+        lanes: Lanes,
+        action: DeadLetterAction,
+    ) -> Result<u64, ServiceError> {
         /// Enough to cover every lane of a group. The limit ends the loop if lanes fail as fast as they are retried.
         const STEPS_MAX: usize = 200;
         let mut sum = 0;
         for _ in 0..STEPS_MAX {
             let command = ShardCommand::MendLanes(MendLanes { sink: sink.to_owned(), lanes, remedy: action });
-            let Outcome::Mended { count, has_more } = self.ctx.cluster.tell_shard(group, command).await?.outcome()? else {
+            let Outcome::Mended { count, has_more } = self.ctx.cluster.tell_shard(group, command).await?.outcome()?
+            else {
                 break;
             };
             sum += count;

@@ -1,16 +1,21 @@
 //! Email features for organisers: templates, brand colour, test emails, announcements to ticket holders and resending
 //! tickets.
 
+use super::service::NotificationService;
 use crate::common::error::{ServiceError, out_of_bounds};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::common::validation::{check_lines, check_name, self};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation::{self, check_lines, check_name};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::tokens::{Caller};
-use super::service::{NotificationService};
-use vestibule_cluster::{CallError};
-use vestibule_engine::{DirectoryCommand, HolderMessage, LanguageCode, MESSAGE_LEN_MAX, OrderChanged, OrderId, RelayJob, ResendTickets, SUBJECT_LEN_MAX, SetLanguage, ShardCommand, ShowtimeId, Timestamp, WriteToHolders};
-use vestibule_notifications::{BookingDetails, Email, EmailKind, EmailTemplate, OrganisationSettings, parse_colour, unknown_placeholder};
-use vestibule_web::{Language};
+use crate::tokens::Caller;
+use vestibule_cluster::CallError;
+use vestibule_engine::{
+    DirectoryCommand, HolderMessage, LanguageCode, MESSAGE_LEN_MAX, OrderChanged, OrderId, RelayJob, ResendTickets,
+    SUBJECT_LEN_MAX, SetLanguage, ShardCommand, ShowtimeId, Timestamp, WriteToHolders,
+};
+use vestibule_notifications::{
+    BookingDetails, Email, EmailKind, EmailTemplate, OrganisationSettings, parse_colour, unknown_placeholder,
+};
+use vestibule_web::Language;
 
 /// The maximum length of an email's introduction, in characters. All of an organisation's templates must fit in its
 /// settings.
@@ -21,7 +26,11 @@ pub(in crate::services) fn to_language_code(language: Language) -> LanguageCode 
 }
 
 /// Validates and normalises the template for a kind of email, or for an announcement if `kind` is `None`.
-pub(crate) fn validate_email_template(kind: Option<EmailKind>, subject: &str, text: &str) -> Result<EmailTemplate, ServiceError> {
+pub(crate) fn validate_email_template(
+    kind: Option<EmailKind>,
+    subject: &str,
+    text: &str,
+) -> Result<EmailTemplate, ServiceError> {
     let (subject, text) = (subject.trim().to_owned(), text.trim().replace("\r\n", "\n"));
     check_name("subject", &subject)?;
     check_lines("text", &text)?;
@@ -33,7 +42,10 @@ pub(crate) fn validate_email_template(kind: Option<EmailKind>, subject: &str, te
             return Err(out_of_bounds(field, format!("must be 1 to {max} characters")));
         }
         if let Some(name) = unknown_placeholder(typed, &known) {
-            return Err(out_of_bounds(field, format!("unknown placeholder {{{name}}}: expected one of {{{}}}", known.join("}, {"))));
+            return Err(out_of_bounds(
+                field,
+                format!("unknown placeholder {{{name}}}: expected one of {{{}}}", known.join("}, {")),
+            ));
         }
     }
     Ok(EmailTemplate { subject, text })
@@ -41,12 +53,21 @@ pub(crate) fn validate_email_template(kind: Option<EmailKind>, subject: &str, te
 
 impl NotificationService {
     /// Records the language for an order's emails. Orders placed during a cluster upgrade get English emails.
-    pub(in crate::services) async fn record_order_language(&self, order: OrderId, language: Language) -> Result<(), ServiceError> {
+    pub(in crate::services) async fn record_order_language(
+        &self,
+        order: OrderId,
+        language: Language,
+    ) -> Result<(), ServiceError> {
         let language = to_language_code(language);
         if language == LanguageCode::USUAL {
             return Ok(());
         }
-        match self.ctx.cluster.tell_shard(order.group(), ShardCommand::SetLanguage(SetLanguage { order, language })).await {
+        match self
+            .ctx
+            .cluster
+            .tell_shard(order.group(), ShardCommand::SetLanguage(SetLanguage { order, language }))
+            .await
+        {
             Ok(_) | Err(CallError::Upgrading) => Ok(()),
             Err(error) => Err(error.into()),
         }
@@ -61,8 +82,12 @@ impl NotificationService {
         template: Option<&EmailTemplate>,
     ) -> Result<WriteResult<()>, ServiceError> {
         let own = template.filter(|template| **template != EmailTemplate::usual(kind, language));
-        self.update_organisation_setting(caller, key, OrganisationSettings::with_wording(caller.organiser()?.organisation()?, kind, language, own))
-            .await
+        self.update_organisation_setting(
+            caller,
+            key,
+            OrganisationSettings::with_wording(caller.organiser()?.organisation()?, kind, language, own),
+        )
+        .await
     }
 
     pub(crate) async fn update_brand_colour(
@@ -71,8 +96,14 @@ impl NotificationService {
         key: &IdempotencyKey,
         colour: &str,
     ) -> Result<WriteResult<()>, ServiceError> {
-        let colour = parse_colour(colour).ok_or_else(|| out_of_bounds("colour", "expected a hex colour such as #ffc72c"))?;
-        self.update_organisation_setting(caller, key, OrganisationSettings::with_colour(caller.organiser()?.organisation()?, colour)).await
+        let colour =
+            parse_colour(colour).ok_or_else(|| out_of_bounds("colour", "expected a hex colour such as #ffc72c"))?;
+        self.update_organisation_setting(
+            caller,
+            key,
+            OrganisationSettings::with_colour(caller.organiser()?.organisation()?, colour),
+        )
+        .await
     }
 
     pub(super) async fn update_organisation_setting(
@@ -81,7 +112,11 @@ impl NotificationService {
         key: &IdempotencyKey,
         command: DirectoryCommand,
     ) -> Result<WriteResult<()>, ServiceError> {
-        self.ctx.cluster.directory(key.request_id(&*self.ctx.ids, caller.user), command).await?.into_write_result(None, |_| Ok(()))
+        self.ctx
+            .cluster
+            .directory(key.request_id(&*self.ctx.ids, caller.user), command)
+            .await?
+            .into_write_result(None, |_| Ok(()))
     }
 
     /// Renders an email of the caller's organisation with sample data. `template` overrides the stored template.
@@ -92,7 +127,12 @@ impl NotificationService {
         language: Language,
         template: Option<&EmailTemplate>,
     ) -> Result<Email, ServiceError> {
-        let facts = BookingDetails::sample(self.get_notification_settings(caller).await?, language, self.ctx.clock.now(), self.ctx.site().url("/"));
+        let facts = BookingDetails::sample(
+            self.get_notification_settings(caller).await?,
+            language,
+            self.ctx.clock.now(),
+            self.ctx.site().url("/"),
+        );
         Ok(Email::sample(kind, facts, template, String::new())?)
     }
 
@@ -116,8 +156,11 @@ impl NotificationService {
         key: &IdempotencyKey,
         to: &str,
     ) -> Result<WriteResult<()>, ServiceError> {
-        let job =
-            RelayJob::TrialMail { kind: kind.name().to_owned(), language: to_language_code(language), to: validation::parse_email(to)? };
+        let job = RelayJob::TrialMail {
+            kind: kind.name().to_owned(),
+            language: to_language_code(language),
+            to: validation::parse_email(to)?,
+        };
         let group = self.ctx.organisation_home_group(caller.organiser()?.organisation()?).await?;
         self.require_email_relay(group).await?;
         Ok(self.enqueue_relay_job(caller, group, key, job).await?.map(drop))
@@ -137,7 +180,8 @@ impl NotificationService {
         let write = async |showtime: ShowtimeId, key: &IdempotencyKey| {
             let ask = WriteToHolders { showtime, subject: template.subject.clone(), text: template.text.clone() };
             let request = key.request_id(&*self.ctx.ids, caller.user);
-            self.ctx.cluster
+            self.ctx
+                .cluster
                 .shard(showtime.group(), request, ShardCommand::WriteToHolders(ask))
                 .await?
                 .into_write_result(None, |_| Ok(()))
@@ -150,7 +194,11 @@ impl NotificationService {
     }
 
     /// The announcements sent to a showtime's ticket holders, oldest first.
-    pub(crate) async fn list_announcements(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<HolderMessage>, ServiceError> {
+    pub(crate) async fn list_announcements(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<Vec<HolderMessage>, ServiceError> {
         self.ctx.get_own_showtime(caller, id).await?;
         Ok(self.ctx.cluster.messages(id).await?)
     }
@@ -165,7 +213,11 @@ impl NotificationService {
         self.ctx.get_organisation_order(caller, order).await?;
         self.require_email_relay(order.group()).await?;
         let command = ShardCommand::ResendTickets(ResendTickets { order });
-        self.ctx.cluster.shard(order.group(), key.request_id(&*self.ctx.ids, caller.user), command).await?.into_write_result(None, |_| Ok(()))
+        self.ctx
+            .cluster
+            .shard(order.group(), key.request_id(&*self.ctx.ids, caller.user), command)
+            .await?
+            .into_write_result(None, |_| Ok(()))
     }
 
     /// The time, address and reason of each bounced email for an order of the caller's organisation, oldest first.

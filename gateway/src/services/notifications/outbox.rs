@@ -1,17 +1,17 @@
 //! Outbox helpers for email and webhooks. The gateway only enqueues messages in the cluster; relays deliver them.
 
-use crate::common::error::{ServiceError};
-use crate::common::idempotency::{IdempotencyKey};
+use super::service::NotificationService;
+use crate::common::error::ServiceError;
+use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::tokens::{Caller};
-use std::sync::{Arc};
-use std::time::{Duration};
-use super::service::{NotificationService};
-use tokio::time::{Instant};
+use crate::tokens::Caller;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::Instant;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{AskErrand, GroupId, Outcome, RelayJob, Sequence, ShardCommand};
 use vestibule_notifications::{Composer, OrganisationSettings, sinks};
-use vestibule_web::views::{EnabledChannels};
+use vestibule_web::views::EnabledChannels;
 
 const RELAY_CAPABILITIES_TTL: Duration = Duration::from_secs(5);
 
@@ -26,7 +26,9 @@ impl NotificationService {
         let last = {
             let mut all = self.relay_capabilities.lock();
             match all.get(&group).copied() {
-                Some((last, at)) if at.elapsed() < RELAY_CAPABILITIES_TTL || self.ctx.cluster.is_silent(group) => return last,
+                Some((last, at)) if at.elapsed() < RELAY_CAPABILITIES_TTL || self.ctx.cluster.is_silent(group) => {
+                    return last;
+                }
                 known => {
                     let last = known.map(|(last, _)| last).unwrap_or_default();
                     all.insert(group, (last, Instant::now()));
@@ -57,7 +59,10 @@ impl NotificationService {
     }
 
     /// The current email and webhook settings of the caller's organisation.
-    pub(crate) async fn get_notification_settings(&self, caller: Caller) -> Result<Arc<OrganisationSettings>, ServiceError> {
+    pub(crate) async fn get_notification_settings(
+        &self,
+        caller: Caller,
+    ) -> Result<Arc<OrganisationSettings>, ServiceError> {
         Ok(self.reader.organisation_uncached(caller.organiser()?.organisation()?).await?)
     }
 
@@ -69,10 +74,11 @@ impl NotificationService {
         key: &IdempotencyKey,
         job: RelayJob,
     ) -> Result<WriteResult<Sequence>, ServiceError> {
-        let command = ShardCommand::AskErrand(AskErrand { organisation: caller.organiser()?.organisation()?, errand: job });
-        self.ctx.cluster
-            .shard(group, key.request_id(&*self.ctx.ids, caller.user), command)
-            .await?
-            .into_write_result(None, |outcome| if let Outcome::Stored { version } = outcome { Ok(version) } else { Err(outcome) })
+        let command =
+            ShardCommand::AskErrand(AskErrand { organisation: caller.organiser()?.organisation()?, errand: job });
+        self.ctx.cluster.shard(group, key.request_id(&*self.ctx.ids, caller.user), command).await?.into_write_result(
+            None,
+            |outcome| if let Outcome::Stored { version } = outcome { Ok(version) } else { Err(outcome) },
+        )
     }
 }

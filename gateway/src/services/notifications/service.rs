@@ -1,14 +1,14 @@
 //! The state and dependencies of [`NotificationService`].
 
-use crate::common::blocking::{BlockingPool};
-use crate::services::context::{Context};
-use parking_lot::{Mutex};
-use std::collections::{BTreeMap};
+use crate::common::blocking::BlockingPool;
+use crate::services::context::Context;
+use parking_lot::Mutex;
+use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
-use tokio::time::{Instant};
-use vestibule_engine::{GroupId};
+use tokio::time::Instant;
+use vestibule_engine::GroupId;
 use vestibule_notifications::{CachedReader, Mailbox, PrivateHostAllowlist};
-use vestibule_web::views::{EnabledChannels};
+use vestibule_web::views::EnabledChannels;
 
 /// Emails, outgoing webhooks and the dead-letter queue.
 pub(crate) struct NotificationService {
@@ -24,9 +24,13 @@ pub(crate) struct NotificationService {
 
 impl NotificationService {
     pub(in crate::services) fn new(ctx: &Arc<Context>) -> Arc<Self> {
-Arc::new(Self {ctx: Arc::clone(ctx),
-reader: Arc::new(CachedReader::new(ctx.cluster.clone(), Arc::clone(&ctx.clock), Arc::clone(&ctx.ids))),
-render_pool: BlockingPool::serial(ctx.config.heavy_work), own_hosts: OnceLock::new(), mailbox: OnceLock::new(),
-relay_capabilities: Mutex::default()})
-}
+        Arc::new(Self {
+            ctx: Arc::clone(ctx),
+            reader: Arc::new(CachedReader::new(ctx.cluster.clone(), Arc::clone(&ctx.clock), Arc::clone(&ctx.ids))),
+            render_pool: BlockingPool::serial(ctx.config.heavy_work),
+            own_hosts: OnceLock::new(),
+            mailbox: OnceLock::new(),
+            relay_capabilities: Mutex::default(),
+        })
+    }
 }

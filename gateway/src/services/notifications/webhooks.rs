@@ -1,20 +1,25 @@
 //! Outgoing webhooks: an organisation's endpoints and their delivery logs.
 
+use super::service::NotificationService;
 use crate::common::error::{ServiceError, out_of_bounds};
-use crate::common::idempotency::{IdempotencyKey};
+use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::tokens::{Caller};
-use futures::future::{try_join_all};
-use std::cmp::{Reverse};
-use std::time::{Duration};
-use super::service::{NotificationService};
+use crate::tokens::Caller;
+use futures::future::try_join_all;
+use std::cmp::Reverse;
+use std::time::Duration;
 use tokio::time::{Instant, sleep};
 use vestibule_api::events::{EVENT_TYPES, TRIAL_TYPE};
-use vestibule_api::since::{Since};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{DeadLetterAction, DeliveryAttempt, GroupId, LaneFilter, LaneView, Lanes, PARKED_PER_ANSWER_MAX, Redeliver, Refusal, RelayJob, RequestId, ShardCommand};
-use vestibule_notifications::{DisabledReason, ENDPOINTS_MAX, Endpoint, SECRET_OVERLAP, matches_event_type, parse_endpoint_name};
-use vestibule_notifications::sinks::{WEBHOOKS};
+use vestibule_api::since::Since;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    DeadLetterAction, DeliveryAttempt, GroupId, LaneFilter, LaneView, Lanes, PARKED_PER_ANSWER_MAX, Redeliver, Refusal,
+    RelayJob, RequestId, ShardCommand,
+};
+use vestibule_notifications::sinks::WEBHOOKS;
+use vestibule_notifications::{
+    DisabledReason, ENDPOINTS_MAX, Endpoint, SECRET_OVERLAP, matches_event_type, parse_endpoint_name,
+};
 
 /// The maximum number of attempts in an endpoint's delivery log.
 const LOG_LEN: usize = 100;
@@ -43,7 +48,9 @@ pub(crate) struct WebhookLogEntry {
 }
 
 fn validate_event_types(mut events: Vec<String>) -> Result<Vec<String>, ServiceError> {
-    if let Some(unknown) = events.iter().find(|pattern| !EVENT_TYPES.iter().any(|kind| matches_event_type(kind, pattern))) {
+    if let Some(unknown) =
+        events.iter().find(|pattern| !EVENT_TYPES.iter().any(|kind| matches_event_type(kind, pattern)))
+    {
         return Err(out_of_bounds("events", format!("unknown event type {unknown:.100?}")));
     }
     events.sort();
@@ -83,7 +90,10 @@ impl NotificationService {
         events: Vec<String>,
     ) -> Result<WriteResult<Endpoint>, ServiceError> {
         let (url, events) = (self.validate_webhook_url(url)?, validate_event_types(events)?);
-        let (organisation, id) = (self.get_notification_settings(caller).await?, request_marker(key.request_id(&*self.ctx.ids, caller.user)));
+        let (organisation, id) = (
+            self.get_notification_settings(caller).await?,
+            request_marker(key.request_id(&*self.ctx.ids, caller.user)),
+        );
         match organisation.endpoint(id) {
             Some(made) if (&made.url, &made.events, made.made_by) == (&url, &events, id) => {
                 return Ok(WriteResult { value: made.clone(), replayed: true, index: 0 });
@@ -148,8 +158,10 @@ impl NotificationService {
         let written = self.compare_and_swap_endpoint(caller, name, |endpoint| {
             url.iter().for_each(|url| endpoint.url.clone_from(url));
             events.iter().for_each(|events| endpoint.events.clone_from(events));
-            endpoint
-                .switch(change.is_on.map_or(endpoint.off, |is_on| (!is_on).then_some(DisabledReason::ByHand)), self.ctx.clock.now());
+            endpoint.switch(
+                change.is_on.map_or(endpoint.off, |is_on| (!is_on).then_some(DisabledReason::ByHand)),
+                self.ctx.clock.now(),
+            );
         });
         let endpoint = written.await?.value;
         if endpoint.off.is_none() {
@@ -168,7 +180,8 @@ impl NotificationService {
         key: &IdempotencyKey,
         ends_now: bool,
     ) -> Result<WriteResult<Endpoint>, ServiceError> {
-        let (made_by, secret) = (request_marker(key.request_id(&*self.ctx.ids, caller.user)), Endpoint::draw_secret(&*self.ctx.ids));
+        let (made_by, secret) =
+            (request_marker(key.request_id(&*self.ctx.ids, caller.user)), Endpoint::draw_secret(&*self.ctx.ids));
         let renew = |endpoint: &mut Endpoint| {
             if std::mem::replace(&mut endpoint.made_by, made_by) != made_by {
                 let former = std::mem::replace(&mut endpoint.secret, secret.clone());
@@ -189,12 +202,21 @@ impl NotificationService {
     }
 
     /// Retries or drops all pending deliveries of an endpoint.
-    pub(crate) async fn retry_or_drop_webhooks(&self, caller: Caller, name: &str, action: DeadLetterAction) -> Result<u64, ServiceError> {
-        self.retry_or_drop_in_all_groups(WEBHOOKS, Lanes::Of(self.get_webhook_endpoint(caller, name).await?.id), action).await
+    pub(crate) async fn retry_or_drop_webhooks(
+        &self,
+        caller: Caller,
+        name: &str,
+        action: DeadLetterAction,
+    ) -> Result<u64, ServiceError> {
+        self.retry_or_drop_in_all_groups(WEBHOOKS, Lanes::Of(self.get_webhook_endpoint(caller, name).await?.id), action)
+            .await
     }
 
     /// An endpoint's recent delivery attempts, newest first, and its dead-lettered lanes.
-    pub(crate) async fn list_webhook_deliveries(&self, endpoint: &Endpoint) -> Result<(Vec<WebhookLogEntry>, Vec<LaneView>), ServiceError> {
+    pub(crate) async fn list_webhook_deliveries(
+        &self,
+        endpoint: &Endpoint,
+    ) -> Result<(Vec<WebhookLogEntry>, Vec<LaneView>), ServiceError> {
         let of_group = async |group| {
             let (sink, lanes) = (WEBHOOKS.to_owned(), Lanes::Of(endpoint.id));
             let log = self.webhook_log_in_group(group, endpoint.id).await?;
@@ -214,8 +236,11 @@ impl NotificationService {
 
     async fn webhook_log_in_group(&self, group: GroupId, endpoint: u64) -> Result<Vec<WebhookLogEntry>, ServiceError> {
         let attempts = self.ctx.cluster.tries(group, WEBHOOKS, endpoint).await?;
-        let history =
-            if attempts.is_empty() { None } else { self.ctx.cluster.history(group, Consistency::AppliedMin(0)).await? };
+        let history = if attempts.is_empty() {
+            None
+        } else {
+            self.ctx.cluster.history(group, Consistency::AppliedMin(0)).await?
+        };
         let logged = |attempt: DeliveryAttempt| {
             let ((sequence, part), record) = (attempt.parcel.id(), &attempt.parcel.record);
             let event = Since::new(history.map_or(0, |(history, _)| history), sequence);
@@ -241,8 +266,11 @@ impl NotificationService {
         let written = self.enqueue_relay_job(caller, group, key, RelayJob::TrialWebhook(endpoint.id)).await?;
         let until = Instant::now() + self.ctx.config.request_timeout / 2;
         loop {
-            let found =
-                self.webhook_log_in_group(group, endpoint.id).await?.into_iter().find(|it| it.attempt.parcel.id() == (written.value, 0));
+            let found = self
+                .webhook_log_in_group(group, endpoint.id)
+                .await?
+                .into_iter()
+                .find(|it| it.attempt.parcel.id() == (written.value, 0));
             if found.is_some() || Instant::now() >= until {
                 return Ok(written.map(|_| found));
             }
@@ -258,14 +286,22 @@ impl NotificationService {
         delivery: &str,
         key: &IdempotencyKey,
     ) -> Result<WriteResult<()>, ServiceError> {
-        let (endpoint, missing) = (self.get_webhook_endpoint(caller, name).await?, || ServiceError::from(Refusal::NoSuchDelivery));
+        let (endpoint, missing) =
+            (self.get_webhook_endpoint(caller, name).await?, || ServiceError::from(Refusal::NoSuchDelivery));
         let numbers: Option<Vec<u64>> = delivery.split('-').map(|number| number.parse().ok()).collect();
         let Some(&[group, sequence, part]) = numbers.as_deref() else { return Err(missing()) };
         let group = GroupId(group.try_into().map_err(|_| missing())?);
         self.ctx.cache.check_group(group, || Refusal::NoSuchDelivery.into()).await?;
         let ask = Redeliver { sink: WEBHOOKS.to_owned(), receiver: endpoint.id, parcel: (sequence, part) };
-        let applied =
-            self.ctx.cluster.shard(group, key.request_id(&*self.ctx.ids, caller.user), ShardCommand::Redeliver(ask)).await?;
-        if applied.result == Err(Refusal::NoSuchSink) { Err(missing()) } else { applied.into_write_result(None, |_| Ok(())) }
+        let applied = self
+            .ctx
+            .cluster
+            .shard(group, key.request_id(&*self.ctx.ids, caller.user), ShardCommand::Redeliver(ask))
+            .await?;
+        if applied.result == Err(Refusal::NoSuchSink) {
+            Err(missing())
+        } else {
+            applied.into_write_result(None, |_| Ok(()))
+        }
     }
 }

@@ -1,14 +1,14 @@
 //! The admin client for the cluster's nodes, with a cached cluster overview.
 
-use crate::common::error::{ServiceError};
-use crate::common::single_flight::{SingleFlight};
-use parking_lot::{Mutex};
-use std::sync::{Arc};
-use std::time::{Duration};
+use crate::common::error::ServiceError;
+use crate::common::single_flight::SingleFlight;
+use parking_lot::Mutex;
+use std::sync::Arc;
+use std::time::Duration;
 use tokio::time::{Instant, timeout};
 use vestibule_cluster::admin::{Admin, Overview};
-use vestibule_cluster::seams::{Clock};
-use vestibule_engine::{Timestamp};
+use vestibule_cluster::seams::Clock;
+use vestibule_engine::Timestamp;
 
 const OVERVIEW_TTL: Duration = Duration::from_millis(500);
 
@@ -56,7 +56,10 @@ impl ClusterAdminClient {
         memory.last.as_ref().filter(is_good).cloned()
     }
 
-    pub(super) async fn overview(self: &Arc<Self>, clock: &Arc<dyn Clock>) -> Result<Arc<ClusterOverview>, ServiceError> {
+    pub(super) async fn overview(
+        self: &Arc<Self>,
+        clock: &Arc<dyn Clock>,
+    ) -> Result<Arc<ClusterOverview>, ServiceError> {
         if let Some(seen) = self.cached_within(OVERVIEW_TTL) {
             return Ok(seen);
         }

@@ -1,11 +1,11 @@
 //! Cluster status and administration for operators, using the same calls as `vestibule ctl`.
 
-use crate::common::error::{ServiceError, out_of_bounds};
-use std::sync::{Arc};
 use super::admin_client::{ClusterAdminClient, ClusterOverview};
-use super::service::{OperationsService};
+use super::service::OperationsService;
+use crate::common::error::{ServiceError, out_of_bounds};
+use std::sync::Arc;
 use vestibule_cluster::admin::{Admin, AdminError, Rebalanced};
-use vestibule_cluster::seams::{check_address};
+use vestibule_cluster::seams::check_address;
 use vestibule_engine::{GroupId, NodeRecord};
 
 impl OperationsService {

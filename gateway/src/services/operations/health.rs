@@ -1,12 +1,12 @@
 //! Health and readiness checks, node reachability and clock skew detection.
 
-use crate::common::error::{ServiceError};
+use super::service::OperationsService;
+use crate::common::error::ServiceError;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Weak};
-use std::time::{Duration};
-use super::service::{OperationsService};
+use std::sync::Weak;
+use std::time::Duration;
+use vestibule_cluster::ids::NodeId;
 use vestibule_cluster::{Consistency, NodeReach};
-use vestibule_cluster::ids::{NodeId};
 use vestibule_engine::{DirectoryQuery, Timestamp};
 
 /// Keeps the readiness response under one second.
@@ -22,7 +22,9 @@ impl OperationsService {
     pub(crate) async fn readiness(&self) -> Result<Vec<NodeId>, String> {
         let look = async {
             self.ctx.tokens.ring().await?;
-            Ok::<_, ServiceError>(self.ctx.cluster.ask_directory(&DirectoryQuery::Groups, Consistency::Linearizable).await?)
+            Ok::<_, ServiceError>(
+                self.ctx.cluster.ask_directory(&DirectoryQuery::Groups, Consistency::Linearizable).await?,
+            )
         };
         match tokio::time::timeout(READY_TIMEOUT, look).await {
             Ok(Ok(_)) => Ok(self.unreachable_nodes()),
@@ -103,7 +105,10 @@ pub(crate) async fn monitor_clock_skew(service: Weak<OperationsService>) {
     loop {
         tokio::time::sleep(CLOCK_CHECK_INTERVAL).await;
         let Some(service) = service.upgrade() else { return };
-        let Some(ahead_ms) = service.clock_skew_ms().filter(|_| has_enough_clock_samples(&service.ctx.cluster.nodes())) else { continue };
+        let Some(ahead_ms) = service.clock_skew_ms().filter(|_| has_enough_clock_samples(&service.ctx.cluster.nodes()))
+        else {
+            continue;
+        };
         let is_off = ahead_ms.unsigned_abs() > CLOCK_SKEW_MAX_MS;
         service.common_clock.set_skew(if is_off { ahead_ms } else { 0 });
         if is_off && !was_off {

@@ -1,11 +1,11 @@
 //! The state and dependencies of [`OperationsService`].
 
-use crate::common::clock::{CorrectedClock};
-use crate::services::context::{Context};
-use parking_lot::{RwLock};
-use std::sync::{Arc};
-use super::admin_client::{ClusterAdminClient};
-use vestibule_cluster::admin::{Admin};
+use super::admin_client::ClusterAdminClient;
+use crate::common::clock::CorrectedClock;
+use crate::services::context::Context;
+use parking_lot::RwLock;
+use std::sync::Arc;
+use vestibule_cluster::admin::Admin;
 
 /// Cluster administration and health checks.
 pub(crate) struct OperationsService {
@@ -18,9 +18,8 @@ pub(crate) struct OperationsService {
 
 impl OperationsService {
     pub(in crate::services) fn new(ctx: &Arc<Context>, common_clock: Arc<CorrectedClock>) -> Arc<Self> {
-Arc::new(Self {ctx: Arc::clone(ctx),
-common_clock, admin_client: RwLock::default()})
-}
+        Arc::new(Self { ctx: Arc::clone(ctx), common_clock, admin_client: RwLock::default() })
+    }
 
     /// Whether this process is known to have only gateway permissions on the nodes.
     pub(crate) fn is_restricted_to_gateway_role(&self) -> bool {

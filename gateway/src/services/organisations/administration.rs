@@ -1,13 +1,16 @@
 //! Organisation management: operators create, rename and close organisations.
 
-use crate::common::{validation};
+use super::service::OrganisationService;
 use crate::common::error::{ServiceError, out_of_bounds, unexpected};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::tokens::{Caller};
-use std::collections::{BTreeMap};
-use super::service::{OrganisationService};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{Actor, CreateOrganisation, DirectoryAnswer, DirectoryCommand, DirectoryQuery, OrganisationId, Outcome, Refusal, RequestId, ShowtimeId, StaffAnswer, StaffQuery, TeamChange, TeamSummary, Timestamp, UpdateOrganisation};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation;
+use crate::tokens::Caller;
+use std::collections::BTreeMap;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    Actor, CreateOrganisation, DirectoryAnswer, DirectoryCommand, DirectoryQuery, OrganisationId, Outcome, Refusal,
+    RequestId, ShowtimeId, StaffAnswer, StaffQuery, TeamChange, TeamSummary, Timestamp, UpdateOrganisation,
+};
 
 /// An organisation, as operators see it.
 #[derive(Debug, Clone)]
@@ -18,10 +21,10 @@ pub(crate) struct OrganisationRow {
     pub(crate) is_closed: bool,
 }
 
-
-
 impl OrganisationService {
-    pub(in crate::services) async fn list_team_summaries(&self) -> Result<BTreeMap<OrganisationId, TeamSummary>, ServiceError> {
+    pub(in crate::services) async fn list_team_summaries(
+        &self,
+    ) -> Result<BTreeMap<OrganisationId, TeamSummary>, ServiceError> {
         match self.ctx.cluster.ask_staff(StaffQuery::Houses, Consistency::Linearizable).await? {
             StaffAnswer::Houses(teams) => Ok(teams),
             _ => Ok(BTreeMap::new()),
@@ -44,7 +47,11 @@ impl OrganisationService {
     }
 
     pub(crate) async fn get_organisation(&self, id: OrganisationId) -> Result<OrganisationRow, ServiceError> {
-        self.list_organisations().await?.into_iter().find(|organisation| organisation.id == id).ok_or(Refusal::NoSuchOrganisation.into())
+        self.list_organisations()
+            .await?
+            .into_iter()
+            .find(|organisation| organisation.id == id)
+            .ok_or(Refusal::NoSuchOrganisation.into())
     }
 
     /// Creates an organisation, or returns the existing one with this name, because `vestibule ctl` looks organisations
@@ -78,7 +85,8 @@ impl OrganisationService {
             return Err(out_of_bounds("name", "already used by another organisation"));
         }
         let ask = UpdateOrganisation { by: caller.user, organisation, expected_version: None, name: name.to_owned() };
-        self.ctx.cluster
+        self.ctx
+            .cluster
             .directory(RequestId(self.ctx.ids.draw()), DirectoryCommand::UpdateOrganisation(ask))
             .await?
             .outcome()?;
@@ -87,10 +95,15 @@ impl OrganisationService {
 
     /// Closes or reopens an organisation. Closing fails while it has an upcoming showtime, whose buyers would be left
     /// without support.
-    pub(crate) async fn set_organisation_closed(&self, organisation: OrganisationId, is_closed: bool) -> Result<(), ServiceError> {
+    pub(crate) async fn set_organisation_closed(
+        &self,
+        organisation: OrganisationId,
+        is_closed: bool,
+    ) -> Result<(), ServiceError> {
         let coming = if is_closed { self.list_showtime_starts(self.ctx.clock.now()).await? } else { BTreeMap::new() };
         for &id in coming.keys() {
-            let record = self.ctx.cluster.ask_directory(&DirectoryQuery::Showtime(id), Consistency::AppliedMin(0)).await?;
+            let record =
+                self.ctx.cluster.ask_directory(&DirectoryQuery::Showtime(id), Consistency::AppliedMin(0)).await?;
             if matches!(&record, DirectoryAnswer::Showtime(Some(record)) if record.organisation == organisation) {
                 let showtime = self.ctx.cache.showtime(id).await?;
                 showtime.read_terms(Consistency::Linearizable).await?;
@@ -102,9 +115,11 @@ impl OrganisationService {
         self.send_team_change(organisation, Actor::Operator, TeamChange::SetClosed(is_closed)).await
     }
 
-
     /// The start time of each showtime that starts at or after `from`.
-    pub(in crate::services) async fn list_showtime_starts(&self, from: Timestamp) -> Result<BTreeMap<ShowtimeId, Timestamp>, ServiceError> {
+    pub(in crate::services) async fn list_showtime_starts(
+        &self,
+        from: Timestamp,
+    ) -> Result<BTreeMap<ShowtimeId, Timestamp>, ServiceError> {
         let (mut all, mut after) = (BTreeMap::new(), None);
         loop {
             let page = self.ctx.cluster.starts(from, after).await?;

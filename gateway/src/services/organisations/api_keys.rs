@@ -1,17 +1,19 @@
 //! API keys, and the handover of buyers authenticated by an organisation's own shop.
 
-use crate::common::{validation};
+use super::service::OrganisationService;
 use crate::common::error::{ServiceError, out_of_bounds};
-use crate::common::idempotency::{IdempotencyKey};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation;
 use crate::services::sessions::account_store::{encode_token, is_refusal};
-use crate::services::sessions::api_key_auth::{KeyId};
-use crate::services::sessions::authentication::{API_KEY_PREFIX};
+use crate::services::sessions::api_key_auth::KeyId;
+use crate::services::sessions::authentication::API_KEY_PREFIX;
 use crate::tokens::{AuthSource, Caller, Grant};
 use sha2::{Digest, Sha256};
-use super::service::{OrganisationService};
 use vestibule_api::rights::{Scope, Scopes};
-use vestibule_engine::{ApiKey, Millis, OrganisationId, Refusal, Role, ShowtimeId, TeamChange, Timestamp, UserId, fingerprint};
-use vestibule_outbound::{Address};
+use vestibule_engine::{
+    ApiKey, Millis, OrganisationId, Refusal, Role, ShowtimeId, TeamChange, Timestamp, UserId, fingerprint,
+};
+use vestibule_outbound::Address;
 /// The lifetime of the link that hands a buyer over from a shop.
 const HANDOVER_TTL: Millis = Millis::from_secs(10 * 60);
 
@@ -47,11 +49,18 @@ impl OrganisationService {
         for &showtime in showtimes.iter().take(101) {
             let owned = self.ctx.get_own_showtime(caller, showtime).await;
             owned.map_err(|error| {
-                if error.is_server_error() { error } else { out_of_bounds("showtimeIds", "each showtime must belong to this organisation") }
+                if error.is_server_error() {
+                    error
+                } else {
+                    out_of_bounds("showtimeIds", "each showtime must belong to this organisation")
+                }
             })?;
         }
         let parts: &[&[u8]] = &[b"key", &organisation.0.to_be_bytes(), &caller.user.0.to_be_bytes(), name.as_bytes()];
-        let ([high, low], [id, _]) = (self.sessions.derive_secrets(key, parts).await?, self.sessions.derive_secrets(&key.step("id"), parts).await?);
+        let ([high, low], [id, _]) = (
+            self.sessions.derive_secrets(key, parts).await?,
+            self.sessions.derive_secrets(&key.step("id"), parts).await?,
+        );
         let id = KeyId(organisation, id as u64);
         let text = format!("{API_KEY_PREFIX}{}", encode_token(&[id.bits(), high, low]));
         let stored = ApiKey {

@@ -1,12 +1,14 @@
 //! The audit log. Each entry is written before its action is attempted, so a crash cannot leave an action unlogged.
 
-use crate::common::effects::{Effects};
-use crate::common::error::{ServiceError};
-use crate::services::sessions::account_store::{extract_number};
+use super::service::OrganisationService;
+use crate::common::effects::Effects;
+use crate::common::error::ServiceError;
+use crate::services::sessions::account_store::extract_number;
 use crate::tokens::{AuthSource, Caller};
-use super::service::{OrganisationService};
 use vestibule_cluster::{CallError, Consistency};
-use vestibule_engine::{Actor, AuditEntry, GroupId, OrganisationId, SUBJECTS_MAX, StaffAnswer, StaffCommand, StaffQuery, TeamChange};
+use vestibule_engine::{
+    Actor, AuditEntry, GroupId, OrganisationId, SUBJECTS_MAX, StaffAnswer, StaffCommand, StaffQuery, TeamChange,
+};
 
 impl OrganisationService {
     /// Writes the entry for an upcoming action and returns its number. The entry is mandatory for members and API
@@ -19,8 +21,11 @@ impl OrganisationService {
         action: &str,
         subjects: Vec<String>,
     ) -> Result<Option<u64>, ServiceError> {
-        let command =
-            StaffCommand::Team(organisation, self.audit_actor(caller).await?.0, TeamChange::Begin(action.to_owned(), subjects));
+        let command = StaffCommand::Team(
+            organisation,
+            self.audit_actor(caller).await?.0,
+            TeamChange::Begin(action.to_owned(), subjects),
+        );
         let begin = async { extract_number(self.sessions.send_staff_command(command).await?) };
         if matches!(caller.via, AuthSource::Session(..) | AuthSource::Key(_)) {
             return begin.await.map(Some);
@@ -47,8 +52,14 @@ impl OrganisationService {
             let orders = effects
                 .has_changed
                 .then(|| effects.orders.iter().take(SUBJECTS_MAX).map(ToString::to_string).collect());
-            let _ =
-                self.sessions.send_staff_command(StaffCommand::Team(organisation, Actor::Operator, TeamChange::Conclude(number, orders))).await;
+            let _ = self
+                .sessions
+                .send_staff_command(StaffCommand::Team(
+                    organisation,
+                    Actor::Operator,
+                    TeamChange::Conclude(number, orders),
+                ))
+                .await;
         }
     }
 

@@ -2,21 +2,23 @@
 //!
 //! A client that signs a user in receives their name and email address, but no token that can buy or read orders.
 
+use super::service::OrganisationService;
 use crate::common::error::{ServiceError, TokenError};
-use crate::services::sessions::account_store::{hash_secret};
-use crate::services::sessions::api_key_auth::{KeyId};
+use crate::services::sessions::account_store::hash_secret;
+use crate::services::sessions::api_key_auth::KeyId;
 use crate::tokens::{AuthSource, Caller};
 use serde_json::{Value, json};
-use super::service::{OrganisationService};
-use vestibule_api::{Code};
+use vestibule_api::Code;
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_auth::provider::{challenge_of, with_query};
 use vestibule_engine::{AccountChange, AddressKey, Millis, Purpose, UserId};
 
 /// The lifetime of tokens issued to clients.
 const TOKEN_TTL_SECS: u64 = 15 * 60;
-const INVALID_CLIENT: ServiceError = ServiceError::OAuth(Code::InvalidClient, "unknown client or invalid client secret");
-const INVALID_GRANT: ServiceError = ServiceError::OAuth(Code::InvalidGrant, "the authorization code is invalid, already used or expired");
+const INVALID_CLIENT: ServiceError =
+    ServiceError::OAuth(Code::InvalidClient, "unknown client or invalid client secret");
+const INVALID_GRANT: ServiceError =
+    ServiceError::OAuth(Code::InvalidGrant, "the authorization code is invalid, already used or expired");
 
 /// A client's request to sign a user in.
 pub(crate) struct OAuthAuthorizationRequest {
@@ -54,7 +56,8 @@ impl OrganisationService {
         let unknown =
             ServiceError::OAuth(Code::UnauthorizedClient, "this client is not registered here with this redirect_uri");
         let client = param("client_id").and_then(KeyId::parse).ok_or(unknown.clone())?;
-        let key = self.sessions.get_active_api_key(client, false).await.map_err(replace_unless_transient(unknown.clone()))?;
+        let key =
+            self.sessions.get_active_api_key(client, false).await.map_err(replace_unless_transient(unknown.clone()))?;
         let redirect_uri = key
             .redirect_uris
             .into_iter()
@@ -94,10 +97,12 @@ impl OrganisationService {
         let (name, value) = match (request.error, allowed_by) {
             (None, Some(caller)) => {
                 let ((user, ..), secret) = (self.sessions.get_own_account(caller).await?, self.ctx.ids.draw());
-                self.sessions.change_account(user, AccountChange::PutLink(Purpose::Grant, hash_secret(secret), AddressKey(0)))
+                self.sessions
+                    .change_account(user, AccountChange::PutLink(Purpose::Grant, hash_secret(secret), AddressKey(0)))
                     .await?;
                 let bound = binding(request.client, &request.redirect_uri, &request.challenge);
-                let granted: AuthorizationCodePayload = (user, secret, bound, request.nonce.clone(), request.scope.clone());
+                let granted: AuthorizationCodePayload =
+                    (user, secret, bound, request.nonce.clone(), request.scope.clone());
                 ("code", self.ctx.tokens.sign_payload("grant", granted, Millis::from_secs(60)).await?)
             }
             (error, _) => ("error", error.unwrap_or("access_denied").to_owned()),
@@ -118,9 +123,15 @@ impl OrganisationService {
         param: impl Fn(&str) -> Option<&'a str>,
     ) -> Result<Value, ServiceError> {
         let client = KeyId::parse(id).ok_or(INVALID_CLIENT)?;
-        let caller = self.sessions.verify_api_key(secret, true).await.map_err(replace_unless_transient(INVALID_CLIENT))?.caller;
         let caller =
-            self.sessions.resolve_permissions(Some(caller).filter(|it| it.via == AuthSource::Key(client.1)).ok_or(INVALID_CLIENT)?, false).await?;
+            self.sessions.verify_api_key(secret, true).await.map_err(replace_unless_transient(INVALID_CLIENT))?.caller;
+        let caller = self
+            .sessions
+            .resolve_permissions(
+                Some(caller).filter(|it| it.via == AuthSource::Key(client.1)).ok_or(INVALID_CLIENT)?,
+                false,
+            )
+            .await?;
         match param("grant_type") {
             Some("client_credentials") => {
                 let wanted = param("scope").map(|names| {
@@ -141,12 +152,16 @@ impl OrganisationService {
                     .await
                     .map_err(replace_unless_transient(INVALID_GRANT))
             }
-            _ => Err(ServiceError::OAuth(Code::UnsupportedGrantType, "grant_type must be client_credentials or authorization_code")),
+            _ => Err(ServiceError::OAuth(
+                Code::UnsupportedGrantType,
+                "grant_type must be client_credentials or authorization_code",
+            )),
         }
     }
 
     async fn exchange_authorization_code(&self, client: KeyId, code: &str, shown: u128) -> Result<Value, ServiceError> {
-        let (user, secret, bound, nonce, scope): AuthorizationCodePayload = self.ctx.tokens.verify_payload("grant", code).await?;
+        let (user, secret, bound, nonce, scope): AuthorizationCodePayload =
+            self.ctx.tokens.verify_payload("grant", code).await?;
         if bound != shown {
             return Err(INVALID_GRANT);
         }
@@ -155,7 +170,8 @@ impl OrganisationService {
         (claims["iss"], claims["aud"]) = (self.ctx.tokens.issuer().into(), client.to_string().into());
         (claims["iat"], claims["exp"]) = (now.into(), (now + TOKEN_TTL_SECS).into());
         nonce.into_iter().for_each(|nonce| claims["nonce"] = nonce.into());
-        let access = self.ctx.tokens.sign_payload("userinfo", (user, &scope), Millis::from_secs(TOKEN_TTL_SECS)).await?;
+        let access =
+            self.ctx.tokens.sign_payload("userinfo", (user, &scope), Millis::from_secs(TOKEN_TTL_SECS)).await?;
         let id_token = self.ctx.tokens.id_token(claims).await?;
         Ok(
             json!({"access_token": access, "token_type": "Bearer", "expires_in": TOKEN_TTL_SECS, "scope": scope, "id_token": id_token}),
@@ -172,7 +188,8 @@ impl OrganisationService {
     }
 
     async fn oidc_claims(&self, user: UserId, scope: &str) -> Result<Value, ServiceError> {
-        let (account, mut claims) = (self.sessions.read_account(user).await?.ok_or(INVALID_GRANT)?, json!({"sub": user.to_string()}));
+        let (account, mut claims) =
+            (self.sessions.read_account(user).await?.ok_or(INVALID_GRANT)?, json!({"sub": user.to_string()}));
         if let Some(email) = account.email.as_deref().filter(|_| scope.contains("email")) {
             (claims["email"], claims["email_verified"]) = (email.into(), account.is_confirmed.into());
         }

@@ -1,16 +1,19 @@
 //! Team management: an organisation's members, invitations and staff sessions.
 
-use crate::common::{validation};
-use crate::common::error::{ServiceError};
-use crate::common::idempotency::{IdempotencyKey};
+use super::service::OrganisationService;
+use crate::common::error::ServiceError;
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation;
 use crate::services::sessions::account_store::{decode_token, hash_secret};
 use crate::services::sessions::login::{IssuedSession, SignInContext, language_code};
 use crate::tokens::{AuthSource, Caller, Grant};
-use super::service::{OrganisationService};
-use vestibule_api::rights::{Scope};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{Actor, AddressKey, AskErrand, AuthLevel, Denial, Invitation, MemberRole, Millis, OrganisationId, Origin, RelayJob, Role, ShardCommand, StaffAnswer, StaffCommand, StaffQuery, Team, TeamChange, UserId};
-use vestibule_web::{Language};
+use vestibule_api::rights::Scope;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    Actor, AddressKey, AskErrand, AuthLevel, Denial, Invitation, MemberRole, Millis, OrganisationId, Origin, RelayJob,
+    Role, ShardCommand, StaffAnswer, StaffCommand, StaffQuery, Team, TeamChange, UserId,
+};
+use vestibule_web::Language;
 
 /// Staff must re-authenticate after a day, or after an idle hour.
 const STAFF_SESSION_TTL: Millis = Millis::from_secs(24 * 60 * 60);
@@ -30,14 +33,17 @@ pub(crate) struct VerifiedInvitation {
 impl OrganisationService {
     /// The caller as recorded in the audit log, and their role if they are a member.
     pub(crate) async fn audit_actor(&self, caller: Caller) -> Result<(Actor, Option<MemberRole>), ServiceError> {
-        let Grant::Access { organisation: Some(organisation), .. } = caller.grant else { return Ok((Actor::Operator, None)) };
+        let Grant::Access { organisation: Some(organisation), .. } = caller.grant else {
+            return Ok((Actor::Operator, None));
+        };
         let found = match caller.via {
             AuthSource::Session(user, _) => {
                 let team = self.sessions.get_team_subset((organisation, Some(user), None), false).await?;
                 team.members.get(&user).map(|member| (Actor::Person(user, member.name.clone()), Some(member.rank)))
             }
             AuthSource::Key(id) => self
-                .sessions.get_team_subset((organisation, None, Some(id)), false)
+                .sessions
+                .get_team_subset((organisation, None, Some(id)), false)
                 .await?
                 .keys
                 .get(&id)
@@ -58,10 +64,16 @@ impl OrganisationService {
     /// Changes the members, roles, API keys or retention period of the caller's organisation.
     pub(crate) async fn change_team(&self, caller: Caller, change: TeamChange) -> Result<(), ServiceError> {
         let scope = if matches!(change, TeamChange::SetRetention(_)) { Scope::Privacy } else { Scope::Team };
-        self.send_team_change(caller.require_scope(scope)?.organisation()?, self.audit_actor(caller).await?.0, change).await
+        self.send_team_change(caller.require_scope(scope)?.organisation()?, self.audit_actor(caller).await?.0, change)
+            .await
     }
 
-    pub(super) async fn send_team_change(&self, organisation: OrganisationId, by: Actor, change: TeamChange) -> Result<(), ServiceError> {
+    pub(super) async fn send_team_change(
+        &self,
+        organisation: OrganisationId,
+        by: Actor,
+        change: TeamChange,
+    ) -> Result<(), ServiceError> {
         let result = self.sessions.send_staff_command(StaffCommand::Team(organisation, by, change)).await;
         self.sessions.teams.clear();
         result.map(drop)
@@ -79,7 +91,8 @@ impl OrganisationService {
         caller.require_scope(Scope::Team)?.require_owner(organisation)?;
         let (email, group) = (validation::parse_email(email)?, self.ctx.organisation_home_group(organisation).await?);
         self.notifications.require_email_relay(group).await?;
-        let request = key.step(&format!("{organisation} {email} {}", rank.as_str())).request_id(&*self.ctx.ids, caller.user);
+        let request =
+            key.step(&format!("{organisation} {email} {}", rank.as_str())).request_id(&*self.ctx.ids, caller.user);
         let id = hash_secret(request.0) as u64;
         self.send_team_change(
             organisation,
@@ -112,12 +125,21 @@ impl OrganisationService {
     }
 
     /// Makes the caller a member. Their account must have confirmed the address that was invited.
-    pub(crate) async fn accept_invitation(&self, caller: Caller, token: &str) -> Result<VerifiedInvitation, ServiceError> {
-        let (invited, (user, _, account)) = (self.get_invitation(token).await?, self.sessions.get_own_account(caller).await?);
+    pub(crate) async fn accept_invitation(
+        &self,
+        caller: Caller,
+        token: &str,
+    ) -> Result<VerifiedInvitation, ServiceError> {
+        let (invited, (user, _, account)) =
+            (self.get_invitation(token).await?, self.sessions.get_own_account(caller).await?);
         let email = account.confirmed().ok_or(Denial::OtherAddress)?.to_owned();
         let name = Some(account.wishes.name).filter(|name| !name.is_empty()).unwrap_or_else(|| email.clone());
-        self.send_team_change(invited.organisation, Actor::Person(user, name), TeamChange::Accept(invited.id, invited.secret, email))
-            .await?;
+        self.send_team_change(
+            invited.organisation,
+            Actor::Person(user, name),
+            TeamChange::Accept(invited.id, invited.secret, email),
+        )
+        .await?;
         Ok(invited)
     }
 
@@ -133,13 +155,22 @@ impl OrganisationService {
         let email = invited.invitation.email;
         self.sessions.check_password_policy(password, &[&email, &name, &invited.organisation_name])?;
         let issued = self
-            .sessions.create_account(Origin::Invited(email, self.sessions.hash_password(password).await?), name, password, sign_in)
+            .sessions
+            .create_account(
+                Origin::Invited(email, self.sessions.hash_password(password).await?),
+                name,
+                password,
+                sign_in,
+            )
             .await?;
         self.accept_invitation(issued.caller(), token).await.map(|_| issued)
     }
 
     /// The id and name of each organisation that an account belongs to, with its role there.
-    pub(crate) async fn list_memberships(&self, user: UserId) -> Result<Vec<(OrganisationId, String, MemberRole)>, ServiceError> {
+    pub(crate) async fn list_memberships(
+        &self,
+        user: UserId,
+    ) -> Result<Vec<(OrganisationId, String, MemberRole)>, ServiceError> {
         match self.ctx.cluster.ask_staff(StaffQuery::Memberships(user), Consistency::Linearizable).await? {
             StaffAnswer::Memberships(organisations) => Ok(organisations),
             _ => Ok(Vec::new()),
@@ -148,7 +179,11 @@ impl OrganisationService {
 
     /// Returns the caller as a member of the organisation, and the time of their two-factor authentication in Unix
     /// seconds.
-    pub(crate) async fn begin_staff_session(&self, caller: Caller, organisation: OrganisationId) -> Result<(Caller, u64), ServiceError> {
+    pub(crate) async fn begin_staff_session(
+        &self,
+        caller: Caller,
+        organisation: OrganisationId,
+    ) -> Result<(Caller, u64), ServiceError> {
         let ((user, id, account), now) = (self.sessions.get_own_account(caller).await?, self.ctx.clock.now());
         let team = self.sessions.get_team_subset((organisation, Some(user), None), true).await?;
         let member = team.members.get(&user).ok_or(ServiceError::WrongOrganisation)?;
@@ -161,16 +196,27 @@ impl OrganisationService {
             return Err(ServiceError::SignInAgain);
         }
         let grant = Grant::Access { role: Role::Staff, organisation: Some(organisation) };
-        Ok((self.sessions.resolve_permissions(Caller { user, grant, ..caller }, true).await?, session.proved_at.0 / 1_000))
+        Ok((
+            self.sessions.resolve_permissions(Caller { user, grant, ..caller }, true).await?,
+            session.proved_at.0 / 1_000,
+        ))
     }
 
     /// Ends the caller's own membership.
-    pub(crate) async fn leave_organisation(&self, caller: Caller, organisation: OrganisationId) -> Result<(), ServiceError> {
+    pub(crate) async fn leave_organisation(
+        &self,
+        caller: Caller,
+        organisation: OrganisationId,
+    ) -> Result<(), ServiceError> {
         let (user, ..) = self.sessions.require_recent_auth(caller).await?;
         self.end_membership(user, organisation).await
     }
 
-    pub(in crate::services) async fn end_membership(&self, user: UserId, organisation: OrganisationId) -> Result<(), ServiceError> {
+    pub(in crate::services) async fn end_membership(
+        &self,
+        user: UserId,
+        organisation: OrganisationId,
+    ) -> Result<(), ServiceError> {
         let team = self.sessions.get_team_subset((organisation, Some(user), None), true).await?;
         let name = team.members.get(&user).ok_or(vestibule_engine::Refusal::NoSuchOrganisation)?.name.clone();
         self.send_team_change(organisation, Actor::Person(user, name), TeamChange::Remove(user)).await

@@ -1,18 +1,22 @@
 //! Direct card charges, and the steps common to all payments: open in the engine, execute at the provider, record the
 //! outcome.
 
-use crate::cache::{SeatWrite};
-use crate::common::config::{PROVIDER_CALL_MAX};
+use super::service::PaymentService;
+use crate::cache::SeatWrite;
+use crate::common::config::PROVIDER_CALL_MAX;
 use crate::common::error::{ServiceError, unexpected};
 use crate::common::idempotency::{IdempotencyKey, digest};
-use crate::services::context::orders::{OrderWithShowtime};
+use crate::services::context::orders::OrderWithShowtime;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::tokens::{Caller};
-use std::sync::{Arc};
-use std::time::{Duration};
-use super::service::{PaymentService};
+use crate::tokens::Caller;
+use std::sync::Arc;
+use std::time::Duration;
 use vestibule_cluster::{CallError, Consistency};
-use vestibule_engine::{BeginPayment, BoughtView, GiveUpPayment, HoldAnswer, HoldId, Money, OpenPayment, OrderId, OrderState, OrderView, Outcome, PaymentId, PaymentOutcome, RecordPayment, Refusal, RequestId, ShardAnswer, ShardCommand, ShardQuery, Transaction};
+use vestibule_engine::{
+    BeginPayment, BoughtView, GiveUpPayment, HoldAnswer, HoldId, Money, OpenPayment, OrderId, OrderState, OrderView,
+    Outcome, PaymentId, PaymentOutcome, RecordPayment, Refusal, RequestId, ShardAnswer, ShardCommand, ShardQuery,
+    Transaction,
+};
 use vestibule_payments::{Account, BeginOutcome, BeginRequest, ProviderError, Status};
 
 /// The initial and maximum backoff for retrying a payment whose outcome is unknown.
@@ -95,7 +99,8 @@ impl PaymentService {
             self.spawn_payment_task(async move {
                 if let Ok(outcome) = charging.await {
                     // If this fails, the reconciler polls the provider.
-                    let _ = service.record_payment(id, payment, (outcome, amount), RequestId(service.ctx.ids.draw())).await;
+                    let _ =
+                        service.record_payment(id, payment, (outcome, amount), RequestId(service.ctx.ids.draw())).await;
                 }
             });
             return Err(ServiceError::ProviderTimeout);
@@ -115,14 +120,24 @@ impl PaymentService {
         request: RequestId,
     ) -> Result<WriteResult<Box<OrderView>>, ServiceError> {
         let record = ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount });
-        let written = self.ctx.cluster.shard(order.group(), request, record).await?.into_write_result(None, extract_recorded_order)?;
+        let written = self
+            .ctx
+            .cluster
+            .shard(order.group(), request, record)
+            .await?
+            .into_write_result(None, extract_recorded_order)?;
         self.expedite_refund(&written.value);
         Ok(written)
     }
 
     /// Registers a charge in the engine beforehand, which blocks concurrent payments for the order. If another payment
     /// is in progress, its provider is polled, because its gateway may have crashed or the buyer may have abandoned it.
-    async fn begin_payment(&self, order: &OrderView, payment: PaymentId, account: &Account) -> Result<(), ServiceError> {
+    async fn begin_payment(
+        &self,
+        order: &OrderView,
+        payment: PaymentId,
+        account: &Account,
+    ) -> Result<(), ServiceError> {
         let begin = async || match self.open_payment(order, payment, account).await {
             Err(ServiceError::Cluster(CallError::Upgrading)) => {
                 let begin = BeginPayment { order: order.order, user: order.user, payment };
@@ -202,7 +217,8 @@ impl PaymentService {
         if self.has_default_payment_account() {
             return Ok(());
         }
-        let (answer, _) = self.ctx.cluster.ask_shard(id.group(), &ShardQuery::Hold(id), Consistency::Linearizable).await?;
+        let (answer, _) =
+            self.ctx.cluster.ask_shard(id.group(), &ShardQuery::Hold(id), Consistency::Linearizable).await?;
         let ShardAnswer::Hold(HoldAnswer::Live(hold)) = answer else { return Ok(()) };
         let showtime = self.ctx.cache.showtime(hold.showtime).await?;
         let has_account = self.payment_account(showtime.info.organisation).is_some();

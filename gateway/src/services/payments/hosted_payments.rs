@@ -1,17 +1,20 @@
 //! Hosted payment pages: the buyer is redirected to the provider and may or may not return.
 
+use super::card_payments::payment_id;
+use super::payment_polling::PollAction;
+use super::poll_schedule;
+use super::provider_state::PollTrigger;
+use super::service::PaymentService;
 use crate::common::error::{ServiceError, no_such_order, out_of_bounds};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::common::validation::{order_number};
-use crate::services::context::orders::{OrderWithShowtime};
-use crate::tokens::{Caller};
-use std::sync::{Arc};
-use super::{poll_schedule};
-use super::card_payments::{payment_id};
-use super::payment_polling::{PollAction};
-use super::provider_state::{PollTrigger};
-use super::service::{PaymentService};
-use vestibule_engine::{BoughtView, MoneyView, NoteTransaction, OrderId, OrderView, PaymentId, PaymentOutcome, Refusal, Transaction, TransactionKind, TransactionState};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation::order_number;
+use crate::services::context::orders::OrderWithShowtime;
+use crate::tokens::Caller;
+use std::sync::Arc;
+use vestibule_engine::{
+    BoughtView, MoneyView, NoteTransaction, OrderId, OrderView, PaymentId, PaymentOutcome, Refusal, Transaction,
+    TransactionKind, TransactionState,
+};
 use vestibule_payments::{Account, BeginOutcome, BeginRequest, ProviderError};
 
 /// The path prefix for provider webhooks, followed by the payment account's name.
@@ -65,7 +68,11 @@ impl PaymentService {
         let BoughtView { order, name, .. } = *self.ctx.get_own_order(caller, id).await?;
         if order.total.amount == 0 {
             let paid = self.pay_by_card(caller, id, "", key).await?.value;
-            return Ok(HostedPayment { payment: paid.payment, stage: PaymentStage::Finished(paid.outcome), loaded: paid.loaded });
+            return Ok(HostedPayment {
+                payment: paid.payment,
+                stage: PaymentStage::Finished(paid.outcome),
+                loaded: paid.loaded,
+            });
         }
         let loaded = self.ctx.with_showtime(Box::new(order), name).await?;
         let account = self.payment_account(loaded.showtime.info.organisation).ok_or(ServiceError::NoPaymentProvider)?;
@@ -93,7 +100,12 @@ impl PaymentService {
             // The order has ended since this request was first made.
             Err(error)
                 if !error.is_server_error()
-                    && self.get_order_transactions(id).await?.dealings.get(payment).is_some_and(|it| it.is_under_way()) => {}
+                    && self
+                        .get_order_transactions(id)
+                        .await?
+                        .dealings
+                        .get(payment)
+                        .is_some_and(|it| it.is_under_way()) => {}
             Err(error) => return Err(error),
         }
         let (view, _) = self.poll_payment_for_buyer(self.get_order_transactions(id).await?).await?;
@@ -103,12 +115,19 @@ impl PaymentService {
 
     /// Creates the payment at the provider and stores its reference. The buyer must not get the URL before the
     /// reference is stored.
-    async fn create_hosted_page(&self, loaded: &OrderWithShowtime, open: &Transaction) -> Result<PaymentStage, ServiceError> {
+    async fn create_hosted_page(
+        &self,
+        loaded: &OrderWithShowtime,
+        open: &Transaction,
+    ) -> Result<PaymentStage, ServiceError> {
         let (order, id) = (loaded.order.order, open.id);
         let account = self.payment_account_by_name(&open.way).ok_or(ServiceError::ProviderUnavailable)?;
         let cached_event = self.ctx.cached_event(loaded.showtime.info.event).await?;
         let begin = self.hosted_page_request(&loaded.order, open, &cached_event.event.details.title, &account);
-        let error = match self.await_provider(&account, self.ctx.config.provider_timeout(), account.provider.begin(&begin)).await {
+        let error = match self
+            .await_provider(&account, self.ctx.config.provider_timeout(), account.provider.begin(&begin))
+            .await
+        {
             Ok(BeginOutcome::Away { reference, url }) => {
                 let now = self.ctx.clock.now();
                 let look_at = Some(poll_schedule::next_payment_poll(&loaded.order, Some(open), open.begun_at, now));
@@ -130,7 +149,13 @@ impl PaymentService {
         Err(error)
     }
 
-    fn hosted_page_request(&self, order: &OrderView, open: &Transaction, title: &str, account: &Account) -> BeginRequest {
+    fn hosted_page_request(
+        &self,
+        order: &OrderView,
+        open: &Transaction,
+        title: &str,
+        account: &Account,
+    ) -> BeginRequest {
         let (site, title) = (self.ctx.site(), title.chars().take(TITLE_LEN_MAX).collect::<String>());
         BeginRequest {
             order: order.order,
@@ -147,7 +172,10 @@ impl PaymentService {
 
     /// Polls the payment in progress, since the buyer may return before the webhook arrives. Returns the updated order
     /// and whether the provider responded.
-    pub(in crate::services) async fn poll_payment_for_buyer(&self, view: MoneyView) -> Result<(MoneyView, bool), ServiceError> {
+    pub(in crate::services) async fn poll_payment_for_buyer(
+        &self,
+        view: MoneyView,
+    ) -> Result<(MoneyView, bool), ServiceError> {
         let order = view.order.order;
         let Some((payment, _)) = view.payment else { return Ok((view, true)) };
         if !self.providers.await_poll_slot(order, PollTrigger::Buyer).await {
@@ -161,7 +189,11 @@ impl PaymentService {
 
     /// Returns a payment's status after the redirect back from the provider. Needs no session, because a banking app
     /// may open a different browser.
-    pub(crate) async fn handle_payment_return(&self, order: OrderId, payment: PaymentId) -> Result<PaymentStage, ServiceError> {
+    pub(crate) async fn handle_payment_return(
+        &self,
+        order: OrderId,
+        payment: PaymentId,
+    ) -> Result<PaymentStage, ServiceError> {
         let view = self.get_order_transactions(order).await?;
         view.dealings.get(payment).filter(|it| it.kind == TransactionKind::Payment).ok_or_else(no_such_order)?;
         let (view, has_answered) = self.poll_payment_for_buyer(view).await?;

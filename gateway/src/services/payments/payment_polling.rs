@@ -1,17 +1,20 @@
 //! Polls a provider for a payment's status and records it. Returning buyers, provider webhooks and the reconciler all
 //! use this path, so ordering and duplicates do not matter.
 
-use crate::common::config::{PROVIDER_CALL_MAX};
-use crate::common::error::{ServiceError};
-use crate::common::metrics::{ReconcileOutcome};
-use crate::services::context::orders::{OrderWithShowtime};
-use std::sync::{Arc};
-use std::time::{Duration};
-use super::provider_state::{PollTrigger};
-use super::providers::{provider_payment};
-use super::service::{PaymentService};
-use vestibule_cluster::{CallError};
-use vestibule_engine::{Millis, MoneyView, NoteTransaction, OrderState, OrderView, PaymentHistory, PaymentId, PaymentOutcome, Refusal, RequestId, TransactionState};
+use super::provider_state::PollTrigger;
+use super::providers::provider_payment;
+use super::service::PaymentService;
+use crate::common::config::PROVIDER_CALL_MAX;
+use crate::common::error::ServiceError;
+use crate::common::metrics::ReconcileOutcome;
+use crate::services::context::orders::OrderWithShowtime;
+use std::sync::Arc;
+use std::time::Duration;
+use vestibule_cluster::CallError;
+use vestibule_engine::{
+    Millis, MoneyView, NoteTransaction, OrderState, OrderView, PaymentHistory, PaymentId, PaymentOutcome, Refusal,
+    RequestId, TransactionState,
+};
 use vestibule_payments::{Cancel, ProviderError, Status};
 
 /// A charge that is still unknown to the provider after this long counts as never made, because the request that
@@ -44,7 +47,8 @@ impl PaymentService {
         let (order, known, payment) = (view.order.order, view.dealings.get(id), provider_payment(view, id));
         let account = self.payment_account_for_transaction(self.ctx.order_organisation(view).await?, known);
         let has_page = !payment.reference.is_empty();
-        let ends = action == PollAction::Cancel && has_page && known.is_some_and(|it| it.state == TransactionState::Open);
+        let ends =
+            action == PollAction::Cancel && has_page && known.is_some_and(|it| it.state == TransactionState::Open);
         let status = match &account {
             Some(account) => {
                 let asked = Box::pin(async {
@@ -70,7 +74,8 @@ impl PaymentService {
                     self.update_transaction(NoteTransaction { charge, ..note }).await?;
                 }
                 let recorded = record(PaymentOutcome::Succeeded, amount).await?;
-                let is_late = has_page && known.is_some_and(|it| self.ctx.clock.now() >= it.begun_at + FOUND_LATE_AFTER);
+                let is_late =
+                    has_page && known.is_some_and(|it| self.ctx.clock.now() >= it.begun_at + FOUND_LATE_AFTER);
                 if let Some(account) = account.filter(|_| is_late)
                     && let Ok(view) = self.get_order_transactions(order).await
                 {
@@ -112,7 +117,11 @@ impl PaymentService {
 
     /// If a command was refused because another payment is in progress, tries to cancel that payment. Returns whether
     /// it has ended.
-    pub(in crate::services) async fn clear_blocking_payment(&self, order: &OrderView, error: &ServiceError) -> Result<bool, ServiceError> {
+    pub(in crate::services) async fn clear_blocking_payment(
+        &self,
+        order: &OrderView,
+        error: &ServiceError,
+    ) -> Result<bool, ServiceError> {
         let &ServiceError::Refused { refusal: Refusal::PaymentInProgress { payment, begun_at }, .. } = error else {
             return Ok(false);
         };
@@ -141,7 +150,9 @@ impl PaymentService {
         }
         let (service, order) = (Arc::clone(self), loaded.order.order);
         self.spawn_payment_task(async move {
-            if let Ok(view @ MoneyView { payment: Some((payment, _)), .. }) = service.get_order_transactions(order).await {
+            if let Ok(view @ MoneyView { payment: Some((payment, _)), .. }) =
+                service.get_order_transactions(order).await
+            {
                 // If this fails, the reconciler cancels the payment.
                 let _ = service.poll_payment(&view, payment, PollAction::Cancel, PROVIDER_CALL_MAX).await;
             }

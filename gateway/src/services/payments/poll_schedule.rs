@@ -27,12 +27,19 @@ pub(super) fn should_cancel(order: &OrderView, payment: &Transaction, now: Times
 }
 
 /// When to poll a payment next. `page` is its transaction if it uses a hosted page.
-pub(super) fn next_payment_poll(order: &OrderView, page: Option<&Transaction>, begun_at: Timestamp, now: Timestamp) -> Timestamp {
+pub(super) fn next_payment_poll(
+    order: &OrderView,
+    page: Option<&Transaction>,
+    begun_at: Timestamp,
+    now: Timestamp,
+) -> Timestamp {
     let age = (now - begun_at).0;
     match page {
         None => after_clamped(now, age / 16, (NEXT_ROUND, HOUR)),
         Some(page) if page.state == TransactionState::Pending => after_clamped(now, age / 4, (15 * SECOND, HOUR)),
-        Some(page) if should_cancel(order, page, now) => after_clamped(now, (now - payment_deadline(order, page)).0 / 4, (10 * SECOND, HOUR)),
+        Some(page) if should_cancel(order, page, now) => {
+            after_clamped(now, (now - payment_deadline(order, page)).0 / 4, (10 * SECOND, HOUR))
+        }
         Some(page) => after_clamped(now, age, (MINUTE, HOUR)).min(payment_deadline(order, page)),
     }
 }
@@ -40,5 +47,9 @@ pub(super) fn next_payment_poll(order: &OrderView, page: Option<&Transaction>, b
 /// When to retry or poll a refund that became due at `since`. `is_pending` means that the provider has accepted it.
 pub(super) fn next_refund_poll(since: Timestamp, is_pending: bool, now: Timestamp) -> Timestamp {
     let age = (now - since).0;
-    if is_pending { after_clamped(now, age / 4, (10 * MINUTE, 6 * HOUR)) } else { after_clamped(now, age / 8, (NEXT_ROUND, HOUR)) }
+    if is_pending {
+        after_clamped(now, age / 4, (10 * MINUTE, 6 * HOUR))
+    } else {
+        after_clamped(now, age / 8, (NEXT_ROUND, HOUR))
+    }
 }

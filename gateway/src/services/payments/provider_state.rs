@@ -1,14 +1,14 @@
 //! The gateway's payment provider accounts, and the rate limit on polling them.
 
-use lru::{LruCache};
+use lru::LruCache;
 use parking_lot::{Mutex, RwLock};
-use std::num::{NonZeroUsize};
-use std::sync::{Arc};
-use std::time::{Duration};
-use tokio::time::{Instant};
+use std::num::NonZeroUsize;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::Instant;
 use vestibule_engine::{OrderId, PaymentId};
-use vestibule_payments::{Accounts};
-use vestibule_payments::sandbox::{Sandbox};
+use vestibule_payments::Accounts;
+use vestibule_payments::sandbox::Sandbox;
 
 /// The minimum interval between polls for one order and trigger. Anyone can reload a page or replay a webhook, and
 /// providers rate-limit each account.

@@ -1,10 +1,12 @@
 //! Payment provider accounts, and helpers shared by all provider calls.
 
+use super::service::PaymentService;
 use crate::common::error::{ServiceError, no_such_order};
-use std::sync::{Arc};
-use std::time::{Duration};
-use super::service::{PaymentService};
-use vestibule_engine::{MoneyView, NoteTransaction, OrderId, OrganisationId, Outcome, PaymentId, RequestId, ShardCommand, Transaction};
+use std::sync::Arc;
+use std::time::Duration;
+use vestibule_engine::{
+    MoneyView, NoteTransaction, OrderId, OrganisationId, Outcome, PaymentId, RequestId, ShardCommand, Transaction,
+};
 use vestibule_payments::{Account, Accounts, Capabilities, Payment, ProviderError, ProviderFuture};
 
 /// Describes a payment for a provider call.
@@ -44,7 +46,11 @@ impl PaymentService {
 
     /// The provider account of a payment. A payment without a transaction is a card token charge that predates stored
     /// transactions.
-    pub(super) fn payment_account_for_transaction(&self, organisation: OrganisationId, known: Option<&Transaction>) -> Option<Account> {
+    pub(super) fn payment_account_for_transaction(
+        &self,
+        organisation: OrganisationId,
+        known: Option<&Transaction>,
+    ) -> Option<Account> {
         match known {
             Some(known) => self.payment_account_by_name(&known.way),
             None => self.payment_account(organisation).filter(|account| account.provider.abilities().takes_tokens),
@@ -85,7 +91,11 @@ impl PaymentService {
 
     /// Sends a command that returns a transaction. It uses a new request id, because a replayed response could be
     /// stale.
-    pub(super) async fn send_transaction_command(&self, order: OrderId, command: ShardCommand) -> Result<Transaction, ServiceError> {
+    pub(super) async fn send_transaction_command(
+        &self,
+        order: OrderId,
+        command: ShardCommand,
+    ) -> Result<Transaction, ServiceError> {
         match self.ctx.cluster.shard(order.group(), RequestId(self.ctx.ids.draw()), command).await?.outcome()? {
             Outcome::Transacted { transaction } => Ok(*transaction),
             other => Err(crate::common::error::unexpected(&other)),

@@ -10,19 +10,22 @@
 //!                                └─▶ refund?  ──returns, refund─▶ RecordRefund, or it is pending
 //! ```
 
-use crate::common::config::{PROVIDER_CALL_MAX};
-use crate::common::error::{ServiceError};
-use crate::common::metrics::{ReconcileOutcome};
-use futures::stream::{FuturesUnordered, StreamExt, self};
+use super::payment_polling::PollAction;
+use super::poll_schedule;
+use super::refund_processing::RefundRoute;
+use super::service::PaymentService;
+use crate::common::config::PROVIDER_CALL_MAX;
+use crate::common::error::ServiceError;
+use crate::common::metrics::ReconcileOutcome;
+use futures::stream::{self, FuturesUnordered, StreamExt};
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::{Duration};
-use super::{poll_schedule};
-use super::payment_polling::{PollAction};
-use super::refund_processing::{RefundRoute};
-use super::service::{PaymentService};
-use tokio::time::{Instant};
+use std::time::Duration;
+use tokio::time::Instant;
 use vestibule_cluster::{CallError, Consistency};
-use vestibule_engine::{DirectoryAnswer, DirectoryQuery, DueRefund, GroupId, Millis, MoneyFilter, MoneyView, OrderId, PaymentId, RequestId, ShardCommand, TakeLook, Timestamp, TransactionState};
+use vestibule_engine::{
+    DirectoryAnswer, DirectoryQuery, DueRefund, GroupId, Millis, MoneyFilter, MoneyView, OrderId, PaymentId, RequestId,
+    ShardCommand, TakeLook, Timestamp, TransactionState,
+};
 
 /// The interval between rounds over all groups. Random jitter is subtracted so that gateways that started together do
 /// not poll together.
@@ -97,7 +100,12 @@ impl PaymentService {
     }
 
     /// Reconciles a page of orders.
-    async fn reconcile_group(&self, group: GroupId, after: Option<OrderId>, has_due_work: bool) -> Result<SweepResult, ServiceError> {
+    async fn reconcile_group(
+        &self,
+        group: GroupId,
+        after: Option<OrderId>,
+        has_due_work: bool,
+    ) -> Result<SweepResult, ServiceError> {
         if has_due_work {
             tokio::time::sleep(PAUSE_MIN).await;
         }
@@ -135,27 +143,47 @@ impl PaymentService {
         }
         // During a configuration rollout, only other gateways may have the payment account.
         let is_ours = known.is_none_or(|known| self.payment_account_by_name(&known.way).is_some());
-        let until = poll_schedule::next_payment_poll(&view.order, page, page.map_or(begun_at, |page| page.begun_at), now);
+        let until =
+            poll_schedule::next_payment_poll(&view.order, page, page.map_or(begun_at, |page| page.begun_at), now);
         if is_ours && !self.acquire_poll_lease(view, id, until).await? {
             return Ok(None);
         }
         let is_over = page.is_some_and(|page| poll_schedule::should_cancel(&view.order, page, now));
-        self.poll_payment(view, id, if is_over { PollAction::Cancel } else { PollAction::Check }, PROVIDER_CALL_MAX).await
+        self.poll_payment(view, id, if is_over { PollAction::Cancel } else { PollAction::Check }, PROVIDER_CALL_MAX)
+            .await
     }
 
-    async fn reconcile_refund(&self, view: &MoneyView, due: DueRefund) -> Result<Option<ReconcileOutcome>, ServiceError> {
-        if let RefundRoute::Manual(_) | RefundRoute::Disputed = self.refund_route(self.ctx.order_organisation(view).await?, view, &due) {
+    async fn reconcile_refund(
+        &self,
+        view: &MoneyView,
+        due: DueRefund,
+    ) -> Result<Option<ReconcileOutcome>, ServiceError> {
+        if let RefundRoute::Manual(_) | RefundRoute::Disputed =
+            self.refund_route(self.ctx.order_organisation(view).await?, view, &due)
+        {
             return Ok(None);
         }
         let is_pending = view.dealings.get(due.refund).is_some_and(|it| it.state == TransactionState::Pending);
-        if !self.acquire_poll_lease(view, due.refund, poll_schedule::next_refund_poll(due.from, is_pending, self.ctx.clock.now())).await? {
+        if !self
+            .acquire_poll_lease(
+                view,
+                due.refund,
+                poll_schedule::next_refund_poll(due.from, is_pending, self.ctx.clock.now()),
+            )
+            .await?
+        {
             return Ok(None);
         }
         self.issue_refund(view, due).await
     }
 
     /// Tries to lease the next provider poll. Returns whether this gateway should make the call.
-    async fn acquire_poll_lease(&self, view: &MoneyView, id: PaymentId, until: Timestamp) -> Result<bool, ServiceError> {
+    async fn acquire_poll_lease(
+        &self,
+        view: &MoneyView,
+        id: PaymentId,
+        until: Timestamp,
+    ) -> Result<bool, ServiceError> {
         let order = view.order.order;
         let take = ShardCommand::TakeLook(TakeLook { order, id, until });
         match self.ctx.cluster.shard(order.group(), RequestId(self.ctx.ids.draw()), take).await {
@@ -164,7 +192,12 @@ impl PaymentService {
         }
     }
 
-    fn record_reconciliation(&self, view: &MoneyView, payment: PaymentId, reconciled: Result<Option<ReconcileOutcome>, ServiceError>) {
+    fn record_reconciliation(
+        &self,
+        view: &MoneyView,
+        payment: PaymentId,
+        reconciled: Result<Option<ReconcileOutcome>, ServiceError>,
+    ) {
         let order = view.order.order;
         let reconciled = match reconciled {
             Ok(None) => return,

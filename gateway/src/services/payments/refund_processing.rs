@@ -1,16 +1,20 @@
 //! Issues and retries due refunds, and tracks disputes and external refunds.
 
-use crate::common::config::{PROVIDER_CALL_MAX};
-use crate::common::error::{ServiceError};
-use crate::common::metrics::{ReconcileOutcome};
-use std::time::{Duration};
-use super::{poll_schedule};
-use super::card_payments::{payment_id};
-use super::providers::{provider_payment};
-use super::service::{PaymentService};
-use vestibule_cluster::{CallError};
-use vestibule_engine::{BY_TRANSFER, DueRefund, Millis, Money, MoneyView, NoteTransaction, NoteWithdrawal, OpenRefund, OrganisationId, PaymentId, PaymentOutcome, PaymentView, RecordOwnRefund, RecordRefund, RequestId, ShardCommand, Transaction, TransactionKind};
+use super::card_payments::payment_id;
+use super::poll_schedule;
+use super::providers::provider_payment;
+use super::service::PaymentService;
+use crate::common::config::PROVIDER_CALL_MAX;
+use crate::common::error::ServiceError;
+use crate::common::metrics::ReconcileOutcome;
+use std::time::Duration;
+use vestibule_cluster::CallError;
 use vestibule_engine::TransactionState::{Done, Ended, Failed, Open, Pending};
+use vestibule_engine::{
+    BY_TRANSFER, DueRefund, Millis, Money, MoneyView, NoteTransaction, NoteWithdrawal, OpenRefund, OrganisationId,
+    PaymentId, PaymentOutcome, PaymentView, RecordOwnRefund, RecordRefund, RequestId, ShardCommand, Transaction,
+    TransactionKind,
+};
 use vestibule_payments::{Account, Cause, ProviderError, ProviderRefundRequest, Return, ReturnState};
 
 /// The payment method of a refund that moves no money, because a dispute or a refund in the provider's dashboard
@@ -82,7 +86,8 @@ fn refundable_payments(view: &MoneyView, due: &DueRefund) -> Vec<(PaymentId, i64
     let mut left: Vec<(PaymentId, i64)> =
         all.clone().filter(|it| !it.refund).map(|it| (it.payment, it.amount.amount - gone(it.payment))).collect();
     // Manual refunds reference no payment. They are deducted from bank transfers first.
-    let unallocated = all.filter(|it| it.refund && known(it.payment).is_none_or(|it| it.of.is_none() && it.way != OFFSET_METHOD));
+    let unallocated =
+        all.filter(|it| it.refund && known(it.payment).is_none_or(|it| it.of.is_none() && it.way != OFFSET_METHOD));
     let mut unallocated: i64 = unallocated.map(|it| it.amount.amount).sum();
     for only_transfers in [true, false] {
         for (_, left) in
@@ -142,7 +147,11 @@ impl PaymentService {
     }
 
     /// The status of an order's next refund, if one is due.
-    pub(crate) fn next_refund_status(&self, organisation: OrganisationId, view: &MoneyView) -> Option<NextRefundStatus> {
+    pub(crate) fn next_refund_status(
+        &self,
+        organisation: OrganisationId,
+        view: &MoneyView,
+    ) -> Option<NextRefundStatus> {
         let due = view.refund.as_ref()?;
         let known = view.dealings.get(due.refund);
         let is_old = known.is_some_and(|it| self.ctx.clock.now() >= it.begun_at + UNANSWERED_AFTER);
@@ -158,7 +167,11 @@ impl PaymentService {
     }
 
     /// Requests an order's next refund from the provider, or polls its status on a retry, and records the result.
-    pub(super) async fn issue_refund(&self, view: &MoneyView, due: DueRefund) -> Result<Option<ReconcileOutcome>, ServiceError> {
+    pub(super) async fn issue_refund(
+        &self,
+        view: &MoneyView,
+        due: DueRefund,
+    ) -> Result<Option<ReconcileOutcome>, ServiceError> {
         let (order, id) = (view.order.order, due.refund);
         let (account, of, amount) = match self.refund_route(self.ctx.order_organisation(view).await?, view, &due) {
             RefundRoute::Provider { account, of, amount } => (account, of, amount),
@@ -186,13 +199,15 @@ impl PaymentService {
         if open.way != account.name || !open.is_under_way() {
             return Ok(None);
         }
-        let payments: Vec<PaymentId> = successful_payments(view, &due).filter(|it| !it.refund).map(|it| it.payment).collect();
+        let payments: Vec<PaymentId> =
+            successful_payments(view, &due).filter(|it| !it.refund).map(|it| it.payment).collect();
         let of = provider_payment(view, open.of.or(payments.first().copied()).unwrap_or_default());
         let repay = ProviderRefundRequest { id, amount: open.amount, of, payments };
 
         // Providers expire their idempotency keys, so check whether the refund exists before retrying it.
         if view.dealings.get(id).is_some() {
-            let Ok(all) = self.await_provider(&account, PROVIDER_CALL_MAX, account.provider.returns(&repay.of)).await else {
+            let Ok(all) = self.await_provider(&account, PROVIDER_CALL_MAX, account.provider.returns(&repay.of)).await
+            else {
                 return Ok(Some(ReconcileOutcome::Unanswered));
             };
             if let Some(found) = all.into_iter().find(|found| found.cause == Cause::Refund(id)) {
@@ -206,17 +221,26 @@ impl PaymentService {
             Ok(made) => self.record_refund_status(view, &open, made).await,
             Err(ProviderError::Refused(_) | ProviderError::BadAmount(_)) => {
                 let (reference, cause, amount) = (String::new(), Cause::Refund(id), open.amount);
-                self.record_refund_status(view, &open, Return { reference, cause, amount, state: ReturnState::Failed }).await
+                self.record_refund_status(view, &open, Return { reference, cause, amount, state: ReturnState::Failed })
+                    .await
             }
             Err(ProviderError::ByHand) => {
                 if is_stored {
-                    self.update_transaction(NoteTransaction { order, id, state: Some(Ended), ..NoteTransaction::default() }).await?;
+                    self.update_transaction(NoteTransaction {
+                        order,
+                        id,
+                        state: Some(Ended),
+                        ..NoteTransaction::default()
+                    })
+                    .await?;
                 }
                 Ok(None)
             }
             Err(ProviderError::TooSoon) if is_stored => {
                 let look_at = Some(poll_schedule::next_refund_poll(open.begun_at, true, self.ctx.clock.now()));
-                self.update_transaction(NoteTransaction { order, id, look_at, ..NoteTransaction::default() }).await.map(|_| None)
+                self.update_transaction(NoteTransaction { order, id, look_at, ..NoteTransaction::default() })
+                    .await
+                    .map(|_| None)
             }
             Err(_) => Ok(Some(ReconcileOutcome::Unanswered)),
         }
@@ -231,9 +255,18 @@ impl PaymentService {
     ) -> Result<Option<ReconcileOutcome>, ServiceError> {
         let (order, id, is_pending) = (view.order.order, known.id, reported.state == ReturnState::Pending);
         if known.is_under_way() && (reported.reference != known.reference || is_pending && known.state == Open) {
-            let look_at = is_pending.then(|| poll_schedule::next_refund_poll(known.begun_at, true, self.ctx.clock.now()));
+            let look_at =
+                is_pending.then(|| poll_schedule::next_refund_poll(known.begun_at, true, self.ctx.clock.now()));
             let (reference, state) = (reported.reference, is_pending.then_some(Pending));
-            self.update_transaction(NoteTransaction { order, id, reference, state, look_at, ..NoteTransaction::default() }).await?;
+            self.update_transaction(NoteTransaction {
+                order,
+                id,
+                reference,
+                state,
+                look_at,
+                ..NoteTransaction::default()
+            })
+            .await?;
         }
         let (outcome, reconciled) = match (reported.state, known.state) {
             (ReturnState::Done, Open | Pending) => (PaymentOutcome::Succeeded, ReconcileOutcome::Refunded),
@@ -260,11 +293,17 @@ impl PaymentService {
         for reported in all {
             let ours = if let Cause::Refund(id) = reported.cause { view.dealings.get(id) } else { None };
             if let Some(known) = ours.filter(|known| known.state != Ended) {
-                self.record_refund_status(view, known, reported).await?.into_iter().for_each(|it| self.ctx.metrics.reconciled(it));
+                self.record_refund_status(view, known, reported)
+                    .await?
+                    .into_iter()
+                    .for_each(|it| self.ctx.metrics.reconciled(it));
                 continue;
             }
-            let kind =
-                if reported.cause == Cause::Dispute { TransactionKind::Dispute } else { TransactionKind::OutsideRefund };
+            let kind = if reported.cause == Cause::Dispute {
+                TransactionKind::Dispute
+            } else {
+                TransactionKind::OutsideRefund
+            };
             let id = payment_id(order, &format!("{}\0{}", account.name, reported.reference));
             let state = match reported.state {
                 ReturnState::Pending => Pending,
@@ -276,8 +315,15 @@ impl PaymentService {
                 .get(id)
                 .map_or(state != Ended || kind == TransactionKind::Dispute, |it| it.state != state);
             if has_changed {
-                let note =
-                    NoteWithdrawal { order, id, of, kind, state, amount: reported.amount, reference: reported.reference };
+                let note = NoteWithdrawal {
+                    order,
+                    id,
+                    of,
+                    kind,
+                    state,
+                    amount: reported.amount,
+                    reference: reported.reference,
+                };
                 self.send_transaction_command(order, ShardCommand::NoteWithdrawal(note)).await?;
             }
         }

@@ -1,15 +1,17 @@
 //! Refunds initiated by the organiser, with or without releasing the seats.
 
-use crate::cache::{Layout};
-use crate::common::error::{ServiceError};
-use crate::common::idempotency::{IdempotencyKey};
+use super::service::PaymentService;
+use crate::cache::Layout;
+use crate::common::error::ServiceError;
+use crate::common::idempotency::IdempotencyKey;
 use crate::services::checkout::holds::{SeatRequest, seat_ids};
-use crate::services::checkout::orders::{extract_order};
-use crate::services::context::orders::{OrderWithShowtime};
+use crate::services::checkout::orders::extract_order;
+use crate::services::context::orders::OrderWithShowtime;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::tokens::{Caller};
-use super::service::{PaymentService};
-use vestibule_engine::{Money, OrderId, OrderPart, OrderView, Places, RefundOrder, RefundPart, Refusal, SeatChoice, ShardCommand};
+use crate::tokens::Caller;
+use vestibule_engine::{
+    Money, OrderId, OrderPart, OrderView, Places, RefundOrder, RefundPart, Refusal, SeatChoice, ShardCommand,
+};
 
 /// The part of an order to refund, with seats and areas identified by name.
 #[derive(Debug, Clone)]
@@ -73,7 +75,8 @@ impl PaymentService {
                 OrderPart::Amount(_) => {}
             }
             let ask = RefundPart { order: id, part, keeps_places, reason: reason.to_owned() };
-            let amount = self.ctx.cluster.refund_of(ask).await?.map_err(|refusal| refund_error(refusal, layout, false))?;
+            let amount =
+                self.ctx.cluster.refund_of(ask).await?.map_err(|refusal| refund_error(refusal, layout, false))?;
             sum = sum.saturating_add(amount.amount);
         }
         let left = refundable_amount(&loaded.order);
@@ -102,7 +105,8 @@ impl PaymentService {
             }
             part => ShardCommand::RefundPart(RefundPart { order: id, part, keeps_places, reason }),
         };
-        let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
+        let applied =
+            self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
         if let Err(refusal) = &applied.result {
             return Err(refund_error(refusal.clone(), &showtime.layout, applied.replayed));
         }

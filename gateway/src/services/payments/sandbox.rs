@@ -1,13 +1,13 @@
 //! The sandbox payment provider. Its state is stored in transaction memos, so all gateways share it.
 
-use crate::common::error::{ServiceError};
+use super::service::PaymentService;
+use crate::common::error::ServiceError;
 use std::sync::{Arc, Weak};
-use std::time::{Duration};
-use super::service::{PaymentService};
-use vestibule_cluster::seams::{Clock};
+use std::time::Duration;
+use vestibule_cluster::seams::Clock;
 use vestibule_engine::{Money, OrderId, PaymentHistory, PaymentId, ShardCommand, SwapMemo, Timestamp};
-use vestibule_payments::{Accounts, ProviderError, ProviderFuture, Status, WebhookEvent};
 use vestibule_payments::sandbox::{Choice, NAME, Sandbox, SandboxStore, parse_reference};
+use vestibule_payments::{Accounts, ProviderError, ProviderFuture, Status, WebhookEvent};
 
 /// The sandbox's storage backend. It holds a weak reference to the sandbox's owner to avoid a cycle.
 struct ClusterSandboxStore {
@@ -79,11 +79,17 @@ impl PaymentService {
     }
 
     /// Returns a sandbox payment, after applying `choice` if given. The reference is the only authorisation required.
-    pub(crate) async fn visit_sandbox_payment(&self, reference: &str, choice: Option<Choice>) -> Result<SandboxPagePayment, ServiceError> {
+    pub(crate) async fn visit_sandbox_payment(
+        &self,
+        reference: &str,
+        choice: Option<Choice>,
+    ) -> Result<SandboxPagePayment, ServiceError> {
         let sandbox = self.providers.sandbox.read().clone();
         let (sandbox, (order, payment)) = sandbox.zip(parse_reference(reference)).ok_or(ServiceError::NoSuchAccount)?;
-        let found =
-            sandbox.visit(order, payment, choice).await.map_err(|error| ServiceError::Unavailable(error.to_string()))?;
+        let found = sandbox
+            .visit(order, payment, choice)
+            .await
+            .map_err(|error| ServiceError::Unavailable(error.to_string()))?;
         let (amount, status) = found.ok_or(ServiceError::NoSuchAccount)?;
         Ok(SandboxPagePayment { order, payment, amount, status })
     }

@@ -1,9 +1,9 @@
 //! The state and dependencies of [`PaymentService`].
 
-use crate::services::context::{Context};
-use std::sync::{Arc};
-use super::provider_state::{PaymentProviderState};
-use tokio::sync::{Semaphore};
+use super::provider_state::PaymentProviderState;
+use crate::services::context::Context;
+use std::sync::Arc;
+use tokio::sync::Semaphore;
 
 /// The maximum number of concurrent background payment tasks.
 const PAYMENT_TASKS_MAX: usize = 1_024;
@@ -18,7 +18,10 @@ pub(crate) struct PaymentService {
 
 impl PaymentService {
     pub(in crate::services) fn new(ctx: &Arc<Context>) -> Arc<Self> {
-Arc::new(Self {ctx: Arc::clone(ctx),
-payment_task_permits: Arc::new(Semaphore::new(PAYMENT_TASKS_MAX)), providers: PaymentProviderState::default()})
-}
+        Arc::new(Self {
+            ctx: Arc::clone(ctx),
+            payment_task_permits: Arc::new(Semaphore::new(PAYMENT_TASKS_MAX)),
+            providers: PaymentProviderState::default(),
+        })
+    }
 }

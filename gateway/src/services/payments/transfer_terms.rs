@@ -1,10 +1,10 @@
 //! Whether an order can be paid by bank transfer, to which account, and by when.
 
-use crate::cache::{Showtime};
-use crate::common::error::{ServiceError};
-use super::service::{PaymentService};
+use super::service::PaymentService;
+use crate::cache::Showtime;
+use crate::common::error::ServiceError;
 use vestibule_engine::{Millis, ProfileOf, Timestamp};
-use vestibule_payments::bank::payee::{Payee};
+use vestibule_payments::bank::payee::Payee;
 
 /// Bank transfer is offered only while the money has at least this long to arrive.
 const LEAD_TIME_MIN: Millis = Millis(24 * 60 * 60 * 1_000);
@@ -14,8 +14,6 @@ pub(in crate::services) fn payee_from_profile(text: impl Fn(&str) -> Option<Stri
 }
 
 impl PaymentService {
-
-
     /// The payment deadline of a bank transfer chosen now, or `None` if bank transfer is not offered.
     pub(crate) async fn bank_transfer_deadline(&self, showtime: &Showtime) -> Result<Option<Timestamp>, ServiceError> {
         showtime.refresh_terms_if_stale().await?;
@@ -24,7 +22,6 @@ impl PaymentService {
         let Some(deadline) = deadline.filter(|deadline| *deadline >= now + LEAD_TIME_MIN) else { return Ok(None) };
         Ok(self.showtime_payee(showtime).await?.map(|_| deadline))
     }
-
 
     pub(in crate::services) async fn showtime_payee(&self, showtime: &Showtime) -> Result<Option<Payee>, ServiceError> {
         let (cached_event, of) =

@@ -1,12 +1,15 @@
 //! The queue: joining, admission and leaving.
 
-use crate::cache::{Showtime};
+use super::service::QueueService;
+use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_showtime, no_such_ticket};
-use crate::common::idempotency::{IdempotencyKey};
+use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::{Caller, Grant, PlaceGrant};
-use super::service::{QueueService};
-use vestibule_engine::{ClaimAdmission, ExtendSession, JoinQueue, LeaveQueue, Millis, Outcome, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketId, TicketState, TicketView, Timestamp};
+use vestibule_engine::{
+    ClaimAdmission, ExtendSession, JoinQueue, LeaveQueue, Millis, Outcome, ShardAnswer, ShardCommand, ShardQuery,
+    ShowtimeId, TicketId, TicketState, TicketView, Timestamp,
+};
 
 /// A new or existing queue ticket.
 pub(crate) struct QueueJoinResult {
@@ -51,7 +54,11 @@ impl QueueService {
 
     /// Returns the grant for a link that opens the caller's queue position, holds and orders in one showtime on another
     /// device.
-    pub(crate) async fn share_queue_ticket(&self, caller: Caller, ticket: TicketId) -> Result<PlaceGrant, ServiceError> {
+    pub(crate) async fn share_queue_ticket(
+        &self,
+        caller: Caller,
+        ticket: TicketId,
+    ) -> Result<PlaceGrant, ServiceError> {
         let ticket = self.get_queue_ticket(caller, ticket).await?;
         let showtime = self.ctx.cache.showtime(ticket.showtime).await?;
         self.queue_position_grant(caller, &ticket, &showtime)
@@ -99,8 +106,13 @@ impl QueueService {
     ) -> Result<WriteResult<Timestamp>, ServiceError> {
         let TicketId { showtime, number } = ticket;
         let user = caller.holder_of(ticket)?;
-        self.send_admission_command(caller, ticket, key, ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket: number }))
-            .await
+        self.send_admission_command(
+            caller,
+            ticket,
+            key,
+            ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket: number }),
+        )
+        .await
     }
 
     /// Gives an admitted caller more time to choose seats.
@@ -112,8 +124,13 @@ impl QueueService {
     ) -> Result<WriteResult<Timestamp>, ServiceError> {
         let TicketId { showtime, number } = ticket;
         let user = caller.holder_of(ticket)?;
-        self.send_admission_command(caller, ticket, key, ShardCommand::ExtendSession(ExtendSession { showtime, user, ticket: number }))
-            .await
+        self.send_admission_command(
+            caller,
+            ticket,
+            key,
+            ShardCommand::ExtendSession(ExtendSession { showtime, user, ticket: number }),
+        )
+        .await
     }
 
     /// Sends a command that starts or extends an admission, and returns the expiry time.

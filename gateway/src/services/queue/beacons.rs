@@ -3,14 +3,14 @@
 //! Several gateways may deliver concurrently: a round has only one signature, and recording it is idempotent. A gateway
 //! with no drand URL logs a warning for overdue queues.
 
-use crate::common::error::{ServiceError};
+use super::service::QueueService;
+use crate::common::error::ServiceError;
 use crate::drand::{Chain, DrandSources};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Weak};
-use std::time::{Duration};
-use super::service::{QueueService};
-use tokio::time::{Instant};
-use vestibule_cluster::{Applied};
+use std::sync::Weak;
+use std::time::Duration;
+use tokio::time::Instant;
+use vestibule_cluster::Applied;
 use vestibule_engine::{GroupId, Millis, PlannedBeacon, RecordBeacon, RequestId, ShardCommand, ShowtimeId, Timestamp};
 
 /// How often the groups are queried for the rounds their queues need.
@@ -127,7 +127,13 @@ impl BeaconWatcher {
 }
 
 /// Fetches a round and records it for each showtime. Returns `false` on any failure.
-async fn deliver_round(service: &QueueService, sources: &DrandSources, chain: &'static Chain, round: u64, showtimes: &[ShowtimeId]) -> bool {
+async fn deliver_round(
+    service: &QueueService,
+    sources: &DrandSources,
+    chain: &'static Chain,
+    round: u64,
+    showtimes: &[ShowtimeId],
+) -> bool {
     let Some(randomness) = sources.fetch(chain, round, &service.ctx.blocking_pool).await else { return false };
     let mut have_all = true;
     for &showtime in showtimes {

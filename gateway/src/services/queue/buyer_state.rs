@@ -3,15 +3,17 @@
 //! Queued buyers reload the waiting page constantly, so the state is served from a cache while it cannot have changed:
 //! a queue position is final once drawn, and the public status shows the queue's progress.
 
+use super::service::QueueService;
 use crate::cache::{Showtime, Status};
-use crate::common::error::{ServiceError};
+use crate::common::error::ServiceError;
 use crate::services::context::buyer_state_cache::{BuyerState, CachedBuyerState};
 use crate::tokens::{Caller, Grant};
-use std::sync::{Arc};
-use super::service::{QueueService};
-use tokio::time::{Instant};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{BuyerView, HoldAnswer, HoldId, OrderId, ShardAnswer, ShardQuery, ShowtimeId, Timestamp, UserId};
+use std::sync::Arc;
+use tokio::time::Instant;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    BuyerView, HoldAnswer, HoldId, OrderId, ShardAnswer, ShardQuery, ShowtimeId, Timestamp, UserId,
+};
 
 /// Only this many of the newest orders are shown.
 const ORDERS_MAX: usize = 20;
@@ -40,7 +42,8 @@ impl QueueService {
             _ => {
                 let (state, index) = self.fetch_buyer_state(key, index_min).await?;
                 let (state, read_at, at) = (Arc::new(state), Instant::now(), self.ctx.clock.now());
-                self.ctx.buyer_states
+                self.ctx
+                    .buyer_states
                     .0
                     .lock()
                     .put(key, CachedBuyerState { state: Arc::clone(&state), index, read_at, at });
@@ -54,7 +57,11 @@ impl QueueService {
     }
 
     /// The caller's last cached state, and when it was read.
-    pub(crate) fn cached_buyer_state(&self, caller: Caller, showtime: ShowtimeId) -> Option<(Arc<BuyerState>, Timestamp)> {
+    pub(crate) fn cached_buyer_state(
+        &self,
+        caller: Caller,
+        showtime: ShowtimeId,
+    ) -> Option<(Arc<BuyerState>, Timestamp)> {
         let cached = self.ctx.buyer_states.0.lock().get(&(showtime, caller.user)).cloned()?;
         caller.covers_showtime(showtime).then_some((cached.state, cached.at))
     }
@@ -75,7 +82,8 @@ impl QueueService {
         let group = showtime.group();
         let consistency = Consistency::AppliedMin(index_min);
         let query = ShardQuery::TicketOf { showtime, user };
-        let (ShardAnswer::Ticket(ticket), position) = self.ctx.cluster.ask_shard(group, &query, consistency).await? else {
+        let (ShardAnswer::Ticket(ticket), position) = self.ctx.cluster.ask_shard(group, &query, consistency).await?
+        else {
             return Err(ServiceError::internal("unexpected response to the ticket query"));
         };
         let consistency = Consistency::AppliedMin(position.index);

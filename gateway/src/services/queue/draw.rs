@@ -1,12 +1,12 @@
 //! The verifiable queue draw: its entrants and inclusion proofs.
 
-use crate::cache::{Showtime};
+use super::service::QueueService;
+use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_showtime};
-use crate::drand::{Chain};
-use crate::tokens::{Caller};
-use std::sync::{Arc};
-use super::service::{QueueService};
-use vestibule_api::bodies::draw::{PublicDraw};
+use crate::drand::Chain;
+use crate::tokens::Caller;
+use std::sync::Arc;
+use vestibule_api::bodies::draw::PublicDraw;
 use vestibule_engine::{DrawView, Entrants, Inclusion, ShardAnswer, ShardQuery, ShowtimeId, TicketId};
 
 /// The proof that a queue ticket is included in a draw.
@@ -44,13 +44,18 @@ impl QueueService {
         let status = self.ctx.cache.showtime(showtime).await?.status().await?;
         let plan = status.view.sale.beacon.as_ref().filter(|plan| plan.round == round);
         let Some(chain) = plan.and_then(|plan| Chain::of(&plan.source)) else { return Ok(randomness) };
-        let (checked, randomness) = self.ctx.blocking_pool.run(move || (chain.check(round, &randomness), randomness)).await?;
+        let (checked, randomness) =
+            self.ctx.blocking_pool.run(move || (chain.check(round, &randomness), randomness)).await?;
         checked.map_err(|error| ServiceError::WrongBeacon(error.to_string()))?;
         Ok(randomness)
     }
 
     /// The inclusion proof for the caller's queue ticket.
-    pub(crate) async fn get_draw_proof(&self, caller: Caller, ticket: TicketId) -> Result<DrawInclusionProof, ServiceError> {
+    pub(crate) async fn get_draw_proof(
+        &self,
+        caller: Caller,
+        ticket: TicketId,
+    ) -> Result<DrawInclusionProof, ServiceError> {
         self.get_queue_ticket(caller, ticket).await?;
         let TicketId { showtime, number } = ticket;
         let pick = |answer| if let ShardAnswer::Receipt(receipt) = answer { receipt } else { None };

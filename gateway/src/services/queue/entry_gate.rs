@@ -1,15 +1,18 @@
 //! Entry gates restrict who may take part in a sale. The gateway submits a buyer's credentials, and the engine decides.
 
+use super::service::QueueService;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::services::accounts::second_factors::{format_code};
-use crate::services::sessions::login::{hash_code};
+use crate::common::idempotency::IdempotencyKey;
+use crate::services::accounts::second_factors::format_code;
+use crate::services::sessions::login::hash_code;
 use crate::tokens::{AuthSource, Caller};
-use super::service::{QueueService};
-use vestibule_api::hex::{hex};
-use vestibule_auth::{proof_of_work};
+use vestibule_api::hex::hex;
+use vestibule_auth::proof_of_work;
 use vestibule_cluster::{Applied, CallError, Consistency};
-use vestibule_engine::{CODES_AT_ONCE_MAX, Credentials, Denial, Gate, GateView, PeopleAnswer, PeopleCommand, PeopleQuery, Refusal, SaleAudience, ShardCommand, ShowtimeId, UserId, codec, fingerprint};
+use vestibule_engine::{
+    CODES_AT_ONCE_MAX, Credentials, Denial, Gate, GateView, PeopleAnswer, PeopleCommand, PeopleQuery, Refusal,
+    SaleAudience, ShardCommand, ShowtimeId, UserId, codec, fingerprint,
+};
 
 /// The lifetime of a proof-of-work challenge.
 const CHALLENGE_TTL_SECS: u64 = 30 * 60;
@@ -44,7 +47,8 @@ impl QueueService {
     /// Sets the gate for a sale of the caller's organisation.
     pub(crate) async fn set_gate(&self, caller: Caller, id: ShowtimeId, gate: Gate) -> Result<GateView, ServiceError> {
         self.ctx.get_own_showtime(caller, id).await?;
-        if matches!(&gate.admits, SaleAudience::Provider(name) if self.sessions.providers().iter().all(|it| it.name != *name)) {
+        if matches!(&gate.admits, SaleAudience::Provider(name) if self.sessions.providers().iter().all(|it| it.name != *name))
+        {
             return Err(out_of_bounds("provider", "no identity provider with this name is configured on this gateway"));
         }
         self.sessions.send_identity_command(id.group(), PeopleCommand::SetGate(id, gate)).await?;
@@ -72,7 +76,10 @@ impl QueueService {
             .iter()
             .any(|code| !(CUSTOM_CODE_LEN_MIN..=100).contains(&code.chars().filter(|it| it.is_alphanumeric()).count()))
         {
-            return Err(out_of_bounds("codes", format!("each code must have {CUSTOM_CODE_LEN_MIN} to 100 letters or digits")));
+            return Err(out_of_bounds(
+                "codes",
+                format!("each code must have {CUSTOM_CODE_LEN_MIN} to 100 letters or digits"),
+            ));
         }
         let salt = id.0.to_be_bytes();
         let [seed, _] = self.sessions.derive_secrets(key, &[b"codes", &salt]).await?;
@@ -90,14 +97,24 @@ impl QueueService {
     }
 
     /// Creates a proof-of-work challenge bound to this user and sale.
-    pub(crate) async fn create_proof_of_work_challenge(&self, id: ShowtimeId, user: UserId) -> Result<serde_json::Value, ServiceError> {
-        let (random, until) = ([self.ctx.ids.draw(), self.ctx.ids.draw()], self.ctx.tokens.now_secs() + CHALLENGE_TTL_SECS);
+    pub(crate) async fn create_proof_of_work_challenge(
+        &self,
+        id: ShowtimeId,
+        user: UserId,
+    ) -> Result<serde_json::Value, ServiceError> {
+        let (random, until) =
+            ([self.ctx.ids.draw(), self.ctx.ids.draw()], self.ctx.tokens.now_secs() + CHALLENGE_TTL_SECS);
         proof_of_work::challenge(&self.proof_of_work_secret(id, user).await?, random, until)
             .ok_or_else(|| ServiceError::internal("failed to create a proof-of-work challenge"))
     }
 
     /// Lets the caller pass the gate of a sale.
-    pub(crate) async fn pass_gate(&self, caller: Caller, id: ShowtimeId, proofs: GateProofs<'_>) -> Result<(), ServiceError> {
+    pub(crate) async fn pass_gate(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        proofs: GateProofs<'_>,
+    ) -> Result<(), ServiceError> {
         self.submit_gate_credentials(caller, id, proofs, None).await?.outcome()?;
         Ok(())
     }
@@ -134,7 +151,9 @@ impl QueueService {
         };
         let (account, id) = match caller.via {
             AuthSource::Session(account, id) => (account, id),
-            AuthSource::Shop(organisation) => return Ok(send(Credentials { shop: Some(organisation), ..Credentials::default() }).await?),
+            AuthSource::Shop(organisation) => {
+                return Ok(send(Credentials { shop: Some(organisation), ..Credentials::default() }).await?);
+            }
             _ => return Ok(send(Credentials::default()).await?),
         };
         let known =

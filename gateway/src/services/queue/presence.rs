@@ -1,15 +1,18 @@
 //! Presence heartbeats: reports the buyers who are active on this gateway to the cluster.
 
-use crate::common::error::{ServiceError};
+use super::service::QueueService;
+use crate::common::error::ServiceError;
 use crate::presence::{ActiveBuyer, KnownTicketState};
-use futures::future::{join_all};
-use futures::stream::{StreamExt, self};
+use futures::future::join_all;
+use futures::stream::{self, StreamExt};
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::{Duration};
-use super::service::{QueueService};
+use std::time::Duration;
 use tokio::time::{MissedTickBehavior, interval, sleep};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{GroupId, HEARD_MAX, Method, QueueState, ReportPresence, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, ShowtimeView, TicketNumber};
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    GroupId, HEARD_MAX, Method, QueueState, ReportPresence, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
+    ShowtimeView, TicketNumber,
+};
 
 /// The engine treats a buyer as absent after four of these intervals.
 const REPORT_INTERVAL: Duration = Duration::from_secs(15);
@@ -90,6 +93,8 @@ impl QueueService {
         });
         let read: Vec<_> = read.buffer_unordered(READ_CONCURRENCY).collect().await;
         let known = sure.into_iter().map(|buyer| buyer.ticket).chain(read);
-        known.filter_map(|ticket| if let KnownTicketState::Inside(number) = ticket { Some(number) } else { None }).collect()
+        known
+            .filter_map(|ticket| if let KnownTicketState::Inside(number) = ticket { Some(number) } else { None })
+            .collect()
     }
 }

@@ -1,15 +1,15 @@
 //! Contact details for notifying a queued buyer that it is their turn.
 
+use super::service::QueueService;
 use crate::common::error::{ServiceError, out_of_bounds};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::common::validation::{check_line, self};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation::{self, check_line};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::services::notifications::emails::{to_language_code};
-use crate::tokens::{Caller};
-use super::service::{QueueService};
-use vestibule_cluster::{Consistency};
+use crate::services::notifications::emails::to_language_code;
+use crate::tokens::Caller;
+use vestibule_cluster::Consistency;
 use vestibule_engine::{Contact, Millis, PutContact, ShardCommand, TicketId};
-use vestibule_web::{Language};
+use vestibule_web::Language;
 
 const DAY: Millis = Millis(24 * 60 * 60_000);
 
@@ -34,7 +34,11 @@ fn phone(typed: &str) -> Result<String, ServiceError> {
 
 impl QueueService {
     /// The contact details stored for the caller's queue ticket.
-    pub(crate) async fn get_queue_contact(&self, caller: Caller, ticket: TicketId) -> Result<Option<Contact>, ServiceError> {
+    pub(crate) async fn get_queue_contact(
+        &self,
+        caller: Caller,
+        ticket: TicketId,
+    ) -> Result<Option<Contact>, ServiceError> {
         self.get_queue_ticket(caller, ticket).await?;
         Ok(self.ctx.cluster.contact(ticket, Consistency::Linearizable).await?.map(|found| found.1))
     }
@@ -48,13 +52,17 @@ impl QueueService {
         methods: ContactMethods<'_>,
         language: Language,
     ) -> Result<WriteResult<Option<Contact>>, ServiceError> {
-        let (email, phone) = (methods.email.map(validation::parse_email).transpose()?, methods.phone.map(phone).transpose()?);
+        let (email, phone) =
+            (methods.email.map(validation::parse_email).transpose()?, methods.phone.map(phone).transpose()?);
         methods.push.map(|push| check_line("push", push)).transpose()?;
         // The notification links to the queue position, so the caller needs permission to create that link.
         let (grant, group) = (self.share_queue_ticket(caller, ticket).await?, ticket.showtime.group());
         let relayed = self.notifications.fetch_relay_capabilities(group).await?;
-        let asked =
-            [("mail", methods.email, relayed.mail), ("SMS", methods.phone, relayed.sms), ("push", methods.push, relayed.push)];
+        let asked = [
+            ("mail", methods.email, relayed.mail),
+            ("SMS", methods.phone, relayed.sms),
+            ("push", methods.push, relayed.push),
+        ];
         if let Some((what, ..)) = asked.into_iter().find(|(_, given, is_sent)| given.is_some() && !is_sent) {
             return Err(ServiceError::NotRelayed(what));
         }
@@ -62,7 +70,8 @@ impl QueueService {
         if asked.iter().any(|(_, given, _)| given.is_some()) {
             // A retry must produce an identical command, on any gateway and at any time.
             let until = grant.starts_at + DAY;
-            let code = self.ctx.tokens.ring().await?.place_code(&crate::tokens::PlaceGrant { position: 0, ..grant }, until);
+            let code =
+                self.ctx.tokens.ring().await?.place_code(&crate::tokens::PlaceGrant { position: 0, ..grant }, until);
             let place_code = code.filter(|_| until > self.ctx.clock.now()).unwrap_or_default();
             contact = Some(Contact {
                 language: to_language_code(language),
@@ -73,8 +82,11 @@ impl QueueService {
             });
         }
         let ask = PutContact { showtime: ticket.showtime, user: caller.user, contact: contact.clone() };
-        let applied =
-            self.ctx.cluster.shard(group, key.request_id(&*self.ctx.ids, caller.user), ShardCommand::PutContact(ask)).await?;
+        let applied = self
+            .ctx
+            .cluster
+            .shard(group, key.request_id(&*self.ctx.ids, caller.user), ShardCommand::PutContact(ask))
+            .await?;
         applied.into_write_result(None, |_| Ok(contact))
     }
 }

@@ -3,11 +3,11 @@
 //! No proof of need is required. A buyer who picks an accessible seat must confirm the need, which prevents booking one
 //! by accident.
 
+use super::service::SalesService;
 use crate::cache::{Layout, Showtime, Status};
 use crate::common::error::{ServiceError, out_of_bounds};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::tokens::{Caller};
-use super::service::{SalesService};
+use crate::common::idempotency::IdempotencyKey;
+use crate::tokens::Caller;
 use vestibule_cluster::{CallError, ClusterCalls};
 use vestibule_engine::{KeepAccessible, RequestId, SeatId, ShardCommand, ShowtimeId};
 
@@ -103,11 +103,19 @@ impl SalesService {
     }
 
     /// Rejects accessible seats that are still reserved. The organisation's staff are exempt.
-    pub(in crate::services) async fn check_accessible_seats(&self, caller: Caller, showtime: &Showtime, seats: &[SeatId]) -> Result<(), ServiceError> {
+    pub(in crate::services) async fn check_accessible_seats(
+        &self,
+        caller: Caller,
+        showtime: &Showtime,
+        seats: &[SeatId],
+    ) -> Result<(), ServiceError> {
         let layout = &showtime.layout;
         let kept = seats.iter().filter(|seat| layout.accessible.binary_search(seat).is_ok());
         let kept: Vec<&str> = kept.filter_map(|&seat| layout.index.label(seat)).collect();
-        if kept.is_empty() || caller.is_staff_of(showtime.info.organisation) || !self.requires_accessibility_confirmation(showtime).await? {
+        if kept.is_empty()
+            || caller.is_staff_of(showtime.info.organisation)
+            || !self.requires_accessibility_confirmation(showtime).await?
+        {
             return Ok(());
         }
         Err(ServiceError::NeedNotStated { seats: kept.into_iter().map(str::to_owned).collect() })

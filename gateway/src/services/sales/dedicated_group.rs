@@ -4,18 +4,21 @@
 //! A showtime's id encodes its group, so relocation works by replacement: the unused sale is closed and recreated in
 //! another group. A showtime that already has buyers cannot be relocated.
 
-use crate::cache::{Showtime};
+use super::overlap::OverlapResolution;
+use super::provisioning::SchedulingOptions;
+use super::queue_control::QueueControl;
+use super::service::SalesService;
+use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::idempotency::{IdempotencyKey, step};
-use crate::services::context::write_result::{IntoWriteResult};
-use crate::tokens::{Caller};
-use super::overlap::{OverlapResolution};
-use super::provisioning::{SchedulingOptions};
-use super::queue_control::{QueueControl};
-use super::service::{SalesService};
-use vestibule_api::{Code};
+use crate::services::context::write_result::IntoWriteResult;
+use crate::tokens::Caller;
+use vestibule_api::Code;
 use vestibule_cluster::{CallError, Consistency};
-use vestibule_engine::{CloseUnused, KeepGroup, OfferTransfer, Planned, QueueState, Refusal, RequestId, ScheduleShowtime, ShardCommand, ShowtimeId, ShowtimeView, Timestamp};
+use vestibule_engine::{
+    CloseUnused, KeepGroup, OfferTransfer, Planned, QueueState, Refusal, RequestId, ScheduleShowtime, ShardCommand,
+    ShowtimeId, ShowtimeView, Timestamp,
+};
 
 /// Whether a showtime has a dedicated group, or could get one.
 #[derive(Debug, Clone, Copy)]
@@ -56,7 +59,9 @@ impl From<RelocationBlocker> for ServiceError {
             RelocationBlocker::Live => "buyers have come already, and a live showtime does not move",
             RelocationBlocker::NotSelling => "its sale is paused or closed, or the show has begun",
             RelocationBlocker::PlanChanged => "the plan of its venue has changed since it was put on sale",
-            RelocationBlocker::NoGroupAvailable => "half of all groups are already reserved: add more with `vestibule ctl groups`",
+            RelocationBlocker::NoGroupAvailable => {
+                "half of all groups are already reserved: add more with `vestibule ctl groups`"
+            }
         })
     }
 }
@@ -74,7 +79,11 @@ fn close_request_id(request: RequestId, was_open: bool) -> RequestId {
 
 impl SalesService {
     /// The dedicated-group status for a showtime of the caller's organisation.
-    pub(crate) async fn get_dedicated_group(&self, caller: Caller, id: ShowtimeId) -> Result<DedicatedGroupStatus, ServiceError> {
+    pub(crate) async fn get_dedicated_group(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<DedicatedGroupStatus, ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         let company = self.ctx.cluster.company(id).await?.ok_or(CallError::Upgrading)?;
         let until = company.kept.filter(|kept| kept.showtime == id).map(|kept| kept.until);
@@ -158,7 +167,9 @@ impl SalesService {
             // On a retry, the sale may have been reopened since the first attempt.
             Ok(_) if is_unused(&view) && view.state == QueueState::Closed => {}
             Ok(_) => {
-                return Err(ServiceError::CannotMove("the attempt with this idempotency key failed: retry with a new key"));
+                return Err(ServiceError::CannotMove(
+                    "the attempt with this idempotency key failed: retry with a new key",
+                ));
             }
             Err(Refusal::InUse) => return Err(RelocationBlocker::Live.into()),
             Err(_) => return Err(RelocationBlocker::NotSelling.into()),
@@ -220,8 +231,12 @@ impl SalesService {
             // command.
             (sale.prequeue_at, sale.opens_at) = (None, Some(view.updated_at));
         }
-        let others = self.ctx.cluster.overlapping(venue, vec![starts_at]).await?.into_iter().map(|record| record.showtime);
-        let named = OverlapResolution { alongside: others.filter(|other| *other != old.id()).collect(), replaces: vec![old.id()] };
+        let others =
+            self.ctx.cluster.overlapping(venue, vec![starts_at]).await?.into_iter().map(|record| record.showtime);
+        let named = OverlapResolution {
+            alongside: others.filter(|other| *other != old.id()).collect(),
+            replaces: vec![old.id()],
+        };
         let planned = Planned::Showtime(ScheduleShowtime {
             by: caller.organiser()?.user,
             event: old.info.event,
@@ -234,6 +249,9 @@ impl SalesService {
         });
         let accessible = Some(self.accessible_hours(old).await?);
         let how = SchedulingOptions { accessible, overlaps: Some(&named), original: None, is_hot: true };
-        self.schedule_showtimes(step(request, "schedule"), planned, &old.layout, how).await?.into_write_result(None, Ok).map(drop)
+        self.schedule_showtimes(step(request, "schedule"), planned, &old.layout, how)
+            .await?
+            .into_write_result(None, Ok)
+            .map(drop)
     }
 }

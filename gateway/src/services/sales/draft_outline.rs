@@ -1,13 +1,13 @@
 //! The contents of a draft, and the checks it must pass before publishing.
 
-use crate::cache::{Layout};
-use crate::common::{time_zones};
+use super::expected_demand::ExpectedDemand;
+use super::sale_settings::SaleChange;
+use crate::cache::Layout;
 use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::time_zones;
 use serde::{Deserialize, Serialize};
-use std::collections::{BTreeMap};
-use super::expected_demand::{ExpectedDemand};
-use super::sale_settings::{SaleChange};
-use vestibule_api::time::{time_text};
+use std::collections::BTreeMap;
+use vestibule_api::time::time_text;
 use vestibule_engine::{Currency, EventDetails, Method, Money, Sale, ShowtimeId, Timestamp, VenueDetails, VenueId};
 
 /// The contents of a draft, stored as JSON. Every new field needs a default, and no field may be renamed.
@@ -135,7 +135,12 @@ impl Outline {
     }
 
     /// Everything that prevents publishing, in the order of the planner's steps.
-    pub(crate) fn publish_blockers(&self, is_new_event: bool, layout: Option<&Layout>, now: Timestamp) -> Vec<PublishBlocker> {
+    pub(crate) fn publish_blockers(
+        &self,
+        is_new_event: bool,
+        layout: Option<&Layout>,
+        now: Timestamp,
+    ) -> Vec<PublishBlocker> {
         let mut blockers = Vec::new();
         blockers.extend((is_new_event && self.event.title.trim().is_empty()).then_some(PublishBlocker::MissingTitle));
         blockers.extend(self.dates.is_empty().then_some(PublishBlocker::MissingDate));
@@ -144,7 +149,9 @@ impl Outline {
             None => blockers.push(PublishBlocker::MissingVenue),
             Some(layout) => {
                 let names = layout.map.categories.iter().map(|category| &category.name);
-                blockers.extend(names.filter(|name| !self.prices.contains_key(*name)).cloned().map(PublishBlocker::MissingPrice));
+                blockers.extend(
+                    names.filter(|name| !self.prices.contains_key(*name)).cloned().map(PublishBlocker::MissingPrice),
+                );
             }
         }
         let sales: Vec<Sale> = self.dates.iter().map(|&date| self.sale_for_date(date)).collect();
@@ -213,8 +220,11 @@ mod tests {
     #[test]
     fn outline_from_older_version_deserialises() {
         assert_eq!(serde_json::from_str::<Outline>("{}").unwrap(), Outline::default());
-        let outline =
-            Outline { accessible: Some(AccessibleHours { hours: None }), sale: recommended_sale(), ..Outline::default() };
+        let outline = Outline {
+            accessible: Some(AccessibleHours { hours: None }),
+            sale: recommended_sale(),
+            ..Outline::default()
+        };
         assert_eq!(serde_json::from_str::<Outline>(&serde_json::to_string(&outline).unwrap()).unwrap(), outline);
     }
 }

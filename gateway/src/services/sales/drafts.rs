@@ -4,22 +4,26 @@
 //! A showtime keeps its draft's id unless it is assigned a different, dedicated group. The directory stores the
 //! [`Outline`] as opaque text.
 
-use crate::cache::{Layout};
+use super::draft_outline::{AccessibleHours, Outline, PublishBlocker};
+use super::expected_demand::ExpectedDemand;
+use super::overlap::OverlapResolution;
+use super::provisioning::{SchedulingOptions, prices_in_layout_order};
+use super::sale_settings::SaleChange;
+use super::service::SalesService;
+use crate::cache::Layout;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::{IdempotencyKey, step};
-use crate::services::catalogue::events::{check_event_details};
+use crate::services::catalogue::events::check_event_details;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::{Caller, Organiser};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc};
-use super::draft_outline::{AccessibleHours, Outline, PublishBlocker};
-use super::expected_demand::{ExpectedDemand};
-use super::overlap::{OverlapResolution};
-use super::provisioning::{SchedulingOptions, prices_in_layout_order};
-use super::sale_settings::{SaleChange};
-use super::service::{SalesService};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{DirectoryAnswer, DirectoryCommand, DirectoryQuery, DraftRecord, DropDraft, EventDetails, EventId, Money, OrganisationId, Outcome, Planned, PlannedDate, PublishDraft, PutDraft, Refusal, RequestId, ShowtimeId, ShowtimeState, Timestamp, VenueId};
+use std::sync::Arc;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    DirectoryAnswer, DirectoryCommand, DirectoryQuery, DraftRecord, DropDraft, EventDetails, EventId, Money,
+    OrganisationId, Outcome, Planned, PlannedDate, PublishDraft, PutDraft, Refusal, RequestId, ShowtimeId,
+    ShowtimeState, Timestamp, VenueId,
+};
 
 /// The maximum number of showtimes per draft.
 const DATES_MAX: usize = 100;
@@ -87,7 +91,12 @@ impl SalesService {
     }
 
     /// Applies a change to an outline without storing it.
-    pub(crate) async fn apply_draft_change(&self, caller: Caller, outline: &mut Outline, change: DraftChange) -> Result<(), ServiceError> {
+    pub(crate) async fn apply_draft_change(
+        &self,
+        caller: Caller,
+        outline: &mut Outline,
+        change: DraftChange,
+    ) -> Result<(), ServiceError> {
         let organiser = caller.organiser()?;
         change.sale.check()?;
         if let Some(event) = change.event {
@@ -113,7 +122,8 @@ impl SalesService {
 
     /// An organisation's drafts, most recently changed first.
     pub(crate) async fn list_drafts(&self, organisation: OrganisationId) -> Result<Vec<Draft>, ServiceError> {
-        let drafts: Result<Vec<_>, _> = self.ctx.cluster.drafts(organisation).await?.into_iter().map(parse_draft).collect();
+        let drafts: Result<Vec<_>, _> =
+            self.ctx.cluster.drafts(organisation).await?.into_iter().map(parse_draft).collect();
         let mut drafts = drafts?;
         drafts.sort_by_key(|draft| (std::cmp::Reverse(draft.changed_at), draft.id));
         Ok(drafts)
@@ -161,9 +171,11 @@ impl SalesService {
         let (draft, expected_version) = known.unzip();
         let put = PutDraft { by: organiser.user, organisation, draft, expected_version, event, plan };
         let request = key.step("draft").request_id(&*self.ctx.ids, organiser.user);
-        self.ctx.cluster.directory(request, DirectoryCommand::PutDraft(put)).await?.into_write_result(None, |outcome| match outcome {
-            Outcome::DraftStored { draft, .. } => Ok(draft),
-            other => Err(other),
+        self.ctx.cluster.directory(request, DirectoryCommand::PutDraft(put)).await?.into_write_result(None, |outcome| {
+            match outcome {
+                Outcome::DraftStored { draft, .. } => Ok(draft),
+                other => Err(other),
+            }
         })
     }
 
@@ -209,7 +221,9 @@ impl SalesService {
         if let Some(gap) = outline.publish_blockers(draft.event.is_none(), layout.as_deref(), now).first() {
             return Err(gap.to_error());
         }
-        let (Some(venue), Some(layout)) = (outline.venue, layout) else { return Err(PublishBlocker::MissingVenue.to_error()) };
+        let (Some(venue), Some(layout)) = (outline.venue, layout) else {
+            return Err(PublishBlocker::MissingVenue.to_error());
+        };
         organiser.require_owner(layout.organisation)?;
         if let Some(at) = outline.sale.opens_at.filter(|at| *at <= now && !options.opens_now) {
             return Err(ServiceError::OpeningPassed(at));
@@ -261,7 +275,8 @@ impl SalesService {
         id: ShowtimeId,
     ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
         let find = async |id| match self
-            .ctx.cluster
+            .ctx
+            .cluster
             .ask_directory(&DirectoryQuery::Showtime(id), Consistency::Linearizable)
             .await?
         {
@@ -316,7 +331,9 @@ impl SalesService {
             (outline.sale.prequeue_at, outline.sale.opens_at, outline.sale.beacon) = (None, None, None);
         }
         outline.sale.closes_at = match (first, dates.first()) {
-            (Some(first), Some(&date)) => Outline { dates: vec![first], ..outline.clone() }.sale_for_date(date).closes_at,
+            (Some(first), Some(&date)) => {
+                Outline { dates: vec![first], ..outline.clone() }.sale_for_date(date).closes_at
+            }
             _ => None,
         };
         outline.dates = dates;

@@ -1,9 +1,9 @@
 //! The purchase limit per email address. Guest identities are cheap to create, whereas mailboxes are not.
 
-use crate::common::error::{ServiceError};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::tokens::{Caller};
-use super::service::{SalesService};
+use super::service::SalesService;
+use crate::common::error::ServiceError;
+use crate::common::idempotency::IdempotencyKey;
+use crate::tokens::Caller;
 use vestibule_engine::{CountAddresses, ShardCommand, ShowtimeId};
 
 impl SalesService {

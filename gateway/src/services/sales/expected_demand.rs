@@ -1,9 +1,9 @@
 //! Expected demand: decides whether a sale is hot (high-demand) and reserves a dedicated group for it.
 
-use crate::common::error::{ServiceError};
+use super::service::SalesService;
+use crate::common::error::ServiceError;
 use serde::{Deserialize, Serialize};
-use std::time::{Duration};
-use super::service::{SalesService};
+use std::time::Duration;
 use vestibule_engine::{DirectoryCommand, KeepGroup, Outcome, Refusal, RequestId, ShowtimeId, Timestamp};
 
 /// How long a sale update waits for the directory.

@@ -2,12 +2,12 @@
 //!
 //! A replaced sale closes and its buyers keep their seats, which are excluded from the new sale.
 
-use crate::cache::{Showtime};
+use super::service::SalesService;
+use crate::cache::Showtime;
 use crate::common::error::{ServiceError, out_of_bounds};
-use crate::tokens::{Caller};
-use super::service::{SalesService};
-use vestibule_cluster::{Consistency};
-use vestibule_cluster::succession::{SOLD_BEFORE};
+use crate::tokens::Caller;
+use vestibule_cluster::Consistency;
+use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_engine::{SeatId, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, Timestamp, VenueId};
 
 /// The maximum number of showtimes in each list of a request.
@@ -38,7 +38,11 @@ impl SalesService {
 
     /// Rejects showtimes that do not exist or belong to another organisation. Incomplete provisioning is finished
     /// first, because the directory only replaces showtimes that exist in their shard.
-    pub(super) async fn check_overlap_resolution(&self, caller: Caller, overlaps: Option<&OverlapResolution>) -> Result<(), ServiceError> {
+    pub(super) async fn check_overlap_resolution(
+        &self,
+        caller: Caller,
+        overlaps: Option<&OverlapResolution>,
+    ) -> Result<(), ServiceError> {
         let Some(overlaps) = overlaps else { return Ok(()) };
         for (field, ids) in [("alongside", &overlaps.alongside), ("replaces", &overlaps.replaces)] {
             if ids.len() > OVERLAPS_MAX {
@@ -60,7 +64,11 @@ impl SalesService {
     }
 
     /// Rejects seats that are held or sold in a sale that this showtime replaced.
-    pub(in crate::services) async fn check_not_sold_before(&self, showtime: &Showtime, seats: &[SeatId]) -> Result<(), ServiceError> {
+    pub(in crate::services) async fn check_not_sold_before(
+        &self,
+        showtime: &Showtime,
+        seats: &[SeatId],
+    ) -> Result<(), ServiceError> {
         let (replaced, _) = self.ctx.cluster.succession(showtime.id()).await?;
         for old in replaced {
             let (answer, _) =
@@ -83,7 +91,10 @@ impl SalesService {
     }
 
     /// The showtimes that `id` replaced, and the showtime that replaced `id`.
-    pub(crate) async fn get_showtime_replacements(&self, id: ShowtimeId) -> Result<(Vec<ShowtimeId>, Option<ShowtimeId>), ServiceError> {
+    pub(crate) async fn get_showtime_replacements(
+        &self,
+        id: ShowtimeId,
+    ) -> Result<(Vec<ShowtimeId>, Option<ShowtimeId>), ServiceError> {
         Ok(self.ctx.cluster.succession(id).await?)
     }
 

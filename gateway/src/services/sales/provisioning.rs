@@ -1,19 +1,23 @@
 //! Showtime provisioning: the steps that put a showtime on sale.
 
-use crate::cache::{Layout};
+use super::accessible_seats::initial_opens_hours;
+use super::expected_demand::ExpectedDemand;
+use super::overlap::OverlapResolution;
+use super::sale_settings::SaleChange;
+use super::service::SalesService;
+use crate::cache::Layout;
 use crate::common::error::{ServiceError, no_such_event, out_of_bounds, unexpected};
 use crate::common::idempotency::{IdempotencyKey, step};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::tokens::{Caller};
-use std::collections::{BTreeMap};
-use super::accessible_seats::{initial_opens_hours};
-use super::expected_demand::{ExpectedDemand};
-use super::overlap::{OverlapResolution};
-use super::sale_settings::{SaleChange};
-use super::service::{SalesService};
-use vestibule_api::time::{time_text};
+use crate::tokens::Caller;
+use std::collections::BTreeMap;
+use vestibule_api::time::time_text;
 use vestibule_cluster::{Applied, CallError, Consistency};
-use vestibule_engine::{ActivateShowtime, CreateShowtime, DirectoryCommand, EventId, Money, Outcome, Planned, Refusal, RequestId, Sale, ScheduleAccessible, ScheduleOverlapping, ScheduleShowtime, ShardCommand, ShowtimeId, ShowtimeRecord, Timestamp, VenueId};
+use vestibule_engine::{
+    ActivateShowtime, CreateShowtime, DirectoryCommand, EventId, Money, Outcome, Planned, Refusal, RequestId, Sale,
+    ScheduleAccessible, ScheduleOverlapping, ScheduleShowtime, ShardCommand, ShowtimeId, ShowtimeRecord, Timestamp,
+    VenueId,
+};
 
 /// The details of a new showtime.
 pub(crate) struct NewShowtime {
@@ -71,7 +75,12 @@ impl SalesService {
             sale,
             draw_secret: self.generate_draw_secret(),
         });
-        let options = SchedulingOptions { accessible, overlaps: new.overlaps.as_ref(), original: None, is_hot: new.crowd.is_hot() };
+        let options = SchedulingOptions {
+            accessible,
+            overlaps: new.overlaps.as_ref(),
+            original: None,
+            is_hot: new.crowd.is_hot(),
+        };
         let applied = self.schedule_showtimes(request, schedule, &layout, options).await?;
         self.evict_stale_layout(new.venue, &applied.result);
         if applied.result == Err(Refusal::VenueTaken) {
@@ -204,7 +213,10 @@ fn new_sale_settings(starts_at: Timestamp, input: SaleChange, now: Timestamp) ->
 }
 
 /// One price for every category, in the order of the layout.
-pub(super) fn prices_in_layout_order(layout: &Layout, mut given: BTreeMap<String, Money>) -> Result<Vec<Money>, ServiceError> {
+pub(super) fn prices_in_layout_order(
+    layout: &Layout,
+    mut given: BTreeMap<String, Money>,
+) -> Result<Vec<Money>, ServiceError> {
     let mut prices = Vec::with_capacity(layout.map.categories.len());
     for category in &layout.map.categories {
         let missing = || ServiceError::PriceMissing { category: category.name.clone() };

@@ -1,15 +1,19 @@
 //! Queue control, sale updates and lookups for an organiser's own showtimes.
 
-use crate::cache::{Status};
+use super::service::SalesService;
+use crate::cache::Status;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds, unexpected};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::common::validation::{check_lines};
-use crate::services::context::write_result::{WriteResult};
-use crate::tokens::{Caller};
-use super::service::{SalesService};
-use vestibule_api::time::{time_text};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{AwaitOpening, CloseQueue, KeepGroup, Method, OpenQueue, Outcome, PauseQueue, QueueState, RecordBeacon, Report, ResumeQueue, Sale, SalePatch, SetQueueMessage, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, Timestamp, UpdateSale};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation::check_lines;
+use crate::services::context::write_result::WriteResult;
+use crate::tokens::Caller;
+use vestibule_api::time::time_text;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    AwaitOpening, CloseQueue, KeepGroup, Method, OpenQueue, Outcome, PauseQueue, QueueState, RecordBeacon, Report,
+    ResumeQueue, Sale, SalePatch, SetQueueMessage, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, Timestamp,
+    UpdateSale,
+};
 
 /// An organiser's action on a queue.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -30,7 +34,6 @@ pub(crate) enum QueueControl {
 }
 
 impl SalesService {
-
     /// Applies an action to a queue and returns the new status. A sale that is reopened after its closing time closes
     /// when the show starts.
     pub(crate) async fn control_queue(
@@ -47,7 +50,8 @@ impl SalesService {
         }
         let had_end = matches!(command, ShardCommand::OpenQueue(_))
             && showtime.status().await.is_ok_and(|status| status.view.sale.closes_at.is_some());
-        let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
+        let applied =
+            self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
         let (replayed, index) = (applied.replayed, applied.position.index);
         showtime.record_change(index);
         applied.outcome()?;
@@ -61,7 +65,11 @@ impl SalesService {
         Ok(WriteResult { value: status, replayed, index })
     }
 
-    async fn queue_control_command(&self, showtime: ShowtimeId, action: QueueControl) -> Result<ShardCommand, ServiceError> {
+    async fn queue_control_command(
+        &self,
+        showtime: ShowtimeId,
+        action: QueueControl,
+    ) -> Result<ShardCommand, ServiceError> {
         Ok(match action {
             QueueControl::Open => ShardCommand::OpenQueue(OpenQueue { showtime }),
             QueueControl::Pause => ShardCommand::PauseQueue(PauseQueue { showtime }),
@@ -118,7 +126,8 @@ impl SalesService {
         }
         let opens_at = patch.opens_at;
         let command = ShardCommand::UpdateSale(UpdateSale { showtime: id, patch });
-        let applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
+        let applied =
+            self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, organiser.user), command).await?;
         let (replayed, index) = (applied.replayed, applied.position.index);
         showtime.record_change(index);
         match applied.outcome()? {
@@ -136,7 +145,11 @@ impl SalesService {
         }
     }
 
-    pub(crate) async fn get_showtime_report(&self, caller: Caller, id: ShowtimeId) -> Result<Box<Report>, ServiceError> {
+    pub(crate) async fn get_showtime_report(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<Box<Report>, ServiceError> {
         self.ctx.get_own_showtime(caller, id).await?;
         let (answer, _) =
             self.ctx.cluster.ask_shard(id.group(), &ShardQuery::Report(id), Consistency::Linearizable).await?;

@@ -1,13 +1,13 @@
 //! Reading and updating sale settings.
 
+use super::accessible_seats::check_opens_hours;
+use super::service::SalesService;
 use crate::cache::{Showtime, Status};
 use crate::common::error::{ServiceError, out_of_bounds};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::drand::{with_round};
-use crate::services::context::write_result::{WriteResult};
-use crate::tokens::{Caller};
-use super::accessible_seats::{check_opens_hours};
-use super::service::{SalesService};
+use crate::common::idempotency::IdempotencyKey;
+use crate::drand::with_round;
+use crate::services::context::write_result::WriteResult;
+use crate::tokens::Caller;
 use vestibule_api::bodies::sale::{RoundInput, SaleInput};
 use vestibule_engine::{Sale, SalePatch, ShowtimeId};
 
@@ -56,7 +56,11 @@ impl SaleChange {
 
 impl SalesService {
     /// Combines the settings in `status` with those stored separately.
-    pub(crate) async fn get_sale_settings(&self, showtime: &Showtime, status: &Status) -> Result<FullSaleSettings, ServiceError> {
+    pub(crate) async fn get_sale_settings(
+        &self,
+        showtime: &Showtime,
+        status: &Status,
+    ) -> Result<FullSaleSettings, ServiceError> {
         Ok(FullSaleSettings {
             sale: status.view.sale.clone(),
             accessible_opens_hours: self.accessible_hours(showtime).await?,

@@ -1,8 +1,8 @@
 //! The state and dependencies of [`SalesService`].
 
-use crate::services::context::{Context};
-use crate::services::queue::{QueueService};
-use std::sync::{Arc};
+use crate::services::context::Context;
+use crate::services::queue::QueueService;
+use std::sync::Arc;
 
 /// Preparing, publishing and changing sales.
 pub(crate) struct SalesService {
@@ -12,8 +12,6 @@ pub(crate) struct SalesService {
 
 impl SalesService {
     pub(in crate::services) fn new(ctx: &Arc<Context>, queue: &Arc<QueueService>) -> Arc<Self> {
-Arc::new(Self {ctx: Arc::clone(ctx),
-queue: Arc::clone(queue),
-})
-}
+        Arc::new(Self { ctx: Arc::clone(ctx), queue: Arc::clone(queue) })
+    }
 }

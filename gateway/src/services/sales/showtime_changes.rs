@@ -1,17 +1,20 @@
 //! Changes to a showtime that is on sale: rescheduling, price changes and cancellation.
 
+use super::service::SalesService;
 use crate::cache::{CachedEvent, Showtime};
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::common::validation::{check_name};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation::check_name;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
-use crate::tokens::{Caller};
-use std::collections::{BTreeMap};
-use std::sync::{Arc};
-use super::service::{SalesService};
-use vestibule_api::time::{time_text};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{CancelShowtime, DirectoryCommand, Money, MoveShowtime, QueueState, RefundProgress, Refusal, SalePatch, SetPrices, ShardCommand, ShowtimeId, Timestamp, UserId};
+use crate::tokens::Caller;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use vestibule_api::time::time_text;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    CancelShowtime, DirectoryCommand, Money, MoveShowtime, QueueState, RefundProgress, Refusal, SalePatch, SetPrices,
+    ShardCommand, ShowtimeId, Timestamp, UserId,
+};
 
 /// A new start time for a showtime.
 #[derive(Debug, Clone)]
@@ -50,7 +53,8 @@ impl SalesService {
         let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         let cancel = async |showtime: &Showtime, key: &IdempotencyKey| {
             let ask = CancelShowtime { showtime: showtime.id(), reason: reason.to_owned() };
-            let written = self.update_showtime_terms(showtime, organiser.user, key, ShardCommand::CancelShowtime(ask)).await?;
+            let written =
+                self.update_showtime_terms(showtime, organiser.user, key, ShardCommand::CancelShowtime(ask)).await?;
             tracing::info!(showtime = %showtime.id(), by = %organiser.user, "showtime cancelled");
             self.ctx.due_groups.add(showtime.group());
             Ok::<_, ServiceError>(written)
@@ -64,7 +68,11 @@ impl SalesService {
     }
 
     /// Refund progress for a showtime and the sales it replaced.
-    pub(crate) async fn get_refund_progress(&self, caller: Caller, id: ShowtimeId) -> Result<Box<RefundProgress>, ServiceError> {
+    pub(crate) async fn get_refund_progress(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<Box<RefundProgress>, ServiceError> {
         self.ctx.get_own_showtime(caller, id).await?;
         let mut all = self.ctx.cluster.repayment(id).await?.ok_or_else(no_such_showtime)?;
         for old in self.ctx.list_replaced_showtimes(id).await? {
@@ -106,7 +114,13 @@ impl SalesService {
         if let Some(category) = given.into_keys().next() {
             return Err(ServiceError::UnknownCategory { category });
         }
-        self.update_showtime_terms(&showtime, organiser.user, key, ShardCommand::SetPrices(SetPrices { showtime: id, prices })).await
+        self.update_showtime_terms(
+            &showtime,
+            organiser.user,
+            key,
+            ShardCommand::SetPrices(SetPrices { showtime: id, prices }),
+        )
+        .await
     }
 
     async fn update_showtime_terms(
@@ -158,7 +172,9 @@ impl SalesService {
         let applied = self.ctx.cluster.directory(request, DirectoryCommand::MoveShowtime(ask.clone())).await?;
         if applied.result == Err(Refusal::VenueTaken) {
             return Err(match self.venue_conflict_error(showtime.info.venue, &[starts_at]).await {
-                ServiceError::VenueTaken(others) => ServiceError::VenueTaken(others.into_iter().filter(|it| it.0 != id).collect()),
+                ServiceError::VenueTaken(others) => {
+                    ServiceError::VenueTaken(others.into_iter().filter(|it| it.0 != id).collect())
+                }
                 other => other,
             });
         }

@@ -1,13 +1,16 @@
 //! Helpers shared by the identity services: account storage, address claims and token encoding.
 
-use base64::{Engine};
-use base64::prelude::{BASE64_URL_SAFE_NO_PAD};
+use super::service::SessionService;
 use crate::common::error::{ServiceError, unexpected};
-use crate::common::idempotency::{IdempotencyKey};
+use crate::common::idempotency::IdempotencyKey;
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use futures::{StreamExt, stream};
-use super::service::{SessionService};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{Account, AccountChange, AddressKey, AddressStep, Denial, GroupId, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery, Refusal, RequestId, StaffCommand, Timestamp, UserId, codec, fingerprint};
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    Account, AccountChange, AddressKey, AddressStep, Denial, GroupId, Outcome, PeopleAnswer, PeopleCommand,
+    PeopleQuery, Refusal, RequestId, StaffCommand, Timestamp, UserId, codec, fingerprint,
+};
 
 const GROUP_CONCURRENCY: usize = 16;
 
@@ -44,18 +47,24 @@ pub(in crate::services) fn is_refusal(error: &ServiceError, wanted: impl Into<Re
 
 impl SessionService {
     /// Sends an identity command. These commands are idempotent, so most get a random request id.
-    pub(in crate::services) async fn send_identity_command(&self, group: GroupId, command: PeopleCommand) -> Result<Outcome, ServiceError> {
+    pub(in crate::services) async fn send_identity_command(
+        &self,
+        group: GroupId,
+        command: PeopleCommand,
+    ) -> Result<Outcome, ServiceError> {
         // With a new request id, a late retry of a sign-in would revive a session that has ended.
         let is_sign_in = matches!(command, PeopleCommand::Change(_, AccountChange::SignIn(..)));
         let request = if is_sign_in { fingerprint(&[&codec::encode(&command)]) } else { self.ctx.ids.draw() };
-        self.ctx.cluster.people(group, RequestId(request), command).await.map_err(|error| match ServiceError::from(error) {
-            ServiceError::Refused { refusal: Refusal::Denied(Denial::TooOften(at)), .. } => {
-                ServiceError::Throttled((at - self.ctx.clock.now()).0.div_ceil(1_000).clamp(1, 3_600) as u32)
+        self.ctx.cluster.people(group, RequestId(request), command).await.map_err(|error| {
+            match ServiceError::from(error) {
+                ServiceError::Refused { refusal: Refusal::Denied(Denial::TooOften(at)), .. } => {
+                    ServiceError::Throttled((at - self.ctx.clock.now()).0.div_ceil(1_000).clamp(1, 3_600) as u32)
+                }
+                ServiceError::Refused { refusal: Refusal::QueueFull, .. } => {
+                    ServiceError::Unavailable("the nodes do not have enough memory for more users".into())
+                }
+                service_error => service_error,
             }
-            ServiceError::Refused { refusal: Refusal::QueueFull, .. } => {
-                ServiceError::Unavailable("the nodes do not have enough memory for more users".into())
-            }
-            service_error => service_error,
         })
     }
 
@@ -63,9 +72,14 @@ impl SessionService {
         Ok(self.ctx.cluster.staff(RequestId(self.ctx.ids.draw()), command).await?)
     }
 
-    pub(in crate::services) async fn change_account(&self, user: UserId, change: AccountChange) -> Result<Outcome, ServiceError> {
-        let changed =
-            self.send_identity_command(user.home().ok_or(Refusal::NoSuchUser)?, PeopleCommand::Change(user, change)).await;
+    pub(in crate::services) async fn change_account(
+        &self,
+        user: UserId,
+        change: AccountChange,
+    ) -> Result<Outcome, ServiceError> {
+        let changed = self
+            .send_identity_command(user.home().ok_or(Refusal::NoSuchUser)?, PeopleCommand::Change(user, change))
+            .await;
         changed
             .map_err(|error| if is_refusal(&error, Refusal::NoSuchUser) { Denial::SessionOver.into() } else { error })
     }
@@ -87,12 +101,19 @@ impl SessionService {
         }))
     }
 
-    pub(in crate::services) async fn send_address_step(&self, key: AddressKey, step: AddressStep) -> Result<Outcome, ServiceError> {
+    pub(in crate::services) async fn send_address_step(
+        &self,
+        key: AddressKey,
+        step: AddressStep,
+    ) -> Result<Outcome, ServiceError> {
         self.send_identity_command(self.address_home_group(key).await?, PeopleCommand::Address(key, step)).await
     }
 
     /// The account that owns an address. Also releases a stale claim left by a crash.
-    pub(in crate::services) async fn find_address_owner(&self, key: AddressKey) -> Result<Option<(UserId, Box<Account>)>, ServiceError> {
+    pub(in crate::services) async fn find_address_owner(
+        &self,
+        key: AddressKey,
+    ) -> Result<Option<(UserId, Box<Account>)>, ServiceError> {
         let record = self.ctx.cluster.address(key).await?;
         // Check the claim's age before reading the account, so that the claim cannot be used in between.
         let is_old = record.has_old_claim(self.ctx.clock.now());
@@ -104,7 +125,11 @@ impl SessionService {
     }
 
     /// Reserves an address for an account and returns the time of the claim.
-    pub(in crate::services) async fn claim_address(&self, key: AddressKey, user: UserId) -> Result<Timestamp, ServiceError> {
+    pub(in crate::services) async fn claim_address(
+        &self,
+        key: AddressKey,
+        user: UserId,
+    ) -> Result<Timestamp, ServiceError> {
         self.find_address_owner(key).await?;
         Ok(Timestamp(extract_number(self.send_address_step(key, AddressStep::Claim(user)).await?)?))
     }
@@ -121,7 +146,11 @@ impl SessionService {
 
     /// Returns two secrets. With an idempotency key they are derived from the key and `parts`, so that a retry gets the
     /// same ones. Otherwise they are random.
-    pub(in crate::services) async fn derive_secrets(&self, key: &IdempotencyKey, parts: &[&[u8]]) -> Result<[u128; 2], ServiceError> {
+    pub(in crate::services) async fn derive_secrets(
+        &self,
+        key: &IdempotencyKey,
+        parts: &[&[u8]],
+    ) -> Result<[u128; 2], ServiceError> {
         let Ok(key) = key.required() else { return Ok([self.ctx.ids.draw(), self.ctx.ids.draw()]) };
         let bytes = self.ctx.tokens.derive(&[&[key.as_bytes()], parts].concat()).await?;
         Ok([0, 1].map(|half| u128::from_be_bytes(bytes.as_chunks().0[half])))

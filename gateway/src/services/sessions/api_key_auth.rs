@@ -1,23 +1,21 @@
 //! Authentication with API keys.
 
+use super::account_store::decode_token;
+use super::authentication::API_KEY_PREFIX;
+use super::service::SessionService;
 use crate::common::error::{ServiceError, TokenError};
 use crate::tokens::{AuthSource, Caller, Grant, Verified};
 use sha2::{Digest, Sha256};
-use std::{fmt};
-use super::account_store::{decode_token};
-use super::authentication::{API_KEY_PREFIX};
-use super::service::{SessionService};
-use vestibule_api::rights::{Scopes};
+use std::fmt;
+use vestibule_api::rights::Scopes;
 use vestibule_engine::{Actor, ApiKey, Millis, OrganisationId, Role, StaffCommand, TeamChange, UserId, fingerprint};
 
 /// The minimum interval between updates of a key's last-used time.
 const LAST_USED_INTERVAL: Millis = Millis::from_secs(10 * 60);
 
-
 /// An API key's public id and OAuth `client_id`: the organisation, and the key's id within it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct KeyId(pub(crate) OrganisationId, pub(crate) u64);
-
 
 impl KeyId {
     pub(crate) fn parse(name: &str) -> Option<Self> {
@@ -34,33 +32,36 @@ impl KeyId {
     }
 }
 
-
 impl fmt::Display for KeyId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "key_{:032x}", self.bits())
     }
 }
 
-
-
-
-
 impl SessionService {
-
-
     /// Returns an API key's scopes and updates its last-used time.
-    pub(super) async fn use_api_key(&self, organisation: OrganisationId, id: u64, bypass_cache: bool) -> Result<Scopes, ServiceError> {
+    pub(super) async fn use_api_key(
+        &self,
+        organisation: OrganisationId,
+        id: u64,
+        bypass_cache: bool,
+    ) -> Result<Scopes, ServiceError> {
         let key = self.get_active_api_key(KeyId(organisation, id), bypass_cache).await?;
         if key.used_at.is_none_or(|at| at + LAST_USED_INTERVAL < self.ctx.clock.now()) {
-            let _ = self.send_staff_command(StaffCommand::Team(organisation, Actor::Operator, TeamChange::UseKey(id))).await;
+            let _ = self
+                .send_staff_command(StaffCommand::Team(organisation, Actor::Operator, TeamChange::UseKey(id)))
+                .await;
             self.teams.evict(&(organisation, None, Some(id)));
         }
         Ok(Scopes(key.scopes))
     }
 
-
     /// Authenticates a caller by an API key's secret.
-    pub(in crate::services) async fn verify_api_key(&self, text: &str, bypass_cache: bool) -> Result<Verified, ServiceError> {
+    pub(in crate::services) async fn verify_api_key(
+        &self,
+        text: &str,
+        bypass_cache: bool,
+    ) -> Result<Verified, ServiceError> {
         let [id, ..] = text.strip_prefix(API_KEY_PREFIX).and_then(decode_token::<3>).ok_or(TokenError::Malformed)?;
         let id = KeyId::from_bits(id);
         let key = self.get_active_api_key(id, bypass_cache).await?;
@@ -71,7 +72,8 @@ impl SessionService {
             UserId(fingerprint(&[id.to_string().as_bytes()])),
             Grant::Access { role: Role::Staff, organisation: Some(id.0) },
         );
-        let caller = Caller { via: AuthSource::Key(id.1), scopes: Scopes(key.scopes), ..Caller::plain(user, grant, false) };
+        let caller =
+            Caller { via: AuthSource::Key(id.1), scopes: Scopes(key.scopes), ..Caller::plain(user, grant, false) };
         Ok(Verified {
             caller,
             issued_at: 0,
@@ -82,9 +84,12 @@ impl SessionService {
         })
     }
 
-
     /// An API key that has neither expired nor been revoked.
-    pub(in crate::services) async fn get_active_api_key(&self, KeyId(organisation, id): KeyId, bypass_cache: bool) -> Result<ApiKey, ServiceError> {
+    pub(in crate::services) async fn get_active_api_key(
+        &self,
+        KeyId(organisation, id): KeyId,
+        bypass_cache: bool,
+    ) -> Result<ApiKey, ServiceError> {
         let team = self.get_team_subset((organisation, None, Some(id)), bypass_cache).await?;
         team.keys.get(&id).filter(|key| self.ctx.clock.now() < key.ends_at).cloned().ok_or(TokenError::Revoked.into())
     }

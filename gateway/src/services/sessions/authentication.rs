@@ -3,20 +3,21 @@
 //! Lookups are cached for two seconds, but writes to an organisation bypass the cache. If a lookup is unavailable,
 //! buyers fail open, so that a failed group affects only its own showtimes. Members and API clients fail closed.
 
+use super::service::{CachedSession, SessionService, TeamSubsetKey};
 use crate::common::error::{ServiceError, TokenError};
 use crate::tokens::{AuthSource, Caller, Grant, Staff, Verified};
-use std::sync::{Arc};
-use super::service::{CachedSession, SessionService, TeamSubsetKey};
+use std::sync::Arc;
 use vestibule_api::rights::{Scope, Scopes};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{Account, AddressKey, AuthLevel, Credentials, Denial, GroupId, Millis, OrganisationId, PeopleAnswer, PeopleQuery, ResourceId, Role, ShowtimeId, StaffAnswer, StaffQuery, Team, UserId};
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    Account, AddressKey, AuthLevel, Credentials, Denial, GroupId, Millis, OrganisationId, PeopleAnswer, PeopleQuery,
+    ResourceId, Role, ShowtimeId, StaffAnswer, StaffQuery, Team, UserId,
+};
 
 /// Lets secret scanners recognise leaked API keys.
 pub(in crate::services) const API_KEY_PREFIX: &str = "vst_";
 /// For this long after a sign-in, a replica may not yet have applied the merge of the guest into the account.
 const REPLICA_LAG_WINDOW: Millis = Millis::from_secs(15);
-
-
 
 /// How long after authenticating a session may change the account's credentials.
 const RECENT_AUTH_WINDOW: Millis = Millis::from_secs(10 * 60);
@@ -35,7 +36,11 @@ impl SessionService {
     }
 
     /// Returns the caller with their current permissions.
-    pub(in crate::services) async fn resolve_permissions(&self, caller: Caller, is_write: bool) -> Result<Caller, ServiceError> {
+    pub(in crate::services) async fn resolve_permissions(
+        &self,
+        caller: Caller,
+        is_write: bool,
+    ) -> Result<Caller, ServiceError> {
         let Grant::Access { organisation, .. } = caller.grant else { return Ok(caller) };
         let (org, scopes) = match (caller.via, organisation) {
             (AuthSource::Session(user, id), None) => {
@@ -46,8 +51,10 @@ impl SessionService {
                 };
             }
             (AuthSource::Session(user, id), Some(org)) => {
-                let (live, team) =
-                    (self.get_active_session(user, id, is_write).await?, self.get_team_subset((org, Some(user), None), is_write).await?);
+                let (live, team) = (
+                    self.get_active_session(user, id, is_write).await?,
+                    self.get_team_subset((org, Some(user), None), is_write).await?,
+                );
                 let member = team.members.get(&user).ok_or(TokenError::Revoked)?;
                 if live.auth_level != AuthLevel::Double || live.authenticated_at <= member.signed_out_at {
                     return Err(Denial::SessionOver.into());
@@ -58,7 +65,9 @@ impl SessionService {
                 (org, Scopes(self.use_api_key(org, id, is_write).await?.0 & caller.scopes.0))
             }
             (AuthSource::Link(secret), _) => return self.require_operator_session(secret).await.map(|()| caller),
-            (AuthSource::Token, Some(org)) if self.is_organisation_closed(org).await => return Err(Denial::Closed.into()),
+            (AuthSource::Token, Some(org)) if self.is_organisation_closed(org).await => {
+                return Err(Denial::Closed.into());
+            }
             _ => return Ok(caller),
         };
         let grant = Grant::Access { role: Role::Organizer, organisation: Some(org) };
@@ -66,7 +75,12 @@ impl SessionService {
     }
 
     /// Returns a session if it is still active. `bypass_cache` forces a linearizable read.
-    pub(in crate::services) async fn get_active_session(&self, user: UserId, id: u64, bypass_cache: bool) -> Result<CachedSession, ServiceError> {
+    pub(in crate::services) async fn get_active_session(
+        &self,
+        user: UserId,
+        id: u64,
+        bypass_cache: bool,
+    ) -> Result<CachedSession, ServiceError> {
         let read = async |consistency| {
             let account = self.ctx.cluster.account(user, consistency).await?;
             Ok::<_, ServiceError>(account.and_then(|account| {
@@ -81,7 +95,8 @@ impl SessionService {
                 })
             }))
         };
-        let is_open = |live: &Option<CachedSession>| live.as_ref().is_some_and(|live| live.auth_level != AuthLevel::Half);
+        let is_open =
+            |live: &Option<CachedSession>| live.as_ref().is_some_and(|live| live.auth_level != AuthLevel::Half);
         let read = async {
             // A replica may lag behind a sign-in.
             let seen = if bypass_cache { None } else { read(Consistency::AppliedMin(0)).await? };
@@ -94,7 +109,11 @@ impl SessionService {
     }
 
     /// Returns a team containing only the given member or API key. Cached unless `bypass_cache` is set.
-    pub(in crate::services) async fn get_team_subset(&self, of @ (organisation, user, key): TeamSubsetKey, bypass_cache: bool) -> Result<Arc<Team>, ServiceError> {
+    pub(in crate::services) async fn get_team_subset(
+        &self,
+        of @ (organisation, user, key): TeamSubsetKey,
+        bypass_cache: bool,
+    ) -> Result<Arc<Team>, ServiceError> {
         let consistency =
             if user.is_some() || key.is_some() { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
         let read = async {
@@ -112,7 +131,11 @@ impl SessionService {
         if self.ctx.cluster.is_silent(GroupId::DIRECTORY) {
             return false;
         }
-        let team = tokio::time::timeout(self.ctx.config.read_patience / 8, self.get_team_subset((organisation, None, None), false)).await;
+        let team = tokio::time::timeout(
+            self.ctx.config.read_patience / 8,
+            self.get_team_subset((organisation, None, None), false),
+        )
+        .await;
         matches!(team, Ok(Ok(team)) if team.is_closed)
     }
 
@@ -132,7 +155,8 @@ impl SessionService {
         if !self.ctx.config.guests && live.as_ref().is_some_and(|live| live.is_provisional) {
             return Err(TokenError::Guest.into());
         }
-        let is_recent = live.is_none_or(|live| self.ctx.clock.now() < live.began_at.max(live.authenticated_at) + REPLICA_LAG_WINDOW);
+        let is_recent = live
+            .is_none_or(|live| self.ctx.clock.now() < live.began_at.max(live.authenticated_at) + REPLICA_LAG_WINDOW);
         let consistency = if is_recent { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
         match self.ctx.cluster.ask_people(group, PeopleQuery::Acting(user, thing), consistency).await? {
             PeopleAnswer::Acting(user) => Ok(Caller { user, ..caller }),
@@ -166,13 +190,15 @@ impl SessionService {
         Ok((user, id, account))
     }
 
-
     /// Like `get_own_account`, but requires recent authentication, including the second factor if the account has one.
-    pub(crate) async fn require_recent_auth(&self, caller: Caller) -> Result<(UserId, u64, Box<Account>), ServiceError> {
+    pub(crate) async fn require_recent_auth(
+        &self,
+        caller: Caller,
+    ) -> Result<(UserId, u64, Box<Account>), ServiceError> {
         let ((user, id, account), now) = (self.get_own_account(caller).await?, self.ctx.clock.now());
         let session = account.session(id, now).ok_or(Denial::SessionOver)?;
-        let is_fresh =
-            now <= session.proved_at + RECENT_AUTH_WINDOW && (session.strength == AuthLevel::Double || !account.has_factor());
+        let is_fresh = now <= session.proved_at + RECENT_AUTH_WINDOW
+            && (session.strength == AuthLevel::Double || !account.has_factor());
         if is_fresh { Ok((user, id, account)) } else { Err(ServiceError::SignInAgain) }
     }
 }

@@ -3,18 +3,22 @@
 //! A refresh token consists of the account id, a family secret and a per-token secret. The session id is derived from
 //! the family secret, so only a past holder of one of the session's tokens can trigger reuse detection and revoke it.
 
-use crate::common::{validation};
-use crate::common::error::{ServiceError};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::tokens::{AuthSource, Caller, Grant};
-use std::time::{Duration};
 use super::account_store::{decode_token, encode_token, extract_number, hash_secret, is_refusal, parse_link_token};
-use super::service::{SessionService};
+use super::service::SessionService;
+use crate::common::error::ServiceError;
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation;
+use crate::tokens::{AuthSource, Caller, Grant};
+use std::time::Duration;
 use vestibule_auth::{password, totp};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{Account, AccountChange, AccountPreferences, AddressKey, AddressStep, AuthLevel, Denial, Factor, LanguageCode, NewSession, Origin, PasswordHash, PeopleAnswer, PeopleCommand, PeopleQuery, Proof, Purpose, Refusal, Registration, Role, UserId, fingerprint};
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    Account, AccountChange, AccountPreferences, AddressKey, AddressStep, AuthLevel, Denial, Factor, LanguageCode,
+    NewSession, Origin, PasswordHash, PeopleAnswer, PeopleCommand, PeopleQuery, Proof, Purpose, Refusal, Registration,
+    Role, UserId, fingerprint,
+};
 use vestibule_notifications::links::{LETTERS, digit};
-use vestibule_web::{Language};
+use vestibule_web::Language;
 
 /// How long a sign-in waits for all groups to merge guests into the account. Unfinished merges resume later.
 const GUEST_MERGE_TIMEOUT: Duration = Duration::from_secs(3);
@@ -95,12 +99,16 @@ impl SessionService {
             Origin::Login(login) => login.key,
         };
         let parts: &[&[u8]] = &[b"register", &key.0.to_be_bytes(), credential.as_bytes()];
-        let (home, [random, _]) = (self.address_home_group(key).await?, self.derive_secrets(&sign_in.key.step("user"), parts).await?);
+        let (home, [random, _]) =
+            (self.address_home_group(key).await?, self.derive_secrets(&sign_in.key.step("user"), parts).await?);
         let user = UserId::of_account(home, random);
         let (session, token) = self.prepare_session(user, parts, sign_in).await?;
-        let (id, wishes) =
-            (session.id, AccountPreferences { name, language: language_code(sign_in.language), reminders: true, messages: true });
-        self.send_identity_command(home, PeopleCommand::Register(Registration { user, wishes, origin, session })).await?;
+        let (id, wishes) = (
+            session.id,
+            AccountPreferences { name, language: language_code(sign_in.language), reminders: true, messages: true },
+        );
+        self.send_identity_command(home, PeopleCommand::Register(Registration { user, wishes, origin, session }))
+            .await?;
         self.load_issued_session(user, id, token).await
     }
 
@@ -120,7 +128,8 @@ impl SessionService {
         let nobody = UserId::of_account(self.address_home_group(key).await?, 0);
         let [owner, newcomer] = [record.owner, record.newcomer].map(|it| it.map_or(nobody, |(user, _)| user));
         let (of_owner, of_newcomer) = futures::try_join!(self.read_account(owner), self.read_account(newcomer))?;
-        let has_it = |account: &Account| is_attempt_allowed && account.email.as_deref().map(AddressKey::of_mail) == Some(key);
+        let has_it =
+            |account: &Account| is_attempt_allowed && account.email.as_deref().map(AddressKey::of_mail) == Some(key);
         let mut found =
             [(owner, of_owner), (newcomer, of_newcomer)].map(|(user, it)| Some((user, it.filter(|it| has_it(it))?)));
         let hashes = [0, 1].map(|at| found[at].as_ref().and_then(|(_, account)| account.password.clone()));
@@ -147,7 +156,11 @@ impl SessionService {
     }
 
     /// Returns the account of an emailed link that is still valid.
-    pub(crate) async fn verify_email_link(&self, token: &str, purpose: Purpose) -> Result<(UserId, Box<Account>), ServiceError> {
+    pub(crate) async fn verify_email_link(
+        &self,
+        token: &str,
+        purpose: Purpose,
+    ) -> Result<(UserId, Box<Account>), ServiceError> {
         let (user, secret) = parse_link_token(token)?;
         let account =
             self.read_account(user).await?.filter(|account| account.has_link(purpose, secret, self.ctx.clock.now()));
@@ -180,7 +193,9 @@ impl SessionService {
     ) -> Result<Option<Factor>, ServiceError> {
         match code.filter(|_| account.has_factor()) {
             Some(code) => self.parse_second_factor_code(user, account, code).await.map(Some),
-            None if account.authenticator.is_some() && !sign_in.allows_pending_factor => Err(ServiceError::SecondFactor),
+            None if account.authenticator.is_some() && !sign_in.allows_pending_factor => {
+                Err(ServiceError::SecondFactor)
+            }
             None => Ok(None),
         }
     }
@@ -221,12 +236,21 @@ impl SessionService {
             }
             _ => None,
         };
-        let session =
-            NewSession { id: session_id_of_family(family), secret: hash_secret(secret), device: sign_in.device.clone(), former };
+        let session = NewSession {
+            id: session_id_of_family(family),
+            secret: hash_secret(secret),
+            device: sign_in.device.clone(),
+            former,
+        };
         Ok((session, encode_token(&[user.0, family, secret])))
     }
 
-    async fn load_issued_session(&self, user: UserId, session: u64, refresh_token: String) -> Result<IssuedSession, ServiceError> {
+    async fn load_issued_session(
+        &self,
+        user: UserId,
+        session: u64,
+        refresh_token: String,
+    ) -> Result<IssuedSession, ServiceError> {
         let account = self.read_account(user).await?.ok_or(Denial::SessionOver)?;
         let strength = account.session(session, self.ctx.clock.now()).ok_or(Denial::SessionOver)?.strength;
         if strength != AuthLevel::Half {
@@ -245,7 +269,8 @@ impl SessionService {
                 if let PeopleAnswer::Traces(showtimes) = answer
                     && !showtimes.is_empty()
                 {
-                    let adopted = self.send_identity_command(group, PeopleCommand::Adopt { former, heir, showtimes }).await;
+                    let adopted =
+                        self.send_identity_command(group, PeopleCommand::Adopt { former, heir, showtimes }).await;
                     is_complete &= !adopted.is_err_and(|error| !matches!(error, ServiceError::Refused { .. }));
                 }
             }
@@ -266,7 +291,11 @@ impl SessionService {
 
     /// Exchanges a refresh token for a new one. Reusing a token revokes its session, unless the idempotency key is the
     /// same.
-    pub(crate) async fn rotate_refresh_token(&self, token: &str, key: &IdempotencyKey) -> Result<IssuedSession, ServiceError> {
+    pub(crate) async fn rotate_refresh_token(
+        &self,
+        token: &str,
+        key: &IdempotencyKey,
+    ) -> Result<IssuedSession, ServiceError> {
         let (user, session) = self.peek_refresh_token(token).await?.session()?;
         let [_, family, used] = decode_token(token).ok_or(Denial::SessionOver)?;
         // Not derived from the token signing keys, which may be rotated before a retry.
@@ -305,8 +334,10 @@ impl SessionService {
 
     /// Ends all sessions of the account with this email address. For operators.
     pub(crate) async fn end_sessions_by_email(&self, email: &str) -> Result<(), ServiceError> {
-        let (user, account) =
-            self.find_address_owner(AddressKey::of_mail(&validation::parse_email(email)?)).await?.ok_or(Refusal::NoSuchUser)?;
+        let (user, account) = self
+            .find_address_owner(AddressKey::of_mail(&validation::parse_email(email)?))
+            .await?
+            .ok_or(Refusal::NoSuchUser)?;
         self.change_account(user, AccountChange::SignOutOthers(None)).await?;
         self.evict_cached_sessions(user, &account);
         Ok(())
@@ -316,7 +347,11 @@ impl SessionService {
         account.sessions.iter().for_each(|session| self.active.evict(&(user, session.id)));
     }
 
-    pub(in crate::services) fn check_password_policy(&self, password: &str, names: &[&str]) -> Result<(), ServiceError> {
+    pub(in crate::services) fn check_password_policy(
+        &self,
+        password: &str,
+        names: &[&str],
+    ) -> Result<(), ServiceError> {
         let site = self.ctx.site();
         let host = site.origin.split(['/', ':']).nth(3).unwrap_or_default();
         Ok(password::check(password, &[names, &[host], &host.split('.').collect::<Vec<_>>()].concat())?)
@@ -327,7 +362,12 @@ impl SessionService {
     }
 
     /// Interprets the input as a TOTP code, or failing that as a recovery code. Counts towards the attempt limit.
-    pub(in crate::services) async fn parse_second_factor_code(&self, user: UserId, account: &Account, typed: &str) -> Result<Factor, ServiceError> {
+    pub(in crate::services) async fn parse_second_factor_code(
+        &self,
+        user: UserId,
+        account: &Account,
+        typed: &str,
+    ) -> Result<Factor, ServiceError> {
         self.change_account(user, AccountChange::TryCode).await?;
         let step =
             account.authenticator.as_ref().and_then(|it| totp::step_of(&it.secret, typed, self.ctx.tokens.now_secs()));

@@ -1,12 +1,12 @@
 //! The state and dependencies of [`SessionService`].
 
-use crate::common::config::{HeavyWork};
-use crate::common::ttl_cache::{TtlCache};
-use crate::services::context::{Context};
-use crate::services::notifications::{NotificationService};
+use crate::common::config::HeavyWork;
+use crate::common::ttl_cache::TtlCache;
+use crate::services::context::Context;
+use crate::services::notifications::NotificationService;
 use std::sync::{Arc, OnceLock};
-use vestibule_auth::password::{Pool};
-use vestibule_auth::provider::{Provider};
+use vestibule_auth::password::Pool;
+use vestibule_auth::provider::Provider;
 use vestibule_engine::{AuthLevel, Credentials, OrganisationId, Team, Timestamp, UserId};
 
 /// An active session, with the account credentials that entry gates check.
@@ -38,10 +38,16 @@ pub(crate) struct SessionService {
 
 impl SessionService {
     pub(in crate::services) fn new(ctx: &Arc<Context>, notifications: &Arc<NotificationService>) -> Arc<Self> {
-Arc::new(Self {ctx: Arc::clone(ctx),
-notifications: Arc::clone(notifications),
-passwords: OnceLock::new(), providers: OnceLock::new(), active: TtlCache::new(100_000), teams: TtlCache::new(10_000), operator_sessions: TtlCache::new(1_024)})
-}
+        Arc::new(Self {
+            ctx: Arc::clone(ctx),
+            notifications: Arc::clone(notifications),
+            passwords: OnceLock::new(),
+            providers: OnceLock::new(),
+            active: TtlCache::new(100_000),
+            teams: TtlCache::new(10_000),
+            operator_sessions: TtlCache::new(1_024),
+        })
+    }
 
     pub(in crate::services) fn password_pool(&self) -> &Pool {
         self.passwords.get_or_init(|| Pool::new(usize::from(self.ctx.config.heavy_work != HeavyWork::Inline)))

@@ -1,14 +1,17 @@
 //! Single-use sign-in links for organisers and operators.
 
+use super::service::SessionService;
 use crate::common::error::{ServiceError, unexpected};
-use crate::common::idempotency::{IdempotencyKey};
+use crate::common::idempotency::IdempotencyKey;
 use crate::tokens::{AuthSource, Caller, Grant};
 use sha2::{Digest, Sha256};
-use std::time::{Duration};
-use super::service::{SessionService};
-use vestibule_api::hex::{hex};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{CreateOrganisation, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Millis, OrganisationId, Outcome, PutSignIn, RequestId, Role, StaffAnswer, StaffQuery, TakeSignIn, UserId};
+use std::time::Duration;
+use vestibule_api::hex::hex;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    CreateOrganisation, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Millis, OrganisationId, Outcome, PutSignIn,
+    RequestId, Role, StaffAnswer, StaffQuery, TakeSignIn, UserId,
+};
 
 /// The hash under which the directory stores the secret of a link.
 fn link_hash(code: &str) -> u128 {
@@ -28,7 +31,11 @@ const OPERATOR_SESSION_TTL: Duration = Duration::from_secs(24 * 60 * 60);
 const STORED_TTL_MAX: Duration = Duration::from_secs(7 * 24 * 60 * 60 - 60);
 
 impl SessionService {
-    pub(crate) async fn find_or_create_organisation(&self, name: &str, by: UserId) -> Result<OrganisationId, ServiceError> {
+    pub(crate) async fn find_or_create_organisation(
+        &self,
+        name: &str,
+        by: UserId,
+    ) -> Result<OrganisationId, ServiceError> {
         let query = DirectoryQuery::Organisations;
         let answer = self.ctx.cluster.ask_directory(&query, Consistency::Linearizable).await?;
         if let DirectoryAnswer::Organisations(organisations) = answer
@@ -55,8 +62,8 @@ impl SessionService {
     ) -> Result<String, ServiceError> {
         let secret = self.ctx.ids.draw();
         let code = hex(&secret.to_be_bytes());
-        let session =
-            (role == Role::Admin).then(|| (session_hash(secret), ttl.saturating_add(OPERATOR_SESSION_TTL).min(STORED_TTL_MAX)));
+        let session = (role == Role::Admin)
+            .then(|| (session_hash(secret), ttl.saturating_add(OPERATOR_SESSION_TTL).min(STORED_TTL_MAX)));
         for (secret_hash, ttl) in [(link_hash(&code), ttl)].into_iter().chain(session) {
             let ends_at = self.ctx.clock.now() + Millis::from_secs(ttl.as_secs());
             let command = DirectoryCommand::PutSignIn(PutSignIn { secret_hash, user, role, organisation, ends_at });
@@ -92,7 +99,8 @@ impl SessionService {
     /// because that is when operators need the console most.
     pub(super) async fn require_operator_session(&self, secret: u128) -> Result<(), ServiceError> {
         let ask = async |consistency| {
-            let answer = self.ctx.cluster.ask_staff(StaffQuery::OperatorSession(session_hash(secret)), consistency).await?;
+            let answer =
+                self.ctx.cluster.ask_staff(StaffQuery::OperatorSession(session_hash(secret)), consistency).await?;
             Ok::<_, ServiceError>(if let StaffAnswer::OperatorSession(ends_at) = answer { ends_at } else { None })
         };
         let known = self.operator_sessions.get_stale(&secret).flatten();

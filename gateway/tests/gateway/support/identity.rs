@@ -5,9 +5,9 @@ use super::shop::{SECOND, text};
 use super::{TestResponse, World};
 use http::StatusCode;
 use serde_json::{Value, json};
+use vestibule_auth::totp;
 use vestibule_cluster::seams::Clock;
 use vestibule_engine::{DirectoryCommand, Envelope, GroupId, StaffCommand, TeamChange, codec};
-use vestibule_auth::totp;
 
 pub const PASSWORD: &str = "plums ripen in october";
 const TOTP_SECRET: &[u8; 20] = b"12345678901234567890";

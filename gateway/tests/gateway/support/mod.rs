@@ -3,10 +3,10 @@
 #![allow(unreachable_pub, reason = "it is all for the tests")]
 
 pub mod browser;
-pub mod openapi_validation;
-pub mod nodes;
 pub mod identity;
+pub mod nodes;
 pub mod notifications;
+pub mod openapi_validation;
 pub mod shop;
 
 use aws_lc_rs::encoding::{AsDer, Pkcs8V1Der};
@@ -290,10 +290,16 @@ impl Cluster for LocalCluster {
             };
             match injected {
                 Some(InjectedFault::NoLeader) => return Err(ProposeError::NoLeader(group)),
-                Some(InjectedFault::LowLevel) => return Err(ProposeError::Malformed("the command needs level 2".into())),
+                Some(InjectedFault::LowLevel) => {
+                    return Err(ProposeError::Malformed("the command needs level 2".into()));
+                }
                 Some(InjectedFault::Overloaded) => return Err(ProposeError::Overloaded(group)),
-                Some(InjectedFault::TooLarge) => return Err(ProposeError::TooLarge("the log takes 7 bytes at most".into())),
-                Some(InjectedFault::ShortOfMemory) => return Err(ProposeError::ShortOfMemory("node 3 has too little".into())),
+                Some(InjectedFault::TooLarge) => {
+                    return Err(ProposeError::TooLarge("the log takes 7 bytes at most".into()));
+                }
+                Some(InjectedFault::ShortOfMemory) => {
+                    return Err(ProposeError::ShortOfMemory("node 3 has too little".into()));
+                }
                 Some(InjectedFault::LostCommand) => return Err(ProposeError::UnknownOutcome(group)),
                 Some(InjectedFault::LostReply) | None => {}
             }
@@ -575,8 +581,7 @@ impl World {
         let cluster: &dyn Cluster = &*self.cluster;
         let timeout = Duration::from_secs(1);
         let query = ShardQuery::Order(order);
-        let answer =
-            cluster.query::<Shard>(order.group(), &query, Consistency::Linearizable, timeout).await.unwrap().0;
+        let answer = cluster.query::<Shard>(order.group(), &query, Consistency::Linearizable, timeout).await.unwrap().0;
         let ShardAnswer::Order(Some(view)) = answer else { panic!("no order {order}") };
         let (payment, outcome) = (PaymentId(payment), PaymentOutcome::Succeeded);
         let command = ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount: view.total });

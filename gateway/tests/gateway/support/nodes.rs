@@ -52,8 +52,11 @@ impl LocalCluster {
         let turn = (0..3).map(|step| VOTERS[(group as usize + step) % 3]);
         let leader = turn.into_iter().find(|voter| !self.is_unreachable(*voter)).unwrap_or_default();
         let followers = VOTERS.into_iter().filter(|voter| leader == node && *voter != node);
-        let follower =
-            |node| Follower { node, matched_index: 60, silent_ms: if self.is_unreachable(node) { 60_000 } else { 100 } };
+        let follower = |node| Follower {
+            node,
+            matched_index: 60,
+            silent_ms: if self.is_unreachable(node) { 60_000 } else { 100 },
+        };
         GroupStatus {
             group,
             leader,

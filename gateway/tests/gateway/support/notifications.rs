@@ -18,7 +18,7 @@ use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
 use vestibule_cluster::{CallError, ClusterCalls, Consistency};
 use vestibule_engine::{EventRecord, GroupId, Lane};
-use vestibule_notifications::{Email, Mailbox, PrivateHostAllowlist, CachedReader, Composer};
+use vestibule_notifications::{CachedReader, Composer, Email, Mailbox, PrivateHostAllowlist};
 use vestibule_relay::{Deliverer, Delivery, DeliveryOptions, Relay, Sent, Settings};
 
 /// How long a lane may fail before it is dead-lettered.
@@ -64,8 +64,9 @@ impl RelayFixture {
 
     pub async fn without_relay() -> Self {
         let mailbox = Arc::<Mailbox>::default();
-        let world = World::new()
-            .another_gateway_configured(|gateway| gateway.with_mailbox(mailbox.clone()).with_webhook_hosts(localhost_allowlist()));
+        let world = World::new().another_gateway_configured(|gateway| {
+            gateway.with_mailbox(mailbox.clone()).with_webhook_hosts(localhost_allowlist())
+        });
         Self { shop: Shop::open(world, ORGANISATION).await, mailbox, read: Cell::new(0), relay: None }
     }
 
@@ -77,9 +78,11 @@ impl RelayFixture {
     /// Like [`Self::start_relay`], with an allowlist of private hosts.
     pub async fn start_relay_for(&mut self, settings: &str, hosts: PrivateHostAllowlist) {
         let (cluster, clock, ids) = (self.world.calls(), self.world.clock.clone(), self.world.ids.clone());
-        let writer = Arc::new(Composer::new(Arc::new(CachedReader::new(cluster.clone(), clock.clone(), ids.clone())), SITE));
+        let writer =
+            Arc::new(Composer::new(Arc::new(CachedReader::new(cluster.clone(), clock.clone(), ids.clone())), SITE));
         let outlets = Settings::read(settings).unwrap().outlets(&writer, hosts, Some(self.mailbox.clone())).unwrap();
-        let deliverers = outlets.couriers.into_iter().map(|deliverer| Arc::new(ClockBlockingDeliverer(deliverer)) as _).collect();
+        let deliverers =
+            outlets.couriers.into_iter().map(|deliverer| Arc::new(ClockBlockingDeliverer(deliverer)) as _).collect();
         let relay = Arc::new(Relay::new(cluster, clock, ids, deliverers, PARK_AFTER));
         let running = Arc::clone(&relay);
         self.relay = Some(tokio::spawn(async move { running.run(std::future::pending()).await }));

@@ -83,7 +83,12 @@ impl Shop {
 
     fn new(world: World, organisation: &'static str, showtime: String) -> Self {
         let gateway = world.gateway.clone();
-        Self { world, showtime, organisation, reconciler: tokio::spawn(async move { gateway.look_after_money().await }) }
+        Self {
+            world,
+            showtime,
+            organisation,
+            reconciler: tokio::spawn(async move { gateway.look_after_money().await }),
+        }
     }
 
     /// Stops the gateway's background reconciler.
@@ -229,7 +234,11 @@ impl Shop {
             }
             self.world.advance(SECOND).await;
         }
-        panic!("{member} does not become {wanted}: {}; {}", self.get_order(order).await, self.transaction_summary(order).await);
+        panic!(
+            "{member} does not become {wanted}: {}; {}",
+            self.get_order(order).await,
+            self.transaction_summary(order).await
+        );
     }
 
     /// Lets time pass in steps.

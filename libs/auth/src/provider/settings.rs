@@ -36,7 +36,11 @@ pub fn read(text: &str) -> Result<Vec<Provider>, BadSettings> {
         // Other messages quote a value, which may be a secret.
         let is_plain = ["unknown field", "missing field"].iter().any(|start| error.message().starts_with(start));
         let line = error.span().map_or(0, |span| text.bytes().take(span.start).filter(|byte| *byte == b'\n').count());
-        BadSettings(format!("line {}: {}", line + 1, if is_plain { error.message() } else { "invalid TOML syntax or value type" }))
+        BadSettings(format!(
+            "line {}: {}",
+            line + 1,
+            if is_plain { error.message() } else { "invalid TOML syntax or value type" }
+        ))
     })?;
     let outbound = Outbound::new();
     let provider = |(name, entry): (String, Entry)| {

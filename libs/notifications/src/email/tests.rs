@@ -6,13 +6,21 @@ use vestibule_engine::{OrganisationId, Profile};
 
 fn facts(language: Language) -> BookingDetails {
     let profile = Profile::from([("email".to_owned(), "box@house.example".to_owned())]);
-    let organisation = OrganisationSettings::new(OrganisationId(1), "Tom & <Jerry>".to_owned(), profile, &BTreeMap::new());
-    BookingDetails::sample(Arc::new(organisation), language, Timestamp(1_800_000_000_000), "https://tickets.example/t/A".to_owned())
+    let organisation =
+        OrganisationSettings::new(OrganisationId(1), "Tom & <Jerry>".to_owned(), profile, &BTreeMap::new());
+    BookingDetails::sample(
+        Arc::new(organisation),
+        language,
+        Timestamp(1_800_000_000_000),
+        "https://tickets.example/t/A".to_owned(),
+    )
 }
 
 #[test]
 fn every_kind_is_fully_translated() {
-    for (kind, language) in EmailKind::ALL.into_iter().flat_map(|kind| Language::OFFERED.map(|language| (kind, language))) {
+    for (kind, language) in
+        EmailKind::ALL.into_iter().flat_map(|kind| Language::OFFERED.map(|language| (kind, language)))
+    {
         let letter = Email::sample(kind, facts(language), None, "ann@example.org".to_owned()).unwrap();
         for part in [&letter.subject, &letter.text, &letter.html] {
             assert!(!part.contains("letter-") && !part.contains(['{', '}']), "{kind:?} {language:?}: {part}");
@@ -31,7 +39,8 @@ fn every_kind_is_fully_translated() {
 fn user_input_is_escaped() {
     let wording =
         EmailTemplate { subject: "{name} & co".to_owned(), text: "<b>Hi</b> {name}\n\nhttps://a.example".to_owned() };
-    let facts = BookingDetails { name: Some("<img src=\"cid:ticket-1.png\">{show}".to_owned()), ..facts(Language::English) };
+    let facts =
+        BookingDetails { name: Some("<img src=\"cid:ticket-1.png\">{show}".to_owned()), ..facts(Language::English) };
     let letter = Email::sample(EmailKind::Tickets, facts, Some(&wording), String::new()).unwrap();
     let html = letter.html_alone().unwrap();
     assert_eq!(letter.subject, "<img src=\"cid:ticket-1.png\">{show} & co");

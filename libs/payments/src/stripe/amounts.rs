@@ -48,20 +48,24 @@ pub(super) fn to_stripe(money: Money) -> Result<i64, ProviderError> {
         return Err(refused(money, "is in an unsupported currency"));
     }
     let amount = rescale(money.amount, digits(money.currency), stripe_decimals(&code));
-    amount.filter(|amount| stripe_decimals(&code) < 3 || amount % 10 == 0).ok_or_else(|| refused(money, "has too many decimals"))
+    amount
+        .filter(|amount| stripe_decimals(&code) < 3 || amount % 10 == 0)
+        .ok_or_else(|| refused(money, "has too many decimals"))
 }
 
 /// Converts an amount to Stripe's units and enforces the minimum charge.
 pub(super) fn to_stripe_charge(money: Money) -> Result<i64, ProviderError> {
-    let is_small = MINIMUM_CHARGES.iter().any(|&(code, least)| code.as_bytes() == money.currency.0 && money.amount < least);
+    let is_small =
+        MINIMUM_CHARGES.iter().any(|&(code, least)| code.as_bytes() == money.currency.0 && money.amount < least);
     if is_small { Err(refused(money, "is below the minimum charge")) } else { to_stripe(money) }
 }
 
 /// Converts an amount from Stripe's units.
 pub(super) fn from_stripe(amount: i64, code: &str) -> Result<Money, ProviderError> {
     let code = code.to_uppercase();
-    let money = Currency::new(&code)
-        .and_then(|currency| Some(Money { amount: rescale(amount, stripe_decimals(&code), digits(currency))?, currency }));
+    let money = Currency::new(&code).and_then(|currency| {
+        Some(Money { amount: rescale(amount, stripe_decimals(&code), digits(currency))?, currency })
+    });
     money.ok_or_else(|| ProviderError::NoAnswer(format!("invalid amount: {amount} {code}")))
 }
 

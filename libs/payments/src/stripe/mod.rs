@@ -6,11 +6,11 @@
 mod amounts;
 mod webhooks;
 
+use crate::api_client::{self, ApiClient, Call, Transport};
 use crate::rate_limit::{Limits, RateLimiter};
-use crate::api_client::{self, Call, Transport, ApiClient};
 use crate::{
-    Capabilities, ProviderFuture, InvalidWebhook, BeginRequest, BeginOutcome, Cancel, Cause, WebhookEvent, Payment, Provider, ProviderError, ProviderRefundRequest, Return,
-    ReturnState, Status,
+    BeginOutcome, BeginRequest, Cancel, Capabilities, Cause, InvalidWebhook, Payment, Provider, ProviderError,
+    ProviderFuture, ProviderRefundRequest, Return, ReturnState, Status, WebhookEvent,
 };
 use serde::Deserialize;
 use std::sync::Arc;
@@ -236,7 +236,10 @@ impl Provider for Stripe {
                 ("metadata[order]", &repay.of.order.to_string()),
                 ("metadata[refund]", &id),
             ]);
-            self.api.request::<RefundOrDispute>(Call::post("refund", "/v1/refunds".to_owned(), Some(id), body)).await?.into_refund()
+            self.api
+                .request::<RefundOrDispute>(Call::post("refund", "/v1/refunds".to_owned(), Some(id), body))
+                .await?
+                .into_refund()
         })
     }
 
@@ -252,7 +255,12 @@ impl Provider for Stripe {
         })
     }
 
-    fn notice(&self, headers: &[(&str, &str)], body: &[u8], now: Timestamp) -> Result<Option<WebhookEvent>, InvalidWebhook> {
+    fn notice(
+        &self,
+        headers: &[(&str, &str)],
+        body: &[u8],
+        now: Timestamp,
+    ) -> Result<Option<WebhookEvent>, InvalidWebhook> {
         let signature = headers.iter().find(|(name, _)| *name == "stripe-signature").ok_or(InvalidWebhook::Forged)?.1;
         webhooks::verify_signature(signature, body, &self.secrets, now)?;
         webhooks::parse_event(body)

@@ -10,7 +10,12 @@ const TOLERANCE_SECS: u64 = 300;
 const SIGNATURES_MAX: usize = 4;
 
 /// Checks the header `t=…,v1=…` against the bytes of the body.
-pub(super) fn verify_signature(header: &str, body: &[u8], secrets: &[String], now: Timestamp) -> Result<(), InvalidWebhook> {
+pub(super) fn verify_signature(
+    header: &str,
+    body: &[u8],
+    secrets: &[String],
+    now: Timestamp,
+) -> Result<(), InvalidWebhook> {
     let values = |name| header.split(',').filter_map(move |part| part.trim().split_once('=').filter(|it| it.0 == name));
     let time = values("t").next().ok_or(InvalidWebhook::Forged)?.1;
     let signed = [time.as_bytes(), b".", body].concat();
@@ -48,15 +53,22 @@ mod tests {
     const SIGNATURE: &str = "8042376f6ca064adbe037642a718227dfd59047137eb49497a54c49eb0cfb724";
 
     fn checked(header: &str, body: &[u8], secs: u64) -> Result<(), InvalidWebhook> {
-        verify_signature(header, body, &["whsec_old".to_owned(), "whsec_test_secret".to_owned()], Timestamp(secs * 1_000))
+        verify_signature(
+            header,
+            body,
+            &["whsec_old".to_owned(), "whsec_test_secret".to_owned()],
+            Timestamp(secs * 1_000),
+        )
     }
 
     #[test]
     fn valid_signature_is_accepted_for_five_minutes() {
         let header = format!("t=1700000000,v1={SIGNATURE}");
-        for (secs, wanted) in
-            [(1_700_000_300, Ok(())), (1_700_000_301, Err(InvalidWebhook::Old)), (1_699_999_699, Err(InvalidWebhook::Old))]
-        {
+        for (secs, wanted) in [
+            (1_700_000_300, Ok(())),
+            (1_700_000_301, Err(InvalidWebhook::Old)),
+            (1_699_999_699, Err(InvalidWebhook::Old)),
+        ] {
             assert_eq!(checked(&header, BODY, secs), wanted);
         }
         assert_eq!(checked(&format!("t=1700000000, v1=00, v0=1, v1={SIGNATURE}"), BODY, 1_700_000_000), Ok(()));

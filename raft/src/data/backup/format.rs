@@ -360,7 +360,9 @@ impl<R: Read> BackupReader<R> {
                 let found = GroupEnd { row_count: self.state.group_rows, digest };
                 if found != end {
                     let (found, written) = (found.row_count, end.row_count);
-                    return Err(frame.damaged(format!("its {found} rows do not match the {written} rows that were written")));
+                    return Err(
+                        frame.damaged(format!("its {found} rows do not match the {written} rows that were written"))
+                    );
                 }
                 self.due = Due::Group(group + 1);
                 Ok(Some(Part::End(end)))

@@ -66,7 +66,8 @@ impl Kafka {
     async fn open(&self, server: &Endpoint) -> Result<Cluster, Failure> {
         // Retries are left to the pool and its caller. By default the library retries forever, which hides the cause.
         let no_retries = BackoffConfig { deadline: Some(Duration::ZERO), ..BackoffConfig::default() };
-        let mut builder = ClientBuilder::new(vec![server.to_string()]).client_id("vestibule").backoff_config(no_retries);
+        let mut builder =
+            ClientBuilder::new(vec![server.to_string()]).client_id("vestibule").backoff_config(no_retries);
         if let Some(tls) = &self.tls {
             builder = builder.tls_config(tls.clone());
         }

@@ -1,7 +1,7 @@
 //! A connection with one channel, on which one message is in flight at most.
 
 use super::Target;
-use super::listener::{Listener, BrokerEvent};
+use super::listener::{BrokerEvent, Listener};
 use crate::client::Failure;
 use crate::endpoint::Endpoint;
 use crate::message::{CONTENT_TYPE, Message};
@@ -49,7 +49,9 @@ impl Session {
         Err(match self.events.recv().await.ok_or_else(Failure::closed)? {
             BrokerEvent::Confirmed(count) if count == self.sent_count => return Ok(()),
             BrokerEvent::Confirmed(_) => Failure::protocol_error(),
-            BrokerEvent::Returned => Failure::Refused(format!("no queue is bound to the exchange {exchange} for {name}")),
+            BrokerEvent::Returned => {
+                Failure::Refused(format!("no queue is bound to the exchange {exchange} for {name}"))
+            }
             BrokerEvent::Refused => Failure::Refused("a queue refuses the message: it is full or unwell".to_owned()),
             BrokerEvent::Blocked(reason) => Failure::Refused(format!("RabbitMQ takes no messages for now: {reason}")),
             // Match on the text, because the "precondition failed" code has other causes too.

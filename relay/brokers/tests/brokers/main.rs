@@ -3,6 +3,6 @@
 
 #[cfg(all(feature = "nats", feature = "kafka", feature = "rabbitmq"))]
 mod real;
-mod settings;
 #[cfg(all(feature = "nats", feature = "kafka", feature = "rabbitmq"))]
 mod scenario;
+mod settings;

@@ -1,6 +1,6 @@
 //! Tests against real broker processes.
 
-use crate::scenario::{broker, assert_refused, messages, run_scenario};
+use crate::scenario::{assert_refused, broker, messages, run_scenario};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::{TcpListener, TcpStream};
@@ -64,7 +64,8 @@ async fn rabbitmq() {
     let table = server.settings_toml(server.port());
     let with_exchange = |name| table.replace("exchange = \"vestibule\"", &format!("exchange = '{name}'"));
     assert_refused(&with_exchange("other"), "no exchange 'other'").await;
-    assert_refused(&with_exchange("amq.topic"), "no queue is bound to the exchange amq.topic for orders.completed").await;
+    assert_refused(&with_exchange("amq.topic"), "no queue is bound to the exchange amq.topic for orders.completed")
+        .await;
     assert_refused(&table.replace("sesame", "sesame2"), "check the user and the password").await;
     assert_refused(&format!("{table}virtual_host = 'other'"), "vhost other not found").await;
 

@@ -2,19 +2,19 @@
 
 mod about;
 mod cluster;
-mod queue;
 mod office;
 mod pay;
+mod queue;
 mod seats;
 
 pub use about::*;
 pub use cluster::*;
-pub use queue::*;
 pub use office::*;
 pub use pay::*;
+pub use queue::*;
 pub use seats::*;
 
-use super::{ShowtimeListRow, SavedField};
+use super::{SavedField, ShowtimeListRow};
 use serde::Serialize;
 use std::collections::BTreeMap;
 

@@ -1,8 +1,8 @@
 //! Generators for the fields of random commands. Most values are valid in the model's state, and some cause refusals.
 
-use crate::test_rng::SeededRng;
 use crate::directory::model::{Model, ModelVenue};
 use crate::directory::tests::{map, new_map};
+use crate::test_rng::SeededRng;
 use crate::*;
 use std::sync::Arc;
 

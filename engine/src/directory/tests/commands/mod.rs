@@ -28,17 +28,17 @@ mod any;
 mod catalogue;
 mod cluster;
 mod group;
-mod scaling;
 mod identity;
+mod scaling;
 mod settings;
 mod showtimes;
 mod staff;
 
 use super::script::{self, Words};
 use super::*;
-use crate::test_rng::SeededRng;
 use crate::directory::model::Model;
 use crate::precedence::{Case, Row, in_order, sorted_samples};
+use crate::test_rng::SeededRng;
 use std::mem::discriminant;
 use std::sync::LazyLock;
 

@@ -38,7 +38,12 @@ fn put_setting_entry() -> Entry {
             }
             let (organisation, name) = (dice.number(model.organisations.len() as u64), dice.text(1, 40));
             let version = model.settings(OrganisationId(organisation)).get(&name).map_or(0, |setting| setting.version);
-            put(organisation, &name, dice.version(Some(version)), (!dice.one_in(4)).then(|| dice.text(1, SETTING_LEN_MAX)))
+            put(
+                organisation,
+                &name,
+                dice.version(Some(version)),
+                (!dice.one_in(4)).then(|| dice.text(1, SETTING_LEN_MAX)),
+            )
         },
     }
 }

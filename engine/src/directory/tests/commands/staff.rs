@@ -22,9 +22,10 @@ pub(super) fn entries() -> Vec<Entry> {
             let bound = row!(Staff, "OutOfBounds", |ask| if let StaffCommand::Team(.., change) = &mut **ask {
                 *change = TeamChange::SetRetention(Some(0));
             });
-            let organisation = row!(Staff, "NoSuchOrganisation", |ask| if let StaffCommand::Team(organisation, ..) = &mut **ask {
-                organisation.0 = 9;
-            });
+            let organisation =
+                row!(Staff, "NoSuchOrganisation", |ask| if let StaffCommand::Team(organisation, ..) = &mut **ask {
+                    organisation.0 = 9;
+                });
             vec![dependent(bound), organisation]
         },
         draw,
@@ -40,7 +41,8 @@ fn team(organisation: u64, change: TeamChange) -> DirectoryCommand {
 }
 
 fn draw(dice: &mut SeededRng, model: &Model) -> DirectoryCommand {
-    let (id, user, rank) = (dice.below(2), UserId(dice.below(2).into()), dice.pick(&[MemberRole::Door, MemberRole::Admin]));
+    let (id, user, rank) =
+        (dice.below(2), UserId(dice.below(2).into()), dice.pick(&[MemberRole::Door, MemberRole::Admin]));
     let email = format!("u{id}@example.org");
     let change = match dice.below(24) {
         0 => return staff(StaffCommand::FixAccountGroups),

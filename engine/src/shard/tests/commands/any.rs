@@ -1,8 +1,8 @@
 //! Generators for the fields of random commands. Most values are valid in the model's state.
 
-use crate::test_rng::SeededRng;
-use crate::shard::model::{ModelTicketState, Model, ModelTicket};
+use crate::shard::model::{Model, ModelTicket, ModelTicketState};
 use crate::shard::tests::{GROUP, eur, small_venue};
+use crate::test_rng::SeededRng;
 use crate::*;
 use std::sync::{Arc, LazyLock};
 
@@ -161,7 +161,13 @@ impl Subject {
                 "ClaimAdmission" => matches!(at, ModelTicketState::Called(_)),
                 "HoldSeats" | "ExtendSession" => matches!(at, ModelTicketState::Shopping(_)),
                 "JoinQueue" => matches!(at, ModelTicketState::Missed) || model.now.0.is_multiple_of(2),
-                _ => matches!(at, ModelTicketState::InLine | ModelTicketState::Back | ModelTicketState::Called(_) | ModelTicketState::Shopping(_)),
+                _ => matches!(
+                    at,
+                    ModelTicketState::InLine
+                        | ModelTicketState::Back
+                        | ModelTicketState::Called(_)
+                        | ModelTicketState::Shopping(_)
+                ),
             };
             let live: Vec<(&ModelTicket, u64)> = tickets.iter().zip(1..).filter(|(it, _)| is_it(&it.at)).collect();
             if !live.is_empty() {

@@ -435,7 +435,12 @@ fn size_area() -> Entry {
         draw: |dice, _, &Subject { showtime, .. }| {
             let (capacity, blocked) =
                 ((!dice.one_in(3)).then(|| dice.below(14) as u32), dice.one_in(2).then(|| dice.below(4) as u32));
-            ShardCommand::SizeArea(SizeArea { showtime, area: AreaId(dice.below(2) as u16), capacity, kept_back: blocked })
+            ShardCommand::SizeArea(SizeArea {
+                showtime,
+                area: AreaId(dice.below(2) as u16),
+                capacity,
+                kept_back: blocked,
+            })
         },
     }
 }

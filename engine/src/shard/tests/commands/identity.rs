@@ -67,7 +67,8 @@ fn read(Line { words, who, user, showtime, .. }: Line<'_>) -> ShardCommand {
 }
 
 fn draw(dice: &mut SeededRng, model: &Model, &Subject { showtime, user, .. }: &Subject) -> ShardCommand {
-    let (other, organisation) = (UserId(1 + u128::from(dice.below(6))), OrganisationId(if dice.one_in(6) { 2 } else { 1 }));
+    let (other, organisation) =
+        (UserId(1 + u128::from(dice.below(6))), OrganisationId(if dice.one_in(6) { 2 } else { 1 }));
     let (email, number) = (dice.pick(&["a@b.example", "A+x@b.example", "b@c.example"]), u128::from(dice.below(4)));
     let key = AddressKey::of_mail(email);
     people(match dice.below(32) {
@@ -75,8 +76,17 @@ fn draw(dice: &mut SeededRng, model: &Model, &Subject { showtime, user, .. }: &S
         1 => PeopleCommand::Address(key, dice.pick(&[AddressStep::Try, AddressStep::Mail(Purpose::Reset)])),
         2 => PeopleCommand::Change(account_id(number), dice.pick(&[AccountChange::SignOut(1), AccountChange::Close])),
         3..5 => {
-            let (provider, open) = (SaleAudience::Provider(dice.pick(&["", "uni", "uni"]).into()), SaleAudience::Anybody);
-            let all = [SaleAudience::Invited, SaleAudience::Invited, SaleAudience::Confirmed, SaleAudience::Shop, provider, open.clone(), open];
+            let (provider, open) =
+                (SaleAudience::Provider(dice.pick(&["", "uni", "uni"]).into()), SaleAudience::Anybody);
+            let all = [
+                SaleAudience::Invited,
+                SaleAudience::Invited,
+                SaleAudience::Confirmed,
+                SaleAudience::Shop,
+                provider,
+                open.clone(),
+                open,
+            ];
             PeopleCommand::SetGate(showtime, Gate { admits: dice.pick(&all), needs_work: dice.one_in(8) })
         }
         5..7 => PeopleCommand::AddCodes(showtime, (0..dice.pick(&[1, 3, 3, 300])).collect()),
@@ -93,7 +103,9 @@ fn draw(dice: &mut SeededRng, model: &Model, &Subject { showtime, user, .. }: &S
         20..26 => {
             PeopleCommand::Adopt { former: user, heir: other, showtimes: vec![showtime; dice.pick(&[0, 1, 1, 2])] }
         }
-        26..29 => PeopleCommand::Erase(organisation, ExactAddress::of(email), Timestamp(model.now.0 / (1 + dice.below(2)))),
+        26..29 => {
+            PeopleCommand::Erase(organisation, ExactAddress::of(email), Timestamp(model.now.0 / (1 + dice.below(2))))
+        }
         _ => {
             let what = dice.pick(&[ErasureLevel::Entries, ErasureLevel::Unpaid, ErasureLevel::All]);
             PeopleCommand::Forget(showtime, what, dice.pick(&[0, 0, 0, 1, u64::MAX]))

@@ -24,18 +24,18 @@ mod amend;
 pub(super) mod any;
 mod group;
 mod holds;
-mod queue;
-mod money;
 pub(super) mod identity;
+mod money;
 mod notifications;
+mod queue;
 mod relays;
 mod sale;
 mod transactions;
 
 use super::*;
-use crate::test_rng::SeededRng;
 use crate::precedence::{Case, Row, in_order, sorted_samples};
-use crate::shard::model::{ModelTicketState, Model, Show};
+use crate::shard::model::{Model, ModelTicketState, Show};
+use crate::test_rng::SeededRng;
 use any::Subject;
 use std::sync::LazyLock;
 

@@ -77,7 +77,15 @@ fn leave_queue() -> Entry {
         },
         weight: 14,
         may_matter: |_, show| {
-            has_ticket(show, |at| matches!(at, ModelTicketState::InLine | ModelTicketState::Back | ModelTicketState::Called(_) | ModelTicketState::Shopping(_)))
+            has_ticket(show, |at| {
+                matches!(
+                    at,
+                    ModelTicketState::InLine
+                        | ModelTicketState::Back
+                        | ModelTicketState::Called(_)
+                        | ModelTicketState::Shopping(_)
+                )
+            })
         },
         draw: |_, _, &Subject { showtime, user, ticket, .. }| {
             ShardCommand::LeaveQueue(LeaveQueue { showtime, user, ticket })
@@ -147,7 +155,9 @@ fn report_presence() -> Entry {
             ]
         },
         weight: 30,
-        may_matter: |_, show| has_ticket(show, |at| matches!(at, ModelTicketState::Called(_) | ModelTicketState::Shopping(_))),
+        may_matter: |_, show| {
+            has_ticket(show, |at| matches!(at, ModelTicketState::Called(_) | ModelTicketState::Shopping(_)))
+        },
         draw: |dice, _, &Subject { showtime, .. }| {
             let count = if dice.one_in(60) { 10_001 } else { dice.below(4) };
             let heard = (0..count).map(|_| TicketNumber(dice.below(14))).collect();

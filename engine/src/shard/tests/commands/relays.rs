@@ -127,7 +127,9 @@ fn acknowledge_leased() -> Entry {
                 setback: failure_in(words),
             });
             let (lane, logged) = value_of(words, "tried").map(lane_in).unwrap_or_default();
-            let logged = logged.into_iter().map(|outbox_message| tried(lane.receiver, outbox_message.clone(), outbox_message.record.at));
+            let logged = logged
+                .into_iter()
+                .map(|outbox_message| tried(lane.receiver, outbox_message.clone(), outbox_message.record.at));
             ShardCommand::AcknowledgeLeased(AcknowledgeLeased {
                 sink: words[0].into(),
                 owner: user.0,
@@ -164,8 +166,10 @@ fn acknowledge_leased() -> Entry {
                 setback: dice.one_in(2).then(|| any_failure(dice, model)),
             });
             let progress = progress.collect();
-            let tries = (0..dice.below(4))
-                .map(|_| DeliveryAttempt { said: any_said(dice), ..tried(dice.below(3), any_message(dice), model.now) });
+            let tries = (0..dice.below(4)).map(|_| DeliveryAttempt {
+                said: any_said(dice),
+                ..tried(dice.below(3), any_message(dice), model.now)
+            });
             let tries = tries.collect();
             let (seconds, closes_gap) = (any_seconds(dice), dice.one_in(4));
             let sequence = (model.last_sequence() + 1).saturating_sub(dice.below(30));
@@ -183,7 +187,11 @@ fn park_deliveries() -> Entry {
         read: |Line { words, user, .. }| {
             let delivery_failure = failure_in(words).unwrap_or(failure(None));
             let lanes = words[1..].iter().filter(|word| !word.contains('=')).map(|word| lane_in(word));
-            let lanes = lanes.map(|(lane, messages)| ParkDelivery { lane, parcels: messages, setback: delivery_failure.clone() });
+            let lanes = lanes.map(|(lane, messages)| ParkDelivery {
+                lane,
+                parcels: messages,
+                setback: delivery_failure.clone(),
+            });
             ShardCommand::ParkDeliveries(ParkDeliveries {
                 sink: words[0].into(),
                 owner: user.0,
@@ -248,7 +256,11 @@ fn mend_lanes() -> Entry {
         draw: |dice, model, _| {
             let (lane, id) = (any_lane(dice, model), any_message(dice).id());
             let lanes = dice.pick(&[Lanes::All, Lanes::Of(lane.receiver), Lanes::One(lane)]);
-            dead_letter_command(&any_sink(dice, model), lanes, dice.pick(&[DeadLetterAction::Retry, DeadLetterAction::Drop, DeadLetterAction::Skip(id)]))
+            dead_letter_command(
+                &any_sink(dice, model),
+                lanes,
+                dice.pick(&[DeadLetterAction::Retry, DeadLetterAction::Drop, DeadLetterAction::Skip(id)]),
+            )
         },
     }
 }

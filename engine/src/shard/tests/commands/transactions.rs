@@ -43,8 +43,10 @@ fn has_transactions(model: &Model, _: &Show) -> bool {
 
 /// Picks a transaction, usually an existing and recent one.
 fn some_transaction(dice: &mut SeededRng, model: &Model, of: &Subject) -> (OrderId, PaymentId) {
-    let all =
-        model.payment_history.iter().flat_map(|(&order, payment_history)| payment_history.transactions.iter().map(move |it| (order, it.id)));
+    let all = model
+        .payment_history
+        .iter()
+        .flat_map(|(&order, payment_history)| payment_history.transactions.iter().map(move |it| (order, it.id)));
     let last: Vec<_> = all.rev().take(4).collect();
     if last.is_empty() || dice.one_in(10) { (of.order.0, PaymentId(dice.below(6))) } else { dice.pick(&last) }
 }

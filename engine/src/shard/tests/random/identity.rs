@@ -1,6 +1,6 @@
 //! Random runs with identity commands and queries.
 
-use super::{GROUP, CommandGenerator, Pair, Tally, run};
+use super::{CommandGenerator, GROUP, Pair, Tally, run};
 use crate::identity::tests::account_id;
 use crate::precedence::name_of;
 use crate::*;
@@ -37,7 +37,8 @@ impl Pair {
             let user = UserId(number.into());
             queries.extend([PeopleQuery::Traces(user), PeopleQuery::Account(account_id(user.0 - 1))]);
             let ticket = ResourceId::Ticket(TicketId { showtime: showtimes[0], number: TicketNumber(number) });
-            let things = [ticket, ResourceId::Hold(HoldId::new(GROUP, number)), ResourceId::Order(OrderId::new(GROUP, number))];
+            let things =
+                [ticket, ResourceId::Hold(HoldId::new(GROUP, number)), ResourceId::Order(OrderId::new(GROUP, number))];
             queries.extend(
                 showtimes.map(ResourceId::Showtime).into_iter().chain(things).map(|it| PeopleQuery::Acting(user, it)),
             );

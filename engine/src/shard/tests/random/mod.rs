@@ -4,16 +4,16 @@
 //! points the changes are drained into a store, as in a checkpoint, or the machine is rebuilt from that store and the
 //! later commands. The rebuilt machine must be byte-identical, and the run continues with it.
 
-mod kinds;
 mod identity;
+mod kinds;
 mod notifications;
 
 use super::commands::{self, ENTRIES, any};
 use super::{GROUP, load, precedence, seat_names, time};
 use crate::bounds::Bounds;
-use crate::test_rng::SeededRng;
 use crate::precedence::name_of;
-use crate::shard::model::{ModelTicketState, Model};
+use crate::shard::model::{Model, ModelTicketState};
+use crate::test_rng::SeededRng;
 use crate::*;
 use kinds::{EventKind, RefusalKind};
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,15 +1,15 @@
 //! Manual bookings on an order: staff record an incoming bank transfer or a manual refund, or cancel the order.
 
-use crate::services::{WriteResult, ManualTransaction};
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::change::field_of;
-use crate::pages::organiser::edited_fields::{RejectedForm, FieldErrors};
-use crate::pages::organiser::order::{Extras, render_order, path_of};
+use crate::pages::organiser::edited_fields::{FieldErrors, RejectedForm};
+use crate::pages::organiser::order::{Extras, path_of, render_order};
 use crate::pages::organiser::order_transactions::{booking_fingerprint, outstanding_refund};
 use crate::pages::organiser::planner::prices::parse_amount;
 use crate::pages::visit::{Visit, with_retry};
+use crate::services::{ManualTransaction, WriteResult};
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_api::Code;
@@ -68,7 +68,8 @@ async fn book(id: OrderId, caller: Caller, visit: Visit, form: &Form, kind: Book
     let (app, [amount, day, note]) = (visit.app.clone(), kind.fields());
     let (here, _) = with_retry(|| app.ctx.get_organisation_order(caller, id)).await?;
     let found = with_retry(|| app.bank_transfers.get_order_payment_status(&here, false)).await?;
-    let currency = outstanding_refund(&found).filter(|_| kind == BookingKind::Refund).unwrap_or(here.order.total).currency;
+    let currency =
+        outstanding_refund(&found).filter(|_| kind == BookingKind::Refund).unwrap_or(here.order.total).currency;
     let (mut wrong, mut told, mut refused) = (FieldErrors::new(), None, None);
     match parse_booking(form, kind, currency) {
         _ if form.text("booked") != booking_fingerprint(&found) => told = Some("outdated"),
@@ -76,11 +77,26 @@ async fn book(id: OrderId, caller: Caller, visit: Visit, form: &Form, kind: Book
         Ok(moved) => {
             let back_by = if form.text("way") == "cash" { "cash" } else { BY_TRANSFER };
             let sent = match kind {
-                BookingKind::Transfer => with_retry(|| app.bank_transfers.confirm_transfer(caller, id, (moved.clone(), None), &form.key)).await,
-                BookingKind::Refund => with_retry(|| app.bank_transfers.record_manual_refund(caller, id, (moved.clone(), back_by), &form.key)).await,
+                BookingKind::Transfer => {
+                    with_retry(|| app.bank_transfers.confirm_transfer(caller, id, (moved.clone(), None), &form.key))
+                        .await
+                }
+                BookingKind::Refund => {
+                    with_retry(|| {
+                        app.bank_transfers.record_manual_refund(caller, id, (moved.clone(), back_by), &form.key)
+                    })
+                    .await
+                }
             };
             match sent {
-                Ok(written) => return redirect_to_order(visit, id, if kind == BookingKind::Transfer { "transfer" } else { "own" }, &written),
+                Ok(written) => {
+                    return redirect_to_order(
+                        visit,
+                        id,
+                        if kind == BookingKind::Transfer { "transfer" } else { "own" },
+                        &written,
+                    );
+                }
                 Err(problem) => match (problem.code(), field_of(&problem)) {
                     (Code::PaymentInProgress, _) => told = Some("busy"),
                     (Code::MoreThanDue, _) => wrong.extend([(amount.to_owned(), "more")]),

@@ -1,6 +1,5 @@
 //! The finance page: an organisation's ledger, outstanding refunds and payment accounts.
 
-use crate::services::{Ledger, BANK_ACCOUNT_FIELDS, NextRefundStatus, LedgerSelection, ledger_line_kind, ledger_line_reference, ledger_line_method};
 use crate::common::error::ServiceError;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
@@ -10,6 +9,10 @@ use crate::pages::organiser::edited_fields::{RejectedForm, form_state};
 use crate::pages::organiser::order_transactions::order_id_and_number;
 use crate::pages::view_models::{moment, money};
 use crate::pages::visit::{FrameSettings, Visit, with_retry};
+use crate::services::{
+    BANK_ACCOUNT_FIELDS, Ledger, LedgerSelection, NextRefundStatus, ledger_line_kind, ledger_line_method,
+    ledger_line_reference,
+};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -46,8 +49,12 @@ pub(crate) async fn save_bank(caller: Caller, visit: Visit, form: Form) -> Resul
     let is_removed = needed.iter().all(|name| form.text(name).is_empty());
     let (texts, wrong) = parse_profile_form(&form, BANK_ACCOUNT_FIELDS, if is_removed { &[] } else { &needed });
     if !wrong.is_empty() {
-        return render_ledger(caller, visit, Extras { refused: Some(RejectedForm { form: &form, errors: wrong }), ..Extras::default() })
-            .await;
+        return render_ledger(
+            caller,
+            visit,
+            Extras { refused: Some(RejectedForm { form: &form, errors: wrong }), ..Extras::default() },
+        )
+        .await;
     }
     match with_retry(|| app.catalogue.update_seller_profile(caller, organisation, &form.key, &texts)).await {
         Ok(_) => visit.redirect(&format!("{PATH}?done=bank#bank"), None, None),
@@ -59,7 +66,12 @@ pub(crate) async fn save_bank(caller: Caller, visit: Visit, form: Form) -> Resul
 }
 
 /// Renders the page after a rejected upload. `of` names the form that submitted the file.
-pub(super) async fn render_upload_error(caller: Caller, visit: Visit, of: &'static str, error: ServiceError) -> Result<Response, Problem> {
+pub(super) async fn render_upload_error(
+    caller: Caller,
+    visit: Visit,
+    of: &'static str,
+    error: ServiceError,
+) -> Result<Response, Problem> {
     let ServiceError::BadFile(bad) = error else { return Err(error.into()) };
     let (why, line) = match bad {
         BadFile::Format => ("format", 0),
@@ -92,8 +104,10 @@ async fn render_ledger(
 ) -> Result<Response, Problem> {
     let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
     let asked = |name| query.and_then(|query| query.text(name)).filter(|text| !text.is_empty());
-    let profile = with_retry(|| app.bank_transfers.get_organisation_profile(organisation, Consistency::Linearizable)).await?;
-    let saved = BANK_ACCOUNT_FIELDS.iter().map(|&(name, _)| (name.to_owned(), profile.get(name).cloned().unwrap_or_default()));
+    let profile =
+        with_retry(|| app.bank_transfers.get_organisation_profile(organisation, Consistency::Linearizable)).await?;
+    let saved =
+        BANK_ACCOUNT_FIELDS.iter().map(|&(name, _)| (name.to_owned(), profile.get(name).cloned().unwrap_or_default()));
     let mut forms = form_state(saved.collect(), refused, asked("done"));
     let [from, to] = ["from", "to"].map(|name| {
         forms.values.insert(name.to_owned(), asked(name).unwrap_or_default().to_owned());
@@ -115,7 +129,13 @@ async fn render_ledger(
     let mut owing = with_retry(|| app.back_office.list_outstanding_refunds(caller)).await?;
     // List refunds that need staff action first.
     owing.sort_by_key(|it| {
-        (it.is_partial_payment, !matches!(it.repayment, NextRefundStatus::Manual(_) | NextRefundStatus::Failed | NextRefundStatus::Unanswered))
+        (
+            it.is_partial_payment,
+            !matches!(
+                it.repayment,
+                NextRefundStatus::Manual(_) | NextRefundStatus::Failed | NextRefundStatus::Unanswered
+            ),
+        )
     });
     let owing_more = owing.len().saturating_sub(ROWS_MAX) as u64;
     let owing = owing.into_iter().take(ROWS_MAX).map(|it| {
@@ -133,8 +153,13 @@ async fn render_ledger(
         account: account.map(|name| (name, app.payments.provider_capabilities(organisation).is_test)),
         unreadable,
     };
-    render_finance_page(caller, visit, if is_right { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY }, &View::Money(view))
-        .await
+    render_finance_page(
+        caller,
+        visit,
+        if is_right { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY },
+        &View::Money(view),
+    )
+    .await
 }
 
 fn ledger_view(ledger: &Ledger, way: Option<&str>, account: Option<&str>) -> LedgerPart {

@@ -1,12 +1,12 @@
 //! Reconciles a payment provider's payout report with the ledger.
 
 use super::ledger::{render_finance_page, render_upload_error};
-use crate::services::ledger_line_reference;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::order_transactions::order_id_and_number;
 use crate::pages::view_models::money;
 use crate::pages::visit::Visit;
+use crate::services::ledger_line_reference;
 use crate::tokens::Caller;
 use axum::extract::Request;
 use axum::response::Response;
@@ -45,5 +45,6 @@ pub(crate) async fn compare(caller: Caller, visit: Visit, request: Request) -> R
         (rows.iter().filter(|row| !agrees(row)).count() as u64, rows.len().saturating_sub(ROWS_MAX) as u64);
     rows.truncate(ROWS_MAX);
     let sums = payout.sums().into_iter().map(|sums| sums.map(money)).collect();
-    render_finance_page(caller, visit, StatusCode::OK, &View::Payout(PayoutPage { sums, differences, rows, more })).await
+    render_finance_page(caller, visit, StatusCode::OK, &View::Payout(PayoutPage { sums, differences, rows, more }))
+        .await
 }

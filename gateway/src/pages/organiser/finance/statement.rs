@@ -1,7 +1,6 @@
 //! Imports a bank statement, and lets staff assign unmatched lines to orders.
 
 use super::ledger::{render_finance_page, render_upload_error};
-use crate::services::{StatementLineStatus, AppState, ManualTransaction, parse_order_id};
 use crate::common::error::no_such_order;
 use crate::common::time_zones;
 use crate::http::problem::Problem;
@@ -10,6 +9,7 @@ use crate::pages::organiser::order_transactions::order_id_and_number;
 use crate::pages::organiser::orders::order_status_view;
 use crate::pages::view_models::{moment, money};
 use crate::pages::visit::{Visit, with_retry};
+use crate::services::{AppState, ManualTransaction, StatementLineStatus, parse_order_id};
 use crate::tokens::Caller;
 use axum::extract::Request;
 use axum::response::Response;
@@ -87,8 +87,8 @@ pub(crate) async fn assign(caller: Caller, visit: Visit, form: Form) -> Result<R
     let (app, mut rows, mut counts) = (visit.app.clone(), Vec::new(), BTreeMap::new());
     caller.organiser()?;
     for (at, carried) in form.fields_with_prefix("line-").take(ROWS_MAX) {
-        let line: Line =
-            serde_json::from_str(carried).map_err(|_| Problem::malformed("a `line-*` field is not a valid bank statement line"))?;
+        let line: Line = serde_json::from_str(carried)
+            .map_err(|_| Problem::malformed("a `line-*` field is not a valid bank statement line"))?;
         let typed = form.text(&format!("order-{at}"));
         let row = match book(&app, caller, &form, &line, (typed, form.text(&format!("sure-{at}")))).await {
             Err(problem) if problem.status().is_client_error() => {
@@ -121,9 +121,17 @@ async fn book(
         let buyer = Some((name, money(here.order.total), order_status_view(&here.order)));
         return Ok(StatementRow { buyer, ..line.row("check", Some(order)) });
     }
-    let (moved, key) = (ManualTransaction { amount: *amount, day: day.parse().ok(), note: payer.clone() }, form.key.step(id));
-    let after = with_retry(|| app.bank_transfers.confirm_transfer(caller, order, (moved.clone(), Some(id)), &key)).await?.value.order;
+    let (moved, key) =
+        (ManualTransaction { amount: *amount, day: day.parse().ok(), note: payer.clone() }, form.key.step(id));
+    let after = with_retry(|| app.bank_transfers.confirm_transfer(caller, order, (moved.clone(), Some(id)), &key))
+        .await?
+        .value
+        .order;
     let is_new = (after.captured, &after.foreign) != (here.order.captured, &here.order.foreign);
-    let booking = if is_new { StatementLineStatus::of(*amount, here.order.state, &after) } else { StatementLineStatus::AlreadyRecorded };
+    let booking = if is_new {
+        StatementLineStatus::of(*amount, here.order.state, &after)
+    } else {
+        StatementLineStatus::AlreadyRecorded
+    };
     Ok(line.row(booking.as_str(), Some(order)))
 }

@@ -1,10 +1,10 @@
 //! Announcements to all ticket holders of a showtime. Sending requires confirmation.
 
-use super::{form_state, render_notifications_page, unvalidated_template, parse_template};
+use super::{form_state, parse_template, render_notifications_page, unvalidated_template};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
 use crate::pages::email_frame::render_email_frame;
+use crate::pages::form::Form;
 use crate::pages::organiser::edited_fields::FieldErrors;
 use crate::pages::view_models::{moment, show};
 use crate::pages::visit::{Visit, with_retry};
@@ -44,13 +44,26 @@ pub(crate) async fn send(
         Ok(_) => (FieldErrors::new(), !form.has("edit")),
         Err(wrong) => (wrong, false),
     };
-    render_page(id, caller, visit, form_state(["subject", "text"].map(|name| (name, form.text(name))), wrong, None), asks).await
+    render_page(
+        id,
+        caller,
+        visit,
+        form_state(["subject", "text"].map(|name| (name, form.text(name))), wrong, None),
+        asks,
+    )
+    .await
 }
 
 /// `GET /organiser/showtimes/{id}/messages/preview`: previews the email with placeholder text.
 pub(crate) async fn preview(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit) -> Result<Response, Problem> {
     let words = Words::of(visit.language);
-    render_preview(id, caller, visit, EmailTemplate { subject: words.word("mail-subject"), text: words.word("mail-text") }).await
+    render_preview(
+        id,
+        caller,
+        visit,
+        EmailTemplate { subject: words.word("mail-subject"), text: words.word("mail-text") },
+    )
+    .await
 }
 
 /// `POST /organiser/showtimes/{id}/messages/preview`: previews the email with the submitted text.
@@ -63,12 +76,27 @@ pub(crate) async fn preview_unsaved(
     render_preview(id, caller, visit, unvalidated_template(&form)).await
 }
 
-async fn render_preview(id: ShowtimeId, caller: Caller, visit: Visit, wording: EmailTemplate) -> Result<Response, Problem> {
-    render_email_frame(&visit.app, with_retry(|| visit.app.notifications.preview_announcement(caller, id, visit.language, wording.clone())).await?)
-        .await
+async fn render_preview(
+    id: ShowtimeId,
+    caller: Caller,
+    visit: Visit,
+    wording: EmailTemplate,
+) -> Result<Response, Problem> {
+    render_email_frame(
+        &visit.app,
+        with_retry(|| visit.app.notifications.preview_announcement(caller, id, visit.language, wording.clone()))
+            .await?,
+    )
+    .await
 }
 
-async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, forms: Forms, asks: bool) -> Result<Response, Problem> {
+async fn render_page(
+    id: ShowtimeId,
+    caller: Caller,
+    mut visit: Visit,
+    forms: Forms,
+    asks: bool,
+) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (showtime, cached_event) = with_retry(|| app.sales.reload_own_showtime(caller, id)).await?;
     let messages = with_retry(|| app.notifications.list_announcements(caller, id)).await?;
@@ -76,14 +104,22 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, forms: Fo
     visit.add_schedule_change(&showtime, Some(&cached_event));
     let cancelled_orders =
         showtime.terms().cancellation.as_ref().map(|_| counts.under_way + counts.failed + counts.refunded);
-    let (orders, left) = (counts.waiting + cancelled_orders.unwrap_or(0), MESSAGES_MAX.saturating_sub(messages.len()) as u64);
+    let (orders, left) =
+        (counts.waiting + cancelled_orders.unwrap_or(0), MESSAGES_MAX.saturating_sub(messages.len()) as u64);
     let sent = messages
         .into_iter()
         .rev()
         .map(|it| (moment(it.at, cached_event.zone(showtime.info.venue)), it.subject, it.text))
         .collect();
-    let (organisation, is_refused) = (with_retry(|| app.notifications.get_notification_settings(caller)).await?, !forms.wrong.is_empty());
-    let view =
-        NotificationsPage::Messages { show: show(&showtime, Some(&cached_event)), forms, orders, asks: asks && left > 0, sent, left };
+    let (organisation, is_refused) =
+        (with_retry(|| app.notifications.get_notification_settings(caller)).await?, !forms.wrong.is_empty());
+    let view = NotificationsPage::Messages {
+        show: show(&showtime, Some(&cached_event)),
+        forms,
+        orders,
+        asks: asks && left > 0,
+        sent,
+        left,
+    };
     render_notifications_page(visit, &organisation, path(id), is_refused, view).await
 }

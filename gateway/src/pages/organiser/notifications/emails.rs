@@ -1,11 +1,11 @@
 //! Email template settings: the organisation's colour and wording, with previews and test emails.
 
-use super::{form_state, render_notifications_page, parse_template};
-use crate::http::extract::Query;
+use super::{form_state, parse_template, render_notifications_page};
 use crate::http::email_path::EmailPath;
+use crate::http::extract::Query;
 use crate::http::problem::Problem;
-use crate::pages::form::Form;
 use crate::pages::email_frame::render_email_frame;
+use crate::pages::form::Form;
 use crate::pages::organiser::edited_fields::FieldErrors;
 use crate::pages::visit::{Visit, with_retry};
 use crate::tokens::Caller;
@@ -25,11 +25,16 @@ fn path((kind, language): (EmailKind, Language)) -> String {
 pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<Response, Problem> {
     let organisation = with_retry(|| visit.app.notifications.get_notification_settings(caller)).await?;
     let own = |kind| {
-        Language::OFFERED.into_iter().filter(|it| organisation.own_wording(kind, *it).is_some()).map(Language::code).collect()
+        Language::OFFERED
+            .into_iter()
+            .filter(|it| organisation.own_wording(kind, *it).is_some())
+            .map(Language::code)
+            .collect()
     };
     let forms = form_state([("colour", &colour_text(organisation.colour))], FieldErrors::new(), query.text("done"));
     let kinds = EmailKind::ALL.map(|kind| (kind.name(), own(kind))).to_vec();
-    render_notifications_page(visit, &organisation, PATH.to_owned(), false, NotificationsPage::Mails { forms, kinds }).await
+    render_notifications_page(visit, &organisation, PATH.to_owned(), false, NotificationsPage::Mails { forms, kinds })
+        .await
 }
 
 /// `POST /organiser/mail`
@@ -73,7 +78,8 @@ pub(crate) async fn send_test_email(
     match with_retry(|| visit.app.notifications.send_test_email(caller, which, &form.key, form.text("to"))).await {
         Ok(_) => visit.redirect(&format!("{}?done=trial#test", path(which)), None, None),
         Err(problem) if problem.code() == Code::OutOfBounds => {
-            render_page(which, caller, visit, Some((&form, FieldErrors::from([("to".to_owned(), "own-email")]))), None).await
+            render_page(which, caller, visit, Some((&form, FieldErrors::from([("to".to_owned(), "own-email")]))), None)
+                .await
         }
         Err(problem) => Err(problem),
     }
@@ -85,7 +91,11 @@ pub(crate) async fn preview(
     caller: Caller,
     visit: Visit,
 ) -> Result<Response, Problem> {
-    render_email_frame(&visit.app, with_retry(|| visit.app.notifications.preview_email(caller, kind, language, None)).await?).await
+    render_email_frame(
+        &visit.app,
+        with_retry(|| visit.app.notifications.preview_email(caller, kind, language, None)).await?,
+    )
+    .await
 }
 
 /// `POST /organiser/mail/{kind}/{language}/preview`: previews an unsaved template. Nothing is saved or validated, so
@@ -97,7 +107,11 @@ pub(crate) async fn preview_unsaved(
     form: Form,
 ) -> Result<Response, Problem> {
     let typed = super::unvalidated_template(&form);
-    render_email_frame(&visit.app, with_retry(|| visit.app.notifications.preview_email(caller, kind, language, Some(&typed))).await?).await
+    render_email_frame(
+        &visit.app,
+        with_retry(|| visit.app.notifications.preview_email(caller, kind, language, Some(&typed))).await?,
+    )
+    .await
 }
 
 async fn render_page(
@@ -107,13 +121,16 @@ async fn render_page(
     refused: Option<(&Form, FieldErrors)>,
     written: Option<&str>,
 ) -> Result<Response, Problem> {
-    let (organisation, (kind, language)) = (with_retry(|| visit.app.notifications.get_notification_settings(caller)).await?, which);
+    let (organisation, (kind, language)) =
+        (with_retry(|| visit.app.notifications.get_notification_settings(caller)).await?, which);
     let EmailTemplate { subject, text } = organisation.wording(kind, language);
     let (form, wrong) = refused.unzip();
-    let values = [("subject", subject.as_str()), ("text", &text), ("to", organisation.text("email").unwrap_or_default())];
+    let values =
+        [("subject", subject.as_str()), ("text", &text), ("to", organisation.text("email").unwrap_or_default())];
     let values =
         values.map(|(name, saved)| (name, form.filter(|form| form.has(name)).map_or(saved, |form| form.text(name))));
-    let (is_own, forms) = (organisation.own_wording(kind, language).is_some(), form_state(values, wrong.unwrap_or_default(), written));
+    let (is_own, forms) =
+        (organisation.own_wording(kind, language).is_some(), form_state(values, wrong.unwrap_or_default(), written));
     let view = NotificationsPage::Wording { kind: kind.name(), written_in: language.code(), is_own, forms };
     render_notifications_page(visit, &organisation, path(which), form.is_some(), view).await
 }

@@ -1,17 +1,17 @@
 //! Notification pages: templates for `emails`, `announcements` to ticket holders, and `webhooks`.
 
-pub(crate) mod emails;
 pub(crate) mod announcements;
+pub(crate) mod emails;
 pub(crate) mod webhooks;
 
 use super::edited_fields::FieldErrors;
-use crate::services::validate_email_template;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::visit::{FrameSettings, Visit};
+use crate::services::validate_email_template;
 use axum::response::Response;
 use http::StatusCode;
-use vestibule_notifications::{OrganisationSettings, EmailKind, EmailTemplate, unknown_placeholder};
+use vestibule_notifications::{EmailKind, EmailTemplate, OrganisationSettings, unknown_placeholder};
 use vestibule_web::View;
 use vestibule_web::views::{Forms, NotificationsPage};
 
@@ -25,7 +25,8 @@ fn parse_template(form: &Form, kind: Option<EmailKind>) -> Result<EmailTemplate,
         };
         // Validate each field with a valid dummy for the other, so that both errors are reported together.
         let alone = [("subject", form.text("subject"), "-"), ("text", "-", form.text("text"))];
-        let wrong = alone.into_iter().filter(|(_, subject, text)| validate_email_template(kind, subject, text).is_err());
+        let wrong =
+            alone.into_iter().filter(|(_, subject, text)| validate_email_template(kind, subject, text).is_err());
         wrong.map(|(name, ..)| (name.to_owned(), why(form.text(name)))).collect()
     })
 }
@@ -56,7 +57,10 @@ async fn render_notifications_page(
     page: NotificationsPage,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    (visit.path, visit.details.relayed) = (path, app.notifications.fetch_relay_capabilities(app.ctx.organisation_home_group(organisation.id).await?).await?);
+    (visit.path, visit.details.relayed) = (
+        path,
+        app.notifications.fetch_relay_capabilities(app.ctx.organisation_home_group(organisation.id).await?).await?,
+    );
     let status = if is_refused { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     visit
         .render(

@@ -3,24 +3,25 @@
 //! A form that creates a secret responds with the page instead of a redirect, so that no URL can show the secret again.
 
 use super::{form_state, render_notifications_page};
-use crate::services::{EndpointChange, WebhookLogEntry};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::edited_fields::FieldErrors;
 use crate::pages::view_models::moment;
 use crate::pages::visit::{Visit, with_retry};
+use crate::services::{EndpointChange, WebhookLogEntry};
 use crate::tokens::Caller;
 use axum::extract::Path;
 use axum::response::Response;
 use vestibule_api::events::EVENT_TYPES;
 use vestibule_engine::DeadLetterAction;
-use vestibule_notifications::{ENDPOINTS_MAX, Endpoint, DisabledReason, endpoint_name};
-use vestibule_web::views::{EndpointRow, NotificationsPage, DeliveryAttemptRow};
+use vestibule_notifications::{DisabledReason, ENDPOINTS_MAX, Endpoint, endpoint_name};
+use vestibule_web::views::{DeliveryAttemptRow, EndpointRow, NotificationsPage};
 
 const PATH: &str = "/organiser/webhooks";
 /// Wildcard patterns, listed before the individual event types.
-const WILDCARD_PATTERNS: [&str; 7] = ["orders.*", "payments.*", "showtimes.*", "inventory.*", "queue.*", "waitlist.*", "*"];
+const WILDCARD_PATTERNS: [&str; 7] =
+    ["orders.*", "payments.*", "showtimes.*", "inventory.*", "queue.*", "waitlist.*", "*"];
 const DONE: [&str; 6] = ["saved", "tested", "failed", "pending", "sending", "dropped"];
 
 /// The result of the last form submission, shown alongside the endpoint.
@@ -62,10 +63,21 @@ pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<R
 
 /// `POST /organiser/webhooks`
 pub(crate) async fn add(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
-    match with_retry(|| visit.app.notifications.create_webhook_endpoint(caller, &form.key, form.text("url"), form.all("events"))).await {
-        Ok(written) => render_endpoint(&written.value, caller, visit, Extras { shows_secret: true, ..Extras::default() }).await,
+    match with_retry(|| {
+        visit.app.notifications.create_webhook_endpoint(caller, &form.key, form.text("url"), form.all("events"))
+    })
+    .await
+    {
+        Ok(written) => {
+            render_endpoint(&written.value, caller, visit, Extras { shows_secret: true, ..Extras::default() }).await
+        }
         Err(problem) => {
-            render_list(caller, visit, Extras { refused: Some((&form, to_field_errors(problem)?)), ..Extras::default() }).await
+            render_list(
+                caller,
+                visit,
+                Extras { refused: Some((&form, to_field_errors(problem)?)), ..Extras::default() },
+            )
+            .await
         }
     }
 }
@@ -95,7 +107,9 @@ pub(crate) async fn handle_action(
     form: Form,
 ) -> Result<Response, Problem> {
     let (app, name, key) = (visit.app.clone(), name.as_str(), &form.key);
-    let change = async |change: EndpointChange| with_retry(|| app.notifications.update_webhook_endpoint(caller, name, change.clone())).await;
+    let change = async |change: EndpointChange| {
+        with_retry(|| app.notifications.update_webhook_endpoint(caller, name, change.clone())).await
+    };
     let written = match form.text("do") {
         "save" => match change(EndpointChange {
             url: Some(form.text("url").to_owned()),
@@ -106,48 +120,69 @@ pub(crate) async fn handle_action(
         {
             Ok(_) => "saved",
             Err(problem) => {
-                let (refused, endpoint) = (Some((&form, to_field_errors(problem)?)), app.notifications.get_webhook_endpoint(caller, name).await?);
+                let (refused, endpoint) = (
+                    Some((&form, to_field_errors(problem)?)),
+                    app.notifications.get_webhook_endpoint(caller, name).await?,
+                );
                 return render_endpoint(&endpoint, caller, visit, Extras { refused, ..Extras::default() }).await;
             }
         },
         what @ ("on" | "off") => {
             change(EndpointChange { is_on: Some(what == "on"), ..EndpointChange::default() }).await.map(|_| "saved")?
         }
-        "retry" => with_retry(|| app.notifications.retry_or_drop_webhooks(caller, name, DeadLetterAction::Retry)).await.map(|_| "sending")?,
-        "drop" => with_retry(|| app.notifications.retry_or_drop_webhooks(caller, name, DeadLetterAction::Drop)).await.map(|_| "dropped")?,
+        "retry" => with_retry(|| app.notifications.retry_or_drop_webhooks(caller, name, DeadLetterAction::Retry))
+            .await
+            .map(|_| "sending")?,
+        "drop" => with_retry(|| app.notifications.retry_or_drop_webhooks(caller, name, DeadLetterAction::Drop))
+            .await
+            .map(|_| "dropped")?,
         "test" => match app.notifications.send_test_webhook(caller, name, key).await?.value {
             Some(logged) if logged.attempt.is_delivered => "tested",
             Some(_) => "failed",
             None => "pending",
         },
         "secret" => {
-            let written = with_retry(|| app.notifications.rotate_webhook_secret(caller, name, key, form.has("leaked"))).await?;
-            return render_endpoint(&written.value, caller, visit, Extras { shows_secret: true, ..Extras::default() }).await;
+            let written =
+                with_retry(|| app.notifications.rotate_webhook_secret(caller, name, key, form.has("leaked"))).await?;
+            return render_endpoint(&written.value, caller, visit, Extras { shows_secret: true, ..Extras::default() })
+                .await;
         }
         "remove" => {
             with_retry(|| app.notifications.delete_webhook_endpoint(caller, name)).await?;
             return visit.redirect(&format!("{PATH}?done=removed"), None, None);
         }
-        _ => with_retry(|| app.notifications.redeliver_webhook(caller, name, form.text("replay"), key)).await.map(|_| "sending")?,
+        _ => with_retry(|| app.notifications.redeliver_webhook(caller, name, form.text("replay"), key))
+            .await
+            .map(|_| "sending")?,
     };
     visit.redirect(&format!("{PATH}/{name}?done={written}"), None, None)
 }
 
 async fn render_list(caller: Caller, visit: Visit, extras: Extras<'_>) -> Result<Response, Problem> {
-    let (organisation, (form, wrong)) = (with_retry(|| visit.app.notifications.get_notification_settings(caller)).await?, extras.refused.unzip());
+    let (organisation, (form, wrong)) =
+        (with_retry(|| visit.app.notifications.get_notification_settings(caller)).await?, extras.refused.unzip());
     let view = NotificationsPage::Endpoints {
         endpoints: organisation.endpoints.iter().map(row).collect(),
         forms: form_state([("url", form.map_or("", |form| form.text("url")))], wrong.unwrap_or_default(), extras.done),
-        types: event_type_options(&form.map_or_else(|| vec![WILDCARD_PATTERNS[0].to_owned()], |form| form.all("events"))),
+        types: event_type_options(
+            &form.map_or_else(|| vec![WILDCARD_PATTERNS[0].to_owned()], |form| form.all("events")),
+        ),
         has_room: organisation.endpoints.len() < ENDPOINTS_MAX,
     };
     render_notifications_page(visit, &organisation, PATH.to_owned(), form.is_some(), view).await
 }
 
-async fn render_endpoint(endpoint: &Endpoint, caller: Caller, visit: Visit, extras: Extras<'_>) -> Result<Response, Problem> {
+async fn render_endpoint(
+    endpoint: &Endpoint,
+    caller: Caller,
+    visit: Visit,
+    extras: Extras<'_>,
+) -> Result<Response, Problem> {
     let (app, (form, wrong)) = (visit.app.clone(), extras.refused.unzip());
-    let (organisation, (log, lanes)) =
-        (with_retry(|| app.notifications.get_notification_settings(caller)).await?, with_retry(|| app.notifications.list_webhook_deliveries(endpoint)).await?);
+    let (organisation, (log, lanes)) = (
+        with_retry(|| app.notifications.get_notification_settings(caller)).await?,
+        with_retry(|| app.notifications.list_webhook_deliveries(endpoint)).await?,
+    );
     let tried = |WebhookLogEntry { name, event, kind, attempt: tried }| {
         let (at, took, is_delivered) = (moment(tried.at, None), tried.took, tried.is_delivered);
         DeliveryAttemptRow { id: name, event, kind: kind.to_owned(), at, took, is_delivered, said: tried.said }
@@ -166,5 +201,12 @@ async fn render_endpoint(endpoint: &Endpoint, caller: Caller, visit: Visit, extr
         next_at: lanes.iter().filter_map(|lane| lane.setback.next_at).min().map(|at| moment(at, None)),
         log: log.into_iter().map(tried).collect(),
     };
-    render_notifications_page(visit, &organisation, format!("{PATH}/{}", endpoint_name(endpoint.id)), form.is_some(), view).await
+    render_notifications_page(
+        visit,
+        &organisation,
+        format!("{PATH}/{}", endpoint_name(endpoint.id)),
+        form.is_some(),
+        view,
+    )
+    .await
 }

@@ -1,10 +1,10 @@
 //! The data shared by all steps of the planner.
 
 use super::local_time::VenueTimeZone;
-use crate::services::{AppState, Draft, Outline, recommended_sale};
-use crate::http::problem::Problem;
 use crate::cache::Layout;
+use crate::http::problem::Problem;
 use crate::pages::visit::with_retry;
+use crate::services::{AppState, Draft, Outline, recommended_sale};
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_engine::{Timestamp, VenueDetails};
@@ -37,7 +37,17 @@ impl PlannerContext {
         };
         let (outline, now) = (draft.outline.clone(), app.ctx.clock.now());
         let (app, theirs) = (Arc::clone(app), None);
-        Ok(Self { app, caller, draft: Some(draft), outline, venues, layout, conflicts: theirs, existing_title: known, now })
+        Ok(Self {
+            app,
+            caller,
+            draft: Some(draft),
+            outline,
+            venues,
+            layout,
+            conflicts: theirs,
+            existing_title: known,
+            now,
+        })
     }
 
     /// Starts a new, unsaved draft.
@@ -48,7 +58,17 @@ impl PlannerContext {
         outline.event.city = venues.last().map(|venue| venue.city.clone()).unwrap_or_default();
         let now = app.ctx.clock.now();
         let (app, theirs) = (Arc::clone(app), None);
-        Ok(Self { app, caller, draft: None, outline, venues, layout: None, conflicts: theirs, existing_title: None, now })
+        Ok(Self {
+            app,
+            caller,
+            draft: None,
+            outline,
+            venues,
+            layout: None,
+            conflicts: theirs,
+            existing_title: None,
+            now,
+        })
     }
 
     pub(super) fn clock(&self) -> VenueTimeZone {

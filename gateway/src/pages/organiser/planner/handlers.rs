@@ -3,20 +3,20 @@
 use super::context::PlannerContext;
 use super::step::{Step, path_of};
 use super::{changes, limits, prices, publish, schedule, show, venue};
-use crate::services::{AppState, Draft, PublishBlocker};
 use crate::drand::with_round;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::fields::FieldErrors;
 use crate::pages::visit::{Visit, with_retry};
+use crate::services::{AppState, Draft, PublishBlocker};
 use crate::tokens::Caller;
 use axum::extract::{Path, Request};
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_engine::{Sale, SalePatch, ShowtimeId};
-use vestibule_web::views::{VenueStep, PlanStep};
+use vestibule_web::views::{PlanStep, VenueStep};
 
 /// `GET /organiser/new`
 pub(crate) async fn show_new(caller: Caller, visit: Visit) -> Result<Response, Problem> {
@@ -150,7 +150,8 @@ pub(crate) async fn save(
             Ok(_) if form.has("later") => return visit.redirect("/organiser?drafts=1", None, None),
             Ok(_) => {
                 let gaps = context.outline.publish_blockers(false, context.layout.as_deref(), context.now);
-                let is_unpriced = step == Step::Prices && gaps.iter().any(|gap| matches!(gap, PublishBlocker::MissingPrice(_)));
+                let is_unpriced =
+                    step == Step::Prices && gaps.iter().any(|gap| matches!(gap, PublishBlocker::MissingPrice(_)));
                 // The step is shown again so that the organiser can check a new venue, or enter missing prices.
                 let next = if step == Step::Venue || is_unpriced { step } else { step.next() };
                 return visit.redirect(&path_of(id, next), None, None);
@@ -171,7 +172,13 @@ pub(crate) async fn save(
 }
 
 /// Renders a step after an edit conflict, with both users' values. Nothing is saved until the form is resubmitted.
-async fn render_conflict(caller: Caller, visit: Visit, draft: Draft, step: Step, form: &Form) -> Result<Response, Problem> {
+async fn render_conflict(
+    caller: Caller,
+    visit: Visit,
+    draft: Draft,
+    step: Step,
+    form: &Form,
+) -> Result<Response, Problem> {
     let mut context = PlannerContext::from_draft(&visit.app, caller, draft).await?;
     let mut both = form.clone();
     context.conflicts = Some(changes::merge_step_changes(&context, step, &mut both));

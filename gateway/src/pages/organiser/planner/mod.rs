@@ -9,18 +9,18 @@
 //! or from the submitted values.
 
 mod changes;
-pub(super) mod local_time;
+mod context;
 mod currency;
 mod drawing;
 pub(crate) mod handlers;
 mod limits;
+pub(super) mod local_time;
 mod overlaps;
 mod page;
 pub(super) mod prices;
 mod publish;
 mod questions;
 mod review;
-mod context;
 mod schedule;
 mod show;
 mod step;

@@ -29,7 +29,8 @@ pub(super) async fn overlaps_on_other_plans(context: &PlannerContext) -> Result<
     }
     let mut found = Vec::new();
     for venue in venues.into_iter().take(OVERLAPS_MAX) {
-        found.extend(context.app.sales.list_overlapping_showtimes(context.caller, venue, &context.outline.dates).await?);
+        found
+            .extend(context.app.sales.list_overlapping_showtimes(context.caller, venue, &context.outline.dates).await?);
     }
     found.retain(|record| record.state == ShowtimeState::Active);
     found.truncate(OVERLAPS_MAX / 2);

@@ -12,7 +12,7 @@ use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
 use vestibule_web::View;
-use vestibule_web::views::{VenueStep, PlanStep, Planner};
+use vestibule_web::views::{PlanStep, Planner, VenueStep};
 
 impl PlannerContext {
     /// Renders a step with its saved or submitted values.
@@ -58,7 +58,9 @@ impl PlannerContext {
                 .and_then(error_notice),
             ..FrameSettings::default()
         };
-        let View::Planner(Planner { wrong, theirs, .. }) = &view else { return Err(Problem::internal("expected the planner view")) };
+        let View::Planner(Planner { wrong, theirs, .. }) = &view else {
+            return Err(Problem::internal("expected the planner view"));
+        };
         let status = match problem {
             Some(problem) => problem.status(),
             None if theirs.is_some() => StatusCode::PRECONDITION_FAILED,

@@ -1,7 +1,7 @@
 //! The prices step. A category without a price is not an error here; the review step lists it.
 
-use super::currency;
 use super::context::PlannerContext;
+use super::currency;
 use super::venue::seats_by_category;
 use crate::pages::form::Form;
 use crate::pages::organiser::fields::{FieldErrors, submitted_or_saved};
@@ -10,7 +10,7 @@ use vestibule_api::money::currencies;
 use vestibule_engine::{Currency, Money, PRICE_MAX};
 use vestibule_seatlist::{Price, PriceError};
 use vestibule_web::minor_digits;
-use vestibule_web::views::{CurrencyChoice, PriceField, PricesStep, PlannerFieldError};
+use vestibule_web::views::{CurrencyChoice, PlannerFieldError, PriceField, PricesStep};
 
 /// Parses user input such as `72`, `72.50` or `72,50 €` into minor units.
 pub(in crate::pages::organiser) fn parse_amount(text: &str, code: &str) -> Result<i64, PlannerFieldError> {
@@ -78,7 +78,8 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>) -> PricesStep 
     let kept = outline.currency.or_else(|| outline.prices.values().next().map(|price| price.currency));
     let currency = submitted_or_saved(form, "currency", || {
         let venue = context.venues.iter().find(|venue| Some(venue.venue) == outline.venue);
-        let usual = || currency::of_venue(venue, outline.effective_time_zone(&context.venues)).unwrap_or_default().to_owned();
+        let usual =
+            || currency::of_venue(venue, outline.effective_time_zone(&context.venues)).unwrap_or_default().to_owned();
         kept.map_or_else(usual, |currency| currency.to_string())
     });
     let Some(layout) = &context.layout else { return PricesStep { currency, ..PricesStep::default() } };

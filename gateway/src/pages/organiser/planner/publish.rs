@@ -2,15 +2,15 @@
 //! has passed, and which showtime takes place, if another overlaps at the venue.
 
 use super::changes;
-use super::overlaps::{OVERLAPS_MAX, overlaps_on_other_plans};
 use super::context::PlannerContext;
+use super::overlaps::{OVERLAPS_MAX, overlaps_on_other_plans};
 use super::step::Step;
-use crate::services::{PublishOptions, OverlapResolution};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::console::PUBLISHED;
 use crate::pages::organiser::fields::FieldErrors;
 use crate::pages::visit::{Visit, with_retry};
+use crate::services::{OverlapResolution, PublishOptions};
 use crate::tokens::Caller;
 use axum::response::Response;
 use std::sync::Arc;
@@ -59,6 +59,7 @@ pub(super) async fn publish(
     let Ok(draft) = app.sales.get_own_draft(caller, id).await else { return Err(problem) };
     let context = PlannerContext::from_draft(&app, caller, draft).await?;
     let now = context.view(Step::Review, None);
-    visit.details.answers = form.fields_with_prefix("other-").map(|(id, answer)| (id.to_owned(), answer.to_owned())).collect();
+    visit.details.answers =
+        form.fields_with_prefix("other-").map(|(id, answer)| (id.to_owned(), answer.to_owned())).collect();
     context.render_page(visit, now, FieldErrors::new(), Some(problem)).await
 }

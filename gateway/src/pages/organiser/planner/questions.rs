@@ -30,7 +30,9 @@ pub(super) fn decode_file(text: &str) -> Result<Vec<u8>, Problem> {
 }
 
 pub(super) fn parse_answers(form: &Form) -> Answers {
-    form.fields_with_prefix("answer-").filter_map(|(number, name)| Some((number.parse().ok()?, Answer::named(name)?))).collect()
+    form.fields_with_prefix("answer-")
+        .filter_map(|(number, name)| Some((number.parse().ok()?, Answer::named(name)?)))
+        .collect()
 }
 
 pub(super) fn view(question: Question) -> SeatQuestion {

@@ -3,8 +3,8 @@
 use super::context::PlannerContext;
 use super::step::Step;
 use super::{prices, schedule, venue};
-use crate::services::PublishBlocker;
 use crate::pages::view_models::{moment, money};
+use crate::services::PublishBlocker;
 use vestibule_web::views::{Missing, PricedGroup, ReviewStep};
 
 pub(super) fn view(context: &PlannerContext) -> ReviewStep {

@@ -4,7 +4,7 @@ use super::context::PlannerContext;
 use crate::pages::form::Form;
 use crate::pages::organiser::fields::{FieldErrors, submitted_or_saved};
 use vestibule_engine::{Method, Timestamp};
-use vestibule_web::views::{ScheduleStep, PlannerFieldError};
+use vestibule_web::views::{PlannerFieldError, ScheduleStep};
 
 const MINUTE: u64 = 60_000;
 const DAY: u64 = 24 * 60 * MINUTE;

@@ -6,7 +6,7 @@ use crate::common::validation::{check_line, check_lines, check_name};
 use crate::pages::form::Form;
 use crate::pages::organiser::fields::{FieldErrors, submitted_or_saved};
 use vestibule_engine::Timestamp;
-use vestibule_web::views::{ShowStep, PlannerFieldError};
+use vestibule_web::views::{PlannerFieldError, ShowStep};
 
 /// The number of empty date fields shown by default, and after a user without JavaScript asks for more.
 const EMPTY_DATE_FIELDS: usize = 2;
@@ -72,7 +72,14 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>) -> ShowStep {
     let (event, clock) = (&context.outline.event, context.clock());
     let kept = || context.outline.dates.iter().map(|&date| clock.format(date)).collect();
     let mut dates: Vec<String> = form.map_or_else(kept, |form| form.all("date"));
-    dates.extend(vec![String::new(); if form.is_some_and(|form| form.has("add")) { EMPTY_DATE_FIELDS_EXPANDED } else { EMPTY_DATE_FIELDS }]);
+    dates.extend(vec![
+        String::new();
+        if form.is_some_and(|form| form.has("add")) {
+            EMPTY_DATE_FIELDS_EXPANDED
+        } else {
+            EMPTY_DATE_FIELDS
+        }
+    ]);
     ShowStep {
         known: context.existing_title.clone(),
         title: submitted_or_saved(form, "title", || event.title.clone()),

@@ -1,12 +1,12 @@
 //! The venue step: choose an existing venue, upload a file, or generate a layout from seat and row counts.
 
-use super::local_time::{VenueTimeZone, ZONES};
 use super::context::PlannerContext;
+use super::local_time::{VenueTimeZone, ZONES};
 use super::{currency, drawing, questions};
-use crate::services::{AppState, NewVenue, VenueFile, parse_venue_file};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::fields::{FieldErrors, parse_number_field, submitted_or_saved};
+use crate::services::{AppState, NewVenue, VenueFile, parse_venue_file};
 use bytes::Bytes;
 use futures::future::join_all;
 use std::collections::BTreeMap;
@@ -18,7 +18,9 @@ use vestibule_engine::{
 };
 use vestibule_seatlist::CategoryPrice;
 use vestibule_web::minor_digits;
-use vestibule_web::views::{Details, Drawing, VenuePart, VenueStep, PlanNote, ChosenVenue, VenueChoice, PlannerFieldError};
+use vestibule_web::views::{
+    ChosenVenue, Details, Drawing, PlanNote, PlannerFieldError, VenueChoice, VenuePart, VenueStep,
+};
 
 /// Maximum number of seats in a generated layout.
 const SEATS_MAX: u32 = 20_000;
@@ -45,7 +47,12 @@ pub(super) async fn apply_form(
     let made = match way {
         "file" if form.has("carried") => {
             let (carried, answers) = (form.text("carried").to_owned(), questions::parse_answers(form));
-            context.app.ctx.file_pool.run(move || inspect_upload(&questions::decode_file(&carried)?, &answers)).await??
+            context
+                .app
+                .ctx
+                .file_pool
+                .run(move || inspect_upload(&questions::decode_file(&carried)?, &answers))
+                .await??
         }
         "file" if file.is_empty() => {
             wrong.insert("file".to_owned(), PlannerFieldError::Needed);
@@ -135,7 +142,11 @@ async fn set_venue(context: &mut PlannerContext, venue: VenueId, before: &VenueT
 }
 
 /// Finds an identical venue with this name, so that uploading a file twice creates no duplicate.
-async fn find_identical_venue(context: &PlannerContext, new: &NewVenue, map: &SeatMap) -> Result<Option<VenueId>, Problem> {
+async fn find_identical_venue(
+    context: &PlannerContext,
+    new: &NewVenue,
+    map: &SeatMap,
+) -> Result<Option<VenueId>, Problem> {
     let is_alike = |venue: &&VenueDetails| {
         venue.name == new.name && (venue.city == new.city || new.city.is_empty()) && venue.time_zone == new.time_zone
     };
@@ -210,8 +221,8 @@ fn notes_of(problems: &PlanProblems) -> Vec<PlanNote> {
 /// The standing area of a generated layout. It has its own price category.
 fn generate_standing_area(form: &Form, wrong: &mut FieldErrors) -> Option<ExtraArea> {
     let name = Some(form.text("area")).filter(|name| !name.is_empty()).unwrap_or("Standing");
-    let capacity =
-        (!matches!(form.text("standing"), "" | "0")).then(|| parse_number_field(form, "standing", AREA_CAPACITY_MAX, wrong))?;
+    let capacity = (!matches!(form.text("standing"), "" | "0"))
+        .then(|| parse_number_field(form, "standing", AREA_CAPACITY_MAX, wrong))?;
     Some(ExtraArea { name: name.to_owned(), capacity, category: name.to_owned() })
 }
 
@@ -303,8 +314,11 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>, seen: VenueSte
     // Errors in the last file are more important than the chosen venue.
     let is_refused = !seen.notes.is_empty();
     let map = context.layout.as_ref().filter(|_| !is_refused).map(|layout| &layout.map);
-    let kept =
-        context.outline.notes.iter().map(|[place, message]| PlanNote { place: place.clone(), message: message.clone() });
+    let kept = context
+        .outline
+        .notes
+        .iter()
+        .map(|[place, message]| PlanNote { place: place.clone(), message: message.clone() });
     let taken = if is_refused { None } else { selected_venue(context) };
     let zone = context.outline.effective_time_zone(&context.venues).unwrap_or_default().to_owned();
     VenueStep {
@@ -313,7 +327,9 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>, seen: VenueSte
         taken,
         // Filled in later by `choices`, which must load each venue to count its seats.
         venues: Vec::new(),
-        way: submitted_or_saved(form, "house", || context.outline.venue.map(|venue| venue.to_string()).unwrap_or_default()),
+        way: submitted_or_saved(form, "house", || {
+            context.outline.venue.map(|venue| venue.to_string()).unwrap_or_default()
+        }),
         name: submitted_or_saved(form, "name", String::new),
         city: submitted_or_saved(form, "place", || context.outline.event.city.clone()),
         zone: submitted_or_saved(form, "zone", || zone),

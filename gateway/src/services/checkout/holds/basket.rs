@@ -1,16 +1,18 @@
 //! The basket: a buyer's hold that has no order yet. All tabs of a browser share it.
 
-use crate::common::error::{ServiceError};
-use crate::common::idempotency::{IdempotencyKey};
-use crate::services::checkout::service::{CheckoutService};
-use crate::services::inventory::channels::{Channel};
-use crate::tokens::{Caller};
-use std::sync::{Arc};
-use super::{HoldWithShowtime, SeatRequest};
 use super::offers::{BuyerSeatView, Offer, SeatPreferences};
-use vestibule_api::{Code};
-use vestibule_cluster::{Consistency};
-use vestibule_engine::{BestSeats, HoldView, Refusal, SEATS_PER_HOLD_MAX, SeatId, SeatState, ShardAnswer, ShardQuery, ShowtimeId};
+use super::{HoldWithShowtime, SeatRequest};
+use crate::common::error::ServiceError;
+use crate::common::idempotency::IdempotencyKey;
+use crate::services::checkout::service::CheckoutService;
+use crate::services::inventory::channels::Channel;
+use crate::tokens::Caller;
+use std::sync::Arc;
+use vestibule_api::Code;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    BestSeats, HoldView, Refusal, SEATS_PER_HOLD_MAX, SeatId, SeatState, ShardAnswer, ShardQuery, ShowtimeId,
+};
 
 /// The maximum number of attempts when other buyers take the chosen seats first.
 const ATTEMPTS_MAX: usize = 4;
@@ -85,7 +87,11 @@ impl CheckoutService {
     }
 
     /// Holds the best seats that match the preferences exactly, unless the basket already has seats.
-    pub(crate) async fn find_and_hold_seats(&self, shopper: BasketRequest<'_>, preferences: &SeatPreferences) -> Result<SeatSearchOutcome, ServiceError> {
+    pub(crate) async fn find_and_hold_seats(
+        &self,
+        shopper: BasketRequest<'_>,
+        preferences: &SeatPreferences,
+    ) -> Result<SeatSearchOutcome, ServiceError> {
         if preferences.quantity > SEATS_PER_HOLD_MAX {
             return Ok(SeatSearchOutcome::NeedsOffer);
         }
@@ -107,7 +113,9 @@ impl CheckoutService {
                 let (seat_view, wished) =
                     (self.buyer_seat_view(shopper.showtime, shopper.channel, None, &lost).await?, preferences.clone());
                 let layout = Arc::clone(&seat_view.layout);
-                let Some(seats) = self.ctx.blocking_pool.run(move || seat_view.find_exact_match(&wished)).await? else { break };
+                let Some(seats) = self.ctx.blocking_pool.run(move || seat_view.find_exact_match(&wished)).await? else {
+                    break;
+                };
                 let labels = layout.labels(&seats).into_iter().map(str::to_owned).collect();
                 SeatRequest::Seats { labels, accessible: preferences.wheelchair }
             };
@@ -135,7 +143,11 @@ impl CheckoutService {
 
     /// Adds one seat adjacent to those in the basket, provided the basket still has `count` seats. A duplicate request
     /// therefore adds nothing.
-    pub(crate) async fn add_adjacent_seat(&self, shopper: BasketRequest<'_>, count: usize) -> Result<SeatSearchOutcome, ServiceError> {
+    pub(crate) async fn add_adjacent_seat(
+        &self,
+        shopper: BasketRequest<'_>,
+        count: usize,
+    ) -> Result<SeatSearchOutcome, ServiceError> {
         let mut lost = Vec::new();
         for attempt in 0..ATTEMPTS_MAX {
             let key = shopper.key.step(&format!("beside {attempt}"));
@@ -146,7 +158,14 @@ impl CheckoutService {
             let seat_view = self.buyer_seat_view(shopper.showtime, shopper.channel, Some(&current.hold), &lost).await?;
             let Some(seats) = self.ctx.blocking_pool.run(move || seat_view.find_adjacent_seat()).await? else { break };
             // No confirmation is needed: a companion seat is only picked if the buyer holds a wheelchair space.
-            match self.update_basket_seats(BasketRequest { key: &key, ..shopper }, &current, (seat_labels(&current, &seats), Vec::new()), true).await
+            match self
+                .update_basket_seats(
+                    BasketRequest { key: &key, ..shopper },
+                    &current,
+                    (seat_labels(&current, &seats), Vec::new()),
+                    true,
+                )
+                .await
             {
                 Ok(changed) => return Ok(SeatSearchOutcome::Held(changed.unwrap_or(index))),
                 Err(ServiceError::Refused { refusal: Refusal::SeatsUnavailable { seats }, .. }) => lost.extend(seats),
@@ -167,7 +186,12 @@ impl CheckoutService {
         preferences: Option<SeatPreferences>,
     ) -> Result<Offer, ServiceError> {
         let seat_view = self.buyer_seat_view(id, channel, held, &[]).await?;
-        self.ctx.blocking_pool.run(move || preferences.map_or_else(|| seat_view.offer_one_more(), |preferences| seat_view.offer(&preferences))).await
+        self.ctx
+            .blocking_pool
+            .run(move || {
+                preferences.map_or_else(|| seat_view.offer_one_more(), |preferences| seat_view.offer(&preferences))
+            })
+            .await
     }
 
     /// Builds the buyer's view from the cached seat states. Seats `lost` to other buyers count as taken.
@@ -186,8 +210,9 @@ impl CheckoutService {
             None => Vec::new(),
         };
         opened.sort_unstable();
-        let seats =
-            showtime.seats_view().ok_or_else(|| ServiceError::Unavailable("the seats are not loaded yet".to_owned()))?;
+        let seats = showtime
+            .seats_view()
+            .ok_or_else(|| ServiceError::Unavailable("the seats are not loaded yet".to_owned()))?;
         let mut states = seats.states;
         for seat in lost {
             if let Some(state) = states.get_mut(seat.0 as usize) {
@@ -196,14 +221,24 @@ impl CheckoutService {
         }
         let mut mine = held.map(|hold| hold.places.seats.to_vec()).unwrap_or_default();
         mine.sort_unstable();
-        Ok(BuyerSeatView { layout: Arc::clone(&showtime.layout), states, channel_seats: opened, basket_seats: mine, prevents_orphans: is_strict })
+        Ok(BuyerSeatView {
+            layout: Arc::clone(&showtime.layout),
+            states,
+            channel_seats: opened,
+            basket_seats: mine,
+            prevents_orphans: is_strict,
+        })
     }
 
     /// The basket, and the log index at which it was read.
-    async fn get_basket(&self, BasketRequest { caller, showtime, .. }: BasketRequest<'_>) -> Result<(Option<HoldWithShowtime>, u64), ServiceError> {
+    async fn get_basket(
+        &self,
+        BasketRequest { caller, showtime, .. }: BasketRequest<'_>,
+    ) -> Result<(Option<HoldWithShowtime>, u64), ServiceError> {
         self.ctx.cache.showtime(showtime).await?;
         let query = ShardQuery::Buyer { showtime, user: caller.user };
-        let (answer, position) = self.ctx.cluster.ask_shard(showtime.group(), &query, Consistency::Linearizable).await?;
+        let (answer, position) =
+            self.ctx.cluster.ask_shard(showtime.group(), &query, Consistency::Linearizable).await?;
         let newest = if let ShardAnswer::Buyer(Some(buyer)) = answer { buyer.holds.last().copied() } else { None };
         let basket = match newest {
             Some(hold) => self.get_hold(caller, hold).await.ok().filter(|current| current.hold.order.is_none()),
@@ -212,9 +247,15 @@ impl CheckoutService {
         Ok((basket, position.index))
     }
 
-    async fn create_basket(&self, shopper: BasketRequest<'_>, wanted: SeatRequest) -> Result<(HoldWithShowtime, u64), ServiceError> {
+    async fn create_basket(
+        &self,
+        shopper: BasketRequest<'_>,
+        wanted: SeatRequest,
+    ) -> Result<(HoldWithShowtime, u64), ServiceError> {
         let BasketRequest { caller, showtime, channel, key } = shopper;
-        self.hold_seats(caller, showtime, wanted, channel.cloned(), key).await.map(|written| (written.value, written.index))
+        self.hold_seats(caller, showtime, wanted, channel.cloned(), key)
+            .await
+            .map(|written| (written.value, written.index))
     }
 
     /// Atomically adds and removes seats. Returns the log index of the change, or `None` if there is nothing to change.
@@ -231,13 +272,16 @@ impl CheckoutService {
         if add.is_empty() && remove.is_empty() {
             return Ok(None);
         }
-        let changed = self.change_hold(shopper.caller, current.hold.hold, named(&add), named(&remove), shopper.key).await;
+        let changed =
+            self.change_hold(shopper.caller, current.hold.hold, named(&add), named(&remove), shopper.key).await;
         if let (Err(ServiceError::Refused { refusal: Refusal::SeatsUnavailable { seats }, .. }), Some(channel)) =
             (&changed, shopper.channel)
         {
             let opened = self.inventory.list_channel_seats(shopper.showtime, channel).await?;
             if seats.iter().all(|seat| opened.contains(seat)) {
-                let kept = seat_labels(current, &current.hold.places.seats).into_iter().filter(|label| !remove.contains(label));
+                let kept = seat_labels(current, &current.hold.places.seats)
+                    .into_iter()
+                    .filter(|label| !remove.contains(label));
                 return self.recreate_hold_in_channel(shopper, current, kept.chain(add).collect()).await.map(Some);
             }
         }
@@ -246,7 +290,12 @@ impl CheckoutService {
 
     /// Releases a hold created before the buyer entered an access code, and recreates it with these seats, because a
     /// hold's channel is fixed. If the new seats are refused, the original seats are held again.
-    async fn recreate_hold_in_channel(&self, shopper: BasketRequest<'_>, old: &HoldWithShowtime, labels: Vec<String>) -> Result<u64, ServiceError> {
+    async fn recreate_hold_in_channel(
+        &self,
+        shopper: BasketRequest<'_>,
+        old: &HoldWithShowtime,
+        labels: Vec<String>,
+    ) -> Result<u64, ServiceError> {
         let step = |name: &str| shopper.key.step(name);
         self.release_hold(shopper.caller, old.hold.hold, &step("release")).await?;
         // The refused change had already passed the accessible-seat check.
@@ -259,7 +308,8 @@ impl CheckoutService {
         again.extend(old.hold.places.areas.iter().filter_map(|&(area, quantity)| {
             Some(SeatRequest::Area { area: old.showtime.layout.map.area(area)?.name.clone(), quantity })
         }));
-        let (mut hold, mut index) = made.as_ref().map_or((None, 0), |(current, index)| (Some(current.hold.hold), *index));
+        let (mut hold, mut index) =
+            made.as_ref().map_or((None, 0), |(current, index)| (Some(current.hold.hold), *index));
         for (number, wanted) in again.into_iter().enumerate() {
             let key = step(&format!("again {number}"));
             (hold, index) = match hold {

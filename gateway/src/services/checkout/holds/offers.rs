@@ -1,9 +1,9 @@
 //! Seat offers: alternatives to the seats in the basket, or the closest match when a buyer's preferences cannot be met.
 //! An offer holds no seats, and nothing changes until the buyer accepts it.
 
-use crate::cache::{Layout};
-use std::sync::{Arc};
 use super::search::{SeatCriteria, SeatSearch};
+use crate::cache::Layout;
+use std::sync::Arc;
 use vestibule_engine::{SeatId, SeatState};
 
 /// A buyer's input to a seat search.
@@ -76,14 +76,17 @@ impl BuyerSeatView {
     pub(super) fn offer(&self, preferences: &SeatPreferences) -> Offer {
         let (all, wanted) = (self.search(true), self.criteria(preferences));
         let is_of_code = |seat: &SeatId| self.channel_seats.binary_search(seat).is_ok();
-        let grown =
-            self.extend_basket(&all, wanted).filter(|offer| self.channel_seats.is_empty() || offer.seats.iter().any(is_of_code));
+        let grown = self
+            .extend_basket(&all, wanted)
+            .filter(|offer| self.channel_seats.is_empty() || offer.seats.iter().any(is_of_code));
         let offer = grown.unwrap_or_else(|| self.closest_match(&all, wanted));
         if self.basket_seats.is_empty() || offer.seats != self.basket_seats {
             return offer;
         }
         match self.closest_match(&self.search(false), wanted) {
-            Offer { reason: SeatOfferReason::ExactMatch | SeatOfferReason::OutsideChannel, seats } => Offer { reason: SeatOfferReason::NextBest, seats },
+            Offer { reason: SeatOfferReason::ExactMatch | SeatOfferReason::OutsideChannel, seats } => {
+                Offer { reason: SeatOfferReason::NextBest, seats }
+            }
             _ => Offer { reason: SeatOfferReason::NoOthers, seats: Vec::new() },
         }
     }
@@ -91,15 +94,18 @@ impl BuyerSeatView {
     /// Offers one more seat adjacent to those in the basket, or the closest alternative.
     pub(super) fn offer_one_more(&self) -> Offer {
         let all = self.search(true);
-        let wheelchair = self.basket_seats_with_section().any(|(_, seat)| seat.flags & vestibule_engine::SEAT_WHEELCHAIR != 0);
+        let wheelchair =
+            self.basket_seats_with_section().any(|(_, seat)| seat.flags & vestibule_engine::SEAT_WHEELCHAIR != 0);
         let group = SeatCriteria { quantity: self.basket_seats.len() + 1, wheelchair, ..SeatCriteria::default() };
         if let Some(offer) = self.extend_basket(&all, group) {
             return offer;
         }
         let first = self.basket_seats_with_section().next();
         let (section, category) = (first.map(|(section, _)| section), first.map(|(_, seat)| seat.category));
-        let mut like_mine = [SeatCriteria { section, category, ..group }, SeatCriteria { section, ..group }].into_iter();
-        if let Some(seats) = like_mine.find_map(|wanted| all.find_together(wanted).filter(|it| !all.may_be_refused(it))) {
+        let mut like_mine =
+            [SeatCriteria { section, category, ..group }, SeatCriteria { section, ..group }].into_iter();
+        if let Some(seats) = like_mine.find_map(|wanted| all.find_together(wanted).filter(|it| !all.may_be_refused(it)))
+        {
             return Offer { reason: SeatOfferReason::MoveTogether, seats };
         }
         let middle = self.basket_seats.get(self.basket_seats.len() / 2);
@@ -114,7 +120,8 @@ impl BuyerSeatView {
         let more = wanted.quantity.checked_sub(self.basket_seats.len()).filter(|&more| more > 0)?;
         let mut seats = [all.find_adjacent(&self.basket_seats, more)?, self.basket_seats.clone()].concat();
         seats.sort_unstable();
-        let seats = all.find_together(SeatCriteria { among: Some(&seats), ..wanted }).filter(|it| !all.may_be_refused(it))?;
+        let seats =
+            all.find_together(SeatCriteria { among: Some(&seats), ..wanted }).filter(|it| !all.may_be_refused(it))?;
         Some(Offer { reason: SeatOfferReason::ExactMatch, seats })
     }
 
@@ -128,7 +135,11 @@ impl BuyerSeatView {
         if self.channel_seats.is_empty() {
             tries.push((wanted, SeatOfferReason::ExactMatch, SeatOfferReason::Split));
         } else {
-            tries.push((SeatCriteria { among: Some(&self.channel_seats), ..wanted }, SeatOfferReason::ExactMatch, SeatOfferReason::Split));
+            tries.push((
+                SeatCriteria { among: Some(&self.channel_seats), ..wanted },
+                SeatOfferReason::ExactMatch,
+                SeatOfferReason::Split,
+            ));
             tries.push((wanted, SeatOfferReason::OutsideChannel, SeatOfferReason::OutsideChannel));
         }
         if anywhere != wanted {
@@ -136,8 +147,14 @@ impl BuyerSeatView {
         }
         // A party with a wheelchair can also use one wheelchair space and possibly a companion seat.
         let reserved = if wanted.wheelchair { 1..=2 } else { 0..=0 };
-        for fewer in reserved.rev().map(|more| search.standard_seat_count() + more).filter(|&fewer| fewer < wanted.quantity) {
-            tries.push((SeatCriteria { quantity: fewer, ..anywhere }, SeatOfferReason::TooFew, SeatOfferReason::TooFew));
+        for fewer in
+            reserved.rev().map(|more| search.standard_seat_count() + more).filter(|&fewer| fewer < wanted.quantity)
+        {
+            tries.push((
+                SeatCriteria { quantity: fewer, ..anywhere },
+                SeatOfferReason::TooFew,
+                SeatOfferReason::TooFew,
+            ));
         }
         let found = tries.into_iter().find_map(|(wanted, if_together, if_split)| {
             let together = search.find_together(wanted).map(|seats| Offer { reason: if_together, seats });

@@ -4,8 +4,8 @@
 //! The search runs on a snapshot, so its result may be taken a moment later. As in the engine, the best seats are those
 //! closest to front centre.
 
-use std::cmp::{Reverse};
-use std::ops::{Range};
+use std::cmp::Reverse;
+use std::ops::Range;
 use vestibule_engine::{CategoryId, SEAT_COMPANION, SEAT_GAP_AFTER, SEAT_WHEELCHAIR, SeatId, SeatMap};
 
 /// The maximum number of starting runs tried for a split.
@@ -115,7 +115,8 @@ impl SeatSearch {
     /// Whether the engine may refuse these adjacent seats because they leave an orphan seat.
     pub(super) fn may_be_refused(&self, seats: &[SeatId]) -> bool {
         let Some(first) = seats.first().and_then(|&seat| self.position(seat)) else { return false };
-        self.prevents_orphans && self.leaves_orphan(&Part { seats: first..first + seats.len(), run: self.run_of(first) })
+        self.prevents_orphans
+            && self.leaves_orphan(&Part { seats: first..first + seats.len(), run: self.run_of(first) })
     }
 
     /// Finds seats in several blocks, as close together as possible.
@@ -123,7 +124,8 @@ impl SeatSearch {
         let others = SeatCriteria { wheelchair: false, ..wanted };
         let capacities: Vec<usize> = self.runs.iter().map(|run| self.run_capacity(run, others)).collect();
         // The first part has the wheelchair space, if one is wanted.
-        let can_start = |&run: &usize| self.best_in_run(run, SeatCriteria { quantity: 1, ..wanted }, self.focus).is_some();
+        let can_start =
+            |&run: &usize| self.best_in_run(run, SeatCriteria { quantity: 1, ..wanted }, self.focus).is_some();
         let mut starts: Vec<usize> = (0..self.runs.len()).filter(can_start).collect();
         starts.sort_by_cached_key(|&run| {
             (Reverse(capacities[run].min(wanted.quantity)), self.middle(&self.runs[run]).distance(self.focus))
@@ -132,7 +134,8 @@ impl SeatSearch {
         for start in starts.into_iter().take(STARTS_MAX) {
             let near = self.runs_near(start, &capacities, wanted.quantity.saturating_mul(RUNS_PER_SEAT));
             let firsts = (1..wanted.quantity.min(self.runs[start].len() + 1)).rev();
-            let firsts = firsts.filter_map(|quantity| self.best_in_run(start, SeatCriteria { quantity, ..wanted }, self.focus));
+            let firsts =
+                firsts.filter_map(|quantity| self.best_in_run(start, SeatCriteria { quantity, ..wanted }, self.focus));
             // Try only the three largest first parts, and the one that halves the party.
             let firsts =
                 firsts.enumerate().filter(|(at, part)| *at < 3 || part.seats.len() == wanted.quantity.div_ceil(2));
@@ -151,7 +154,8 @@ impl SeatSearch {
         let is_other = |at: &usize| mine.binary_search(&self.seats[*at].id).is_err();
         let held = || mine.iter().filter_map(|&seat| self.position(seat));
         let has_space = held().any(|at| self.seats[at].is_wheelchair_space());
-        let suits = |at: &usize| !self.seats[*at].is_wheelchair_space() && (has_space || !self.seats[*at].is_companion());
+        let suits =
+            |at: &usize| !self.seats[*at].is_wheelchair_space() && (has_space || !self.seats[*at].is_companion());
         let picks = held().flat_map(|at| (0..=quantity).map(move |before| (at, before))).filter_map(|(at, before)| {
             let run = &self.runs[self.run_of(at)];
             let mut pick: Vec<usize> = (run.start..at).rev().filter(is_other).take(before).collect();
@@ -179,14 +183,21 @@ impl SeatSearch {
         let (row, position) = map.row_of(to)?;
         let seat = row.row.seats.get(position)?;
         let section = map.sections.iter().position(|section| section.name == row.section.name)?;
-        let (to, wanted) = (Point(seat.x.into(), seat.y.into()), SeatCriteria { quantity: 1, ..SeatCriteria::default() });
+        let (to, wanted) =
+            (Point(seat.x.into(), seat.y.into()), SeatCriteria { quantity: 1, ..SeatCriteria::default() });
         let parts = (0..self.runs.len()).filter_map(|run| self.best_in_run(run, wanted, to));
         parts.min_by_key(|part| self.cost(part, to, section)).map(|part| self.seats[part.seats.start].id)
     }
 
     /// Extends `first` with parts from the runs in `near` until the party is seated. Returns the total cost and the
     /// parts.
-    fn complete_split(&self, first: Part, near: &[usize], capacities: &[usize], wanted: SeatCriteria<'_>) -> Option<(u64, Vec<Part>)> {
+    fn complete_split(
+        &self,
+        first: Part,
+        near: &[usize],
+        capacities: &[usize],
+        wanted: SeatCriteria<'_>,
+    ) -> Option<(u64, Vec<Part>)> {
         let (to, section) = (self.middle(&first.seats), self.seats[first.seats.start].section);
         let mut missing = wanted.quantity - first.seats.len();
         let (mut cost, mut parts) = (self.cost(&first, to, section), vec![first]);
@@ -194,7 +205,8 @@ impl SeatSearch {
             let unused = near.iter().filter(|&&run| parts.iter().all(|part| part.run != run));
             // Taking one seat fewer may avoid an orphan seat.
             let sized = unused.flat_map(|&run| [0, 1].map(|fewer| (run, capacities[run].min(missing) - fewer)));
-            let found = sized.filter_map(|(run, quantity)| self.best_in_run(run, SeatCriteria { quantity, ..wanted }, to));
+            let found =
+                sized.filter_map(|(run, quantity)| self.best_in_run(run, SeatCriteria { quantity, ..wanted }, to));
             let next = found.min_by_key(|part| self.cost(part, to, section) / part.seats.len() as u64)?;
             (cost, missing) = (cost + self.cost(&next, to, section), missing - next.seats.len());
             parts.push(next);

@@ -41,7 +41,8 @@ pub(super) fn compare(rows: &[Row], ledger: &[LedgerLine]) -> Comparison {
         rows.iter().map(|row| if row.is_of_account { Verdict::OfAccount } else { Verdict::Unknown }).collect();
     for (is_exact, rank) in [(true, 0), (true, 1), (false, 0), (false, 1)] {
         for ((row, keys), verdict) in rows.iter().zip(&keys).zip(&mut verdicts) {
-            let fit = if is_exact { AmountMatch::Amount(row.gross) } else { AmountMatch::Sign(row.gross.amount.signum()) };
+            let fit =
+                if is_exact { AmountMatch::Amount(row.gross) } else { AmountMatch::Sign(row.gross.amount.signum()) };
             if *verdict == Verdict::Unknown
                 && let Some(at) = keys[rank].iter().find_map(|&key| index.take(key, fit))
             {

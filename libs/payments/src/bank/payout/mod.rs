@@ -1,7 +1,7 @@
 //! Payout reconciliation: compares a provider's payout report with the ledger, line by line.
 
-mod report;
 mod matching;
+mod report;
 #[cfg(test)]
 mod tests;
 

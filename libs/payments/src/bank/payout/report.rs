@@ -2,7 +2,7 @@
 
 use super::Row;
 use crate::bank::statement::{BadFile, dates::parse_date, numbers::Notation};
-use crate::bank::table::{self, Record, Table, one_line, normalise};
+use crate::bank::table::{self, Record, Table, normalise, one_line};
 use std::collections::BTreeSet;
 use vestibule_engine::Money;
 

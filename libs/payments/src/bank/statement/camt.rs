@@ -34,7 +34,10 @@ pub(super) fn read(text: &str) -> Result<Statement, BadFile> {
 fn add_entry(entries: &mut Entries, entry: Node<'_, '_>, bad: impl Fn() -> BadFile) -> Result<(), BadFile> {
     let status = first_text(entry, &["Sts/Cd", "Sts/Prtry", "Sts"]).ok_or_else(&bad)?;
     let direction = first_text(entry, &["CdtDbtInd"]).ok_or_else(&bad)?;
-    if status != "BOOK" || direction != "CRDT" || matches!(first_text(entry, &["RvslInd"]).as_deref(), Some("true" | "1")) {
+    if status != "BOOK"
+        || direction != "CRDT"
+        || matches!(first_text(entry, &["RvslInd"]).as_deref(), Some("true" | "1"))
+    {
         return entries.count_other();
     }
     let day = first_text(entry, &["BookgDt/Dt", "BookgDt/DtTm", "ValDt/Dt", "ValDt/DtTm"]);
@@ -86,7 +89,13 @@ fn first_text(node: Node<'_, '_>, paths: &[&str]) -> Option<String> {
 }
 
 fn texts(node: Node<'_, '_>, path: &str) -> Vec<String> {
-    find_all(node, path).iter().filter_map(Node::text).map(str::trim).filter(|it| !it.is_empty()).map(String::from).collect()
+    find_all(node, path)
+        .iter()
+        .filter_map(Node::text)
+        .map(str::trim)
+        .filter(|it| !it.is_empty())
+        .map(String::from)
+        .collect()
 }
 
 fn find_all<'a, 'input>(node: Node<'a, 'input>, path: &str) -> Vec<Node<'a, 'input>> {

@@ -2,7 +2,7 @@
 
 use super::{BadFile, Credit, LINES_MAX, Statement};
 use crate::bank::reference::orders_in;
-use crate::bank::table::{one_line, normalise};
+use crate::bank::table::{normalise, one_line};
 use jiff::civil::Date;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;

@@ -1,11 +1,11 @@
 //! Bank statements: CAMT.053, MT940 and CSV.
 
 mod camt;
+mod csv_format;
 pub(super) mod dates;
 mod entries;
 mod mt940;
 pub(super) mod numbers;
-mod csv_format;
 #[cfg(test)]
 mod tests;
 

@@ -22,7 +22,8 @@ struct Field<'a> {
 
 /// Whether a field `:20:` comes before anything that looks like a table.
 pub(super) fn is_mt940(text: &str) -> bool {
-    let mut head = text.lines().take(20).take_while(|line| split_tag(line).is_some() || !line.contains([';', ',', '\t']));
+    let mut head =
+        text.lines().take(20).take_while(|line| split_tag(line).is_some() || !line.contains([';', ',', '\t']));
     head.any(|line| matches!(split_tag(line), Some(("20", _))))
 }
 
@@ -100,7 +101,9 @@ fn parse_entry(value: &str, currency: Currency) -> Option<(Date, Money, &str)> {
 fn payer_and_text(details: &str) -> (String, String) {
     // Lines wrap at a fixed length, even inside a marker.
     let joined = details.replace('\n', "");
-    parse_german_details(&joined).or_else(|| parse_dutch_details(&joined)).unwrap_or_else(|| (String::new(), details.to_owned()))
+    parse_german_details(&joined)
+        .or_else(|| parse_dutch_details(&joined))
+        .unwrap_or_else(|| (String::new(), details.to_owned()))
 }
 
 /// Parses the German format: a three-digit code, then subfields that each start with `?` and two digits.
