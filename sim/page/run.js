@@ -1,10 +1,10 @@
-// The page of a run: lanes on a canvas, a list of events, and stories. Only what is in sight is drawn, so the length of
-// a run does not slow it down.
+// The report of one simulator run: a timeline on a canvas, an event list, and the history of each id. Only visible
+// items are drawn, so long runs stay fast.
 
 /** @typedef {{ from: number, to: number, lanes: number[], text: string, line: number }} Bar */
 /** @typedef {[at: number, lane: number, host: string, text: string]} Line */
 /**
- * What `story/page.rs` writes. Times are milliseconds.
+ * The data that the simulator embeds in the page. Times are in milliseconds.
  * @typedef {object} Drawing
  * @property {number} end
  * @property {string[]} lanes
@@ -19,9 +19,9 @@
 
 /** Sizes in pixels: the names of the lanes, the time axis, a row of faults, a leader's stripe, a lane, an event. */
 const NAMES = 76, AXIS = 34, FAULT = 17, STRIPE = 13, LANE = 13, ROW = 24;
-/** The most rows of faults. More of them at once lie on each other. */
+/** The maximum number of fault rows. Further concurrent faults overlap. */
 const FAULT_ROWS_MAX = 6;
-/** The most pixels for a millisecond, and for the whole run: browsers have a limit. */
+/** The maximum pixels per millisecond, and for the whole run: browsers limit the width of an element. */
 const SCALE_MAX = 20, WIDTH_MAX = 8_000_000;
 const IDS = /((?:Order|Hold|Ticket)\(g[^()]*\))/;
 const LOUD = /^(FAULT|OVER|LEADER|UPGRADE|STEP|TRUE|WAITS|GIVES UP)/;
@@ -57,9 +57,9 @@ const laneChoice = part("lane", HTMLSelectElement), find = part("find", HTMLInpu
 
 const everything = run.lines.map((_, index) => index);
 const groups = [...new Set(run.leads.map((bar) => bar.text))].sort();
-/** Pixels for a millisecond. */
+/** Pixels per millisecond. */
 let scale = 0;
-/** The lines in the list, the chosen one, and those of the chosen story. */
+/** Line indices: the filtered list, the selected line, and the lines of the selected history. */
 let listed = everything, chosen = -1, lit = new Set(/** @type {number[]} */ ([]));
 
 /** @param {number} at */
@@ -81,7 +81,7 @@ const faultRows = (() => {
   });
 })();
 
-/** Each lane with its place, and its lines in the order of time. */
+/** Each lane with its position and its lines in chronological order. */
 const lanes = run.lanes.map((name) => ({ name, top: 0, height: LANE, lines: /** @type {number[]} */ ([]) }));
 everything.forEach((index) => lanes[run.lines[index][1]].lines.push(index));
 const lanesHeight = lanes.reduce((top, lane) => {
@@ -92,7 +92,7 @@ const lanesHeight = lanes.reduce((top, lane) => {
 }, AXIS);
 
 /**
- * The place of the first of these lines that is not before a time.
+ * Binary search for the first of `lines` at or after the time `at`.
  * @param {number[]} lines
  * @param {number} at
  */
@@ -113,7 +113,7 @@ const xOf = (at) => NAMES + at * scale - scroller.scrollLeft;
 const timeAt = (x) => (x - NAMES + scroller.scrollLeft) / scale;
 
 /**
- * Sets the scale, and keeps a time at its place.
+ * Sets the scale, keeping the time `at` at position `x`.
  * @param {number} wanted
  */
 function zoom(wanted, at = timeAt((scroller.clientWidth + NAMES) / 2), x = xOf(at)) {
@@ -137,7 +137,7 @@ function draw() {
   pen.textBaseline = "middle";
   /** @type {(colour: string, alpha?: number) => void} */
   const use = (colour, alpha = 1) => void Object.assign(pen, { fillStyle: style.getPropertyValue(colour), globalAlpha: alpha });
-  /** @type {(bar: Bar, top: number, tall: number) => [number, number]} Draws it, and returns its left end and its length. */
+  /** @type {(bar: Bar, top: number, tall: number) => [number, number]} Draws a bar; returns its left edge and length. */
   const fill = (bar, top, tall) => {
     const left = Math.max(xOf(bar.from), NAMES - 4), length = Math.min(Math.max(xOf(bar.to), xOf(bar.from) + 3), width) - left;
     if (length > 0) pen.fillRect(left, top, length, tall);
@@ -225,7 +225,7 @@ function draw() {
 }
 
 /**
- * The line that a point of the canvas stands for: a fault there, or the nearest event of the lane.
+ * Hit test: returns the line of the fault under the pointer, or of the lane's nearest event.
  * @param {MouseEvent} event
  */
 function lineUnder({ offsetX, offsetY }) {
@@ -244,7 +244,7 @@ function lineUnder({ offsetX, offsetY }) {
 // Events and stories ----------------------------------------------------------------------------------------------
 
 /**
- * A text in which every id that has a story is a button.
+ * Turns every id in `text` that has a history into a button.
  * @param {string} text
  */
 function linked(text) {
@@ -272,7 +272,8 @@ function showRows() {
     row.classList.toggle("loud", LOUD.test(text));
     row.classList.toggle("broken", index === run.broken?.[0]);
     row.classList.toggle("chosen", index === chosen);
-    // Rows come and go while the list scrolls. The keyboard reaches their ids beside the list, once one is chosen.
+    // Rows are recreated on scroll, so they are not focusable. The side panel has the selected row's ids for keyboard
+    // users.
     row.querySelectorAll("button").forEach((id) => (id.tabIndex = -1));
     row.style.top = `${(first + place) * ROW}px`;
     row.addEventListener("click", () => choose(index, true));
@@ -282,7 +283,7 @@ function showRows() {
 }
 
 /**
- * An order or a hold as the API spells it, in the spelling of this page and in small letters.
+ * Converts an order or hold id from the API's format to this page's, in lower case.
  * @param {string} words
  */
 function briefly(words) {
@@ -303,7 +304,7 @@ function filter() {
 }
 
 /**
- * A line in full, with the checker's word if it belongs there.
+ * Renders a whole line, followed by the checker's message if the violation occurred there.
  * @param {number} index
  */
 function told(index) {
@@ -313,9 +314,9 @@ function told(index) {
 }
 
 /**
- * Brings a line into sight in the list and in the lanes.
+ * Selects a line and scrolls to it in the list and in the lanes.
  * @param {number} index
- * @param {boolean} isTold whether it takes the place of the story
+ * @param {boolean} isTold whether the line replaces the side panel's content
  */
 function choose(index, isTold) {
   chosen = index;
@@ -330,7 +331,7 @@ function choose(index, isTold) {
   const above = lanes[lane].top - scroller.scrollTop;
   if (above < AXIS || above > scroller.clientHeight - LANE) scroller.scrollTop = lanes[lane].top - scroller.clientHeight / 2;
   if (isTold) {
-    // A question is shown with its answers.
+    // A request is shown with its responses.
     const exchange = /^[#@]\d+\b/, name = exchange.exec(text)?.[0];
     const lines = name ? everything.filter((other) => exchange.exec(run.lines[other][3])?.[0] === name) : [index];
     lit = new Set();
@@ -341,7 +342,7 @@ function choose(index, isTold) {
 }
 
 /**
- * Tells the story of an id, with the faults that were under way meanwhile.
+ * Shows the history of an id, with the faults that were active during that time.
  * @param {string} id
  */
 function tell(id) {

@@ -1,9 +1,9 @@
-// Calls to the JSON API, with the cookie of the page. Every call ends: with a response, or as unanswered after a while.
+// Client for the JSON API, authenticated by the page's cookie. Every request has a timeout.
 
 const BASE = "/api/v1";
 const ANSWER_WITHIN = 10; // seconds for one attempt
 const TRIES = 3;
-const WAIT_MAX = 10; // seconds for which a person who has clicked is made to wait for the next try
+const WAIT_MAX = 10; // seconds; the longest `Retry-After` that a user action waits for
 
 /**
  * A response of the server.
@@ -64,7 +64,7 @@ async function once(method, path, headers, body) {
     const answer = words && /json/.test(response.headers.get("Content-Type") ?? "") ? JSON.parse(words) : {};
     const retryAfter = Number(response.headers.get("Retry-After"));
     if (!response.ok && retryAfter > 0) answer.retryAfter = retryAfter;
-    // This header has whole seconds. Counting from the end of its second never shows more time than there is.
+    // The `Date` header has whole seconds. Rounding up ensures that timers never overstate the time left.
     const now = Date.parse(response.headers.get("Date") ?? "") + 1000;
     const secondsTo = (/** @type {string} */ time) => Math.max(0, (Date.parse(time) - now) / 1000) || 0;
     return { status: response.status, ok: response.ok, body: answer, secondsTo };
@@ -80,7 +80,7 @@ export function wait(seconds) {
   return new Promise((done) => setTimeout(done, seconds * 1000));
 }
 
-/** 128 random bits. Not `crypto.randomUUID`, which needs HTTPS: a trial on a home network has none. */
+/** Returns 128 random bits. `crypto.randomUUID` needs HTTPS, which a trial on a local network lacks. */
 function newKey() {
   return [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 }

@@ -1,4 +1,4 @@
-// Shows the basket on the page: its lines, its sums, and errors.
+// Renders the basket: its items and totals.
 
 import { all, one } from "./dom.js";
 import { counted, money, text } from "./texts.js";

@@ -1,5 +1,5 @@
-// The buyer's choice, and the hold on the server. Each choice is sent at once; choices made while a request is under
-// way go with the next one. If somebody else was faster, only that seat is lost.
+// Synchronises the buyer's seat selection with the hold on the server. Each change is sent immediately; changes made
+// during a request are batched into the next one. If another buyer was faster, only that seat is lost.
 
 import { change, get } from "./api.js";
 
@@ -8,7 +8,7 @@ import { change, get } from "./api.js";
 /** @typedef {{area: string, quantity: number, price: Money | null}} HeldArea */
 
 /**
- * Why a choice could not be held. The names are those of the texts.
+ * Why the selection could not be held. Each value names a text of the page.
  * @typedef {"lost" | "orphan" | "need" | "limit" | "ended" | "paying" | "changed" | "offline" | "failed"} Trouble
  */
 
@@ -23,7 +23,7 @@ export class Basket {
   /** @type {Money | null} */
   total = null;
   /** @type {Set<string>} */
-  chosen = new Set(); // what the buyer wants
+  chosen = new Set(); // the buyer's selection
   isStuck = false; // the choice was refused; it is sent again after the next change
   /** @type {Promise<void> | undefined} */
   settling;
@@ -43,7 +43,7 @@ export class Basket {
     this.onTrouble = () => {};
     /** Called when this page has changed the hold, so that other tabs can show the same basket. */
     this.onAgreed = () => {};
-    /** Makes a new visitor a guest, in a sale without a line. Returns whether that succeeded. */
+    /** Creates a guest session in a sale without a queue. Returns whether that succeeded. */
     this.enter = async () => false;
     /** Whether the buyer has confirmed the need for a wheelchair space. */
     this.needsAccessible = () => false;
@@ -70,12 +70,12 @@ export class Basket {
     if (before !== this.contents && before !== "[]") this.onTrouble("changed", []);
   }
 
-  /** What is held, as a text to compare. */
+  /** The held items, serialised for comparison. */
   get contents() {
     return JSON.stringify([...[...this.held.keys()].sort(), ...this.areas.map(({ area, quantity }) => [area, quantity])]);
   }
 
-  /** Gives back all seats and places. */
+  /** Releases all seats and standing places. */
   async clear() {
     while (this.settling) await this.settling;
     const seats = [...this.held.keys()];
@@ -87,7 +87,7 @@ export class Basket {
     await this.settle(); // seats that were chosen meanwhile
   }
 
-  /** Sets the hold to what a page shows. @param {string} hold @param {string[]} seats */
+  /** Resets the hold to the state in a server-rendered page. @param {string} hold @param {string[]} seats */
   set(hold, seats) {
     this.hold = hold;
     this.held = new Map(seats.map((id) => [id, null]));
@@ -129,7 +129,7 @@ export class Basket {
     }
   }
 
-  /** Removes one place of an area. @param {string} area */
+  /** Releases one standing place in an area. @param {string} area */
   async giveBack(area) {
     while (this.settling) await this.settling;
     if (!this.areas.some((held) => held.area === area)) return;
@@ -205,7 +205,7 @@ export class Basket {
     } else if (ENDED.includes(code) || answer.status === 401) {
       this.end();
     } else {
-      // Nothing was changed, so the choice goes back to what is held.
+      // The request changed nothing, so roll the selection back to the held seats.
       for (const id of add) this.chosen.delete(id);
       for (const id of this.held.keys()) this.chosen.add(id);
       const before = this.held;

@@ -1,10 +1,10 @@
-// The page for operators: figures are updated every two seconds. Buttons stay in place, and keep the focus.
+// The operators' cluster page. Statistics refresh every two seconds; buttons stay in place and keep the focus.
 
 import { one } from "./dom.js";
 import { placeParts, placeWhole, readPage } from "./renew.js";
 
 const EVERY = 2; // seconds
-const MISSED_MAX = 2; // failed updates in a row after which the figures are marked as old
+const MISSED_MAX = 2; // consecutive failed updates after which the statistics are marked as stale
 
 let missed = 0;
 
@@ -14,12 +14,12 @@ const parts = (page) => [...page.querySelectorAll("[data-live]")].map((part) => 
 async function renew() {
   if (!document.hidden) {
     const fresh = await readPage(location.pathname);
-    // If the session has ended, the server sends a page without figures.
+    // If the session has ended, the server sends a page without statistics.
     const page = fresh?.ok && fresh.page.querySelector("[data-live=figures]") ? fresh.page : null;
     missed = page ? 0 : missed + 1;
     if (page && parts(page) === parts(document)) placeParts(page);
     else if (page) {
-      // The offer to undo outlasts the change that it is about.
+      // Keep the undo toast when the page is replaced.
       const toast = one(".toast");
       placeWhole(page, location.pathname);
       if (toast) one("main")?.append(toast);

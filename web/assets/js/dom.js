@@ -1,4 +1,4 @@
-// Two short ways to find elements.
+// Shorthands for DOM queries.
 
 /** The first element that matches. @param {string} selector @param {ParentNode} [inside] */
 export function one(selector, inside = document) {

@@ -1,5 +1,5 @@
-// Finds seats by position: near a point, or in a box. The plan is divided into cells, and the seats are listed cell by
-// cell in one array.
+// Spatial index that finds seats near a point or in a box. The plan is divided into cells, and the seats are stored
+// cell by cell in one array.
 
 const CELLS_MAX = 40_000; // a single seat with a wrong, distant position must not cost a gigabyte
 

@@ -1,4 +1,4 @@
-// The seats of a showtime while it sells, for organisers.
+// The live seat map on the organiser's sales console.
 
 import { one } from "./dom.js";
 import { readHouse } from "./house.js";

@@ -46,7 +46,7 @@ export class House {
     this.state = new Uint8Array(this.x.length).fill(BLOCKED); // until the states are loaded
     this.number = Int32Array.from(plan.number);
     this.numbers = plan.numbers;
-    this.mark = ""; // the position from which a feed of states continues
+    this.mark = ""; // the cursor from which the seat feed resumes
     /** @type {string[]} */
     this.rows = plan.sections.flatMap((section) => section.rows);
     this.rowStart = new Uint32Array(this.rows.length + 1);
@@ -183,7 +183,7 @@ export class House {
   }
 }
 
-// From the wire ----------------------------------------------------------------------------------------------------
+// API formats ------------------------------------------------------------------------------------------------------
 
 /**
  * Reads the map of a venue and the states of a showtime. It asks for the compact forms; servers that do not know them
@@ -221,8 +221,7 @@ export function fromCompact(body) {
 }
 
 /**
- * A column has the difference of each seat to the previous one, or `[difference, number of seats in a row that have
- * it]`.
+ * Decodes a delta- and run-length-encoded column. Each item is a delta, or `[delta, repeat count]`.
  * @param {(number | [number, number])[]} column
  * @param {number} seats
  */

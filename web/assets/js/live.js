@@ -1,6 +1,6 @@
-// Live updates from the server: the seats of a showtime, and its line. After an interruption, feeds reconnect with
-// growing, random pauses, so that clients do not all come back at once. If such connections do not work at all, feeds
-// poll instead, and never more often than usual when the server has trouble.
+// Live feeds: seat states over WebSocket, and queue status over server-sent events. Feeds reconnect with exponential
+// backoff and jitter to avoid a thundering herd. If streaming does not work they fall back to polling, and server
+// errors never make them poll faster.
 
 import { get } from "./api.js";
 import { pauseAfter, spreadOf } from "./pause.js";
@@ -9,9 +9,9 @@ const BASE = "/api/v1";
 const SILENCE_MAX = 45; // seconds without a message after which a connection counts as dead
 const POLL_SEATS = 5; // seconds between two polls
 const POLL_FOR = 60; // seconds of polling before the connection is tried again
-const STREAMS_MAX = 3; // of all tabs together: over HTTP/1.1 a browser has six connections to a site, and forms need some
+const STREAMS_MAX = 3; // across all tabs: HTTP/1.1 browsers allow six connections per site, and forms need some
 
-/** What both feeds share: when to reconnect, and when to stop. */
+/** Base class of both feeds: reconnection, polling fallback and shutdown. */
 class Feed {
   /** @param {(connected: boolean) => void} onState called when the page becomes up to date, or out of date */
   constructor(onState) {
@@ -36,14 +36,14 @@ class Feed {
     this.close();
   }
 
-  /** Something was received, so the connection works. */
+  /** Records that the connection works. */
   heard() {
     this.failed = 0;
     if (this.isLate) this.onState(true);
     this.isLate = false;
   }
 
-  /** The connection failed, or a poll. @param {number} [least] seconds before the next try at least */
+  /** Schedules a retry after a failed connection or poll. @param {number} [least] seconds before the next try at least */
   broke(least) {
     this.close();
     if (this.stopped) return;
@@ -54,7 +54,7 @@ class Feed {
     this.soon(pauseAfter(this.failed, least));
   }
 
-  /** Closes a connection that has been silent too long: a phone that changes networks gets no error. */
+  /** Restarts the idle timeout, which is needed because a phone that changes networks gets no error. */
   watch() {
     clearTimeout(this.silence);
     this.silence = setTimeout(() => this.broke(this.spread * Math.random()), SILENCE_MAX * 1000);
@@ -87,7 +87,7 @@ class Feed {
 
   // Implemented by each feed:
 
-  /** Seconds within which everybody comes back after an interruption that concerns everybody. */
+  /** The jitter window in seconds for reconnecting after an outage that affects all clients. */
   get spread() {
     return 0;
   }
@@ -98,7 +98,7 @@ class Feed {
 
   /** @returns {Promise<import("./api.js").Answer>} */
   ask() {
-    throw new Error("a feed knows how to ask");
+    throw new Error("subclasses must implement this method");
   }
 
   /** @param {any} _message */
@@ -149,8 +149,8 @@ export class SeatFeed extends Feed {
     socket.onclose = (event) => {
       if (!opened) this.refused += 1;
       this.broke();
-      // 1012: the gateway stops, and says within how many seconds all its clients should come to another one. 4408: we
-      // were too slow, and may reconnect at once.
+      // 1012: the gateway is shutting down; the reason gives the window in seconds for reconnecting to another one.
+      // 4408: this client was too slow, and may reconnect immediately.
       if (event.code === 1012) this.soon(Math.random() * Number(/\d+/.exec(event.reason)?.[0] ?? 5));
       else if (event.code === 4408) this.soon(Math.random());
     };
@@ -183,14 +183,14 @@ export class SeatFeed extends Feed {
 /** The `Accept` header that asks for the compact form of the states. */
 export const SEATS_COMPACT = "application/vnd.vestibule.seats.compact+json, application/json;q=0.5";
 
-/** The position from which a feed continues. @param {{history?: string, sequence: number}} message */
+/** Returns the cursor from which a feed resumes. @param {{history?: string, sequence: number}} message */
 export function markOf({ history, sequence }) {
   return history ? `${history}-${sequence}` : String(sequence);
 }
 
 /**
- * Asks whether this tab may keep a connection open. Other tabs poll.
- * @returns {Promise<(() => void) | undefined>} what ends the turn, if there is one
+ * Tries to acquire one of the browser's streaming slots. Tabs without a slot poll.
+ * @returns {Promise<(() => void) | undefined>} a function that releases the slot, if one was free
  */
 async function takeTurn() {
   const nothing = () => {};
@@ -206,7 +206,7 @@ async function takeTurn() {
   return undefined;
 }
 
-/** The public status of a line, as it changes, in the format of `GET /showtimes/{id}/queue`. */
+/** The public status of a queue, as it changes, in the format of `GET /showtimes/{id}/queue`. */
 export class LineFeed extends Feed {
   /**
    * @param {string} showtime

@@ -1,9 +1,8 @@
-// A notification of the browser when somebody's turn comes, for those who have asked for it. It needs an open page of
-// this site: the server pushes nothing.
+// Opt-in browser notification when it is the visitor's turn. It needs an open page of this site: there is no Web Push.
 
 import { all } from "./dom.js";
 
-const CHOICE = "notify"; // in `localStorage`, so that it holds for all tabs
+const CHOICE = "notify"; // `localStorage` key, shared by all tabs
 
 function isWanted() {
   try {
@@ -13,7 +12,7 @@ function isWanted() {
   }
 }
 
-/** Shows the switches of the page as they are set, if this browser has notifications. */
+/** Shows the notification switches in their current state, if the browser supports notifications. */
 export function showSwitches() {
   for (const box of /** @type {HTMLInputElement[]} */ (all("[data-notify]"))) {
     box.checked = isWanted();
@@ -22,9 +21,9 @@ export function showSwitches() {
 }
 
 /**
- * Tells somebody who is looking elsewhere that it is their turn. All tabs do that under one tag, so it shows once.
+ * Notifies the visitor of their turn unless the page has the focus. All tabs use one tag, which prevents duplicates.
  * @param {string} showtime
- * @param {HTMLElement | null} call has the words, as `data-call` and `data-call-text`
+ * @param {HTMLElement | null} call has the title and body in `data-call` and `data-call-text`
  */
 export async function notify(showtime, call) {
   if (!call || !isWanted() || !document.hidden && document.hasFocus()) return;
@@ -51,7 +50,7 @@ document.addEventListener("change", async ({ target: box }) => {
     if (isAllowed) localStorage.setItem(CHOICE, "on");
     else localStorage.removeItem(CHOICE);
   } catch {
-    // The switch goes back, and the page says why.
+    // Storage is unavailable: the code below resets the switch and shows a note.
   }
   if (isWanted()) navigator.serviceWorker?.register("/sw.js").catch(() => {});
   showSwitches();

@@ -1,4 +1,4 @@
-// A double click sends a form once. Links in mails work once, so the answer to the second click would say that it is used.
+// Prevents double submission. Email links are single-use, so a second click would report the link as already used.
 
 const PAUSE = 1000; // milliseconds
 

@@ -5,12 +5,12 @@ import { change, get } from "./api.js";
 import { all, one } from "./dom.js";
 import { text } from "./texts.js";
 
-// From here on the style sheet hides what is only for pages without scripts.
+// This class makes the style sheet hide the no-JavaScript fallbacks.
 document.documentElement.classList.add("running");
 
 const SPEAK_AT = [120, 60, 30]; // seconds left that are announced
 const ASK_AT = 60; // seconds left at which the page offers more time
-const SAME_END = 3000; // milliseconds by which two responses may differ about the same end
+const SAME_END = 3000; // milliseconds by which two responses may differ for the same expiry
 const SAID_FOR = 10; // seconds after which an announcement is removed, so that nobody reads it later
 
 /** Announces something to people who use a screen reader, after other announcements. @param {string} words */
@@ -59,7 +59,7 @@ class Timer {
   start(seconds) {
     clearTimeout(this.next);
     const end = performance.now() + seconds * 1000;
-    // Every response about a hold has its end. Only a later end is an extension, which brings new announcements.
+    // Every hold response includes the expiry. Only a later expiry is an extension, which resets the announcements.
     if (end > this.end + SAME_END) this.shown = Infinity;
     this.end = end;
     this.tick();
@@ -87,7 +87,7 @@ class Timer {
 
   finish() {
     const { then, spread } = this.element.dataset;
-    // The script of the line cancels this event, and updates the page itself.
+    // queue.js cancels this event and updates the page itself.
     const isOurs = this.element.dispatchEvent(new CustomEvent("timerend", { bubbles: true, cancelable: true }));
     if (!isOurs) return;
     // If a page comes with a timer that is at 0 already, the pause is longer, to avoid endless reloading.
@@ -99,7 +99,7 @@ class Timer {
 /** @type {Map<HTMLElement, Timer>} */
 const timers = new Map();
 
-/** Starts the timers in a new part of the page, and completes its times. @param {ParentNode} [part] */
+/** Starts the timers in a new part of the page, and adds local times. @param {ParentNode} [part] */
 export function startTimers(part = document) {
   for (const element of all("[data-left]", part)) {
     if (element.dataset.left && !timers.has(element)) timers.set(element, new Timer(element));
@@ -108,7 +108,7 @@ export function startTimers(part = document) {
 }
 
 /**
- * Adds to a time what the visitor's own clock shows then, if that is something else.
+ * Appends the visitor's local time if it differs from the displayed time.
  *
  *   <time datetime="2027-01-11T10:00+01:00" data-local="({time} your time)">10:00, Vienna time</time>
  *
@@ -117,7 +117,7 @@ export function startTimers(part = document) {
 function addOwnTime(time) {
   const [written, words] = [time.getAttribute("datetime") ?? "", time.dataset.local ?? ""];
   delete time.dataset.local;
-  // Without its offset, it is read as a time of this device.
+  // Without its offset, the timestamp is parsed in the device's time zone.
   const [at, alike] = [new Date(written), new Date(written.slice(0, 16))];
   if (Number.isNaN(at.getTime()) || at.getTime() === alike.getTime()) return;
   const day = at.getDate() === alike.getDate() ? "" : `${at.toLocaleDateString(document.documentElement.lang, { weekday: "short" })} `;
@@ -134,7 +134,7 @@ export function keepFor(seconds) {
   }
 }
 
-/** Takes the end of the hold from a response. @param {import("./api.js").Answer} answer */
+/** Updates the hold's expiry from a response. @param {import("./api.js").Answer} answer */
 function keepUntil({ body, secondsTo }) {
   keepFor(secondsTo(body.expiresAt));
   one("form[data-paying] input[name=until]")?.setAttribute("value", String(Date.parse(body.expiresAt)));
@@ -145,7 +145,10 @@ function isOfHold(element) {
   return element.getAttribute("role") === "timer";
 }
 
-/** Whether this is the time to choose seats. Other timers, such as "opens in", cannot be extended. @param {Element} element */
+/**
+ * Whether this is the seat selection timer. Other timers, such as "opens in", cannot be extended.
+ * @param {Element} element
+ */
 function isOfSession(element) {
   return element.closest("[data-session]") !== null;
 }
@@ -184,9 +187,9 @@ export function leaveHold() {
   location.assign(standing());
 }
 
-/** The hold has ended. With `?pay=` the next page says so, and with `late` that time ran out. */
+/** Leaves the page after the hold has ended. `?pay=` makes the next page report that; `late` means that it expired. */
 export function loseHold() {
-  // The checkout cancels this event, and says it itself.
+  // The checkout cancels this event and shows its own message.
   if (!document.dispatchEvent(new CustomEvent("holdend", { cancelable: true }))) return;
   const isLate = all("[role=timer]").some((element) => timers.get(element)?.shown === 0);
   location.assign(`${standing()}?pay=${isLate ? "late" : "1"}`);

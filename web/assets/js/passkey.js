@@ -1,4 +1,4 @@
-// Passkeys. The browser makes or uses one, and the form sends its answer as base64url.
+// WebAuthn passkeys: creates or gets a credential, and submits the response as base64url.
 
 import { all, one } from "./dom.js";
 
@@ -14,7 +14,7 @@ function encode(bytes) {
   return btoa(String.fromCharCode(...new Uint8Array(bytes ?? new ArrayBuffer(0)))).replace(/\+/g, "-").replace(/\//g, "_").replace(/=/g, "");
 }
 
-/** Asks the device, and gives the fields of its answer. @param {HTMLFormElement} form */
+/** Calls the authenticator and returns the fields of its response. @param {HTMLFormElement} form */
 async function ask(form) {
   const challenge = decode(String(new FormData(form).get("challenge")));
   const { user, name = "" } = form.dataset;

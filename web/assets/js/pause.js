@@ -1,23 +1,23 @@
-// How long to wait before the next try. When a server fails, the pages of everybody fail at the same moment: if they came
-// back at the same moment too, it would fail again.
+// Exponential backoff with jitter. When a server fails, all clients fail at the same moment, and simultaneous retries
+// would overload it again.
 
-const PAUSE_MAX = 60; // seconds; only a server that asks for more gets more
+const PAUSE_MAX = 60; // seconds; exceeded only if the server asks for a longer delay
 
 /**
- * Seconds until the next try. They grow with each failure, and are random.
+ * Returns a random retry delay in seconds that grows with each failure.
  * @param {number} failures in a row, this one included
- * @param {number} [least] seconds that have to pass in any case: the usual pace, or what the server asks for
+ * @param {number} [least] the minimum delay: the normal polling interval, or `Retry-After`
  */
 export function pauseAfter(failures, least = 0) {
   const most = Math.min(PAUSE_MAX, Math.max(1, least) * 2 ** failures);
   return least + Math.random() * Math.max(most - least, least / 2);
 }
 
-const CROWD_A_SECOND = 2000; // people who may read their page again in a second
+const CROWD_A_SECOND = 2000; // page refreshes per second across all clients
 
 /**
- * Seconds within which pages are read again after something that concerns everybody. They follow the size of the crowd:
- * up to the time in which the server lets everybody ask for the status of the line.
+ * Returns the jitter window in seconds for refreshing after a change that affects all clients. It grows with the
+ * queue's length, up to the polling interval that the server sets.
  * @param {{joined?: number, refreshIntervalSeconds?: number} | undefined} status
  */
 export function spreadOf(status) {

@@ -1,5 +1,5 @@
-// The form that pays. It is sent from here, so that the buyer stays on the page, with all that was typed, when the
-// connection fails or time runs out. Every try sends the same bytes, which the server takes as one order and one payment.
+// Submits the checkout form with `fetch`, so that the buyer keeps the page and their input if the connection fails or
+// the hold expires. Retries are idempotent: each sends the same bytes, which yield one order and one payment.
 
 import { wait } from "./api.js";
 import { all, one } from "./dom.js";
@@ -7,14 +7,14 @@ import { say } from "./page.js";
 import { pauseAfter } from "./pause.js";
 import { placeParts, readPage } from "./renew.js";
 
-const ANSWER_WITHIN = 30; // seconds; a bank may take its time
-const TRIES = 12; // with their pauses they last some minutes
-const LOOKS = 5; // at a hold whose time is over
+const ANSWER_WITHIN = 30; // seconds; banks can be slow
+const TRIES = 12; // several minutes in total, with backoff
+const LOOKS = 5; // status checks of an expired hold
 const TYPED = "typed"; // in `sessionStorage`: it lasts as long as the tab
 const FIELDS = ["name", "email"];
 
 const form = /** @type {HTMLFormElement} */ (one("form[data-paying]"));
-/** What was sent and has no answer yet. @type {URLSearchParams | undefined} */
+/** The request body that has no response yet. @type {URLSearchParams | undefined} */
 let sent;
 /** Ends the pause before the next try. @type {(() => void) | undefined} */
 let hurry;
@@ -29,12 +29,12 @@ function fields() {
   return new URLSearchParams(/** @type {any} */ (new FormData(form)));
 }
 
-/** Does something with the storage of this tab, if the browser allows it. @param {(storage: Storage) => void} use */
+/** Calls `use` with `sessionStorage`, if the browser allows access. @param {(storage: Storage) => void} use */
 function stored(use) {
   try {
     use(sessionStorage);
   } catch {
-    // The buttons of the form still keep what was typed, in a cookie.
+    // The form's buttons still save the input in a cookie.
   }
 }
 
@@ -68,9 +68,9 @@ async function pay() {
 }
 
 /**
- * Goes on as the answer says.
+ * Handles the response to a payment attempt.
  * @param {NonNullable<Awaited<ReturnType<typeof readPage>>>} answer
- * @returns {boolean} false if it tells nothing about the payment
+ * @returns {boolean} false if the payment's outcome is still unknown
  */
 function settle({ page, url, status, redirected }) {
   const order = redirected ? url : one("[data-outcome]", page)?.getAttribute("href");
@@ -83,20 +83,20 @@ function settle({ page, url, status, redirected }) {
     sent = undefined;
     one("[role=alert]", form)?.focus();
   } else {
-    // The answer is another kind of page. The browser gets the same one.
+    // The response is not a checkout page. Submit the form natively, so that the browser shows that page.
     lock(false);
     form.submit();
   }
   return true;
 }
 
-/** While a payment may be under way, nothing that it was sent with can be changed. @param {boolean} isLocked */
+/** Disables the form's fields while a payment may be in flight. @param {boolean} isLocked */
 function lock(isLocked) {
   form.toggleAttribute("data-sent", isLocked);
   for (const control of all("input:not([type=hidden]), button:not([data-order])", form)) control.toggleAttribute("disabled", isLocked);
 }
 
-/** @param {number} tried how often */
+/** @param {number} tried the number of attempts so far */
 function showUnanswered(tried) {
   const notice = /** @type {HTMLElement} */ (one("[data-unanswered]", form));
   notice.hidden = false;
@@ -107,10 +107,10 @@ function showUnanswered(tried) {
   say(notice.innerText);
 }
 
-// The checkout as it stands now ------------------------------------------------------------------------------------
+// Refreshing the checkout ------------------------------------------------------------------------------------------
 
 /**
- * Takes the parts of another checkout, or only those with some names.
+ * Replaces the live parts (all, or those in `names`) with those of a fetched checkout page.
  * @param {Document} page
  * @param {string[]} [names]
  * @returns {boolean} false if the page is no checkout
@@ -125,7 +125,7 @@ function show(page, names) {
   return true;
 }
 
-/** The hold has ended, or changed in another tab: shows how it stands, and leaves the fields alone. */
+/** Refreshes the checkout after the hold has ended or changed in another tab. Form input is preserved. */
 async function look() {
   if (isLooking) return;
   isLooking = true;
@@ -174,7 +174,7 @@ form.addEventListener("timerend", (event) => {
   if (!sent) setTimeout(look, 1000);
 });
 addEventListener("online", () => hurry?.());
-// Whoever comes back to this page may have paid.
+// A buyer who navigates back to this page may already have paid.
 addEventListener("pageshow", (event) => event.persisted && location.reload());
 
 if (form.dataset.aside) {
@@ -186,7 +186,7 @@ if (form.dataset.aside) {
   stored((storage) => {
     const typed = JSON.parse(storage.getItem(TYPED) ?? "[]");
     for (const [index, input] of FIELDS.map(field).entries()) {
-      // What the server has put there may be older.
+      // The server-rendered value may be older than the saved input.
       if (input && typed[index] && input.value === input.defaultValue) input.value = typed[index];
     }
   });

@@ -21,7 +21,7 @@ for (const [field, way] of [["#file", "file"], ["#seats", "made"], ["#rows", "ma
   });
 }
 
-// Another field for a date, without asking the server.
+// Adds a date field without a request.
 one("button[name=add]")?.addEventListener("click", (event) => {
   const fields = all("[data-date]");
   const last = fields.at(-1);

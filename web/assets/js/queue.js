@@ -1,4 +1,4 @@
-// The line: numbers are updated from the live feed. Texts come with the page, which is read again from time to time.
+// The queue: numbers are updated from the live feed. Texts come with the page, which is refreshed periodically.
 //
 //   <main data-showtime="…" data-stand="waiting" data-place="842" data-renew="5">
 //
@@ -32,7 +32,7 @@ function line() {
   return { showtime, stand, place: Number(place ?? 0), renew: isStill ? 0 : Number(renew ?? 0) };
 }
 
-/** Reads the page again after this many seconds, or earlier if that is already planned. @param {number} seconds */
+/** Schedules a refresh, unless an earlier one is already scheduled. @param {number} seconds */
 function renewIn(seconds) {
   const at = performance.now() + seconds * 1000;
   if (next !== undefined && at > plannedAt) return;
@@ -47,10 +47,10 @@ function isDue({ stand, place }) {
   return ["waiting", "returns"].includes(stand) && place > 0 && Boolean(known) && place <= known.cursor;
 }
 
-/** Seconds until the page is read again if nothing happens. @param {ReturnType<typeof line>} now */
+/** Returns the regular refresh interval in seconds. @param {ReturnType<typeof line>} now */
 function paceOf(now) {
   if (isDue(now)) return TURN_AGAIN;
-  // Whoever missed a call is called next, and has no place by which the feed could tell it.
+  // A buyer who missed a call is called next, but has no queue position to compare with the feed's cursor.
   const isNext = now.stand === "waiting" && !now.place;
   return feed?.flows && !isNext ? Math.max(RENEW_WITH_FEED, now.renew) : now.renew;
 }
@@ -65,19 +65,19 @@ async function renew() {
   const fresh = answer && one("main[data-stand]", answer.page);
   if (!answer || !fresh) {
     failures += 1;
-    // Never sooner than the server lets everybody ask when all is well.
+    // Never retry faster than the normal polling interval.
     const usual = Math.min(paceOf(before), known?.refreshIntervalSeconds ?? 5);
-    // Whoever is called has to know it soon, and only a few are called at a time.
+    // Cap the backoff for called buyers: they must find out quickly, and only a few are called at a time.
     const pause = pauseAfter(isDue(before) ? Math.min(failures, 2) : failures, Math.max(usual, answer?.retryAfter ?? 0));
     // A single failure is not reported.
     if (failures > 1) showLost(pause);
     renewIn(pause);
     return;
   }
-  // A page can also say that the server has trouble.
+  // A valid queue page can still have an error status.
   failures = answer.ok ? 0 : failures + 1;
   hideLost();
-  // The button may have been shown for a time that was moved since.
+  // The join button may have been shown for an opening time that has since changed.
   const isSame = fresh.dataset.stand === before.stand && !joins;
   [joins, isMoved] = [false, false];
   if (isSame) {
@@ -120,7 +120,7 @@ function follow(status) {
   for (const element of all("[data-full]")) element.hidden = !isFull;
   for (const element of all("[data-free]")) element.hidden = isFull;
   if (isDue(now)) {
-    // Our turn: at once. If the page does not say so yet, it is read again at its own pace.
+    // Refresh immediately when the turn comes. If the page lags behind the feed, the regular interval applies.
     if (!before || place > before.cursor) renewIn(0);
   } else if (!before) {
     return;
@@ -130,9 +130,9 @@ function follow(status) {
     isMoved = true;
     renewIn(Math.random() * spreadOf(status));
   } else if (status.state !== before.state || status.message !== before.message) {
-    renewIn(Math.random() * spreadOf(status)); // a change for everybody
+    renewIn(Math.random() * spreadOf(status)); // affects all clients
   } else if (place && !status.rateAchieved !== !before.rateAchieved) {
-    renewIn(1 + Math.random() * status.refreshIntervalSeconds); // it stands still, or moves again
+    renewIn(1 + Math.random() * status.refreshIntervalSeconds); // the queue stalled or resumed
   } else if (place && form(ahead) !== form(place - before.cursor - 1)) {
     renewIn(ahead < 3 ? 0 : now.renew); // "1 person is", no longer "2 people are"
   }
@@ -145,12 +145,12 @@ function form(count) {
   return plurals.select(Math.max(0, count));
 }
 
-let isMoved = false; // whether the page counts down to a time that no longer holds
-let joins = false; // whether the page shows the button that came with it
+let isMoved = false; // whether the countdown's target time has changed
+let joins = false; // whether the pre-rendered join button is shown
 
 /**
- * Joining begins: shows the button, which came with the page. So everybody has it at the same moment, and nobody has to
- * ask the server for it.
+ * Shows the pre-rendered join button when the queue opens, so that all visitors get it at the same moment and without
+ * a request.
  */
 function showJoining() {
   if (joins) return true;
@@ -168,7 +168,7 @@ function showJoining() {
 
 // No connection ------------------------------------------------------------------------------------------------
 
-/** Shows that the place is safe while the server cannot be reached. @param {number} retryIn seconds */
+/** Shows a notice that the queue position is kept while the server is unreachable. @param {number} retryIn seconds */
 function showLost(retryIn) {
   hideLost();
   const template = document.getElementById("lost");
@@ -199,7 +199,7 @@ document.addEventListener("change", (event) => {
   chime(0.3); // a sample, which also shows whether the device is muted
 });
 
-/** Three notes, as before the second act. */
+/** Plays a three-note chime. */
 function chime(loudness = 1) {
   if (!sound) return;
   for (const [index, pitch] of [523, 659, 784].entries()) {
@@ -218,7 +218,7 @@ function chime(loudness = 1) {
 
 const { showtime, stand, renew: first } = line();
 showSwitches();
-// The other tabs say where the visitor stands. After a reload of this one they have nothing to change.
+// Other tabs show this queue in their banner. They ignore the message if nothing changed, as after a reload.
 const isIn = ["before", "waiting", "paused", "called"].includes(stand) || line().place > 0;
 if (stand !== "lost") new BroadcastChannel("queues").postMessage({ showtime, isIn });
 if (first) {

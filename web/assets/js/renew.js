@@ -1,18 +1,17 @@
-// Reads the page again and replaces its live parts, so that only the server writes texts. Only elements with
-// `data-live="NAME"` are replaced, so everything that was opened, typed or focused stays; unless the new page is about
-// something else.
+// Partial page refresh: fetches the page and replaces its `data-live="NAME"` elements, so that only the server renders
+// text. Open, edited and focused elements outside them are preserved, unless the whole page is replaced.
 
 import { startTimers } from "./page.js";
 
 const ANSWER_WITHIN = 10; // seconds
 
 /**
- * Reads a page of this site.
+ * Fetches a page of this site.
  * @param {string} url
  * @param {RequestInit} [options]
- * @param {number} [within] seconds after which it counts as unanswered
+ * @param {number} [within] the timeout in seconds
  * @returns {Promise<{page: Document, url: string, ok: boolean, status: number, redirected: boolean, retryAfter: number} | null>}
- *   null if no page came; `retryAfter`: seconds for which the server asks before the next try
+ *   null without an HTML response; `retryAfter`: the `Retry-After` header in seconds
  */
 export async function readPage(url, options = {}, within = ANSWER_WITHIN) {
   const giveUp = new AbortController();
@@ -32,7 +31,11 @@ export async function readPage(url, options = {}, within = ANSWER_WITHIN) {
   }
 }
 
-/** Replaces our live parts by those of another page, or only those with some names. @param {Document} page @param {string[]} [names] */
+/**
+ * Replaces the live parts (all, or those in `names`) with those of `page`.
+ * @param {Document} page
+ * @param {string[]} [names]
+ */
 export function placeParts(page, names) {
   for (const old of document.querySelectorAll("[data-live]")) {
     if (names && !names.includes(old.getAttribute("data-live") ?? "")) continue;
@@ -46,8 +49,7 @@ export function placeParts(page, names) {
 }
 
 /**
- * Shows a page about something else. Its `main` replaces ours, and its headline gets the focus. A page that needs other
- * scripts is loaded normally.
+ * Replaces `main` with that of `page` and focuses its heading. A page that needs other scripts is loaded normally.
  * @param {Document} page
  * @param {string} url
  */

@@ -1,5 +1,5 @@
-// Sends the forms for which the server chooses the seats, and shows parts of the page that it answers with: the basket,
-// an offer, or the reason why nothing changed. What was typed stays as it is.
+// Submits the best-available forms, and shows parts of the response: the basket, an offer, or an error. Form input is
+// preserved.
 
 import { all, one } from "./dom.js";
 import { leaveHold, say, tell } from "./page.js";
@@ -46,7 +46,7 @@ export class SeatForm {
       if (button?.name) body.set(button.name, button.value);
       if (body.has("held")) body.set("held", String(this.basket.held.size));
       const isAnswered = await this.post(body);
-      // The button of an offer is gone with it.
+      // The pressed button may have been removed with its offer.
       const next = one("#offer") ?? (button?.isConnected ? null : one(".basket button.main"));
       if (isAnswered) next?.focus({ preventScroll: true });
       if (isAnswered) one("#offer")?.scrollIntoView({ block: "nearest" });
@@ -65,14 +65,18 @@ export class SeatForm {
     if (!(await this.post(body, ["basket", "offer"]))) this.basket.onChange();
   }
 
-  /** Makes a new visitor a guest. Returns whether that succeeded. */
+  /** Creates a guest session. Returns whether that succeeded. */
   async enter() {
     const answer = await readPage(`/showtimes/${this.showtime}/join`, { method: "POST", body: new URLSearchParams({ key: keyOf(document) }) });
     if (answer) placeKey(answer.page);
     return answer?.ok ?? false;
   }
 
-  /** Returns whether a page came. @param {URLSearchParams} body @param {string[]} [parts] the live parts that are replaced; all if not given */
+  /**
+   * Posts the form, and returns whether the response was a seat page.
+   * @param {URLSearchParams} body
+   * @param {string[]} [parts] the live parts that are replaced; all if not given
+   */
   async post(body, parts) {
     const { basket } = this;
     const answer = await readPage(`/showtimes/${this.showtime}/hold`, { method: "POST", body });
@@ -80,7 +84,7 @@ export class SeatForm {
     if (!answer || !fresh) {
       if (!answer) tell(text("offline"));
       else if (answer.retryAfter) tell(text("failed"));
-      else if (new URL(answer.url).pathname.endsWith("/entry")) location.assign(answer.url); // the sale asks for something first
+      else if (new URL(answer.url).pathname.endsWith("/entry")) location.assign(answer.url); // an entry requirement is not met
       else leaveHold(); // the buyer is on another page by now
       return false;
     }
@@ -102,7 +106,7 @@ export class SeatForm {
   }
 }
 
-/** Says on a button that its request is under way. Returns what ends that. @param {HTMLButtonElement | null} button */
+/** Marks a button as busy, and returns a function that restores it. @param {HTMLButtonElement | null} button */
 function showBusy(button) {
   if (!button) return () => {};
   button.setAttribute("aria-busy", "true");
@@ -119,7 +123,7 @@ function keyOf(page) {
   return /** @type {HTMLInputElement | null} */ (one("input[name=key]", page))?.value ?? "";
 }
 
-/** A key is for one request: the next one uses the key of the new page. @param {Document} page */
+/** Takes the new page's idempotency key, because each key is for one request. @param {Document} page */
 function placeKey(page) {
   const key = keyOf(page);
   if (key) for (const input of all("input[name=key]")) /** @type {HTMLInputElement} */ (input).value = key;

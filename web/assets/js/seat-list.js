@@ -23,7 +23,7 @@ export class SeatList {
     });
   }
 
-  /** Reads the boxes that the page has now. @param {House | null} house */
+  /** Binds to the checkboxes that are currently on the page. @param {House | null} house */
   adopt(house) {
     this.house = house;
     const boxes = /** @type {HTMLInputElement[]} */ (all("#seats .seat input[type=checkbox]"));

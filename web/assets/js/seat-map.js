@@ -1,6 +1,6 @@
-// The seats on a canvas. It draws what it is told, and reports which seat was pointed at; it decides nothing.
+// The canvas seat map. It draws seats and reports pointer events, and has no selection logic.
 //
-//   const map = new SeatMap(element, house, { stage: "Stage" });
+//   const map = new SeatMap(element, venue, { stage: "Stage" });
 //   map.mine = new Set([seat]);                    seats are numbers, see house.js
 //   map.reveal(seats)                              moves to them
 //   map.onPoint = (seat, x, y, pressed, touch)     seat is -1 if there is no seat
@@ -20,8 +20,8 @@ import { TileLayer } from "./tile-layer.js";
 const PAINT_FOR = 6; // milliseconds of each frame for painting tiles
 const SETTLED = 90; // milliseconds after zooming until the new scale is painted
 const SEAT_SMALLEST = 0.8, SEAT_LARGEST = 110; // CSS pixels from one seat to the next
-const SEAT_FITTED = 64; // the most to which a small plan is enlarged to fill the view
-const SEAT_CLEAR = 11; // the least at which seats are shown that somebody is led to
+const SEAT_FITTED = 64; // the maximum when a small plan is enlarged to fill the view
+const SEAT_CLEAR = 11; // the minimum for seats shown by `reveal`
 const ROWS_FROM = 13; // the distance between seats from which rows are labelled, in CSS pixels
 
 export class SeatMap {
@@ -29,7 +29,7 @@ export class SeatMap {
    * @param {HTMLElement} element with a canvas in it
    * @param {House} house
    * @param {{stage?: string, captions?: Map<string, string>, head?: number, look?: typeof forBuyers, clear?: boolean}} [options] `stage`: the
-   *   word for it; `captions`: what stands over a section instead of its name, such as its price; `head`: pixels at the top
+   *   word for it; `captions`: the text above a section instead of its name, such as its price; `head`: pixels at the top
    *   that controls cover; `look`: which seats stand out; `clear`: names that would lie over seats are left out
    */
   constructor(element, house, { stage = "", captions = new Map(), head = 60, look = forBuyers, clear = false } = {}) {
@@ -43,7 +43,7 @@ export class SeatMap {
     /** @type {Set<number>} */
     this.mine = new Set();
     /** @type {number[]} */
-    this.framed = []; // seats that the buyer is led to
+    this.framed = []; // outlined seats, suggested to the buyer
     /** @type {(seat: number, x: number, y: number, pressed: boolean, touch: boolean) => void} */
     this.onPoint = () => {};
     /**
@@ -74,7 +74,7 @@ export class SeatMap {
     });
   }
 
-  // Moving about -----------------------------------------------------------------------------------------------
+  // Pan and zoom -----------------------------------------------------------------------------------------------
 
   /** Fills the view with one section, or with the whole plan. @param {string | null} name */
   show(name) {
@@ -98,9 +98,9 @@ export class SeatMap {
     const near = seats.filter((seat) => seat < house.rowStart[section.endRow] && seat >= house.rowStart[section.firstRow]).slice(0, 100);
     const middle = (/** @type {Float32Array} */ axis) => near.reduce((sum, seat) => sum + axis[seat], 0) / near.length;
     this.view = { x: middle(house.x), y: middle(house.y), scale: (SEAT_CLEAR * 2) / house.grid.pitch };
-    // Seats that are far apart have nothing in their middle.
+    // The centre of widely spread seats may show none of them.
     if (!near.some((seat) => this.isInView(seat))) [this.view.x, this.view.y] = [house.x[seats[0]], house.y[seats[0]]];
-    // Seats at the edge of the plan are not in the middle: half the view would be empty.
+    // Do not centre seats at the edge of the plan: half the view would be empty.
     const { grid } = house;
     const [halfWidth, halfHeight] = [this.size.width, this.size.height - this.head].map((side) => Math.max(0, side / 2 / this.view.scale - 4 * grid.pitch));
     const inside = (/** @type {number} */ at, /** @type {number} */ from, /** @type {number} */ to) => (from < to ? Math.min(to, Math.max(from, at)) : (from + to) / 2);
@@ -161,7 +161,7 @@ export class SeatMap {
     this.draw();
   }
 
-  /** Seats keep a size that can be seen, but the whole plan always fits. @param {number} scale */
+  /** Clamps the scale so that seats stay visible but the whole plan can always fit. @param {number} scale */
   bounded(scale) {
     const { pitch } = this.house.grid;
     return Math.min(SEAT_LARGEST / pitch, Math.max(this.scaleMin, scale));
@@ -187,7 +187,7 @@ export class SeatMap {
     this.drawNow(); // a new size has emptied the canvas
   }
 
-  // Finding ------------------------------------------------------------------------------------------------------
+  // Hit testing --------------------------------------------------------------------------------------------------
 
   /** The position on the screen of a point of the plan. @param {number} x @param {number} y @returns {[number, number]} */
   toScreen(x, y) {
@@ -379,7 +379,10 @@ export class SeatMap {
     }
   }
 
-  /** A seat of this buyer: highlighted, square, larger, with a frame, so that it is found at a glance at any scale. @param {number} seat */
+  /**
+   * Draws a selected seat as a larger, outlined square in the accent colour, so that it stands out at any scale.
+   * @param {number} seat
+   */
   drawMine(seat) {
     const { pen, house } = this;
     const [x, y] = this.toScreen(house.x[seat], house.y[seat]);

@@ -1,5 +1,5 @@
-// The words on a map: the stage, the names of sections, and those of rows whose ends are out of view. They keep their
-// size while the plan shrinks, so each is written only where it has room.
+// Labels on the seat map: the stage, sections, and rows whose ends are out of view. Labels do not shrink with the
+// plan, so each is drawn only if it fits.
 
 import { css } from "./seat-painter.js";
 
@@ -8,15 +8,15 @@ import { css } from "./seat-painter.js";
 /** @typedef {import("./tile-layer.js").Box} Box */
 
 const SECTIONS_FEW = 6; // below this number of sections, a name may be wider than its section
-const SIZE_MIN = 13, SIZE_MAX = 28; // of letters, in CSS pixels
+const SIZE_MIN = 13, SIZE_MAX = 28; // font size in CSS pixels
 const SEAT_AFAR = 5; // CSS pixels between seats below which sections are only blocks
-const EDGE = 4; // CSS pixels that stay free around a word
+const EDGE = 4; // padding around a label, in CSS pixels
 
 export class SeatNames {
   /**
    * @param {SeatMap} map
-   * @param {string} stage the word for it; empty for none
-   * @param {Map<string, string>} captions what stands over a section instead of its name, if there is room
+   * @param {string} stage the stage's label; empty for none
+   * @param {Map<string, string>} captions the text above a section instead of its name, if there is room
    * @param {boolean} clear whether names that would lie over seats are left out
    */
   constructor(map, stage, captions, clear) {
@@ -41,7 +41,7 @@ export class SeatNames {
     for (const section of this.map.house.sections) this.drawSection(section);
   }
 
-  /** The stage is above the seats, in the middle: positions in a plan count away from it. */
+  /** Draws the stage centred above the seats, because plan coordinates start at the stage. */
   drawStage() {
     const { map, size } = this;
     const { grid, sections } = map.house;
@@ -67,7 +67,7 @@ export class SeatNames {
     const [left, front] = map.toScreen(section.left, section.front);
     // At a small scale, a name is taller than the space between two rows, so it is placed clear of the first row.
     const above = front - Math.max(1.45 * map.seatSize, 0.5 * map.seatSize + 0.5 * size);
-    // Over a section of a large venue there is only the next one, so from afar its name lies on it.
+    // Large venues have no space between sections, so when zoomed out the label is drawn on the section.
     const isOnIt = !isSmall && !this.clear && map.seatSize < SEAT_AFAR;
     const y = isOnIt ? map.toScreen(0, (section.top + section.bottom) / 2)[1] : above;
     const width = (section.right - section.left) * map.view.scale;
@@ -83,7 +83,7 @@ export class SeatNames {
     }
   }
 
-  /** Rows have their names at their ends. Those with both ends out of view get it at the left edge. */
+  /** Labels a row at the left edge if both of its ends, which normally carry the label, are out of view. */
   drawRows() {
     const { map } = this;
     const { house, pen, size: { width, height } } = map;
@@ -107,7 +107,13 @@ export class SeatNames {
     }
   }
 
-  /** Writes a word unless it would touch another. Returns whether it did. @param {string} text @param {number} x @param {number} y @param {number} size */
+  /**
+   * Draws a label unless it would overlap another. Returns whether it was drawn.
+   * @param {string} text
+   * @param {number} x
+   * @param {number} y
+   * @param {number} size
+   */
   place(text, x, y, size) {
     const half = (this.widthOf(text, size) + EDGE) / 2;
     const box = { text, left: x - half, right: x + half, top: y - size / 2, bottom: y + size / 2 };

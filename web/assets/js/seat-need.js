@@ -1,4 +1,4 @@
-// The wheelchair switch, and the question that is asked where somebody chooses a reserved seat while it is off.
+// The wheelchair switch, and the confirmation prompt for choosing an accessible seat while the switch is off.
 
 import { one } from "./dom.js";
 
@@ -20,7 +20,10 @@ export class SeatNeed {
     return this.switch?.checked ?? false;
   }
 
-  /** The question, for the caller to place; null if nothing has to be asked. @param {(isNeeded: boolean) => void} onAnswer */
+  /**
+   * Returns the prompt for the caller to insert, or null if none is needed.
+   * @param {(isNeeded: boolean) => void} onAnswer
+   */
   ask(onAnswer) {
     if (this.isOn || this.switch?.dataset.needed === undefined) return null;
     [this.onAnswer, this.asker] = [onAnswer, null];

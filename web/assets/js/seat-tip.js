@@ -1,5 +1,5 @@
-// The label next to a seat of the map: its name, state and price. With a mouse it appears before the click. A finger
-// covers the seat, so after a touch it asks for confirmation.
+// The seat map's tooltip: a seat's name, state and price. With a mouse it appears on hover. On touch screens it asks
+// for confirmation, because the finger covers the seat.
 
 import { one } from "./dom.js";
 import { BLOCKED, COMPANION, FREE, HELD, RESTRICTED, SOLD, WHEELCHAIR } from "./house.js";
@@ -14,9 +14,9 @@ const STATES = { [FREE]: "", [HELD]: "is-held", [SOLD]: "is-sold", [BLOCKED]: "i
 export class SeatTip {
   /**
    * @param {SeatMap} map
-   * @param {(seat: number) => string} priceOf in words
+   * @param {(seat: number) => string} priceOf formats the price
    * @param {(seat: number) => void} choose
-   * @param {(seat: number) => HTMLElement | null} questionFor what has to be answered before the seat is chosen
+   * @param {(seat: number) => HTMLElement | null} questionFor the prompt to confirm before the seat is chosen
    */
   constructor(map, priceOf, choose, questionFor) {
     this.map = map;

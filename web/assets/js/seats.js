@@ -1,4 +1,5 @@
-// The page of seats: map, list and basket show the same choice. The list is the form; the map only ticks its boxes.
+// The seat selection page. Map, list and basket show the same selection. The list is the form; the map only ticks its
+// checkboxes.
 
 import { BasketView } from "./basket-view.js";
 import { Basket } from "./basket.js";
@@ -72,7 +73,7 @@ function choose(id) {
   const isTooMany = !basket.chosen.has(id) && basket.count >= Number(limit || Infinity);
   tell(isTooMany ? text("limit") : "");
   if (isTooMany) return show();
-  // The hold may be older than the code. Only the form can then add the code's seats.
+  // The hold may predate the access code, in which case only the form can add the code's seats.
   if (basket.hold && !basket.chosen.has(id) && house?.opened.has(seatOf(id))) return void form.add(id);
   form.dropOffer();
   basket.toggle(id);
@@ -114,7 +115,7 @@ function freeSpaces() {
   return spaces;
 }
 
-/** Moves the map to what is offered, or else to the buyer's seats, or else to those that the code opens. */
+/** Moves the map to the offered seats, else the buyer's seats, else those that the access code unlocks. */
 function reveal() {
   if (!map || !house) return;
   const opened = [...house.opened].filter((seat) => house?.state[seat] === FREE);
@@ -149,13 +150,13 @@ basket.onTrouble = (trouble, ids) => {
 const tabs = new BroadcastChannel(`basket ${showtime}`);
 basket.onAgreed = () => tabs.postMessage(basket.hold);
 tabs.onmessage = ({ data }) => basket.follow(data);
-basket.onAgreed(); // this page may follow a form that has changed it
-// In a sale without a line, a new visitor becomes a guest only by sending a form.
+basket.onAgreed(); // the form that led to this page may have changed the hold
+// In a sale without a queue, a new visitor becomes a guest only by sending a form.
 basket.enter = () => form.enter();
 
 let isReadingOpened = false;
 
-/** A seat that was given back may belong to the code. Only the page says so. */
+/** Reloads the seats that the access code unlocks. A released seat may be one, and only the HTML page lists them. */
 async function readOpened() {
   if (isReadingOpened) return;
   isReadingOpened = true;
@@ -301,7 +302,7 @@ async function begin() {
   const feed = new SeatFeed(showtime, mark, (message) => {
     if (!house) return;
     if ((message.seatMapVersion ?? version) !== version) {
-      // The seat numbers belong to another version of the plan. That concerns everybody who sees the house.
+      // The seat indices belong to another version of the plan. All viewers must reload, so add jitter.
       feed.stop();
       return void setTimeout(leaveHold, Math.random() * 5000);
     }

@@ -1,9 +1,10 @@
-// One feed of a queue for all tabs of a browser. The tab that holds a lock keeps the connection, and passes on what it
-// hears. When it closes, the next tab gets the lock; when it is frozen, as on phones, another one takes the lock away.
+// Shares one queue feed between all tabs, with leader election by Web Lock. The leader keeps the connection and
+// broadcasts updates. When it closes, the next tab gets the lock; when it is frozen, as on phones, another tab steals
+// the lock.
 
 import { LineFeed } from "./live.js";
 
-const CHECK_EVERY = 20; // seconds between two questions whether the leading tab still runs
+const CHECK_EVERY = 20; // seconds between liveness checks of the leader tab
 const ANSWER_WITHIN = 3; // seconds
 
 /** A `LineFeed` that the tabs of this browser share. */
@@ -47,7 +48,10 @@ export class SharedFeed {
     this.tabs?.close();
   }
 
-  /** Asks for the lock, and leads from when it is granted. @param {boolean} steal whether to take it from its holder */
+  /**
+   * Requests the lock, and becomes the leader once it is granted.
+   * @param {boolean} steal whether to take it from its holder
+   */
   apply(steal) {
     this.resign();
     const application = new AbortController();
@@ -60,7 +64,7 @@ export class SharedFeed {
     });
     navigator.locks.request(`queue ${this.showtime}`, steal ? { steal } : { signal }, hold).catch((error) => {
       if (signal.aborted) return;
-      // Another tab has taken the lock away, or this page may have none.
+      // Another tab stole the lock, or this page is not allowed to use locks.
       if (error.name === "AbortError") this.apply(false);
       else this.lead();
     });
@@ -85,7 +89,7 @@ export class SharedFeed {
     this.feed = undefined;
   }
 
-  /** Asks the leading tab for the status, and takes its place if it does not answer. */
+  /** Pings the leader tab for the status, and takes over if there is no reply. */
   check() {
     clearTimeout(this.timer);
     if (this.stopped) return;

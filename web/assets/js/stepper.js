@@ -1,4 +1,4 @@
-// The two buttons beside a number of tickets. Beyond its most, the page says why.
+// The plus and minus buttons of a ticket quantity. Exceeding the maximum shows the limit message.
 
 import { tell } from "./page.js";
 import { text } from "./texts.js";

@@ -1,21 +1,21 @@
-// Keeps the page of an order, and the list of all, on this device: halls and cellars often have no signal. Each page has a
-// cache of its own, with the files that it needs. The service worker shows it when the network does not answer.
+// Offline tickets: caches the order page and the ticket list, because venues often have no signal. Each page has its
+// own cache, including its assets. The service worker serves the cached page when the network fails.
 
 import { all, one } from "./dom.js";
 import "./page.js";
 
-const PREFIX = "page:"; // of the caches' names, as in worker.js
-const UNTIL = "x-keep-until"; // the header that says when a copy is removed
+const PREFIX = "page:"; // cache name prefix, as in worker.js
+const UNTIL = "x-keep-until"; // the header with a cached page's expiry
 const LIST = "/tickets";
 const LIST_KEPT = 400 * 24 * 3600; // seconds
 
-/** Stores a page as the server has it now, with the notice that it is a copy. @param {string} path */
+/** Fetches and caches a page, with its offline notice made visible. @param {string} path */
 async function keep(path) {
   const answer = await fetch(path, { headers: { accept: "text/html" } });
   if (!answer.ok || answer.redirected) return false;
   const copy = new DOMParser().parseFromString(await answer.text(), "text/html");
   copy.querySelector("[data-offline]")?.removeAttribute("hidden");
-  // A place in a queue is long past when the copy is shown.
+  // The queue banner would be stale by the time the cached page is shown.
   copy.querySelector("[data-turns]")?.remove();
   const html = `<!doctype html>${copy.documentElement.outerHTML}`;
   const seconds = path === LIST ? LIST_KEPT : Number(copy.querySelector("[data-keep]")?.getAttribute("data-keep"));
@@ -33,7 +33,7 @@ async function keep(path) {
   return true;
 }
 
-/** Removes the copies of shows that are over. */
+/** Removes the cached pages of past showtimes. */
 async function tidy() {
   for (const name of (await caches.keys()).filter((name) => name.startsWith(PREFIX))) {
     const copy = await caches.match(name.slice(PREFIX.length), { cacheName: name });
@@ -44,7 +44,7 @@ async function tidy() {
 async function keepThisPage() {
   const seconds = Number(one("[data-keep]")?.dataset.keep);
   const isCopy = one("[data-offline]")?.hidden === false;
-  // Browsers have neither on a page without https, and some in a private window.
+  // These APIs are missing without HTTPS, and in some browsers' private windows.
   if (isCopy || !seconds || !("serviceWorker" in navigator && "caches" in window)) return;
   await navigator.serviceWorker.register("/sw.js");
   if (!(await keep(location.pathname))) return;
@@ -52,26 +52,26 @@ async function keepThisPage() {
   await navigator.serviceWorker.ready;
   for (const note of all("[data-kept]")) note.hidden = false;
   await tidy();
-  // The copies of tickets that this list knows to have changed.
+  // Refresh the cached tickets that the list marks as changed.
   for (const link of all("a[data-changed]")) {
     const path = link.getAttribute("href") ?? "";
     if (await caches.has(PREFIX + path)) await keep(path);
   }
 }
 
-/** Offers the phone's own way to send a link, or else to copy it. @param {HTMLElement} button */
+/** Shares a link with the Web Share API, falling back to the clipboard. @param {HTMLElement} button */
 function offerSharing(button) {
   const url = button.dataset.share ?? "";
   button.hidden = !("share" in navigator || "clipboard" in navigator);
   button.addEventListener("click", () => {
     const copy = () => navigator.clipboard.writeText(url).then(() => void (button.textContent = button.dataset.done ?? ""));
-    // It is refused if the person changes their mind. The link stands on the page in any case.
+    // The promise rejects if the user cancels. The link is visible on the page anyway.
     ("share" in navigator ? navigator.share({ url }) : copy()).catch(() => {});
   });
 }
 
 all("[data-share]").forEach(offerSharing);
-// Without a copy the page only lacks the note that says there is one.
+// A caching failure is harmless: the page just omits the note that it is available offline.
 const begin = () => void keepThisPage().catch((error) => console.warn("the page is not kept on this device", error));
 if (document.readyState === "complete") begin();
 else addEventListener("load", begin, { once: true });

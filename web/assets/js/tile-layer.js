@@ -2,7 +2,7 @@
 // being painted, an older one is stretched in its place.
 
 const TILE = 256; // device pixels
-const KEPT = 3; // how many times the visible tiles are kept
+const KEPT = 3; // cache size, as a multiple of the visible tiles
 
 /** @typedef {{left: number, top: number, right: number, bottom: number}} Box */
 /** @typedef {{canvas: HTMLCanvasElement, pen: CanvasRenderingContext2D, column: number, row: number, isStale: boolean}} Tile */
@@ -73,7 +73,7 @@ export class TileLayer {
     }
   }
 
-  /** Something near a point of the plan has changed. @param {number} x @param {number} y @param {number} around */
+  /** Invalidates the tiles near a point of the plan. @param {number} x @param {number} y @param {number} around */
   change(x, y, around) {
     const cells = (/** @type {number} */ at) => new Set([at - around, at + around].map((edge) => Math.floor((edge * this.scale) / TILE)));
     for (const column of cells(x)) {
@@ -84,7 +84,7 @@ export class TileLayer {
     }
   }
 
-  /** Everything has changed. */
+  /** Invalidates all tiles. */
   changeAll() {
     for (const tile of this.tiles.values()) tile.isStale = true;
   }

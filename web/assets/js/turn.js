@@ -1,4 +1,4 @@
-// The banner that says where the visitor stands in queues, on pages that are about something else. Numbers follow the
+// The queue banner, which shows the visitor's queue positions on all other pages. Numbers follow the
 // feed. When the words have to change, the banner is read again.
 //
 //   <aside data-turns><div data-turn="waiting" data-of="showtime_…" data-at="842" data-paused="false">
@@ -11,8 +11,8 @@ import { readPage } from "./renew.js";
 import { SharedFeed } from "./shared-feed.js";
 import { number } from "./texts.js";
 
-const RENEW = 60; // seconds; the place may have been given up on another device
-const RENEW_NEXT = 3; // seconds, for the few whom the feed cannot tell: they are due, or have missed a call
+const RENEW = 60; // seconds; the visitor may have left the queue on another device
+const RENEW_NEXT = 3; // seconds; for the few visitors who are due or missed a call, which the feed does not cover
 const RETRY = 5; // seconds at least
 
 const banner = /** @type {HTMLElement} */ (one("[data-turns]"));
@@ -24,14 +24,14 @@ const known = new Map();
 let next;
 let plannedAt = 0;
 let failures = 0;
-let titled = ""; // what stands before the title of the page
+let titled = ""; // the current prefix of the page title
 
 /** @param {string} showtime */
 function turnOf(showtime) {
   return all("[data-turn]", banner).find((turn) => turn.dataset.of === showtime);
 }
 
-/** Reads the banner again after this many seconds, or earlier if that is already planned. @param {number} seconds */
+/** Schedules a refresh of the banner, unless an earlier one is already scheduled. @param {number} seconds */
 export function renewIn(seconds) {
   const at = performance.now() + seconds * 1000;
   if (seconds === Infinity || next !== undefined && at > plannedAt) return;
@@ -40,7 +40,7 @@ export function renewIn(seconds) {
   next = setTimeout(renew, seconds * 1000);
 }
 
-/** Seconds until a turn is read again if nothing happens. @param {HTMLElement} turn */
+/** Returns the regular refresh interval of a banner entry, in seconds. @param {HTMLElement} turn */
 function paceOf({ dataset: { turn, of = "", at } }) {
   const status = known.get(of);
   if (turn === "unknown") return pauseAfter(failures, RETRY);
@@ -67,7 +67,7 @@ async function renew() {
   }
 }
 
-/** Follows the queues that the banner names now, and no others. */
+/** Subscribes to exactly the queues that the banner currently lists. */
 function adopt() {
   const turns = all("[data-turn]", banner);
   banner.hidden = turns.every((turn) => turn.hidden);
@@ -99,7 +99,7 @@ function follow(showtime, status) {
   const ahead = Number(turn.dataset.at) - status.cursor - 1;
   const shown = one("[data-before]", turn);
   if (shown && ahead > 0) shown.textContent = number(ahead);
-  // Before the first status, the page says in which states the queue may be.
+  // The first status is compared with the states that the rendered banner implies.
   const usual = turn.dataset.turn === "before" ? ["scheduled", "prequeue"] : [turn.dataset.paused === "true" ? "paused" : "open"];
   const hasChanged = before ? before.state !== status.state : !usual.includes(status.state);
   const isNews = before?.cursor !== status.cursor && (ahead < 0 || ahead === 0 && shown !== null);
@@ -107,7 +107,7 @@ function follow(showtime, status) {
   else if (hasChanged) renewIn(Math.random() * spreadOf(status));
 }
 
-// The scripts of the page take the end of any timer for that of their own.
+// Stop the event here: other scripts would treat it as the end of their own timer.
 banner.addEventListener("timerend", (event) => {
   event.stopPropagation();
   event.preventDefault();

@@ -1,5 +1,5 @@
-// Proof of work (ALTCHA v2): finds the counter with which PBKDF2 gives a key that begins as the challenge says.
-// It starts with the page, so it is often done before the form is sent.
+// Proof of work (ALTCHA v2): finds the counter for which PBKDF2 derives a key with the challenge's prefix. Solving
+// starts on page load, so it often finishes before the form is submitted.
 
 import { one } from "./dom.js";
 

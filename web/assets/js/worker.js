@@ -1,5 +1,5 @@
-// The service worker, served as /sw.js. It answers with the copies that tickets.js has made when the network is gone, slow
-// or in trouble, and leaves all other requests alone. It is no module: some browsers cannot run one here.
+// The service worker, served as /sw.js. It serves the pages that tickets.js cached when the network is down or slow or
+// the server fails, and ignores other requests. It is a classic script, because some browsers lack module workers.
 
 /** @typedef {Event & {waitUntil(work: Promise<unknown>): void}} LongEvent */
 /** @typedef {LongEvent & {request: Request, respondWith(answer: Promise<Response>): void}} FetchEvent */
@@ -9,8 +9,8 @@ const worker =
   /** @type {{skipWaiting(): void, clients: {claim(): Promise<void>, matchAll(which: object): Promise<Tab[]>, openWindow(url: string): Promise<unknown>}}} */ (
     /** @type {unknown} */ (self)
   );
-const COPIES = "page:"; // how the caches' names begin, as in tickets.js
-const PATIENCE = 3000; // milliseconds for which somebody at a door waits for the network
+const COPIES = "page:"; // cache name prefix, as in tickets.js
+const PATIENCE = 3000; // milliseconds before falling back to the cache
 
 addEventListener("install", () => worker.skipWaiting());
 addEventListener("activate", (event) => /** @type {LongEvent} */ (event).waitUntil(worker.clients.claim()));
@@ -21,7 +21,7 @@ addEventListener("fetch", (any) => {
   const { origin, pathname } = new URL(request.url);
   if (request.method !== "GET" || origin !== location.origin) return;
   if (pathname.startsWith("/assets/")) {
-    // Their addresses change with their content.
+    // Asset URLs contain a content hash, so cached assets are never stale.
     event.respondWith(caches.match(request, { ignoreVary: true }).then((copy) => copy ?? fetch(request)));
   } else if (request.mode === "navigate" && /^\/($|tickets$|orders\/|t\/)/.test(pathname)) {
     event.respondWith(page(request, pathname));
@@ -33,18 +33,22 @@ function copyOf(path) {
   return caches.match(path, { cacheName: COPIES + path });
 }
 
-/** The page from the network, or else its copy, or else the list of tickets. @param {Request} request @param {string} path */
+/**
+ * Network first, falling back to the cached page and then to the cached ticket list.
+ * @param {Request} request
+ * @param {string} path
+ */
 async function page(request, path) {
   const copy = await copyOf(path);
   const fresh = fetch(request).then(async (answer) => {
     // The link was replaced.
     if (answer.status === 410) await caches.delete(COPIES + path);
-    // A browser that has lost its cookies is told that there is no such order, and still has the tickets.
+    // A browser that lost its cookies gets a 404, but should still show its cached tickets.
     return copy && (answer.status >= 500 || answer.status === 429 || answer.status === 404) ? copy : answer;
   });
   const other = copy ?? (await copyOf("/tickets"));
   if (!other) return fresh;
-  // Only the home page gives way to the list: an order without a copy may be one that is being paid.
+  // Only the home page times out to the ticket list: an uncached order may have a payment in progress.
   if (!copy && path !== "/") return fresh.catch(() => other);
   /** @type {Promise<Response>} */
   const late = new Promise((resolve) => setTimeout(() => resolve(other), copy ? PATIENCE : 2 * PATIENCE));

@@ -27,7 +27,7 @@ await test("a chosen seat is held, and its time counts from the server's clock",
   equal([basket.hold, basket.isSettled], ["h", true]);
 });
 
-await test("what is chosen during a question goes with the next one", async () => {
+await test("changes made during a request are batched into the next one", async () => {
   const { basket } = basketOf();
   answer(({ method, body }) => method === "POST" ? held("A1") : held("A2", "A3", ...(body.add.seats.length === 2 ? [] : ["?"])));
   const first = basket.toggle("A1");
@@ -39,7 +39,7 @@ await test("what is chosen during a question goes with the next one", async () =
   equal([...basket.chosen], ["A2", "A3"]);
 });
 
-await test("a seat given back while others are asked for is not taken again", async () => {
+await test("a seat deselected during a request is not held again", async () => {
   const { basket } = basketOf("h", ["A1"]);
   answer(({ body }) => body.remove ? held("A2") : held("A1", "A2"));
   const first = basket.toggle("A2");
@@ -48,7 +48,7 @@ await test("a seat given back while others are asked for is not taken again", as
   equal([...basket.held.keys()], ["A2"]);
 });
 
-await test("a place for wheelchairs is asked for with the need, and given up without it", async () => {
+await test("a wheelchair space is held only if the need is confirmed", async () => {
   const { basket, heard } = basketOf("h", ["A1"]);
   answer(({ body }) => body.add.accessible ? held("A1", "A2") : refused("need_not_stated", "A2"));
   await basket.toggle("A2");
@@ -69,7 +69,7 @@ await test("when somebody else was faster only that seat is lost", async () => {
   equal([...basket.held.keys()], ["A1", "A3"]);
 });
 
-await test("a choice that leaves a seat alone waits for the next one, and is not asked for again and again", async () => {
+await test("a selection that orphans a seat is retried only after the next change", async () => {
   const { basket, heard } = basketOf();
   answer(({ body }) => body.seats.length === 1 ? refused("leaves_orphan", "A1") : held("A1", "A2"));
   await basket.toggle("A2");
@@ -78,14 +78,14 @@ await test("a choice that leaves a seat alone waits for the next one, and is not
   equal([basket.isSettled, basket.held.size], [true, 2]);
 });
 
-await test("giving back the last seat ends the hold", async () => {
+await test("releasing the last seat ends the hold", async () => {
   const { basket, heard } = basketOf("h", ["A1"]);
   answer(() => ({ status: 204 }));
   await basket.toggle("A1");
   equal([calls[0].method, basket.hold, heard], ["DELETE", "", ["-A1"]]);
 });
 
-await test("without an answer nothing changes, and all tries carry one key", async () => {
+await test("a network failure changes nothing, and retries share one idempotency key", async () => {
   const { basket, heard } = basketOf("h", ["A1"]);
   answer(() => null);
   await basket.toggle("A2");
@@ -102,14 +102,14 @@ await test("a hold that has ended empties the basket", async () => {
   equal([heard, basket.hold, basket.chosen.size], [["ended"], "", 0]);
 });
 
-await test("after a refusal the basket shows what is held, also what another tab has changed", async () => {
+await test("after a refusal the basket reloads the hold, including changes from other tabs", async () => {
   const { basket, heard } = basketOf("h", ["A1", "A2"]);
   answer(({ method }) => method === "GET" ? held("A2", "A3") : { status: 422, body: { code: "not_held" } });
   await basket.toggle("A1");
   equal([heard, [...basket.chosen]], [["kept 299", "changed"], ["A2", "A3"]]);
 });
 
-await test("places without numbers are given back one by one, the last with the hold", async () => {
+await test("standing places are released one by one, and the last ends the hold", async () => {
   const { basket } = basketOf("h");
   basket.areas = [{ area: "Standing", quantity: 2, price: null }];
   answer(({ method }) => method === "PATCH" ? { body: { holdId: "h", areas: [{ area: "Standing", quantity: 1 }] } } : { status: 204 });
@@ -120,7 +120,7 @@ await test("places without numbers are given back one by one, the last with the 
   equal([basket.hold, basket.count], ["", 0]);
 });
 
-await test("removing all ends the hold, and other tabs hear of it", async () => {
+await test("clearing the basket ends the hold and updates other tabs", async () => {
   const [here, there] = [basketOf("h", ["A1", "A2"]), basketOf("h", ["A1", "A2"])];
   here.basket.onAgreed = () => there.basket.follow(here.basket.hold);
   answer(() => ({ status: 204 }));

@@ -15,7 +15,7 @@ frame.hidden = true;
 document.body.append(frame);
 frame.contentDocument?.open();
 
-/** @param {string} name what holds when it passes @param {() => unknown} body */
+/** @param {string} name the expected behaviour @param {() => unknown} body */
 export async function test(name, body) {
   count += 1;
   try {
@@ -43,7 +43,7 @@ export function equal(is, should, what = "") {
   if (left !== right) throw new Error(`${what} is ${left}, should be ${right}`.trim());
 }
 
-/** Waits until something holds, 10 s at most. @param {() => unknown} condition */
+/** Waits up to 10 s for a condition. @param {() => unknown} condition */
 export async function until(condition) {
   const end = performance.now() + 10_000;
   while (!condition()) {

@@ -19,7 +19,7 @@ const COMPACT = {
 };
 const IDS = ["Front-Left-A-1", "Front-Left-A-2", "Back-A-A-1-b", "Back-A-A-07", "Back-B-1"];
 
-await test("the long and the compact form of a plan make the same house", () => {
+await test("the full and compact plan formats decode to the same venue", () => {
   const [full, compact] = [new House(fromFull(FULL)), new House(fromCompact(COMPACT))];
   for (const house of [full, compact]) equal(IDS.map((_, at) => house.id(at)), IDS);
   for (const column of /** @type {const} */ (["x", "y", "category", "flags", "rowStart"])) equal([...compact[column]], [...full[column]], column);
@@ -31,7 +31,7 @@ await test("a seat is found by its id, with dashes in any of its names", () => {
   equal(["Back-A-1", "Back", "", "Front-Left-A-3", "back-B-1"].map((id) => house.find(id)), [-1, -1, -1, -1, -1]);
 });
 
-await test("states come packed, as changes, and in the long form", () => {
+await test("seat states decode from the bit-packed, delta and full formats", () => {
   const house = new House(fromCompact(COMPACT));
   equal([...house.state], Array(5).fill(BLOCKED), "before anything came");
   // Two bits a seat, the first seat lowest: 0 1 2 3, 1.
@@ -45,7 +45,7 @@ await test("states come packed, as changes, and in the long form", () => {
   equal([...house.state], Array(5).fill(FREE));
 });
 
-await test("a code opens seats that are kept back, and no others", () => {
+await test("an access code unlocks only its own blocked seats", () => {
   const house = new House(fromCompact(COMPACT), [1, 2]);
   house.take({ history: "aa", sequence: 7, states: btoa(String.fromCharCode(0b11_11_11_11, 3)) });
   equal([...house.state], [BLOCKED, FREE, FREE, BLOCKED, BLOCKED]);
@@ -54,7 +54,7 @@ await test("a code opens seats that are kept back, and no others", () => {
   equal([...house.state], [BLOCKED, FREE, FREE, BLOCKED, BLOCKED]);
 });
 
-await test("the nearest seat is the one that a search through all of them finds", () => {
+await test("the nearest seat matches a brute-force search", () => {
   const house = stadium(4_000);
   const roll = dice(14);
   for (let round = 0; round < 500; round += 1) {
@@ -69,7 +69,7 @@ await test("the nearest seat is the one that a search through all of them finds"
   equal(house.grid.pitch, 52, "the distance of neighbours");
 });
 
-await test("one seat far away, one alone, and none at all cost little", () => {
+await test("the grid handles an outlier, a single seat and no seats", () => {
   const far = new Grid(Float32Array.of(0, 1, 2, 1e9), Float32Array.of(0, 0, 0, 1e9));
   equal(far.start.length < 100_000, true, "few cells");
   equal([far.nearest(1.2, 0, 5), far.nearest(1e9, 1e9, 5)], [1, 3]);

@@ -13,7 +13,7 @@ function follow(since) {
   return { feed, heard };
 }
 
-await test("after a break a feed goes on from the last message", async () => {
+await test("a feed resumes from the last message after a disconnect", async () => {
   const { feed, heard } = follow("aa-5");
   equal(Line.all[0].url.pathname + Line.all[0].url.search, "/api/v1/showtimes/s/live?since=aa-5");
   Line.all[0].tell({ history: "bb", sequence: 9 });
@@ -24,7 +24,7 @@ await test("after a break a feed goes on from the last message", async () => {
   equal(Line.all[1].isClosed, true);
 });
 
-await test("where no connection opens the feed asks, tells that it was out of date, and tries again later", async () => {
+await test("a feed that cannot connect reports stale data and falls back to polling", async () => {
   const { feed, heard } = follow("aa-5");
   answer(() => ({ body: { history: "aa", sequence: 6 } }));
   Line.all[0].drop(1006);
@@ -47,7 +47,7 @@ await test("a feed that was stopped stays silent", async () => {
   equal([heard, Line.all.length], [[], 1]);
 });
 
-await test("a server that turns polls away is asked less often than usual, and less with each time", async () => {
+await test("rejected polls back off exponentially", async () => {
   const { feed } = follow("aa-5");
   answer(() => ({ status: 503, retryAfter: 1, body: { code: "overloaded" } }));
   const pauses = await pausesOf(0, async () => {
@@ -58,7 +58,7 @@ await test("a server that turns polls away is asked less often than usual, and l
     await new Promise((done) => requestAnimationFrame(done));
   });
   feed.stop();
-  equal(pauses.at(-1), 5); // seconds between two polls, if chance adds nothing
+  equal(pauses.at(-1), 5); // the polling interval in seconds, without jitter
   equal([1, 2, 3, 9].map((failures) => pauseAfter(failures, 5) > 5), [true, true, true, true]);
   const longest = await Promise.all([1, 2, 3, 9].map(async (failures) => {
     let pause = 0;
@@ -68,20 +68,20 @@ await test("a server that turns polls away is asked less often than usual, and l
   equal(longest, [10, 20, 40, 60]);
 });
 
-await test("when a gateway stops its clients come to others within the time that it names", async () => {
+await test("clients reconnect within the window given by a stopping gateway", async () => {
   const { feed } = follow("aa-5");
   const pauses = await pausesOf(0.5, () => Line.all[0].drop(1012, "this gateway stops: come again within 48 s"));
   feed.stop();
   equal(pauses.at(-1), 24);
 });
 
-await test("nobody who has clicked waits for a server that wants to be left alone for long", async () => {
+await test("a user action is not retried after a long Retry-After", async () => {
   answer(() => ({ status: 503, retryAfter: 40, body: { code: "overloaded" } }));
   const refused = await change("POST", "/holds/h/extend");
   equal([refused.status, calls.length], [503, 1]);
 });
 
-await test("three feeds of a line keep a connection, which is watched, and a fourth asks", async () => {
+await test("three queue feeds stream with an idle timeout, and a fourth polls", async () => {
   answer(() => ({ body: { refreshIntervalSeconds: 30 } }));
   const feeds = [1, 2, 3, 4].map(() => new LineFeed("s", () => {}, () => {}));
   await until(() => calls.length === 1 && Stream.all.length === 3);

@@ -21,7 +21,7 @@ const still = async () => {
 await until(() => map.size.width === 600);
 await still();
 
-await test("the point under the finger stays where it is while the house comes closer", () => {
+await test("zooming keeps the point under the pointer fixed", () => {
   map.show(null);
   const [x, y] = [house.x[1234], house.y[1234]];
   const before = map.toScreen(x, y);
@@ -30,13 +30,13 @@ await test("the point under the finger stays where it is while the house comes c
   equal(map.seatAt(...before), 1234);
 });
 
-await test("a seat is found within a finger's reach, and nothing on the empty floor", () => {
+await test("hit testing finds a nearby seat, and none in empty space", () => {
   map.show("Block-101");
   const [x, y] = map.toScreen(house.x[0], house.y[0]);
   equal([map.seatAt(x - 4, y - 4), map.seatAt(x - 60, y)], [0, -1]);
 });
 
-await test("what was painted once is only moved; a changed seat paints its own tile anew", async () => {
+await test("panning reuses tiles, and a seat change repaints only its tiles", async () => {
   map.show("Block-101");
   await still();
   painted = 0;
@@ -53,17 +53,17 @@ await test("what was painted once is only moved; a changed seat paints its own t
   equal(painted >= 1 && painted <= 6, true, `${painted} tiles painted for one seat`);
 });
 
-await test("the house cannot be lost from sight, nor made too large or too small", () => {
+await test("panning and zooming are clamped", () => {
   map.move(1e7, -1e7);
   const [x, y] = map.toScreen(house.grid.left, house.grid.bottom);
   equal([x, y].map(Math.round), [300, 200]);
   map.zoom(1e9);
-  equal(map.seatSize < 150, true, "seats have an end of their size");
+  equal(map.seatSize < 150, true, "seat size has a maximum");
   map.zoom(1e-9);
   equal(map.seatSize > 0.5, true, "and can be seen");
 });
 
-await test("a box that is dragged picks the seats in it, where that is wanted", () => {
+await test("dragging selects seats if box selection is enabled", () => {
   /** @type {number[]} */
   let picked = [];
   map.show("Block-101");
@@ -87,7 +87,7 @@ await test("a box that is dragged picks the seats in it, where that is wanted", 
   map.onBox = null;
   const before = { ...map.view };
   drag([100, 100], [130, 100]);
-  equal(map.view.x < before.x, true, "without it the house moves");
+  equal(map.view.x < before.x, true, "dragging pans without box selection");
 });
 
 /** Another map, as small as on a phone. @param {import("../../assets/js/house.js").House} house */
@@ -114,7 +114,7 @@ await test("the overview of a stadium has all seats, and the stage in the middle
   equal([text, Math.round((left + right) / 2), bottom < map.toScreen(0, 0)[1]], ["Stage", 160, true]);
 });
 
-await test("seats that somebody gets are brought into view, and their rows are named", () => {
+await test("revealed seats are in view and their rows are labelled", () => {
   const map = phoneMap(stadium(60_000));
   map.reveal([31_420, 31_421]);
   map.drawNow();

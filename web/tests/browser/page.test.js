@@ -15,7 +15,7 @@ await test("texts come from the page, with names and numbers filled in", () => {
   equal(prices.map((price) => price.replace("\u00a0", " ")), ["€95", "€12.50", "¥9,500", "KWD 1.250", "RSD 95"]);
 });
 
-await test("a timer counts down, and says aloud when a minute is left", async () => {
+await test("a timer counts down and announces the last minute", async () => {
   stage.innerHTML = '<b role="timer" data-left="61"></b>';
   startTimers(stage);
   equal(stage.textContent, "1:01");
@@ -25,7 +25,7 @@ await test("a timer counts down, and says aloud when a minute is left", async ()
   equal(stage.textContent, "1:01:40");
 });
 
-await test("a renewed page changes its live parts and leaves alone what people have opened", () => {
+await test("a refresh replaces live parts and preserves open elements", () => {
   stage.innerHTML = '<p data-live="a">old</p><details open><p data-live="b">same</p></details>';
   const details = stage.querySelector("details");
   const same = stage.querySelector("[data-live=b]")?.firstChild;
@@ -34,7 +34,7 @@ await test("a renewed page changes its live parts and leaves alone what people h
   equal([stage.querySelector("details") === details, details?.open, stage.querySelector("[data-live=b]")?.firstChild === same], [true, true, true]);
 });
 
-await test("a time gets what the visitor's own clock shows, once, and only where that differs", () => {
+await test("the local time is appended once, and only if it differs", () => {
   const own = new Date(2027, 0, 11, 9, 0);
   /** The same moment in a zone that is this many hours ahead. @param {number} hours */
   const ahead = (hours) => {

@@ -1,7 +1,7 @@
 import { equal, test, until } from "./harness.js";
 import { Stream, answer, calls, pausesOf } from "./server.js";
 
-/** A page of the line. @param {string} stand @param {number} ahead @param {string} [message] */
+/** Builds a queue page. @param {string} stand @param {number} ahead @param {string} [message] */
 const page = (stand, ahead, message = "") => `<!doctype html><title>${stand}</title><body>
   <main data-showtime="s" data-stand="${stand}" data-place="100" data-renew="1">
   <h1 data-live="head">${stand === "waiting" ? `<b data-ahead>${ahead}</b> ${ahead === 1 ? "person" : "people"}` : stand}</h1>
@@ -20,14 +20,14 @@ await import("../../assets/js/queue.js");
 await until(() => Stream.all.length === 1);
 const [stream] = Stream.all;
 
-await test("digits follow the feed, without a question", () => {
+await test("numbers update from the feed without a request", () => {
   equal(stream.url, "/api/v1/showtimes/s/queue/live");
   stream.tell(status(60, { availability: [{ category: "Stalls", available: 3 }] }));
   equal(["[data-ahead]", "[data-called]", "[data-available=Stalls]"].map(text), ["39", "60", "3"]);
   equal(calls.length, 0);
 });
 
-await test("the page says that nothing is free as long as that is so, without a question", () => {
+await test("the no-availability notice follows the feed without a request", () => {
   const shown = () => [...document.querySelectorAll("[data-free], [data-full]")].filter((line) => line.checkVisibility()).map((line) => line.textContent);
   stream.tell(status(60, { availability: [{ category: "Stalls", available: 0 }, { category: "Circle", available: 0 }] }));
   equal(shown(), ["Nothing is free"]);
@@ -36,7 +36,7 @@ await test("the page says that nothing is free as long as that is so, without a 
   equal(calls.length, 0);
 });
 
-await test("texts come from the page: a message, and one person instead of two people", async () => {
+await test("a new message or plural form refreshes the page", async () => {
   answer(() => ({ body: page("waiting", 2, "Hello") }));
   stream.tell(status(98, { message: "Hello" }));
   await until(() => text("[data-live=message]") === "Hello");
@@ -45,7 +45,7 @@ await test("texts come from the page: a message, and one person instead of two p
   await until(() => text("h1") === "1 person");
 });
 
-await test("without connection the page says that the place is safe, and goes on by itself", async () => {
+await test("the offline notice is shown until a retry succeeds", async () => {
   answer(() => null);
   stream.tell(status(99, { message: "Bye" }));
   await until(() => text("#is-lost")?.startsWith("No connection: 0:0"));
@@ -55,14 +55,14 @@ await test("without connection the page says that the place is safe, and goes on
   equal(text("[data-live=message]"), "Bye");
 });
 
-await test("after a change for everybody a million pages are read again within the time that the server sets", async () => {
+await test("refreshes after a global change are spread over the polling interval", async () => {
   answer(() => ({ body: page("waiting", 1, "Bye") }));
   const crowd = { joined: 1_000_000, refreshIntervalSeconds: 60 };
   const pauses = await pausesOf(0.5, () => stream.tell(status(99, { message: "Hello", ...crowd })));
-  equal([pauses, calls.length], [[45, 30], 0]); // the first is the watch over the connection
+  equal([pauses, calls.length], [[45, 30], 0]); // the first is the connection's idle timeout
 });
 
-await test("a server in trouble is asked again when it says, and later each time", async () => {
+await test("a failed refresh honours Retry-After", async () => {
   answer(() => ({ status: 503, retryAfter: 20, body: "<title>Later</title>" }));
   const pauses = await pausesOf(0, async () => {
     stream.tell(status(99, { message: "Bye" }));
@@ -72,7 +72,7 @@ await test("a server in trouble is asked again when it says, and later each time
   equal(pauses.at(-1), 20);
 });
 
-await test("when the queue comes to a standstill or moves again, the wait is read again", async () => {
+await test("the wait estimate refreshes when the queue stalls or resumes", async () => {
   answer(() => ({ body: page("waiting", 1, "Moving") }));
   stream.tell(status(99, { message: "Bye", rateAchieved: 3 }));
   await until(() => text("[data-live=message]") === "Moving");
@@ -80,7 +80,7 @@ await test("when the queue comes to a standstill or moves again, the wait is rea
   equal(pauses, [45, 1]);
 });
 
-await test("whoever saw the end of the sale sees that it goes on", async () => {
+await test("the closed page updates when the sale reopens", async () => {
   answer(() => ({ body: page("closed", 0) }));
   stream.tell(status(98, { state: "closed", message: "Bye" }));
   await until(() => text("h1") === "closed");
@@ -89,14 +89,14 @@ await test("whoever saw the end of the sale sees that it goes on", async () => {
   await until(() => text("h1") === "1 person");
 });
 
-await test("when the turn comes the called page takes the place of this one", async () => {
+await test("the page is replaced when the buyer is called", async () => {
   answer(() => ({ body: page("called", 0) }));
   stream.tell(status(100, { message: "Bye" }));
   await until(() => text("h1") === "called");
   equal([document.activeElement?.tagName, document.title], ["H1", "called"]);
 });
 
-await test("when joining begins the button is there at once, without a question", async () => {
+await test("the join button appears without a request when joining opens", async () => {
   const button = '<div><template id="joining"><h1 tabindex="-1">Join</h1><button id="join">Join</button></template></div>';
   answer(() => ({ body: page("not_yet", 0).replace("</main>", `${button}</main>`) }));
   stream.tell(status(0, { state: "scheduled" }));
@@ -106,7 +106,7 @@ await test("when joining begins the button is there at once, without a question"
   equal([text("#join"), calls.length], ["Join", 0]);
 });
 
-await test("a page that has nothing to renew ends the feed", async () => {
+await test("a page without a refresh interval stops the feed", async () => {
   answer(() => ({ body: page("missed", 0).replace('data-renew="1"', "") }));
   stream.tell(status(101, { message: "" }));
   await until(() => text("h1") === "missed");

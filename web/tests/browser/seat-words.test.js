@@ -4,7 +4,7 @@ import { stadium } from "./houses.js";
 
 const house = stadium(2_000);
 
-await test("seats are written by row, and whole rows and parts of the house by their names", () => {
+await test("seats are formatted by row, and whole rows and sections by name", () => {
   const span = (/** @type {number} */ from, /** @type {number} */ to) => Array.from({ length: to - from }, (_, seat) => from + seat);
   equal(inWords(house, new Set([])), []);
   equal(inWords(house, new Set([2, 0, 41])), ["Block-101 1 1, 3", "Block-101 2 2"]);

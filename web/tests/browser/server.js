@@ -1,4 +1,4 @@
-// A server inside the page: it replaces `fetch`, `WebSocket` and `EventSource`, and answers as a test wants.
+// Mock server: replaces `fetch`, `WebSocket` and `EventSource` with versions that tests control.
 
 /** @typedef {{method: string, path: string, body: any, key: string | undefined}} Call */
 
@@ -34,7 +34,7 @@ window.fetch = async (url, { method = "GET", headers, body } = {}) => {
 };
 
 /**
- * Runs something while all random numbers are `random`, and returns the pauses that it plans, in seconds.
+ * Runs `body` with `Math.random` fixed at `random`, and returns the timeouts that it schedules, in seconds.
  * @param {number} random
  * @param {() => unknown} body
  */
@@ -55,7 +55,7 @@ export async function pausesOf(random, body) {
   return pauses;
 }
 
-/** A connection that a test controls. */
+/** A mock `WebSocket`. */
 export class Line {
   /** @type {Line[]} */
   static all = [];
@@ -91,7 +91,7 @@ export class Line {
 
 window.WebSocket = /** @type {any} */ (Line);
 
-/** A stream of events that a test controls. */
+/** A mock `EventSource`. */
 export class Stream extends EventTarget {
   static CLOSED = 2;
   static OPEN = 1;

@@ -5,14 +5,14 @@ import { Stream } from "./server.js";
 
 const open = () => Stream.all.filter((stream) => stream.readyState === Stream.OPEN);
 
-/** The feed of one more tab, and the cursors that it hears. */
+/** Simulates another tab: its feed and the cursors that it receives. */
 function tab() {
   /** @type {number[]} */
   const heard = [];
   return { heard, feed: new SharedFeed("shared", (status) => heard.push(status.cursor), () => {}) };
 }
 
-await test("all tabs hear one connection, a later one at once, and the next takes over when its tab closes", async () => {
+await test("tabs share one connection, new tabs get the status, and leadership fails over", async () => {
   const [first, second] = [tab(), tab()];
   await until(() => open().length === 1);
   open()[0].tell({ cursor: 1 });
@@ -28,7 +28,7 @@ await test("all tabs hear one connection, a later one at once, and the next take
   Stream.all.length = 0;
 });
 
-await test("a tab that is frozen loses the connection to one that runs", async () => {
+await test("an active tab takes over the connection from a frozen tab", async () => {
   const frozen = tab();
   await until(() => open().length === 1);
   frozen.feed.hear = () => {};
@@ -40,7 +40,7 @@ await test("a tab that is frozen loses the connection to one that runs", async (
   Stream.all.length = 0;
 });
 
-await test("only whoever has asked for it, and looks elsewhere, is notified", async () => {
+await test("notifications need an opt-in and an unfocused page", async () => {
   const [real, hasFocus] = [window.Notification, document.hasFocus];
   /** @type {unknown[]} */
   const shown = [];

@@ -20,7 +20,7 @@ const began = performance.now();
 const house = stadium(seats);
 for (let seat = 0; seat < seats; seat += 1) house.state[seat] = [0, 0, 0, 2, 0, 1, 0, 2, 2, 0][(seat * 7) % 10];
 const map = new SeatMap(element, house, { stage: "Stage", head: 0 });
-say(`${seats} seats: the house was made in ${(performance.now() - began).toFixed(0)} ms`);
+say(`${seats} seats: the venue was built in ${(performance.now() - began).toFixed(0)} ms`);
 
 /** @type {number[]} */
 let work = [];
@@ -51,6 +51,6 @@ for (const pixels of [2.5, 5, 10, 20, 40]) {
     await frame();
   }
   say(`${String(pixels).padStart(4)} px from seat to seat: ${share(work, 0.5)} ms a frame, 95 of 100 within ${share(work, 0.95)} ms`);
-  await test(`moving at ${pixels} px a seat takes 16 ms a frame at most`, () => equal(Number(share(work, 0.5)) <= 16, true, "the middle frame within 16 ms"));
+  await test(`moving at ${pixels} px a seat takes 16 ms a frame at most`, () => equal(Number(share(work, 0.5)) <= 16, true, "the median frame within 16 ms"));
 }
 finish();

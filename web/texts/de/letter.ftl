@@ -1,4 +1,4 @@
-## Mails and tickets on paper. These are plain text. Subjects and texts are what a house may change.
+## Emails and PDF tickets, in plain text. Organisers can customise the subjects and bodies.
 
 letter-tickets-subject = Ihre Karten für { $show }, { $date }
 letter-tickets-head = Bis { $day }
@@ -25,7 +25,7 @@ letter-refund-subject = Ihre Erstattung für { $show }
 letter-refund-head = Ihre Erstattung ist unterwegs
 letter-refund-text = Es geht um Ihre Bestellung { $order }.
 
-## What a house cannot change
+## Texts that organisers cannot customise
 
 letter-doors = Einlass ab { $clock }
 letter-reason = Grund: { $reason }

@@ -182,7 +182,7 @@ place-text = Wenn Sie sie hier öffnen, zeigen beide Geräte dieselbe Wartenumme
 place-button = Hier öffnen
 place-ends = Der Link gilt bis { $when }.
 
-## How a form went
+## Form results
 
 notice-left = Sie haben die Warteschlange verlassen.
 notice-not_called_yet = { $ahead ->

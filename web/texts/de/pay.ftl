@@ -81,7 +81,7 @@ order-cancel-lost = Ihre Plätze gehen zurück in den Verkauf.
 order-cancel-button = Stornieren
 tickets-to = Bestellt von { $email }
 
-## How a form went
+## Form results
 
 notice-extended = Ihre Plätze bleiben länger reserviert.
 notice-hold_gone = Ihre Plätze sind nicht mehr reserviert.

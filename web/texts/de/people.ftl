@@ -265,7 +265,7 @@ privacy-lost = Name und Adresse verschwinden aus allen Ihren Bestellungen mit di
 privacy-sure = Ja, löschen
 privacy-back = Nein, zurück
 
-## The log
+## Audit log
 
 log-lead = Wer was getan hat. Niemand kann diese Liste ändern.
 log-what = Was
@@ -319,7 +319,7 @@ deed-webhook = Webhook geändert oder getestet
 deed-entry = Teilnahmeregeln geändert
 deed-erase = Daten einer Person gelöscht
 
-## Fair places
+## Entry requirements
 
 org-part-entry = Teilnahme
 gate-head = Wer teilnehmen darf

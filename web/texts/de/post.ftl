@@ -1,4 +1,4 @@
-## What buyers read where mail is sent
+## Buyer texts for sites that send email
 
 pay-email-mailed = Hierhin senden wir Ihre Karten. Wir schreiben Ihnen nur zu dieser Bestellung.
 order-show-door = Zeigen Sie am Einlass diese Codes, auf dem Handy oder auf Papier.
@@ -25,7 +25,7 @@ contact-back = Zurück zur Warteschlange
 amend-wrong-mobile = Geben Sie die Nummer mit Ländervorwahl ein, etwa +49 171 3920012.
 amend-wrong-own-email = Geben Sie eine Adresse wie name@example.com ein.
 
-## Organisers: mail
+## Organisers: email
 
 post = Versand
 post-mail = E-Mail

@@ -53,7 +53,7 @@ repay-failures = { $count ->
 }
 repay-failures-text = The payment provider refused these. We keep trying, at least once a day. If one stays here, contact the buyer.
 
-## What buyers read
+## Public event details
 
 org-part-about = Show details
 amend-look = See the page as buyers do
@@ -100,7 +100,7 @@ amend-accessibilityUrl = Link to your accessibility statement
 amend-seller-button = Save contact details
 amend-done-seller = Your contact details are saved.
 
-## What is wrong
+## Validation errors
 
 amend-wrong-needed = Please fill this in.
 amend-wrong-text = This is too long, or contains a character that cannot be shown.

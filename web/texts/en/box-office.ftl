@@ -1,4 +1,4 @@
-## Orders of a house
+## An organisation's orders
 
 office-orders = Orders
 office-q = Name, email, order number or seat (Stalls H 7)
@@ -97,7 +97,7 @@ office-address = Change name or email
 office-email = Email
 office-address-change = Save changes
 
-## Before money goes back
+## Refund confirmation
 
 refund-title = Confirm this refund
 refund-nothing = nothing to refund

@@ -1,4 +1,4 @@
-## What is on
+## Event list
 
 home-head = What’s on
 home-q = Show, artist or venue

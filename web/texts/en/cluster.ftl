@@ -1,4 +1,4 @@
-## Those who run the nodes
+## Cluster page for operators
 
 cluster = Cluster
 cluster-head = { $count ->
@@ -24,7 +24,7 @@ cluster-old-next = The gateway is not responding. We keep trying; if nothing cha
 cluster-renews = This page refreshes automatically.
 cluster-still = This page does not refresh automatically. Reload it to see the current status.
 
-## What is wrong
+## Alerts
 
 cluster-trouble-nobody = No node can be reached; nothing can be sold
 cluster-trouble-nobody-next = Check that the nodes are running and that the gateway can reach them.
@@ -72,7 +72,7 @@ cluster-moving = { $count ->
    *[other] { $count } groups are moving to other nodes.
 }
 
-## Figures
+## Statistics
 
 cluster-lag = Replication lag
 cluster-lag-of = { $count ->
@@ -129,7 +129,7 @@ cluster-part-follows = follower
 cluster-part-silent = no response
 cluster-behind = { $count } behind
 
-## What was done, or not
+## Results of operator actions
 
 cluster-did-drain = Node { $node } is handing over its groups.
 cluster-did-activate = Node { $node } can take groups again.

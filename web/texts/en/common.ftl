@@ -1,4 +1,4 @@
-### Texts are HTML. What is put into them is escaped.
+### Messages are HTML. Their arguments are escaped.
 
 ## Every page
 
@@ -91,7 +91,7 @@ say-left-120 = 2 minutes left
 say-left-60 = 1 minute left
 say-left-30 = 30 seconds left
 
-## How a form went
+## Form results
 
 notice-canceled = The order is cancelled.
 notice-not_open = That is not possible right now because the sale is not open.

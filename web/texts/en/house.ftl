@@ -33,7 +33,7 @@ org-paused = Paused
 org-sold_out = Sold out
 org-closed = Sale ended
 
-## One show while it sells
+## Sales console
 
 org-live = Live
 org-seats-sold = Seats sold

@@ -1,4 +1,4 @@
-## Mails and tickets on paper. These are plain text. Subjects and texts are what a house may change.
+## Emails and PDF tickets, in plain text. Organisers can customise the subjects and bodies.
 
 letter-tickets-subject = Your tickets for { $show }, { $date }
 letter-tickets-head = See you on { $day }
@@ -25,7 +25,7 @@ letter-refund-subject = Your refund for { $show }
 letter-refund-head = Your refund is on its way
 letter-refund-text = This is about your order { $order }.
 
-## What a house cannot change
+## Texts that organisers cannot customise
 
 letter-doors = Doors open at { $clock }
 letter-reason = Reason: { $reason }

@@ -139,7 +139,7 @@ lost-here = This page has no connection. Your place is safe.
 lost-kept = It’s stored with us, not on this device.
 lost-again = Trying again in <span class="num" data-left></span>.
 
-## Beside it
+## Sidebar
 
 line-message = From the organiser
 line-left = Seats left
@@ -156,7 +156,7 @@ renews-stop = Turn this off
 still = This page doesn’t refresh automatically. Refresh it to see how the queue is moving.
 still-end = Turn it back on
 
-## Where the visitor stands, on every other page
+## Queue banner on other pages
 
 turn-all = Your places in the queue
 turn-before = You’ve joined the queue. The sale hasn’t started yet.
@@ -175,14 +175,14 @@ turn-missed = Your turn has ended. You can rejoin the queue.
 turn-see = View queue
 turn-continue = Continue
 
-## A place that comes from another device
+## Moving a queue position to another device
 
 place-head = Your place in the queue
 place-text = Open it here, and both devices will show the same place. You can carry on with either.
 place-button = Open my place here
 place-ends = The link works until { $when }.
 
-## How a form went
+## Form results
 
 notice-left = You’ve left the queue.
 notice-not_called_yet = { $ahead ->

@@ -1,4 +1,4 @@
-## The books
+## Ledger
 
 money = Money
 money-back = Back to Money
@@ -124,7 +124,7 @@ payout-unknown = Not in the ledger
 payout-missing = Not in the list
 payout-account = Fee or payout
 
-## The money of one order
+## An order's payments and refunds
 
 book-rows = Payments and refunds
 book-transfer = Confirm a transfer

@@ -81,7 +81,7 @@ order-cancel-lost = Your seats will go back on sale.
 order-cancel-button = Cancel the order
 tickets-to = Ordered by { $email }
 
-## How a form went
+## Form results
 
 notice-extended = We’re keeping your seats for longer.
 notice-hold_gone = Your seats are no longer kept for you.

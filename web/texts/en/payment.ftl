@@ -1,4 +1,4 @@
-## Ways to pay
+## Payment methods
 
 way-page = Pay online now
 way-page-hint = On the page of our payment provider.
@@ -7,7 +7,7 @@ way-transfer-hint = We keep your seats until { $when }. You get your tickets onc
 way-test = Paying online or by test card is only a test: you won’t be charged.
 way-none = There is no way to pay here at the moment. Please contact the box office.
 
-## A payment that takes its time
+## Pending payments
 
 order-leaving-title = On to the payment
 order-leaving-head = On to the payment
@@ -50,7 +50,7 @@ elsewhere-unpaid = This payment wasn’t made
 elsewhere-unpaid-lead = You haven’t been charged for it. To try again, go back to the browser in which you ordered, and open “My tickets” there.
 elsewhere-why = This browser doesn’t know your order. Banking apps often open another one. The box office finds your order by its number, { $number }.
 
-## A transfer
+## Bank transfer
 
 order-transfer-title = Pay by bank transfer
 order-transfer-head = Please transfer { $amount }

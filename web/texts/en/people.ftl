@@ -265,7 +265,7 @@ privacy-lost = Name and address leave all of your orders from this address, also
 privacy-sure = Yes, erase
 privacy-back = No, go back
 
-## The log
+## Audit log
 
 log-lead = Who did what. Nobody can change this list.
 log-what = What
@@ -319,7 +319,7 @@ deed-webhook = Changed or tested a webhook
 deed-entry = Changed who may take part
 deed-erase = Erased a person’s data
 
-## Fair places
+## Entry requirements
 
 org-part-entry = Entry
 gate-head = Who may take part

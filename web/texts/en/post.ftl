@@ -1,4 +1,4 @@
-## What buyers read where mail is sent
+## Buyer texts for sites that send email
 
 pay-email-mailed = We send your tickets here, and write to you only about this order.
 order-show-door = At the door, show these codes on your phone or on paper.
@@ -25,7 +25,7 @@ contact-back = Back to the queue
 amend-wrong-mobile = Enter the number with its country code, such as +44 7700 900123.
 amend-wrong-own-email = Enter an address like name@example.com.
 
-## Organisers: mail
+## Organisers: email
 
 post = Sending
 post-mail = Email

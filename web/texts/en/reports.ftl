@@ -1,4 +1,4 @@
-## Parts of one show
+## Showtime tabs
 
 org-parts = This show
 org-part-live = Live
@@ -8,7 +8,7 @@ org-part-figures = Figures
 org-part-report = Sales report
 org-part-guests = Guest list
 
-## What was sold
+## Sales report
 
 report = Sales report
 report-returned = Refunded
@@ -31,7 +31,7 @@ report-sales-csv = Sales, CSV
 report-guests-xlsx = Guests, Excel
 report-guests-csv = Guests, CSV
 
-## Who comes
+## Guest list
 
 guests = Guest list
 guests-made = As of { $when }
@@ -48,7 +48,7 @@ guests-not-booked = Not yet booked with the code
 guests-earlier = This sale replaced an earlier one, whose tickets are valid too.
 guests-earlier-see = See its guest list
 
-## Held seats
+## Blocked seats
 
 kept-back = Held seats
 kept-did-kept = The seats are now held.
@@ -99,7 +99,7 @@ area-saved = The standing area has been updated.
 area-wrong = Nothing was changed. Capacity minus held places must be at least { $taken }, the number sold or in baskets. Enter whole numbers up to a million.
 area-theirs = Someone else has just changed this: capacity { $capacity }, { $kept } held. Save again to use your numbers instead.
 
-## How far buyers got, and how fast a show sold
+## Conversion funnel and sales speed
 
 figures = Figures
 figures-compared = Shows side by side

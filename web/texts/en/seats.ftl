@@ -38,7 +38,7 @@ limit-reached = { $count ->
 limit-see = See my tickets
 limit-person = The limit is { $limit } tickets per person. You already have { $bought }, so you can choose { $max } more.
 
-## What a search offers
+## Best-available offers
 
 offer-swap-head = { $count ->
     [one] Swap your seat?
@@ -148,7 +148,7 @@ pay-for = { $count ->
    *[other] Pay for { $count } tickets
 }
 
-## What scripts say. They fill in what stands in braces.
+## Texts for scripts, which fill in the placeholders in braces
 
 map-yours = { $seat } is in your basket.
 map-back = { $seat } was removed.
@@ -178,7 +178,7 @@ map-take = Add this seat
 map-give-back = Remove this seat
 map-stage = Stage
 
-## How a form went
+## Form results
 
 notice-released = Your basket is empty. Nothing was charged.
 notice-seats_taken = { $count ->
