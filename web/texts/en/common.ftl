@@ -109,4 +109,4 @@ notice-incomplete-next = They are not lost: we cannot reach part of the box offi
 notice-other = That did not work.
 notice-other-next = Nothing was changed. Please try again.
 notice-short_of_memory = There is no room for anything new right now.
-notice-short_of_memory-next = Nothing was changed, and current sales carry on. The servers are short of memory: please tell whoever runs them.
+notice-short_of_memory-next = Nothing was changed, and current sales carry on. The servers are short of memory: please tell the site operator.

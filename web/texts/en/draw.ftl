@@ -28,7 +28,7 @@ draw-how-secret = A secret is sealed, and its fingerprint is published.
 draw-how-list = The list of entries is closed, and its fingerprint is published. Any change to the list would change the fingerprint.
 draw-how-drand = Round { $round } of <a href="https://drand.love" rel="noreferrer">drand</a> is published: a random number generated jointly by many independent organisations. None of them can choose it or know it in advance.
 draw-how-other = A public random number is added: round { $round } of { $source }.
-draw-how-nothing = This draw uses no public random number. Whoever runs the sale knows the secret, and could influence the order by adding entries before the list closes.
+draw-how-nothing = This draw uses no public random number. The operator of the sale knows the secret, and could influence the order by adding entries before the list closes.
 draw-how-order = The secret is revealed. Together, these determine the order, and anyone can recalculate it.
 draw-check = Check it yourself
 draw-check-files = Download the draw. The “vestibule” program checks everything offline, on your own computer:

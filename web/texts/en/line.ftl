@@ -49,7 +49,7 @@ line-for-seats = { $count ->
 line-not-all = Not everyone will get a ticket, and we’d rather tell you now.
 line-cheat = Is the draw fair?
 line-cheat-text = The order depends on a public random number that nobody can know in advance, not even the organiser. Afterwards, anyone can check every place.
-line-cheat-trust = Other buyers can’t influence it, and anyone can check the result afterwards. It uses no public random number, though, so you do have to trust whoever runs the sale.
+line-cheat-trust = Other buyers can’t influence it, and anyone can check the result afterwards. It uses no public random number, though, so you do have to trust the operator of the sale.
 line-draw-see = How the draw works
 
 line-waiting-title = { $ahead ->

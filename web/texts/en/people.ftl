@@ -46,7 +46,7 @@ amend-wrong-last-admin = A team needs an admin. Make somebody else an admin firs
 amend-wrong-member = This person is already in the team.
 amend-wrong-exists = This name is already taken.
 amend-wrong-full = There is no room for more. Remove one first.
-amend-wrong-no-mail = This site cannot send email at the moment. Please tell whoever runs it.
+amend-wrong-no-mail = This site cannot send email at the moment. Please tell the site operator.
 amend-wrong-has-shows = This organisation has shows still to come. Cancel them first, or wait until they are over.
 amend-wrong-name = Enter a name of up to 100 characters.
 amend-wrong-provider = The other service does not answer. Please try again later.
@@ -153,7 +153,7 @@ factor-kept = I have saved them
 work = Where you work
 work-open = Open
 work-lead = Sign in with your own account to work for your organisation.
-work-operators = No team yet? Whoever runs this site can make a sign-in link:
+work-operators = No team yet? The site operator can make a sign-in link:
 
 ## The account
 
@@ -335,7 +335,7 @@ gate-shop-hint = Your shop vouches for them with an API key.
 gate-provider = People who sign in with { $provider }
 gate-work = Slow down bots
 gate-work-hint = Each device computes for a few seconds before it joins (proof of work). Buyers need JavaScript for this.
-gate-kept = Whoever already has a place keeps it.
+gate-kept = Anyone who already has a place keeps it.
 gate-codes = Invitation codes
 gate-used = { $count ->
     [0] No codes yet.

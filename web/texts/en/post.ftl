@@ -45,7 +45,7 @@ amend-done-colour = The colour is saved.
 mails-sender = Emails carry your name. Replies go to your email address for buyers’ questions, which you set on a show’s details page.
 mails-all = All emails
 mail-unsent = No emails are sent yet.
-mail-unsent-next = Ask whoever runs this system for you to set that up.
+mail-unsent-next = Ask the site operator to set that up.
 mail-kind-turn = Your turn
 mail-when-turn = When someone who left an address reaches the front of the queue
 mail-kind-transfer = Bank details
@@ -116,7 +116,7 @@ office-note-resent = Tickets emailed again to { $before }
 
 ## Organisers: webhooks
 
-hook-lead = A webhook tells another system of yours, such as a shop or your accounts, the moment something is sold or refunded. Whoever looks after that system gives you the address.
+hook-lead = A webhook tells another system of yours, such as a shop or your accounts, the moment something is sold or refunded. That system’s administrator gives you the address.
 hook-docs = Details for programmers
 hook-unsent = No webhooks are sent yet.
 hook-none = You have no endpoints yet.
@@ -216,7 +216,7 @@ dead-done-removed = The sink is removed.
 ## The mailbox of the demo
 
 mailbox = Mailbox
-mailbox-lead = This demo sends no email. It keeps the last 500 here, whoever they are for.
+mailbox-lead = This demo sends no email. It keeps the last 500 here, for all recipients.
 mailbox-again = Check for new mail
 mailbox-instead = In this demo, emails go to a mailbox in your browser.
 mailbox-open = Open the mailbox
