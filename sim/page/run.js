@@ -24,14 +24,14 @@ const FAULT_ROWS_MAX = 6;
 /** The maximum pixels per millisecond, and for the whole run: browsers limit the width of an element. */
 const SCALE_MAX = 20, WIDTH_MAX = 8_000_000;
 const IDS = /((?:Order|Hold|Ticket)\(g[^()]*\))/;
-const LOUD = /^(FAULT|OVER|LEADER|UPGRADE|STEP|TRUE|WAITS|GIVES UP)/;
+const IMPORTANT = /^(FAULT|OVER|LEADER|UPGRADE|STEP|TRUE|WAITS|GIVES UP)/;
 
 /**
  * @template {HTMLElement} T
  * @param {string} id
  * @param {new () => T} sort
  */
-function part(id, sort) {
+function byId(id, sort) {
   const found = document.getElementById(id);
   if (!(found instanceof sort)) throw new Error(`the page lacks #${id}`);
   return found;
@@ -50,17 +50,17 @@ function make(tag, className, ...children) {
 }
 
 /** @type {Drawing} */
-const run = JSON.parse(part("data", HTMLElement).textContent ?? "");
-const scroller = part("lanes", HTMLElement), canvas = part("canvas", HTMLCanvasElement);
-const list = part("events", HTMLElement), rows = part("rows", HTMLElement), aside = part("story", HTMLElement);
-const laneChoice = part("lane", HTMLSelectElement), find = part("find", HTMLInputElement);
+const run = JSON.parse(byId("data", HTMLElement).textContent ?? "");
+const scroller = byId("lanes", HTMLElement), canvas = byId("canvas", HTMLCanvasElement);
+const list = byId("events", HTMLElement), rows = byId("rows", HTMLElement), aside = byId("story", HTMLElement);
+const laneChoice = byId("lane", HTMLSelectElement), find = byId("find", HTMLInputElement);
 
 const everything = run.lines.map((_, index) => index);
 const groups = [...new Set(run.leads.map((bar) => bar.text))].sort();
 /** Pixels per millisecond. */
 let scale = 0;
 /** Line indices: the filtered list, the selected line, and the lines of the selected history. */
-let listed = everything, chosen = -1, lit = new Set(/** @type {number[]} */ ([]));
+let listed = everything, chosen = -1, highlighted = new Set(/** @type {number[]} */ ([]));
 
 /** @param {number} at */
 const seconds = (at) => (at / 1000).toFixed(3);
@@ -118,7 +118,7 @@ const timeAt = (x) => (x - NAMES + scroller.scrollLeft) / scale;
  */
 function zoom(wanted, at = timeAt((scroller.clientWidth + NAMES) / 2), x = xOf(at)) {
   scale = Math.max(scaleMin(), Math.min(wanted, SCALE_MAX, WIDTH_MAX / run.end));
-  const extent = part("extent", HTMLElement).style;
+  const extent = byId("extent", HTMLElement).style;
   extent.width = `${Math.floor(NAMES + run.end * scale + 12)}px`;
   extent.height = `${lanesHeight}px`;
   scroller.scrollLeft = NAMES + at * scale - x || 0;
@@ -129,23 +129,23 @@ function draw() {
   const width = scroller.clientWidth, height = Math.min(scroller.clientHeight, lanesHeight);
   Object.assign(canvas, { width: width * devicePixelRatio, height: height * devicePixelRatio });
   Object.assign(canvas.style, { width: `${width}px`, height: `${height}px` });
-  const pen = canvas.getContext("2d");
-  if (!pen) return;
+  const ctx = canvas.getContext("2d");
+  if (!ctx) return;
   const style = getComputedStyle(document.body);
-  pen.scale(devicePixelRatio, devicePixelRatio);
-  pen.font = `11px ${style.fontFamily}`;
-  pen.textBaseline = "middle";
+  ctx.scale(devicePixelRatio, devicePixelRatio);
+  ctx.font = `11px ${style.fontFamily}`;
+  ctx.textBaseline = "middle";
   /** @type {(colour: string, alpha?: number) => void} */
-  const use = (colour, alpha = 1) => void Object.assign(pen, { fillStyle: style.getPropertyValue(colour), globalAlpha: alpha });
+  const use = (colour, alpha = 1) => void Object.assign(ctx, { fillStyle: style.getPropertyValue(colour), globalAlpha: alpha });
   /** @type {(bar: Bar, top: number, tall: number) => [number, number]} Draws a bar; returns its left edge and length. */
   const fill = (bar, top, tall) => {
     const left = Math.max(xOf(bar.from), NAMES - 4), length = Math.min(Math.max(xOf(bar.to), xOf(bar.from) + 3), width) - left;
-    if (length > 0) pen.fillRect(left, top, length, tall);
+    if (length > 0) ctx.fillRect(left, top, length, tall);
     return [left, length];
   };
   const below = lanes.filter((lane) => lane.top + lane.height > scroller.scrollTop + height + 1).length;
-  part("more", HTMLElement).textContent = below ? `${below} more lanes below: scroll in the picture` : "";
-  pen.translate(0, -scroller.scrollTop);
+  byId("more", HTMLElement).textContent = below ? `${below} more lanes below: scroll in the picture` : "";
+  ctx.translate(0, -scroller.scrollTop);
 
   use("--ink", 0.16);
   for (const bar of run.downs) bar.lanes.forEach((lane) => fill(bar, lanes[lane].top, lanes[lane].height));
@@ -156,19 +156,19 @@ function draw() {
     use(colourOf(bar.text));
     const [left, length] = fill(bar, top, STRIPE - 1);
     use("--paper");
-    if (length > 22) pen.fillText(bar.text, left + 6, top + 6);
+    if (length > 22) ctx.fillText(bar.text, left + 6, top + 6);
   }
   for (const lane of lanes) {
     use("--hair");
-    pen.fillRect(0, lane.top + lane.height - 0.5, width, 0.5);
+    ctx.fillRect(0, lane.top + lane.height - 0.5, width, 0.5);
     if (lane.name === "world") continue;
-    use("--ink", lit.size ? 0.25 : 0.6);
+    use("--ink", highlighted.size ? 0.25 : 0.6);
     const tall = lane.height > LANE ? 5 : 8;
     // One mark a pixel at most.
     for (let at = firstFrom(lane.lines, timeAt(NAMES)); at < lane.lines.length; ) {
       const x = Math.floor(xOf(run.lines[lane.lines[at]][0]));
       if (x > width) break;
-      pen.fillRect(x, lane.top + lane.height - tall - 2, 1, tall);
+      ctx.fillRect(x, lane.top + lane.height - tall - 2, 1, tall);
       at = Math.max(at + 1, firstFrom(lane.lines, timeAt(x + 1)));
     }
   }
@@ -179,48 +179,48 @@ function draw() {
     if (length <= 0) return;
     let text = bar.text;
     const room = (next ? xOf(next.from) : width) - left - 8;
-    while (text.length > 1 && pen.measureText(text).width > room) text = `${text.slice(0, -2)}…`;
-    if (text.length > 8) pen.fillText(text, left + 4 * Number(left < NAMES), top + 6);
+    while (text.length > 1 && ctx.measureText(text).width > room) text = `${text.slice(0, -2)}…`;
+    if (text.length > 8) ctx.fillText(text, left + 4 * Number(left < NAMES), top + 6);
   });
-  for (const index of [...lit, chosen].filter((index) => index >= 0)) {
+  for (const index of [...highlighted, chosen].filter((index) => index >= 0)) {
     const [at, lane] = run.lines[index], bottom = lanes[lane].top + lanes[lane].height;
     use("--lit-edge");
-    pen.fillRect(xOf(at) - 4, bottom - 13, 8, 12);
+    ctx.fillRect(xOf(at) - 4, bottom - 13, 8, 12);
     use("--lit");
-    pen.fillRect(xOf(at) - 3, bottom - 12, 6, 10);
+    ctx.fillRect(xOf(at) - 3, bottom - 12, 6, 10);
   }
   use("--paper");
-  pen.fillRect(0, AXIS, NAMES - 4, lanesHeight);
+  ctx.fillRect(0, AXIS, NAMES - 4, lanesHeight);
   use("--ink");
   for (const { name, top, height: tall } of lanes) {
     const shown = name === "world" ? "faults" : /^g\d+$/.test(name) ? `log of ${name}` : name;
-    pen.fillText(shown, 0, top + Math.min(tall, 20) / 2, NAMES - 8);
+    ctx.fillText(shown, 0, top + Math.min(tall, 20) / 2, NAMES - 8);
   }
 
-  pen.translate(0, scroller.scrollTop);
+  ctx.translate(0, scroller.scrollTop);
   use("--paper");
-  pen.fillRect(0, 0, width, AXIS);
+  ctx.fillRect(0, 0, width, AXIS);
   const power = 10 ** Math.floor(Math.log10(70 / scale)), step = Math.max(1, [1, 2, 5, 10].map((it) => it * power).find((it) => it * scale >= 70) ?? power);
   use("--soft");
   for (let at = Math.max(0, Math.ceil(timeAt(NAMES) / step)) * step; xOf(at) < width; at += step) {
-    pen.fillRect(xOf(at), AXIS - 12, 1, 12);
-    pen.fillText(`${at / 1000} s`, xOf(at) + 4, AXIS - 8);
+    ctx.fillRect(xOf(at), AXIS - 12, 1, 12);
+    ctx.fillText(`${at / 1000} s`, xOf(at) + 4, AXIS - 8);
   }
   run.stages.forEach(([at, name], index) => {
     const left = Math.max(xOf(at), NAMES), right = xOf(run.stages[index + 1]?.[0] ?? run.end);
     use("--ink");
-    if (xOf(at) >= NAMES) pen.fillRect(xOf(at), 2, 1, 14);
-    if (right - left > pen.measureText(name).width + 6) pen.fillText(name, left + 4, 10);
+    if (xOf(at) >= NAMES) ctx.fillRect(xOf(at), 2, 1, 14);
+    if (right - left > ctx.measureText(name).width + 6) ctx.fillText(name, left + 4, 10);
   });
   const brokenX = run.broken ? xOf(run.lines[run.broken[0]][0]) : 0;
   if (run.broken && brokenX >= NAMES) {
-    const word = `× ${run.broken[1].replace(/^violation: /, "").split(":")[0]}`, length = pen.measureText(word).width + 10;
+    const word = `× ${run.broken[1].replace(/^violation: /, "").split(":")[0]}`, length = ctx.measureText(word).width + 10;
     const left = brokenX + length > width ? brokenX - length : brokenX;
     use("--bad");
-    pen.fillRect(brokenX - 1, 2, 2, height);
-    pen.fillRect(left, 2, length, 16);
+    ctx.fillRect(brokenX - 1, 2, 2, height);
+    ctx.fillRect(left, 2, length, 16);
     use("--paper");
-    pen.fillText(word, left + 5, 10.5);
+    ctx.fillText(word, left + 5, 10.5);
   }
 }
 
@@ -248,7 +248,7 @@ function lineUnder({ offsetX, offsetY }) {
  * @param {string} text
  */
 function linked(text) {
-  return text.split(IDS).map((piece, index) => (index % 2 && piece in run.stories ? button(piece, () => tell(piece)) : piece));
+  return text.split(IDS).map((piece, index) => (index % 2 && piece in run.stories ? button(piece, () => showStory(piece)) : piece));
 }
 
 /**
@@ -269,7 +269,7 @@ function showRows() {
   const shown = listed.slice(first, first + Math.ceil(list.clientHeight / ROW) + 8).map((index, place) => {
     const [at, , host, text] = run.lines[index];
     const row = make("div", "event", make("span", "when", seconds(at)), make("span", "who", `${host} `), ...linked(text));
-    row.classList.toggle("loud", LOUD.test(text));
+    row.classList.toggle("loud", IMPORTANT.test(text));
     row.classList.toggle("broken", index === run.broken?.[0]);
     row.classList.toggle("chosen", index === chosen);
     // Rows are recreated on scroll, so they are not focusable. The side panel has the selected row's ids for keyboard
@@ -286,7 +286,7 @@ function showRows() {
  * Converts an order or hold id from the API's format to this page's, in lower case.
  * @param {string} words
  */
-function briefly(words) {
+function normaliseId(words) {
   return words.replace(/^(order|hold)_([0-9a-z]{13})$/, (_, sort, /** @type {string} */ digits) => {
     const id = [...digits].reduce((sum, digit) => sum * 32n + BigInt("0123456789abcdefghjkmnpqrstvwxyz".indexOf(digit)), 0n);
     return `${sort}(g${id >> 48n}.${id & ((1n << 48n) - 1n)})`;
@@ -294,12 +294,12 @@ function briefly(words) {
 }
 
 function filter() {
-  const words = briefly(find.value.trim().toLowerCase()), lane = laneChoice.value;
+  const words = normaliseId(find.value.trim().toLowerCase()), lane = laneChoice.value;
   const isOfLane = (/** @type {Line} */ line) =>
-    lane === "" || (lane === "faults" ? LOUD.test(line[3]) || line[2] === "world" : line[1] === Number(lane));
+    lane === "" || (lane === "faults" ? IMPORTANT.test(line[3]) || line[2] === "world" : line[1] === Number(lane));
   listed = everything.filter((index) => isOfLane(run.lines[index]) && run.lines[index][3].toLowerCase().includes(words));
   rows.style.height = `${listed.length * ROW}px`;
-  part("count", HTMLElement).textContent = listed.length ? listed.length.toLocaleString("en") : "none like this";
+  byId("count", HTMLElement).textContent = listed.length ? listed.length.toLocaleString("en") : "none like this";
   showRows();
 }
 
@@ -307,7 +307,7 @@ function filter() {
  * Renders a whole line, followed by the checker's message if the violation occurred there.
  * @param {number} index
  */
-function told(index) {
+function renderLine(index) {
   const [at, , host, text] = run.lines[index];
   const item = make("li", text.startsWith("FAULT") ? "fault" : "", button(`${seconds(at)} s · ${host}`, () => choose(index, false)), ...linked(text));
   return index === run.broken?.[0] ? [item, make("li", "broken", "× ", ...linked(run.broken[1]))] : [item];
@@ -316,11 +316,11 @@ function told(index) {
 /**
  * Selects a line and scrolls to it in the list and in the lanes.
  * @param {number} index
- * @param {boolean} isTold whether the line replaces the side panel's content
+ * @param {boolean} showsDetails whether the line replaces the side panel's content
  */
-function choose(index, isTold) {
+function choose(index, showsDetails) {
   chosen = index;
-  if (isTold && !listed.includes(index)) {
+  if (showsDetails && !listed.includes(index)) {
     laneChoice.value = find.value = "";
     filter();
   }
@@ -330,12 +330,12 @@ function choose(index, isTold) {
   if (xOf(at) < NAMES || xOf(at) > scroller.clientWidth) scroller.scrollLeft = at * scale - scroller.clientWidth / 2;
   const above = lanes[lane].top - scroller.scrollTop;
   if (above < AXIS || above > scroller.clientHeight - LANE) scroller.scrollTop = lanes[lane].top - scroller.clientHeight / 2;
-  if (isTold) {
+  if (showsDetails) {
     // A request is shown with its responses.
     const exchange = /^[#@]\d+\b/, name = exchange.exec(text)?.[0];
     const lines = name ? everything.filter((other) => exchange.exec(run.lines[other][3])?.[0] === name) : [index];
-    lit = new Set();
-    aside.replaceChildren(make("h2", "", name ? `${name[0] === "#" ? "Call" : "Visit"} ${name}` : "Event"), make("ol", "", ...lines.flatMap(told)));
+    highlighted = new Set();
+    aside.replaceChildren(make("h2", "", name ? `${name[0] === "#" ? "Call" : "Visit"} ${name}` : "Event"), make("ol", "", ...lines.flatMap(renderLine)));
   }
   showRows();
   draw();
@@ -345,15 +345,15 @@ function choose(index, isTold) {
  * Shows the history of an id, with the faults that were active during that time.
  * @param {string} id
  */
-function tell(id) {
+function showStory(id) {
   const lines = run.stories[id], from = run.lines[lines[0]][0], to = run.lines[lines[lines.length - 1]][0];
   const faults = run.faults.filter((bar) => bar.from <= to && bar.to >= from).map((bar) => bar.line);
   const all = [...lines, ...faults].sort((one, other) => one - other);
   const about = `${lines.length} events from ${seconds(from)} s to ${seconds(to)} s${faults.length ? ", and the faults of that time" : ""}`;
-  aside.replaceChildren(make("h2", "", `The story of ${id}`), make("p", "soft small", about), make("ol", "", ...all.flatMap(told)));
+  aside.replaceChildren(make("h2", "", `The story of ${id}`), make("p", "soft small", about), make("ol", "", ...all.flatMap(renderLine)));
   aside.scrollTop = 0;
   aside.scrollIntoView({ block: "nearest" });
-  lit = new Set(lines);
+  highlighted = new Set(lines);
   choose(lines.includes(chosen) ? chosen : lines[0], false);
 }
 
@@ -366,7 +366,7 @@ const keyItem = (text, colour, opacity = 1) => {
   return make("li", "", swatch, text);
 };
 const leaderKeys = groups.map((group) => keyItem(`leads ${group}`, colourOf(group)));
-part("key", HTMLElement).append(...leaderKeys, keyItem("fault", "--bad", 0.3), keyItem("down", "--ink", 0.2), keyItem("chosen", "--lit"));
+byId("key", HTMLElement).append(...leaderKeys, keyItem("fault", "--bad", 0.3), keyItem("down", "--ink", 0.2), keyItem("chosen", "--lit"));
 laneChoice.append(...run.lanes.map((name, index) => new Option(name, String(index))));
 
 /** @param {number} factor */
@@ -374,9 +374,9 @@ function zoomBy(factor) {
   const at = chosen < 0 ? -1 : run.lines[chosen][0];
   zoom(scale * factor, at >= 0 && xOf(at) >= NAMES && xOf(at) <= scroller.clientWidth ? at : undefined);
 }
-part("closer", HTMLElement).addEventListener("click", () => zoomBy(3));
-part("further", HTMLElement).addEventListener("click", () => zoomBy(1 / 3));
-part("whole", HTMLElement).addEventListener("click", () => zoom(0));
+byId("closer", HTMLElement).addEventListener("click", () => zoomBy(3));
+byId("further", HTMLElement).addEventListener("click", () => zoomBy(1 / 3));
+byId("whole", HTMLElement).addEventListener("click", () => zoom(0));
 canvas.addEventListener("wheel", (event) => {
   if (!event.ctrlKey) return;
   event.preventDefault();
@@ -405,7 +405,7 @@ zoom(0);
 zoom(0);
 if (run.broken) {
   const [line] = run.broken;
-  part("to-broken", HTMLElement).addEventListener("click", () => {
+  byId("to-broken", HTMLElement).addEventListener("click", () => {
     choose(line, true);
     zoom(scroller.clientWidth / 4000, run.lines[line][0], scroller.clientWidth * 0.8);
     scroller.scrollIntoView({ block: "start" });

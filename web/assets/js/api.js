@@ -1,21 +1,21 @@
 // Client for the JSON API, authenticated by the page's cookie. Every request has a timeout.
 
 const BASE = "/api/v1";
-const ANSWER_WITHIN = 10; // seconds for one attempt
+const TIMEOUT_SECONDS = 10; // seconds for one attempt
 const TRIES = 3;
 const WAIT_MAX = 10; // seconds; the longest `Retry-After` that a user action waits for
 
 /**
  * A response of the server.
- * @typedef {object} Answer
+ * @typedef {object} ApiResponse
  * @property {number} status the HTTP status; 0 without a response
  * @property {boolean} ok
  * @property {any} body the JSON body; for a refusal `{code, detail, …}`, and `retryAfter` if the server asks for a pause
  * @property {(time: string) => number} secondsTo seconds from now until a time in the response, by the server's clock
  */
 
-/** @type {Answer} */
-const UNANSWERED = { status: 0, ok: false, body: {}, secondsTo: () => 0 };
+/** @type {ApiResponse} */
+const NO_RESPONSE = { status: 0, ok: false, body: {}, secondsTo: () => 0 };
 
 /**
  * Reads a resource.
@@ -23,7 +23,7 @@ const UNANSWERED = { status: 0, ok: false, body: {}, secondsTo: () => 0 };
  * @param {string} [accept]
  */
 export function get(path, accept = "application/json") {
-  return once("GET", path, { Accept: accept });
+  return request("GET", path, { Accept: accept });
 }
 
 /**
@@ -31,18 +31,18 @@ export function get(path, accept = "application/json") {
  * @param {"POST" | "PATCH" | "DELETE"} method
  * @param {string} path
  * @param {object} [body]
- * @returns {Promise<Answer>}
+ * @returns {Promise<ApiResponse>}
  */
 export async function change(method, path, body) {
   /** @type {Record<string, string>} */
-  const headers = { Accept: "application/json", "Idempotency-Key": newKey() };
+  const headers = { Accept: "application/json", "Idempotency-Key": newIdempotencyKey() };
   if (body) headers["Content-Type"] = "application/json";
-  let answer = UNANSWERED;
+  let answer = NO_RESPONSE;
   for (let tried = 0; tried < TRIES; tried += 1) {
     const asked = answer.body.retryAfter ?? 0;
     if (asked > WAIT_MAX) break;
     if (tried > 0) await wait(asked + tried * (0.5 + Math.random()));
-    answer = await once(method, path, headers, body && JSON.stringify(body));
+    answer = await request(method, path, headers, body && JSON.stringify(body));
     if (answer.status !== 0 && answer.status !== 503 && answer.status !== 429) break;
   }
   return answer;
@@ -53,13 +53,13 @@ export async function change(method, path, body) {
  * @param {string} path
  * @param {Record<string, string>} headers
  * @param {string} [body]
- * @returns {Promise<Answer>}
+ * @returns {Promise<ApiResponse>}
  */
-async function once(method, path, headers, body) {
-  const giveUp = new AbortController();
-  const deadline = setTimeout(() => giveUp.abort(), ANSWER_WITHIN * 1000);
+async function request(method, path, headers, body) {
+  const controller = new AbortController();
+  const deadline = setTimeout(() => controller.abort(), TIMEOUT_SECONDS * 1000);
   try {
-    const response = await fetch(BASE + path, { method, headers, body, signal: giveUp.signal });
+    const response = await fetch(BASE + path, { method, headers, body, signal: controller.signal });
     const words = await response.text();
     const answer = words && /json/.test(response.headers.get("Content-Type") ?? "") ? JSON.parse(words) : {};
     const retryAfter = Number(response.headers.get("Retry-After"));
@@ -69,7 +69,7 @@ async function once(method, path, headers, body) {
     const secondsTo = (/** @type {string} */ time) => Math.max(0, (Date.parse(time) - now) / 1000) || 0;
     return { status: response.status, ok: response.ok, body: answer, secondsTo };
   } catch {
-    return UNANSWERED;
+    return NO_RESPONSE;
   } finally {
     clearTimeout(deadline);
   }
@@ -81,6 +81,6 @@ export function wait(seconds) {
 }
 
 /** Returns 128 random bits. `crypto.randomUUID` needs HTTPS, which a trial on a local network lacks. */
-function newKey() {
+function newIdempotencyKey() {
   return [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 }

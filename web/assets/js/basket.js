@@ -9,7 +9,7 @@ import { change, get } from "./api.js";
 
 /**
  * Why the selection could not be held. Each value names a text of the page.
- * @typedef {"lost" | "orphan" | "need" | "limit" | "ended" | "paying" | "changed" | "offline" | "failed"} Trouble
+ * @typedef {"lost" | "orphan" | "need" | "limit" | "ended" | "paying" | "changed" | "offline" | "failed"} BasketError
  */
 
 /** Refusals that mean that the hold has ended. */
@@ -38,17 +38,17 @@ export class Basket {
     /** Called when the choice or the hold has changed. */
     this.onChange = () => {};
     /** @type {(seconds: number) => void} called with the seconds until the hold expires */
-    this.onKept = () => {};
-    /** @type {(trouble: Trouble, seats: string[]) => void} */
-    this.onTrouble = () => {};
+    this.onExpiryChange = () => {};
+    /** @type {(trouble: BasketError, seats: string[]) => void} */
+    this.onError = () => {};
     /** Called when this page has changed the hold, so that other tabs can show the same basket. */
-    this.onAgreed = () => {};
+    this.onHoldSaved = () => {};
     /** Creates a guest session in a sale without a queue. Returns whether that succeeded. */
     this.enter = async () => false;
     /** Whether the buyer has confirmed the need for a wheelchair space. */
     this.needsAccessible = () => false;
     /** @type {(seat: string, isMine: boolean) => void} called when the server has held or released a seat */
-    this.onTurn = () => {};
+    this.onSeatChange = () => {};
     this.hold = hold;
     this.set(hold, seats);
   }
@@ -56,8 +56,8 @@ export class Basket {
   /** Reads the hold from the server: the page only has the ids of its seats. */
   async read() {
     const { hold } = this;
-    const answer = hold ? await get(`/holds/${hold}`) : null;
-    if (answer?.ok && this.hold === hold && !this.settling) this.agree(answer, [], []);
+    const response = hold ? await get(`/holds/${hold}`) : null;
+    if (response?.ok && this.hold === hold && !this.settling) this.applyHold(response, [], []);
   }
 
   /** Another tab has changed the hold. @param {string} hold its id; empty if there is none */
@@ -67,7 +67,7 @@ export class Basket {
     if (hold !== this.hold) this.set(hold, []);
     await this.read();
     this.onChange();
-    if (before !== this.contents && before !== "[]") this.onTrouble("changed", []);
+    if (before !== this.contents && before !== "[]") this.onError("changed", []);
   }
 
   /** The held items, serialised for comparison. */
@@ -81,8 +81,8 @@ export class Basket {
     const seats = [...this.held.keys()];
     this.chosen.clear();
     if (!this.hold) return this.onChange();
-    const answer = change("DELETE", `/holds/${this.hold}`);
-    this.settling = answer.then((answer) => this.take(answer, [], seats)).finally(() => { this.settling = undefined; });
+    const response = change("DELETE", `/holds/${this.hold}`);
+    this.settling = response.then((response) => this.applyUpdate(response, [], seats)).finally(() => { this.settling = undefined; });
     await this.settling;
     await this.settle(); // seats that were chosen meanwhile
   }
@@ -117,63 +117,63 @@ export class Basket {
 
   /** Sends changes until the hold has the chosen seats, or the server has refused. */
   settle() {
-    this.settling ??= this.ask().finally(() => { this.settling = undefined; });
+    this.settling ??= this.sendChanges().finally(() => { this.settling = undefined; });
     return this.settling;
   }
 
-  async ask() {
+  async sendChanges() {
     while (!this.isSettled && !this.isStuck) {
       const add = [...this.chosen].filter((id) => !this.held.has(id));
       const remove = [...this.held.keys()].filter((id) => !this.chosen.has(id));
-      await this.take(await this.send(add, remove), add, remove);
+      await this.applyUpdate(await this.send(add, remove), add, remove);
     }
   }
 
   /** Releases one standing place in an area. @param {string} area */
-  async giveBack(area) {
+  async releasePlace(area) {
     while (this.settling) await this.settling;
     if (!this.areas.some((held) => held.area === area)) return;
     const isLast = this.held.size + this.areas.reduce((sum, held) => sum + held.quantity, 0) === 1;
     const path = `/holds/${this.hold}`;
-    const answer = isLast ? change("DELETE", path) : change("PATCH", path, { remove: { area, quantity: 1 } });
-    this.settling = answer.then((answer) => this.take(answer, [], [])).finally(() => { this.settling = undefined; });
+    const response = isLast ? change("DELETE", path) : change("PATCH", path, { remove: { area, quantity: 1 } });
+    this.settling = response.then((response) => this.applyUpdate(response, [], [])).finally(() => { this.settling = undefined; });
     await this.settling;
     await this.settle(); // seats that were chosen meanwhile
   }
 
-  /** @param {import("./api.js").Answer} answer @param {string[]} add @param {string[]} remove */
-  async take(answer, add, remove) {
-    if (answer.ok) {
-      this.agree(answer, add, remove);
-      this.onAgreed();
+  /** @param {import("./api.js").ApiResponse} response @param {string[]} add @param {string[]} remove */
+  async applyUpdate(response, add, remove) {
+    if (response.ok) {
+      this.applyHold(response, add, remove);
+      this.onHoldSaved();
     } else {
-      await this.object(answer, add);
+      await this.handleRefusal(response, add);
     }
     this.onChange();
   }
 
   /** @param {string[]} add @param {string[]} remove */
   async send(add, remove) {
-    const answer = await this.sendOnce(add, remove);
-    return answer.status === 401 && (await this.enter()) ? this.sendOnce(add, remove) : answer;
+    const response = await this.sendOnce(add, remove);
+    return response.status === 401 && (await this.enter()) ? this.sendOnce(add, remove) : response;
   }
 
   /** @param {string[]} add @param {string[]} remove */
   sendOnce(add, remove) {
     /** @type {{seats: string[], accessible?: boolean}} */
-    const wish = this.needsAccessible() ? { seats: add, accessible: true } : { seats: add };
-    if (!this.hold) return change("POST", `/showtimes/${this.showtime}/holds`, wish);
+    const selection = this.needsAccessible() ? { seats: add, accessible: true } : { seats: add };
+    if (!this.hold) return change("POST", `/showtimes/${this.showtime}/holds`, selection);
     if (!this.chosen.size && !this.areas.length) return change("DELETE", `/holds/${this.hold}`);
     /** @type {Record<string, {seats: string[]}>} */
     const changes = {};
-    if (add.length) changes.add = wish;
+    if (add.length) changes.add = selection;
     if (remove.length) changes.remove = { seats: remove };
     return change("PATCH", `/holds/${this.hold}`, changes);
   }
 
-  /** @param {import("./api.js").Answer} answer @param {string[]} add @param {string[]} remove */
-  agree(answer, add, remove) {
-    const { holdId = "", seats = [], areas = [], total = null, expiresAt } = answer.body;
+  /** @param {import("./api.js").ApiResponse} response @param {string[]} add @param {string[]} remove */
+  applyHold(response, add, remove) {
+    const { holdId = "", seats = [], areas = [], total = null, expiresAt } = response.body;
     const before = this.held;
     this.hold = holdId;
     this.held = new Map(seats.map((/** @type {HeldSeat} */ seat) => [seat.id, seat.price]));
@@ -182,27 +182,27 @@ export class Basket {
     // Also shows changes that another tab or device has made.
     for (const id of this.held.keys()) if (!add.includes(id) && !before.has(id)) this.chosen.add(id);
     for (const id of before.keys()) if (!remove.includes(id) && !this.held.has(id)) this.chosen.delete(id);
-    if (expiresAt) this.onKept(answer.secondsTo(expiresAt));
-    for (const id of add) this.onTurn(id, true);
-    for (const id of remove) this.onTurn(id, false);
+    if (expiresAt) this.onExpiryChange(response.secondsTo(expiresAt));
+    for (const id of add) this.onSeatChange(id, true);
+    for (const id of remove) this.onSeatChange(id, false);
   }
 
-  /** @param {import("./api.js").Answer} answer @param {string[]} add */
-  async object(answer, add) {
-    const { code, seats = [] } = answer.body;
+  /** @param {import("./api.js").ApiResponse} response @param {string[]} add */
+  async handleRefusal(response, add) {
+    const { code, seats = [] } = response.body;
     if (code === "seats_unavailable" && seats.some((/** @type {string} */ id) => this.chosen.has(id))) {
       for (const id of seats) this.chosen.delete(id);
-      this.onTrouble("lost", seats);
+      this.onError("lost", seats);
     } else if (code === "leaves_orphan") {
       this.isStuck = true;
-      this.onTrouble("orphan", seats);
+      this.onError("orphan", seats);
     } else if (code === "need_not_stated" && seats.some((/** @type {string} */ id) => this.chosen.has(id))) {
       for (const id of seats) this.chosen.delete(id);
-      this.onTrouble("need", seats);
+      this.onError("need", seats);
     } else if (code === "not_eligible" || code === "already_used") {
       this.isStuck = true;
       location.assign(`/showtimes/${this.showtime}/entry${code === "already_used" ? "?used=1" : ""}`);
-    } else if (ENDED.includes(code) || answer.status === 401) {
+    } else if (ENDED.includes(code) || response.status === 401) {
       this.end();
     } else {
       // The request changed nothing, so roll the selection back to the held seats.
@@ -212,17 +212,17 @@ export class Basket {
       // Another tab may have changed the hold, so this page may show an old one.
       const now = this.hold ? await get(`/holds/${this.hold}`) : null;
       if (now && ENDED.includes(now.body.code)) return this.end();
-      if (now?.ok) this.agree(now, [], []);
+      if (now?.ok) this.applyHold(now, [], []);
       const isOther = before.size !== this.held.size || [...before.keys()].some((id) => !this.held.has(id));
       const isLimit = code === "buyer_limit" || code === "too_many_seats";
-      const other = isOther ? "changed" : answer.status === 0 ? "offline" : "failed";
-      this.onTrouble(isLimit ? "limit" : code === "hold_has_order" ? "paying" : other, []);
+      const other = isOther ? "changed" : response.status === 0 ? "offline" : "failed";
+      this.onError(isLimit ? "limit" : code === "hold_has_order" ? "paying" : other, []);
     }
   }
 
   /** The hold has ended. */
   end() {
     this.set("", []);
-    this.onTrouble("ended", []);
+    this.onError("ended", []);
   }
 }

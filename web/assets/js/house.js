@@ -3,7 +3,7 @@
 
 import { get } from "./api.js";
 import { Grid } from "./grid.js";
-import { SEATS_COMPACT, markOf } from "./live.js";
+import { SEATS_COMPACT, cursorOf } from "./live.js";
 
 /** The state of a seat, as the compact form numbers it. */
 export const FREE = 0, HELD = 1, SOLD = 2, BLOCKED = 3;
@@ -33,7 +33,7 @@ const MAP_COMPACT = "application/vnd.vestibule.seatmap.compact+json, application
  * @property {Map<number, string>} numbers labels that are not plain numbers, by seat
  */
 
-export class House {
+export class Venue {
   /** @param {Plan} plan @param {Iterable<number>} [opened] blocked seats that this visitor's code opens */
   constructor(plan, opened) {
     this.opened = new Set(opened);
@@ -158,8 +158,8 @@ export class House {
    * @param {any} message
    * @returns {number[] | null} the seats that changed; null if any may have changed
    */
-  take(message) {
-    this.mark = markOf(message);
+  applyUpdate(message) {
+    this.mark = cursorOf(message);
     if (typeof message.states === "string") {
       const bytes = Uint8Array.from(atob(message.states), (letter) => letter.charCodeAt(0));
       for (let seat = 0; seat < this.size; seat += 1) this.state[seat] = this.seen(seat, (bytes[seat >> 2] >> ((seat & 3) * 2)) & 3);
@@ -188,20 +188,20 @@ export class House {
 /**
  * Reads the map of a venue and the states of a showtime. It asks for the compact forms; servers that do not know them
  * send the full ones.
- * @param {string} venue
+ * @param {string} venueId
  * @param {string} showtime
  * @param {Iterable<number>} [opened] blocked seats that this visitor's code opens
- * @returns {Promise<House | null>} null if a request failed
+ * @returns {Promise<Venue | null>} null if a request failed
  */
-export async function readHouse(venue, showtime, opened) {
+export async function fetchVenue(venueId, showtime, opened) {
   const [map, seats] = await Promise.all([
-    get(`/venues/${venue}/seatmap`, MAP_COMPACT),
+    get(`/venues/${venueId}/seatmap`, MAP_COMPACT),
     get(`/showtimes/${showtime}/seats`, SEATS_COMPACT),
   ]);
   if (!map.ok || !seats.ok) return null;
-  const house = new House("perUnit" in map.body ? fromCompact(map.body) : fromFull(map.body), opened);
-  house.take(seats.body);
-  return house;
+  const venue = new Venue("perUnit" in map.body ? fromCompact(map.body) : fromFull(map.body), opened);
+  venue.applyUpdate(seats.body);
+  return venue;
 }
 
 /** @param {any} body @returns {Plan} */

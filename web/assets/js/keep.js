@@ -2,33 +2,33 @@
 // without the map.
 
 import { one } from "./dom.js";
-import { BLOCKED, FREE, readHouse } from "./house.js";
+import { BLOCKED, FREE, fetchVenue } from "./house.js";
 import { SeatFeed } from "./live.js";
-import { say } from "./page.js";
-import { pauseAfter } from "./pause.js";
+import { announce } from "./page.js";
+import { backoffDelay } from "./pause.js";
 import { SeatMap } from "./seat-map.js";
 import { text } from "./texts.js";
-import { inWords } from "./seat-words.js";
+import { formatSeats } from "./seat-words.js";
 
-/** @typedef {import("./house.js").House} House */
+/** @typedef {import("./house.js").Venue} Venue */
 
 const element = /** @type {HTMLElement} */ (one(".map"));
 const field = /** @type {HTMLTextAreaElement} */ (one("#words"));
-const { showtime = "", venue = "" } = element.dataset;
+const { showtime = "", venue: venueId = "" } = element.dataset;
 
-/** @param {House} house */
-function show(house) {
-  const map = new SeatMap(element, house, { stage: text("stage") });
+/** @param {Venue} venue */
+function show(venue) {
+  const map = new SeatMap(element, venue, { stage: text("stage") });
   let written = field.value; // text from the user or the server; it stays above the seats chosen on the map
 
   /** Adds seats to the choice, or removes them. Held and sold seats are ignored. @param {number[]} seats */
   const pick = (seats) => {
-    const can = seats.filter((seat) => house.state[seat] === FREE || house.state[seat] === BLOCKED);
+    const can = seats.filter((seat) => venue.state[seat] === FREE || venue.state[seat] === BLOCKED);
     if (!can.length) return;
     const areAllIn = can.every((seat) => map.mine.has(seat));
     for (const seat of can) areAllIn ? map.mine.delete(seat) : map.mine.add(seat);
-    field.value = [written.trim(), ...inWords(house, map.mine)].filter(Boolean).join("\n");
-    say(text("picked", { count: map.mine.size }));
+    field.value = [written.trim(), ...formatSeats(venue, map.mine)].filter(Boolean).join("\n");
+    announce(text("picked", { count: map.mine.size }));
     map.draw();
   };
   map.onBox = pick;
@@ -44,9 +44,9 @@ function show(house) {
     if (button?.dataset.zoom) map.zoom(Number(button.dataset.zoom));
   });
   map.show(null);
-  new SeatFeed(showtime, house.mark, (message) => {
-    if ((message.seatMapVersion ?? house.version) !== house.version) return location.reload();
-    const changed = house.take(message);
+  new SeatFeed(showtime, venue.mark, (message) => {
+    if ((message.seatMapVersion ?? venue.version) !== venue.version) return location.reload();
+    const changed = venue.applyUpdate(message);
     if (!changed || changed.length) map.refresh(changed);
   }, () => {});
 }
@@ -54,10 +54,10 @@ function show(house) {
 let failures = 0;
 
 async function begin() {
-  const house = await readHouse(venue, showtime);
-  if (house) return show(house);
-  say(text("loading-failed"));
-  setTimeout(begin, pauseAfter(++failures, 5) * 1000);
+  const venue = await fetchVenue(venueId, showtime);
+  if (venue) return show(venue);
+  announce(text("loading-failed"));
+  setTimeout(begin, backoffDelay(++failures, 5) * 1000);
 }
 
 begin();

@@ -3,10 +3,10 @@
 // errors never make them poll faster.
 
 import { get } from "./api.js";
-import { pauseAfter, spreadOf } from "./pause.js";
+import { backoffDelay, jitterWindow } from "./pause.js";
 
 const BASE = "/api/v1";
-const SILENCE_MAX = 45; // seconds without a message after which a connection counts as dead
+const IDLE_TIMEOUT = 45; // seconds without a message after which a connection counts as dead
 const POLL_SEATS = 5; // seconds between two polls
 const POLL_FOR = 60; // seconds of polling before the connection is tried again
 const STREAMS_MAX = 3; // across all tabs: HTTP/1.1 browsers allow six connections per site, and forms need some
@@ -17,12 +17,12 @@ class Feed {
   constructor(onState) {
     this.onState = onState;
     this.failed = 0; // failed attempts in a row
-    this.isLate = false; // whether `onState` was called with false
+    this.isStale = false; // whether `onState` was called with false
     this.refused = 0; // connections in a row that never opened
     this.pollUntil = 0;
-    this.pace = POLL_SEATS; // seconds between two polls
+    this.pollInterval = POLL_SEATS; // seconds between two polls
     this.stopped = false;
-    this.wake = () => document.hidden || this.soon(Math.random() * (1 + this.spread));
+    this.wake = () => document.hidden || this.scheduleReconnect(Math.random() * (1 + this.spread));
     addEventListener("online", this.wake);
     // A page in the browser's back cache must close its connection, and reconnects when it is shown again.
     addEventListener("pagehide", () => this.close());
@@ -37,31 +37,31 @@ class Feed {
   }
 
   /** Records that the connection works. */
-  heard() {
+  markConnected() {
     this.failed = 0;
-    if (this.isLate) this.onState(true);
-    this.isLate = false;
+    if (this.isStale) this.onState(true);
+    this.isStale = false;
   }
 
   /** Schedules a retry after a failed connection or poll. @param {number} [least] seconds before the next try at least */
-  broke(least) {
+  handleFailure(least) {
     this.close();
     if (this.stopped) return;
     this.failed += 1;
     // A single failure is not reported.
-    if (this.failed > 1 && !this.isLate) this.onState(false);
-    this.isLate = this.failed > 1;
-    this.soon(pauseAfter(this.failed, least));
+    if (this.failed > 1 && !this.isStale) this.onState(false);
+    this.isStale = this.failed > 1;
+    this.scheduleReconnect(backoffDelay(this.failed, least));
   }
 
   /** Restarts the idle timeout, which is needed because a phone that changes networks gets no error. */
-  watch() {
-    clearTimeout(this.silence);
-    this.silence = setTimeout(() => this.broke(this.spread * Math.random()), SILENCE_MAX * 1000);
+  resetIdleTimer() {
+    clearTimeout(this.idleTimer);
+    this.idleTimer = setTimeout(() => this.handleFailure(this.spread * Math.random()), IDLE_TIMEOUT * 1000);
   }
 
   /** @param {number} seconds */
-  soon(seconds) {
+  scheduleReconnect(seconds) {
     clearTimeout(this.timer);
     if (!this.stopped) this.timer = setTimeout(() => this.begin(), seconds * 1000);
   }
@@ -75,14 +75,14 @@ class Feed {
 
   /** Polls once, and again after a pause; from time to time it tries a connection instead. */
   async poll() {
-    const answer = await this.ask();
+    const response = await this.fetchState();
     if (this.stopped) return;
-    if (!answer.ok) return this.broke(Math.max(this.pace, answer.body.retryAfter ?? 0));
-    this.take(answer.body);
-    this.pace = this.pollAfter(answer.body);
+    if (!response.ok) return this.handleFailure(Math.max(this.pollInterval, response.body.retryAfter ?? 0));
+    this.applyUpdate(response.body);
+    this.pollInterval = this.pollAfter(response.body);
     if (performance.now() > this.pollUntil) this.refused = 1;
     if (this.refused < 2) this.pollUntil = 0;
-    this.soon(this.pace * (0.8 + Math.random() * 0.4));
+    this.scheduleReconnect(this.pollInterval * (0.8 + Math.random() * 0.4));
   }
 
   // Implemented by each feed:
@@ -96,13 +96,13 @@ class Feed {
 
   close() {}
 
-  /** @returns {Promise<import("./api.js").Answer>} */
-  ask() {
+  /** @returns {Promise<import("./api.js").ApiResponse>} */
+  fetchState() {
     throw new Error("subclasses must implement this method");
   }
 
   /** @param {any} _message */
-  take(_message) {}
+  applyUpdate(_message) {}
 
   /** @param {any} _answer */
   pollAfter(_answer) {
@@ -143,36 +143,36 @@ export class SeatFeed extends Feed {
     socket.onopen = () => { opened = true; };
     socket.onmessage = (event) => {
       this.refused = 0;
-      this.take(JSON.parse(event.data));
-      this.watch();
+      this.applyUpdate(JSON.parse(event.data));
+      this.resetIdleTimer();
     };
     socket.onclose = (event) => {
       if (!opened) this.refused += 1;
-      this.broke();
+      this.handleFailure();
       // 1012: the gateway is shutting down; the reason gives the window in seconds for reconnecting to another one.
       // 4408: this client was too slow, and may reconnect immediately.
-      if (event.code === 1012) this.soon(Math.random() * Number(/\d+/.exec(event.reason)?.[0] ?? 5));
-      else if (event.code === 4408) this.soon(Math.random());
+      if (event.code === 1012) this.scheduleReconnect(Math.random() * Number(/\d+/.exec(event.reason)?.[0] ?? 5));
+      else if (event.code === 4408) this.scheduleReconnect(Math.random());
     };
-    this.watch();
+    this.resetIdleTimer();
   }
 
   /** @override */
-  ask() {
+  fetchState() {
     const query = this.since ? `?since=${encodeURIComponent(this.since)}` : "";
     return get(`${this.path}/seats${query}`, SEATS_COMPACT);
   }
 
   /** @override @param {any} message */
-  take(message) {
-    this.heard();
-    this.since = markOf(message);
+  applyUpdate(message) {
+    this.markConnected();
+    this.since = cursorOf(message);
     this.onMessage(message);
   }
 
   /** @override */
   close() {
-    clearTimeout(this.silence);
+    clearTimeout(this.idleTimer);
     if (!this.socket) return;
     this.socket.onopen = this.socket.onmessage = this.socket.onclose = null;
     this.socket.close();
@@ -184,7 +184,7 @@ export class SeatFeed extends Feed {
 export const SEATS_COMPACT = "application/vnd.vestibule.seats.compact+json, application/json;q=0.5";
 
 /** Returns the cursor from which a feed resumes. @param {{history?: string, sequence: number}} message */
-export function markOf({ history, sequence }) {
+export function cursorOf({ history, sequence }) {
   return history ? `${history}-${sequence}` : String(sequence);
 }
 
@@ -192,7 +192,7 @@ export function markOf({ history, sequence }) {
  * Tries to acquire one of the browser's streaming slots. Tabs without a slot poll.
  * @returns {Promise<(() => void) | undefined>} a function that releases the slot, if one was free
  */
-async function takeTurn() {
+async function acquireStreamSlot() {
   const nothing = () => {};
   // Without https there are no locks.
   if (!navigator.locks) return nothing;
@@ -207,7 +207,7 @@ async function takeTurn() {
 }
 
 /** The public status of a queue, as it changes, in the format of `GET /showtimes/{id}/queue`. */
-export class LineFeed extends Feed {
+export class QueueFeed extends Feed {
   /**
    * @param {string} showtime
    * @param {(status: any) => void} onStatus
@@ -222,7 +222,7 @@ export class LineFeed extends Feed {
 
   /** @override */
   get spread() {
-    return spreadOf(this.known);
+    return jitterWindow(this.known);
   }
 
   /** Whether the live connection is open. */
@@ -232,40 +232,40 @@ export class LineFeed extends Feed {
 
   /** @override */
   async connect() {
-    const endTurn = await takeTurn();
+    const releaseSlot = await acquireStreamSlot();
     this.close();
-    if (this.stopped) return endTurn?.();
-    if (!endTurn) return this.poll();
-    this.endTurn = endTurn;
+    if (this.stopped) return releaseSlot?.();
+    if (!releaseSlot) return this.poll();
+    this.releaseSlot = releaseSlot;
     const source = new EventSource(`${BASE}${this.path}/live`);
     this.source = source;
-    this.watch();
-    source.onopen = () => this.heard();
-    source.addEventListener("alive", () => this.watch());
+    this.resetIdleTimer();
+    source.onopen = () => this.markConnected();
+    source.addEventListener("alive", () => this.resetIdleTimer());
     source.addEventListener("status", (event) => {
-      this.watch();
+      this.resetIdleTimer();
       this.refused = 0;
-      this.take(JSON.parse(event.data));
+      this.applyUpdate(JSON.parse(event.data));
     });
     source.onerror = () => {
-      clearTimeout(this.silence);
+      clearTimeout(this.idleTimer);
       const refused = source.readyState === EventSource.CLOSED;
       if (refused) this.refused += 1;
       // After the first failure the browser reconnects by itself: it sends the id of the last event, and the server
       // continues from there.
-      if (refused || this.failed > 0) this.broke(this.spread * Math.random());
+      if (refused || this.failed > 0) this.handleFailure(this.spread * Math.random());
       else this.failed = 1;
     };
   }
 
   /** @override */
-  ask() {
+  fetchState() {
     return get(this.path);
   }
 
   /** @override @param {any} status */
-  take(status) {
-    this.heard();
+  applyUpdate(status) {
+    this.markConnected();
     this.known = status;
     this.onStatus(status);
   }
@@ -277,9 +277,9 @@ export class LineFeed extends Feed {
 
   /** @override */
   close() {
-    clearTimeout(this.silence);
+    clearTimeout(this.idleTimer);
     this.source?.close();
-    this.endTurn?.();
+    this.releaseSlot?.();
     this.source = undefined;
   }
 }

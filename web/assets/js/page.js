@@ -8,24 +8,24 @@ import { text } from "./texts.js";
 // This class makes the style sheet hide the no-JavaScript fallbacks.
 document.documentElement.classList.add("running");
 
-const SPEAK_AT = [120, 60, 30]; // seconds left that are announced
+const ANNOUNCE_AT = [120, 60, 30]; // seconds left that are announced
 const ASK_AT = 60; // seconds left at which the page offers more time
-const SAME_END = 3000; // milliseconds by which two responses may differ for the same expiry
-const SAID_FOR = 10; // seconds after which an announcement is removed, so that nobody reads it later
+const EXPIRY_TOLERANCE = 3000; // milliseconds by which two responses may differ for the same expiry
+const ANNOUNCEMENT_TTL = 10; // seconds after which an announcement is removed, so that nobody reads it later
 
 /** Announces something to people who use a screen reader, after other announcements. @param {string} words */
-export function say(words) {
+export function announce(words) {
   const line = document.createElement("p");
   line.textContent = words;
   if (words) one("[data-say]")?.append(line);
-  setTimeout(() => line.remove(), SAID_FOR * 1000);
+  setTimeout(() => line.remove(), ANNOUNCEMENT_TTL * 1000);
 }
 
 /**
  * Shows an error where people look: in the basket, which is always in view, or else with the notices of the page. It
  * stays until the next one. @param {string} words
  */
-export function tell(words) {
+export function showError(words) {
   one("#told")?.remove();
   if (!words) return;
   const notice = document.createElement("p");
@@ -34,12 +34,12 @@ export function tell(words) {
   notice.textContent = words;
   (one(".basket") ?? one("[data-live=notice]"))?.prepend(notice);
   notice.scrollIntoView({ block: "nearest" });
-  say(words);
+  announce(words);
 }
 
 /** Removes an error, unless another one has replaced it. @param {string} words */
-export function untell(words) {
-  if (one("#told")?.textContent === words) tell("");
+export function clearError(words) {
+  if (one("#told")?.textContent === words) showError("");
 }
 
 /**
@@ -60,7 +60,7 @@ class Timer {
     clearTimeout(this.next);
     const end = performance.now() + seconds * 1000;
     // Every hold response includes the expiry. Only a later expiry is an extension, which resets the announcements.
-    if (end > this.end + SAME_END) this.shown = Infinity;
+    if (end > this.end + EXPIRY_TOLERANCE) this.shown = Infinity;
     this.end = end;
     this.tick();
   }
@@ -69,14 +69,14 @@ class Timer {
     if (!this.element.isConnected) return void timers.delete(this.element);
     const exact = Math.max(0, (this.end - performance.now()) / 1000);
     const left = Math.round(exact);
-    this.element.textContent = spell(left);
+    this.element.textContent = formatDuration(left);
     const passed = (/** @type {number} */ mark) => left <= mark && this.shown > mark && left > mark - 10;
     // Hidden timers are ignored: the timer of a hold is hidden while there is none.
     if (this.element.offsetParent) {
-      const mark = SPEAK_AT.find(passed);
-      if (mark && this.shown !== Infinity && !this.element.closest("[data-turns]")) say(text(`left-${mark}`));
+      const mark = ANNOUNCE_AT.find(passed);
+      if (mark && this.shown !== Infinity && !this.element.closest("[data-turns]")) announce(text(`left-${mark}`));
       if (isOfHold(this.element) || isOfSession(this.element)) {
-        for (const echo of all("[data-echo]")) echo.textContent = spell(left);
+        for (const echo of all("[data-echo]")) echo.textContent = formatDuration(left);
         if (passed(ASK_AT)) offerMoreTime();
       }
       if (left === 0 && this.shown > 0) this.finish();
@@ -104,7 +104,7 @@ export function startTimers(part = document) {
   for (const element of all("[data-left]", part)) {
     if (element.dataset.left && !timers.has(element)) timers.set(element, new Timer(element));
   }
-  for (const time of all("time[data-local]", part)) addOwnTime(time);
+  for (const time of all("time[data-local]", part)) addLocalTime(time);
 }
 
 /**
@@ -114,7 +114,7 @@ export function startTimers(part = document) {
  *
  * @param {HTMLElement} time
  */
-function addOwnTime(time) {
+function addLocalTime(time) {
   const [written, words] = [time.getAttribute("datetime") ?? "", time.dataset.local ?? ""];
   delete time.dataset.local;
   // Without its offset, the timestamp is parsed in the device's time zone.
@@ -125,7 +125,7 @@ function addOwnTime(time) {
 }
 
 /** Sets the remaining time of the hold. @param {number} seconds */
-export function keepFor(seconds) {
+export function setHoldTimer(seconds) {
   for (const element of all("[role=timer]")) {
     const timer = timers.get(element);
     element.dataset.left = String(Math.floor(seconds));
@@ -134,9 +134,9 @@ export function keepFor(seconds) {
   }
 }
 
-/** Updates the hold's expiry from a response. @param {import("./api.js").Answer} answer */
-function keepUntil({ body, secondsTo }) {
-  keepFor(secondsTo(body.expiresAt));
+/** Updates the hold's expiry from a response. @param {import("./api.js").ApiResponse} response */
+function syncHoldExpiry({ body, secondsTo }) {
+  setHoldTimer(secondsTo(body.expiresAt));
   one("form[data-paying] input[name=until]")?.setAttribute("value", String(Date.parse(body.expiresAt)));
 }
 
@@ -154,7 +154,7 @@ function isOfSession(element) {
 }
 
 /** @param {number} seconds */
-function spell(seconds) {
+function formatDuration(seconds) {
   const two = (/** @type {number} */ value) => String(value).padStart(2, "0");
   const [h, m, s] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
   return h ? `${h}:${two(m)}:${two(s)}` : `${m}:${two(s)}`;
@@ -177,14 +177,14 @@ function dialog() {
 }
 
 /** The address of the showtime's page. Reloading is not enough, since this page may be the response to a form. */
-function standing() {
+function showtimeUrl() {
   const page = one("[data-showtime]");
   return page ? `/showtimes/${page.dataset.showtime}` : "/";
 }
 
 /** Loads the showtime's page, which shows the current state and the next steps. */
 export function leaveHold() {
-  location.assign(standing());
+  location.assign(showtimeUrl());
 }
 
 /** Leaves the page after the hold has ended. `?pay=` makes the next page report that; `late` means that it expired. */
@@ -192,7 +192,7 @@ export function loseHold() {
   // The checkout cancels this event and shows its own message.
   if (!document.dispatchEvent(new CustomEvent("holdend", { cancelable: true }))) return;
   const isLate = all("[role=timer]").some((element) => timers.get(element)?.shown === 0);
-  location.assign(`${standing()}?pay=${isLate ? "late" : "1"}`);
+  location.assign(`${showtimeUrl()}?pay=${isLate ? "late" : "1"}`);
 }
 
 async function offerMoreTime() {
@@ -200,8 +200,8 @@ async function offerMoreTime() {
   const isWanted = () => dialog()?.dataset.of === (heldId() ? "hold" : "session");
   if (!isWanted()) {
     // This page is older than the hold. The server's current page has the dialog, if the hold can be extended.
-    const { readPage } = await import("./renew.js");
-    const fresh = (await readPage(standing()))?.page.querySelector("dialog#more-time");
+    const { fetchPage } = await import("./renew.js");
+    const fresh = (await fetchPage(showtimeUrl()))?.page.querySelector("dialog#more-time");
     if (!isWanted()) dialog()?.remove();
     if (fresh && !dialog()) document.body.append(fresh);
   }
@@ -214,22 +214,22 @@ async function extend(button) {
   const [hold, session] = [heldId(), sessionId()];
   if (!hold && !session || button.disabled) return;
   button.disabled = true;
-  const answer = await change("POST", hold ? `/holds/${hold}/extend` : `${standing()}/queue/entries/${session}/extend`);
+  const response = await change("POST", hold ? `/holds/${hold}/extend` : `${showtimeUrl()}/queue/entries/${session}/extend`);
   button.disabled = false;
   dialog()?.close();
-  if (answer.ok && !hold) {
-    for (const element of all("[data-session] [data-left]")) timers.get(element)?.start(answer.secondsTo(answer.body.expiresAt));
-    say(text("staying"));
-  } else if (answer.ok) {
-    keepUntil(answer);
-    say(text("kept"));
-  } else if (answer.body.code === "hold_total_reached" || answer.body.code === "session_total_reached") {
-    tell(text(hold ? "no-more-time" : "no-more-choosing"));
+  if (response.ok && !hold) {
+    for (const element of all("[data-session] [data-left]")) timers.get(element)?.start(response.secondsTo(response.body.expiresAt));
+    announce(text("staying"));
+  } else if (response.ok) {
+    syncHoldExpiry(response);
+    announce(text("kept"));
+  } else if (response.body.code === "hold_total_reached" || response.body.code === "session_total_reached") {
+    showError(text(hold ? "no-more-time" : "no-more-choosing"));
     for (const other of all("[data-more]")) other.remove();
-  } else if (answer.status === 410 || answer.status === 401 || answer.body.code === "not_admitted") {
+  } else if (response.status === 410 || response.status === 401 || response.body.code === "not_admitted") {
     hold ? loseHold() : leaveHold();
   } else {
-    tell(text("failed"));
+    showError(text("failed"));
   }
 }
 
@@ -265,7 +265,7 @@ async function copy(button) {
   if (navigator.clipboard) await navigator.clipboard.writeText(field.value).catch(() => {});
   else document.execCommand("copy");
   button.textContent = button.dataset.done ?? "";
-  say(button.textContent);
+  announce(button.textContent);
 }
 
 // Timers may stop while a device sleeps, and another tab may have given the seats back. So the hold is read again when
@@ -273,10 +273,10 @@ async function copy(button) {
 document.addEventListener("visibilitychange", async () => {
   const hold = heldId();
   if (document.hidden || !hold) return;
-  const answer = await get(`/holds/${hold}`);
+  const response = await get(`/holds/${hold}`);
   if (hold !== heldId()) return;
-  if (answer.ok) keepUntil(answer);
-  else if (answer.status === 410) loseHold();
+  if (response.ok) syncHoldExpiry(response);
+  else if (response.status === 410) loseHold();
 });
 
 // On another page than the checkout, `?pay=` is removed from the address, so that a reload does not lead there.
@@ -295,6 +295,6 @@ if (one("[data-turn]")) import("./turn.js");
 if (one("[data-turns]")) {
   new BroadcastChannel("queues").onmessage = async ({ data: { showtime, isIn } }) => {
     const isShown = all("[data-turn]").some((turn) => turn.dataset.of === showtime);
-    if (isIn !== isShown && one("[data-showtime]")?.dataset.showtime !== showtime) (await import("./turn.js")).renewIn(0);
+    if (isIn !== isShown && one("[data-showtime]")?.dataset.showtime !== showtime) (await import("./turn.js")).scheduleRefresh(0);
   };
 }

@@ -30,11 +30,11 @@ async function ask(form) {
       },
     })
     : navigator.credentials.get({ publicKey: { challenge, rpId: location.hostname, userVerification: "required" } })));
-  const answer = /** @type {AuthenticatorAttestationResponse & AuthenticatorAssertionResponse} */ (key.response);
+  const response = /** @type {AuthenticatorAttestationResponse & AuthenticatorAssertionResponse} */ (key.response);
   const own = user
-    ? { attestation: answer.attestationObject }
-    : { authenticatorData: answer.authenticatorData, signature: answer.signature, user: answer.userHandle };
-  return { id: key.rawId, clientData: answer.clientDataJSON, ...own };
+    ? { attestation: response.attestationObject }
+    : { authenticatorData: response.authenticatorData, signature: response.signature, user: response.userHandle };
+  return { id: key.rawId, clientData: response.clientDataJSON, ...own };
 }
 
 for (const form of /** @type {HTMLFormElement[]} */ (all("form[data-passkey]"))) {

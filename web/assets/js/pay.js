@@ -3,13 +3,13 @@
 
 import { wait } from "./api.js";
 import { all, one } from "./dom.js";
-import { say } from "./page.js";
-import { pauseAfter } from "./pause.js";
-import { placeParts, readPage } from "./renew.js";
+import { announce } from "./page.js";
+import { backoffDelay } from "./pause.js";
+import { replaceLiveParts, fetchPage } from "./renew.js";
 
-const ANSWER_WITHIN = 30; // seconds; banks can be slow
+const TIMEOUT_SECONDS = 30; // seconds; banks can be slow
 const TRIES = 12; // several minutes in total, with backoff
-const LOOKS = 5; // status checks of an expired hold
+const HOLD_CHECKS = 5; // status checks of an expired hold
 const TYPED = "typed"; // in `sessionStorage`: it lasts as long as the tab
 const FIELDS = ["name", "email"];
 
@@ -17,8 +17,8 @@ const form = /** @type {HTMLFormElement} */ (one("form[data-paying]"));
 /** The request body that has no response yet. @type {URLSearchParams | undefined} */
 let sent;
 /** Ends the pause before the next try. @type {(() => void) | undefined} */
-let hurry;
-let isLooking = false;
+let retryNow;
+let isRefreshing = false;
 
 /** @param {string} name */
 function field(name) {
@@ -30,7 +30,7 @@ function fields() {
 }
 
 /** Calls `use` with `sessionStorage`, if the browser allows access. @param {(storage: Storage) => void} use */
-function stored(use) {
+function withStorage(use) {
   try {
     use(sessionStorage);
   } catch {
@@ -38,14 +38,14 @@ function stored(use) {
   }
 }
 
-function keepTyped() {
-  if (field("name")) stored((storage) => storage.setItem(TYPED, JSON.stringify(FIELDS.map((name) => field(name)?.value))));
+function saveInput() {
+  if (field("name")) withStorage((storage) => storage.setItem(TYPED, JSON.stringify(FIELDS.map((name) => field(name)?.value))));
 }
 
 // Paying ---------------------------------------------------------------------------------------------------------
 
 async function pay() {
-  if (sent) return hurry?.();
+  if (sent) return retryNow?.();
   const body = fields();
   sent = body;
   const button = /** @type {HTMLElement} */ (one("[data-order]", form));
@@ -54,28 +54,28 @@ async function pay() {
   for (let tried = 1; ; tried += 1) {
     button.textContent = button.dataset.busy ?? "";
     button.setAttribute("aria-disabled", "true");
-    const answer = await readPage(form.action, { method: "POST", body }, ANSWER_WITHIN);
-    if (answer && settle(answer)) break;
+    const response = await fetchPage(form.action, { method: "POST", body }, TIMEOUT_SECONDS);
+    if (response && handleResponse(response)) break;
     button.textContent = button.dataset.again ?? "";
     button.removeAttribute("aria-disabled");
     showUnanswered(tried);
     await new Promise((go) => {
-      hurry = () => go(undefined);
-      if (tried < TRIES) setTimeout(go, pauseAfter(tried, Math.max(1, answer?.retryAfter ?? 0)) * 1000);
+      retryNow = () => go(undefined);
+      if (tried < TRIES) setTimeout(go, backoffDelay(tried, Math.max(1, response?.retryAfter ?? 0)) * 1000);
     });
-    hurry = undefined;
+    retryNow = undefined;
   }
 }
 
 /**
  * Handles the response to a payment attempt.
- * @param {NonNullable<Awaited<ReturnType<typeof readPage>>>} answer
+ * @param {NonNullable<Awaited<ReturnType<typeof fetchPage>>>} response
  * @returns {boolean} false if the payment's outcome is still unknown
  */
-function settle({ page, url, status, redirected }) {
+function handleResponse({ page, url, status, redirected }) {
   const order = redirected ? url : one("[data-outcome]", page)?.getAttribute("href");
   if (order) {
-    stored((storage) => storage.removeItem(TYPED));
+    withStorage((storage) => storage.removeItem(TYPED));
     location.assign(order);
   } else if (status >= 500 || status === 429) {
     return false;
@@ -104,7 +104,7 @@ function showUnanswered(tried) {
   one("[data-given-up]", notice)?.toggleAttribute("hidden", tried < TRIES);
   if (tried !== 1 && tried !== TRIES) return;
   notice.parentElement?.scrollIntoView({ block: "nearest" });
-  say(notice.innerText);
+  announce(notice.innerText);
 }
 
 // Refreshing the checkout ------------------------------------------------------------------------------------------
@@ -120,31 +120,31 @@ function show(page, names) {
   if (!fresh) return false;
   /** @type {HTMLDialogElement | null} */ (one("dialog#more-time"))?.close();
   form.setAttribute("action", fresh.getAttribute("action") ?? "");
-  placeParts(page, names);
+  replaceLiveParts(page, names);
   lock(false);
   return true;
 }
 
 /** Refreshes the checkout after the hold has ended or changed in another tab. Form input is preserved. */
-async function look() {
-  if (isLooking) return;
-  isLooking = true;
-  for (let tried = 1; tried <= LOOKS && !sent; tried += 1) {
+async function refreshHold() {
+  if (isRefreshing) return;
+  isRefreshing = true;
+  for (let tried = 1; tried <= HOLD_CHECKS && !sent; tried += 1) {
     const body = fields();
     body.set("go", "look");
-    const answer = await readPage(form.dataset.aside ?? "", { method: "POST", body });
+    const response = await fetchPage(form.dataset.aside ?? "", { method: "POST", body });
     if (sent) break;
-    if (answer && answer.status < 500 && answer.status !== 429) {
-      if (!show(answer.page, ["clock", "head", "notice", "summary"])) {
-        location.assign(answer.redirected ? answer.url : `/showtimes/${form.dataset.showtime}?pay=1`);
+    if (response && response.status < 500 && response.status !== 429) {
+      if (!show(response.page, ["clock", "head", "notice", "summary"])) {
+        location.assign(response.redirected ? response.url : `/showtimes/${form.dataset.showtime}?pay=1`);
         break;
       }
       // The server may end the hold a moment later than the timer.
       if (!one("[role=timer][data-left='0']", form)) break;
     }
-    await wait(pauseAfter(tried, Math.max(1, answer?.retryAfter ?? 0)));
+    await wait(backoffDelay(tried, Math.max(1, response?.retryAfter ?? 0)));
   }
-  isLooking = false;
+  isRefreshing = false;
 }
 
 // ------------------------------------------------------------------------------------------------------------------
@@ -155,7 +155,7 @@ form.addEventListener("submit", (event) => {
   // Enter in a field does not order seats that are no longer held.
   if (one("[data-order]", form)) pay();
 });
-form.addEventListener("input", keepTyped);
+form.addEventListener("input", saveInput);
 form.addEventListener("click", ({ target }) => {
   const email = field("email");
   if (!(target instanceof HTMLElement) || !target.dataset.meant || !email) return;
@@ -166,24 +166,24 @@ form.addEventListener("click", ({ target }) => {
   if (!one("[data-live=fields] [role=alert] li", form)) one("[data-live=fields] [role=alert]", form)?.remove();
   for (const gone of [target, one("#email-error", form)]) gone?.remove();
   email.focus();
-  keepTyped();
+  saveInput();
 });
 form.addEventListener("timerend", (event) => {
   if (!sent && !form.dataset.aside) return;
   event.preventDefault();
-  if (!sent) setTimeout(look, 1000);
+  if (!sent) setTimeout(refreshHold, 1000);
 });
-addEventListener("online", () => hurry?.());
+addEventListener("online", () => retryNow?.());
 // A buyer who navigates back to this page may already have paid.
 addEventListener("pageshow", (event) => event.persisted && location.reload());
 
 if (form.dataset.aside) {
   document.addEventListener("holdend", (event) => {
     event.preventDefault();
-    look();
+    refreshHold();
   });
-  new BroadcastChannel(`basket ${form.dataset.showtime}`).onmessage = look;
-  stored((storage) => {
+  new BroadcastChannel(`basket ${form.dataset.showtime}`).onmessage = refreshHold;
+  withStorage((storage) => {
     const typed = JSON.parse(storage.getItem(TYPED) ?? "[]");
     for (const [index, input] of FIELDS.map(field).entries()) {
       // The server-rendered value may be older than the saved input.

@@ -47,17 +47,17 @@ function amountOf(typed) {
 }
 
 /** Shows the revenue of each price category, and the total. */
-function reckon() {
+function updateRevenue() {
   let total = /** @type {number | undefined} */ (0);
   for (const input of prices) {
     const amount = amountOf(input.value);
-    const brings = amount === undefined ? undefined : amount * Number(input.dataset.seats);
+    const revenue = amount === undefined ? undefined : amount * Number(input.dataset.seats);
     const output = input.closest("tr")?.querySelector("output");
-    if (output) output.textContent = brings === undefined ? "–" : money(brings, currency?.value || "EUR");
-    total = total === undefined || brings === undefined ? undefined : total + brings;
+    if (output) output.textContent = revenue === undefined ? "–" : money(revenue, currency?.value || "EUR");
+    total = total === undefined || revenue === undefined ? undefined : total + revenue;
   }
   const output = one("output[data-total]");
   if (output) output.textContent = total === undefined ? "–" : money(total, currency?.value || "EUR");
 }
 
-for (const field of [currency, ...prices]) field?.addEventListener("input", reckon);
+for (const field of [currency, ...prices]) field?.addEventListener("input", updateRevenue);

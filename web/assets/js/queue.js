@@ -8,103 +8,103 @@
 import { all, one } from "./dom.js";
 import { notify, showSwitches } from "./notify.js";
 import { startTimers } from "./page.js";
-import { pauseAfter, spreadOf } from "./pause.js";
-import { placeParts, placeWhole, readPage } from "./renew.js";
+import { backoffDelay, jitterWindow } from "./pause.js";
+import { replaceLiveParts, replacePage, fetchPage } from "./renew.js";
 import { SharedFeed } from "./shared-feed.js";
 import { number } from "./texts.js";
 
-const RENEW_WITH_FEED = 60; // seconds; the estimated wait is a text, and changes slowly
-const TURN_AGAIN = 2; // seconds until the next try if the feed says that it is our turn, but the page does not yet
+const REFRESH_WITH_FEED = 60; // seconds; the estimated wait is a text, and changes slowly
+const REFRESH_WHEN_DUE = 2; // seconds until the next try if the feed says that it is our turn, but the page does not yet
 
 /** @type {SharedFeed | undefined} */
 let feed;
 /** @type {any} */
-let known; // the status that the page shows
+let lastStatus; // the status that the page shows
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let next;
 let failures = 0;
 
 /** The data of the page. `renew` is 0 if it must not reload. */
-function line() {
+function queueState() {
   const main = one("main[data-showtime]");
-  const { showtime = "", stand = "", place, renew } = main?.dataset ?? {};
+  const { showtime = "", stand = "", place, renew: refresh } = main?.dataset ?? {};
   const isStill = new URLSearchParams(location.search).has("still");
-  return { showtime, stand, place: Number(place ?? 0), renew: isStill ? 0 : Number(renew ?? 0) };
+  return { showtime, stand, place: Number(place ?? 0), renew: isStill ? 0 : Number(refresh ?? 0) };
 }
 
 /** Schedules a refresh, unless an earlier one is already scheduled. @param {number} seconds */
-function renewIn(seconds) {
+function scheduleRefresh(seconds) {
   const at = performance.now() + seconds * 1000;
   if (next !== undefined && at > plannedAt) return;
   clearTimeout(next);
   plannedAt = at;
-  next = setTimeout(renew, seconds * 1000);
+  next = setTimeout(refresh, seconds * 1000);
 }
 let plannedAt = 0;
 
-/** Whether it is our turn, and the page does not say so yet. @param {ReturnType<typeof line>} now */
+/** Whether it is our turn, and the page does not say so yet. @param {ReturnType<typeof queueState>} now */
 function isDue({ stand, place }) {
-  return ["waiting", "returns"].includes(stand) && place > 0 && Boolean(known) && place <= known.cursor;
+  return ["waiting", "returns"].includes(stand) && place > 0 && Boolean(lastStatus) && place <= lastStatus.cursor;
 }
 
-/** Returns the regular refresh interval in seconds. @param {ReturnType<typeof line>} now */
-function paceOf(now) {
-  if (isDue(now)) return TURN_AGAIN;
+/** Returns the regular refresh interval in seconds. @param {ReturnType<typeof queueState>} now */
+function refreshInterval(now) {
+  if (isDue(now)) return REFRESH_WHEN_DUE;
   // A buyer who missed a call is called next, but has no queue position to compare with the feed's cursor.
   const isNext = now.stand === "waiting" && !now.place;
-  return feed?.flows && !isNext ? Math.max(RENEW_WITH_FEED, now.renew) : now.renew;
+  return feed?.flows && !isNext ? Math.max(REFRESH_WITH_FEED, now.renew) : now.renew;
 }
 
-async function renew() {
+async function refresh() {
   clearTimeout(next);
   next = undefined;
-  const before = line();
+  const before = queueState();
   if (!before.renew) return;
   // This page may be the response to a form, whose address cannot be read by GET.
-  const answer = await readPage(`/showtimes/${before.showtime}${location.search}`);
-  const fresh = answer && one("main[data-stand]", answer.page);
-  if (!answer || !fresh) {
+  const response = await fetchPage(`/showtimes/${before.showtime}${location.search}`);
+  const fresh = response && one("main[data-stand]", response.page);
+  if (!response || !fresh) {
     failures += 1;
     // Never retry faster than the normal polling interval.
-    const usual = Math.min(paceOf(before), known?.refreshIntervalSeconds ?? 5);
+    const usual = Math.min(refreshInterval(before), lastStatus?.refreshIntervalSeconds ?? 5);
     // Cap the backoff for called buyers: they must find out quickly, and only a few are called at a time.
-    const pause = pauseAfter(isDue(before) ? Math.min(failures, 2) : failures, Math.max(usual, answer?.retryAfter ?? 0));
+    const pause = backoffDelay(isDue(before) ? Math.min(failures, 2) : failures, Math.max(usual, response?.retryAfter ?? 0));
     // A single failure is not reported.
-    if (failures > 1) showLost(pause);
-    renewIn(pause);
+    if (failures > 1) showOffline(pause);
+    scheduleRefresh(pause);
     return;
   }
   // A valid queue page can still have an error status.
-  failures = answer.ok ? 0 : failures + 1;
-  hideLost();
+  failures = response.ok ? 0 : failures + 1;
+  hideOffline();
   // The join button may have been shown for an opening time that has since changed.
   const isSame = fresh.dataset.stand === before.stand && !joins;
   [joins, isMoved] = [false, false];
   if (isSame) {
-    placeParts(answer.page);
+    replaceLiveParts(response.page);
     Object.assign(/** @type {HTMLElement} */ (one("main")).dataset, fresh.dataset);
   } else {
     if (fresh.dataset.stand === "called" || before.stand === "before") chime();
-    placeWhole(answer.page, answer.url);
+    replacePage(response.page, response.url);
     for (const box of all("[data-sound]")) /** @type {HTMLInputElement} */ (box).checked = sound !== undefined;
     showSwitches();
     if (fresh.dataset.stand === "called") notify(before.showtime, one("main [data-call]"));
   }
-  const now = line();
+  const now = queueState();
   if (!now.renew) {
     feed?.stop();
     feed = undefined;
   } else {
-    renewIn(answer.ok ? paceOf(now) * (0.8 + Math.random() * 0.4) : pauseAfter(failures, now.renew));
+    scheduleRefresh(response.ok ? refreshInterval(now) * (0.8 + Math.random() * 0.4) : backoffDelay(failures, now.renew));
   }
 }
 
 /** Updates the numbers, and reads the page again if the texts around them have to change. @param {any} status */
 function follow(status) {
-  const now = line();
+  const now = queueState();
   const { place } = now;
-  const before = known;
-  known = status;
+  const before = lastStatus;
+  lastStatus = status;
   const ahead = Math.max(0, place - status.cursor - 1);
   for (const element of all("[data-called]")) {
     if (element instanceof HTMLProgressElement) element.value = status.cursor;
@@ -121,27 +121,27 @@ function follow(status) {
   for (const element of all("[data-free]")) element.hidden = isFull;
   if (isDue(now)) {
     // Refresh immediately when the turn comes. If the page lags behind the feed, the regular interval applies.
-    if (!before || place > before.cursor) renewIn(0);
+    if (!before || place > before.cursor) scheduleRefresh(0);
   } else if (!before) {
     return;
   } else if (before.state === "scheduled" && status.state === "prequeue" && showJoining()) {
     return;
   } else if (status.prequeueAt !== before.prequeueAt || status.opensAt !== before.opensAt) {
     isMoved = true;
-    renewIn(Math.random() * spreadOf(status));
+    scheduleRefresh(Math.random() * jitterWindow(status));
   } else if (status.state !== before.state || status.message !== before.message) {
-    renewIn(Math.random() * spreadOf(status)); // affects all clients
+    scheduleRefresh(Math.random() * jitterWindow(status)); // affects all clients
   } else if (place && !status.rateAchieved !== !before.rateAchieved) {
-    renewIn(1 + Math.random() * status.refreshIntervalSeconds); // the queue stalled or resumed
-  } else if (place && form(ahead) !== form(place - before.cursor - 1)) {
-    renewIn(ahead < 3 ? 0 : now.renew); // "1 person is", no longer "2 people are"
+    scheduleRefresh(1 + Math.random() * status.refreshIntervalSeconds); // the queue stalled or resumed
+  } else if (place && pluralForm(ahead) !== pluralForm(place - before.cursor - 1)) {
+    scheduleRefresh(ahead < 3 ? 0 : now.renew); // "1 person is", no longer "2 people are"
   }
 }
 
 const plurals = new Intl.PluralRules(document.documentElement.lang || "en");
 
 /** The plural form that the language uses for a count. @param {number} count */
-function form(count) {
+function pluralForm(count) {
   return plurals.select(Math.max(0, count));
 }
 
@@ -162,27 +162,27 @@ function showJoining() {
   place.replaceChildren(template.content.cloneNode(true));
   one("h1", place)?.focus();
   chime();
-  renewIn(RENEW_WITH_FEED * (0.8 + Math.random() * 0.4));
+  scheduleRefresh(REFRESH_WITH_FEED * (0.8 + Math.random() * 0.4));
   return true;
 }
 
 // No connection ------------------------------------------------------------------------------------------------
 
 /** Shows a notice that the queue position is kept while the server is unreachable. @param {number} retryIn seconds */
-function showLost(retryIn) {
-  hideLost();
+function showOffline(retryIn) {
+  hideOffline();
   const template = document.getElementById("lost");
   if (!(template instanceof HTMLTemplateElement)) return;
   const notice = document.createElement("div");
   notice.id = "is-lost";
   notice.append(template.content.cloneNode(true));
   for (const timer of all("[data-left]", notice)) timer.dataset.left = String(Math.round(retryIn));
-  one("[data-retry]", notice)?.addEventListener("click", () => renewIn(0));
+  one("[data-retry]", notice)?.addEventListener("click", () => scheduleRefresh(0));
   one("main")?.prepend(notice);
   startTimers(notice);
 }
 
-function hideLost() {
+function hideOffline() {
   document.getElementById("is-lost")?.remove();
 }
 
@@ -216,21 +216,21 @@ function chime(loudness = 1) {
 
 // ------------------------------------------------------------------------------------------------------------------
 
-const { showtime, stand, renew: first } = line();
+const { showtime, stand, renew: first } = queueState();
 showSwitches();
 // Other tabs show this queue in their banner. They ignore the message if nothing changed, as after a reload.
-const isIn = ["before", "waiting", "paused", "called"].includes(stand) || line().place > 0;
+const isIn = ["before", "waiting", "paused", "called"].includes(stand) || queueState().place > 0;
 if (stand !== "lost") new BroadcastChannel("queues").postMessage({ showtime, isIn });
 if (first) {
-  feed = new SharedFeed(showtime, follow, (connected) => connected || renewIn(0));
-  renewIn(first);
+  feed = new SharedFeed(showtime, follow, (connected) => connected || scheduleRefresh(0));
+  scheduleRefresh(first);
   document.addEventListener("timerend", (event) => {
     event.preventDefault();
     if (!isMoved && showJoining()) return;
     const { spread } = /** @type {HTMLElement} */ (event.target).dataset;
-    renewIn(1 + Math.random() * Math.max(Number(spread ?? 0), spreadOf(known)));
+    scheduleRefresh(1 + Math.random() * Math.max(Number(spread ?? 0), jitterWindow(lastStatus)));
   });
   // Shows the current state as soon as the page is visible again.
-  document.addEventListener("visibilitychange", () => document.hidden || renewIn(Math.random()));
-  addEventListener("online", () => renewIn(Math.random() * (1 + spreadOf(known))));
+  document.addEventListener("visibilitychange", () => document.hidden || scheduleRefresh(Math.random()));
+  addEventListener("online", () => scheduleRefresh(Math.random() * (1 + jitterWindow(lastStatus))));
 }

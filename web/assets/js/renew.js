@@ -3,7 +3,7 @@
 
 import { startTimers } from "./page.js";
 
-const ANSWER_WITHIN = 10; // seconds
+const TIMEOUT_SECONDS = 10; // seconds
 
 /**
  * Fetches a page of this site.
@@ -13,12 +13,12 @@ const ANSWER_WITHIN = 10; // seconds
  * @returns {Promise<{page: Document, url: string, ok: boolean, status: number, redirected: boolean, retryAfter: number} | null>}
  *   null without an HTML response; `retryAfter`: the `Retry-After` header in seconds
  */
-export async function readPage(url, options = {}, within = ANSWER_WITHIN) {
-  const giveUp = new AbortController();
-  const deadline = setTimeout(() => giveUp.abort(), within * 1000);
+export async function fetchPage(url, options = {}, within = TIMEOUT_SECONDS) {
+  const controller = new AbortController();
+  const deadline = setTimeout(() => controller.abort(), within * 1000);
   try {
     const headers = { Accept: "text/html" };
-    const response = await fetch(url, { ...options, headers: { ...headers, ...options.headers }, signal: giveUp.signal });
+    const response = await fetch(url, { ...options, headers: { ...headers, ...options.headers }, signal: controller.signal });
     if (!/text\/html/.test(response.headers.get("Content-Type") ?? "")) return null;
     const page = new DOMParser().parseFromString(await response.text(), "text/html");
     const retryAfter = response.ok ? 0 : Number(response.headers.get("Retry-After")) || 0;
@@ -36,7 +36,7 @@ export async function readPage(url, options = {}, within = ANSWER_WITHIN) {
  * @param {Document} page
  * @param {string[]} [names]
  */
-export function placeParts(page, names) {
+export function replaceLiveParts(page, names) {
   for (const old of document.querySelectorAll("[data-live]")) {
     if (names && !names.includes(old.getAttribute("data-live") ?? "")) continue;
     const fresh = page.querySelector(`[data-live="${old.getAttribute("data-live")}"]`);
@@ -44,7 +44,7 @@ export function placeParts(page, names) {
     old.replaceChildren(...fresh.childNodes);
     startTimers(old);
   }
-  placeTemplates(page);
+  replaceTemplates(page);
   document.title = page.title;
 }
 
@@ -53,7 +53,7 @@ export function placeParts(page, names) {
  * @param {Document} page
  * @param {string} url
  */
-export function placeWhole(page, url) {
+export function replacePage(page, url) {
   const scripts = (/** @type {Document} */ of) => [...of.querySelectorAll("script[src]")].map((script) => script.getAttribute("src"));
   const [ours, theirs] = [scripts(document), scripts(page)];
   const [main, fresh] = [document.querySelector("main"), page.querySelector("main")];
@@ -62,7 +62,7 @@ export function placeWhole(page, url) {
     return;
   }
   main.replaceWith(fresh);
-  placeTemplates(page);
+  replaceTemplates(page);
   document.title = page.title;
   startTimers(fresh);
   const headline = fresh.querySelector("h1");
@@ -71,7 +71,7 @@ export function placeWhole(page, url) {
 }
 
 /** @param {Document} page */
-function placeTemplates(page) {
+function replaceTemplates(page) {
   for (const fresh of page.querySelectorAll("template[id]")) {
     const old = document.getElementById(fresh.id);
     if (old) old.replaceWith(fresh);

@@ -2,8 +2,8 @@
 // preserved.
 
 import { all, one } from "./dom.js";
-import { leaveHold, say, tell } from "./page.js";
-import { placeParts, readPage } from "./renew.js";
+import { leaveHold, announce, showError } from "./page.js";
+import { replaceLiveParts, fetchPage } from "./renew.js";
 import { counted, text } from "./texts.js";
 
 /** @typedef {import("./basket.js").Basket} Basket */
@@ -67,9 +67,9 @@ export class SeatForm {
 
   /** Creates a guest session. Returns whether that succeeded. */
   async enter() {
-    const answer = await readPage(`/showtimes/${this.showtime}/join`, { method: "POST", body: new URLSearchParams({ key: keyOf(document) }) });
-    if (answer) placeKey(answer.page);
-    return answer?.ok ?? false;
+    const response = await fetchPage(`/showtimes/${this.showtime}/join`, { method: "POST", body: new URLSearchParams({ key: keyOf(document) }) });
+    if (response) updateIdempotencyKey(response.page);
+    return response?.ok ?? false;
   }
 
   /**
@@ -79,29 +79,29 @@ export class SeatForm {
    */
   async post(body, parts) {
     const { basket } = this;
-    const answer = await readPage(`/showtimes/${this.showtime}/hold`, { method: "POST", body });
-    const fresh = answer && one(".basket", answer.page);
-    if (!answer || !fresh) {
-      if (!answer) tell(text("offline"));
-      else if (answer.retryAfter) tell(text("failed"));
-      else if (new URL(answer.url).pathname.endsWith("/entry")) location.assign(answer.url); // an entry requirement is not met
+    const response = await fetchPage(`/showtimes/${this.showtime}/hold`, { method: "POST", body });
+    const fresh = response && one(".basket", response.page);
+    if (!response || !fresh) {
+      if (!response) showError(text("offline"));
+      else if (response.retryAfter) showError(text("failed"));
+      else if (new URL(response.url).pathname.endsWith("/entry")) location.assign(response.url); // an entry requirement is not met
       else leaveHold(); // the buyer is on another page by now
       return false;
     }
     // The top of the page may be out of view, so the error is shown in the basket.
-    const refusal = one("[data-live=notice] .notice", answer.page);
+    const refusal = one("[data-live=notice] .notice", response.page);
     refusal?.remove();
     const held = all("[data-seat]", fresh).map((line) => line.dataset.seat ?? "");
-    placeParts(answer.page, parts);
-    placeKey(answer.page);
+    replaceLiveParts(response.page, parts);
+    updateIdempotencyKey(response.page);
     basket.set(fresh.dataset.hold ?? "", held);
     await basket.read();
-    basket.onAgreed();
-    this.onPage(answer.page);
-    tell(refusal ? all("p", refusal).map((line) => line.textContent?.trim()).join(" ") : "");
+    basket.onHoldSaved();
+    this.onPage(response.page);
+    showError(refusal ? all("p", refusal).map((line) => line.textContent?.trim()).join(" ") : "");
     const state = basket.count ? null : one("[data-live=state] .warn");
     state?.scrollIntoView({ block: "nearest" });
-    if (!refusal && !one("#offer")) say(state?.textContent ?? counted("seats", basket.count));
+    if (!refusal && !one("#offer")) announce(state?.textContent ?? counted("seats", basket.count));
     return true;
   }
 }
@@ -124,7 +124,7 @@ function keyOf(page) {
 }
 
 /** Takes the new page's idempotency key, because each key is for one request. @param {Document} page */
-function placeKey(page) {
+function updateIdempotencyKey(page) {
   const key = keyOf(page);
   if (key) for (const input of all("input[name=key]")) /** @type {HTMLInputElement} */ (input).value = key;
 }

@@ -4,14 +4,14 @@ import { all, one } from "./dom.js";
 import { AISLE_AFTER, FREE } from "./house.js";
 import { text } from "./texts.js";
 
-/** @typedef {import("./house.js").House} House */
+/** @typedef {import("./house.js").Venue} Venue */
 /** @typedef {{box: HTMLInputElement, label: HTMLElement, seat: number}} Item a box of the list; `seat` is -1 until the seats are loaded */
 
 export class SeatList {
   /** @param {(id: string, box: HTMLElement) => void} onChoose called when a box is ticked or cleared */
   constructor(onChoose) {
-    /** @type {House | null} */
-    this.house = null;
+    /** @type {Venue | null} */
+    this.venue = null;
     /** @type {Item[]} */
     this.items = [];
     /** @type {Set<string>} */
@@ -23,13 +23,13 @@ export class SeatList {
     });
   }
 
-  /** Binds to the checkboxes that are currently on the page. @param {House | null} house */
-  adopt(house) {
-    this.house = house;
+  /** Binds to the checkboxes that are currently on the page. @param {Venue | null} venue */
+  adopt(venue) {
+    this.venue = venue;
     const boxes = /** @type {HTMLInputElement[]} */ (all("#seats .seat input[type=checkbox]"));
     // Without scripts, clearing a box could not release a held seat, so the server has disabled those boxes.
     for (const box of boxes) if (box.dataset.mine !== undefined) box.disabled = false;
-    this.items = boxes.map((box) => ({ box, label: /** @type {HTMLElement} */ (box.closest(".seat")), seat: house?.find(box.value) ?? -1 }));
+    this.items = boxes.map((box) => ({ box, label: /** @type {HTMLElement} */ (box.closest(".seat")), seat: venue?.find(box.value) ?? -1 }));
     this.refresh(null);
   }
 
@@ -42,18 +42,18 @@ export class SeatList {
 
   /** Updates seats that have changed; null for all. @param {number[] | null} seats */
   refresh(seats) {
-    const { house } = this;
-    if (!house) return;
+    const { venue } = this;
+    if (!venue) return;
     const changed = seats && new Set(seats);
     const rows = new Set();
     for (const { box, label, seat } of this.items) {
       if (seat < 0 || (changed && !changed.has(seat))) continue;
-      const canTake = house.state[seat] === FREE || this.chosen.has(box.value);
+      const canTake = venue.state[seat] === FREE || this.chosen.has(box.value);
       // A focused box is not hidden; if the seat is taken, the server refuses it.
       const isHidden = !canTake && document.activeElement !== box;
       if (label.hidden !== isHidden) label.hidden = isHidden;
       if (box.disabled !== isHidden) box.disabled = isHidden;
-      rows.add(house.rowOf(seat));
+      rows.add(venue.rowOf(seat));
     }
     this.markGaps();
     for (const element of all("#seats [data-section]")) this.countIn(element, rows);
@@ -61,21 +61,21 @@ export class SeatList {
 
   /** Marks gaps: only seats that are next to each other are shown without one. */
   markGaps() {
-    const { house, items } = this;
-    if (!house) return;
+    const { venue, items } = this;
+    if (!venue) return;
     items.forEach(({ label, seat }, index) => {
       const next = items[index + 1];
       const isBeside = next?.seat === seat + 1 && !next.label.hidden && next.label.parentElement === label.parentElement;
-      label.classList.toggle("gap", !isBeside || (house.flags[seat] & AISLE_AFTER) !== 0);
+      label.classList.toggle("gap", !isBeside || (venue.flags[seat] & AISLE_AFTER) !== 0);
     });
   }
 
   /** Updates the number of free seats of a section and its rows. @param {HTMLElement} element @param {Set<number>} rows that may have changed */
   countIn(element, rows) {
-    const { house } = this;
-    const section = house?.sectionsByName.get(element.dataset.section ?? "");
-    if (!house || !section) return;
-    const names = house.rows.slice(section.firstRow, section.endRow);
+    const { venue } = this;
+    const section = venue?.sectionsByName.get(element.dataset.section ?? "");
+    if (!venue || !section) return;
+    const names = venue.rows.slice(section.firstRow, section.endRow);
     for (const part of all("[data-row]", element)) {
       const row = section.firstRow + names.indexOf(part.dataset.row ?? "");
       if (!rows.has(row)) continue;
@@ -87,23 +87,23 @@ export class SeatList {
     const words = one(":scope > h2 [data-free]", element);
     if (!words) return;
     let free = 0;
-    for (let seat = house.rowStart[section.firstRow]; seat < house.rowStart[section.endRow]; seat += 1) free += Number(house.state[seat] === FREE);
+    for (let seat = venue.rowStart[section.firstRow]; seat < venue.rowStart[section.endRow]; seat += 1) free += Number(venue.state[seat] === FREE);
     words.textContent = text("section-free", { free });
   }
 
   /** @param {number} row */
   countRow(row) {
-    const house = /** @type {House} */ (this.house);
+    const venue = /** @type {Venue} */ (this.venue);
     let [free, together, run] = [0, 0, 0];
     /** @type {Set<number>} */
     const categories = new Set();
-    for (let seat = house.rowStart[row]; seat < house.rowStart[row + 1]; seat += 1) {
-      const isFree = house.state[seat] === FREE;
-      if (isFree) categories.add(house.category[seat]);
+    for (let seat = venue.rowStart[row]; seat < venue.rowStart[row + 1]; seat += 1) {
+      const isFree = venue.state[seat] === FREE;
+      if (isFree) categories.add(venue.category[seat]);
       free += Number(isFree);
       run = isFree ? run + 1 : 0;
       together = Math.max(together, run);
-      if (house.flags[seat] & AISLE_AFTER) run = 0;
+      if (venue.flags[seat] & AISLE_AFTER) run = 0;
     }
     return { free, together, categories };
   }

@@ -10,11 +10,11 @@
 // a theatre. While the user zooms, the tiles of the last scale are stretched until the new ones are painted, a few in
 // each frame. Colours come from the style sheet, so light and dark mode need no code.
 
-import { SeatNames } from "./seat-names.js";
+import { MapLabels } from "./seat-names.js";
 import { SeatPainter, css, forBuyers } from "./seat-painter.js";
 import { TileLayer } from "./tile-layer.js";
 
-/** @typedef {import("./house.js").House} House */
+/** @typedef {import("./house.js").Venue} Venue */
 /** @typedef {import("./seat-painter.js").Colour} Colour */
 
 const PAINT_FOR = 6; // milliseconds of each frame for painting tiles
@@ -27,19 +27,19 @@ const ROWS_FROM = 13; // the distance between seats from which rows are labelled
 export class SeatMap {
   /**
    * @param {HTMLElement} element with a canvas in it
-   * @param {House} house
+   * @param {Venue} venue
    * @param {{stage?: string, captions?: Map<string, string>, head?: number, look?: typeof forBuyers, clear?: boolean}} [options] `stage`: the
-   *   word for it; `captions`: the text above a section instead of its name, such as its price; `head`: pixels at the top
+   *   stage's label; `captions`: the text above a section instead of its name, such as its price; `head`: pixels at the top
    *   that controls cover; `look`: which seats stand out; `clear`: names that would lie over seats are left out
    */
-  constructor(element, house, { stage = "", captions = new Map(), head = 60, look = forBuyers, clear = false } = {}) {
+  constructor(element, venue, { stage = "", captions = new Map(), head = 60, look = forBuyers, clear = false } = {}) {
     this.element = element;
-    this.house = house;
+    this.venue = venue;
     this.head = head;
     this.canvas = /** @type {HTMLCanvasElement} */ (element.querySelector("canvas"));
-    this.pen = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext("2d")); // an opaque canvas is black until it is painted
-    this.names = new SeatNames(this, stage, captions, clear);
-    this.painter = new SeatPainter(house, look);
+    this.ctx = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext("2d")); // an opaque canvas is black until it is painted
+    this.names = new MapLabels(this, stage, captions, clear);
+    this.painter = new SeatPainter(venue, look);
     /** @type {Set<number>} */
     this.mine = new Set();
     /** @type {number[]} */
@@ -62,14 +62,14 @@ export class SeatMap {
     this.overview = this.newLayer(1); // the whole plan: it is drawn behind everything, so nothing is ever blank
     this.layer = this.overview;
     this.before = this.overview; // what was shown before `layer`
-    this.scaleMin = SEAT_SMALLEST / house.grid.pitch;
+    this.scaleMin = SEAT_SMALLEST / venue.grid.pitch;
     this.zoomedAt = -Infinity;
     this.isDue = false;
-    this.inks = this.readInks();
+    this.palette = this.readPalette();
     this.listen();
     new ResizeObserver(() => this.resize()).observe(element);
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => {
-      this.inks = this.readInks();
+      this.palette = this.readPalette();
       this.refresh(null);
     });
   }
@@ -89,19 +89,19 @@ export class SeatMap {
 
   /** Brings seats into view, large enough to be told apart: with their section if that is small enough. @param {number[]} seats */
   reveal(seats) {
-    const { house } = this;
+    const { venue } = this;
     if (!this.size.width) this.resize();
     if (!seats.length || this.seatSize >= SEAT_CLEAR && seats.every((seat) => this.isInView(seat))) return;
-    const section = house.sectionOfRow[house.rowOf(seats[0])];
+    const section = venue.sectionOfRow[venue.rowOf(seats[0])];
     this.show(section.name);
     if (this.seatSize >= SEAT_CLEAR) return;
-    const near = seats.filter((seat) => seat < house.rowStart[section.endRow] && seat >= house.rowStart[section.firstRow]).slice(0, 100);
+    const near = seats.filter((seat) => seat < venue.rowStart[section.endRow] && seat >= venue.rowStart[section.firstRow]).slice(0, 100);
     const middle = (/** @type {Float32Array} */ axis) => near.reduce((sum, seat) => sum + axis[seat], 0) / near.length;
-    this.view = { x: middle(house.x), y: middle(house.y), scale: (SEAT_CLEAR * 2) / house.grid.pitch };
+    this.view = { x: middle(venue.x), y: middle(venue.y), scale: (SEAT_CLEAR * 2) / venue.grid.pitch };
     // The centre of widely spread seats may show none of them.
-    if (!near.some((seat) => this.isInView(seat))) [this.view.x, this.view.y] = [house.x[seats[0]], house.y[seats[0]]];
+    if (!near.some((seat) => this.isInView(seat))) [this.view.x, this.view.y] = [venue.x[seats[0]], venue.y[seats[0]]];
     // Do not centre seats at the edge of the plan: half the view would be empty.
-    const { grid } = house;
+    const { grid } = venue;
     const [halfWidth, halfHeight] = [this.size.width, this.size.height - this.head].map((side) => Math.max(0, side / 2 / this.view.scale - 4 * grid.pitch));
     const inside = (/** @type {number} */ at, /** @type {number} */ from, /** @type {number} */ to) => (from < to ? Math.min(to, Math.max(from, at)) : (from + to) / 2);
     this.view.x = inside(this.view.x, grid.left + halfWidth, grid.right - halfWidth);
@@ -111,14 +111,14 @@ export class SeatMap {
 
   /** @param {number} seat */
   isInView(seat) {
-    const [x, y] = this.toScreen(this.house.x[seat], this.house.y[seat]);
+    const [x, y] = this.toScreen(this.venue.x[seat], this.venue.y[seat]);
     return x > 8 && x < this.size.width - 8 && y > this.head && y < this.size.height - 8;
   }
 
   /** The view that a section fills, or the whole plan; null if there is no such section. @param {string | null} name */
   fitted(name) {
     const { width, height } = this.size;
-    const { sections, grid: { pitch } } = this.house;
+    const { sections, grid: { pitch } } = this.venue;
     const boxes = sections.filter((section) => (name === null || section.name === name) && section.left <= section.right);
     if (!boxes.length) return null;
     // Space for the names of rows at the sides, and for the stage or the section's name above.
@@ -153,7 +153,7 @@ export class SeatMap {
 
   /** Keeps the plan in view. */
   moved() {
-    const { grid } = this.house;
+    const { grid } = this.venue;
     this.view.x = Math.min(grid.right, Math.max(grid.left, this.view.x));
     this.view.y = Math.min(grid.bottom, Math.max(grid.top, this.view.y));
     this.shown = undefined;
@@ -163,13 +163,13 @@ export class SeatMap {
 
   /** Clamps the scale so that seats stay visible but the whole plan can always fit. @param {number} scale */
   bounded(scale) {
-    const { pitch } = this.house.grid;
+    const { pitch } = this.venue.grid;
     return Math.min(SEAT_LARGEST / pitch, Math.max(this.scaleMin, scale));
   }
 
   /** The distance between seats on the screen. */
   get seatSize() {
-    return this.house.grid.pitch * this.view.scale;
+    return this.venue.grid.pitch * this.view.scale;
   }
 
   resize() {
@@ -180,7 +180,7 @@ export class SeatMap {
     this.canvas.height = Math.round(height * ratio);
     if (!width || !height) return;
     const whole = this.fitted(null)?.scale ?? 1;
-    this.scaleMin = Math.min(SEAT_SMALLEST / this.house.grid.pitch, whole);
+    this.scaleMin = Math.min(SEAT_SMALLEST / this.venue.grid.pitch, whole);
     this.overview = this.newLayer(whole * ratio);
     this.before = this.overview;
     if (this.shown !== undefined) this.show(this.shown);
@@ -199,19 +199,19 @@ export class SeatMap {
   seatAt(screenX, screenY, reach = 14) {
     const x = (screenX - this.size.width / 2) / this.view.scale + this.view.x;
     const y = (screenY - this.size.height / 2) / this.view.scale + this.view.y;
-    const { grid } = this.house;
+    const { grid } = this.venue;
     return grid.nearest(x, y, Math.max(grid.pitch * 0.55, Math.min(grid.pitch * 2, reach / this.view.scale)));
   }
 
   /** The seats in a box of the screen. @param {[number, number]} from @param {[number, number]} to */
   seatsIn([fromX, fromY], [toX, toY]) {
-    const { view, size, house } = this;
+    const { view, size, venue } = this;
     const across = [fromX, toX].map((x) => (x - size.width / 2) / view.scale + view.x).sort((a, b) => a - b);
     const down = [fromY, toY].map((y) => (y - size.height / 2) / view.scale + view.y).sort((a, b) => a - b);
     /** @type {number[]} */
     const seats = [];
-    house.grid.within(across[0], down[0], across[1], down[1], (seat) => {
-      const [x, y] = [house.x[seat], house.y[seat]];
+    venue.grid.within(across[0], down[0], across[1], down[1], (seat) => {
+      const [x, y] = [venue.x[seat], venue.y[seat]];
       if (x >= across[0] && x <= across[1] && y >= down[0] && y <= down[1]) seats.push(seat);
     });
     return seats;
@@ -292,7 +292,7 @@ export class SeatMap {
 
   /** Repaints seats whose states have changed; null for all. @param {number[] | null} seats */
   refresh(seats) {
-    const { x, y, grid } = this.house;
+    const { x, y, grid } = this.venue;
     for (const layer of new Set([this.overview, this.before, this.layer])) {
       if (seats) for (const seat of seats) layer.change(x[seat], y[seat], grid.pitch / 2 + 2 / layer.scale);
       else layer.changeAll();
@@ -311,7 +311,7 @@ export class SeatMap {
   }
 
   drawNow() {
-    const { pen, size, view, canvas } = this;
+    const { ctx, size, view, canvas } = this;
     const scale = view.scale * size.ratio;
     const isZooming = performance.now() - this.zoomedAt < SETTLED;
     const stretch = scale / this.layer.scale;
@@ -324,19 +324,19 @@ export class SeatMap {
     const inView = { left: view.x - halfWidth, right: view.x + halfWidth, top: view.y - halfHeight, bottom: view.y + halfHeight };
     const until = performance.now() + PAINT_FOR;
     const isWhole = this.layer.paint(inView, until);
-    const isReady = isWhole && this.overview.paint(this.house.grid, until);
+    const isReady = isWhole && this.overview.paint(this.venue.grid, until);
 
-    pen.setTransform(1, 0, 0, 1, 0, 0);
-    pen.fillStyle = css(this.inks.ground);
-    pen.fillRect(0, 0, canvas.width, canvas.height);
+    ctx.setTransform(1, 0, 0, 1, 0, 0);
+    ctx.fillStyle = css(this.palette.background);
+    ctx.fillRect(0, 0, canvas.width, canvas.height);
     if (!isWhole) {
-      this.overview.draw(pen, view, scale);
-      if (this.before !== this.overview) this.before.draw(pen, view, scale);
+      this.overview.draw(ctx, view, scale);
+      if (this.before !== this.overview) this.before.draw(ctx, view, scale);
     }
-    this.layer.draw(pen, view, scale);
-    pen.setTransform(size.ratio, 0, 0, size.ratio, 0, 0);
-    pen.textAlign = "center";
-    pen.textBaseline = "middle";
+    this.layer.draw(ctx, view, scale);
+    ctx.setTransform(size.ratio, 0, 0, size.ratio, 0, 0);
+    ctx.textAlign = "center";
+    ctx.textBaseline = "middle";
     this.names.draw();
     if (this.seatSize >= ROWS_FROM) this.names.drawRows();
     for (const seat of this.framed) this.drawFrame(seat);
@@ -347,35 +347,35 @@ export class SeatMap {
 
   /** @param {number} scale device pixels per unit of the plan */
   newLayer(scale) {
-    return new TileLayer(scale, (pen, left, top) => {
-      this.painter.paint(pen, left, top, scale, this.size.ratio);
-      this.writeRows(pen, left, top, scale);
+    return new TileLayer(scale, (ctx, left, top) => {
+      this.painter.paint(ctx, left, top, scale, this.size.ratio);
+      this.writeRows(ctx, left, top, scale);
     });
   }
 
-  /** The names of rows, at both of their ends. @param {CanvasRenderingContext2D} pen @param {number} left @param {number} top @param {number} scale */
-  writeRows(pen, left, top, scale) {
-    const { house, size: { ratio } } = this;
-    const pitch = house.grid.pitch * scale;
+  /** The names of rows, at both of their ends. @param {CanvasRenderingContext2D} ctx @param {number} left @param {number} top @param {number} scale */
+  writeRows(ctx, left, top, scale) {
+    const { venue, size: { ratio } } = this;
+    const pitch = venue.grid.pitch * scale;
     if (pitch < ROWS_FROM * ratio) return;
-    const side = pen.canvas.width;
-    pen.font = `400 ${Math.max(10 * ratio, pitch * 0.5)}px ${this.inks.face}`;
-    pen.textAlign = "center";
-    pen.textBaseline = "middle";
-    pen.fillStyle = css(this.inks.soft);
+    const side = ctx.canvas.width;
+    ctx.font = `400 ${Math.max(10 * ratio, pitch * 0.5)}px ${this.palette.face}`;
+    ctx.textAlign = "center";
+    ctx.textBaseline = "middle";
+    ctx.fillStyle = css(this.palette.soft);
     const write = (/** @type {string} */ name, /** @type {number} */ end, /** @type {number} */ next) => {
       // One step beyond the end of the row, in its direction.
-      const [x, y] = [house.x[end], house.y[end]];
-      const away = Math.hypot(x - house.x[next], y - house.y[next]) || 1;
-      const [stepX, stepY] = end === next ? [-1, 0] : [(x - house.x[next]) / away, (y - house.y[next]) / away];
+      const [x, y] = [venue.x[end], venue.y[end]];
+      const away = Math.hypot(x - venue.x[next], y - venue.y[next]) || 1;
+      const [stepX, stepY] = end === next ? [-1, 0] : [(x - venue.x[next]) / away, (y - venue.y[next]) / away];
       const [atX, atY] = [x * scale + stepX * pitch * 0.9 - left, y * scale + stepY * pitch * 0.9 - top];
-      if (atX > -pitch && atY > -pitch && atX < side + pitch && atY < side + pitch) pen.fillText(name, atX, atY);
+      if (atX > -pitch && atY > -pitch && atX < side + pitch && atY < side + pitch) ctx.fillText(name, atX, atY);
     };
-    for (let row = 0; row < house.rows.length; row += 1) {
-      const [first, last] = [house.rowStart[row], house.rowStart[row + 1] - 1];
+    for (let row = 0; row < venue.rows.length; row += 1) {
+      const [first, last] = [venue.rowStart[row], venue.rowStart[row + 1] - 1];
       if (last < first) continue;
-      write(house.rows[row], first, Math.min(first + 1, last));
-      if (last > first) write(house.rows[row], last, last - 1);
+      write(venue.rows[row], first, Math.min(first + 1, last));
+      if (last > first) write(venue.rows[row], last, last - 1);
     }
   }
 
@@ -384,50 +384,50 @@ export class SeatMap {
    * @param {number} seat
    */
   drawMine(seat) {
-    const { pen, house } = this;
-    const [x, y] = this.toScreen(house.x[seat], house.y[seat]);
+    const { ctx, venue } = this;
+    const [x, y] = this.toScreen(venue.x[seat], venue.y[seat]);
     const half = Math.max(6, 0.485 * this.seatSize);
-    pen.fillStyle = css(this.inks.lit);
-    pen.strokeStyle = css(this.inks.ink);
-    pen.lineWidth = Math.max(2, 0.08 * this.seatSize);
-    pen.fillRect(x - half, y - half, half * 2, half * 2);
-    pen.strokeRect(x - half, y - half, half * 2, half * 2);
-    if (half > 8) this.names.write(house.label(seat), x, y + 0.5, half, this.inks.onLit);
+    ctx.fillStyle = css(this.palette.lit);
+    ctx.strokeStyle = css(this.palette.ink);
+    ctx.lineWidth = Math.max(2, 0.08 * this.seatSize);
+    ctx.fillRect(x - half, y - half, half * 2, half * 2);
+    ctx.strokeRect(x - half, y - half, half * 2, half * 2);
+    if (half > 8) this.names.write(venue.label(seat), x, y + 0.5, half, this.palette.onLit);
   }
 
   /** @param {number} seat */
   drawFrame(seat) {
-    const { pen, house } = this;
-    const [x, y] = this.toScreen(house.x[seat], house.y[seat]);
+    const { ctx, venue } = this;
+    const [x, y] = this.toScreen(venue.x[seat], venue.y[seat]);
     const half = Math.max(5, 0.52 * this.seatSize);
-    pen.strokeStyle = css(this.inks.ink);
-    pen.lineWidth = Math.max(2, 0.08 * this.seatSize);
-    pen.strokeRect(x - half, y - half, half * 2, half * 2);
+    ctx.strokeStyle = css(this.palette.ink);
+    ctx.lineWidth = Math.max(2, 0.08 * this.seatSize);
+    ctx.strokeRect(x - half, y - half, half * 2, half * 2);
   }
 
   /** @param {[number, number]} from @param {[number, number]} to */
   drawBox([fromX, fromY], [toX, toY]) {
-    this.pen.strokeStyle = css(this.inks.ink);
-    this.pen.lineWidth = 2;
-    this.pen.strokeRect(fromX, fromY, toX - fromX, toY - fromY);
+    this.ctx.strokeStyle = css(this.palette.ink);
+    this.ctx.lineWidth = 2;
+    this.ctx.strokeRect(fromX, fromY, toX - fromX, toY - fromY);
   }
 
   /** The colours of the style sheet. They are read back from the browser, so the style sheet can use any notation. */
-  readInks() {
+  readPalette() {
     const style = getComputedStyle(this.canvas);
     const read = (/** @type {string} */ name) => {
       this.canvas.style.color = `var(--${name})`;
       return /** @type {Colour} */ ((style.color.match(/[\d.]+/g) ?? ["0", "0", "0"]).slice(0, 3).map(Number));
     };
     const names = { paper: "paper", ink: "ink", soft: "soft", edge: "edge", lit: "lit", onLit: "on-lit", wash: "wash" };
-    const { paper, wash, ...inks } = /** @type {Record<keyof typeof names, Colour>} */ (
+    const { paper, wash, ...palette } = /** @type {Record<keyof typeof names, Colour>} */ (
       Object.fromEntries(Object.entries(names).map(([key, name]) => [key, read(name)])));
     const categories = [1, 2, 3, 4, 5, 6].map((index) => read(`c${index}`));
     this.canvas.style.color = "";
     const isWashed = getComputedStyle(this.element).backgroundColor === css(wash);
     const face = style.getPropertyValue("--display").trim() || "sans-serif";
-    const all = { ...inks, categories, face, ground: isWashed ? wash : paper };
-    this.painter.setInks(all);
+    const all = { ...palette, categories, face, background: isWashed ? wash : paper };
+    this.painter.setPalette(all);
     return all;
   }
 }

@@ -12,7 +12,7 @@ const SIZE_MIN = 13, SIZE_MAX = 28; // font size in CSS pixels
 const SEAT_AFAR = 5; // CSS pixels between seats below which sections are only blocks
 const EDGE = 4; // padding around a label, in CSS pixels
 
-export class SeatNames {
+export class MapLabels {
   /**
    * @param {SeatMap} map
    * @param {string} stage the stage's label; empty for none
@@ -38,13 +38,13 @@ export class SeatNames {
   draw() {
     this.written = [];
     if (this.stage) this.drawStage();
-    for (const section of this.map.house.sections) this.drawSection(section);
+    for (const section of this.map.venue.sections) this.drawSection(section);
   }
 
   /** Draws the stage centred above the seats, because plan coordinates start at the stage. */
   drawStage() {
     const { map, size } = this;
-    const { grid, sections } = map.house;
+    const { grid, sections } = map.venue;
     const isSmall = sections.length < SECTIONS_FEW;
     const { left, right } = isSmall && sections[0].top <= grid.top + grid.pitch ? sections[0] : grid;
     const [x, front] = map.toScreen((left + right) / 2, grid.top);
@@ -52,15 +52,15 @@ export class SeatNames {
     const y = front - (isSmall ? Math.max(8, 1.8 * map.seatSize) : Math.max(size + 8, 2.6 * map.seatSize));
     const width = (right - left) * map.view.scale;
     const half = Math.max(this.widthOf(this.stage, size) * 0.7, isSmall ? Math.min(10.8 * map.seatSize, width / 2) : width / 8);
-    map.pen.fillStyle = css(map.inks.ink);
-    map.pen.fillRect(x - half, y, half * 2, Math.min(6, Math.max(2, 0.19 * map.seatSize)));
+    map.ctx.fillStyle = css(map.palette.ink);
+    map.ctx.fillRect(x - half, y, half * 2, Math.min(6, Math.max(2, 0.19 * map.seatSize)));
     this.place(this.stage, x, y - size * 0.8, size);
   }
 
   /** @param {Section} section */
   drawSection(section) {
     const { map, size } = this;
-    const { sections } = map.house;
+    const { sections } = map.venue;
     const isSmall = sections.length < SECTIONS_FEW;
     // In a small venue the label of the stage is above the first section.
     if (this.stage && section === sections[0] && isSmall) return;
@@ -86,23 +86,23 @@ export class SeatNames {
   /** Labels a row at the left edge if both of its ends, which normally carry the label, are out of view. */
   drawRows() {
     const { map } = this;
-    const { house, pen, size: { width, height } } = map;
+    const { venue, ctx, size: { width, height } } = map;
     /** @type {Map<number, [number, number]>} */
     const leftmost = new Map();
     for (const seat of map.seatsIn([0, map.head], [width, height])) {
-      const [row, at] = [house.rowOf(seat), map.toScreen(house.x[seat], house.y[seat])];
+      const [row, at] = [venue.rowOf(seat), map.toScreen(venue.x[seat], venue.y[seat])];
       if (at[0] < (leftmost.get(row)?.[0] ?? Infinity)) leftmost.set(row, at);
     }
     const isNamed = (/** @type {number} */ end) => {
-      const [x, y] = map.toScreen(house.x[end], house.y[end]);
+      const [x, y] = map.toScreen(venue.x[end], venue.y[end]);
       return x > 0 && x < width - map.seatSize && y > 0 && y < height;
     };
     for (const [row, [x, y]] of leftmost) {
-      const name = house.rows[row];
-      if (!name || x > 3 * map.seatSize || isNamed(house.rowStart[row]) || isNamed(house.rowStart[row + 1] - 1)) continue;
+      const name = venue.rows[row];
+      if (!name || x > 3 * map.seatSize || isNamed(venue.rowStart[row]) || isNamed(venue.rowStart[row + 1] - 1)) continue;
       const [wide, high] = [Math.max(20, this.widthOf(name, SIZE_MIN) + 2 * EDGE), Math.max(SIZE_MIN + EDGE, map.seatSize)];
-      pen.fillStyle = css(map.inks.ground);
-      pen.fillRect(0, y - high / 2, wide, high);
+      ctx.fillStyle = css(map.palette.background);
+      ctx.fillRect(0, y - high / 2, wide, high);
       this.place(name, wide / 2, y, SIZE_MIN);
     }
   }
@@ -125,25 +125,25 @@ export class SeatNames {
 
   /** @param {string} text @param {number} x @param {number} y @param {number} size @param {import("./seat-painter.js").Colour} [colour] */
   write(text, x, y, size, colour) {
-    const { pen, inks } = this.map;
-    pen.font = `700 ${size}px ${inks.face}`;
+    const { ctx, palette } = this.map;
+    ctx.font = `700 ${size}px ${palette.face}`;
     if (!colour) { // it may overlap seats
-      pen.lineWidth = 4;
-      pen.lineJoin = "round";
-      pen.strokeStyle = css(inks.ground);
-      pen.strokeText(text, x, y);
+      ctx.lineWidth = 4;
+      ctx.lineJoin = "round";
+      ctx.strokeStyle = css(palette.background);
+      ctx.strokeText(text, x, y);
     }
-    pen.fillStyle = css(colour ?? inks.ink);
-    pen.fillText(text, x, y);
+    ctx.fillStyle = css(colour ?? palette.ink);
+    ctx.fillText(text, x, y);
   }
 
   /** @param {string} text @param {number} size */
   widthOf(text, size) {
-    const { pen, inks } = this.map;
+    const { ctx, palette } = this.map;
     let width = this.widths.get(text);
     if (width === undefined) {
-      pen.font = `700 100px ${inks.face}`;
-      this.widths.set(text, (width = pen.measureText(text).width));
+      ctx.font = `700 100px ${palette.face}`;
+      this.widths.set(text, (width = ctx.measureText(text).width));
     }
     return (width * size) / 100;
   }

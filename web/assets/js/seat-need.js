@@ -2,7 +2,7 @@
 
 import { one } from "./dom.js";
 
-export class SeatNeed {
+export class AccessibilityPrompt {
   constructor() {
     this.switch = /** @type {HTMLInputElement | null} */ (one("#seats [name=accessible]"));
     this.question = /** @type {HTMLElement} */ (one("#need"));

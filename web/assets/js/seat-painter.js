@@ -3,12 +3,12 @@
 
 import { BLOCKED, COMPANION, FREE, HELD, RESTRICTED, SOLD, WHEELCHAIR } from "./house.js";
 
-/** @typedef {import("./house.js").House} House */
+/** @typedef {import("./house.js").Venue} Venue */
 /** @typedef {[number, number, number]} Colour red, green and blue, 0 to 255 */
-/** @typedef {{ground: Colour, ink?: Colour, edge: Colour, categories: Colour[], lit: Colour, face: string}} Inks */
+/** @typedef {{background: Colour, ink?: Colour, edge: Colour, categories: Colour[], lit: Colour, face: string}} Palette */
 
 /** The shapes of seats; `CUT` removes a stripe, for a restricted view. A seat that the visitor's code opens is a diamond. */
-const DISC = 0, SQUARE = 1, PILLOW = 2, RING = 3, DOT = 4, CROSS = 5, LIT = 6, DIAMOND = 7, CUT = 8;
+const DISC = 0, SQUARE = 1, ROUNDED_SQUARE = 2, RING = 3, DOT = 4, CROSS = 5, HIGHLIGHT = 6, DIAMOND = 7, CUT = 8;
 const DIAMOND_REACH = 1.22; // of its corners, in radii
 
 const FAINT = 0.16; // the opacity of seats whose category is not highlighted
@@ -18,9 +18,9 @@ const LABEL_FROM = 8.5; // radius in CSS pixels from which seats show their numb
 /** A shape: how much of each pixel it covers, from 0 to 255, around its centre. @typedef {{side: number, alpha: Uint8Array}} Stamp */
 
 export class SeatPainter {
-  /** @param {House} house @param {typeof forBuyers} [look] chooses the shape of a seat */
-  constructor(house, look = forBuyers) {
-    this.house = house;
+  /** @param {Venue} venue @param {typeof forBuyers} [look] chooses the shape of a seat */
+  constructor(venue, look = forBuyers) {
+    this.venue = venue;
     this.look = look;
     /** @type {Set<number> | null} */
     this.only = null; // the highlighted categories; null for all
@@ -29,8 +29,8 @@ export class SeatPainter {
     this.radius = 0;
     /** @type {ImageData | undefined} */
     this.image = undefined;
-    /** @type {Inks} */
-    this.inks = { ground: [255, 255, 255], edge: [0, 0, 0], categories: [[0, 0, 0]], lit: [255, 255, 255], face: "sans-serif" };
+    /** @type {Palette} */
+    this.palette = { background: [255, 255, 255], edge: [0, 0, 0], categories: [[0, 0, 0]], lit: [255, 255, 255], face: "sans-serif" };
     /** @type {number[]} */
     this.strong = [0];
     /** @type {number[]} */
@@ -40,56 +40,56 @@ export class SeatPainter {
     this.faintEdge = 0;
   }
 
-  /** @param {Inks} inks */
-  setInks(inks) {
-    this.inks = inks;
-    const faint = (/** @type {Colour} */ colour) => /** @type {Colour} */ (colour.map((part, i) => inks.ground[i] + (part - inks.ground[i]) * FAINT));
-    this.strong = inks.categories.map(pack);
-    this.faint = inks.categories.map((colour) => pack(faint(colour)));
-    this.ink = pack(inks.ink ?? inks.edge);
-    this.edge = pack(inks.edge);
-    this.faintEdge = pack(faint(inks.edge));
+  /** @param {Palette} palette */
+  setPalette(palette) {
+    this.palette = palette;
+    const faint = (/** @type {Colour} */ colour) => /** @type {Colour} */ (colour.map((part, i) => palette.background[i] + (part - palette.background[i]) * FAINT));
+    this.strong = palette.categories.map(pack);
+    this.faint = palette.categories.map((colour) => pack(faint(colour)));
+    this.ink = pack(palette.ink ?? palette.edge);
+    this.edge = pack(palette.edge);
+    this.faintEdge = pack(faint(palette.edge));
   }
 
   /**
    * Paints a square part of the plan, as large as the canvas.
-   * @param {CanvasRenderingContext2D} pen
+   * @param {CanvasRenderingContext2D} ctx
    * @param {number} left the left edge of the part, in device pixels
    * @param {number} top
    * @param {number} scale device pixels per unit of the plan
    * @param {number} ratio device pixels per CSS pixel
    */
-  paint(pen, left, top, scale, ratio) {
-    const { house } = this;
-    const side = pen.canvas.width;
-    const radius = Math.max(0.7, house.grid.pitch * scale * 0.4);
+  paint(ctx, left, top, scale, ratio) {
+    const { venue } = this;
+    const side = ctx.canvas.width;
+    const radius = Math.max(0.7, venue.grid.pitch * scale * 0.4);
     if (radius !== this.radius) this.stamps.clear();
     this.radius = radius;
-    if (this.image?.width !== side) this.image = pen.createImageData(side, side);
+    if (this.image?.width !== side) this.image = ctx.createImageData(side, side);
     const pixels = new Uint32Array(this.image.data.buffer);
-    pixels.fill(pack(this.inks.ground));
+    pixels.fill(pack(this.palette.background));
     const around = radius * DIAMOND_REACH + 2;
     const isSmall = radius < 6;
     const hasLabels = radius / ratio > LABEL_FROM;
     /** @type {number[]} */
     const labelled = [];
     const part = [left - around, top - around, left + side + around, top + side + around].map((edge) => edge / scale);
-    house.grid.within(part[0], part[1], part[2], part[3], (seat) => {
-      const [x, y] = [house.x[seat] * scale - left, house.y[seat] * scale - top];
+    venue.grid.within(part[0], part[1], part[2], part[3], (seat) => {
+      const [x, y] = [venue.x[seat] * scale - left, venue.y[seat] * scale - top];
       if (x < -around || y < -around || x > side + around || y > side + around) return;
-      const usual = this.look(house.state[seat], house.flags[seat]);
-      const shape = (usual & 7) === DISC && house.opened.has(seat) ? DIAMOND : usual;
-      const category = house.category[seat];
+      const usual = this.look(venue.state[seat], venue.flags[seat]);
+      const shape = (usual & 7) === DISC && venue.opened.has(seat) ? DIAMOND : usual;
+      const category = venue.category[seat];
       const isFaint = this.only !== null && !this.only.has(category);
       const colours = isFaint ? this.faint : this.strong;
       const plain = isFaint ? this.faintEdge : shape === DIAMOND ? this.ink : this.edge;
       const colour = (shape & 7) < RING ? colours[category % colours.length] : plain;
-      if (shape === LIT) this.stamp(pixels, side, DISC, x, y, this.edge, isSmall); // its frame
-      this.stamp(pixels, side, shape, x, y, shape === LIT ? pack(this.inks.lit) : colour, isSmall);
-      if (hasLabels && !isFaint && (shape === DISC || shape === PILLOW || shape === DIAMOND)) labelled.push(seat);
+      if (shape === HIGHLIGHT) this.stamp(pixels, side, DISC, x, y, this.edge, isSmall); // its frame
+      this.stamp(pixels, side, shape, x, y, shape === HIGHLIGHT ? pack(this.palette.lit) : colour, isSmall);
+      if (hasLabels && !isFaint && (shape === DISC || shape === ROUNDED_SQUARE || shape === DIAMOND)) labelled.push(seat);
     });
-    pen.putImageData(this.image, 0, 0);
-    if (labelled.length) this.writeLabels(pen, labelled, left, top, scale);
+    ctx.putImageData(this.image, 0, 0);
+    if (labelled.length) this.writeLabels(ctx, labelled, left, top, scale);
   }
 
   /**
@@ -123,22 +123,22 @@ export class SeatPainter {
     }
   }
 
-  /** @param {CanvasRenderingContext2D} pen @param {number[]} seats @param {number} left @param {number} top @param {number} scale */
-  writeLabels(pen, seats, left, top, scale) {
-    const { house } = this;
-    pen.font = `700 ${Math.round(this.radius * 1.05)}px ${this.inks.face}`;
-    pen.textAlign = "center";
-    pen.textBaseline = "middle";
-    pen.fillStyle = `rgb(${this.inks.ground.join(" ")})`;
+  /** @param {CanvasRenderingContext2D} ctx @param {number[]} seats @param {number} left @param {number} top @param {number} scale */
+  writeLabels(ctx, seats, left, top, scale) {
+    const { venue } = this;
+    ctx.font = `700 ${Math.round(this.radius * 1.05)}px ${this.palette.face}`;
+    ctx.textAlign = "center";
+    ctx.textBaseline = "middle";
+    ctx.fillStyle = `rgb(${this.palette.background.join(" ")})`;
     for (const seat of seats) {
-      pen.fillText(house.label(seat), house.x[seat] * scale - left, house.y[seat] * scale - top + this.radius * 0.06, this.radius * 1.7);
+      ctx.fillText(venue.label(seat), venue.x[seat] * scale - left, venue.y[seat] * scale - top + this.radius * 0.06, this.radius * 1.7);
     }
   }
 }
 
 /** Highlights sold seats. @param {number} state */
-export function forHouses(state) {
-  return state === SOLD ? DISC : state === HELD ? LIT : state === BLOCKED ? CROSS : DOT;
+export function forOrganisers(state) {
+  return state === SOLD ? DISC : state === HELD ? HIGHLIGHT : state === BLOCKED ? CROSS : DOT;
 }
 
 /** Highlights free seats. @param {number} state @param {number} flags */
@@ -146,7 +146,7 @@ export function forBuyers(state, flags) {
   if (state === HELD) return RING;
   if (state === SOLD) return DOT;
   if (state === BLOCKED) return CROSS;
-  const shape = flags & WHEELCHAIR ? SQUARE : flags & COMPANION ? PILLOW : DISC;
+  const shape = flags & WHEELCHAIR ? SQUARE : flags & COMPANION ? ROUNDED_SQUARE : DISC;
   return flags & RESTRICTED && state === FREE ? shape | CUT : shape;
 }
 
@@ -171,13 +171,13 @@ function cut(shape, radius, shiftX, shiftY) {
       switch (shape & 7) {
         case DISC: cover = inside(radius - away); break;
         case SQUARE: cover = inside(radius - awayX) * inside(radius - awayY); break;
-        case PILLOW: {
+        case ROUNDED_SQUARE: {
           const corner = radius * 0.45;
           cover = inside(corner - Math.hypot(Math.max(0, awayX - radius + corner), Math.max(0, awayY - radius + corner)));
           break;
         }
         case DIAMOND: cover = inside((radius * DIAMOND_REACH - awayX - awayY) * Math.SQRT1_2); break;
-        case LIT: cover = inside(radius * 0.72 - away); break;
+        case HIGHLIGHT: cover = inside(radius * 0.72 - away); break;
         case RING: cover = inside(Math.max(1, radius * 0.28) / 2 - Math.abs(away - radius * 0.7)); break;
         case DOT: cover = inside(Math.max(0.5, radius * 0.28) - away); break;
         // Two diagonal strokes.

@@ -11,7 +11,7 @@ const FINGER = 21; // distance between seats, in pixels, below which a finger ca
 
 const STATES = { [FREE]: "", [HELD]: "is-held", [SOLD]: "is-sold", [BLOCKED]: "is-blocked" };
 
-export class SeatTip {
+export class SeatTooltip {
   /**
    * @param {SeatMap} map
    * @param {(seat: number) => string} priceOf formats the price
@@ -36,7 +36,7 @@ export class SeatTip {
   /** @param {number} seat @param {number} x @param {number} y @param {boolean} pressed @param {boolean} touch */
   point(seat, x, y, pressed, touch) {
     const { map } = this;
-    const canTake = seat >= 0 && (map.mine.has(seat) || map.house.state[seat] === FREE);
+    const canTake = seat >= 0 && (map.mine.has(seat) || map.venue.state[seat] === FREE);
     map.canvas.style.cursor = canTake ? "pointer" : "grab";
     if (this.element.classList.contains("ask") && !pressed) return;
     if (seat < 0) this.hide();
@@ -60,10 +60,10 @@ export class SeatTip {
    * @param {HTMLElement | null} [question]
    */
   show(seat, canTake, stays, question) {
-    const { element, map, map: { house } } = this;
+    const { element, map, map: { venue } } = this;
     one(".need", element)?.toggleAttribute("hidden", !question);
     if (question) element.append(question);
-    /** @type {HTMLElement} */ (one("strong", element)).textContent = text("seat", house.name(seat));
+    /** @type {HTMLElement} */ (one("strong", element)).textContent = text("seat", venue.name(seat));
     /** @type {HTMLElement} */ (one("span", element)).textContent = this.describe(seat);
     const button = /** @type {HTMLElement} */ (one("button", element));
     button.hidden = !canTake;
@@ -74,7 +74,7 @@ export class SeatTip {
     };
     element.classList.toggle("ask", stays);
     element.hidden = false;
-    const [x, y] = map.toScreen(house.x[seat], house.y[seat]);
+    const [x, y] = map.toScreen(venue.x[seat], venue.y[seat]);
     const left = Math.min(map.size.width - element.offsetWidth - 8, Math.max(8, x - element.offsetWidth / 2));
     const above = y - element.offsetHeight - 22;
     const below = Math.max(0, Math.min(y + 22, map.size.height - element.offsetHeight));
@@ -83,14 +83,14 @@ export class SeatTip {
 
   /** @param {number} seat */
   describe(seat) {
-    const { house, mine } = this.map;
-    const [state, flags, isMine] = [house.state[seat], house.flags[seat], mine.has(seat)];
+    const { venue, mine } = this.map;
+    const [state, flags, isMine] = [venue.state[seat], venue.flags[seat], mine.has(seat)];
     const words = [
       text(isMine ? "is-mine" : STATES[/** @type {keyof typeof STATES} */ (state)]),
       isMine || state === FREE ? this.priceOf(seat) : "",
       flags & WHEELCHAIR ? text("is-wheelchair") : "",
       flags & COMPANION ? text("is-companion") : "",
-      state === FREE && house.opened.has(seat) ? text("is-opened") : "",
+      state === FREE && venue.opened.has(seat) ? text("is-opened") : "",
       flags & RESTRICTED ? text("is-restricted") : "",
     ];
     return words.filter(Boolean).join(", ");

@@ -4,23 +4,23 @@
 import { BasketView } from "./basket-view.js";
 import { Basket } from "./basket.js";
 import { all, one } from "./dom.js";
-import { COMPANION, FREE, HELD, WHEELCHAIR, readHouse } from "./house.js";
+import { COMPANION, FREE, HELD, WHEELCHAIR, fetchVenue } from "./house.js";
 import { SeatFeed } from "./live.js";
-import { keepFor, leaveHold, loseHold, say, tell, untell } from "./page.js";
-import { pauseAfter } from "./pause.js";
-import { placeParts, readPage } from "./renew.js";
+import { setHoldTimer, leaveHold, loseHold, announce, showError, clearError } from "./page.js";
+import { backoffDelay } from "./pause.js";
+import { replaceLiveParts, fetchPage } from "./renew.js";
 import { SeatForm } from "./seat-form.js";
 import { SeatList } from "./seat-list.js";
 import { SeatMap } from "./seat-map.js";
-import { SeatNeed } from "./seat-need.js";
-import { SeatTip } from "./seat-tip.js";
+import { AccessibilityPrompt } from "./seat-need.js";
+import { SeatTooltip } from "./seat-tip.js";
 import { counted, list as joined, money, text } from "./texts.js";
 
-/** @typedef {import("./house.js").House} House */
+/** @typedef {import("./house.js").Venue} Venue */
 
 const mapElement = /** @type {HTMLElement} */ (one(".map"));
 const basketElement = /** @type {HTMLElement} */ (one(".basket"));
-const { showtime = "", venue = "", limit = "" } = mapElement.dataset;
+const { showtime = "", venue: venueId = "", limit = "" } = mapElement.dataset;
 
 /** Prices by category, from the category filters. */
 const prices = new Map(all("[name=price]").flatMap((chip) => {
@@ -28,8 +28,8 @@ const prices = new Map(all("[name=price]").flatMap((chip) => {
   return amount ? [[/** @type {HTMLInputElement} */ (chip).value, { amount: Number(amount), currency }]] : [];
 }));
 
-/** @type {House | null} */
-let house = null; // until it is loaded, seats are only known by id
+/** @type {Venue | null} */
+let venue = null; // until it is loaded, seats are only known by id
 /** @type {SeatMap | null} */
 let map = null;
 /** @type {SeatTip | null} */
@@ -39,31 +39,31 @@ const basket = new Basket(showtime, basketElement.dataset.hold ?? "", all("[data
 const view = new BasketView(basketElement, basket, describe, (id) => priceOf(seatOf(id)));
 const list = new SeatList(tick);
 const form = new SeatForm(showtime, basket);
-const need = new SeatNeed();
+const need = new AccessibilityPrompt();
 
 /** The number of a seat; -1 if there is none. @param {string} id */
 function seatOf(id) {
-  return house?.find(id) ?? -1;
+  return venue?.find(id) ?? -1;
 }
 
 /** "Stalls, row H, seat 7". @param {string} id */
 function nameOf(id) {
   const seat = seatOf(id);
-  return house && seat >= 0 ? text("seat", house.name(seat)) : id;
+  return venue && seat >= 0 ? text("seat", venue.name(seat)) : id;
 }
 
 /** @param {number} seat */
 function priceOf(seat) {
-  return (house && seat >= 0 && prices.get(house.categories[house.category[seat]])) || null;
+  return (venue && seat >= 0 && prices.get(venue.categories[venue.category[seat]])) || null;
 }
 
 /** @param {string} id */
 function describe(id) {
   const seat = seatOf(id);
-  if (!house || seat < 0) return { name: id, kind: "", rank: 0 };
-  if (house.flags[seat] & WHEELCHAIR) return { name: nameOf(id), kind: text("is-wheelchair"), rank: -2 };
-  if (house.flags[seat] & COMPANION) return { name: nameOf(id), kind: text("is-companion"), rank: -1 };
-  return { name: nameOf(id), kind: "", rank: house.rowOf(seat) };
+  if (!venue || seat < 0) return { name: id, kind: "", rank: 0 };
+  if (venue.flags[seat] & WHEELCHAIR) return { name: nameOf(id), kind: text("is-wheelchair"), rank: -2 };
+  if (venue.flags[seat] & COMPANION) return { name: nameOf(id), kind: text("is-companion"), rank: -1 };
+  return { name: nameOf(id), kind: "", rank: venue.rowOf(seat) };
 }
 
 // The choice ---------------------------------------------------------------------------------------------------------
@@ -71,10 +71,10 @@ function describe(id) {
 /** Chooses a seat, or removes it from the choice. @param {string} id */
 function choose(id) {
   const isTooMany = !basket.chosen.has(id) && basket.count >= Number(limit || Infinity);
-  tell(isTooMany ? text("limit") : "");
+  showError(isTooMany ? text("limit") : "");
   if (isTooMany) return show();
   // The hold may predate the access code, in which case only the form can add the code's seats.
-  if (basket.hold && !basket.chosen.has(id) && house?.opened.has(seatOf(id))) return void form.add(id);
+  if (basket.hold && !basket.chosen.has(id) && venue?.opened.has(seatOf(id))) return void form.add(id);
   form.dropOffer();
   basket.toggle(id);
 }
@@ -111,46 +111,46 @@ function show() {
 function freeSpaces() {
   /** @type {number[]} */
   const spaces = [];
-  house?.flags.forEach((flags, seat) => flags & WHEELCHAIR && house?.state[seat] === FREE && spaces.push(seat));
+  venue?.flags.forEach((flags, seat) => flags & WHEELCHAIR && venue?.state[seat] === FREE && spaces.push(seat));
   return spaces;
 }
 
 /** Moves the map to the offered seats, else the buyer's seats, else those that the access code unlocks. */
 function reveal() {
-  if (!map || !house) return;
-  const opened = [...house.opened].filter((seat) => house?.state[seat] === FREE);
+  if (!map || !venue) return;
+  const opened = [...venue.opened].filter((seat) => venue?.state[seat] === FREE);
   const seats = [form.offered.map(seatOf), [...map.mine], opened].find((seats) => seats.length)?.filter((seat) => seat >= 0);
   if (!seats?.length) return;
   map.reveal(seats);
-  if (map.shown !== null) pressFloor(house.name(seats[0]).section);
+  if (map.shown !== null) pressFloor(venue.name(seats[0]).section);
 }
 
 basket.onChange = show;
 form.onOfferDropped = show;
 need.onChange = show;
 basket.needsAccessible = () => need.isOn;
-basket.onKept = keepFor;
-basket.onTurn = (id, isMine) => {
-  say(text(isMine ? "yours" : "back", { seat: nameOf(id) }));
+basket.onExpiryChange = setHoldTimer;
+basket.onSeatChange = (id, isMine) => {
+  announce(text(isMine ? "yours" : "back", { seat: nameOf(id) }));
   // The feed will report the change in a moment. Until then the seat would look as if somebody else had taken it.
   const seat = seatOf(id);
-  if (!house || seat < 0) return;
-  house.state[seat] = isMine ? HELD : FREE;
+  if (!venue || seat < 0) return;
+  venue.state[seat] = isMine ? HELD : FREE;
   map?.refresh([seat]);
   list.refresh([seat]);
   if (!isMine && mapElement.dataset.code !== undefined) readOpened();
 };
-basket.onTrouble = (trouble, ids) => {
+basket.onError = (trouble, ids) => {
   // The element still has the id of the previous hold.
   const leave = basketElement.dataset.hold ? loseHold : leaveHold;
   if (trouble === "ended") return leave();
-  tell(text(trouble, { seats: joined(ids.map(nameOf)) }));
+  showError(text(trouble, { seats: joined(ids.map(nameOf)) }));
 };
 // Other tabs of this browser show the same basket.
 const tabs = new BroadcastChannel(`basket ${showtime}`);
-basket.onAgreed = () => tabs.postMessage(basket.hold);
+basket.onHoldSaved = () => tabs.postMessage(basket.hold);
 tabs.onmessage = ({ data }) => basket.follow(data);
-basket.onAgreed(); // the form that led to this page may have changed the hold
+basket.onHoldSaved(); // the form that led to this page may have changed the hold
 // In a sale without a queue, a new visitor becomes a guest only by sending a form.
 basket.enter = () => form.enter();
 
@@ -160,9 +160,9 @@ let isReadingOpened = false;
 async function readOpened() {
   if (isReadingOpened) return;
   isReadingOpened = true;
-  const answer = await readPage(`/showtimes/${showtime}`);
+  const response = await fetchPage(`/showtimes/${showtime}`);
   isReadingOpened = false;
-  if (answer) house?.open(openedOn(answer.page));
+  if (response) venue?.open(openedOn(response.page));
   map?.refresh(null);
   list.refresh(null);
 }
@@ -183,8 +183,8 @@ basketElement.addEventListener("click", (event) => {
     choose(seat);
   } else if (area) {
     event.preventDefault();
-    tell("");
-    basket.giveBack(area).then(() => say(counted("seats", basket.count)));
+    showError("");
+    basket.releasePlace(area).then(() => announce(counted("seats", basket.count)));
   } else if (button?.matches(".handle")) {
     button.setAttribute("aria-expanded", String(basketElement.classList.toggle("open")));
   }
@@ -198,9 +198,9 @@ document.addEventListener("submit", async (event) => {
   event.preventDefault();
   const button = submitter instanceof HTMLButtonElement ? submitter : null;
   if (target.matches("[data-release]")) {
-    tell("");
+    showError("");
     await basket.clear();
-    if (!basket.count) say(text("released"));
+    if (!basket.count) announce(text("released"));
     one("#best .button")?.focus();
   } else if (button?.value === "keep") {
     await basket.settle();
@@ -211,8 +211,8 @@ document.addEventListener("submit", async (event) => {
 });
 
 form.onPage = (page) => {
-  house?.open(openedOn(page));
-  list.adopt(house);
+  venue?.open(openedOn(page));
+  list.adopt(venue);
   show();
   map?.refresh(null);
   reveal();
@@ -234,10 +234,10 @@ addEventListener("popstate", () => openList(location.href));
 
 /** Shows another section in the list. @param {string} url */
 async function openList(url) {
-  const answer = await readPage(url);
-  if (!answer || !one("[data-live=list]", answer.page)) return false;
-  placeParts(answer.page, ["list"]);
-  list.adopt(house);
+  const response = await fetchPage(url);
+  if (!response || !one("[data-live=list]", response.page)) return false;
+  replaceLiveParts(response.page, ["list"]);
+  list.adopt(venue);
   list.show(basket.chosen);
   one("[data-live=list] h2")?.scrollIntoView({ block: "nearest" });
   return true;
@@ -245,18 +245,18 @@ async function openList(url) {
 
 // The map ---------------------------------------------------------------------------------------------------------
 
-/** @param {House} house */
-function makeMap(house) {
+/** @param {Venue} venue */
+function makeMap(venue) {
   const words = (/** @type {{amount: number, currency: string}[]} */ of) => of.map(({ amount, currency }) => money(amount, currency));
-  const captions = new Map(house.sections.map((section) => {
-    const categories = new Set(house.category.subarray(house.rowStart[section.firstRow], house.rowStart[section.endRow]));
-    const found = [...categories].flatMap((category) => prices.get(house.categories[category]) ?? []);
+  const captions = new Map(venue.sections.map((section) => {
+    const categories = new Set(venue.category.subarray(venue.rowStart[section.firstRow], venue.rowStart[section.endRow]));
+    const found = [...categories].flatMap((category) => prices.get(venue.categories[category]) ?? []);
     const each = [...new Set(words(found.sort((a, b) => a.amount - b.amount)))];
     return [section.name, each.length ? `${section.name}, ${joined(each)}` : section.name];
   }));
-  const map = new SeatMap(mapElement, house, { stage: text("stage"), captions });
+  const map = new SeatMap(mapElement, venue, { stage: text("stage"), captions });
   const price = (/** @type {number} */ seat) => words([priceOf(seat) ?? []].flat()).join();
-  tip = new SeatTip(map, price, (seat) => choose(house.id(seat)), (seat) => questionFor(house.id(seat)));
+  tip = new SeatTooltip(map, price, (seat) => choose(venue.id(seat)), (seat) => questionFor(venue.id(seat)));
   map.show(one("[data-floor][aria-pressed=true]", mapElement)?.dataset.floor || null);
   return map;
 }
@@ -278,7 +278,7 @@ function pressFloor(name) {
 document.addEventListener("change", (event) => {
   const chip = event.target;
   if (!(chip instanceof HTMLInputElement) || chip.name !== "price") return;
-  const category = house?.categories.indexOf(chip.value) ?? -1;
+  const category = venue?.categories.indexOf(chip.value) ?? -1;
   map?.light(category < 0 ? null : new Set([category]));
   list.only = category;
   list.refresh(null);
@@ -288,30 +288,30 @@ let failures = 0;
 
 /** Loads the seats, and follows their changes. */
 async function begin() {
-  [house] = await Promise.all([readHouse(venue, showtime, openedOn(document)), basket.read()]);
-  if (!house) {
-    say(text("loading-failed"));
-    return void setTimeout(begin, pauseAfter(++failures, 5) * 1000);
+  [venue] = await Promise.all([fetchVenue(venueId, showtime, openedOn(document)), basket.read()]);
+  if (!venue) {
+    announce(text("loading-failed"));
+    return void setTimeout(begin, backoffDelay(++failures, 5) * 1000);
   }
-  const { mark, version, size } = house;
+  const { mark, version, size } = venue;
   mapElement.hidden = !size; // a venue may have areas only
-  if (size) map = makeMap(house);
-  list.adopt(house);
+  if (size) map = makeMap(venue);
+  list.adopt(venue);
   show();
   reveal();
   const feed = new SeatFeed(showtime, mark, (message) => {
-    if (!house) return;
+    if (!venue) return;
     if ((message.seatMapVersion ?? version) !== version) {
       // The seat indices belong to another version of the plan. All viewers must reload, so add jitter.
       feed.stop();
       return void setTimeout(leaveHold, Math.random() * 5000);
     }
-    const changed = house.take(message);
+    const changed = venue.applyUpdate(message);
     if (changed && !changed.length) return;
     map?.refresh(changed);
     list.refresh(changed);
-    if (house.state.includes(FREE)) one("#all-taken")?.remove();
-  }, (connected) => connected ? untell(text("old")) : tell(text("old")));
+    if (venue.state.includes(FREE)) one("#all-taken")?.remove();
+  }, (connected) => connected ? clearError(text("old")) : showError(text("old")));
 }
 
 list.adopt(null);

@@ -2,12 +2,12 @@
 // broadcasts updates. When it closes, the next tab gets the lock; when it is frozen, as on phones, another tab steals
 // the lock.
 
-import { LineFeed } from "./live.js";
+import { QueueFeed } from "./live.js";
 
 const CHECK_EVERY = 20; // seconds between liveness checks of the leader tab
-const ANSWER_WITHIN = 3; // seconds
+const TIMEOUT_SECONDS = 3; // seconds
 
-/** A `LineFeed` that the tabs of this browser share. */
+/** A `QueueFeed` that the tabs of this browser share. */
 export class SharedFeed {
   /**
    * @param {string} showtime
@@ -19,7 +19,7 @@ export class SharedFeed {
     this.onStatus = onStatus;
     this.onState = onState;
     this.stopped = false;
-    this.flowsElsewhere = false;
+    this.isStreamingElsewhere = false;
     /** @type {any} */
     this.known = undefined;
     this.wake = () => document.hidden || this.check();
@@ -29,15 +29,15 @@ export class SharedFeed {
       return;
     }
     this.tabs = new BroadcastChannel(`queue ${showtime}`);
-    this.tabs.onmessage = ({ data }) => this.hear(data);
+    this.tabs.onmessage = ({ data }) => this.handleMessage(data);
     document.addEventListener("visibilitychange", this.wake);
-    this.apply(false);
+    this.requestLock(false);
     this.check();
   }
 
   /** Whether a live connection is open, here or in another tab. */
   get flows() {
-    return this.feed ? this.feed.flows : this.flowsElsewhere;
+    return this.feed ? this.feed.flows : this.isStreamingElsewhere;
   }
 
   stop() {
@@ -52,11 +52,11 @@ export class SharedFeed {
    * Requests the lock, and becomes the leader once it is granted.
    * @param {boolean} steal whether to take it from its holder
    */
-  apply(steal) {
+  requestLock(steal) {
     this.resign();
-    const application = new AbortController();
-    this.application = application;
-    const { signal } = application;
+    const lockRequest = new AbortController();
+    this.lockRequest = lockRequest;
+    const { signal } = lockRequest;
     const hold = () => new Promise((release) => {
       if (signal.aborted) return release(undefined);
       signal.addEventListener("abort", release);
@@ -65,7 +65,7 @@ export class SharedFeed {
     navigator.locks.request(`queue ${this.showtime}`, steal ? { steal } : { signal }, hold).catch((error) => {
       if (signal.aborted) return;
       // Another tab stole the lock, or this page is not allowed to use locks.
-      if (error.name === "AbortError") this.apply(false);
+      if (error.name === "AbortError") this.requestLock(false);
       else this.lead();
     });
   }
@@ -76,15 +76,15 @@ export class SharedFeed {
       this.tabs?.postMessage({ status, flows: this.flows });
       this.onStatus(status);
     };
-    /** @type {LineFeed | undefined} */
-    this.feed = new LineFeed(this.showtime, onStatus, (connected) => {
+    /** @type {QueueFeed | undefined} */
+    this.feed = new QueueFeed(this.showtime, onStatus, (connected) => {
       this.tabs?.postMessage({ connected, flows: this.flows });
       this.onState(connected);
     });
   }
 
   resign() {
-    this.application?.abort();
+    this.lockRequest?.abort();
     this.feed?.stop();
     this.feed = undefined;
   }
@@ -96,17 +96,17 @@ export class SharedFeed {
     this.isAnswered = false;
     if (!this.feed) this.tabs?.postMessage({ asks: true });
     this.timer = setTimeout(() => {
-      if (!this.isAnswered && !this.feed) this.apply(true);
+      if (!this.isAnswered && !this.feed) this.requestLock(true);
       this.timer = setTimeout(() => this.check(), CHECK_EVERY * 1000);
-    }, ANSWER_WITHIN * 1000);
+    }, TIMEOUT_SECONDS * 1000);
   }
 
   /** @param {{asks?: true, status?: any, connected?: boolean, flows?: boolean}} message from another tab */
-  hear({ asks, status, connected, flows }) {
+  handleMessage({ asks, status, connected, flows }) {
     if (this.feed) return asks && this.tabs?.postMessage({ status: this.known, flows: this.flows });
     if (asks) return;
     this.isAnswered = true;
-    this.flowsElsewhere = Boolean(flows);
+    this.isStreamingElsewhere = Boolean(flows);
     if (connected !== undefined) this.onState(connected);
     if (!status || JSON.stringify(status) === JSON.stringify(this.known)) return;
     this.known = status;

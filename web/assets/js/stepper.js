@@ -1,6 +1,6 @@
 // The plus and minus buttons of a ticket quantity. Exceeding the maximum shows the limit message.
 
-import { tell } from "./page.js";
+import { showError } from "./page.js";
 import { text } from "./texts.js";
 
 document.addEventListener("click", (event) => {
@@ -9,5 +9,5 @@ document.addEventListener("click", (event) => {
   if (!(button instanceof HTMLElement) || !input) return;
   const [next, most] = [Number(input.value) + Number(button.dataset.step), Number(input.max || Infinity)];
   input.value = String(Math.min(most, Math.max(Number(input.min || 1), next)));
-  tell(next > most ? text("limit") : "");
+  showError(next > most ? text("limit") : "");
 });

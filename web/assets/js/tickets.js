@@ -10,16 +10,16 @@ const LIST = "/tickets";
 const LIST_KEPT = 400 * 24 * 3600; // seconds
 
 /** Fetches and caches a page, with its offline notice made visible. @param {string} path */
-async function keep(path) {
-  const answer = await fetch(path, { headers: { accept: "text/html" } });
-  if (!answer.ok || answer.redirected) return false;
-  const copy = new DOMParser().parseFromString(await answer.text(), "text/html");
+async function cachePage(path) {
+  const response = await fetch(path, { headers: { accept: "text/html" } });
+  if (!response.ok || response.redirected) return false;
+  const copy = new DOMParser().parseFromString(await response.text(), "text/html");
   copy.querySelector("[data-offline]")?.removeAttribute("hidden");
   // The queue banner would be stale by the time the cached page is shown.
   copy.querySelector("[data-turns]")?.remove();
   const html = `<!doctype html>${copy.documentElement.outerHTML}`;
   const seconds = path === LIST ? LIST_KEPT : Number(copy.querySelector("[data-keep]")?.getAttribute("data-keep"));
-  const headers = new Headers(answer.headers);
+  const headers = new Headers(response.headers);
   for (const name of ["content-length", "content-encoding", "vary"]) headers.delete(name);
   headers.set(UNTIL, String(Date.now() + seconds * 1000));
   const loaded = performance.getEntriesByType("resource").map((entry) => entry.name);
@@ -34,28 +34,28 @@ async function keep(path) {
 }
 
 /** Removes the cached pages of past showtimes. */
-async function tidy() {
+async function evictExpired() {
   for (const name of (await caches.keys()).filter((name) => name.startsWith(PREFIX))) {
     const copy = await caches.match(name.slice(PREFIX.length), { cacheName: name });
     if (copy && Number(copy.headers.get(UNTIL)) < Date.now()) await caches.delete(name);
   }
 }
 
-async function keepThisPage() {
+async function cacheThisPage() {
   const seconds = Number(one("[data-keep]")?.dataset.keep);
   const isCopy = one("[data-offline]")?.hidden === false;
   // These APIs are missing without HTTPS, and in some browsers' private windows.
   if (isCopy || !seconds || !("serviceWorker" in navigator && "caches" in window)) return;
   await navigator.serviceWorker.register("/sw.js");
-  if (!(await keep(location.pathname))) return;
-  if (location.pathname !== LIST) await keep(LIST);
+  if (!(await cachePage(location.pathname))) return;
+  if (location.pathname !== LIST) await cachePage(LIST);
   await navigator.serviceWorker.ready;
   for (const note of all("[data-kept]")) note.hidden = false;
-  await tidy();
+  await evictExpired();
   // Refresh the cached tickets that the list marks as changed.
   for (const link of all("a[data-changed]")) {
     const path = link.getAttribute("href") ?? "";
-    if (await caches.has(PREFIX + path)) await keep(path);
+    if (await caches.has(PREFIX + path)) await cachePage(path);
   }
 }
 
@@ -72,6 +72,6 @@ function offerSharing(button) {
 
 all("[data-share]").forEach(offerSharing);
 // A caching failure is harmless: the page just omits the note that it is available offline.
-const begin = () => void keepThisPage().catch((error) => console.warn("the page is not kept on this device", error));
+const begin = () => void cacheThisPage().catch((error) => console.warn("the page is not kept on this device", error));
 if (document.readyState === "complete") begin();
 else addEventListener("load", begin, { once: true });

@@ -5,12 +5,12 @@ const TILE = 256; // device pixels
 const KEPT = 3; // cache size, as a multiple of the visible tiles
 
 /** @typedef {{left: number, top: number, right: number, bottom: number}} Box */
-/** @typedef {{canvas: HTMLCanvasElement, pen: CanvasRenderingContext2D, column: number, row: number, isStale: boolean}} Tile */
+/** @typedef {{canvas: HTMLCanvasElement, ctx: CanvasRenderingContext2D, column: number, row: number, isStale: boolean}} Tile */
 
 export class TileLayer {
   /**
    * @param {number} scale device pixels per unit of the plan
-   * @param {(pen: CanvasRenderingContext2D, left: number, top: number, scale: number) => void} paintTile
+   * @param {(ctx: CanvasRenderingContext2D, left: number, top: number, scale: number) => void} paintTile
    */
   constructor(scale, paintTile) {
     this.scale = scale;
@@ -42,7 +42,7 @@ export class TileLayer {
     wanted.sort((a, b) => a.order - b.order);
     for (const [index, { column, row, tile = newTile(column, row) }] of wanted.entries()) {
       if (index > 0 && performance.now() > until) return false;
-      this.paintTile(tile.pen, column * TILE, row * TILE, this.scale);
+      this.paintTile(tile.ctx, column * TILE, row * TILE, this.scale);
       tile.isStale = false;
       this.tiles.delete(`${column} ${row}`); // the newest are last
       this.tiles.set(`${column} ${row}`, tile);
@@ -56,20 +56,20 @@ export class TileLayer {
 
   /**
    * Draws the tiles on a canvas, centred at a point of the plan.
-   * @param {CanvasRenderingContext2D} pen
+   * @param {CanvasRenderingContext2D} ctx
    * @param {{x: number, y: number}} middle
    * @param {number} scale device pixels per unit of the plan on the canvas
    */
-  draw(pen, middle, scale) {
+  draw(ctx, middle, scale) {
     const stretch = scale / this.scale;
     // Rounded to whole pixels: otherwise images blur, and gaps appear between tiles.
-    const [offX, offY] = [pen.canvas.width / 2 - middle.x * scale, pen.canvas.height / 2 - middle.y * scale].map(Math.round);
+    const [offX, offY] = [ctx.canvas.width / 2 - middle.x * scale, ctx.canvas.height / 2 - middle.y * scale].map(Math.round);
     for (const { canvas, column, row } of this.tiles.values()) {
       const [left, right] = [column, column + 1].map((edge) => Math.round(edge * TILE * stretch) + offX);
       const [top, bottom] = [row, row + 1].map((edge) => Math.round(edge * TILE * stretch) + offY);
-      if (right <= 0 || bottom <= 0 || left >= pen.canvas.width || top >= pen.canvas.height) continue;
-      if (stretch === 1) pen.drawImage(canvas, left, top);
-      else pen.drawImage(canvas, left, top, right - left, bottom - top);
+      if (right <= 0 || bottom <= 0 || left >= ctx.canvas.width || top >= ctx.canvas.height) continue;
+      if (stretch === 1) ctx.drawImage(canvas, left, top);
+      else ctx.drawImage(canvas, left, top, right - left, bottom - top);
     }
   }
 
@@ -94,6 +94,6 @@ export class TileLayer {
 function newTile(column, row) {
   const canvas = document.createElement("canvas");
   canvas.width = canvas.height = TILE;
-  const pen = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d", { alpha: false }));
-  return { canvas, pen, column, row, isStale: true };
+  const ctx = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d", { alpha: false }));
+  return { canvas, ctx, column, row, isStale: true };
 }

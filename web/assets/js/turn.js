@@ -5,14 +5,14 @@
 
 import { all, one } from "./dom.js";
 import { notify } from "./notify.js";
-import { say, startTimers } from "./page.js";
-import { pauseAfter, spreadOf } from "./pause.js";
-import { readPage } from "./renew.js";
+import { announce, startTimers } from "./page.js";
+import { backoffDelay, jitterWindow } from "./pause.js";
+import { fetchPage } from "./renew.js";
 import { SharedFeed } from "./shared-feed.js";
 import { number } from "./texts.js";
 
-const RENEW = 60; // seconds; the visitor may have left the queue on another device
-const RENEW_NEXT = 3; // seconds; for the few visitors who are due or missed a call, which the feed does not cover
+const REFRESH_SECONDS = 60; // seconds; the visitor may have left the queue on another device
+const REFRESH_WHEN_DUE = 3; // seconds; for the few visitors who are due or missed a call, which the feed does not cover
 const RETRY = 5; // seconds at least
 
 const banner = /** @type {HTMLElement} */ (one("[data-turns]"));
@@ -32,37 +32,37 @@ function turnOf(showtime) {
 }
 
 /** Schedules a refresh of the banner, unless an earlier one is already scheduled. @param {number} seconds */
-export function renewIn(seconds) {
+export function scheduleRefresh(seconds) {
   const at = performance.now() + seconds * 1000;
   if (seconds === Infinity || next !== undefined && at > plannedAt) return;
   clearTimeout(next);
   plannedAt = at;
-  next = setTimeout(renew, seconds * 1000);
+  next = setTimeout(refresh, seconds * 1000);
 }
 
 /** Returns the regular refresh interval of a banner entry, in seconds. @param {HTMLElement} turn */
-function paceOf({ dataset: { turn, of = "", at } }) {
+function refreshInterval({ dataset: { turn, of = "", at } }) {
   const status = known.get(of);
-  if (turn === "unknown") return pauseAfter(failures, RETRY);
-  if (turn === "waiting") return Number(at) > (status?.cursor ?? 0) ? RENEW : RENEW_NEXT;
-  if (turn === "before") return status?.state === "open" ? status.refreshIntervalSeconds : RENEW;
+  if (turn === "unknown") return backoffDelay(failures, RETRY);
+  if (turn === "waiting") return Number(at) > (status?.cursor ?? 0) ? REFRESH_SECONDS : REFRESH_WHEN_DUE;
+  if (turn === "before") return status?.state === "open" ? status.refreshIntervalSeconds : REFRESH_SECONDS;
   return Infinity;
 }
 
-async function renew() {
+async function refresh() {
   next = undefined;
   const own = one("[data-showtime]")?.dataset.showtime;
-  const answer = await readPage(own ? `/turns?except=${own}` : "/turns", { headers: { "Accept-Language": document.documentElement.lang } });
-  const fresh = answer?.ok ? one("[data-turns]", answer.page) : null;
+  const response = await fetchPage(own ? `/turns?except=${own}` : "/turns", { headers: { "Accept-Language": document.documentElement.lang } });
+  const fresh = response?.ok ? one("[data-turns]", response.page) : null;
   failures = fresh && !one("[data-turn=unknown]", fresh) ? 0 : failures + 1;
-  if (!fresh) return renewIn(pauseAfter(failures, Math.max(RETRY, answer?.retryAfter ?? 0)));
+  if (!fresh) return scheduleRefresh(backoffDelay(failures, Math.max(RETRY, response?.retryAfter ?? 0)));
   const calls = all("[data-call]", fresh).filter((call) => !turnOf(call.dataset.of ?? "")?.dataset.call);
   const focused = /** @type {HTMLElement | null | undefined} */ (document.activeElement?.closest("[data-turn]"));
   banner.replaceChildren(...fresh.childNodes);
   adopt();
   if (focused) one("a, button", turnOf(focused.dataset.of ?? "") ?? banner)?.focus({ preventScroll: true });
   for (const call of calls) {
-    say(`${call.dataset.call}. ${call.dataset.callText}`);
+    announce(`${call.dataset.call}. ${call.dataset.callText}`);
     notify(call.dataset.of ?? "", call);
   }
 }
@@ -88,7 +88,7 @@ function adopt() {
   titled = call ? `${call} · ` : "";
   document.title = titled + title;
   startTimers(banner);
-  renewIn(Math.min(...turns.map(paceOf)) * (0.8 + Math.random() * 0.4));
+  scheduleRefresh(Math.min(...turns.map(refreshInterval)) * (0.8 + Math.random() * 0.4));
 }
 
 /** @param {string} showtime @param {any} status */
@@ -103,8 +103,8 @@ function follow(showtime, status) {
   const usual = turn.dataset.turn === "before" ? ["scheduled", "prequeue"] : [turn.dataset.paused === "true" ? "paused" : "open"];
   const hasChanged = before ? before.state !== status.state : !usual.includes(status.state);
   const isNews = before?.cursor !== status.cursor && (ahead < 0 || ahead === 0 && shown !== null);
-  if (isNews) renewIn(0);
-  else if (hasChanged) renewIn(Math.random() * spreadOf(status));
+  if (isNews) scheduleRefresh(0);
+  else if (hasChanged) scheduleRefresh(Math.random() * jitterWindow(status));
 }
 
 // Stop the event here: other scripts would treat it as the end of their own timer.
@@ -113,8 +113,8 @@ banner.addEventListener("timerend", (event) => {
   event.preventDefault();
   /** @type {HTMLElement} */ (event.target).closest("[data-turn]")?.remove();
   adopt();
-  renewIn(2);
+  scheduleRefresh(2);
 });
 // Timers may stop while a device sleeps, and another tab may have taken the turn.
-document.addEventListener("visibilitychange", () => document.hidden || banner.hidden || renewIn(Math.random()));
+document.addEventListener("visibilitychange", () => document.hidden || banner.hidden || scheduleRefresh(Math.random()));
 adopt();

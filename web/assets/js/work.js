@@ -3,7 +3,7 @@
 
 import { one } from "./dom.js";
 
-const AT_ONCE = 8; // browsers derive keys on several threads
+const CONCURRENCY = 8; // browsers derive keys on several threads
 
 /** @typedef {{ algorithm: string, cost: number, keyLength: number, keyPrefix: string, nonce: string, salt: string }} Task */
 
@@ -23,8 +23,8 @@ async function derive({ algorithm, cost, keyLength, nonce, salt }, counter) {
 
 /** @param {Task} task */
 async function solve(task) {
-  for (let first = 0; ; first += AT_ONCE) {
-    const tries = await Promise.all(Array.from({ length: AT_ONCE }, (_, step) => derive(task, first + step)));
+  for (let first = 0; ; first += CONCURRENCY) {
+    const tries = await Promise.all(Array.from({ length: CONCURRENCY }, (_, step) => derive(task, first + step)));
     const solution = tries.find(({ derivedKey }) => derivedKey.startsWith(task.keyPrefix));
     if (solution) return solution;
   }

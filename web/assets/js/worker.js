@@ -9,8 +9,8 @@ const worker =
   /** @type {{skipWaiting(): void, clients: {claim(): Promise<void>, matchAll(which: object): Promise<Tab[]>, openWindow(url: string): Promise<unknown>}}} */ (
     /** @type {unknown} */ (self)
   );
-const COPIES = "page:"; // cache name prefix, as in tickets.js
-const PATIENCE = 3000; // milliseconds before falling back to the cache
+const CACHE_PREFIX = "page:"; // cache name prefix, as in tickets.js
+const NETWORK_TIMEOUT_MS = 3000; // milliseconds before falling back to the cache
 
 addEventListener("install", () => worker.skipWaiting());
 addEventListener("activate", (event) => /** @type {LongEvent} */ (event).waitUntil(worker.clients.claim()));
@@ -29,8 +29,8 @@ addEventListener("fetch", (any) => {
 });
 
 /** @param {string} path */
-function copyOf(path) {
-  return caches.match(path, { cacheName: COPIES + path });
+function cachedPage(path) {
+  return caches.match(path, { cacheName: CACHE_PREFIX + path });
 }
 
 /**
@@ -39,19 +39,19 @@ function copyOf(path) {
  * @param {string} path
  */
 async function page(request, path) {
-  const copy = await copyOf(path);
-  const fresh = fetch(request).then(async (answer) => {
+  const copy = await cachedPage(path);
+  const fresh = fetch(request).then(async (response) => {
     // The link was replaced.
-    if (answer.status === 410) await caches.delete(COPIES + path);
+    if (response.status === 410) await caches.delete(CACHE_PREFIX + path);
     // A browser that lost its cookies gets a 404, but should still show its cached tickets.
-    return copy && (answer.status >= 500 || answer.status === 429 || answer.status === 404) ? copy : answer;
+    return copy && (response.status >= 500 || response.status === 429 || response.status === 404) ? copy : response;
   });
-  const other = copy ?? (await copyOf("/tickets"));
+  const other = copy ?? (await cachedPage("/tickets"));
   if (!other) return fresh;
   // Only the home page times out to the ticket list: an uncached order may have a payment in progress.
   if (!copy && path !== "/") return fresh.catch(() => other);
   /** @type {Promise<Response>} */
-  const late = new Promise((resolve) => setTimeout(() => resolve(other), copy ? PATIENCE : 2 * PATIENCE));
+  const late = new Promise((resolve) => setTimeout(() => resolve(other), copy ? NETWORK_TIMEOUT_MS : 2 * NETWORK_TIMEOUT_MS));
   return Promise.race([fresh.catch(() => other), late]);
 }
 

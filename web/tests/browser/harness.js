@@ -53,7 +53,7 @@ export async function until(condition) {
 }
 
 /** Pseudorandom numbers, the same in each run. @param {number} seed */
-export function dice(seed) {
+export function rng(seed) {
   return () => {
     seed = (Math.imul(seed, 1_664_525) + 1_013_904_223) >>> 0;
     return seed / 2 ** 32;

@@ -1,6 +1,6 @@
 import { Grid } from "../../assets/js/grid.js";
-import { BLOCKED, FREE, HELD, House, SOLD, fromCompact, fromFull } from "../../assets/js/house.js";
-import { dice, equal, test } from "./harness.js";
+import { BLOCKED, FREE, HELD, Venue, SOLD, fromCompact, fromFull } from "../../assets/js/house.js";
+import { rng, equal, test } from "./harness.js";
 import { stadium } from "./houses.js";
 
 /** @param {string} id @param {string} label @param {number} x @param {string[]} [accessibility] */
@@ -20,53 +20,53 @@ const COMPACT = {
 const IDS = ["Front-Left-A-1", "Front-Left-A-2", "Back-A-A-1-b", "Back-A-A-07", "Back-B-1"];
 
 await test("the full and compact plan formats decode to the same venue", () => {
-  const [full, compact] = [new House(fromFull(FULL)), new House(fromCompact(COMPACT))];
-  for (const house of [full, compact]) equal(IDS.map((_, at) => house.id(at)), IDS);
+  const [full, compact] = [new Venue(fromFull(FULL)), new Venue(fromCompact(COMPACT))];
+  for (const venue of [full, compact]) equal(IDS.map((_, at) => venue.id(at)), IDS);
   for (const column of /** @type {const} */ (["x", "y", "category", "flags", "rowStart"])) equal([...compact[column]], [...full[column]], column);
 });
 
 await test("a seat is found by its id, with dashes in any of its names", () => {
-  const house = new House(fromFull(FULL));
-  equal(IDS.map((id) => house.find(id)), [0, 1, 2, 3, 4]);
-  equal(["Back-A-1", "Back", "", "Front-Left-A-3", "back-B-1"].map((id) => house.find(id)), [-1, -1, -1, -1, -1]);
+  const venue = new Venue(fromFull(FULL));
+  equal(IDS.map((id) => venue.find(id)), [0, 1, 2, 3, 4]);
+  equal(["Back-A-1", "Back", "", "Front-Left-A-3", "back-B-1"].map((id) => venue.find(id)), [-1, -1, -1, -1, -1]);
 });
 
 await test("seat states decode from the bit-packed, delta and full formats", () => {
-  const house = new House(fromCompact(COMPACT));
-  equal([...house.state], Array(5).fill(BLOCKED), "before anything came");
+  const venue = new Venue(fromCompact(COMPACT));
+  equal([...venue.state], Array(5).fill(BLOCKED), "before anything came");
   // Two bits a seat, the first seat lowest: 0 1 2 3, 1.
-  equal(house.take({ history: "aa", sequence: 7, states: btoa(String.fromCharCode(0b11_10_01_00, 1)) }), null);
-  equal([...house.state], [FREE, HELD, SOLD, BLOCKED, HELD]);
-  equal(house.mark, "aa-7");
-  equal(house.take({ history: "aa", sequence: 9, changes: { sold: [0, 2], available: [4], gone: [3, 99] } }), [0, 4]);
-  equal([...house.state], [SOLD, HELD, SOLD, BLOCKED, FREE]);
-  equal(house.take({ sequence: 10, states: { "Back-B-1": "held", "Nowhere-1": "held" } }), [4]);
-  equal(house.take({ sequence: 11, states: Object.fromEntries(IDS.map((id) => [id, "available"])) }), null);
-  equal([...house.state], Array(5).fill(FREE));
+  equal(venue.applyUpdate({ history: "aa", sequence: 7, states: btoa(String.fromCharCode(0b11_10_01_00, 1)) }), null);
+  equal([...venue.state], [FREE, HELD, SOLD, BLOCKED, HELD]);
+  equal(venue.mark, "aa-7");
+  equal(venue.applyUpdate({ history: "aa", sequence: 9, changes: { sold: [0, 2], available: [4], gone: [3, 99] } }), [0, 4]);
+  equal([...venue.state], [SOLD, HELD, SOLD, BLOCKED, FREE]);
+  equal(venue.applyUpdate({ sequence: 10, states: { "Back-B-1": "held", "Nowhere-1": "held" } }), [4]);
+  equal(venue.applyUpdate({ sequence: 11, states: Object.fromEntries(IDS.map((id) => [id, "available"])) }), null);
+  equal([...venue.state], Array(5).fill(FREE));
 });
 
 await test("an access code unlocks only its own blocked seats", () => {
-  const house = new House(fromCompact(COMPACT), [1, 2]);
-  house.take({ history: "aa", sequence: 7, states: btoa(String.fromCharCode(0b11_11_11_11, 3)) });
-  equal([...house.state], [BLOCKED, FREE, FREE, BLOCKED, BLOCKED]);
-  equal(house.take({ history: "aa", sequence: 8, changes: { held: [1] } }), [1]);
-  equal(house.take({ history: "aa", sequence: 9, changes: { blocked: [1, 2] } }), [1]);
-  equal([...house.state], [BLOCKED, FREE, FREE, BLOCKED, BLOCKED]);
+  const venue = new Venue(fromCompact(COMPACT), [1, 2]);
+  venue.applyUpdate({ history: "aa", sequence: 7, states: btoa(String.fromCharCode(0b11_11_11_11, 3)) });
+  equal([...venue.state], [BLOCKED, FREE, FREE, BLOCKED, BLOCKED]);
+  equal(venue.applyUpdate({ history: "aa", sequence: 8, changes: { held: [1] } }), [1]);
+  equal(venue.applyUpdate({ history: "aa", sequence: 9, changes: { blocked: [1, 2] } }), [1]);
+  equal([...venue.state], [BLOCKED, FREE, FREE, BLOCKED, BLOCKED]);
 });
 
 await test("the nearest seat matches a brute-force search", () => {
-  const house = stadium(4_000);
-  const roll = dice(14);
+  const venue = stadium(4_000);
+  const roll = rng(14);
   for (let round = 0; round < 500; round += 1) {
     const [x, y, reach] = [roll() * 4_600 - 100, roll() * 5_200 - 100, roll() * 150];
     let [best, distance] = [-1, reach];
-    house.x.forEach((_, at) => {
-      const away = Math.hypot(house.x[at] - x, house.y[at] - y);
+    venue.x.forEach((_, at) => {
+      const away = Math.hypot(venue.x[at] - x, venue.y[at] - y);
       if (away < distance) [best, distance] = [at, away];
     });
-    equal(house.grid.nearest(x, y, reach), best, `at ${x} ${y} within ${reach}`);
+    equal(venue.grid.nearest(x, y, reach), best, `at ${x} ${y} within ${reach}`);
   }
-  equal(house.grid.pitch, 52, "the distance of neighbours");
+  equal(venue.grid.pitch, 52, "the distance of neighbours");
 });
 
 await test("the grid handles an outlier, a single seat and no seats", () => {

@@ -1,6 +1,6 @@
 // Venues for tests.
 
-import { House } from "../../assets/js/house.js";
+import { Venue } from "../../assets/js/house.js";
 
 /**
  * Blocks of 25 rows with 40 seats, side by side.
@@ -20,9 +20,9 @@ export function stadium(seats) {
   }
   const rows = Array.from({ length: 25 }, (_, row) => String(row + 1));
   const sections = Array.from({ length: blocks }, (_, block) => ({ name: `Block-${101 + block}`, rows, seats: rows.map(() => 40) }));
-  const house = new House({ version: 1, categories: ["Best", "Good", "Fair", "High"], sections, x, y, category, flags, number, numbers: new Map() });
-  house.state.fill(0);
-  return house;
+  const venue = new Venue({ version: 1, categories: ["Best", "Good", "Fair", "High"], sections, x, y, category, flags, number, numbers: new Map() });
+  venue.state.fill(0);
+  return venue;
 }
 
 /**
@@ -35,7 +35,7 @@ export function oneRow(names, seats) {
   const none = all.map(() => 0);
   const sections = names.map((name) => ({ name, rows: ["A"], seats: [seats] }));
   const number = all.map((seat) => (seat % seats) + 1);
-  const house = new House({ version: 1, categories: ["Best"], sections, x: all.map((seat) => seat * 52), y: none, category: none, flags: none, number, numbers: new Map() });
-  house.state.fill(0);
-  return house;
+  const venue = new Venue({ version: 1, categories: ["Best"], sections, x: all.map((seat) => seat * 52), y: none, category: none, flags: none, number, numbers: new Map() });
+  venue.state.fill(0);
+  return venue;
 }

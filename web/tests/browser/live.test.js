@@ -1,68 +1,68 @@
-import { LineFeed, SeatFeed } from "../../assets/js/live.js";
+import { QueueFeed, SeatFeed } from "../../assets/js/live.js";
 import { change } from "../../assets/js/api.js";
-import { pauseAfter } from "../../assets/js/pause.js";
+import { backoffDelay } from "../../assets/js/pause.js";
 import { equal, test, until } from "./harness.js";
-import { Line, Stream, answer, calls, pausesOf } from "./server.js";
+import { MockWebSocket, MockEventSource, respondWith, calls, captureDelays } from "./server.js";
 
 /** @param {string} since */
 function follow(since) {
-  Line.all.length = 0;
+  MockWebSocket.all.length = 0;
   /** @type {unknown[]} */
-  const heard = [];
-  const feed = new SeatFeed("s", since, (message) => heard.push(message.sequence), (connected) => heard.push(connected));
-  return { feed, heard };
+  const received = [];
+  const feed = new SeatFeed("s", since, (message) => received.push(message.sequence), (connected) => received.push(connected));
+  return { feed, received };
 }
 
 await test("a feed resumes from the last message after a disconnect", async () => {
-  const { feed, heard } = follow("aa-5");
-  equal(Line.all[0].url.pathname + Line.all[0].url.search, "/api/v1/showtimes/s/live?since=aa-5");
-  Line.all[0].tell({ history: "bb", sequence: 9 });
-  Line.all[0].drop(4408);
-  await until(() => Line.all.length === 2);
-  equal([Line.all[1].url.searchParams.get("since"), heard], ["bb-9", [9]]);
+  const { feed, received } = follow("aa-5");
+  equal(MockWebSocket.all[0].url.pathname + MockWebSocket.all[0].url.search, "/api/v1/showtimes/s/live?since=aa-5");
+  MockWebSocket.all[0].emit({ history: "bb", sequence: 9 });
+  MockWebSocket.all[0].drop(4408);
+  await until(() => MockWebSocket.all.length === 2);
+  equal([MockWebSocket.all[1].url.searchParams.get("since"), received], ["bb-9", [9]]);
   feed.stop();
-  equal(Line.all[1].isClosed, true);
+  equal(MockWebSocket.all[1].isClosed, true);
 });
 
 await test("a feed that cannot connect reports stale data and falls back to polling", async () => {
-  const { feed, heard } = follow("aa-5");
-  answer(() => ({ body: { history: "aa", sequence: 6 } }));
-  Line.all[0].drop(1006);
-  await until(() => Line.all.length === 2);
-  Line.all[1].drop(1006);
+  const { feed, received } = follow("aa-5");
+  respondWith(() => ({ body: { history: "aa", sequence: 6 } }));
+  MockWebSocket.all[0].drop(1006);
+  await until(() => MockWebSocket.all.length === 2);
+  MockWebSocket.all[1].drop(1006);
   await until(() => calls.length === 1);
   equal(calls[0].path, "/showtimes/s/seats?since=aa-5");
-  await until(() => heard.length === 3);
-  equal(heard, [false, true, 6]);
+  await until(() => received.length === 3);
+  equal(received, [false, true, 6]);
   feed.stop();
 });
 
 await test("a feed that was stopped stays silent", async () => {
-  const { feed, heard } = follow("");
-  const [line] = Line.all;
+  const { feed, received } = follow("");
+  const [line] = MockWebSocket.all;
   feed.stop();
-  line.tell({ sequence: 1 });
+  line.emit({ sequence: 1 });
   line.drop(1006);
   await new Promise((done) => setTimeout(done, 50));
-  equal([heard, Line.all.length], [[], 1]);
+  equal([received, MockWebSocket.all.length], [[], 1]);
 });
 
 await test("rejected polls back off exponentially", async () => {
   const { feed } = follow("aa-5");
-  answer(() => ({ status: 503, retryAfter: 1, body: { code: "overloaded" } }));
-  const pauses = await pausesOf(0, async () => {
-    Line.all[0].drop(1006);
-    await until(() => Line.all.length === 2);
-    Line.all[1].drop(1006);
+  respondWith(() => ({ status: 503, retryAfter: 1, body: { code: "overloaded" } }));
+  const pauses = await captureDelays(0, async () => {
+    MockWebSocket.all[0].drop(1006);
+    await until(() => MockWebSocket.all.length === 2);
+    MockWebSocket.all[1].drop(1006);
     await until(() => calls.length === 1);
     await new Promise((done) => requestAnimationFrame(done));
   });
   feed.stop();
   equal(pauses.at(-1), 5); // the polling interval in seconds, without jitter
-  equal([1, 2, 3, 9].map((failures) => pauseAfter(failures, 5) > 5), [true, true, true, true]);
+  equal([1, 2, 3, 9].map((failures) => backoffDelay(failures, 5) > 5), [true, true, true, true]);
   const longest = await Promise.all([1, 2, 3, 9].map(async (failures) => {
     let pause = 0;
-    await pausesOf(1, () => { pause = pauseAfter(failures, 5); });
+    await captureDelays(1, () => { pause = backoffDelay(failures, 5); });
     return pause;
   }));
   equal(longest, [10, 20, 40, 60]);
@@ -70,22 +70,22 @@ await test("rejected polls back off exponentially", async () => {
 
 await test("clients reconnect within the window given by a stopping gateway", async () => {
   const { feed } = follow("aa-5");
-  const pauses = await pausesOf(0.5, () => Line.all[0].drop(1012, "this gateway stops: come again within 48 s"));
+  const pauses = await captureDelays(0.5, () => MockWebSocket.all[0].drop(1012, "this gateway stops: come again within 48 s"));
   feed.stop();
   equal(pauses.at(-1), 24);
 });
 
 await test("a user action is not retried after a long Retry-After", async () => {
-  answer(() => ({ status: 503, retryAfter: 40, body: { code: "overloaded" } }));
+  respondWith(() => ({ status: 503, retryAfter: 40, body: { code: "overloaded" } }));
   const refused = await change("POST", "/holds/h/extend");
   equal([refused.status, calls.length], [503, 1]);
 });
 
 await test("three queue feeds stream with an idle timeout, and a fourth polls", async () => {
-  answer(() => ({ body: { refreshIntervalSeconds: 30 } }));
-  const feeds = [1, 2, 3, 4].map(() => new LineFeed("s", () => {}, () => {}));
-  await until(() => calls.length === 1 && Stream.all.length === 3);
-  equal(await pausesOf(0, () => Stream.all[0].dispatchEvent(new Event("alive"))), [45]);
+  respondWith(() => ({ body: { refreshIntervalSeconds: 30 } }));
+  const feeds = [1, 2, 3, 4].map(() => new QueueFeed("s", () => {}, () => {}));
+  await until(() => calls.length === 1 && MockEventSource.all.length === 3);
+  equal(await captureDelays(0, () => MockEventSource.all[0].dispatchEvent(new Event("alive"))), [45]);
   for (const feed of feeds) feed.stop();
-  Stream.all.length = 0;
+  MockEventSource.all.length = 0;
 });

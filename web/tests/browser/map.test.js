@@ -6,8 +6,8 @@ const stage = /** @type {HTMLElement} */ (document.getElementById("stage"));
 stage.innerHTML = '<div id="map"><canvas></canvas></div>';
 const element = /** @type {HTMLElement} */ (stage.firstElementChild);
 element.style.cssText = "width: 600px; height: 400px";
-const house = stadium(4_000);
-const map = new SeatMap(element, house, { head: 0 });
+const venue = stadium(4_000);
+const map = new SeatMap(element, venue, { head: 0 });
 let painted = 0;
 const paint = map.painter.paint;
 map.painter.paint = (...all) => {
@@ -23,7 +23,7 @@ await still();
 
 await test("zooming keeps the point under the pointer fixed", () => {
   map.show(null);
-  const [x, y] = [house.x[1234], house.y[1234]];
+  const [x, y] = [venue.x[1234], venue.y[1234]];
   const before = map.toScreen(x, y);
   map.zoom(3, ...before);
   equal(map.toScreen(x, y).map(Math.round), before.map(Math.round));
@@ -32,7 +32,7 @@ await test("zooming keeps the point under the pointer fixed", () => {
 
 await test("hit testing finds a nearby seat, and none in empty space", () => {
   map.show("Block-101");
-  const [x, y] = map.toScreen(house.x[0], house.y[0]);
+  const [x, y] = map.toScreen(venue.x[0], venue.y[0]);
   equal([map.seatAt(x - 4, y - 4), map.seatAt(x - 60, y)], [0, -1]);
 });
 
@@ -47,7 +47,7 @@ await test("panning reuses tiles, and a seat change repaints only its tiles", as
   const atMost = Math.ceil(400 / 256) + 1; // one more column of tiles
   equal(painted <= atMost, true, `${painted} tiles painted while moving`);
   painted = 0;
-  house.state[500] = 2;
+  venue.state[500] = 2;
   map.refresh([500]);
   await still();
   equal(painted >= 1 && painted <= 6, true, `${painted} tiles painted for one seat`);
@@ -55,7 +55,7 @@ await test("panning reuses tiles, and a seat change repaints only its tiles", as
 
 await test("panning and zooming are clamped", () => {
   map.move(1e7, -1e7);
-  const [x, y] = map.toScreen(house.grid.left, house.grid.bottom);
+  const [x, y] = map.toScreen(venue.grid.left, venue.grid.bottom);
   equal([x, y].map(Math.round), [300, 200]);
   map.zoom(1e9);
   equal(map.seatSize < 150, true, "seat size has a maximum");
@@ -69,15 +69,15 @@ await test("dragging selects seats if box selection is enabled", () => {
   map.show("Block-101");
   const drag = (/** @type {[number, number]} */ from, /** @type {[number, number]} */ to) => {
     const box = map.canvas.getBoundingClientRect();
-    const tell = (/** @type {string} */ type, /** @type {number[]} */ [x, y]) =>
+    const emit = (/** @type {string} */ type, /** @type {number[]} */ [x, y]) =>
       map.canvas.dispatchEvent(new PointerEvent(type, { pointerId: 1, pointerType: "mouse", clientX: box.left + x, clientY: box.top + y }));
     map.canvas.setPointerCapture = () => {};
-    tell("pointerdown", from);
-    tell("pointermove", to);
-    tell("pointerup", to);
+    emit("pointerdown", from);
+    emit("pointermove", to);
+    emit("pointerup", to);
   };
   const corner = (/** @type {number} */ seat, /** @type {number} */ by) => {
-    const [x, y] = map.toScreen(house.x[seat], house.y[seat]);
+    const [x, y] = map.toScreen(venue.x[seat], venue.y[seat]);
     return /** @type {[number, number]} */ ([x + by, y + by]);
   };
   map.onBox = (seats) => (picked = seats);
@@ -90,20 +90,20 @@ await test("dragging selects seats if box selection is enabled", () => {
   equal(map.view.x < before.x, true, "dragging pans without box selection");
 });
 
-/** Another map, as small as on a phone. @param {import("../../assets/js/house.js").House} house */
-function phoneMap(house) {
+/** Another map, as small as on a phone. @param {import("../../assets/js/house.js").Venue} venue */
+function phoneMap(venue) {
   const element = document.createElement("div");
   element.style.cssText = "width: 320px; height: 300px";
   element.innerHTML = '<canvas style="position: absolute"></canvas>';
   stage.append(element);
-  return new SeatMap(element, house, { stage: "Stage" });
+  return new SeatMap(element, venue, { stage: "Stage" });
 }
 
 await test("a map is not black before it is painted, and a single row has seats of a good size", () => {
   const map = phoneMap(oneRow(["Hall"], 10));
-  equal(map.pen.getImageData(0, 0, 1, 1).data[3], 0, "it is transparent");
+  equal(map.ctx.getImageData(0, 0, 1, 1).data[3], 0, "it is transparent");
   map.resize();
-  equal([map.house.grid.pitch, map.seatSize > 20], [52, true]);
+  equal([map.venue.grid.pitch, map.seatSize > 20], [52, true]);
 });
 
 await test("the overview of a stadium has all seats, and the stage in the middle above them", () => {
@@ -119,7 +119,7 @@ await test("revealed seats are in view and their rows are labelled", () => {
   map.reveal([31_420, 31_421]);
   map.drawNow();
   equal([map.isInView(31_420), map.isInView(31_421), map.seatSize >= 11], [true, true, true]);
-  equal(map.names.written.some(({ text }) => text === map.house.name(31_420).row), true);
+  equal(map.names.written.some(({ text }) => text === map.venue.name(31_420).row), true);
 });
 
 await test("names of sections neither overlap nor leave the map", () => {

@@ -1,5 +1,5 @@
-import { keepFor, startTimers } from "../../assets/js/page.js";
-import { placeParts } from "../../assets/js/renew.js";
+import { setHoldTimer, startTimers } from "../../assets/js/page.js";
+import { replaceLiveParts } from "../../assets/js/renew.js";
 import { counted, money, text } from "../../assets/js/texts.js";
 import { equal, test, until } from "./harness.js";
 
@@ -21,7 +21,7 @@ await test("a timer counts down and announces the last minute", async () => {
   equal(stage.textContent, "1:01");
   await until(() => stage.textContent === "1:00");
   equal(voice.textContent, "1 minute left");
-  keepFor(3_700);
+  setHoldTimer(3_700);
   equal(stage.textContent, "1:01:40");
 });
 
@@ -29,7 +29,7 @@ await test("a refresh replaces live parts and preserves open elements", () => {
   stage.innerHTML = '<p data-live="a">old</p><details open><p data-live="b">same</p></details>';
   const details = stage.querySelector("details");
   const same = stage.querySelector("[data-live=b]")?.firstChild;
-  placeParts(new DOMParser().parseFromString('<title>New</title><p data-live="a"><b>&lt;i&gt;</b></p><p data-live="b">same</p>', "text/html"));
+  replaceLiveParts(new DOMParser().parseFromString('<title>New</title><p data-live="a"><b>&lt;i&gt;</b></p><p data-live="b">same</p>', "text/html"));
   equal([stage.querySelector("[data-live=a]")?.textContent, document.title], ["<i>", "New"]);
   equal([stage.querySelector("details") === details, details?.open, stage.querySelector("[data-live=b]")?.firstChild === same], [true, true, true]);
 });

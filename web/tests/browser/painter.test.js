@@ -2,23 +2,23 @@ import { SeatPainter } from "../../assets/js/seat-painter.js";
 import { equal, test } from "./harness.js";
 import { stadium } from "./houses.js";
 
-const house = stadium(1_000);
+const venue = stadium(1_000);
 const SIDE = 64;
 
 /** The pixels of the first seat at this size, as text. @param {number} state @param {number} flags @param {number} radius */
 function look(state, flags, radius) {
-  const painter = new SeatPainter(house);
+  const painter = new SeatPainter(venue);
   // With one colour for everything, only shapes can differ.
-  painter.setInks({ ground: [255, 255, 255], edge: [0, 0, 0], categories: [[0, 0, 0]], lit: [255, 200, 0], face: "sans-serif" });
+  painter.setPalette({ background: [255, 255, 255], edge: [0, 0, 0], categories: [[0, 0, 0]], lit: [255, 200, 0], face: "sans-serif" });
   const canvas = document.createElement("canvas");
   canvas.width = canvas.height = SIDE;
-  const pen = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d", { willReadFrequently: true }));
-  house.state[0] = state;
-  house.flags[0] = flags;
-  const scale = radius / 0.4 / house.grid.pitch;
-  painter.paint(pen, -radius - 1, -radius - 1, scale, 4); // ratio 4: no numbers on the seats
+  const ctx = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d", { willReadFrequently: true }));
+  venue.state[0] = state;
+  venue.flags[0] = flags;
+  const scale = radius / 0.4 / venue.grid.pitch;
+  painter.paint(ctx, -radius - 1, -radius - 1, scale, 4); // ratio 4: no numbers on the seats
   const side = Math.ceil(radius * 2 + 2);
-  return pen.getImageData(0, 0, side, side).data.join();
+  return ctx.getImageData(0, 0, side, side).data.join();
 }
 
 const LOOKS = { free: [0, 0], held: [1, 0], sold: [2, 0], blocked: [3, 0], wheelchair: [0, 1], companion: [0, 2], restricted: [0, 4] };
@@ -32,15 +32,15 @@ await test("each state of a seat has a shape of its own, from six pixels on", ()
 });
 
 await test("a seat on the border of two tiles is painted in both, without a seam", () => {
-  const painter = new SeatPainter(house);
-  painter.setInks({ ground: [255, 255, 255], edge: [0, 0, 0], categories: [[10, 20, 30]], lit: [255, 200, 0], face: "sans-serif" });
+  const painter = new SeatPainter(venue);
+  painter.setPalette({ background: [255, 255, 255], edge: [0, 0, 0], categories: [[10, 20, 30]], lit: [255, 200, 0], face: "sans-serif" });
   /** @param {number} side @param {number} left */
   const paint = (side, left) => {
     const canvas = document.createElement("canvas");
     canvas.width = canvas.height = side;
-    const pen = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d", { willReadFrequently: true }));
-    painter.paint(pen, left, -20, 0.25, 4);
-    return pen;
+    const ctx = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d", { willReadFrequently: true }));
+    painter.paint(ctx, left, -20, 0.25, 4);
+    return ctx;
   };
   const whole = paint(128, -20);
   for (const left of [0, 64]) {

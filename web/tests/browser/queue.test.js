@@ -1,5 +1,5 @@
 import { equal, test, until } from "./harness.js";
-import { Stream, answer, calls, pausesOf } from "./server.js";
+import { MockEventSource, respondWith, calls, captureDelays } from "./server.js";
 
 /** Builds a queue page. @param {string} stand @param {number} ahead @param {string} [message] */
 const page = (stand, ahead, message = "") => `<!doctype html><title>${stand}</title><body>
@@ -15,57 +15,57 @@ const text = (/** @type {string} */ selector) => document.querySelector(selector
 const first = new DOMParser().parseFromString(page("waiting", 50), "text/html");
 document.querySelector("main")?.replaceWith(/** @type {Element} */ (first.querySelector("main")));
 document.body.append(/** @type {Element} */ (first.querySelector("#lost")));
-answer(() => ({ body: page("waiting", 50) }));
+respondWith(() => ({ body: page("waiting", 50) }));
 await import("../../assets/js/queue.js");
-await until(() => Stream.all.length === 1);
-const [stream] = Stream.all;
+await until(() => MockEventSource.all.length === 1);
+const [stream] = MockEventSource.all;
 
 await test("numbers update from the feed without a request", () => {
   equal(stream.url, "/api/v1/showtimes/s/queue/live");
-  stream.tell(status(60, { availability: [{ category: "Stalls", available: 3 }] }));
+  stream.emit(status(60, { availability: [{ category: "Stalls", available: 3 }] }));
   equal(["[data-ahead]", "[data-called]", "[data-available=Stalls]"].map(text), ["39", "60", "3"]);
   equal(calls.length, 0);
 });
 
 await test("the no-availability notice follows the feed without a request", () => {
   const shown = () => [...document.querySelectorAll("[data-free], [data-full]")].filter((line) => line.checkVisibility()).map((line) => line.textContent);
-  stream.tell(status(60, { availability: [{ category: "Stalls", available: 0 }, { category: "Circle", available: 0 }] }));
+  stream.emit(status(60, { availability: [{ category: "Stalls", available: 0 }, { category: "Circle", available: 0 }] }));
   equal(shown(), ["Nothing is free"]);
-  stream.tell(status(60, { availability: [{ category: "Stalls", available: 0 }, { category: "Circle", available: 1 }] }));
+  stream.emit(status(60, { availability: [{ category: "Stalls", available: 0 }, { category: "Circle", available: 1 }] }));
   equal(shown(), ["Soon"]);
   equal(calls.length, 0);
 });
 
 await test("a new message or plural form refreshes the page", async () => {
-  answer(() => ({ body: page("waiting", 2, "Hello") }));
-  stream.tell(status(98, { message: "Hello" }));
+  respondWith(() => ({ body: page("waiting", 2, "Hello") }));
+  stream.emit(status(98, { message: "Hello" }));
   await until(() => text("[data-live=message]") === "Hello");
-  answer(() => ({ body: page("waiting", 1, "Hello") }));
-  stream.tell(status(99, { message: "Hello" }));
+  respondWith(() => ({ body: page("waiting", 1, "Hello") }));
+  stream.emit(status(99, { message: "Hello" }));
   await until(() => text("h1") === "1 person");
 });
 
 await test("the offline notice is shown until a retry succeeds", async () => {
-  answer(() => null);
-  stream.tell(status(99, { message: "Bye" }));
+  respondWith(() => null);
+  stream.emit(status(99, { message: "Bye" }));
   await until(() => text("#is-lost")?.startsWith("No connection: 0:0"));
-  answer(() => ({ body: page("waiting", 1, "Bye") }));
+  respondWith(() => ({ body: page("waiting", 1, "Bye") }));
   /** @type {HTMLElement} */ (document.querySelector("[data-retry]")).click();
   await until(() => !document.getElementById("is-lost"));
   equal(text("[data-live=message]"), "Bye");
 });
 
 await test("refreshes after a global change are spread over the polling interval", async () => {
-  answer(() => ({ body: page("waiting", 1, "Bye") }));
+  respondWith(() => ({ body: page("waiting", 1, "Bye") }));
   const crowd = { joined: 1_000_000, refreshIntervalSeconds: 60 };
-  const pauses = await pausesOf(0.5, () => stream.tell(status(99, { message: "Hello", ...crowd })));
+  const pauses = await captureDelays(0.5, () => stream.emit(status(99, { message: "Hello", ...crowd })));
   equal([pauses, calls.length], [[45, 30], 0]); // the first is the connection's idle timeout
 });
 
 await test("a failed refresh honours Retry-After", async () => {
-  answer(() => ({ status: 503, retryAfter: 20, body: "<title>Later</title>" }));
-  const pauses = await pausesOf(0, async () => {
-    stream.tell(status(99, { message: "Bye" }));
+  respondWith(() => ({ status: 503, retryAfter: 20, body: "<title>Later</title>" }));
+  const pauses = await captureDelays(0, async () => {
+    stream.emit(status(99, { message: "Bye" }));
     await until(() => calls.length === 1);
     await new Promise((done) => requestAnimationFrame(done));
   });
@@ -73,42 +73,42 @@ await test("a failed refresh honours Retry-After", async () => {
 });
 
 await test("the wait estimate refreshes when the queue stalls or resumes", async () => {
-  answer(() => ({ body: page("waiting", 1, "Moving") }));
-  stream.tell(status(99, { message: "Bye", rateAchieved: 3 }));
+  respondWith(() => ({ body: page("waiting", 1, "Moving") }));
+  stream.emit(status(99, { message: "Bye", rateAchieved: 3 }));
   await until(() => text("[data-live=message]") === "Moving");
-  const pauses = await pausesOf(0, () => stream.tell(status(99, { message: "Bye", rateAchieved: 0 })));
+  const pauses = await captureDelays(0, () => stream.emit(status(99, { message: "Bye", rateAchieved: 0 })));
   equal(pauses, [45, 1]);
 });
 
 await test("the closed page updates when the sale reopens", async () => {
-  answer(() => ({ body: page("closed", 0) }));
-  stream.tell(status(98, { state: "closed", message: "Bye" }));
+  respondWith(() => ({ body: page("closed", 0) }));
+  stream.emit(status(98, { state: "closed", message: "Bye" }));
   await until(() => text("h1") === "closed");
-  answer(() => ({ body: page("waiting", 1) }));
-  stream.tell(status(98, { message: "Bye" }));
+  respondWith(() => ({ body: page("waiting", 1) }));
+  stream.emit(status(98, { message: "Bye" }));
   await until(() => text("h1") === "1 person");
 });
 
 await test("the page is replaced when the buyer is called", async () => {
-  answer(() => ({ body: page("called", 0) }));
-  stream.tell(status(100, { message: "Bye" }));
+  respondWith(() => ({ body: page("called", 0) }));
+  stream.emit(status(100, { message: "Bye" }));
   await until(() => text("h1") === "called");
   equal([document.activeElement?.tagName, document.title], ["H1", "called"]);
 });
 
 await test("the join button appears without a request when joining opens", async () => {
   const button = '<div><template id="joining"><h1 tabindex="-1">Join</h1><button id="join">Join</button></template></div>';
-  answer(() => ({ body: page("not_yet", 0).replace("</main>", `${button}</main>`) }));
-  stream.tell(status(0, { state: "scheduled" }));
+  respondWith(() => ({ body: page("not_yet", 0).replace("</main>", `${button}</main>`) }));
+  stream.emit(status(0, { state: "scheduled" }));
   await until(() => text("h1") === "not_yet");
-  answer(() => null);
-  stream.tell(status(0, { state: "prequeue" }));
+  respondWith(() => null);
+  stream.emit(status(0, { state: "prequeue" }));
   equal([text("#join"), calls.length], ["Join", 0]);
 });
 
 await test("a page without a refresh interval stops the feed", async () => {
-  answer(() => ({ body: page("missed", 0).replace('data-renew="1"', "") }));
-  stream.tell(status(101, { message: "" }));
+  respondWith(() => ({ body: page("missed", 0).replace('data-renew="1"', "") }));
+  stream.emit(status(101, { message: "" }));
   await until(() => text("h1") === "missed");
-  await until(() => stream.readyState === Stream.CLOSED);
+  await until(() => stream.readyState === MockEventSource.CLOSED);
 });

@@ -7,15 +7,15 @@ export const calls = [];
 
 /**
  * A response: an object is sent as JSON, a text as a page; null breaks the connection.
- * @typedef {{status?: number, body?: object | string, retryAfter?: number} | null} Answer
+ * @typedef {{status?: number, body?: object | string, retryAfter?: number} | null} ApiResponse
  */
 
-/** @type {(call: Call) => Answer | Promise<Answer>} */
-let answerer = () => ({ status: 404 });
+/** @type {(call: Call) => ApiResponse | Promise<ApiResponse>} */
+let responder = () => ({ status: 404 });
 
-/** Sets the responses from now on. @param {typeof answerer} how */
-export function answer(how) {
-  answerer = how;
+/** Sets the responses from now on. @param {typeof responder} how */
+export function respondWith(how) {
+  responder = how;
   calls.length = 0;
 }
 
@@ -23,7 +23,7 @@ window.fetch = async (url, { method = "GET", headers, body } = {}) => {
   const given = /** @type {Record<string, string>} */ (headers ?? {});
   const call = { method, path: String(url).replace("/api/v1", ""), body: body ? JSON.parse(String(body)) : null, key: given["Idempotency-Key"] };
   calls.push(call);
-  const found = await answerer(call);
+  const found = await responder(call);
   if (!found) throw new TypeError("no connection");
   const isPage = typeof found.body === "string";
   const text = isPage ? /** @type {string} */ (found.body) : found.body ? JSON.stringify(found.body) : null;
@@ -38,8 +38,8 @@ window.fetch = async (url, { method = "GET", headers, body } = {}) => {
  * @param {number} random
  * @param {() => unknown} body
  */
-export async function pausesOf(random, body) {
-  const [dice, timer] = [Math.random, window.setTimeout];
+export async function captureDelays(random, body) {
+  const [rng, timer] = [Math.random, window.setTimeout];
   /** @type {number[]} */
   const pauses = [];
   Math.random = () => random;
@@ -50,14 +50,14 @@ export async function pausesOf(random, body) {
   try {
     await body();
   } finally {
-    [Math.random, window.setTimeout] = [dice, timer];
+    [Math.random, window.setTimeout] = [rng, timer];
   }
   return pauses;
 }
 
 /** A mock `WebSocket`. */
-export class Line {
-  /** @type {Line[]} */
+export class MockWebSocket {
+  /** @type {MockWebSocket[]} */
   static all = [];
   /** @type {(() => void) | null} */
   onopen = null;
@@ -70,11 +70,11 @@ export class Line {
   /** @param {URL} url */
   constructor(url) {
     this.url = new URL(url);
-    Line.all.push(this);
+    MockWebSocket.all.push(this);
   }
 
   /** @param {object} message */
-  tell(message) {
+  emit(message) {
     this.onopen?.();
     this.onmessage?.({ data: JSON.stringify(message) });
   }
@@ -89,15 +89,15 @@ export class Line {
   }
 }
 
-window.WebSocket = /** @type {any} */ (Line);
+window.WebSocket = /** @type {any} */ (MockWebSocket);
 
 /** A mock `EventSource`. */
-export class Stream extends EventTarget {
+export class MockEventSource extends EventTarget {
   static CLOSED = 2;
   static OPEN = 1;
-  /** @type {Stream[]} */
+  /** @type {MockEventSource[]} */
   static all = [];
-  readyState = Stream.OPEN;
+  readyState = MockEventSource.OPEN;
   onopen = null;
   /** @type {(() => void) | null} */
   onerror = null;
@@ -106,17 +106,17 @@ export class Stream extends EventTarget {
   constructor(url) {
     super();
     this.url = url;
-    Stream.all.push(this);
+    MockEventSource.all.push(this);
   }
 
   /** @param {object} status */
-  tell(status) {
+  emit(status) {
     this.dispatchEvent(new MessageEvent("status", { data: JSON.stringify(status) }));
   }
 
   close() {
-    this.readyState = Stream.CLOSED;
+    this.readyState = MockEventSource.CLOSED;
   }
 }
 
-window.EventSource = /** @type {any} */ (Stream);
+window.EventSource = /** @type {any} */ (MockEventSource);

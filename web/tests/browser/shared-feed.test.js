@@ -1,43 +1,43 @@
 import { notify } from "../../assets/js/notify.js";
 import { SharedFeed } from "../../assets/js/shared-feed.js";
 import { equal, test, until } from "./harness.js";
-import { Stream } from "./server.js";
+import { MockEventSource } from "./server.js";
 
-const open = () => Stream.all.filter((stream) => stream.readyState === Stream.OPEN);
+const open = () => MockEventSource.all.filter((stream) => stream.readyState === MockEventSource.OPEN);
 
 /** Simulates another tab: its feed and the cursors that it receives. */
 function tab() {
   /** @type {number[]} */
-  const heard = [];
-  return { heard, feed: new SharedFeed("shared", (status) => heard.push(status.cursor), () => {}) };
+  const received = [];
+  return { received, feed: new SharedFeed("shared", (status) => received.push(status.cursor), () => {}) };
 }
 
 await test("tabs share one connection, new tabs get the status, and leadership fails over", async () => {
   const [first, second] = [tab(), tab()];
   await until(() => open().length === 1);
-  open()[0].tell({ cursor: 1 });
+  open()[0].emit({ cursor: 1 });
   const third = tab();
-  await until(() => second.heard.length && third.heard.length);
-  equal([Stream.all.length, third.feed.flows], [1, true]);
+  await until(() => second.received.length && third.received.length);
+  equal([MockEventSource.all.length, third.feed.flows], [1, true]);
   first.feed.stop();
-  await until(() => Stream.all.length === 2);
-  open()[0].tell({ cursor: 2 });
-  await until(() => third.heard.length === 2);
-  equal([first.heard, second.heard, third.heard, open().length], [[1], [1, 2], [1, 2], 1]);
+  await until(() => MockEventSource.all.length === 2);
+  open()[0].emit({ cursor: 2 });
+  await until(() => third.received.length === 2);
+  equal([first.received, second.received, third.received, open().length], [[1], [1, 2], [1, 2], 1]);
   for (const { feed } of [second, third]) feed.stop();
-  Stream.all.length = 0;
+  MockEventSource.all.length = 0;
 });
 
 await test("an active tab takes over the connection from a frozen tab", async () => {
   const frozen = tab();
   await until(() => open().length === 1);
-  frozen.feed.hear = () => {};
+  frozen.feed.handleMessage = () => {};
   const awake = tab();
   await until(() => awake.feed.feed && !frozen.feed.feed && open().length === 1);
-  open()[0].tell({ cursor: 3 });
-  equal(awake.heard, [3]);
+  open()[0].emit({ cursor: 3 });
+  equal(awake.received, [3]);
   for (const { feed } of [frozen, awake]) feed.stop();
-  Stream.all.length = 0;
+  MockEventSource.all.length = 0;
 });
 
 await test("notifications need an opt-in and an unfocused page", async () => {
