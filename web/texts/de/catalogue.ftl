@@ -57,8 +57,8 @@ fact-age-from = { $count ->
     [one] Ab { $count } Jahr
    *[other] Ab { $count } Jahren
 }
-way-map = Auf dem Stadtplan ansehen
-way-access = Barrierefreiheit
+directions-map = Auf dem Stadtplan ansehen
+directions-access = Barrierefreiheit
 seller-ask = Fragen?
 seller-is = Die Karten verkauft { $name }.
 seller-terms = AGB

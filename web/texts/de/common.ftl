@@ -2,10 +2,10 @@
 
 ## Jede Seite
 
-house = Vestibule
+product-name = Vestibule
 skip = Zum Inhalt
 my-tickets = Meine Karten
-tickets-by = Karten von { $house }
+tickets-by = Karten von { $organisation }
 aside = Gut zu wissen
 comma = ,{" "}
 try-now = Jetzt versuchen
@@ -38,8 +38,8 @@ places = { $quantity ->
    *[other] { $quantity } Karten, { $area }
 }
 choose-seats = Plätze wählen
-other-evenings = Andere Termine
-other-evenings-see = Andere Termine ansehen
+other-showtimes = Andere Termine
+other-showtimes-see = Andere Termine ansehen
 home-see = Zum Spielplan
 
 ## Zeiten

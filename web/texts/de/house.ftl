@@ -8,7 +8,7 @@ sign-in-how = Einen Anmeldelink bekommen Sie von Ihrer Administration. Dieser Be
 
 ## Die Vorstellungen eines Veranstalters
 
-org-evenings = Vorstellungen
+org-showtimes = Vorstellungen
 org-as-buyer = Shop
 org-sign-out = Abmelden
 org-which = Welche Vorstellungen
@@ -57,13 +57,13 @@ org-full-at = Ausverkauft gegen
 org-full-pace = bei diesem Tempo
 org-full = { $seats }: ausverkauft
 org-course = { $sold } von { $seats } verkauft
-org-house-now = Saalplan live
+org-live-map = Saalplan live
 org-area = { $taken } verkauft oder im Warenkorb, { $free } frei, { $held } gesperrt
 org-is-sold = verkauft
 org-is-held = im Warenkorb
 org-is-free = frei
 org-is-blocked = gesperrt
-org-line = Warteschlange
+org-queue = Warteschlange
 org-open = Verkauf jetzt starten
 org-open-hint = Der Verkauf startet sofort, vor der geplanten Zeit. Sie können das rückgängig machen: Unbezahlte Plätze werden dann wieder frei, und wer sie hatte, ist beim Verkaufsstart zuerst dran.
 org-open-final = Die Reihenfolge wird sofort ausgelost, und der Verkauf startet. Eine Auslosung lässt sich nicht rückgängig machen.

@@ -1,11 +1,11 @@
 ## Zahlungsarten
 
-way-page = Jetzt online bezahlen
-way-page-hint = Auf der Seite unseres Zahlungsdienstes.
-way-transfer = Überweisung
-way-transfer-hint = Wir reservieren Ihre Plätze bis { $when }. Ihre Karten erhalten Sie, sobald das Geld da ist.
-way-test = Online-Zahlung und Testkarten sind nur ein Test: Es wird nichts abgebucht.
-way-none = Hier kann gerade nicht bezahlt werden. Bitte wenden Sie sich an die Kasse.
+payment-method-page = Jetzt online bezahlen
+payment-method-page-hint = Auf der Seite unseres Zahlungsdienstes.
+payment-method-transfer = Überweisung
+payment-method-transfer-hint = Wir reservieren Ihre Plätze bis { $when }. Ihre Karten erhalten Sie, sobald das Geld da ist.
+payment-method-test = Online-Zahlung und Testkarten sind nur ein Test: Es wird nichts abgebucht.
+payment-method-none = Hier kann gerade nicht bezahlt werden. Bitte wenden Sie sich an die Kasse.
 
 ## Eine Zahlung, die dauert
 
@@ -92,7 +92,7 @@ sandbox-refuse = Ablehnen
 sandbox-over = Diese Zahlung ist abgeschlossen
 sandbox-over-lead = Für die Bestellung { $number } lässt sich hier nichts mehr wählen.
 sandbox-return = Zurück zur Bestellung
-sandbox-mischief = Etwas schiefgehen lassen
+sandbox-faults = Etwas schiefgehen lassen
 sandbox-stay = Danach nicht zur Bestellung zurückkehren
 sandbox-notices = Der Shop erfährt es
 sandbox-notices-atOnce = sofort

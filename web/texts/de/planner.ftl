@@ -15,24 +15,24 @@ plan-wrong = { $count ->
    *[other] Bitte prüfen Sie { $count } Felder
 }
 plan-wrong-next = Diese Seite ist noch nicht gespeichert. Die betroffenen Felder sind unten markiert.
-wrong-needed = Bitte füllen Sie dieses Feld aus.
-wrong-text = Der Text ist zu lang oder enthält Zeichen, die sich nicht anzeigen lassen.
-wrong-number = Geben Sie eine ganze Zahl ein, die nicht zu groß ist.
-wrong-price = Geben Sie einen Preis wie 72 oder 72,50 ein.
-wrong-currency = Das ist nicht die oben gewählte Währung. Geben Sie nur die Zahl ein oder ändern Sie die Währung.
-wrong-time = Geben Sie Datum und Uhrzeit ein.
-wrong-passed = Das liegt in der Vergangenheit.
-wrong-twice = Diese Uhrzeit gibt es zweimal, weil in dieser Nacht die Uhren zurückgestellt werden. Welche meinen Sie?
-wrong-skipped = Diese Uhrzeit gibt es nicht: In dieser Nacht werden die Uhren vorgestellt.
+plan-error-needed = Bitte füllen Sie dieses Feld aus.
+plan-error-text = Der Text ist zu lang oder enthält Zeichen, die sich nicht anzeigen lassen.
+plan-error-number = Geben Sie eine ganze Zahl ein, die nicht zu groß ist.
+plan-error-price = Geben Sie einen Preis wie 72 oder 72,50 ein.
+plan-error-currency = Das ist nicht die oben gewählte Währung. Geben Sie nur die Zahl ein oder ändern Sie die Währung.
+plan-error-time = Geben Sie Datum und Uhrzeit ein.
+plan-error-passed = Das liegt in der Vergangenheit.
+plan-error-twice = Diese Uhrzeit gibt es zweimal, weil in dieser Nacht die Uhren zurückgestellt werden. Welche meinen Sie?
+plan-error-skipped = Diese Uhrzeit gibt es nicht: In dieser Nacht werden die Uhren vorgestellt.
 plan-first-time = Die erste
 plan-second-time = Die zweite, eine Stunde später
-wrong-order = Zuerst muss die Warteschlange öffnen, dann der Verkauf starten und danach enden.
-wrong-late = Der Verkauf muss vor der Vorstellung starten. Ändern Sie diese Zeit oder den Termin.
-wrong-file = Aus dieser Datei lässt sich noch kein Saalplan erstellen. Die Fehler stehen oben.
+plan-error-order = Zuerst muss die Warteschlange öffnen, dann der Verkauf starten und danach enden.
+plan-error-late = Der Verkauf muss vor der Vorstellung starten. Ändern Sie diese Zeit oder den Termin.
+plan-error-file = Aus dieser Datei lässt sich noch kein Saalplan erstellen. Die Fehler stehen oben.
 
-plan-theirs = Jemand anderes hat diesen Entwurf inzwischen gespeichert
-plan-theirs-next = Ihre Eingaben sind noch da, und nichts wurde überschrieben. Prüfen Sie die Seite und speichern Sie erneut.
-seen-theirs = Jemand anderes hat hier inzwischen etwas geändert
+plan-conflict = Jemand anderes hat diesen Entwurf inzwischen gespeichert
+plan-conflict-next = Ihre Eingaben sind noch da, und nichts wurde überschrieben. Prüfen Sie die Seite und speichern Sie erneut.
+edit-conflict = Jemand anderes hat hier inzwischen etwas geändert
 
 plan-show-head = Was wird gespielt?
 plan-title = Titel
@@ -46,9 +46,9 @@ plan-when-hint = Es gilt die Ortszeit des Saals. Jeder Termin wird einzeln verka
 plan-date = Datum und Uhrzeit
 plan-another-date = Weiterer Termin (optional)
 plan-add-date = Termin hinzufügen
-plan-next-house = Weiter: Saal
+plan-next-venue = Weiter: Saal
 
-plan-house-head = Wo wird gespielt?
+plan-venue-head = Wo wird gespielt?
 plan-is-it = Ist das Ihr Saalplan?
 plan-drawing = Saalplan, jeder Platz in der Farbe seiner Preisgruppe
 plan-marked = Bitte prüfen Sie die markierten Plätze
@@ -67,13 +67,13 @@ plan-restricted = { $count ->
     [one] { $count } Platz mit eingeschränkter Sicht
    *[other] { $count } Plätze mit eingeschränkter Sicht
 }
-plan-kept-back = { $count ->
+plan-blocked = { $count ->
     [one] { $count } Platz ist gesperrt
    *[other] { $count } Plätze sind gesperrt
 }
 plan-notes = Hinweise zur Datei
-plan-mend = Fehler in der Datei
-plan-other-house = Anderen Saalplan verwenden
+plan-fix = Fehler in der Datei
+plan-other-venue = Anderen Saalplan verwenden
 plan-from-file = Saalplan hochladen
 plan-from-file-hint = Die Platzliste Ihrer Kasse (XLSX oder CSV) oder ein Saalplan (JSON). Für einen Stehbereich schreiben Sie „3000 Stehplätze“ in die Spalte „Platz“.
 plan-file = Datei
@@ -89,13 +89,13 @@ plan-answer-sell = Normal verkaufen
 plan-answer-wheelchair = Als Rollstuhlplätze verkaufen
 plan-answer-companion = Als Begleitplätze verkaufen
 plan-answer-restrictedview = Mit eingeschränkter Sicht verkaufen
-plan-new-house = Angaben zum neuen Saal
-plan-new-house-hint = Nur nötig, wenn Sie einen Saalplan hochladen oder anlegen
+plan-new-venue = Angaben zum neuen Saal
+plan-new-venue-hint = Nur nötig, wenn Sie einen Saalplan hochladen oder anlegen
 plan-hall = Saal
-plan-house-name = Name des Saals
+plan-venue-name = Name des Saals
 plan-zone = Zeitzone
 plan-zone-none = Bitte wählen
-plan-see-house = Saalplan ansehen
+plan-see-venue = Saalplan ansehen
 plan-next-prices = Weiter: Preise
 
 plan-prices-head = Was kosten die Karten?
@@ -111,10 +111,10 @@ plan-unpriced = { $count ->
 plan-unpriced-next = Vor der Veröffentlichung braucht jede Preisgruppe einen Preis. Für Freikarten geben Sie 0 ein.
 plan-unpriced-later = Später festlegen
 plan-if-sold = Wenn ausverkauft
-plan-full-house = Summe
+plan-sold-out = Summe
 plan-buyers-see = Was im Shop steht
 plan-buyers-see-price = Derselbe Preis in der Warteschlange, im Saalplan und beim Bezahlen. Es kommen keine Gebühren dazu.
-plan-house-first = Wählen Sie zuerst einen Saal. Dann erscheinen hier seine Preisgruppen.
+plan-venue-first = Wählen Sie zuerst einen Saal. Dann erscheinen hier seine Preisgruppen.
 plan-next-schedule = Weiter: Zeiten
 
 plan-schedule-head = Wann startet der Verkauf?

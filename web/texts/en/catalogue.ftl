@@ -56,8 +56,8 @@ fact-age-from = { $count ->
     [0] All ages
    *[other] { $count } and over
 }
-way-map = Show on a map
-way-access = Access
+directions-map = Show on a map
+directions-access = Access
 seller-ask = Questions?
 seller-is = Tickets are sold by { $name }.
 seller-terms = Terms

@@ -2,10 +2,10 @@
 
 ## Every page
 
-house = Vestibule
+product-name = Vestibule
 skip = Skip to the content
 my-tickets = My tickets
-tickets-by = Tickets by { $house }
+tickets-by = Tickets by { $organisation }
 aside = Good to know
 comma = ,{" "}
 try-now = Try now
@@ -38,8 +38,8 @@ places = { $quantity ->
    *[other] { $quantity } tickets, { $area }
 }
 choose-seats = Choose seats
-other-evenings = Other dates
-other-evenings-see = See other dates
+other-showtimes = Other dates
+other-showtimes-see = See other dates
 home-see = See what’s on
 
 ## Times

@@ -8,7 +8,7 @@ sign-in-how = Ask your administrator for a sign-in link. This command creates on
 
 ## The shows of an organiser
 
-org-evenings = Shows
+org-showtimes = Shows
 org-as-buyer = Shop
 org-sign-out = Sign out
 org-which = Which shows
@@ -54,13 +54,13 @@ org-full-at = Sold out by about
 org-full-pace = at this rate
 org-full = { $seats }: sold out
 org-course = { $sold } of { $seats } sold
-org-house-now = Live seating plan
+org-live-map = Live seating plan
 org-area = { $taken } sold or in baskets, { $free } available, { $held } held
 org-is-sold = sold
 org-is-held = in a basket
 org-is-free = available
 org-is-blocked = held
-org-line = Queue
+org-queue = Queue
 org-open = Open the sale now
 org-open-hint = Buyers are admitted straight away, ahead of schedule. You can undo this: unpaid seats are then released, and those buyers go first when the sale opens.
 org-open-final = Places in the queue are drawn and buyers are admitted straight away. A draw cannot be undone.

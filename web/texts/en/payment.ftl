@@ -1,11 +1,11 @@
 ## Payment methods
 
-way-page = Pay online now
-way-page-hint = On the page of our payment provider.
-way-transfer = Bank transfer
-way-transfer-hint = We keep your seats until { $when }. You get your tickets once the money has arrived.
-way-test = Paying online or by test card is only a test: you won’t be charged.
-way-none = There is no way to pay here at the moment. Please contact the box office.
+payment-method-page = Pay online now
+payment-method-page-hint = On the page of our payment provider.
+payment-method-transfer = Bank transfer
+payment-method-transfer-hint = We keep your seats until { $when }. You get your tickets once the money has arrived.
+payment-method-test = Paying online or by test card is only a test: you won’t be charged.
+payment-method-none = There is no way to pay here at the moment. Please contact the box office.
 
 ## Pending payments
 
@@ -92,7 +92,7 @@ sandbox-refuse = Refuse
 sandbox-over = This payment is closed
 sandbox-over-lead = Nothing more can be chosen for order { $number } here.
 sandbox-return = Back to your order
-sandbox-mischief = Make something go wrong
+sandbox-faults = Make something go wrong
 sandbox-stay = Don’t go back to the order afterwards
 sandbox-notices = The shop is told
 sandbox-notices-atOnce = at once

@@ -15,24 +15,24 @@ plan-wrong = { $count ->
    *[other] Please check { $count } fields
 }
 plan-wrong-next = This page has not been saved yet. The fields to correct are marked below.
-wrong-needed = Please fill this in.
-wrong-text = This is too long, or contains characters that cannot be shown.
-wrong-number = Enter a whole number that is not too large.
-wrong-price = Enter a price such as 72 or 72.50.
-wrong-currency = This is not the currency selected above. Enter just the number, or change the currency.
-wrong-time = Enter a date and a time.
-wrong-passed = This is in the past.
-wrong-twice = This time occurs twice, because the clocks go back that night. Which do you mean?
-wrong-skipped = This time does not exist: the clocks go forward that night.
+plan-error-needed = Please fill this in.
+plan-error-text = This is too long, or contains characters that cannot be shown.
+plan-error-number = Enter a whole number that is not too large.
+plan-error-price = Enter a price such as 72 or 72.50.
+plan-error-currency = This is not the currency selected above. Enter just the number, or change the currency.
+plan-error-time = Enter a date and a time.
+plan-error-passed = This is in the past.
+plan-error-twice = This time occurs twice, because the clocks go back that night. Which do you mean?
+plan-error-skipped = This time does not exist: the clocks go forward that night.
 plan-first-time = The first one
 plan-second-time = The second one, an hour later
-wrong-order = The queue must open first, then the sale, and the sale must end after that.
-wrong-late = The sale must open before the show starts. Change this time or the date of the show.
-wrong-file = We cannot make a seating plan from this file yet. The errors are listed above.
+plan-error-order = The queue must open first, then the sale, and the sale must end after that.
+plan-error-late = The sale must open before the show starts. Change this time or the date of the show.
+plan-error-file = We cannot make a seating plan from this file yet. The errors are listed above.
 
-plan-theirs = Someone else has saved this draft since you opened it
-plan-theirs-next = Your entries are still here, and nothing was overwritten. Check the page, then save again.
-seen-theirs = Someone else has changed this since you opened the page
+plan-conflict = Someone else has saved this draft since you opened it
+plan-conflict-next = Your entries are still here, and nothing was overwritten. Check the page, then save again.
+edit-conflict = Someone else has changed this since you opened the page
 
 plan-show-head = What’s on?
 plan-title = Title
@@ -46,9 +46,9 @@ plan-when-hint = Use the venue’s local time. Each date is sold separately, and
 plan-date = Date and time
 plan-another-date = Another date (optional)
 plan-add-date = Add a date
-plan-next-house = Next: venue
+plan-next-venue = Next: venue
 
-plan-house-head = Where is it?
+plan-venue-head = Where is it?
 plan-is-it = Is this your seating plan?
 plan-drawing = Seating plan, with each seat in the colour of its price band
 plan-marked = Please check the marked seats
@@ -67,13 +67,13 @@ plan-restricted = { $count ->
     [one] { $count } seat with a restricted view
    *[other] { $count } seats with a restricted view
 }
-plan-kept-back = { $count ->
+plan-blocked = { $count ->
     [one] { $count } seat is held and not for sale
    *[other] { $count } seats are held and not for sale
 }
 plan-notes = Notes on the file
-plan-mend = Errors in the file
-plan-other-house = Use a different seating plan
+plan-fix = Errors in the file
+plan-other-venue = Use a different seating plan
 plan-from-file = Upload a seating plan
 plan-from-file-hint = A seat list from your box office (XLSX or CSV), or a seating plan (JSON). For a standing area, write “3000 standing” in the seat column.
 plan-file = File
@@ -89,13 +89,13 @@ plan-answer-sell = Sell as normal
 plan-answer-wheelchair = Sell as wheelchair spaces
 plan-answer-companion = Sell as companion seats
 plan-answer-restrictedview = Sell as restricted view
-plan-new-house = Details of a new venue
-plan-new-house-hint = Only needed if you upload or create a plan
+plan-new-venue = Details of a new venue
+plan-new-venue-hint = Only needed if you upload or create a plan
 plan-hall = Hall
-plan-house-name = Name of the venue
+plan-venue-name = Name of the venue
 plan-zone = Time zone
 plan-zone-none = Choose one
-plan-see-house = Preview the seating plan
+plan-see-venue = Preview the seating plan
 plan-next-prices = Next: prices
 
 plan-prices-head = What do tickets cost?
@@ -111,10 +111,10 @@ plan-unpriced = { $count ->
 plan-unpriced-next = Every price band needs a price before you can publish. Enter 0 for free tickets.
 plan-unpriced-later = Decide later
 plan-if-sold = If sold out
-plan-full-house = Total
+plan-sold-out = Total
 plan-buyers-see = What buyers see
 plan-buyers-see-price = The same price in the queue, on the seating plan and at checkout. No fees are added later.
-plan-house-first = Choose a venue first. Its price bands will then appear here.
+plan-venue-first = Choose a venue first. Its price bands will then appear here.
 plan-next-schedule = Next: schedule
 
 plan-schedule-head = When does the sale open?
