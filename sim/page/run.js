@@ -159,7 +159,7 @@ function draw() {
     if (length > 22) ctx.fillText(bar.text, left + 6, top + 6);
   }
   for (const lane of lanes) {
-    use("--hair");
+    use("--divider");
     ctx.fillRect(0, lane.top + lane.height - 0.5, width, 0.5);
     if (lane.name === "world") continue;
     use("--ink", highlighted.size ? 0.25 : 0.6);
@@ -184,9 +184,9 @@ function draw() {
   });
   for (const index of [...highlighted, chosen].filter((index) => index >= 0)) {
     const [at, lane] = run.lines[index], bottom = lanes[lane].top + lanes[lane].height;
-    use("--lit-edge");
+    use("--accent-border");
     ctx.fillRect(xOf(at) - 4, bottom - 13, 8, 12);
-    use("--lit");
+    use("--accent");
     ctx.fillRect(xOf(at) - 3, bottom - 12, 6, 10);
   }
   use("--paper");
@@ -201,7 +201,7 @@ function draw() {
   use("--paper");
   ctx.fillRect(0, 0, width, AXIS);
   const power = 10 ** Math.floor(Math.log10(70 / scale)), step = Math.max(1, [1, 2, 5, 10].map((it) => it * power).find((it) => it * scale >= 70) ?? power);
-  use("--soft");
+  use("--muted");
   for (let at = Math.max(0, Math.ceil(timeAt(NAMES) / step)) * step; xOf(at) < width; at += step) {
     ctx.fillRect(xOf(at), AXIS - 12, 1, 12);
     ctx.fillText(`${at / 1000} s`, xOf(at) + 4, AXIS - 8);
@@ -350,7 +350,7 @@ function showStory(id) {
   const faults = run.faults.filter((bar) => bar.from <= to && bar.to >= from).map((bar) => bar.line);
   const all = [...lines, ...faults].sort((one, other) => one - other);
   const about = `${lines.length} events from ${seconds(from)} s to ${seconds(to)} s${faults.length ? ", and the faults of that time" : ""}`;
-  aside.replaceChildren(make("h2", "", `The story of ${id}`), make("p", "soft small", about), make("ol", "", ...all.flatMap(renderLine)));
+  aside.replaceChildren(make("h2", "", `The story of ${id}`), make("p", "muted small", about), make("ol", "", ...all.flatMap(renderLine)));
   aside.scrollTop = 0;
   aside.scrollIntoView({ block: "nearest" });
   highlighted = new Set(lines);
@@ -366,7 +366,7 @@ const keyItem = (text, colour, opacity = 1) => {
   return make("li", "", swatch, text);
 };
 const leaderKeys = groups.map((group) => keyItem(`leads ${group}`, colourOf(group)));
-byId("key", HTMLElement).append(...leaderKeys, keyItem("fault", "--bad", 0.3), keyItem("down", "--ink", 0.2), keyItem("chosen", "--lit"));
+byId("key", HTMLElement).append(...leaderKeys, keyItem("fault", "--bad", 0.3), keyItem("down", "--ink", 0.2), keyItem("chosen", "--accent"));
 laneChoice.append(...run.lanes.map((name, index) => new Option(name, String(index))));
 
 /** @param {number} factor */

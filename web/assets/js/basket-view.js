@@ -44,7 +44,7 @@ export class BasketView {
       const item = /** @type {HTMLElement} */ (/** @type {DocumentFragment} */ (template.content.cloneNode(true)).firstElementChild);
       /** @type {HTMLElement} */ (one("span > span", item)).textContent = name;
       if (kind) /** @type {HTMLElement} */ (one(".seat-kind", item)).textContent = kind;
-      else for (const part of all(".seat-kind, .hush", item)) part.remove();
+      else for (const part of all(".seat-kind, .sr-only", item)) part.remove();
       /** @type {HTMLElement} */ (one("b", item)).textContent = price && money(price.amount, price.currency);
       return item;
     };

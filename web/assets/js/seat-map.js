@@ -419,7 +419,7 @@ export class SeatMap {
       this.canvas.style.color = `var(--${name})`;
       return /** @type {Colour} */ ((style.color.match(/[\d.]+/g) ?? ["0", "0", "0"]).slice(0, 3).map(Number));
     };
-    const names = { paper: "paper", ink: "ink", soft: "soft", edge: "edge", lit: "lit", onLit: "on-lit", wash: "wash" };
+    const names = { paper: "paper", ink: "ink", soft: "muted", edge: "border", lit: "accent", onLit: "on-accent", wash: "surface" };
     const { paper, wash, ...palette } = /** @type {Record<keyof typeof names, Colour>} */ (
       Object.fromEntries(Object.entries(names).map(([key, name]) => [key, read(name)])));
     const categories = [1, 2, 3, 4, 5, 6].map((index) => read(`c${index}`));
