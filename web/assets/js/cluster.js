@@ -1,7 +1,7 @@
 // The operators' cluster page. Statistics refresh every two seconds; buttons stay in place and keep the focus.
 
 import { one } from "./dom.js";
-import { replaceLiveParts, replacePage, fetchPage } from "./renew.js";
+import { replaceLiveParts, replacePage, fetchPage } from "./refresh.js";
 
 const REFRESH_SECONDS = 2; // seconds
 const MISSED_MAX = 2; // consecutive failed updates after which the statistics are marked as stale

@@ -1,7 +1,7 @@
 // The sales console of a showtime. Statistics refresh every second, so they are at most two seconds old. Form input is
 // preserved.
 
-import { replaceLiveParts, fetchPage } from "./renew.js";
+import { replaceLiveParts, fetchPage } from "./refresh.js";
 
 const REFRESH_SECONDS = 1; // seconds
 

@@ -3,7 +3,7 @@
 // errors never make them poll faster.
 
 import { get } from "./api.js";
-import { backoffDelay, jitterWindow } from "./pause.js";
+import { backoffDelay, jitterWindow } from "./backoff.js";
 
 const BASE = "/api/v1";
 const IDLE_TIMEOUT = 45; // seconds without a message after which a connection counts as dead

@@ -200,7 +200,7 @@ async function offerMoreTime() {
   const isWanted = () => dialog()?.dataset.of === (heldId() ? "hold" : "session");
   if (!isWanted()) {
     // This page is older than the hold. The server's current page has the dialog, if the hold can be extended.
-    const { fetchPage } = await import("./renew.js");
+    const { fetchPage } = await import("./refresh.js");
     const fresh = (await fetchPage(showtimeUrl()))?.page.querySelector("dialog#more-time");
     if (!isWanted()) dialog()?.remove();
     if (fresh && !dialog()) document.body.append(fresh);
@@ -290,11 +290,11 @@ startTimers();
 
 // Scripts that few pages need are loaded only there.
 if (one("form[data-paying]")) import("./pay.js");
-if (one("[data-turn]")) import("./turn.js");
+if (one("[data-turn]")) import("./queue-banner.js");
 // A queue may be joined or left in another tab.
 if (one("[data-turns]")) {
   new BroadcastChannel("queues").onmessage = async ({ data: { showtime, isIn } }) => {
     const isShown = all("[data-turn]").some((turn) => turn.dataset.of === showtime);
-    if (isIn !== isShown && one("[data-showtime]")?.dataset.showtime !== showtime) (await import("./turn.js")).scheduleRefresh(0);
+    if (isIn !== isShown && one("[data-showtime]")?.dataset.showtime !== showtime) (await import("./queue-banner.js")).scheduleRefresh(0);
   };
 }

@@ -4,8 +4,8 @@
 import { wait } from "./api.js";
 import { all, one } from "./dom.js";
 import { announce } from "./page.js";
-import { backoffDelay } from "./pause.js";
-import { replaceLiveParts, fetchPage } from "./renew.js";
+import { backoffDelay } from "./backoff.js";
+import { replaceLiveParts, fetchPage } from "./refresh.js";
 
 const TIMEOUT_SECONDS = 30; // seconds; banks can be slow
 const TRIES = 12; // several minutes in total, with backoff

@@ -8,8 +8,8 @@
 import { all, one } from "./dom.js";
 import { notify, showSwitches } from "./notify.js";
 import { startTimers } from "./page.js";
-import { backoffDelay, jitterWindow } from "./pause.js";
-import { replaceLiveParts, replacePage, fetchPage } from "./renew.js";
+import { backoffDelay, jitterWindow } from "./backoff.js";
+import { replaceLiveParts, replacePage, fetchPage } from "./refresh.js";
 import { SharedFeed } from "./shared-feed.js";
 import { number } from "./texts.js";
 

@@ -3,7 +3,7 @@
 
 import { all, one } from "./dom.js";
 import { leaveHold, announce, showError } from "./page.js";
-import { replaceLiveParts, fetchPage } from "./renew.js";
+import { replaceLiveParts, fetchPage } from "./refresh.js";
 import { counted, text } from "./texts.js";
 
 /** @typedef {import("./basket.js").Basket} Basket */

@@ -1,10 +1,10 @@
 // Keeps the server's list of seats up to date. It shows the free seats of each row, side by side.
 
 import { all, one } from "./dom.js";
-import { AISLE_AFTER, FREE } from "./house.js";
+import { AISLE_AFTER, FREE } from "./venue.js";
 import { text } from "./texts.js";
 
-/** @typedef {import("./house.js").Venue} Venue */
+/** @typedef {import("./venue.js").Venue} Venue */
 /** @typedef {{box: HTMLInputElement, label: HTMLElement, seat: number}} Item a box of the list; `seat` is -1 until the seats are loaded */
 
 export class SeatList {

@@ -1,7 +1,7 @@
 // The canvas seat map. It draws seats and reports pointer events, and has no selection logic.
 //
 //   const map = new SeatMap(element, venue, { stage: "Stage" });
-//   map.mine = new Set([seat]);                    seats are numbers, see house.js
+//   map.mine = new Set([seat]);                    seats are numbers, see venue.js
 //   map.reveal(seats)                              moves to them
 //   map.onPoint = (seat, x, y, pressed, touch)     seat is -1 if there is no seat
 //   map.refresh(seats)                             their states have changed
@@ -10,11 +10,11 @@
 // a theatre. While the user zooms, the tiles of the last scale are stretched until the new ones are painted, a few in
 // each frame. Colours come from the style sheet, so light and dark mode need no code.
 
-import { MapLabels } from "./seat-names.js";
+import { MapLabels } from "./map-labels.js";
 import { SeatPainter, css, forBuyers } from "./seat-painter.js";
 import { TileLayer } from "./tile-layer.js";
 
-/** @typedef {import("./house.js").Venue} Venue */
+/** @typedef {import("./venue.js").Venue} Venue */
 /** @typedef {import("./seat-painter.js").Colour} Colour */
 
 const PAINT_FOR = 6; // milliseconds of each frame for painting tiles

@@ -1,9 +1,9 @@
 // Paints seats as pixels: the shape shows the state, the colour the price. Each shape is computed once for a size, and
 // then copied, which is many times faster than drawing 100,000 circles on a canvas.
 
-import { BLOCKED, COMPANION, FREE, HELD, RESTRICTED, SOLD, WHEELCHAIR } from "./house.js";
+import { BLOCKED, COMPANION, FREE, HELD, RESTRICTED, SOLD, WHEELCHAIR } from "./venue.js";
 
-/** @typedef {import("./house.js").Venue} Venue */
+/** @typedef {import("./venue.js").Venue} Venue */
 /** @typedef {[number, number, number]} Colour red, green and blue, 0 to 255 */
 /** @typedef {{background: Colour, ink?: Colour, edge: Colour, categories: Colour[], lit: Colour, face: string}} Palette */
 

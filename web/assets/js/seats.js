@@ -4,19 +4,19 @@
 import { BasketView } from "./basket-view.js";
 import { Basket } from "./basket.js";
 import { all, one } from "./dom.js";
-import { COMPANION, FREE, HELD, WHEELCHAIR, fetchVenue } from "./house.js";
+import { COMPANION, FREE, HELD, WHEELCHAIR, fetchVenue } from "./venue.js";
 import { SeatFeed } from "./live.js";
 import { setHoldTimer, leaveHold, loseHold, announce, showError, clearError } from "./page.js";
-import { backoffDelay } from "./pause.js";
-import { replaceLiveParts, fetchPage } from "./renew.js";
+import { backoffDelay } from "./backoff.js";
+import { replaceLiveParts, fetchPage } from "./refresh.js";
 import { SeatForm } from "./seat-form.js";
 import { SeatList } from "./seat-list.js";
 import { SeatMap } from "./seat-map.js";
-import { AccessibilityPrompt } from "./seat-need.js";
-import { SeatTooltip } from "./seat-tip.js";
+import { AccessibilityPrompt } from "./accessibility-prompt.js";
+import { SeatTooltip } from "./seat-tooltip.js";
 import { counted, list as joined, money, text } from "./texts.js";
 
-/** @typedef {import("./house.js").Venue} Venue */
+/** @typedef {import("./venue.js").Venue} Venue */
 
 const mapElement = /** @type {HTMLElement} */ (one(".map"));
 const basketElement = /** @type {HTMLElement} */ (one(".basket"));

@@ -4,7 +4,7 @@
 import { all, one } from "./dom.js";
 import "./page.js";
 
-const PREFIX = "page:"; // cache name prefix, as in worker.js
+const PREFIX = "page:"; // cache name prefix, as in service-worker.js
 const UNTIL = "x-keep-until"; // the header with a cached page's expiry
 const LIST = "/tickets";
 const LIST_KEPT = 400 * 24 * 3600; // seconds

@@ -1,6 +1,6 @@
 import { QueueFeed, SeatFeed } from "../../assets/js/live.js";
 import { change } from "../../assets/js/api.js";
-import { backoffDelay } from "../../assets/js/pause.js";
+import { backoffDelay } from "../../assets/js/backoff.js";
 import { equal, test, until } from "./harness.js";
 import { MockWebSocket, MockEventSource, respondWith, calls, captureDelays } from "./server.js";
 

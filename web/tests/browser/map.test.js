@@ -1,6 +1,6 @@
 import { SeatMap } from "../../assets/js/seat-map.js";
 import { equal, test, until } from "./harness.js";
-import { oneRow, stadium } from "./houses.js";
+import { oneRow, stadium } from "./venues.js";
 
 const stage = /** @type {HTMLElement} */ (document.getElementById("stage"));
 stage.innerHTML = '<div id="map"><canvas></canvas></div>';
@@ -90,7 +90,7 @@ await test("dragging selects seats if box selection is enabled", () => {
   equal(map.view.x < before.x, true, "dragging pans without box selection");
 });
 
-/** Another map, as small as on a phone. @param {import("../../assets/js/house.js").Venue} venue */
+/** Another map, as small as on a phone. @param {import("../../assets/js/venue.js").Venue} venue */
 function phoneMap(venue) {
   const element = document.createElement("div");
   element.style.cssText = "width: 320px; height: 300px";

@@ -1,5 +1,5 @@
 import { setHoldTimer, startTimers } from "../../assets/js/page.js";
-import { replaceLiveParts } from "../../assets/js/renew.js";
+import { replaceLiveParts } from "../../assets/js/refresh.js";
 import { counted, money, text } from "../../assets/js/texts.js";
 import { equal, test, until } from "./harness.js";
 

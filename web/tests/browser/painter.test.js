@@ -1,6 +1,6 @@
 import { SeatPainter } from "../../assets/js/seat-painter.js";
 import { equal, test } from "./harness.js";
-import { stadium } from "./houses.js";
+import { stadium } from "./venues.js";
 
 const venue = stadium(1_000);
 const SIDE = 64;

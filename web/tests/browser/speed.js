@@ -4,7 +4,7 @@
 
 import { SeatMap } from "../../assets/js/seat-map.js";
 import { equal, finish, say, test } from "./harness.js";
-import { stadium } from "./houses.js";
+import { stadium } from "./venues.js";
 
 const params = new URLSearchParams(location.search);
 const seats = Number(params.get("seats") ?? 100_000);

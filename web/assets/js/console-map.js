@@ -1,0 +1,29 @@
+// The live seat map on the organiser's sales console.
+
+import { one } from "./dom.js";
+import { fetchVenue } from "./venue.js";
+import { SeatFeed } from "./live.js";
+import { backoffDelay } from "./backoff.js";
+import { SeatMap } from "./seat-map.js";
+import { forOrganisers } from "./seat-painter.js";
+
+const element = /** @type {HTMLElement} */ (one(".map"));
+const { showtime = "", venue: venueId = "", stage = "" } = element.dataset;
+
+let failures = 0;
+
+async function begin() {
+  const venue = await fetchVenue(venueId, showtime, []);
+  if (!venue) return void setTimeout(begin, backoffDelay(++failures, 5) * 1000);
+  const map = new SeatMap(element, venue, { stage, head: 10, look: forOrganisers, clear: true });
+  map.show(null);
+  const { mark, version } = venue;
+  new SeatFeed(showtime, mark, (message) => {
+    // The seat numbers belong to another version of the plan.
+    if ((message.seatMapVersion ?? version) !== version) return location.reload();
+    const changed = venue.applyUpdate(message);
+    if (!changed || changed.length) map.refresh(changed);
+  }, () => {});
+}
+
+begin();

@@ -1,0 +1,150 @@
+// Labels on the seat map: the stage, sections, and rows whose ends are out of view. Labels do not shrink with the
+// plan, so each is drawn only if it fits.
+
+import { css } from "./seat-painter.js";
+
+/** @typedef {import("./venue.js").Section} Section */
+/** @typedef {import("./seat-map.js").SeatMap} SeatMap */
+/** @typedef {import("./tile-layer.js").Box} Box */
+
+const SECTIONS_FEW = 6; // below this number of sections, a name may be wider than its section
+const SIZE_MIN = 13, SIZE_MAX = 28; // font size in CSS pixels
+const SEAT_AFAR = 5; // CSS pixels between seats below which sections are only blocks
+const EDGE = 4; // padding around a label, in CSS pixels
+
+export class MapLabels {
+  /**
+   * @param {SeatMap} map
+   * @param {string} stage the stage's label; empty for none
+   * @param {Map<string, string>} captions the text above a section instead of its name, if there is room
+   * @param {boolean} clear whether names that would lie over seats are left out
+   */
+  constructor(map, stage, captions, clear) {
+    this.map = map;
+    this.stage = stage;
+    this.captions = captions;
+    this.clear = clear;
+    /** @type {Map<string, number>} */
+    this.widths = new Map(); // of texts, at 100 pixels
+    /** @type {(Box & {text: string})[]} */
+    this.written = []; // in the last frame, in CSS pixels
+  }
+
+  get size() {
+    return Math.min(SIZE_MAX, Math.max(SIZE_MIN, 0.85 * this.map.seatSize));
+  }
+
+  /** The stage and the sections. */
+  draw() {
+    this.written = [];
+    if (this.stage) this.drawStage();
+    for (const section of this.map.venue.sections) this.drawSection(section);
+  }
+
+  /** Draws the stage centred above the seats, because plan coordinates start at the stage. */
+  drawStage() {
+    const { map, size } = this;
+    const { grid, sections } = map.venue;
+    const isSmall = sections.length < SECTIONS_FEW;
+    const { left, right } = isSmall && sections[0].top <= grid.top + grid.pitch ? sections[0] : grid;
+    const [x, front] = map.toScreen((left + right) / 2, grid.top);
+    // In a large venue the names of the first sections stand between stage and seats.
+    const y = front - (isSmall ? Math.max(8, 1.8 * map.seatSize) : Math.max(size + 8, 2.6 * map.seatSize));
+    const width = (right - left) * map.view.scale;
+    const half = Math.max(this.widthOf(this.stage, size) * 0.7, isSmall ? Math.min(10.8 * map.seatSize, width / 2) : width / 8);
+    map.ctx.fillStyle = css(map.palette.ink);
+    map.ctx.fillRect(x - half, y, half * 2, Math.min(6, Math.max(2, 0.19 * map.seatSize)));
+    this.place(this.stage, x, y - size * 0.8, size);
+  }
+
+  /** @param {Section} section */
+  drawSection(section) {
+    const { map, size } = this;
+    const { sections } = map.venue;
+    const isSmall = sections.length < SECTIONS_FEW;
+    // In a small venue the label of the stage is above the first section.
+    if (this.stage && section === sections[0] && isSmall) return;
+    const [left, front] = map.toScreen(section.left, section.front);
+    // At a small scale, a name is taller than the space between two rows, so it is placed clear of the first row.
+    const above = front - Math.max(1.45 * map.seatSize, 0.5 * map.seatSize + 0.5 * size);
+    // Large venues have no space between sections, so when zoomed out the label is drawn on the section.
+    const isOnIt = !isSmall && !this.clear && map.seatSize < SEAT_AFAR;
+    const y = isOnIt ? map.toScreen(0, (section.top + section.bottom) / 2)[1] : above;
+    const width = (section.right - section.left) * map.view.scale;
+    if (y < size / 2 || y > map.size.height - size / 2 || left > map.size.width || left + width < 0) return;
+    // More names appear as the user zooms in.
+    for (const name of [map.seatSize > 10 && this.captions.get(section.name), section.name]) {
+      const half = name ? this.widthOf(name, size) / 2 + EDGE : 0;
+      if (!name || half * 2 > (isSmall ? map.size.width : Math.min(map.size.width, width * 1.4 + 2 * EDGE))) continue;
+      const x = Math.min(map.size.width - half, Math.max(half, left + width / 2));
+      if (x < left - half || x > left + width + half || !isSmall && Math.abs(x - left - width / 2) > width / 2) continue;
+      if (this.clear && map.seatsIn([x - half, y - size * 0.4], [x + half, y + size * 0.4]).length) continue;
+      if (this.place(name, x, y, size)) return;
+    }
+  }
+
+  /** Labels a row at the left edge if both of its ends, which normally carry the label, are out of view. */
+  drawRows() {
+    const { map } = this;
+    const { venue, ctx, size: { width, height } } = map;
+    /** @type {Map<number, [number, number]>} */
+    const leftmost = new Map();
+    for (const seat of map.seatsIn([0, map.head], [width, height])) {
+      const [row, at] = [venue.rowOf(seat), map.toScreen(venue.x[seat], venue.y[seat])];
+      if (at[0] < (leftmost.get(row)?.[0] ?? Infinity)) leftmost.set(row, at);
+    }
+    const isNamed = (/** @type {number} */ end) => {
+      const [x, y] = map.toScreen(venue.x[end], venue.y[end]);
+      return x > 0 && x < width - map.seatSize && y > 0 && y < height;
+    };
+    for (const [row, [x, y]] of leftmost) {
+      const name = venue.rows[row];
+      if (!name || x > 3 * map.seatSize || isNamed(venue.rowStart[row]) || isNamed(venue.rowStart[row + 1] - 1)) continue;
+      const [wide, high] = [Math.max(20, this.widthOf(name, SIZE_MIN) + 2 * EDGE), Math.max(SIZE_MIN + EDGE, map.seatSize)];
+      ctx.fillStyle = css(map.palette.background);
+      ctx.fillRect(0, y - high / 2, wide, high);
+      this.place(name, wide / 2, y, SIZE_MIN);
+    }
+  }
+
+  /**
+   * Draws a label unless it would overlap another. Returns whether it was drawn.
+   * @param {string} text
+   * @param {number} x
+   * @param {number} y
+   * @param {number} size
+   */
+  place(text, x, y, size) {
+    const half = (this.widthOf(text, size) + EDGE) / 2;
+    const box = { text, left: x - half, right: x + half, top: y - size / 2, bottom: y + size / 2 };
+    if (this.written.some((other) => other.left < box.right && box.left < other.right && other.top < box.bottom && box.top < other.bottom)) return false;
+    this.written.push(box);
+    this.write(text, x, y, size);
+    return true;
+  }
+
+  /** @param {string} text @param {number} x @param {number} y @param {number} size @param {import("./seat-painter.js").Colour} [colour] */
+  write(text, x, y, size, colour) {
+    const { ctx, palette } = this.map;
+    ctx.font = `700 ${size}px ${palette.face}`;
+    if (!colour) { // it may overlap seats
+      ctx.lineWidth = 4;
+      ctx.lineJoin = "round";
+      ctx.strokeStyle = css(palette.background);
+      ctx.strokeText(text, x, y);
+    }
+    ctx.fillStyle = css(colour ?? palette.ink);
+    ctx.fillText(text, x, y);
+  }
+
+  /** @param {string} text @param {number} size */
+  widthOf(text, size) {
+    const { ctx, palette } = this.map;
+    let width = this.widths.get(text);
+    if (width === undefined) {
+      ctx.font = `700 100px ${palette.face}`;
+      this.widths.set(text, (width = ctx.measureText(text).width));
+    }
+    return (width * size) / 100;
+  }
+}
