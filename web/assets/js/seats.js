@@ -32,7 +32,7 @@ const prices = new Map(all("[name=price]").flatMap((chip) => {
 let venue = null; // until it is loaded, seats are only known by id
 /** @type {SeatMap | null} */
 let map = null;
-/** @type {SeatTip | null} */
+/** @type {SeatTooltip | null} */
 let tip = null;
 
 const basket = new Basket(showtime, basketElement.dataset.hold ?? "", all("[data-seat]", basketElement).map((line) => line.dataset.seat ?? ""));
