@@ -67,45 +67,45 @@ fn template(view: &View, details: &Details) -> &'static str {
     match view {
         View::Home(_) => "home.html",
         View::Event(_) => "event.html",
-        View::Line(_) => "line.html",
+        View::Line(_) => "queue.html",
         View::Draw(_) => "draw.html",
         View::Seats(_) => "seats.html",
         View::Checkout(_) => "checkout.html",
         View::Order(_) => "order.html",
         View::Tickets(_) => "tickets.html",
-        View::Place(_) => "place.html",
-        View::SignIn(_) => "house/sign-in.html",
-        View::Evenings(_) if details.office.figures.is_some() => "house/figures.html",
-        View::Evenings(_) if details.office.comparison.is_some() => "house/comparison.html",
-        View::Evenings(_) => "house/evenings.html",
-        View::Console(_) => "house/console.html",
-        View::FoundOrders(_) => "house/orders.html",
-        View::HouseOrder(_) => "house/order.html",
-        View::RefundQuestion(_) => "house/refund.html",
-        View::SalesReport(_) => "house/report.html",
-        View::GuestList(_) => "house/guests.html",
-        View::KeptSeats(_) => "house/seats.html",
-        View::SaleTerms(_) => "house/sale.html",
+        View::Place(_) => "device-transfer.html",
+        View::SignIn(_) => "organiser/sign-in.html",
+        View::Evenings(_) if details.office.figures.is_some() => "organiser/statistics.html",
+        View::Evenings(_) if details.office.comparison.is_some() => "organiser/comparison.html",
+        View::Evenings(_) => "organiser/showtimes.html",
+        View::Console(_) => "organiser/console.html",
+        View::FoundOrders(_) => "organiser/orders.html",
+        View::HouseOrder(_) => "organiser/order.html",
+        View::RefundQuestion(_) => "organiser/refund.html",
+        View::SalesReport(_) => "organiser/report.html",
+        View::GuestList(_) => "organiser/guests.html",
+        View::KeptSeats(_) => "organiser/blocked-seats.html",
+        View::SaleTerms(_) => "organiser/sale.html",
         View::Problem(_) => "problem.html",
         View::Cluster(_) => "cluster.html",
         View::Api(_) => "api.html",
         View::Canceled(_) => "canceled.html",
-        View::ChangeShow(_) => "house/change.html",
-        View::DescribeShow(_) => "house/about.html",
+        View::ChangeShow(_) => "organiser/change.html",
+        View::DescribeShow(_) => "organiser/about.html",
         View::Sandbox(_) => "sandbox.html",
         View::PaidElsewhere(_) => "paid-elsewhere.html",
-        View::Money(_) => "house/money/books.html",
-        View::Statement(_) => "house/money/statement.html",
-        View::Payout(_) => "house/money/payout.html",
+        View::Money(_) => "organiser/finance/ledger.html",
+        View::Statement(_) => "organiser/finance/statement.html",
+        View::Payout(_) => "organiser/finance/payout.html",
         View::Post(page) => page.template(),
         View::People(page) => page.template(),
         View::Planner(planner) => match planner.now {
-            PlanStep::Show(_) => "house/plan/show.html",
-            PlanStep::House(_) => "house/plan/house.html",
-            PlanStep::Prices(_) => "house/plan/prices.html",
-            PlanStep::Schedule(_) => "house/plan/schedule.html",
-            PlanStep::Limits(_) => "house/plan/limits.html",
-            PlanStep::Review(_) => "house/plan/review.html",
+            PlanStep::Show(_) => "organiser/plan/show.html",
+            PlanStep::House(_) => "organiser/plan/venue.html",
+            PlanStep::Prices(_) => "organiser/plan/prices.html",
+            PlanStep::Schedule(_) => "organiser/plan/schedule.html",
+            PlanStep::Limits(_) => "organiser/plan/limits.html",
+            PlanStep::Review(_) => "organiser/plan/review.html",
         },
     }
 }
@@ -297,9 +297,9 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
     pages.add_function("opening", move |at: Value, seconds: Option<u64>| -> Result<Value, Error> {
         let at = moment(&at)?;
         let id = if seconds.is_some_and(|seconds| at.is_same_day(seconds)) {
-            "line-opens-today"
+            "queue-opens-today"
         } else {
-            "line-opens-later"
+            "queue-opens-later"
         };
         let parts = [("clock", at.clock(&words)), ("day", at.day(&words))].into_iter().collect();
         Ok(Value::from_safe_string(words.with(id, &parts)?))

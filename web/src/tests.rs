@@ -49,7 +49,7 @@ fn every_text_is_used_and_every_language_has_it() {
     assert!(!seen.iter().any(|id| id.starts_with("export-")), "a page uses a frozen text of the exports");
     seen.extend(english.iter().filter(|id| id.starts_with("export-")).cloned());
     // Emails are composed and tested in `vestibule-notifications`.
-    seen.extend(english.iter().filter(|id| id.starts_with("letter-")).cloned());
+    seen.extend(english.iter().filter(|id| id.starts_with("email-")).cloned());
     assert_eq!(seen.difference(&english).collect::<Vec<_>>(), Vec::<&String>::new(), "used, but missing");
     assert_eq!(english.difference(&seen).collect::<Vec<_>>(), Vec::<&String>::new(), "exists, but is never used");
     assert_eq!(english.symmetric_difference(&Texts::ids(Language::German)).collect::<Vec<_>>(), Vec::<&String>::new());

@@ -39,5 +39,5 @@ pub(super) async fn show(
 
 /// `GET /sw.js`: the service worker. It is served from the root because its scope is limited to paths below its own.
 pub(super) async fn worker(app: State<Arc<AppState>>, headers: HeaderMap) -> Result<Response, Problem> {
-    show(app, Path((String::new(), "js/worker.js".to_owned())), headers).await
+    show(app, Path((String::new(), "js/service-worker.js".to_owned())), headers).await
 }

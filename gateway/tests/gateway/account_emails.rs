@@ -59,7 +59,7 @@ fn secret(letter: &Email, path: &str, head: &[u8]) -> u128 {
     let token = BASE64_URL_SAFE_NO_PAD.decode(token).unwrap();
     assert_eq!((&token[..16], token.len()), (head, 32));
     for part in [&letter.subject, &letter.text, &letter.html, &letter.to_name.clone().unwrap_or_default()] {
-        assert!(!part.contains("letter-") && !part.contains(['{', '}']) && !part.contains("pills"), "{part}");
+        assert!(!part.contains("email-") && !part.contains(['{', '}']) && !part.contains("pills"), "{part}");
     }
     fingerprint(&[&token[16..]])
 }
@@ -92,7 +92,7 @@ async fn account_links_work_and_trigger_no_webhooks() {
         };
         let notice = async |paths: &[&str]| {
             let [letter] = fixture.expect_emails().await;
-            assert!(letter.to == ANN && !letter.html.contains("letter-"), "{letter:?}");
+            assert!(letter.to == ANN && !letter.html.contains("email-"), "{letter:?}");
             paths.iter().for_each(|path| {
                 assert_contains_all(&letter.text, &[&format!("{SITE}/account/{path}?lang={language}")])
             });

@@ -200,7 +200,7 @@ async fn page_before_draw_shows_time_zone_and_no_position() {
     assert!(ann.page.expect(200, "before").contains(time), "{}", ann.page.html);
     assert!(ann.page.contains("<h1>Tickets go on sale on Saturday 21 November at 10:00</h1>"));
     // Without a public random number, the page does not claim that nobody can cheat.
-    assert!(ann.page.contains("you do have to trust whoever runs the sale"));
+    assert!(ann.page.contains("you do have to trust the operator of the sale"));
     for page in [path.clone(), format!("{path}/draw")] {
         let page = ann.open(&page).await;
         assert!(

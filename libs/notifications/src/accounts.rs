@@ -34,7 +34,7 @@ fn view(
     values: &[(&str, &str)],
     link: String,
 ) -> EmailView {
-    let say = |part| Words::of(language).say(&format!("letter-{name}-{part}"), values);
+    let say = |part| Words::of(language).say(&format!("email-{name}-{part}"), values);
     EmailView {
         head: say("head"),
         paragraphs: vec![vec![say("text")]],
@@ -101,7 +101,7 @@ impl Composer {
         let language = language_of(invitation.language);
         let words = Words::of(language);
         let end = Moment { millis: i64::try_from(invitation.ends_at.0).unwrap_or(i64::MAX), zone: None };
-        let (role, when) = (words.word(&format!("letter-role-{}", invitation.rank.as_str())), words.date(&end));
+        let (role, when) = (words.word(&format!("email-role-{}", invitation.rank.as_str())), words.date(&end));
         let values = [("house", sender.name.as_str()), ("site", self.host()), ("role", &role), ("when", &when)];
         let link = self.url(&format!("/invitations/{token}?lang={}", language.code()));
         let view = view(&sender, language, "invitation", &values, link);

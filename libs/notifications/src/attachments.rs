@@ -35,13 +35,13 @@ impl BookingDetails {
             }
         };
         let notes = [
-            Some(words.word("letter-paper-how")),
+            Some(words.word("email-paper-how")),
             self.organisation.text("returns").map(str::to_owned),
             self.contact_sentence(),
         ];
         let document = TicketDocument {
             language: self.language.code().to_owned(),
-            title: words.say("letter-paper-title", &[("show", &self.show.title), ("date", &self.date())]),
+            title: words.say("email-paper-title", &[("show", &self.show.title), ("date", &self.date())]),
             house: self.organisation.name.clone(),
             colour: self.organisation.colour,
             show: self.show.title.clone(),
@@ -85,11 +85,11 @@ impl BookingDetails {
     }
 
     pub(crate) fn pdf_name(&self) -> String {
-        self.file_name("letter-file-tickets", "pdf")
+        self.file_name("email-file-tickets", "pdf")
     }
 
     pub(crate) fn calendar_name(&self) -> String {
-        self.file_name("letter-file-calendar", "ics")
+        self.file_name("email-file-calendar", "ics")
     }
 
     fn file_name(&self, id: &str, ending: &str) -> String {

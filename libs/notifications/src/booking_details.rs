@@ -121,7 +121,7 @@ impl BookingDetails {
         let euros = |amount| words.money(&views::Money { amount, currency: "EUR".to_owned() });
         let ticket = |seat: &str| {
             let name = views::SeatName {
-                section: words.word("letter-sample-section"),
+                section: words.word("email-sample-section"),
                 row: "H".to_owned(),
                 seat: seat.to_owned(),
             };
@@ -133,13 +133,13 @@ impl BookingDetails {
             }
         };
         let show = Show {
-            title: words.word("letter-sample-show"),
+            title: words.word("email-sample-show"),
             starts_at,
             zone: Some("UTC".to_owned()),
             doors: Some(60),
             length: Some(150),
-            venue: words.word("letter-sample-venue"),
-            location: words.word("letter-sample-venue"),
+            venue: words.word("email-sample-venue"),
+            location: words.word("email-sample-venue"),
             moved: None,
             reason: String::new(),
             is_canceled: false,
@@ -147,7 +147,7 @@ impl BookingDetails {
             sequence: 0,
         };
         let (name, number, paid) =
-            (Some(words.word("letter-sample-name")), Some("1-0001".to_owned()), Some(euros(9_000)));
+            (Some(words.word("email-sample-name")), Some("1-0001".to_owned()), Some(euros(9_000)));
         Self { organisation, language, now, show, name, number, paid, tickets: vec![ticket("7"), ticket("8")], link }
     }
 
@@ -180,12 +180,12 @@ impl BookingDetails {
     /// When the doors open, as a sentence.
     pub(crate) fn doors_sentence(&self) -> Option<String> {
         let at = Timestamp(self.show.starts_at.0.saturating_sub(u64::from(self.show.doors?) * 60_000));
-        Some(self.words().say("letter-doors", &[("clock", &self.words().clock(&self.moment(at)))]))
+        Some(self.words().say("email-doors", &[("clock", &self.words().clock(&self.moment(at)))]))
     }
 
     /// The organisation's contact details, as a sentence.
     pub(crate) fn contact_sentence(&self) -> Option<String> {
         let ways: Vec<_> = ["email", "phone"].into_iter().filter_map(|way| self.organisation.text(way)).collect();
-        (!ways.is_empty()).then(|| self.words().say("letter-questions", &[("ways", &ways.join(", "))]))
+        (!ways.is_empty()).then(|| self.words().say("email-questions", &[("ways", &ways.join(", "))]))
     }
 }

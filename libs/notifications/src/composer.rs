@@ -264,7 +264,7 @@ impl Composer {
         };
         let (words, short) = (booking.words(), booking.show.title.chars().take(40).collect::<String>());
         let text = words.say(
-            "letter-turn-short",
+            "email-turn-short",
             &[("show", &short), ("clock", &words.clock(&booking.moment(claim_by))), ("link", &link)],
         );
         let email = contact
@@ -272,7 +272,7 @@ impl Composer {
             .clone()
             .map(|to| Email::compose(booking, &EmailReason::Turn { claim_by }, None, to))
             .transpose()?;
-        Ok(Some(TurnNotification { contact, letter: email, title: words.word("letter-turn-head"), text, link }))
+        Ok(Some(TurnNotification { contact, letter: email, title: words.word("email-turn-head"), text, link }))
     }
 
     /// Previews a message to a showtime's ticket holders, using a sample order.
@@ -300,7 +300,7 @@ impl Composer {
         match job {
             RelayJob::TrialMail { kind, language, to } => {
                 let booking = BookingDetails::sample(organisation, language_of(*language), self.now(), self.url("/"));
-                let mark = booking.words().word("letter-trial");
+                let mark = booking.words().word("email-trial");
                 let mut email =
                     EmailKind::named(kind).map(|kind| Email::sample(kind, booking, None, to.clone())).transpose()?;
                 email.iter_mut().for_each(|it| (it.subject, it.to_name) = (format!("{mark} {}", it.subject), None));
@@ -312,7 +312,7 @@ impl Composer {
                         // Show only the host: the rest of the URL may contain a secret.
                         let host = endpoint.url.split(['/', '?']).nth(2).unwrap_or_default();
                         let link = self.url(&format!("/organiser/webhooks/{}", endpoint_name(*id)));
-                        Email::organiser_alert(&organisation, "letter-off", &[("host", host)], link, self.now())
+                        Email::organiser_alert(&organisation, "email-off", &[("host", host)], link, self.now())
                     }
                     None => Ok(None),
                 }

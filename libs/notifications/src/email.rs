@@ -101,32 +101,32 @@ impl EmailReason {
     fn fixed_text(&self, booking: &BookingDetails) -> (Vec<String>, Option<&'static str>) {
         let (words, show) = (booking.words(), &booking.show);
         let date = |at| words.date(&booking.moment(at));
-        let reason = (!show.reason.is_empty()).then(|| words.say("letter-reason", &[("reason", &show.reason)]));
-        let tickets = booking.has_tickets().then_some("letter-open-tickets");
+        let reason = (!show.reason.is_empty()).then(|| words.say("email-reason", &[("reason", &show.reason)]));
+        let tickets = booking.has_tickets().then_some("email-open-tickets");
         let transfer = self.pending_transfer().map(|PendingTransfer { amount, pay_by, .. }| {
-            words.say("letter-transfer-by", &[("amount", amount), ("when", &date((*pay_by).min(show.starts_at)))])
+            words.say("email-transfer-by", &[("amount", amount), ("when", &date((*pay_by).min(show.starts_at)))])
         });
-        let do_not_pay = booking.paid.is_none().then(|| words.word("letter-do-not-pay"));
+        let do_not_pay = booking.paid.is_none().then(|| words.word("email-do-not-pay"));
         let (lines, button) = match self {
             Self::Tickets | Self::Reminder | Self::Message(_) => (vec![], tickets),
             Self::Transfer(_) => (vec![transfer], None),
             Self::Lapsed => (vec![do_not_pay], None),
             Self::Turn { claim_by } => {
                 let clock = words.clock(&booking.moment(*claim_by));
-                (vec![Some(words.say("letter-turn-by", &[("clock", &clock)]))], Some("letter-open-place"))
+                (vec![Some(words.say("email-turn-by", &[("clock", &clock)]))], Some("email-open-place"))
             }
             Self::Moved(_) => {
-                let before = show.moved.map(|(before, _)| words.say("letter-moved-from", &[("when", &date(before))]));
-                let unpaid = transfer.map(|transfer| format!("{} {transfer}", words.word("letter-still-unpaid")));
+                let before = show.moved.map(|(before, _)| words.say("email-moved-from", &[("when", &date(before))]));
+                let unpaid = transfer.map(|transfer| format!("{} {transfer}", words.word("email-still-unpaid")));
                 (vec![before, reason, unpaid], tickets)
             }
             Self::Canceled { back: Some(amount) } => {
-                (vec![reason, Some(words.say("letter-back", &[("amount", amount)]))], None)
+                (vec![reason, Some(words.say("email-back", &[("amount", amount)]))], None)
             }
             Self::Canceled { back: None } => (vec![reason, do_not_pay], None),
             Self::Refund { amount } => {
-                let left = words.word(if booking.has_tickets() { "letter-tickets-left" } else { "letter-no-tickets" });
-                (vec![Some(words.say("letter-back", &[("amount", amount)])), Some(left)], tickets)
+                let left = words.word(if booking.has_tickets() { "email-tickets-left" } else { "email-no-tickets" });
+                (vec![Some(words.say("email-back", &[("amount", amount)])), Some(left)], tickets)
             }
         };
         (lines.into_iter().flatten().collect(), button)
@@ -161,7 +161,7 @@ impl Email {
             (_, kind) => {
                 let kind = kind.unwrap_or(EmailKind::Tickets);
                 let day = words.day(&booking.moment(show.starts_at));
-                let head = words.say(&format!("letter-{}-head", kind.name()), &[("day", &day)]);
+                let head = words.say(&format!("email-{}-head", kind.name()), &[("day", &day)]);
                 (template.cloned().unwrap_or_else(|| organisation.wording(kind, booking.language)), Some(head))
             }
         };
@@ -190,18 +190,18 @@ impl Email {
             place: ticket.place.clone(),
             mark: ticket.mark.clone(),
             picture: (index < pictures)
-                .then(|| (qr_image_name(index), words.say("letter-code", &[("seat", &ticket.place)]))),
+                .then(|| (qr_image_name(index), words.say("email-code", &[("seat", &ticket.place)]))),
         };
         let is_at_door = booking.has_tickets() || occasion.pending_transfer().is_some();
         let order = match booking.paid.as_ref().filter(|_| matches!(occasion, EmailReason::Tickets)) {
-            Some(paid) => Some(words.say("letter-paid", &[("number", number), ("amount", paid)])),
+            Some(paid) => Some(words.say("email-paid", &[("number", number), ("amount", paid)])),
             None => booking.number.as_ref().map(|number| format!("{} {number}.", words.word("order"))),
         };
         let account = occasion.pending_transfer().map_or(&[][..], |owed| &owed.account);
         let notes = [
-            has_pdf.then_some("letter-attached"),
-            (button == Some("letter-open-tickets")).then_some("link-secret"),
-            (button == Some("letter-open-place")).then_some("letter-place-secret"),
+            has_pdf.then_some("email-attached"),
+            (button == Some("email-open-tickets")).then_some("link-secret"),
+            (button == Some("email-open-place")).then_some("email-place-secret"),
             (!account.is_empty()).then_some("transfer-reference-why"),
         ];
         let view = EmailView {
@@ -310,7 +310,7 @@ impl Email {
             _ => {}
         }
         (booking.show.reason, booking.show.is_canceled) =
-            (words.word("letter-sample-reason"), kind == EmailKind::Canceled);
+            (words.word("email-sample-reason"), kind == EmailKind::Canceled);
         Self::compose(booking, &occasion, template, to)
     }
 

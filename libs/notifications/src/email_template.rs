@@ -80,7 +80,7 @@ impl EmailTemplate {
     pub fn usual(kind: EmailKind, language: Language) -> Self {
         let names = PLACEHOLDERS.map(|name| format!("{{{name}}}"));
         let values: Vec<_> = PLACEHOLDERS.into_iter().zip(names.iter().map(String::as_str)).collect();
-        let say = |part| Words::of(language).say(&format!("letter-{}-{part}", kind.name()), &values);
+        let say = |part| Words::of(language).say(&format!("email-{}-{part}", kind.name()), &values);
         Self { subject: say("subject"), text: say("text") }
     }
 }

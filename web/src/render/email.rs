@@ -6,6 +6,6 @@ use minijinja::{context, value::Serde};
 
 /// Renders an email as HTML. Styles are inline, since email clients support little else.
 pub fn render_email(view: &EmailView) -> Result<String, RenderError> {
-    let template = pages(view.language)?.get_template("letter.html").map_err(RenderError::new)?;
+    let template = pages(view.language)?.get_template("email.html").map_err(RenderError::new)?;
     template.render(context! { view => Serde(view) }).map_err(RenderError::new)
 }

@@ -6,6 +6,6 @@ use minijinja::{context, value::Serde};
 
 /// Renders only the banner for `details.line.turns`. Scripts use it to replace the page's banner.
 pub fn render_turns(frame: &Frame, details: &Details) -> Result<String, RenderError> {
-    let template = pages(frame.language)?.get_template("turn.html").map_err(RenderError::new)?;
+    let template = pages(frame.language)?.get_template("queue-banner.html").map_err(RenderError::new)?;
     template.render(context! { frame => Serde(frame), details => Serde(details) }).map_err(RenderError::new)
 }

@@ -23,7 +23,7 @@ pub enum Topic {
     /// A headline, a sentence and at most one short form. Uses the form values `email`, `house`, `role`, `program` and
     /// `url`.
     Step {
-        /// A step defined in `people/step.html`.
+        /// A step defined in `identity/step.html`.
         step: &'static str,
     },
     /// The sign-in page with all methods.
@@ -261,19 +261,19 @@ pub struct CurrentMember {
 impl IdentityPage {
     pub(crate) const fn template(&self) -> &'static str {
         match self.topic {
-            Topic::Step { .. } => "people/step.html",
-            Topic::SignIn { .. } => "people/sign-in.html",
-            Topic::Verify { .. } => "people/verify.html",
-            Topic::Account(_) => "people/account.html",
-            Topic::Factor { .. } | Topic::Authenticator { .. } | Topic::Recovery { .. } => "people/factor.html",
-            Topic::Work { .. } => "people/work.html",
-            Topic::Team { .. } => "people/team.html",
-            Topic::Keys { .. } => "people/keys.html",
-            Topic::Log { .. } => "people/log.html",
-            Topic::Privacy { .. } => "people/privacy.html",
-            Topic::Gate { .. } => "people/gate.html",
-            Topic::Entry { .. } => "people/entry.html",
-            Topic::Organisations { .. } => "people/organisations.html",
+            Topic::Step { .. } => "identity/step.html",
+            Topic::SignIn { .. } => "identity/sign-in.html",
+            Topic::Verify { .. } => "identity/verify.html",
+            Topic::Account(_) => "identity/account.html",
+            Topic::Factor { .. } | Topic::Authenticator { .. } | Topic::Recovery { .. } => "identity/second-factor.html",
+            Topic::Work { .. } => "identity/choose-organisation.html",
+            Topic::Team { .. } => "identity/team.html",
+            Topic::Keys { .. } => "identity/api-keys.html",
+            Topic::Log { .. } => "identity/audit-log.html",
+            Topic::Privacy { .. } => "identity/privacy.html",
+            Topic::Gate { .. } => "identity/eligibility.html",
+            Topic::Entry { .. } => "identity/entry.html",
+            Topic::Organisations { .. } => "identity/organisations.html",
         }
     }
 }

@@ -199,14 +199,14 @@ pub struct MailRow {
 impl NotificationsPage {
     pub(crate) const fn template(&self) -> &'static str {
         match self {
-            Self::Contact { .. } => "post/contact.html",
-            Self::Mails { .. } => "post/mails.html",
-            Self::Wording { .. } => "post/wording.html",
-            Self::Messages { .. } => "post/messages.html",
-            Self::Endpoints { .. } => "post/endpoints.html",
-            Self::Endpoint { .. } => "post/endpoint.html",
-            Self::Deliveries { .. } => "post/deliveries.html",
-            Self::Mailbox { .. } => "post/mailbox.html",
+            Self::Contact { .. } => "notifications/contact.html",
+            Self::Mails { .. } => "notifications/emails.html",
+            Self::Wording { .. } => "notifications/email-template.html",
+            Self::Messages { .. } => "notifications/messages.html",
+            Self::Endpoints { .. } => "notifications/endpoints.html",
+            Self::Endpoint { .. } => "notifications/endpoint.html",
+            Self::Deliveries { .. } => "notifications/deliveries.html",
+            Self::Mailbox { .. } => "notifications/mailbox.html",
         }
     }
 }

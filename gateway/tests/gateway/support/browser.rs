@@ -108,7 +108,7 @@ impl Page {
     /// Identifies the page, by the queue state that scripts read or by markup unique to it.
     pub fn kind(&self) -> &str {
         let marks = [
-            ("<body class=\"desk\">", "seats"),
+            ("<body class=\"seat-picker\">", "seats"),
             ("/order\" novalidate>", "checkout"),
             ("/pay\" novalidate>", "to_pay"),
             ("data-print>", "paid"),

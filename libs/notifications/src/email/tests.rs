@@ -23,7 +23,7 @@ fn every_kind_is_fully_translated() {
     {
         let letter = Email::sample(kind, facts(language), None, "ann@example.org".to_owned()).unwrap();
         for part in [&letter.subject, &letter.text, &letter.html] {
-            assert!(!part.contains("letter-") && !part.contains(['{', '}']), "{kind:?} {language:?}: {part}");
+            assert!(!part.contains("email-") && !part.contains(['{', '}']), "{kind:?} {language:?}: {part}");
         }
         let has = letter.attachments().unwrap().into_iter().map(|file| file.media_type).collect::<Vec<_>>();
         let wanted: &[&str] = match kind {
