@@ -30,7 +30,7 @@ const CHECK_INTERVAL: std::time::Duration = std::time::Duration::from_secs(3_600
 
 /// Renews the requested certificates before they expire, until shutdown.
 pub(crate) async fn keep_renewing(args: &CertsArgs) -> anyhow::Result<ExitCode> {
-    let mut stop = std::pin::pin!(crate::shutdown_signal()?);
+    let mut stop = std::pin::pin!(crate::shutdown::shutdown_signal()?);
     loop {
         issue(args)?;
         if tokio::time::timeout(CHECK_INTERVAL, &mut stop).await.is_ok() {

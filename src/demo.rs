@@ -1,12 +1,13 @@
 //! `vestibule demo`: a cluster, a gateway and a relay in this process, with a showtime on sale.
 
-use crate::cli::{DemoArgs, Nodes, SecurityArgs};
+use crate::cli::{DemoArgs, Nodes, SecurityArgs, is_private};
 use crate::demo_details::add_details;
 use crate::demo_shows::create_extra_shows;
 use crate::node::{self, RunningNode};
 use crate::sale::{OnSale, put_on_sale};
 use crate::security::Security;
-use crate::{gateway, open_files, payments, relay, security, shutdown_signal};
+use crate::shutdown::shutdown_signal;
+use crate::{gateway, open_files, payments, relay, security};
 use anyhow::Context;
 use futures::FutureExt;
 use serde::{Deserialize, Serialize};
@@ -48,7 +49,7 @@ struct DemoState {
 
 pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     let accounts = payments::load_accounts(&args.accounts)?;
-    let is_private = gateway::is_private(args.http, &args.public_url);
+    let is_private = is_private(args.http, &args.public_url);
     // The mailbox holds every buyer's tickets, so other machines must not reach it.
     let mailbox = (!args.relay.settings()?.has_mail() && is_private).then(Arc::<Mailbox>::default);
     let hosts = PrivateHostAllowlist(

@@ -2,7 +2,8 @@
 
 use crate::cli::{AdminArgs, GatewayArgs, Nodes, PublicUrl};
 use crate::limits::apply_limits;
-use crate::{open_files, payments, security, shutdown_signal};
+use crate::shutdown::shutdown_signal;
+use crate::{open_files, payments, security};
 use anyhow::Context;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::process::ExitCode;
@@ -11,7 +12,7 @@ use tokio::net::{TcpListener, TcpSocket};
 use vestibule_cluster::GrpcCluster;
 use vestibule_cluster::admin::Admin;
 use vestibule_gateway::{Gateway, GatewayConfig, NoPayments, serve};
-use vestibule_raft::seams::{IdSource, SystemClock, SystemIds, is_loopback};
+use vestibule_raft::seams::{IdSource, SystemClock, SystemIds};
 
 /// Creates a gateway to the cluster at `nodes`, with no payment provider yet. Operators can view the cluster through
 /// it.
@@ -50,13 +51,6 @@ pub(crate) fn set_public_url(gateway: Gateway, url: &PublicUrl, listens: SocketA
     Ok(gateway.with_public_url(url)?)
 }
 
-/// Whether both the listening address and the public URL are loopback-only.
-pub(crate) fn is_private(listens: SocketAddr, url: &PublicUrl) -> bool {
-    let host = |url: &String| url.parse::<axum::http::Uri>().ok().and_then(|url| url.host().map(str::to_owned));
-    let is_local = |url| host(url).is_some_and(|host| is_loopback(&format!("{host}:0")));
-    listens.ip().is_loopback() && url.given.as_ref().is_none_or(is_local)
-}
-
 /// Binds a listener tuned for bursts of connections.
 pub(crate) fn listen(address: SocketAddr) -> anyhow::Result<TcpListener> {
     /// The accept backlog; the system may cap it. With the usual 128, clients in a burst would be delayed by a second.
@@ -74,13 +68,13 @@ pub(crate) fn listen(address: SocketAddr) -> anyhow::Result<TcpListener> {
 
 pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
     let (defaults, accounts) = (GatewayConfig::default(), payments::load_accounts(&args.accounts)?);
-    let connections_max = open_files::connection_limit(args.crowd.connections, defaults.connections_max)?;
+    let connections_max = open_files::connection_limit(args.limits.connections, defaults.connections_max)?;
     let config = GatewayConfig { guests: !args.no_guests, connections_max, ..defaults };
     let cluster = security::cluster(&args.nodes)?;
     cluster.tell_of_isolation();
     cluster.shuffle(SystemIds.draw() as u64);
     let gateway = connect_with(cluster, config, &args.nodes, &args.admin)?;
-    let gateway = apply_limits(payments::configure(gateway, accounts, &args)?, &args.crowd)?;
+    let gateway = apply_limits(payments::configure(gateway, accounts, &args)?, &args.limits)?;
     let gateway = args.sign_in.configure(gateway.with_webhook_hosts(args.hosts.allowed_hosts()))?;
     let asked_to_stop = shutdown_signal()?;
     let listener = listen(args.http)?;

@@ -1,10 +1,9 @@
 //! Sign-in options, `ctl rotate-keys` and `ctl erasures`, and each node's background task for key rotation and erasure
 //! replay.
 
-use crate::cli::Nodes;
+use crate::cli::{ErasuresArgs, RotateArgs, SignInArgs};
 use crate::security::Security;
 use anyhow::Context;
-use clap::Args;
 use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -18,39 +17,6 @@ const ERASURES_FILE: &str = "erasures-to-repeat";
 /// How often a node checks the age of the keys. Until the first success, it retries after `RETRY_DELAY`.
 const KEY_CHECK_INTERVAL: Duration = Duration::from_secs(60 * 60);
 const RETRY_DELAY: Duration = Duration::from_secs(5);
-
-#[derive(Debug, Clone, Args)]
-pub(crate) struct SignInArgs {
-    /// File that configures identity providers (OpenID Connect and GitHub). See docs/operations/people.md.
-    #[arg(long, env = "VESTIBULE_SIGN_IN", value_name = "FILE")]
-    sign_in: Option<PathBuf>,
-    /// Number of low-priority password hashing threads. By default one per four cores.
-    #[arg(long, env = "VESTIBULE_PASSWORD_THREADS", value_parser = clap::value_parser!(u8).range(1..))]
-    password_threads: Option<u8>,
-}
-
-#[derive(Debug, Args)]
-pub(crate) struct RotateArgs {
-    #[command(flatten)]
-    pub(crate) nodes: Nodes,
-    /// A gateway was compromised: rotate without overlap. All users must sign in again; guests keep their queue
-    /// positions, and codes stay valid.
-    #[arg(long)]
-    lost: bool,
-    /// After a compromise, revoke the old keys completely. Guests lose their queue positions, and codes become invalid.
-    /// Requires --lost.
-    #[arg(long, requires = "lost")]
-    spare_nothing: bool,
-}
-
-#[derive(Debug, Args)]
-pub(crate) struct ErasuresArgs {
-    #[command(flatten)]
-    pub(crate) nodes: Nodes,
-    /// Replay the erasures in this file instead: the output of this command, or a gateway log.
-    #[arg(long, value_name = "FILE")]
-    repeat: Option<PathBuf>,
-}
 
 impl SignInArgs {
     pub(crate) fn configure(&self, gateway: Gateway) -> anyhow::Result<Gateway> {

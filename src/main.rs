@@ -1,6 +1,6 @@
 //! The `vestibule` binary: parses the command line and wires the crates together.
 //!
-//! - [`cli`] defines the command line, and [`limits`] the gateway's connection and rate limit options.
+//! - [`cli`] defines the command line, and [`limits`] applies the gateway's rate limit and CORS options.
 //! - [`node`], [`gateway`] and [`relay`] run the parts of a cluster as separate processes. [`demo`] runs them all in
 //!   one.
 //! - [`ctl`] dispatches operator commands, such as [`backup`], [`verify`], [`certs`] and [`sale`].
@@ -35,23 +35,19 @@ mod recover;
 mod relay;
 mod sale;
 mod security;
+mod shutdown;
 mod verify;
 
-use anyhow::Context;
 use clap::Parser;
-use cli::{Cli, Command, LogFormat};
+use cli::{Cli, Command, LogFormat, VERSION};
 use rustix::fs::Mode;
 use std::io::IsTerminal;
 use std::process::ExitCode;
-use tokio::signal::unix::{SignalKind, signal};
 use tracing_subscriber::EnvFilter;
 
 /// mimalloc makes the engine 10% faster than the system allocator: see docs/decisions/0013.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
-
-/// The package version, with the commit where the build knows it: see `build.rs`.
-const VERSION: &str = env!("VESTIBULE_VERSION");
 
 fn main() -> ExitCode {
     vestibule_raft::set_reported_version(VERSION);
@@ -119,17 +115,4 @@ fn start_logging(filter: &str, format: LogFormat) -> anyhow::Result<()> {
         LogFormat::Json => logs.json().init(),
     }
     Ok(())
-}
-
-/// Resolves on Ctrl-C or SIGTERM. These signals kill the process until this is called, so call it before reporting
-/// readiness.
-fn shutdown_signal() -> anyhow::Result<impl Future<Output = ()>> {
-    let mut interrupt = signal(SignalKind::interrupt()).context("cannot install the signal handler")?;
-    let mut terminate = signal(SignalKind::terminate()).context("cannot install the signal handler")?;
-    Ok(async move {
-        tokio::select! {
-            _ = interrupt.recv() => {}
-            _ = terminate.recv() => {}
-        }
-    })
 }

@@ -1,8 +1,9 @@
 //! `vestibule node`: one node of a cluster.
 
 use crate::cli::NodeArgs;
+use crate::metrics;
 use crate::security::Security;
-use crate::{metrics, shutdown_signal};
+use crate::shutdown::shutdown_signal;
 use anyhow::{Context, ensure};
 use std::net::SocketAddr;
 use std::path::Path;

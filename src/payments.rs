@@ -1,7 +1,6 @@
 //! Configures a gateway's payment providers: accounts from a settings file, the sandbox, or none.
 
-use crate::cli::{GatewayArgs, PaymentsFile};
-use crate::gateway::is_private;
+use crate::cli::{GatewayArgs, PaymentsFile, is_private};
 use anyhow::Context;
 use std::io::Read;
 use std::sync::Arc;

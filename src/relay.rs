@@ -1,16 +1,14 @@
 //! `vestibule relay`: the outbox worker, which delivers emails, webhooks and broker events. The demo runs one too.
 
-use crate::cli::Nodes;
-use crate::{metrics, security, shutdown_signal};
+use crate::cli::{RelayArgs, RelayFile, WebhookHosts};
+use crate::shutdown::shutdown_signal;
+use crate::{metrics, security};
 use anyhow::{Context, ensure};
 use axum::Router;
 use axum::extract::State;
-use axum::http::Uri;
 use axum::routing::get;
-use clap::Args;
 use std::io::Read;
-use std::net::SocketAddr;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::ExitCode;
 use std::sync::Arc;
 use vestibule_cluster::GrpcCluster;
@@ -21,59 +19,10 @@ use vestibule_relay::{Bounces, Outlets, Relay, Settings};
 /// The maximum size of the settings file, in bytes.
 const FILE_LEN_MAX: u64 = 1 << 20;
 
-#[derive(Debug, Args)]
-pub(crate) struct RelayArgs {
-    #[command(flatten)]
-    nodes: Nodes,
-    /// Public base URL for links in emails, such as `https://tickets.example`.
-    #[arg(long, env = "VESTIBULE_PUBLIC_URL", value_name = "URL", value_parser = parse_origin)]
-    public_url: String,
-    #[command(flatten)]
-    file: RelayFile,
-    #[command(flatten)]
-    hosts: WebhookHosts,
-    /// Address on which to serve `/metrics`, `/health/live` and `/health/ready` over HTTP. Not served by default.
-    #[arg(long, env = "VESTIBULE_METRICS")]
-    metrics: Option<SocketAddr>,
-    /// Allow `--metrics` on a non-loopback address, without TLS. Anyone who can reach the port can read the metrics.
-    #[arg(long, env = "VESTIBULE_INSECURE_METRICS", requires = "metrics")]
-    insecure_metrics: bool,
-}
-
-/// The relay's delivery settings.
-#[derive(Debug, Clone, Args)]
-pub(crate) struct RelayFile {
-    /// TOML file that configures the mail server, brokers, and SMS and push services. See `docs/operations/relay.md`.
-    /// Webhooks need no configuration.
-    #[arg(long, env = "VESTIBULE_RELAY", value_name = "FILE")]
-    relay: Option<PathBuf>,
-}
-
-/// The exceptions to the rule that webhooks go only to the public internet.
-#[derive(Debug, Clone, Default, Args)]
-pub(crate) struct WebhookHosts {
-    /// Internal hosts allowed as webhook targets: `shop.internal,10.0.0.7`. Every organiser can then call them. Use the
-    /// same list on gateways and relays.
-    #[arg(long, env = "VESTIBULE_WEBHOOK_HOSTS", value_name = "HOSTS", value_delimiter = ',')]
-    webhook_hosts: Vec<String>,
-}
-
 impl WebhookHosts {
     pub(crate) fn allowed_hosts(&self) -> PrivateHostAllowlist {
         PrivateHostAllowlist(self.webhook_hosts.iter().map(|host| host.trim().to_owned()).collect())
     }
-}
-
-fn parse_origin(text: &str) -> Result<String, &'static str> {
-    let is_origin = |url: &Uri| {
-        let has_host = url.authority().is_some_and(|it| !it.host().is_empty() && !it.as_str().contains('@'));
-        matches!(url.scheme_str(), Some("http" | "https")) && has_host && url.path() == "/" && url.query().is_none()
-    };
-    text.parse()
-        .ok()
-        .filter(is_origin)
-        .map(|_| text.to_owned())
-        .ok_or("expected a URL without a path, such as https://tickets.example")
 }
 
 impl RelayFile {

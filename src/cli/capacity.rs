@@ -1,0 +1,31 @@
+//! Options of `vestibule capacity`.
+
+use clap::Args;
+
+#[derive(Debug, Clone, Copy, Args)]
+pub(crate) struct CapacityArgs {
+    /// Buyers who join a queue, across all shows.
+    #[arg(long, value_parser = clap::value_parser!(u64).range(1..=1_000_000_000))]
+    pub(crate) buyers: u64,
+    /// Seats on sale, in all shows together.
+    #[arg(long, value_parser = clap::value_parser!(u64).range(1..=100_000_000))]
+    pub(crate) seats: u64,
+    /// Shows that open at the same moment, each with an equal share of buyers and seats.
+    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..=512))]
+    pub(crate) shows: u64,
+    /// Minutes within which all buyers join.
+    #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=43_200))]
+    pub(crate) minutes: u64,
+    /// Cores of each machine.
+    #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u64).range(1..=1_024))]
+    pub(crate) cores: u64,
+    /// Network bandwidth of each machine, in Mbit/s.
+    #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u64).range(10..=1_000_000))]
+    pub(crate) megabits: u64,
+    /// Connection limit of each gateway (its `--connections`).
+    #[arg(long, default_value_t = 20_000, value_parser = clap::value_parser!(u64).range(100..=10_000_000))]
+    pub(crate) connections: u64,
+    /// Print JSON.
+    #[arg(long)]
+    pub(crate) json: bool,
+}

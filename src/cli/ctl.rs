@@ -1,0 +1,247 @@
+//! Subcommands of `vestibule ctl`.
+
+use super::addresses::address;
+use super::backup::{BackupArgs, RecoverArgs, RestoreArgs};
+use super::certs::CertsArgs;
+use super::connection::Nodes;
+use super::sale::SaleArgs;
+use clap::{Args, Subcommand};
+use std::path::PathBuf;
+
+#[derive(Debug, Subcommand)]
+pub(crate) enum CtlCommand {
+    /// Shows nodes, groups, leaders and their progress. Fails if there is a problem, or a change is not finished.
+    Status {
+        #[command(flatten)]
+        nodes: Nodes,
+        /// Wait up to this many seconds for the cluster to become healthy [default with no number: 300].
+        #[arg(long, value_name = "SECONDS", num_args = 0..=1, default_missing_value = "300")]
+        wait: Option<u32>,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Adds a running node to the cluster.
+    AddNode {
+        #[command(flatten)]
+        nodes: Nodes,
+        /// Node id.
+        #[arg(value_parser = clap::value_parser!(u64).range(1..))]
+        id: u64,
+        /// Address at which the node is reached: host:port, the same as in its `--advertise` or `--listen`.
+        #[arg(value_parser = address)]
+        address: String,
+        /// Move groups to it at once.
+        #[arg(long)]
+        rebalance: bool,
+        #[command(flatten)]
+        until: WaitArgs,
+    },
+    /// Moves all groups and leaderships away from a node. It stays a member; `--undo` lets it take groups again.
+    Drain {
+        #[command(flatten)]
+        nodes: Nodes,
+        /// Node id.
+        id: u64,
+        /// Let the node take groups again. Its former groups come back with the next `ctl rebalance`.
+        #[arg(long)]
+        undo: bool,
+        /// Proceed even if fewer active nodes remain than the replication factor.
+        #[arg(long, conflicts_with = "undo")]
+        force: bool,
+        #[command(flatten)]
+        until: WaitArgs,
+    },
+    /// Decommissions a running or dead node: replaces its replicas and removes it. Its id cannot be reused.
+    RemoveNode {
+        #[command(flatten)]
+        nodes: Nodes,
+        /// Node id.
+        id: u64,
+        /// Proceed even if fewer active nodes remain than the replication factor.
+        #[arg(long)]
+        force: bool,
+        #[command(flatten)]
+        until: WaitArgs,
+    },
+    /// Transfers the leadership of a group to one of its voters.
+    Transfer {
+        #[command(flatten)]
+        nodes: Nodes,
+        /// The group: 3 or g3.
+        #[arg(value_parser = parse_group)]
+        group: u32,
+        /// Node id of the new leader.
+        to: u64,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Shows the number of shard groups and those dedicated to high-demand sales, or adds groups.
+    Groups {
+        #[command(flatten)]
+        nodes: Nodes,
+        /// The new total number of groups. Groups cannot be removed.
+        #[arg(value_parser = clap::value_parser!(u32).range(1..=1024))]
+        count: Option<u32>,
+        #[command(flatten)]
+        until: WaitArgs,
+    },
+    /// Spreads the groups evenly over the active nodes and their zones.
+    Rebalance {
+        #[command(flatten)]
+        nodes: Nodes,
+        #[command(flatten)]
+        until: WaitArgs,
+    },
+    /// Prints an access token for an organiser. The organisation is created if needed. Anybody who reaches the nodes
+    /// can do this.
+    Token {
+        #[command(flatten)]
+        nodes: Nodes,
+        /// The organisation's name.
+        #[arg(long, default_value = "Demo House")]
+        organisation: String,
+        /// Print a token for operators instead, for the calls under `/api/v1/admin`.
+        #[arg(long, conflicts_with = "organisation")]
+        admin: bool,
+    },
+    /// Prints a single-use sign-in link for an organiser, valid for 15 minutes. Anyone with operator access to the
+    /// nodes can do this.
+    SignIn {
+        #[command(flatten)]
+        nodes: Nodes,
+        /// Name of the organisation. It is created if needed.
+        #[arg(long, default_value = "Demo House")]
+        organisation: String,
+        /// Print a link for operators instead, to the page of the cluster.
+        #[arg(long, conflicts_with = "organisation")]
+        admin: bool,
+        /// Public URL of a gateway, such as `https://tickets.example`. Nodes cannot supply it, so without this option
+        /// the link uses `http://127.0.0.1:8080` and a warning is printed.
+        #[arg(long, env = "VESTIBULE_PUBLIC_URL")]
+        public_url: Option<String>,
+    },
+    /// Requests a health URL of a node or a gateway; fails unless the response is a success.
+    Health {
+        /// For example `http://127.0.0.1:9101/health/ready`.
+        url: String,
+        /// Seconds to wait for the response.
+        #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u64).range(1..=60))]
+        timeout: u64,
+    },
+    /// Takes a backup of the whole cluster while it runs, and verifies it.
+    Backup(BackupArgs),
+    /// Rotates the token signing keys. Requires an operator certificate.
+    RotateKeys(RotateArgs),
+    /// Lists the erasures of the last 400 days, as tombstones that name no person. Store them separately from backups.
+    Erasures(ErasuresArgs),
+    /// Reads a whole backup, and checks everything in it.
+    VerifyBackup {
+        /// The backup.
+        file: PathBuf,
+        /// Print one line of JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Prepares the data directory of one node of a new cluster from a backup.
+    Restore(RestoreArgs),
+    /// Writes a backup from the data of stopped nodes, after the other nodes are permanently lost. The data is not
+    /// modified.
+    Recover(RecoverArgs),
+    /// Issues mTLS certificates for a cluster, creating a CA if the directory has none.
+    Certs(CertsArgs),
+    /// Checks the data of a stopped node, and lists everything that is damaged or cannot be checked.
+    VerifyData {
+        /// The node's data directory. Nothing in it is changed.
+        directory: PathBuf,
+        /// Timeout for reading checkpoints, in seconds without progress. On timeout they are reported as not checked.
+        /// The whole read may take longer.
+        #[arg(long, default_value_t = 120)]
+        patience_seconds: u64,
+        /// Directory for a temporary copy of the checkpoints; by default the system's temporary directory.
+        #[arg(long)]
+        scratch: Option<PathBuf>,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Accepts a stopped node's data as it is. Use this if the node is waiting for logs from permanently lost nodes, or
+    /// after all nodes were rolled back together. Data that exists only on other nodes may be lost.
+    AcceptData {
+        /// The node's data directory.
+        directory: PathBuf,
+    },
+    /// Verifies and submits the drand round that a queue is waiting for, if no gateway can fetch it.
+    Beacon {
+        /// The gateway's URL.
+        #[arg(long, env = "VESTIBULE_URL")]
+        url: String,
+        /// The organiser's token, as `ctl token` prints it.
+        #[arg(long, env = "VESTIBULE_TOKEN")]
+        token: String,
+        /// The showtime whose queue is waiting.
+        showtime: String,
+        /// File with the round, as served by `https://api.drand.sh/CHAIN/public/ROUND`. Without it, the command only
+        /// prints which round is needed.
+        round: Option<PathBuf>,
+    },
+    /// Puts a showtime on sale through a gateway: creates the venue, event and showtime, and opens the queue.
+    Sell {
+        /// The gateway's URL.
+        #[arg(long, env = "VESTIBULE_URL")]
+        url: String,
+        /// The organiser's token, as `ctl token` prints it.
+        #[arg(long, env = "VESTIBULE_TOKEN")]
+        token: String,
+        #[command(flatten)]
+        sale: SaleArgs,
+        /// Print one line of JSON.
+        #[arg(long)]
+        json: bool,
+    },
+}
+
+/// Whether to wait for a change, and how to print the result.
+#[derive(Debug, Clone, Copy, Args)]
+pub(crate) struct WaitArgs {
+    /// Return as soon as the change is recorded, without waiting until it is finished.
+    #[arg(long)]
+    pub(crate) no_wait: bool,
+    /// Seconds that the change may take.
+    #[arg(long, default_value_t = 600)]
+    pub(crate) timeout_seconds: u64,
+    /// Print JSON.
+    #[arg(long)]
+    pub(crate) json: bool,
+}
+
+fn parse_group(text: &str) -> Result<u32, String> {
+    text.strip_prefix('g')
+        .unwrap_or(text)
+        .parse()
+        .map_err(|_| format!("invalid group {text:?}: expected a number such as 3 or g3"))
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct RotateArgs {
+    #[command(flatten)]
+    pub(crate) nodes: Nodes,
+    /// A gateway was compromised: rotate without overlap. All users must sign in again; guests keep their queue
+    /// positions, and codes stay valid.
+    #[arg(long)]
+    pub(crate) lost: bool,
+    /// After a compromise, revoke the old keys completely. Guests lose their queue positions, and codes become invalid.
+    /// Requires --lost.
+    #[arg(long, requires = "lost")]
+    pub(crate) spare_nothing: bool,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct ErasuresArgs {
+    #[command(flatten)]
+    pub(crate) nodes: Nodes,
+    /// Replay the erasures in this file instead: the output of this command, or a gateway log.
+    #[arg(long, value_name = "FILE")]
+    pub(crate) repeat: Option<PathBuf>,
+}

@@ -1,0 +1,128 @@
+//! Options of `vestibule gateway`.
+
+use super::connection::Nodes;
+use super::relay::WebhookHosts;
+use clap::Args;
+use std::net::SocketAddr;
+use std::path::PathBuf;
+use vestibule_raft::seams::is_loopback;
+
+#[derive(Debug, Args)]
+pub(crate) struct GatewayArgs {
+    /// Address on which the gateway listens.
+    #[arg(long, env = "VESTIBULE_HTTP", default_value = "127.0.0.1:8080")]
+    pub(crate) http: SocketAddr,
+    #[command(flatten)]
+    pub(crate) nodes: Nodes,
+    /// Reject guests, including those from other gateways, so that only registered users can buy.
+    #[arg(long, env = "VESTIBULE_NO_GUESTS")]
+    pub(crate) no_guests: bool,
+    #[command(flatten)]
+    pub(crate) accounts: PaymentsFile,
+    /// Enable the payment sandbox, which moves no money, even if the gateway is reachable from other machines or has
+    /// payment accounts. The sandbox serves every organisation without an account. Without the sandbox, those
+    /// organisations can take only free orders.
+    #[arg(long, env = "VESTIBULE_SANDBOX_PAYMENTS")]
+    pub(crate) sandbox_payments: bool,
+    #[command(flatten)]
+    pub(crate) public_url: PublicUrl,
+    #[command(flatten)]
+    pub(crate) admin: AdminArgs,
+    /// URL for fetching the drand rounds that draws need, such as `https://api.drand.sh`. Repeatable; URLs are tried in
+    /// order. Without a URL, submit each round with `ctl beacon`.
+    #[arg(long = "drand-url", env = "VESTIBULE_DRAND_URLS", value_name = "URL", value_delimiter = ',')]
+    pub(crate) drand_urls: Vec<String>,
+    #[command(flatten)]
+    pub(crate) limits: LimitArgs,
+    #[command(flatten)]
+    pub(crate) hosts: WebhookHosts,
+    #[command(flatten)]
+    pub(crate) sign_in: SignInArgs,
+}
+
+/// How a gateway proves to nodes that it may change the cluster.
+#[derive(Debug, Clone, Default, Args)]
+pub(crate) struct AdminArgs {
+    /// Operator certificate (PEM), in addition to the gateway's own. It lets users of `ctl sign-in --admin` change the
+    /// cluster through this gateway as well as view it. Use it only on gateways restricted to operators.
+    #[arg(long, env = "VESTIBULE_ADMIN_CERT", requires_all = ["admin_key", "tls_ca"])]
+    pub(crate) admin_cert: Option<PathBuf>,
+    /// Private key for `--admin-cert` (PEM).
+    #[arg(long, env = "VESTIBULE_ADMIN_KEY", requires = "admin_cert")]
+    pub(crate) admin_key: Option<PathBuf>,
+}
+
+/// The public address of the pages.
+#[derive(Debug, Clone, Args)]
+pub(crate) struct PublicUrl {
+    /// Public base URL for links, such as `https://tickets.example`. By default the address on which the gateway
+    /// listens.
+    #[arg(long = "public-url", env = "VESTIBULE_PUBLIC_URL", value_name = "URL")]
+    pub(crate) given: Option<String>,
+}
+
+/// Whether both the listening address and the public URL are loopback-only.
+pub(crate) fn is_private(listens: SocketAddr, url: &PublicUrl) -> bool {
+    let host = |url: &String| url.parse::<axum::http::Uri>().ok().and_then(|url| url.host().map(str::to_owned));
+    let is_local = |url| host(url).is_some_and(|host| is_loopback(&format!("{host}:0")));
+    listens.ip().is_loopback() && url.given.as_ref().is_none_or(is_local)
+}
+
+/// The accounts at payment providers.
+#[derive(Debug, Clone, Args)]
+pub(crate) struct PaymentsFile {
+    /// TOML file with the Stripe or Mollie payment accounts. See `docs/operations/payments.md`.
+    #[arg(long, env = "VESTIBULE_PAYMENTS", value_name = "FILE")]
+    pub(crate) payments: Option<PathBuf>,
+}
+
+#[derive(Debug, Clone, Args)]
+pub(crate) struct SignInArgs {
+    /// File that configures identity providers (OpenID Connect and GitHub). See docs/operations/people.md.
+    #[arg(long, env = "VESTIBULE_SIGN_IN", value_name = "FILE")]
+    pub(crate) sign_in: Option<PathBuf>,
+    /// Number of low-priority password hashing threads. By default one per four cores.
+    #[arg(long, env = "VESTIBULE_PASSWORD_THREADS", value_parser = clap::value_parser!(u8).range(1..))]
+    pub(crate) password_threads: Option<u8>,
+}
+
+/// Connection limits, rate limits and CORS.
+#[derive(Debug, Clone, Default, Args)]
+pub(crate) struct LimitArgs {
+    /// Maximum open connections; further clients wait. Each uses a file descriptor. By default 20,000, or fewer if the
+    /// open file limit is lower.
+    #[arg(long, env = "VESTIBULE_CONNECTIONS", value_parser = clap::value_parser!(u32).range(1..))]
+    pub(crate) connections: Option<u32>,
+    /// Maximum open live streams for queue and seat pages; further clients poll. By default 80% of the connection
+    /// limit.
+    #[arg(long, env = "VESTIBULE_STREAMS", value_parser = clap::value_parser!(u32).range(1..))]
+    pub(crate) streams: Option<u32>,
+    /// Trusted proxies in front of the gateway, as addresses and networks (`10.0.0.7,10.1.0.0/16`), or `none`.
+    /// `X-Forwarded-For`, or else `Forwarded`, is accepted only from them. Rate limiting by address is off until this
+    /// is set, because all clients behind an unknown proxy would share one quota.
+    #[arg(long, env = "VESTIBULE_TRUSTED_PROXIES", value_name = "ADDRESSES", value_delimiter = ',')]
+    pub(crate) trusted_proxies: Vec<String>,
+    /// Rate limit per IP address, in requests per minute; 0 is no limit. An IPv6 /64 counts as one address, and a
+    /// mutating request counts as ten. Many buyers may share an address.
+    #[arg(long, env = "VESTIBULE_ADDRESS_LIMIT", value_name = "REQUESTS", default_value_t = ADDRESS_LIMIT)]
+    pub(crate) address_limit: u32,
+    /// Rate limit per buyer, in requests per minute across all their tokens and cookies; 0 is no limit. A mutating
+    /// request counts as ten.
+    #[arg(long, env = "VESTIBULE_SUBJECT_LIMIT", value_name = "REQUESTS", default_value_t = SUBJECT_LIMIT)]
+    pub(crate) subject_limit: u32,
+    /// Rate limit for all staff of an organisation together, and for each API key, in requests per minute; 0 is no
+    /// limit. A mutating request counts as ten.
+    #[arg(long, env = "VESTIBULE_HOUSE_LIMIT", value_name = "REQUESTS", default_value_t = ORGANISATION_LIMIT)]
+    pub(crate) house_limit: u32,
+    /// Origins allowed to call the API from scripts (CORS): `https://shop.example,https://app.example`. They must use
+    /// tokens, not cookies.
+    #[arg(long, env = "VESTIBULE_CORS_ORIGINS", value_name = "ORIGINS", value_delimiter = ',')]
+    pub(crate) cors_origins: Vec<String>,
+}
+
+/// Twice the traffic of a school of 1,500 who all join a queue and open its page within one minute.
+const ADDRESS_LIMIT: u32 = 30_000;
+/// Five mutating requests per second, sustained: faster than anyone clicks.
+const SUBJECT_LIMIT: u32 = 3_000;
+/// Lets a shop's server authenticate 500 buyers per second.
+const ORGANISATION_LIMIT: u32 = 300_000;

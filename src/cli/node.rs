@@ -1,0 +1,92 @@
+//! Options of `vestibule node`.
+
+use super::addresses::{Addresses, Peers, address};
+use super::connection::SecurityArgs;
+use clap::Args;
+use std::net::SocketAddr;
+use std::path::PathBuf;
+
+/// The largest number of MiB whose size in bytes fits a `u64`.
+const MEMORY_MIB_MAX: u64 = u64::MAX >> 20;
+
+#[derive(Debug, Args)]
+pub(crate) struct NodeArgs {
+    /// Node id, starting at 1 and unique in the cluster.
+    #[arg(long, env = "VESTIBULE_NODE_ID", value_parser = clap::value_parser!(u64).range(1..))]
+    pub(crate) id: u64,
+    /// Rotate the token signing keys after this many days; 0 disables rotation.
+    #[arg(long, env = "VESTIBULE_KEY_DAYS", default_value_t = 60, value_name = "DAYS")]
+    pub(crate) key_days: u16,
+    /// Address on which the node listens for peers and gateways.
+    #[arg(long, env = "VESTIBULE_LISTEN")]
+    pub(crate) listen: SocketAddr,
+    /// Directory for the data of the node.
+    #[arg(long, env = "VESTIBULE_DATA")]
+    pub(crate) data: PathBuf,
+    /// The nodes that form a new cluster, with the addresses at which they reach each other:
+    /// `1=host:port,2=host:port,…`. Use the same list on each of them.
+    #[arg(long, env = "VESTIBULE_PEERS", conflicts_with = "join")]
+    pub(crate) peers: Option<Peers>,
+    /// Nodes of the cluster to join: `host:port,…`. With neither this nor `--peers`, the node waits until `ctl
+    /// add-node` adds it.
+    #[arg(long, env = "VESTIBULE_JOIN", default_value = "", hide_default_value = true)]
+    pub(crate) join: Addresses,
+    /// Address at which others reach this node, if it is neither in `--peers` nor the one on which it listens.
+    #[arg(long, env = "VESTIBULE_ADVERTISE", value_parser = address)]
+    pub(crate) advertise: Option<String>,
+    /// Number of shard groups in a new cluster. Use `ctl groups` to add groups later.
+    #[arg(long, env = "VESTIBULE_GROUPS", default_value_t = 64, value_parser = clap::value_parser!(u32).range(1..=1024))]
+    pub(crate) groups: u32,
+    /// Failure domain of this node, such as a rack, room or region. With nodes in three zones, every group keeps its
+    /// quorum if one zone fails.
+    #[arg(long, env = "VESTIBULE_ZONE")]
+    pub(crate) zone: Option<String>,
+    /// Rebalancing freeze, in minutes before and after a sale's announced opening. Leaders and replicas then move only
+    /// if a node is unreachable. Use the same value on all nodes.
+    #[arg(long, env = "VESTIBULE_CALM_MINUTES", default_value_t = 5, value_parser = clap::value_parser!(u64).range(0..=1440))]
+    pub(crate) calm_minutes: u64,
+    /// Hours after which shows and orders that have not changed are compressed in memory.
+    #[arg(long, env = "VESTIBULE_PACK_AFTER_HOURS", default_value_t = 168, value_parser = clap::value_parser!(u64).range(0..=87_600))]
+    pub(crate) pack_after_hours: u64,
+    /// Name of the cluster: nodes and data of a cluster with another name are refused.
+    #[arg(long, env = "VESTIBULE_CLUSTER", default_value = "vestibule")]
+    pub(crate) cluster: String,
+    /// Memory limit of the node, in MiB; by default that of its container or machine. When memory is low, the cluster
+    /// rejects new venues, drafts and showtimes but keeps selling. Set this if several nodes share a machine.
+    #[arg(long, env = "VESTIBULE_MEMORY_MIB", value_parser = clap::value_parser!(u64).range(1..=MEMORY_MIB_MAX))]
+    pub(crate) memory_mib: Option<u64>,
+    /// Address on which to serve `/metrics`, `/health/live` and `/health/ready` over HTTP. Not served by default.
+    #[arg(long, env = "VESTIBULE_METRICS")]
+    pub(crate) metrics: Option<SocketAddr>,
+    /// Allow `--metrics` on a non-loopback address, without TLS. Anyone who can reach the port can read the metrics.
+    #[arg(long, env = "VESTIBULE_INSECURE_METRICS", requires = "metrics")]
+    pub(crate) insecure_metrics: bool,
+    #[command(flatten)]
+    pub(crate) sizes: Sizes,
+    #[command(flatten)]
+    pub(crate) security: SecurityArgs,
+}
+
+/// Sizes of a node's files, and its bandwidth for snapshots.
+#[derive(Debug, Clone, Copy, Args)]
+pub(crate) struct Sizes {
+    /// Size of a write-ahead log segment, in MiB. A command, including a venue's seating plan, must fit in half a
+    /// segment.
+    #[arg(long, env = "VESTIBULE_SEGMENT_MIB", default_value_t = 16, value_parser = clap::value_parser!(u64).range(1..=64))]
+    pub(crate) segment_mib: u64,
+    /// Disk space reserved for a full disk, in MiB. With less free space, the node rejects new commands; 0 reserves
+    /// nothing.
+    #[arg(long, env = "VESTIBULE_BALLAST_MIB", default_value_t = 32)]
+    pub(crate) ballast_mib: u64,
+    /// Bandwidth for all snapshots that the node sends, in MiB per second.
+    #[arg(long, env = "VESTIBULE_SNAPSHOT_MIB_PER_SECOND", default_value_t = 64, value_parser = clap::value_parser!(u64).range(1..))]
+    pub(crate) snapshot_mib_per_second: u64,
+}
+
+impl Sizes {
+    pub(crate) fn apply(self, config: &mut vestibule_raft::node::NodeConfig) {
+        config.wal.segment_len = self.segment_mib << 20;
+        config.wal.ballast_len = self.ballast_mib << 20;
+        config.snapshot_bytes_per_second = self.snapshot_mib_per_second << 20;
+    }
+}
