@@ -33,7 +33,7 @@ impl SignInArgs {
 impl RotateArgs {
     /// Rotates the keys and returns a message for the operator.
     pub(crate) async fn run(&self, gateway: &Gateway) -> Result<&'static str, GatewayError> {
-        let (old, message) = match (self.lost, self.spare_nothing) {
+        let (old, message) = match (self.compromised, self.revoke_all) {
             (false, _) => {
                 (OldKeys::Overlap, "Keys rotated. Tokens signed with the old keys stay valid for 30 more days.")
             }

@@ -9,7 +9,8 @@ pub(crate) fn apply_limits(gateway: Gateway, args: &LimitArgs) -> anyhow::Result
         None => gateway,
     };
     let gateway = if args.subject_limit > 0 { gateway.with_subject_limit(args.subject_limit) } else { gateway };
-    let gateway = if args.house_limit > 0 { gateway.with_organisation_limit(args.house_limit) } else { gateway };
+    let gateway =
+        if args.organisation_limit > 0 { gateway.with_organisation_limit(args.organisation_limit) } else { gateway };
     let origins: Vec<&String> = args.cors_origins.iter().filter(|origin| !origin.trim().is_empty()).collect();
     let gateway = gateway.with_cors_origins(&origins)?;
     let named: Vec<&String> = args.trusted_proxies.iter().filter(|proxy| !proxy.trim().is_empty()).collect();

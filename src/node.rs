@@ -199,9 +199,9 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
         // Start early, so that readiness probes work during startup.
         tokio::spawn(metrics::serve(listener, metrics_handle.clone()));
     }
-    let mut options = options(memory(&args), Duration::from_secs(60 * args.calm_minutes));
+    let mut options = options(memory(&args), Duration::from_secs(60 * args.rebalance_freeze_minutes));
     options.zone.clone_from(&args.zone);
-    options.pack_after = Duration::from_secs(args.pack_after_hours * 60 * 60);
+    options.pack_after = Duration::from_secs(args.compress_after_hours * 60 * 60);
     let running = start(config(&args), options, Arc::new(SystemClock), &args.data, listener, &security).await?;
     let asked_to_stop = shutdown_signal()?;
     metrics_handle.get_or_init(|| running.node.metrics());

@@ -157,8 +157,8 @@ pub(crate) enum CtlCommand {
         directory: PathBuf,
         /// Timeout for reading checkpoints, in seconds without progress. On timeout they are reported as not checked.
         /// The whole read may take longer.
-        #[arg(long, default_value_t = 120)]
-        patience_seconds: u64,
+        #[arg(long, alias = "patience-seconds", value_name = "SECONDS", default_value_t = 120)]
+        request_timeout_seconds: u64,
         /// Directory for a temporary copy of the checkpoints; by default the system's temporary directory.
         #[arg(long)]
         scratch: Option<PathBuf>,
@@ -229,12 +229,12 @@ pub(crate) struct RotateArgs {
     pub(crate) nodes: Nodes,
     /// A gateway was compromised: rotate without overlap. All users must sign in again; guests keep their queue
     /// positions, and codes stay valid.
-    #[arg(long)]
-    pub(crate) lost: bool,
+    #[arg(long, alias = "lost")]
+    pub(crate) compromised: bool,
     /// After a compromise, revoke the old keys completely. Guests lose their queue positions, and codes become invalid.
-    /// Requires --lost.
-    #[arg(long, requires = "lost")]
-    pub(crate) spare_nothing: bool,
+    /// Requires --compromised.
+    #[arg(long, alias = "spare-nothing", requires = "compromised")]
+    pub(crate) revoke_all: bool,
 }
 
 #[derive(Debug, Args)]

@@ -66,7 +66,7 @@ async fn gateway_cannot_rotate_keys_or_become_an_operator() {
 
     printed(&cluster, &["rotate-keys"]);
     assert_eq!(statuses(), ["200"; 2], "the old keys overlap");
-    printed(&cluster, &["rotate-keys", "--lost"]);
+    printed(&cluster, &["rotate-keys", "--compromised"]);
     eventually("neither counts", || (statuses() == ["401"; 2]).then_some(()));
     cluster.call(&cluster.token(), "GET", "/venues", &Value::Null);
 }

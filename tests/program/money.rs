@@ -35,7 +35,7 @@ fn long_rush_with_redirect_payments_leaves_consistent_records() {
     let Demo { url, showtime, token, .. } = &demo("fifo");
     let mut args = vec!["rush", "--url", url, "--showtime", showtime, "--token", token.as_str()];
     let crowd = "--buyers 150 --concurrency 30 --seed 7 --json --wait-expiry 0 --decline 20% --redirect 80% \
-                 --notices-late 20% --notices-twice 20% --notices-out-of-order 20% --walk-away 10% --never-back 30%";
+                 --webhooks-late 20% --webhooks-twice 20% --webhooks-out-of-order 20% --walk-away 10% --never-return 30%";
     args.extend(crowd.split_whitespace());
     let report = clean_report(Process::start("rush", &args).finish());
 

@@ -20,13 +20,13 @@ pub struct Absences {
 #[non_exhaustive]
 pub struct AbsenceArgs {
     /// Share of buyers who disconnect silently before holding a seat: while queuing, when called, or after admission.
-    #[arg(long, default_value = "2%")]
+    #[arg(long, value_name = "PERCENT", default_value = "2%")]
     pub gone: Percent,
     /// Share of buyers who explicitly leave the queue before holding a seat.
-    #[arg(long, default_value = "1%")]
+    #[arg(long, value_name = "PERCENT", default_value = "1%")]
     pub leave: Percent,
     /// Share of buyers who miss their call and rejoin. Makes the load test outlast the claim timeout.
-    #[arg(long, default_value = "0%")]
+    #[arg(long, value_name = "PERCENT", default_value = "0%")]
     pub late: Percent,
 }
 

@@ -25,10 +25,10 @@ pub struct RushArgs {
     #[arg(long, default_value_t = 200, value_parser = clap::value_parser!(u32).range(1..=20_000))]
     pub concurrency: u32,
     /// Share of buyers who give up their seats: half release them, half leave them to expire.
-    #[arg(long, default_value = "10%")]
+    #[arg(long, value_name = "PERCENT", default_value = "10%")]
     pub abandon: Percent,
     /// Share of buyers whose card is declined: half try another card, half cancel.
-    #[arg(long, default_value = "5%")]
+    #[arg(long, value_name = "PERCENT", default_value = "5%")]
     pub decline: Percent,
     /// Seed for all random choices; the same seed gives the same buyer behaviour. If omitted, a random seed is used and
     /// reported.
@@ -41,7 +41,8 @@ pub struct RushArgs {
     #[arg(long, default_value_t = 1_800)]
     pub time_limit: u64,
     /// Allow for concurrent purchases and refunds by others: their seat changes are not violations.
-    #[arg(long)]
+    #[arg(long = "allow-other-buyers", alias = "not-alone")]
+    #[doc(alias = "allow_other_buyers")]
     pub not_alone: bool,
     /// Print the report as one JSON object, and no progress bar.
     #[arg(long)]

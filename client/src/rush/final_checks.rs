@@ -105,7 +105,7 @@ pub(super) async fn run_final_checks<C: Connector>(rush: &Rush<C>, buying: Durat
             fifo: rush.fifo,
             has_queue: rush.has_queue,
             has_redirects: rush.redirects.is_enabled(),
-            not_alone: rush.options.not_alone,
+            allow_other_buyers: rush.options.not_alone,
             staleness_max: rush.options.staleness_max,
             record,
             last,

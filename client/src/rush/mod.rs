@@ -92,6 +92,7 @@ pub struct RushOptions {
     /// The maximum staleness of a gateway's reads. Commands never use stale data.
     pub staleness_max: Duration,
     /// Allows for concurrent purchases by others: their held or sold seats are not violations.
+    #[doc(alias = "allow_other_buyers")]
     pub not_alone: bool,
 }
 

@@ -18,7 +18,7 @@ pub(super) struct CheckInput {
     pub(super) fifo: bool,
     pub(super) has_queue: bool,
     pub(super) has_redirects: bool,
-    pub(super) not_alone: bool,
+    pub(super) allow_other_buyers: bool,
     pub(super) staleness_max: Duration,
     pub(super) record: Record,
     pub(super) last: FinalSnapshot,
@@ -288,13 +288,13 @@ fn check_order_seats(input: &CheckInput, findings: &mut Findings) {
         match &paid.found {
             None => found.push(format!("{order} was not looked at")),
             Some(Err(error)) => found.push(format!("{order} is paid, but: {error}")),
-            Some(Ok(now)) if now.is_refunded && input.not_alone => {
+            Some(Ok(now)) if now.is_refunded && input.allow_other_buyers => {
                 if let Some(seat) = now.seats.iter().find(|seat| !paid.seats.contains(seat)) {
                     found.push(format!("{order} is for {}, but has {seat}", paid.seats.join(" ")));
                 }
             }
             Some(Ok(now)) if now.is_refunded => {
-                found.push(format!("{order} was refunded. If an organiser did that, run with --not-alone"));
+                found.push(format!("{order} was refunded. If an organiser did that, run with --allow-other-buyers"));
             }
             Some(Ok(now)) if now.state != OrderState::Completed => {
                 found.push(format!("{order} is paid, but {:?}", now.state));
@@ -344,10 +344,10 @@ fn check_sold_seats_are_paid(input: &CheckInput, findings: &mut Findings) {
         if is_paid && !is_sold {
             found.push(format!("{seat} is paid, but {state:?}"));
         }
-        if is_paid && sold_before && !input.not_alone {
+        if is_paid && sold_before && !input.allow_other_buyers {
             found.push(format!("{seat} was sold before, and is paid again"));
         }
-        if input.not_alone {
+        if input.allow_other_buyers {
             continue;
         }
         if is_sold && !is_paid && !sold_before && !unknown.contains(seat.as_str()) {
@@ -367,7 +367,7 @@ fn check_sold_seats_are_paid(input: &CheckInput, findings: &mut Findings) {
 
 /// Every seat that is still held belongs to an abandoned hold.
 fn check_held_seats_are_known(input: &CheckInput, findings: &mut Findings) {
-    if input.not_alone {
+    if input.allow_other_buyers {
         return;
     }
     let now = input.last.now;
@@ -473,7 +473,7 @@ mod tests {
     use crate::{Money, OrderId, Token};
 
     /// The checks that fail when a buyer paid for A1 and A2, and the server then returned `found`.
-    fn failed_checks(not_alone: bool, found: FoundOrder) -> Vec<&'static str> {
+    fn failed_checks(allow_other_buyers: bool, found: FoundOrder) -> Vec<&'static str> {
         let seats: Vec<String> = ["A1", "A2"].map(str::to_owned).into();
         let state = |seat: &String| match found.seats.contains(seat) && found.state == OrderState::Completed {
             true => SeatState::Sold,
@@ -492,7 +492,7 @@ mod tests {
             fifo: true,
             has_queue: false,
             has_redirects: false,
-            not_alone,
+            allow_other_buyers,
             staleness_max: Duration::ZERO,
             record: Record { before, orders: vec![order], ..Record::default() },
             last: FinalSnapshot { complete: true, states, ..FinalSnapshot::default() },
@@ -502,7 +502,7 @@ mod tests {
     }
 
     #[test]
-    fn refunds_are_allowed_with_not_alone() {
+    fn refunds_are_allowed_with_allow_other_buyers() {
         let found = |state, seats: &[&str], is_refunded| FoundOrder {
             state,
             seats: seats.iter().map(|seat| (*seat).to_owned()).collect(),

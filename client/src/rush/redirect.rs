@@ -15,18 +15,23 @@ pub struct Redirects {
     /// The share of buyers who pay on the page. The other shares are relative to these buyers.
     pub share: f64,
     /// The share whose provider webhook is late.
+    #[doc(alias = "webhooks_late")]
     pub notices_late: f64,
     /// The share whose provider webhook is duplicated.
+    #[doc(alias = "webhooks_twice")]
     pub notices_twice: f64,
     /// The share whose provider webhooks arrive out of order.
+    #[doc(alias = "webhooks_out_of_order")]
     pub notices_out_of_order: f64,
     /// The share whose provider webhook is lost.
+    #[doc(alias = "webhooks_never")]
     pub notices_never: f64,
     /// The share whose bank confirms after a delay.
     pub pay_later: f64,
     /// The share who leave the page without paying.
     pub walk_away: f64,
     /// The share who pay but never return from the page.
+    #[doc(alias = "never_return")]
     pub never_back: f64,
     /// An organiser's token. Without it, the ledger is not checked.
     pub organiser: Option<Token>,
@@ -38,29 +43,39 @@ pub struct Redirects {
 pub struct RedirectArgs {
     /// Share of buyers who pay on the provider's page, which must be the sandbox. The following shares are relative to
     /// these buyers.
-    #[arg(long, default_value = "0%")]
+    #[arg(long, value_name = "PERCENT", default_value = "0%")]
     pub redirect: Percent,
     /// Share whose provider webhook is 8 seconds late.
-    #[arg(long, default_value = "0%", requires = "redirect")]
+    #[arg(long = "webhooks-late", alias = "notices-late", value_name = "PERCENT")]
+    #[arg(default_value = "0%", requires = "redirect")]
+    #[doc(alias = "webhooks_late")]
     pub notices_late: Percent,
     /// Share whose provider webhook is duplicated.
-    #[arg(long, default_value = "0%", requires = "redirect")]
+    #[arg(long = "webhooks-twice", alias = "notices-twice", value_name = "PERCENT")]
+    #[arg(default_value = "0%", requires = "redirect")]
+    #[doc(alias = "webhooks_twice")]
     pub notices_twice: Percent,
     /// Share whose provider webhooks arrive out of order.
-    #[arg(long, default_value = "0%", requires = "redirect")]
+    #[arg(long = "webhooks-out-of-order", alias = "notices-out-of-order", value_name = "PERCENT")]
+    #[arg(default_value = "0%", requires = "redirect")]
+    #[doc(alias = "webhooks_out_of_order")]
     pub notices_out_of_order: Percent,
     /// Share whose provider webhook is lost. If the buyer does not return either, the gateway takes a minute to find
     /// the payment.
-    #[arg(long, default_value = "0%", requires = "redirect")]
+    #[arg(long = "webhooks-never", alias = "notices-never", value_name = "PERCENT")]
+    #[arg(default_value = "0%", requires = "redirect")]
+    #[doc(alias = "webhooks_never")]
     pub notices_never: Percent,
     /// Share whose bank confirms after 20 seconds.
-    #[arg(long, default_value = "0%", requires = "redirect")]
+    #[arg(long, value_name = "PERCENT", default_value = "0%", requires = "redirect")]
     pub pay_later: Percent,
     /// Share who leave the page without paying, so that their order expires.
-    #[arg(long, default_value = "0%", requires = "redirect")]
+    #[arg(long, value_name = "PERCENT", default_value = "0%", requires = "redirect")]
     pub walk_away: Percent,
     /// Share who pay, and do not come back from the page.
-    #[arg(long, default_value = "0%", requires = "redirect")]
+    #[arg(long = "never-return", alias = "never-back", value_name = "PERCENT")]
+    #[arg(default_value = "0%", requires = "redirect")]
+    #[doc(alias = "never_return")]
     pub never_back: Percent,
     /// An organiser's token. With redirects, enables checking the ledger against the showtime's report.
     #[arg(long, env = "VESTIBULE_TOKEN", hide_env_values = true)]
@@ -72,10 +87,10 @@ impl RedirectArgs {
     pub fn redirects(&self) -> Result<Redirects, String> {
         let too_many = |shares: &[Percent]| shares.iter().map(|it| it.share()).sum::<f64>() > 1.0 + 1e-9;
         if too_many(&[self.notices_late, self.notices_twice, self.notices_out_of_order, self.notices_never]) {
-            return Err("the shares of --notices-… add up to more than 100%".to_owned());
+            return Err("the shares of --webhooks-… add up to more than 100%".to_owned());
         }
         if too_many(&[self.walk_away, self.never_back]) {
-            return Err("--walk-away and --never-back add up to more than 100%".to_owned());
+            return Err("--walk-away and --never-return add up to more than 100%".to_owned());
         }
         Ok(Redirects {
             share: self.redirect.share(),
