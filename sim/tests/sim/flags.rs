@@ -10,7 +10,8 @@ const RELEASES: [&str; 1] = ["4620d53"];
 
 #[test]
 fn released_flags_and_variables_are_unchanged() {
-    let today = command_line::describe(Path::new(env!("CARGO_BIN_EXE_vestibule-sim")));
+    let program = Path::new(env!("CARGO_BIN_EXE_vestibule-sim"));
+    let today = command_line::describe(program);
     for release in RELEASES {
         let file =
             Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../tests/released/{release}/simulator-flags.txt"));
@@ -18,6 +19,6 @@ fn released_flags_and_variables_are_unchanged() {
             std::fs::write(&file, today.iter().map(|line| format!("{line}\n")).collect::<String>()).expect("a file");
         }
         let released = std::fs::read_to_string(file).expect("a snapshot").lines().map(str::to_owned).collect();
-        assert_eq!(command_line::breaking_changes(&released, &today), [""; 0], "{release}");
+        assert_eq!(command_line::breaking_changes(program, &released, &today), [""; 0], "{release}");
     }
 }

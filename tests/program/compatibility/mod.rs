@@ -21,9 +21,29 @@ const EXPORTS: [(&str, &str); 5] = [
 
 #[test]
 fn released_flags_and_variables_are_unchanged() {
-    let today = command_line::describe(Path::new(PROGRAM));
+    let program = Path::new(PROGRAM);
+    let today = command_line::describe(program);
     for release in released::ALL {
-        release.assert_compatible("flags", command_line::breaking_changes(&release.lines("flags"), &today));
+        release.assert_compatible("flags", command_line::breaking_changes(program, &release.lines("flags"), &today));
+    }
+}
+
+#[test]
+fn flag_check_detects_removed_and_changed_aliases() {
+    let program = Path::new(PROGRAM);
+    let today = command_line::describe(program);
+    for (line, is_compatible) in [
+        ("$ node: --calm-minutes VALUE default 5", true),
+        ("$ node: --calm-minutes VALUE default 6", false),
+        ("$ node: --calm-minutes VALUE env VESTIBULE_OTHER", false),
+        ("$ node: --calm-minutes", false),
+        ("$ node: --rebalance-freeze-minute VALUE", false),
+        ("$ ctl rotate-keys: --lost", true),
+        ("$ ctl rotate-keys: --lost VALUE", false),
+        ("$ ctl rotate-keys: --removed", false),
+    ] {
+        let changes = command_line::breaking_changes(program, &BTreeSet::from([line.to_owned()]), &today);
+        assert_eq!(changes.is_empty(), is_compatible, "{line}: {changes:?}");
     }
 }
 
