@@ -4,7 +4,8 @@ use super::Shard;
 use super::address_limit::Addresses;
 use super::layouts::{MapDigest, SharedLayout};
 use super::seating::layout::Layout;
-use super::showtime::{self, Buyer, Loading, Showtime};
+use super::showtime::rows::{Loading, write_seat_map};
+use super::showtime::{Buyer, Showtime};
 use crate::bounds::Bounds;
 use crate::compression::{compress, decompress};
 use crate::row::{Row, RowWriter};
@@ -134,7 +135,7 @@ impl CompressedShowtime {
     }
 
     pub(super) fn write_all(&self, id: ShowtimeId, rows: &mut RowWriter) {
-        showtime::write_seat_map(id, &self.seat_map, rows);
+        write_seat_map(id, &self.seat_map, rows);
         self.content().1.into_iter().for_each(|row| rows.put(row.key, row.value));
     }
 

@@ -4,7 +4,7 @@ use super::closing::FREEZE_MAX;
 use super::deadlines::Deadlines;
 use super::hold::count;
 use super::pictures::TABLE_PICTURES;
-use super::showtime::{self, Loading, TABLE_SEAT_MAP, TABLE_SETTINGS};
+use super::showtime::rows::{Loading, TABLE_SEAT_MAP, TABLE_SETTINGS, parse_key};
 use super::transactions::{TABLE_PAYMENT_HISTORY, TABLE_POLLS};
 use super::{Counters, Due, Shard, identity, notifications, relays};
 use crate::bounds::Bounds;
@@ -212,7 +212,7 @@ impl Shard {
             }
             _ => {
                 self.finish_showtimes(loading)?;
-                let (id, page) = showtime::parse_key(table, row)?;
+                let (id, page) = parse_key(table, row)?;
                 let showtime = self.showtimes.get_mut(&id);
                 showtime.ok_or_else(|| row.corrupt("its showtime is missing"))?.load_row(table, page, row)?;
             }

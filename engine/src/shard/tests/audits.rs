@@ -2,7 +2,8 @@
 
 use super::*;
 use crate::shard::commands::begin_payment::PaymentUnderWay;
-use crate::shard::showtime::{Showtime, TABLE_PROGRESS};
+use crate::shard::showtime::Showtime;
+use crate::shard::showtime::rows::TABLE_PROGRESS;
 
 /// A drawn queue with waiting, called, missed, shopping, done and expired tickets, and tickets abandoned at each stage.
 fn busy() -> World {

@@ -1,0 +1,46 @@
+//! The per-buyer index of a showtime's holds and orders.
+
+use crate::{HoldId, OrderId};
+use smallvec::SmallVec;
+use std::collections::BTreeSet;
+
+/// One buyer's holds and orders in the showtime.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Buyer {
+    /// Seats and places held and bought.
+    pub(crate) taken: u32,
+    /// Live holds, in order.
+    pub(crate) holds: BuyerHolds,
+    /// Orders, oldest first.
+    pub(crate) orders: SmallVec<[OrderId; 2]>,
+}
+
+/// Live holds of one buyer, in order. Nearly all buyers have one, which needs no allocation. A buyer with thousands can
+/// release each without a search through the others.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct BuyerHolds {
+    first: Option<HoldId>,
+    rest: BTreeSet<HoldId>,
+}
+
+impl BuyerHolds {
+    /// Adds a hold, which must be newer than all others.
+    pub(crate) fn push(&mut self, hold: HoldId) {
+        match self.first {
+            None => self.first = Some(hold),
+            Some(_) => drop(self.rest.insert(hold)),
+        }
+    }
+
+    pub(crate) fn remove(&mut self, hold: HoldId) {
+        if self.first == Some(hold) {
+            self.first = self.rest.pop_first();
+        } else {
+            self.rest.remove(&hold);
+        }
+    }
+
+    pub(crate) fn iter(&self) -> impl Iterator<Item = HoldId> {
+        self.first.into_iter().chain(self.rest.iter().copied())
+    }
+}

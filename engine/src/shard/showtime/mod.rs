@@ -1,0 +1,172 @@
+//! The state of one showtime on sale: settings, seats, queue and buyers.
+//!
+//! The methods are in [`settings`], [`draw`], [`inventory`] (seats and standing places), [`blocks`], [`rows`] (storage)
+//! and [`audit`] (consistency checks). [`buyer`] has the record of one buyer.
+
+mod audit;
+mod blocks;
+mod buyer;
+mod draw;
+mod inventory;
+pub(super) mod rows;
+mod settings;
+
+pub(super) use buyer::Buyer;
+
+use super::address_limit::Addresses;
+use super::closing::Closing;
+use super::commands::cancel_showtime::CancellationProgress;
+use super::layouts::{MapDigest, SharedLayout};
+use super::optional_field::OptionalField;
+use super::queue::Queue;
+use super::seating::{BlockId, Seats};
+use super::waitlist::Waitlist;
+use crate::bounds::Bounds;
+use crate::table::Table;
+use crate::{
+    AreaCounts, AreaSize, CreateShowtime, DrawTimes, EarlierPrices, Millis, Money, OrganisationId, Sale, SeatMap,
+    ShowtimeId, Timestamp, TransferTerms, UserId, codec,
+};
+use foldhash::quality::FixedState;
+use hashbrown::HashMap;
+use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// One showtime on sale.
+#[derive(Debug)]
+pub(crate) struct Showtime {
+    pub(crate) id: ShowtimeId,
+    settings: Settings,
+    pub(crate) seat_map: Arc<SeatMap>,
+    pub(super) map_digest: MapDigest,
+    pub(crate) seats: Seats,
+    pub(crate) areas: Vec<AreaCounts>,
+    pub(crate) blocks: BTreeMap<BlockId, Block>,
+    pub(crate) queue: Queue,
+    pub(crate) chain: [u8; 32],
+    pub(crate) updated_at: Timestamp,
+    /// Iterated only where the order does not matter.
+    pub(crate) buyers: HashMap<UserId, Buyer, FixedState>,
+    /// The counters of the showtime's orders, ascending. Derived.
+    pub(crate) orders: Vec<u64>,
+    /// How many holds are live. Derived.
+    pub(crate) live_holds: u64,
+    pub(super) waitlist: Waitlist,
+    /// When the next step that admits buyers or ends waitlist entries is due. Matches the entry in the shard's
+    /// deadlines.
+    pub(crate) step_due: Option<Timestamp>,
+    /// When the FIFO lottery is due. Matches the entry in the shard's deadlines.
+    pub(crate) lots_due: Option<Timestamp>,
+    offers_due: OptionalField<Timestamp>,
+    accessible_hours: OptionalField<u32>,
+    draw_times: OptionalField<DrawTimes>,
+    counts_addresses: OptionalField<bool>,
+    sized_areas: OptionalField<BTreeMap<u16, AreaSize>>,
+    pub(super) earlier_prices: OptionalField<Vec<EarlierPrices>>,
+    pub(super) cancellation: OptionalField<CancellationProgress>,
+    pub(super) transfer: OptionalField<TransferTerms>,
+    /// The state recorded when the queue was closed, while it stays closed.
+    pub(super) closing: OptionalField<Closing>,
+    /// Derived.
+    pub(super) addresses: Addresses,
+    /// The total extension granted to each session, by ticket number.
+    pub(crate) extended: Table<Millis>,
+    /// The queue tickets that ever had a hold, by number.
+    pub(super) chose: Table<bool>,
+    is_new: bool,
+    settings_dirty: bool,
+    areas_dirty: bool,
+    blocks_dirty: bool,
+    progress_dirty: bool,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+struct Settings {
+    organisation: OrganisationId,
+    prices: Vec<Money>,
+    sale: Sale,
+    draw_secret: [u8; 32],
+    message: Option<String>,
+    /// The randomness of the planned round.
+    beacon: Option<Vec<u8>>,
+    /// SHA-256 of the command that created it.
+    created_by: [u8; 32],
+}
+
+/// Seats that were blocked together.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Block {
+    pub(crate) reason: String,
+    pub(crate) channel: Option<String>,
+    /// How many seats it covers, including those held through its channel.
+    pub(crate) seats: u32,
+}
+
+/// The SHA-256 of a `CreateShowtime` command, which distinguishes a retry from a different showtime with the same id.
+pub(crate) fn content_hash(ask: &CreateShowtime) -> [u8; 32] {
+    Sha256::digest(codec::encode(ask)).into()
+}
+
+impl Showtime {
+    /// A new showtime. The caller has checked every bound.
+    pub(crate) fn new(ask: &CreateShowtime, laid_out: SharedLayout, bounds: &Bounds) -> Self {
+        let settings = Settings {
+            organisation: ask.organisation,
+            prices: ask.prices.clone(),
+            sale: ask.sale.clone(),
+            draw_secret: ask.draw_secret,
+            message: None,
+            beacon: None,
+            created_by: content_hash(ask),
+        };
+        Self { is_new: true, ..Self::empty(ask.showtime, settings, laid_out, bounds) }
+    }
+
+    fn empty(id: ShowtimeId, settings: Settings, laid_out: SharedLayout, bounds: &Bounds) -> Self {
+        let SharedLayout { digest: map_digest, map: seat_map, layout } = laid_out;
+        let areas = seat_map.areas.iter().map(|area| AreaCounts { capacity: area.capacity, held: 0, sold: 0 });
+        Self {
+            id,
+            settings,
+            seats: Seats::new(&seat_map, layout),
+            areas: areas.collect(),
+            seat_map,
+            map_digest,
+            blocks: BTreeMap::new(),
+            queue: Queue::new(bounds),
+            chain: [0; 32],
+            updated_at: Timestamp::default(),
+            buyers: HashMap::with_hasher(crate::lookup::hasher(0x6275_7965)),
+            orders: Vec::new(),
+            live_holds: 0,
+            waitlist: Waitlist::default(),
+            step_due: None,
+            lots_due: None,
+            offers_due: OptionalField::default(),
+            accessible_hours: OptionalField::default(),
+            draw_times: OptionalField::default(),
+            counts_addresses: OptionalField::default(),
+            sized_areas: OptionalField::default(),
+            earlier_prices: OptionalField::default(),
+            cancellation: OptionalField::default(),
+            transfer: OptionalField::default(),
+            closing: OptionalField::default(),
+            addresses: Addresses::new(),
+            extended: Table::default(),
+            chose: Table::default(),
+            is_new: false,
+            settings_dirty: true,
+            areas_dirty: true,
+            blocks_dirty: true,
+            progress_dirty: true,
+        }
+    }
+
+    /// Called for every event of this showtime.
+    pub(crate) fn touch(&mut self, now: Timestamp) {
+        self.updated_at = now;
+        self.progress_dirty = true;
+    }
+}
