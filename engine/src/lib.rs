@@ -47,6 +47,7 @@ mod incremental;
 mod journal;
 mod lookup;
 pub mod machine;
+mod mailbox;
 pub mod merkle;
 #[cfg(any(test, feature = "model"))]
 pub mod model;

@@ -1,6 +1,7 @@
 //! User accounts: credentials, sessions, and the commands that change them.
 
 use super::{Denial, fingerprint};
+use crate::mailbox::mailbox;
 use crate::{GroupId, LanguageCode, Millis, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 
@@ -34,7 +35,7 @@ pub struct AddressKey(pub u128);
 impl AddressKey {
     /// The key of a [normalised](crate::CountAddresses) email address.
     pub fn of_mail(email: &str) -> Self {
-        Self(u128::from_be_bytes(crate::shard::mailbox(email)))
+        Self(u128::from_be_bytes(mailbox(email)))
     }
 
     /// The key of an identity provider's issuer and subject.

@@ -6,22 +6,12 @@
 use super::Shard;
 use super::deadlines::Due;
 use super::outage::Shift;
-use super::showtime::Showtime;
+use super::showtime::{Closing, Showtime};
 use crate::group_state::Events;
 use crate::{Millis, QueueState, ShowtimeId, Timestamp};
-use serde::{Deserialize, Serialize};
 
 /// The maximum time for which deadlines stay frozen in a closed queue.
 pub(super) const FREEZE_MAX: Millis = Millis(30 * 60_000);
-
-/// The state recorded when a queue is closed.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Closing {
-    /// Whether the queue had not opened yet.
-    pub(crate) was_ahead: bool,
-    /// When deadlines were frozen. `None` if no buyer was called or admitted, or if the freeze has ended.
-    pub(crate) still_since: Option<Timestamp>,
-}
 
 impl Showtime {
     /// When the deadlines of called and admitted buyers were frozen.

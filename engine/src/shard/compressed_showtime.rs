@@ -1,11 +1,10 @@
 //! In-memory compression of showtimes that have been idle for a long time.
 
 use super::Shard;
-use super::address_limit::Addresses;
 use super::layouts::{MapDigest, SharedLayout};
 use super::seating::layout::Layout;
 use super::showtime::rows::{Loading, write_seat_map};
-use super::showtime::{Buyer, Showtime};
+use super::showtime::{Addresses, Buyer, Showtime};
 use crate::bounds::Bounds;
 use crate::compression::{compress, decompress};
 use crate::row::{Row, RowWriter};

@@ -45,6 +45,7 @@ mod showtime;
 mod showtimes;
 mod transactions;
 mod waitlist;
+mod waitlist_index;
 
 #[cfg(test)]
 mod tests;
@@ -58,7 +59,6 @@ use crate::{
     Outcome, Places, QueryStep, RaiseLevel, Refusal, Reply, Row, Sequence, ShardAnswer, ShardCommand, ShardQuery,
     ShareSeatMap, ShowtimeId, StateMachine, Timestamp, codec,
 };
-pub(crate) use address_limit::mailbox;
 use commands::begin_payment::PaymentUnderWay;
 pub(crate) use commands::create_showtime::{check_each_price, check_prices};
 pub(crate) use commands::keep_accessible::check_accessible_hours;
@@ -69,7 +69,7 @@ use payment_history::OlderPayments;
 use showtime::Showtime;
 use showtimes::Showtimes;
 use std::collections::BTreeSet;
-use waitlist::Entry;
+use waitlist_index::Entry;
 
 /// The shard state machine, which holds all state of the showtimes assigned to one Raft group.
 #[derive(Debug)]

@@ -6,26 +6,14 @@
 use crate::group_state::{Events, check_user_text};
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
-use crate::shard::showtime::Showtime;
+use crate::shard::showtime::{CancellationProgress, Showtime};
 use crate::{
     CancelOrder, CancelShowtime, Cancellation, CloseQueue, Event, Millis, OrderPart, OrderState, Outcome, RefundPart,
     Refusal, ShowtimeId, Timestamp,
 };
-use serde::{Deserialize, Serialize};
 
 /// The time between two steps.
 const STEP_PAUSE: Millis = Millis(20);
-
-/// A showtime's cancellation and the progress of refunding its orders.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct CancellationProgress {
-    pub(crate) cancellation: Cancellation,
-    /// The number of orders still to process, counted from the oldest. The newest are processed first, because they may
-    /// be about to be paid.
-    pub(crate) left: u64,
-    /// When the next step is due, if any are left.
-    pub(crate) step_at: Timestamp,
-}
 
 impl Showtime {
     /// When the next batch of orders is refunded.

@@ -5,7 +5,7 @@ mod await_opening;
 pub(crate) mod begin_payment;
 mod block_seats;
 mod cancel_order;
-pub(crate) mod cancel_showtime;
+mod cancel_showtime;
 mod change_hold;
 mod claim_admission;
 mod count_addresses;

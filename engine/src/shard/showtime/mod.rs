@@ -13,19 +13,17 @@ mod settings;
 
 pub(super) use buyer::Buyer;
 
-use super::address_limit::Addresses;
-use super::closing::Closing;
-use super::commands::cancel_showtime::CancellationProgress;
 use super::layouts::{MapDigest, SharedLayout};
 use super::optional_field::OptionalField;
 use super::queue::Queue;
 use super::seating::{BlockId, Seats};
-use super::waitlist::Waitlist;
+use super::waitlist_index::Waitlist;
 use crate::bounds::Bounds;
+use crate::mailbox::Mailbox;
 use crate::table::Table;
 use crate::{
-    AreaCounts, AreaSize, CreateShowtime, DrawTimes, EarlierPrices, Millis, Money, OrganisationId, Sale, SeatMap,
-    ShowtimeId, Timestamp, TransferTerms, UserId, codec,
+    AreaCounts, AreaSize, Cancellation, CreateShowtime, DrawTimes, EarlierPrices, Millis, Money, OrganisationId, Sale,
+    SeatMap, ShowtimeId, Timestamp, TransferTerms, UserId, codec,
 };
 use foldhash::quality::FixedState;
 use hashbrown::HashMap;
@@ -103,6 +101,29 @@ pub(crate) struct Block {
     /// How many seats it covers, including those held through its channel.
     pub(crate) seats: u32,
 }
+
+/// The state recorded when a queue is closed.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Closing {
+    /// Whether the queue had not opened yet.
+    pub(crate) was_ahead: bool,
+    /// When deadlines were frozen. `None` if no buyer was called or admitted, or if the freeze has ended.
+    pub(crate) still_since: Option<Timestamp>,
+}
+
+/// A showtime's cancellation and the progress of refunding its orders.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct CancellationProgress {
+    pub(crate) cancellation: Cancellation,
+    /// The number of orders still to process, counted from the oldest. The newest are processed first, because they may
+    /// be about to be paid.
+    pub(crate) left: u64,
+    /// When the next step is due, if any are left.
+    pub(crate) step_at: Timestamp,
+}
+
+/// The number of places in pending and completed orders, by mailbox.
+pub(super) type Addresses = BTreeMap<Mailbox, u32>;
 
 /// The SHA-256 of a `CreateShowtime` command, which distinguishes a retry from a different showtime with the same id.
 pub(crate) fn content_hash(ask: &CreateShowtime) -> [u8; 32] {
