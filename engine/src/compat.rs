@@ -1,5 +1,8 @@
 //! Names from earlier releases, kept so that existing programs still compile.
 
+#[deprecated(note = "bugs are planted in a copy of the code: see sim/planted")]
+pub mod planted;
+
 pub(crate) mod root {
     pub use crate::{EventMatcher as Wanted, QueryContinuation as Rest, QueryStep as Look, identity as people};
 }

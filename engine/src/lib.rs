@@ -55,8 +55,6 @@ pub mod money;
 mod neighbours;
 pub mod outcome;
 pub mod plan;
-#[deprecated(note = "bugs are planted in a copy of the code: see sim/planted")]
-pub mod planted;
 #[cfg(test)]
 mod precedence;
 pub mod query;
@@ -103,5 +101,8 @@ pub use status::*;
 pub use time::*;
 pub use transaction::*;
 
+#[doc(hidden)]
+#[allow(deprecated, reason = "keeps the released path")]
+pub use crate::compat::planted;
 #[doc(hidden)]
 pub use crate::compat::root::*;
