@@ -1,7 +1,7 @@
 //! State common to both state machines: log time, the idempotency cache, the event log and the limits.
 
 use crate::bounds::Bounds;
-use crate::idempotency::{Fingerprint, IdempotencyCache, Retention};
+use crate::idempotency::{IdempotencyCache, RequestFingerprint, Retention};
 use crate::journal::{Journal, Sink};
 use crate::record_log::RecordLog;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
@@ -141,7 +141,7 @@ pub(crate) enum ReplyLookup {
     /// The request was answered before, or its id was used with a different body.
     Answered(Reply),
     /// The request is new. If it has an id, its reply must be cached under this key.
-    New(Option<(RequestId, Fingerprint)>),
+    New(Option<(RequestId, RequestFingerprint)>),
 }
 
 /// State common to both state machines.
@@ -266,7 +266,7 @@ impl GroupState {
         self.scratch.clear();
         write_body(&mut self.scratch);
         let hash: [u8; 32] = Sha256::digest(&self.scratch).into();
-        let fingerprint = Fingerprint(*hash.first_chunk().expect("16 is less than 32"));
+        let fingerprint = RequestFingerprint(*hash.first_chunk().expect("16 is less than 32"));
         match self.idempotency.find(id, fingerprint, self.request_retention()) {
             Some(reply) => ReplyLookup::Answered(reply),
             None => ReplyLookup::New(Some((id, fingerprint))),
@@ -281,7 +281,7 @@ impl GroupState {
     /// Builds the reply to a command, and caches it if the request has an id.
     pub(crate) fn reply(
         &mut self,
-        request: Option<(RequestId, Fingerprint)>,
+        request: Option<(RequestId, RequestFingerprint)>,
         result: Result<Outcome, Refusal>,
     ) -> Reply {
         let reply = Reply { result, replayed: false };

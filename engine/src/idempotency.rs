@@ -34,7 +34,7 @@ pub(crate) struct Retention {
 
 /// A hash of a request's body. Equal fingerprints mean equal bodies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Fingerprint(pub(crate) [u8; 16]);
+pub(crate) struct RequestFingerprint(pub(crate) [u8; 16]);
 
 fn hash_of(id: RequestId) -> u64 {
     lookup::hasher(0x7665_7374_6962_756c).hash_one(id.0)
@@ -61,7 +61,7 @@ impl IdempotencyCache {
 
     /// Returns the cached reply, or a refusal if the id was used with a different body. Expired records are ignored
     /// even before they are evicted.
-    pub(crate) fn find(&self, id: RequestId, fingerprint: Fingerprint, retention: Retention) -> Option<Reply> {
+    pub(crate) fn find(&self, id: RequestId, fingerprint: RequestFingerprint, retention: Retention) -> Option<Reply> {
         let record = self.record_of(id, retention)?;
         if record[16..32] != fingerprint.0 {
             return Some(Reply { result: Err(Refusal::RequestIdReused), replayed: false });
@@ -88,7 +88,7 @@ impl IdempotencyCache {
 
     /// Caches a reply after a miss in [`find`](Self::find). An expired record with the same id is removed from the
     /// index.
-    pub(crate) fn insert(&mut self, id: RequestId, fingerprint: Fingerprint, at: Timestamp, reply: &Reply) {
+    pub(crate) fn insert(&mut self, id: RequestId, fingerprint: RequestFingerprint, at: Timestamp, reply: &Reply) {
         let hash = hash_of(id);
         let records = &self.records;
         let same = |&(other, number): &(u64, u64)| {

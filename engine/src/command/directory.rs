@@ -1,10 +1,10 @@
 //! The commands of the directory.
 
 use crate::{
-    AcknowledgeEvents, ChangeProfile, DropDraft, EventId, GroupId, Growth, KeepGroup, Money, MoveShowtime, Needs,
-    NodeNumber, NodeState, OrganisationId, PlanGroups, PublishDraft, PutDraft, PutSetting, RaiseLevel, RegisterSink,
-    RemoveSink, Role, Sale, ScheduleAccessible, ScheduleOverlapping, SeatMap, SetLimits, ShowtimeId, StaffCommand,
-    Timestamp, UserId, VenueId,
+    AcknowledgeEvents, ChangeProfile, DropDraft, EventId, Fingerprint, GroupId, Growth, KeepGroup, Money, MoveShowtime,
+    Needs, NodeNumber, NodeState, OrganisationId, PlanGroups, PublishDraft, PutDraft, PutSetting, RaiseLevel,
+    RegisterSink, RemoveSink, Role, Sale, ScheduleAccessible, ScheduleOverlapping, SeatMap, SetLimits, ShowtimeId,
+    StaffCommand, Timestamp, UserId, VenueId,
 };
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -443,7 +443,7 @@ pub struct DescribeVenue {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PutSignIn {
     /// The first 16 bytes of SHA-256 of the secret, big endian. Reading the stored data does not let anybody sign in.
-    pub secret_hash: u128,
+    pub secret_hash: Fingerprint,
     /// The user who signs in.
     pub user: UserId,
     /// The role: staff, organiser or admin.
@@ -459,7 +459,7 @@ pub struct PutSignIn {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TakeSignIn {
     /// See [`PutSignIn::secret_hash`].
-    pub secret_hash: u128,
+    pub secret_hash: Fingerprint,
 }
 
 /// Creates a user. Email addresses are unique, ignoring case.

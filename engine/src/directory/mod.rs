@@ -35,10 +35,10 @@ use crate::group_state::{Events, GroupState, ReplyLookup};
 use crate::row::{RowWriter, digest_rows};
 use crate::{
     DirectoryAnswer, DirectoryCommand, DirectoryQuery, DirtyRows, DraftRecord, Envelope, EventEntry, EventId,
-    EventRecord, EventText, GroupId, Growth, Level, Loader, Move, Needs, NodeNumber, NodeRecord, OrganisationId,
-    OrganisationRecord, Outcome, PassKey, PlacementRecord, Planned, Profile, ProfileOf, PutDraft, QueryStep, Refusal,
-    Reply, Row, ScheduleShowtime, SeatMap, Sequence, ShowtimeId, ShowtimeRecord, StateMachine, Timestamp, TokenKey,
-    UserId, UserRecord, VenueId, VenueRecord, codec,
+    EventRecord, EventText, Fingerprint, GroupId, Growth, Level, Loader, Move, Needs, NodeNumber, NodeRecord,
+    OrganisationId, OrganisationRecord, Outcome, PassKey, PlacementRecord, Planned, Profile, ProfileOf, PutDraft,
+    QueryStep, Refusal, Reply, Row, ScheduleShowtime, SeatMap, Sequence, ShowtimeId, ShowtimeRecord, StateMachine,
+    Timestamp, TokenKey, UserId, UserRecord, VenueId, VenueRecord, codec,
 };
 use index::Index;
 use overlap::ScheduleOptions;
@@ -72,7 +72,7 @@ pub struct Directory {
     /// IANA names of the time zones that were set.
     time_zones: BTreeMap<VenueId, String>,
     /// By the hash of their secret.
-    sign_ins: BTreeMap<u128, SignIn>,
+    sign_ins: BTreeMap<Fingerprint, SignIn>,
     users: BTreeMap<UserId, UserRecord>,
     /// Users by address in lower case. Derived.
     users_by_email: BTreeMap<String, UserId>,

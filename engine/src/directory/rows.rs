@@ -4,8 +4,8 @@ use super::{Counters, Directory};
 use crate::bounds::Bounds;
 use crate::row::{CorruptRow, ROW_VERSION, Row, RowWriter, row_key, row_value};
 use crate::{
-    EventId, GroupId, Loader, NodeNumber, NodeState, OrganisationId, ProfileOf, SeatMap, ShowtimeId, ShowtimeState,
-    TokenKey, UserId, VenueId, VenueRecord, codec,
+    EventId, Fingerprint, GroupId, Loader, NodeNumber, NodeState, OrganisationId, ProfileOf, SeatMap, ShowtimeId,
+    ShowtimeState, TokenKey, UserId, VenueId, VenueRecord, codec,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -74,7 +74,7 @@ pub(super) enum Dirty {
     Placement(GroupId),
     TimeZone(VenueId),
     PassKey(u8),
-    SignIn(u128),
+    SignIn(Fingerprint),
     Draft(ShowtimeId),
     AccessibleHours(ShowtimeId),
     Successor(ShowtimeId),

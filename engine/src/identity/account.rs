@@ -1,6 +1,6 @@
 //! User accounts: credentials, sessions, and the commands that change them.
 
-use super::{Denial, fingerprint};
+use super::{Denial, Fingerprint, fingerprint};
 use crate::mailbox::mailbox;
 use crate::{GroupId, LanguageCode, Millis, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
@@ -70,7 +70,7 @@ pub struct Account {
     /// Passkeys, oldest first.
     pub passkeys: Vec<Passkey>,
     /// The fingerprints of the recovery codes that are left.
-    pub recovery: Vec<u128>,
+    pub recovery: Vec<Fingerprint>,
     /// The rate limit on second-factor code attempts.
     pub code_tries: AttemptThrottle,
     /// Linked logins at identity providers.
@@ -111,7 +111,7 @@ impl Account {
     }
 
     /// Whether a matching, unexpired link exists.
-    pub fn has_link(&self, purpose: Purpose, secret: u128, now: Timestamp) -> bool {
+    pub fn has_link(&self, purpose: Purpose, secret: Fingerprint, now: Timestamp) -> bool {
         self.links.iter().any(|link| (link.purpose, link.secret) == (purpose, secret) && now < link.ends_at)
     }
 }
@@ -205,7 +205,7 @@ pub struct Session {
     /// Derived from a secret shared by all tokens of the family.
     pub id: u64,
     /// The fingerprint of the only valid refresh token.
-    pub secret: u128,
+    pub secret: Fingerprint,
     /// The authentication level.
     pub strength: AuthLevel,
     /// The browser and operating system.
@@ -231,7 +231,7 @@ pub struct NewSession {
     /// See [`Session::id`].
     pub id: u64,
     /// See [`Session::secret`].
-    pub secret: u128,
+    pub secret: Fingerprint,
     /// At most 60 bytes.
     pub device: String,
     /// See [`Account::formers`].
@@ -260,7 +260,7 @@ pub struct Link {
     /// The purpose.
     pub purpose: Purpose,
     /// The fingerprint of the secret.
-    pub secret: u128,
+    pub secret: Fingerprint,
     /// The expiry time.
     pub ends_at: Timestamp,
 }
@@ -355,7 +355,7 @@ pub enum Proof {
     /// The password with this salt.
     Password([u8; 16]),
     /// A magic link.
-    Link(u128),
+    Link(Fingerprint),
     /// An external login, and whether the identity provider required two factors.
     Login(AddressKey, bool),
     /// No separate first factor: a passkey counts as two factors.
@@ -368,7 +368,7 @@ pub enum Factor {
     /// The TOTP code of this time step.
     Code(u64),
     /// The recovery code with this fingerprint.
-    Recovery(u128),
+    Recovery(Fingerprint),
     /// The passkey with this id, and its signature counter.
     Passkey(u128, u32),
 }
@@ -390,9 +390,9 @@ pub enum AccountChange {
         /// The session.
         session: u64,
         /// The fingerprint of the presented token.
-        used: u128,
+        used: Fingerprint,
         /// The fingerprint of the new token. A retry carries the same value.
-        next: u128,
+        next: Fingerprint,
     },
     /// Ends a session.
     SignOut(u64),
@@ -401,20 +401,20 @@ pub enum AccountChange {
     /// Sets the name, language and email preferences.
     Wish(AccountPreferences),
     /// Stores the fingerprint of a link that is about to be emailed to this address.
-    PutLink(Purpose, u128, AddressKey),
+    PutLink(Purpose, Fingerprint, AddressKey),
     /// Uses a link of [`Purpose::Grant`].
-    UseGrant(u128),
+    UseGrant(Fingerprint),
     /// Confirms the account's address with this link.
-    Confirm(u128),
+    Confirm(Fingerprint),
     /// Sets a password by this link, and ends all sessions. It confirms the address too.
-    Reset(u128, PasswordHash),
+    Reset(Fingerprint, PasswordHash),
     /// Sets a password, and ends all sessions but this one.
     SetPassword(PasswordHash, u64),
     /// Records a requested change of address.
     WantAddress(String),
     /// Sets an address claimed at the given time, using the link emailed to it. Without a link, the account must have
     /// no address yet.
-    TakeAddress(String, Timestamp, Option<u128>),
+    TakeAddress(String, Timestamp, Option<Fingerprint>),
     /// Adds a login that was claimed at this time.
     AddLogin(Login, Timestamp),
     /// Removes an external login.
@@ -426,7 +426,7 @@ pub enum AccountChange {
     /// Removes a passkey.
     RemovePasskey(u128),
     /// Replaces its recovery codes, 10 at most.
-    SetRecovery(Vec<u128>),
+    SetRecovery(Vec<Fingerprint>),
     /// Records that every group has merged this guest into the account.
     Adopted(UserId),
     /// Deletes the account. Idempotent.

@@ -211,7 +211,7 @@ impl Account {
     }
 
     /// Rotates the refresh token. Returns whether the session is still valid.
-    fn refresh(&mut self, id: u64, used: u128, next: u128, now: Timestamp) -> Result<bool, Denial> {
+    fn refresh(&mut self, id: u64, used: Fingerprint, next: Fingerprint, now: Timestamp) -> Result<bool, Denial> {
         let session = self.session_mut(id)?;
         let goes_on = [used, next].contains(&session.secret) && session.strength != AuthLevel::Half;
         (session.secret, session.used_at) = (next, now);
@@ -219,7 +219,13 @@ impl Account {
         Ok(goes_on)
     }
 
-    fn put_link(&mut self, purpose: Purpose, secret: u128, to: AddressKey, now: Timestamp) -> Result<(), Refusal> {
+    fn put_link(
+        &mut self,
+        purpose: Purpose,
+        secret: Fingerprint,
+        to: AddressKey,
+        now: Timestamp,
+    ) -> Result<(), Refusal> {
         let (minutes, address) = match purpose {
             Purpose::Confirm => (24 * 60, self.email.as_deref().filter(|_| !self.is_confirmed)),
             Purpose::SignIn => (10, self.confirmed()),
@@ -239,7 +245,7 @@ impl Account {
     }
 
     /// Consumes a link and invalidates the others with the same purpose, except for OAuth grants.
-    fn use_link(&mut self, purpose: Purpose, secret: u128) -> Result<(), Refusal> {
+    fn use_link(&mut self, purpose: Purpose, secret: Fingerprint) -> Result<(), Refusal> {
         self.links.iter().find(|link| (link.purpose, link.secret) == (purpose, secret)).ok_or(Refusal::NoSuchSignIn)?;
         self.links.retain(|link| link.purpose != purpose || (purpose == Purpose::Grant && link.secret != secret));
         Ok(())
@@ -253,7 +259,7 @@ impl Account {
         Some(AccountMail::Changed)
     }
 
-    fn take_address(&mut self, email: &str, link: Option<u128>) -> Result<Option<AccountMail>, Refusal> {
+    fn take_address(&mut self, email: &str, link: Option<Fingerprint>) -> Result<Option<AccountMail>, Refusal> {
         check_email(email)?;
         let is_allowed = match link {
             Some(link) => self.use_link(Purpose::Move, link).map(|()| self.new_email.as_deref() == Some(email))?,

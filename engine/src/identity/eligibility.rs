@@ -1,6 +1,6 @@
 //! Sale eligibility (gates), and the shard commands and queries for accounts, guest merging and data erasure.
 
-use super::{Account, AccountChange, AddressKey, AddressRecord, AddressStep, Registration, fingerprint};
+use super::{Account, AccountChange, AddressKey, AddressRecord, AddressStep, Fingerprint, Registration, fingerprint};
 use crate::{Growth, HoldId, OrderId, OrderView, OrganisationId, ShowtimeId, TicketId, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 
@@ -58,7 +58,7 @@ pub struct Credentials {
     /// The organisation whose shop authenticated the buyer.
     pub shop: Option<OrganisationId>,
     /// The fingerprint of the invitation code entered.
-    pub code: Option<u128>,
+    pub code: Option<Fingerprint>,
     /// Whether the buyer completed the proof of work.
     pub has_worked: bool,
 }
@@ -100,7 +100,7 @@ pub enum PeopleCommand {
     /// Sets the gate of a sale. Queued buyers keep their positions.
     SetGate(ShowtimeId, Gate),
     /// Adds the fingerprints of invitation codes. Existing codes are unchanged.
-    AddCodes(ShowtimeId, Vec<u128>),
+    AddCodes(ShowtimeId, Vec<Fingerprint>),
     /// Checks a buyer against the gate. Each code, email address and login qualifies only one person.
     Qualify {
         /// The sale.

@@ -78,8 +78,11 @@ impl From<Denial> for Refusal {
     }
 }
 
+/// A SHA-256 hash truncated to 128 bits, stored in place of a secret. See [`fingerprint`].
+pub type Fingerprint = u128;
+
 /// The first 16 bytes of SHA-256 over the parts, each with its length. Secrets and addresses are stored as this.
-pub fn fingerprint(parts: &[&[u8]]) -> u128 {
+pub fn fingerprint(parts: &[&[u8]]) -> Fingerprint {
     use sha2::Digest;
     let mut hash = sha2::Sha256::new();
     for part in parts {

@@ -230,7 +230,7 @@ impl Roster {
         query: &StaffQuery,
         context: &DirectoryContext<'_>,
         name_of: impl Fn(OrganisationId) -> String,
-        session: impl Fn(u128) -> Option<Timestamp>,
+        session: impl Fn(Fingerprint) -> Option<Timestamp>,
     ) -> StaffAnswer {
         let (none, common) = (Team::default(), self.common.get(&[]));
         let team = |organisation: OrganisationId| self.teams.get(&[organisation.0]).unwrap_or(&none);

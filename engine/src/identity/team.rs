@@ -1,6 +1,6 @@
 //! Teams: an organisation's members, invitations, API keys and audit log, with their commands and queries.
 
-use super::{ExactAddress, KeySet, OperatorKey, TurnKeys};
+use super::{ExactAddress, Fingerprint, KeySet, OperatorKey, TurnKeys};
 use crate::{LanguageCode, Millis, OrganisationId, ShowtimeId, Timestamp, TokenKey, UserId};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -79,7 +79,7 @@ pub struct Invitation {
     /// The expiry time.
     pub ends_at: Timestamp,
     /// The fingerprints of the secrets that were emailed.
-    pub secrets: Vec<u128>,
+    pub secrets: Vec<Fingerprint>,
 }
 
 /// An API client's key.
@@ -154,11 +154,11 @@ pub enum TeamChange {
     /// Invites an address, replacing any earlier invitation to it.
     Invite(u64, String, MemberRole, LanguageCode),
     /// Stores the fingerprint of the secret that is about to be emailed for an invitation.
-    Seal(u64, u128),
+    Seal(u64, Fingerprint),
     /// Withdraws an invitation.
     Withdraw(u64),
     /// Makes the actor a member, given an invitation id, its secret and the account's confirmed address.
-    Accept(u64, u128, String),
+    Accept(u64, Fingerprint, String),
     /// Gives a member another role.
     SetRank(UserId, MemberRole),
     /// Removes a member.
@@ -224,7 +224,7 @@ pub enum StaffQuery {
     /// The private operator key. Nodes return it only to operators.
     OperatorKey,
     /// Whether an operator's [`PutSignIn`](crate::PutSignIn) with this hash exists.
-    OperatorSession(u128),
+    OperatorSession(Fingerprint),
     /// A team.
     Team(OrganisationId),
     /// A team reduced to this member and this API key, without invitations.

@@ -4,7 +4,8 @@ use crate::group_state::{Events, check_text};
 use crate::identity::{check_capacity, split_u128};
 use crate::shard::Shard;
 use crate::{
-    CODES_AT_ONCE_MAX, Credentials, Denial, Gate, JoinQueue, Outcome, Refusal, SaleAudience, ShowtimeId, UserId,
+    CODES_AT_ONCE_MAX, Credentials, Denial, Fingerprint, Gate, JoinQueue, Outcome, Refusal, SaleAudience, ShowtimeId,
+    UserId,
 };
 
 /// The maximum number of invitation codes per sale.
@@ -32,7 +33,7 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    pub(super) fn add_codes(&mut self, id: ShowtimeId, codes: &[u128]) -> Result<Outcome, Refusal> {
+    pub(super) fn add_codes(&mut self, id: ShowtimeId, codes: &[Fingerprint]) -> Result<Outcome, Refusal> {
         if codes.len() > CODES_AT_ONCE_MAX {
             return Err(Refusal::out_of_bounds("codes", format!("there are more than {CODES_AT_ONCE_MAX}")));
         }
