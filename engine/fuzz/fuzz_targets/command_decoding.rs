@@ -84,9 +84,9 @@ fn apply_commands<M: StateMachine>(group: GroupId, mut machine: M, mut rest: &[u
 fuzz_target!(|data: &[u8]| {
     let Some((&machine, data)) = data.split_first() else { return };
     match machine % 4 {
-        0 => play(GROUP, shard(Method::Passthrough), data),
-        1 => play(GROUP, shard(Method::Fifo), data),
-        2 => play(GROUP, shard(Method::Draw), data),
-        _ => play(GroupId::DIRECTORY, directory(), data),
+        0 => apply_commands(GROUP, shard(Method::Passthrough), data),
+        1 => apply_commands(GROUP, shard(Method::Fifo), data),
+        2 => apply_commands(GROUP, shard(Method::Draw), data),
+        _ => apply_commands(GroupId::DIRECTORY, directory(), data),
     }
 });

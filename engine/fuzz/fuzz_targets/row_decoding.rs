@@ -165,8 +165,8 @@ fn load<M: StateMachine>(group: GroupId, rows: Vec<Row>) {
 fuzz_target!(|data: &[u8]| {
     let Some((&kind, data)) = data.split_first() else { return };
     match kind % 4 {
-        0 => load::<Shard>(GroupId(1), rows_of(data)),
-        1 => load::<Directory>(GroupId::DIRECTORY, rows_of(data)),
+        0 => load::<Shard>(GroupId(1), parse_rows(data)),
+        1 => load::<Directory>(GroupId::DIRECTORY, parse_rows(data)),
         2 => load::<Shard>(GroupId(1), mutate_rows(&SHARD_ROWS, data)),
         _ => load::<Directory>(GroupId::DIRECTORY, mutate_rows(&DIRECTORY_ROWS, data)),
     }
