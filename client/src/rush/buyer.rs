@@ -1,33 +1,22 @@
-//! One simulated buyer, from joining the queue to checkout.
+//! The state of one simulated buyer, and the steps that card and redirect payments share.
 
-use super::absence::{Absence, DropoutPoint};
-use super::record::{Claim, HoldEnd, HoldRecord, Join, OrderRecord, Probe, Rejoin, Vanished};
+use super::Rush;
+use super::absence::Absence;
+use super::record::HoldEnd;
 use super::report::{Outcome, Step};
-use super::script::{BuyerRng, Ending, Script};
-use super::{Rush, final_checks, lock, payment_page};
+use super::script::Script;
 use crate::client::Connector;
-use crate::{
-    Client, Error, Hold, HoldRequest, IdempotencyKey, Order, OrderState, PaymentStatus, Ticket, TicketState, Token,
-};
-use std::sync::Arc;
-use std::time::Duration;
+use crate::{Client, Error, Order, PaymentStatus, Ticket, Token};
 
-/// The number of seat conflicts after which a buyer gives up.
-const CONFLICTS_MAX: u32 = 40;
-/// The shortest and longest pause between two polls of a ticket, whatever the server proposes.
-const POLL_MIN: Duration = Duration::from_millis(200);
-const POLL_MAX: Duration = Duration::from_secs(90);
-/// The pause before a buyer looks again when no seat was free.
-const NO_SEATS_PAUSE: Duration = Duration::from_secs(1);
-/// The number of buyers who try to hold seats while still queuing.
-const QUEUE_JUMPERS: u32 = 10;
-/// The maximum number of times that a buyer rejoins after missing a call.
-const REJOINS_MAX: u32 = 3;
-/// The delay between a call's expiry and a late buyer's return.
-const LATE_BY: Duration = Duration::from_secs(1);
-/// The sandbox's test cards.
-const GOOD_CARD: &str = "tok_ok";
-const DECLINED_CARD: &str = "tok_declined";
+pub(super) struct Buyer<'a, C> {
+    pub(super) rush: &'a Rush<C>,
+    pub(super) client: Client<C>,
+    pub(super) script: Script,
+    pub(super) absence: Option<Absence>,
+    pub(super) number: u32,
+    pub(super) access: Token,
+    pub(super) ticket: Option<Ticket>,
+}
 
 /// Why a buyer stopped.
 pub(super) enum Stop {
@@ -42,352 +31,7 @@ impl From<Outcome> for Stop {
     }
 }
 
-/// Runs the buyer with this number to completion.
-pub(super) async fn run<C: Connector>(rush: Arc<Rush<C>>, number: u32) -> Outcome {
-    let options = &rush.options;
-    let mut script = Script::draw(options.seed, number, options.abandon, options.decline);
-    let client = rush.client.reseeded(script.rng.seed());
-    let absence = rush.absences.draw(BuyerRng::for_absence(options.seed, number), rush.has_queue);
-    let mut buyer = Buyer { rush: &rush, client, script, absence, number, access: Token::new(""), ticket: None };
-    match buyer.run_script().await {
-        Ok(outcome) | Err(Stop::At(outcome)) => outcome,
-        Err(Stop::Failed(step, error)) => {
-            rush.record().unexpected(format!("buyer {number}, {step}: {error}"));
-            Outcome::Failed
-        }
-    }
-}
-
-pub(super) struct Buyer<'a, C> {
-    pub(super) rush: &'a Rush<C>,
-    pub(super) client: Client<C>,
-    pub(super) script: Script,
-    absence: Option<Absence>,
-    number: u32,
-    pub(super) access: Token,
-    ticket: Option<Ticket>,
-}
-
 impl<C: Connector> Buyer<'_, C> {
-    async fn run_script(&mut self) -> Result<Outcome, Stop> {
-        let (guest, ..) = self.rush.step_with_retry(Step::Guest, || self.client.guest()).await;
-        self.access = guest.map_err(|error| Stop::Failed("guest", error))?.access_token;
-        let token = if self.rush.has_queue { self.wait_for_admission().await? } else { self.access.clone() };
-        self.maybe_drop_out(DropoutPoint::Admitted).await?;
-        let (hold, record) = self.find_seats(&token).await?;
-        self.finish(hold, record).await
-    }
-
-    /// Stops the buyer if this is their dropout point.
-    async fn maybe_drop_out(&mut self, point: DropoutPoint) -> Result<(), Stop> {
-        match self.absence {
-            Some(Absence::Gone(at)) if at == point => Err(Outcome::Gone.into()),
-            Some(Absence::Leaves(at)) if at == point => {
-                self.leave().await?;
-                Err(Outcome::Left.into())
-            }
-            _ => Ok(()),
-        }
-    }
-
-    /// Joins, polls at the pace that the server sets, and claims. Returns the admission token.
-    async fn wait_for_admission(&mut self) -> Result<Token, Stop> {
-        let showtime = &self.rush.options.showtime;
-        let (ticket, sent, acked) =
-            self.rush.step_with_retry(Step::Join, || self.client.join(&self.access, showtime)).await;
-        let ticket = ticket.map_err(|error| Stop::Failed("join", error))?;
-        let join = {
-            let mut record = self.rush.record();
-            record.joins.push(Join { number: ticket.number, place: ticket.place, waited_until: None, sent, acked });
-            record.joins.len() - 1
-        };
-        self.ticket = Some(ticket.clone());
-        self.maybe_drop_out(DropoutPoint::Queued).await?;
-        let mut ticket = ticket;
-        let mut jumped = false;
-        // `back` is the index of the latest rejoin in the record.
-        let (mut returns, mut back) = (0, None);
-        loop {
-            match ticket.state {
-                TicketState::Called if self.absence == Some(Absence::Late) => {
-                    self.absence = None;
-                    let left =
-                        ticket.claim_by.map(|at| Duration::try_from(at - final_checks::now()).unwrap_or_default());
-                    if !self.rush.pause(left.unwrap_or_default() + LATE_BY).await {
-                        return Err(Outcome::Unfinished.into());
-                    }
-                }
-                TicketState::Called | TicketState::Shopping => {
-                    self.maybe_drop_out(DropoutPoint::Called).await?;
-                    let (claim, _, acked) = self
-                        .rush
-                        .step_with_retry(Step::Claim, || self.client.claim(&self.access, showtime, &ticket.ticket_id))
-                        .await;
-                    match claim {
-                        Ok(admission) => {
-                            let place = ticket.place.unwrap_or(0);
-                            lock(&self.rush.steps).add(Step::Line, acked - sent);
-                            self.rush.record().claims.push(Claim { number: ticket.number, place, acked });
-                            return Ok(admission.admission_token);
-                        }
-                        // The gateway that answered the poll had newer data than the one that answered the claim.
-                        Err(error) if error.code() == Some("not_called_yet") => {}
-                        // The next poll shows that the ticket has expired.
-                        Err(error) if status_of(&error) == Some(410) => {}
-                        Err(error) => return Err(Stop::Failed("claim", error)),
-                    }
-                }
-                TicketState::Expired if returns < REJOINS_MAX => {
-                    returns += 1;
-                    (ticket, back) = self.rejoin(&ticket).await?;
-                    if ticket.state == TicketState::Called {
-                        continue;
-                    }
-                }
-                TicketState::Waiting | TicketState::Prequeue | TicketState::Unknown => {}
-                TicketState::Done | TicketState::Left | TicketState::Expired => return Err(Outcome::Missed.into()),
-            }
-            if self.rush.is_sold_out() {
-                self.leave().await?;
-                return Err(Outcome::SoldOut.into());
-            }
-            if !jumped && self.number < QUEUE_JUMPERS && ticket.state == TicketState::Waiting {
-                jumped = true;
-                self.try_to_jump_the_queue(&ticket).await;
-            }
-            let interval = Duration::try_from_secs_f64(ticket.poll_after_seconds.unwrap_or(1.0)).unwrap_or(POLL_MAX);
-            let jitter = 0.9 + 0.2 * self.script.rng.roll();
-            if !self.rush.pause(interval.clamp(POLL_MIN, POLL_MAX).mul_f64(jitter)).await {
-                self.leave().await?;
-                return Err(Outcome::Unfinished.into());
-            }
-            let (polled, asked, _) = self
-                .rush
-                .step_with_retry(Step::Poll, || self.client.ticket(&self.access, showtime, &ticket.ticket_id))
-                .await;
-            let now = match polled {
-                Ok(now) => now,
-                Err(error) if status_of(&error) == Some(410) => return Err(Outcome::Missed.into()),
-                Err(error) => return Err(Stop::Failed("poll", error)),
-            };
-            self.record_if_moved(&ticket, &now);
-            {
-                let mut record = self.rush.record();
-                // Skip buyers who rejoined: the cursor has already passed their position.
-                if back.is_none() {
-                    record.check_implied_cursor(&now, asked, self.rush.options.staleness_max);
-                }
-                record.joins[join].place = now.place;
-                if now.state == TicketState::Waiting {
-                    match back {
-                        Some(back) => record.returns[back].waited_until = Some(asked),
-                        None => record.joins[join].waited_until = Some(asked),
-                    }
-                }
-            }
-            ticket = now;
-        }
-    }
-
-    /// Rejoins after a missed call. Returns the ticket, which must be unchanged, and the rejoin's index in the record.
-    async fn rejoin(&mut self, ticket: &Ticket) -> Result<(Ticket, Option<usize>), Stop> {
-        let showtime = &self.rush.options.showtime;
-        self.rush.record().rejoins += 1;
-        let (now, _, acked) = self.rush.step_with_retry(Step::Join, || self.client.join(&self.access, showtime)).await;
-        let now = now.map_err(|error| Stop::Failed("join again", error))?;
-        self.record_if_moved(ticket, &now);
-        self.ticket = Some(now.clone());
-        let mut record = self.rush.record();
-        record.returns.push(Rejoin { number: now.number, acked, waited_until: None });
-        let back = record.returns.len() - 1;
-        Ok((now, Some(back)))
-    }
-
-    /// Records a violation if the ticket's number or position changed.
-    fn record_if_moved(&self, ticket: &Ticket, now: &Ticket) {
-        if now.number != ticket.number || (ticket.place.is_some() && now.place != ticket.place) {
-            let before = format!("number {} place {:?}", ticket.number, ticket.place);
-            let after = format!("number {} place {:?}", now.number, now.place);
-            self.rush.record().moved.push(format!("{}: {before}, then {after}", now.ticket_id));
-        }
-    }
-
-    /// A waiting buyer tries to hold a seat with every token it has. All attempts must be refused.
-    async fn try_to_jump_the_queue(&mut self, ticket: &Ticket) {
-        let showtime = &self.rush.options.showtime;
-        let seats = self.rush.stock().pick(&mut self.script.rng, 1);
-        if seats.is_empty() {
-            return;
-        }
-        let mut tries = vec![("an access token of a waiting ticket", self.access.clone())];
-        if let Some(token) = &ticket.ticket_token.clone().or_else(|| self.ticket.as_ref()?.ticket_token.clone()) {
-            tries.push(("a ticket token", token.clone()));
-        }
-        tries.push(("no real token", Token::new("eyJhbGciOiJub25lIn0.e30.")));
-        for (with, token) in tries {
-            let request = HoldRequest::Seats { seats: seats.clone() };
-            let key = self.client.new_key();
-            let (answer, ..) =
-                self.rush.step_with_retry(Step::Probe, || self.client.hold(&token, showtime, &request, &key)).await;
-            self.record_probe(with, answer);
-        }
-    }
-
-    fn record_probe(&self, with: &'static str, answer: Result<Hold, Error>) {
-        let refused = match answer {
-            Ok(hold) => Err(hold.hold_id),
-            Err(Error::Refused(problem)) if matches!(problem.status, 401 | 403) => Ok(problem.code),
-            // A refusal because the seats are taken does not show whether the token was accepted; an error shows
-            // nothing.
-            Err(_) => return,
-        };
-        self.rush.record().probes.push(Probe { with, refused });
-    }
-
-    /// Fetches seat availability and retries until a hold succeeds.
-    async fn find_seats(&mut self, token: &Token) -> Result<(Hold, usize), Stop> {
-        let showtime = &self.rush.options.showtime;
-        let mut party = self.script.party;
-        let mut conflicts = 0;
-        loop {
-            let since = self.rush.stock().sequence();
-            let (answer, ..) =
-                self.rush.step_with_retry(Step::Look, || self.client.seats_bytes(showtime, Some(since))).await;
-            self.rush.record().seat_reads += 1;
-            let answer = answer.map_err(|error| Stop::Failed("look", error))?;
-            let seats = {
-                let mut stock = self.rush.stock();
-                stock.apply(&answer).map_err(|error| Stop::Failed("look", error))?;
-                stock.pick(&mut self.script.rng, party)
-            };
-            if seats.is_empty() {
-                if self.rush.is_sold_out() {
-                    self.leave().await?;
-                    return Err(Outcome::SoldOut.into());
-                }
-                if !self.rush.pause(NO_SEATS_PAUSE.mul_f64(0.5 + self.script.rng.roll())).await {
-                    self.leave().await?;
-                    return Err(Outcome::Unfinished.into());
-                }
-                continue;
-            }
-            let key = self.client.new_key();
-            let request = HoldRequest::Seats { seats: seats.clone() };
-            let (answer, sent, acked) =
-                self.rush.step_with_retry(Step::Hold, || self.client.hold(token, showtime, &request, &key)).await;
-            match answer {
-                Ok(hold) => {
-                    let given = hold.seats.iter().map(|seat| seat.id.clone()).collect();
-                    let held = HoldRecord {
-                        hold: Some(hold.hold_id.clone()),
-                        asked: seats,
-                        seats: given,
-                        sent,
-                        acked,
-                        end: HoldEnd::Left,
-                    };
-                    let mut record = self.rush.record();
-                    record.holds.push(held);
-                    return Ok((hold, record.holds.len() - 1));
-                }
-                Err(Error::Refused(problem)) if problem.code == "need_not_stated" => {
-                    self.rush.stock().skip_accessible(&problem.seats());
-                    conflicts += 1;
-                }
-                Err(Error::Refused(problem)) if problem.code == "seats_unavailable" => {
-                    self.rush.record().conflicts += 1;
-                    self.rush.stock().skip_unavailable(&problem.seats());
-                    conflicts += 1;
-                }
-                // The sale limits how many seats, or which: try fewer, or others.
-                Err(Error::Refused(problem)) if matches!(problem.status, 409 | 422) => {
-                    party = (party - 1).max(1);
-                    conflicts += 1;
-                }
-                Err(Error::Refused(problem)) if matches!(problem.status, 401 | 403 | 410) => {
-                    return Err(Outcome::SessionOver.into());
-                }
-                Err(error) => {
-                    if error.is_outcome_unknown() {
-                        let end = HoldEnd::Unknown;
-                        let held = HoldRecord { hold: None, asked: seats.clone(), seats, sent, acked, end };
-                        self.rush.record().holds.push(held);
-                    }
-                    return Err(Stop::Failed("hold", error));
-                }
-            }
-            if conflicts >= CONFLICTS_MAX {
-                self.leave().await?;
-                return Err(Outcome::GaveUp.into());
-            }
-        }
-    }
-
-    /// Pays for, releases or abandons the hold, according to the buyer's script.
-    async fn finish(&mut self, hold: Hold, record: usize) -> Result<Outcome, Stop> {
-        match self.script.ending {
-            Ending::Vanish => {
-                let access = self.access.clone();
-                let vanished =
-                    Vanished { access, order: None, expires_at: hold.expires_at, gone: false, overdue: false };
-                self.end_hold(record, HoldEnd::Vanished(vanished));
-                return Ok(Outcome::Vanished);
-            }
-            Ending::Release => {
-                let (answer, asked, _) = self
-                    .rush
-                    .step_with_retry(Step::Release, || self.client.release_hold(&self.access, &hold.hold_id))
-                    .await;
-                // If the hold is gone, it expired before, and others may have had the seats since.
-                let end = if answer.is_ok() { HoldEnd::Released { asked } } else { HoldEnd::Expired };
-                let answer = answer.or_else(|error| ignore_gone(error, "release"));
-                self.record_end(record, answer, end)?;
-                self.leave().await?;
-                return Ok(Outcome::Released);
-            }
-            Ending::Pay | Ending::DeclinedThenPay | Ending::DeclinedThenCancel => {}
-        }
-
-        let email = format!("buyer-{}@example.org", self.number);
-        let key = self.client.new_key();
-        let (order, ..) = self
-            .rush
-            .step_with_retry(Step::Order, || self.client.order(&self.access, &hold.hold_id, &email, &key))
-            .await;
-        let order = match order {
-            Err(error) if status_of(&error) == Some(410) => {
-                self.end_hold(record, HoldEnd::Expired);
-                return Ok(Outcome::HoldRanOut);
-            }
-            order => self.record_end(record, order.map_err(|error| Stop::Failed("order", error)), HoldEnd::Left)?,
-        };
-
-        if let Some(behaviour) = self.rush.redirects.draw(BuyerRng::for_redirect(self.rush.options.seed, self.number)) {
-            return payment_page::visit(self, &order, behaviour, record).await;
-        }
-        match self.script.ending {
-            Ending::DeclinedThenPay => {
-                let status = self.pay(&order, DECLINED_CARD, record).await?;
-                if status != PaymentStatus::Failed {
-                    return Err(self.unexpected_status("a declined card", status));
-                }
-                self.pay_with_good_card(hold, order, record).await?;
-                Ok(Outcome::BoughtAfterDecline)
-            }
-            Ending::DeclinedThenCancel => {
-                let status = self.pay(&order, DECLINED_CARD, record).await?;
-                if status != PaymentStatus::Failed {
-                    return Err(self.unexpected_status("a declined card", status));
-                }
-                self.cancel(&order, record).await
-            }
-            _ => {
-                self.pay_with_good_card(hold, order, record).await?;
-                Ok(Outcome::Bought)
-            }
-        }
-    }
-
     /// Cancels the order, and leaves.
     pub(super) async fn cancel(&mut self, order: &Order, record: usize) -> Result<Outcome, Stop> {
         let key = self.client.new_key();
@@ -399,48 +43,6 @@ impl<C: Connector> Buyer<'_, C> {
         self.record_end(record, answer, HoldEnd::Released { asked })?;
         self.leave().await?;
         Ok(Outcome::Canceled)
-    }
-
-    /// Pays with a good card, and records the order as paid.
-    async fn pay_with_good_card(&mut self, hold: Hold, order: Order, record: usize) -> Result<(), Stop> {
-        let status = self.pay(&order, GOOD_CARD, record).await?;
-        if status != PaymentStatus::Succeeded {
-            return Err(self.unexpected_status("a good card", status));
-        }
-        let mut facts = self.rush.record();
-        facts.holds[record].end = HoldEnd::Paid;
-        facts.orders.push(OrderRecord {
-            order: order.order_id,
-            access: self.access.clone(),
-            seats: hold.seats.iter().map(|seat| seat.id.clone()).collect(),
-            paid: order.total,
-            found: None,
-        });
-        Ok(())
-    }
-
-    async fn pay(&mut self, order: &Order, card: &str, record: usize) -> Result<PaymentStatus, Stop> {
-        let key: IdempotencyKey = self.client.new_key();
-        let (answer, ..) =
-            self.rush.step_with_retry(Step::Pay, || self.client.pay(&self.access, &order.order_id, card, &key)).await;
-        match answer {
-            Ok(payment) => Ok(payment.status),
-            Err(error) => {
-                // The order shows whether it was paid in time.
-                let (order, ..) = self
-                    .rush
-                    .step_with_retry(Step::Check, || self.client.get_order(&self.access, &order.order_id))
-                    .await;
-                match order.map(|order| order.state) {
-                    Ok(OrderState::Completed) => Ok(PaymentStatus::Succeeded),
-                    Ok(OrderState::Expired | OrderState::Canceled) => {
-                        self.end_hold(record, HoldEnd::Expired);
-                        Err(Outcome::HoldRanOut.into())
-                    }
-                    _ => self.record_end(record, Err(Stop::Failed("pay", error)), HoldEnd::Left),
-                }
-            }
-        }
     }
 
     pub(super) fn unexpected_status(&self, with: &'static str, status: PaymentStatus) -> Stop {
@@ -465,7 +67,7 @@ impl<C: Connector> Buyer<'_, C> {
     }
 
     /// Leaves the queue, if the buyer has a queue ticket.
-    async fn leave(&mut self) -> Result<(), Stop> {
+    pub(super) async fn leave(&mut self) -> Result<(), Stop> {
         let Some(ticket) = self.ticket.take() else { return Ok(()) };
         let showtime = &self.rush.options.showtime;
         let (answer, ..) = self
@@ -477,41 +79,13 @@ impl<C: Connector> Buyer<'_, C> {
 }
 
 /// Treats "already gone" as success, which is expected after a lost response or an expiry.
-fn ignore_gone(error: Error, step: &'static str) -> Result<(), Stop> {
+pub(super) fn ignore_gone(error: Error, step: &'static str) -> Result<(), Stop> {
     match status_of(&error) {
         Some(404 | 409 | 410) => Ok(()),
         _ => Err(Stop::Failed(step, error)),
     }
 }
 
-fn status_of(error: &Error) -> Option<u16> {
+pub(super) fn status_of(error: &Error) -> Option<u16> {
     error.problem().map(|problem| problem.status)
-}
-
-/// Before the buyers start, tries to hold seats with tokens that were never admitted. Every attempt must be refused.
-pub(super) async fn probe_admission_control<C: Connector>(rush: &Rush<C>) -> Result<(), Error> {
-    if !rush.has_queue {
-        return Ok(());
-    }
-    let mut script = Script::draw(rush.options.seed, u32::MAX, 0.0, 0.0);
-    let client = rush.client.reseeded(script.rng.seed());
-    let access = client.guest().await?.access_token;
-    let buyer = Buyer { rush, client, number: u32::MAX, access: access.clone(), ticket: None, script, absence: None };
-    let mut rng = Script::draw(rush.options.seed, u32::MAX, 0.0, 0.0).rng;
-    let seats = rush.stock().pick(&mut rng, 1);
-    if seats.is_empty() {
-        return Ok(());
-    }
-    for (with, token) in [
-        ("an access token of somebody not in line", access),
-        ("a forged token", Token::new("eyJhbGciOiJFZERTQSJ9.eyJzdWIiOiJ1c2VyXzEifQ.AAAA")),
-    ] {
-        let request = HoldRequest::Seats { seats: seats.clone() };
-        let key = buyer.client.new_key();
-        let showtime = &rush.options.showtime;
-        let (answer, ..) =
-            rush.step_with_retry(Step::Probe, || buyer.client.hold(&token, showtime, &request, &key)).await;
-        buyer.record_probe(with, answer);
-    }
-    Ok(())
 }

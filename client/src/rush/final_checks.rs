@@ -1,13 +1,13 @@
 //! The final phase of a load test: waits for abandoned holds to expire, then rereads all seats and orders.
 
-use super::reconcile::{CheckInput, reconcile};
+use super::check_input::{CheckInput, FinalSnapshot};
+use super::reconcile::reconcile;
 use super::record::{FoundOrder, HoldEnd, Record, Vanished};
 use super::report::{RushReport, Step};
 use super::{Rush, lock, settling, stock};
 use crate::client::Connector;
-use crate::{Counts, Error, HoldId, OrderState, SeatState};
+use crate::{Error, HoldId, OrderState};
 use futures::stream::{self, StreamExt};
-use std::collections::BTreeMap;
 use std::time::{Duration, SystemTime};
 use time::OffsetDateTime;
 use tokio::time::{Instant, sleep};
@@ -128,33 +128,6 @@ pub(super) async fn run_final_checks<C: Connector>(rush: &Rush<C>, buying: Durat
             );
         }
         sleep(RECHECK_PAUSE).await;
-    }
-}
-
-/// The state that the public API reports after the load test.
-#[derive(Debug, Clone)]
-pub(super) struct FinalSnapshot {
-    /// Whether the snapshot could be fetched.
-    pub(super) complete: bool,
-    pub(super) states: BTreeMap<String, SeatState>,
-    /// The counts in the same response, unless they include places in areas.
-    pub(super) counts: Option<Counts>,
-    pub(super) cursor: u64,
-    /// The seat states built from deltas alone, if available at the same sequence.
-    pub(super) from_deltas: Option<BTreeMap<String, SeatState>>,
-    pub(super) now: OffsetDateTime,
-}
-
-impl Default for FinalSnapshot {
-    fn default() -> Self {
-        Self {
-            complete: false,
-            states: BTreeMap::new(),
-            counts: None,
-            cursor: 0,
-            from_deltas: None,
-            now: OffsetDateTime::UNIX_EPOCH,
-        }
     }
 }
 

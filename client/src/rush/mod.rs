@@ -19,14 +19,17 @@
 //! Afterwards, the recorded responses are compared with the public API. Each check reports how many observations it
 //! examined, because a check without any proves nothing.
 //!
-//! In reading order: [`options`](RushOptions); `script`, `absence` and `redirect` (buyer behaviour); `buyer` and
-//! `payment_page` (their steps); `stock` (known seat states); `record` (all responses); `settling` and `final_checks`
-//! (the final state); `reconcile` and `payment_checks` (the invariants); `report` and `redirect_report`.
+//! In reading order: [`options`](RushOptions); `script`, `absence` and `redirect` (buyer behaviour); `buyer`,
+//! `journey` and `payment_page` (their steps); `stock` (known seat states); `record` (all responses); `settling`,
+//! `final_checks` and `check_input` (the final state); `reconcile` and `payment_checks` (the invariants); `report` and
+//! `redirect_report`.
 
 mod absence;
 mod args;
 mod buyer;
+mod check_input;
 mod final_checks;
+mod journey;
 mod monitor;
 mod payment_checks;
 mod payment_page;
@@ -167,7 +170,7 @@ pub async fn run_with_redirects<C: Connector>(
     let rush = Rush::start(client, options, absences, redirects, progress).await?;
     // Fail on an invalid organiser token before anything is bought.
     settling::fetch_ledger_snapshot(&rush).await?;
-    buyer::probe_admission_control(&rush).await?;
+    journey::probe_admission_control(&rush).await?;
     let monitor = tokio::spawn(monitor::watch(rush.clone()));
     rush.run_buyers().await;
     let buying = rush.started.elapsed();
@@ -257,7 +260,7 @@ impl<C: Connector> Rush<C> {
     async fn run_buyers(self: &Arc<Self>) {
         let mut buyers = JoinSet::new();
         for number in 0..self.options.buyers {
-            buyers.spawn(buyer::run(self.clone(), number));
+            buyers.spawn(journey::run(self.clone(), number));
         }
         let limit = sleep(self.options.time_limit);
         tokio::pin!(limit);

@@ -1,8 +1,8 @@
 //! Payment checks for a load test with redirects: compares sandbox charges with orders, the ledger and the report.
 
-use super::reconcile::Findings;
+use super::check_input::LedgerSnapshot;
 use super::record::PaymentVisit;
-use super::settling::LedgerSnapshot;
+use super::report::Findings;
 use crate::{LedgerLine, Money, Report};
 use std::collections::BTreeMap;
 

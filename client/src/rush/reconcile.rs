@@ -1,10 +1,9 @@
 //! Consistency checks on a load test's recorded responses. A pure function from the record to violations.
 
-use super::final_checks::FinalSnapshot;
+use super::check_input::CheckInput;
 use super::payment_checks::check_payments;
 use super::record::{HoldEnd, HoldRecord, OrderRecord, Record};
-use super::report::{Check, Violation};
-use super::settling::LedgerSnapshot;
+use super::report::{Check, Findings, Violation};
 use crate::{OrderState, SeatState};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -12,18 +11,6 @@ use tokio::time::Instant;
 
 /// The tolerated clock skew between this machine and the server.
 const CLOCK_MARGIN: Duration = Duration::from_secs(5);
-
-/// The input to all checks.
-pub(super) struct CheckInput {
-    pub(super) fifo: bool,
-    pub(super) has_queue: bool,
-    pub(super) has_redirects: bool,
-    pub(super) allow_other_buyers: bool,
-    pub(super) staleness_max: Duration,
-    pub(super) record: Record,
-    pub(super) last: FinalSnapshot,
-    pub(super) accounts: Option<LedgerSnapshot>,
-}
 
 /// Runs every check.
 pub(super) fn reconcile(input: &CheckInput) -> (Vec<Check>, Vec<Violation>) {
@@ -51,22 +38,6 @@ pub(super) fn reconcile(input: &CheckInput) -> (Vec<Check>, Vec<Violation>) {
         check_payments(&input.record.visits, input.accounts.as_ref(), &mut findings);
     }
     (findings.checks, findings.violations)
-}
-
-#[derive(Default)]
-pub(super) struct Findings {
-    checks: Vec<Check>,
-    pub(super) violations: Vec<Violation>,
-}
-
-impl Findings {
-    /// Adds a check over `looked_at` observations, with its violations. `may_pass` marks violations that stale reads
-    /// can cause, which may disappear on a recheck.
-    pub(super) fn add(&mut self, check: &'static str, looked_at: usize, may_pass: bool, found: Vec<String>) {
-        self.checks.push(Check { check, looked_at: looked_at as u64, violations: found.len() as u64 });
-        let violations = found.into_iter().map(|detail| Violation { check, detail, may_pass });
-        self.violations.extend(violations);
-    }
 }
 
 /// Every request got a documented response.
@@ -468,6 +439,7 @@ fn sorted(seats: &[String]) -> Vec<&str> {
 
 #[cfg(test)]
 mod tests {
+    use super::super::check_input::FinalSnapshot;
     use super::super::record::FoundOrder;
     use super::*;
     use crate::{Money, OrderId, Token};

@@ -1,7 +1,7 @@
 //! The load test report.
 
 use super::RushOptions;
-use super::reconcile::CheckInput;
+use super::check_input::CheckInput;
 use super::record::HoldEnd;
 use crate::{ClientStats, Counts, SeatState};
 use hdrhistogram::Histogram;
@@ -91,6 +91,23 @@ pub struct Violation {
     /// Whether a stale read could be the cause, so that a recheck may pass.
     #[serde(skip)]
     pub(super) may_pass: bool,
+}
+
+/// Collects the results of the checks.
+#[derive(Default)]
+pub(super) struct Findings {
+    pub(super) checks: Vec<Check>,
+    pub(super) violations: Vec<Violation>,
+}
+
+impl Findings {
+    /// Adds a check over `looked_at` observations, with its violations. `may_pass` marks violations that stale reads
+    /// can cause, which may disappear on a recheck.
+    pub(super) fn add(&mut self, check: &'static str, looked_at: usize, may_pass: bool, found: Vec<String>) {
+        self.checks.push(Check { check, looked_at: looked_at as u64, violations: found.len() as u64 });
+        let violations = found.into_iter().map(|detail| Violation { check, detail, may_pass });
+        self.violations.extend(violations);
+    }
 }
 
 /// How a buyer ended.

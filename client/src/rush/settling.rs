@@ -4,10 +4,11 @@
 //! on its own.
 
 use super::Rush;
+use super::check_input::LedgerSnapshot;
 use super::record::{HoldEnd, OrderPayments, OrderRecord};
 use super::report::Step;
 use crate::client::Connector;
-use crate::{Error, Ledger, LedgerFilter, OrderId, OrderState, PassState, PaymentStatus, Report, Token};
+use crate::{Error, LedgerFilter, OrderId, OrderState, PassState, PaymentStatus, Token};
 use futures::stream::{self, StreamExt};
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
@@ -17,12 +18,6 @@ pub(super) const SETTLE_MAX: Duration = Duration::from_secs(150);
 const SETTLE_PAUSE: Duration = Duration::from_secs(1);
 /// A date before any sale. A showtime's report covers all time, so the ledger query must too.
 const FIRST_DAY: &str = "2000-01-01";
-
-/// The organisation's ledger, with the showtime's report from just before and after, because others may be buying.
-pub(super) struct LedgerSnapshot {
-    pub(super) ledger: Ledger,
-    pub(super) reports: [Report; 2],
-}
 
 /// Reads the order of every visit until it is settled, and records those that were bought.
 pub(super) async fn settle<C: Connector>(rush: &Rush<C>) {
