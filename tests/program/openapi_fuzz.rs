@@ -1,6 +1,6 @@
 //! API fuzzing: Schemathesis generates requests from the OpenAPI document and sends them to the demo as each kind of
-//! caller. No response may be a 500 or violate the document. The settings are in `described.toml`, the hooks in
-//! `described.py`.
+//! caller. No response may be a 500 or violate the document. The settings are in `openapi_fuzz.toml`, the hooks in
+//! `openapi_fuzz.py`.
 
 use crate::support::{Process, ask, eventually, vestibule};
 use serde_json::{Value, json};
@@ -88,8 +88,10 @@ impl Demo {
         let [kept, doomed] = [(); 2].map(|()| self.things(&staff, &buyer, &webhook));
         let things = json!({"kept": kept, "doomed": doomed, "people": people, "webhook": webhook, "token": token});
 
-        let (folder, file) =
-            (tempfile::tempdir().expect("a folder"), concat!(env!("CARGO_MANIFEST_DIR"), "/tests/program/described"));
+        let (folder, file) = (
+            tempfile::tempdir().expect("a folder"),
+            concat!(env!("CARGO_MANIFEST_DIR"), "/tests/program/openapi_fuzz"),
+        );
         let mut command = Command::new("schemathesis");
         command.current_dir(folder.path()).env("VESTIBULE_THINGS", things.to_string());
         command

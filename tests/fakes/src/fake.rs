@@ -1,8 +1,8 @@
 //! The API with which tests control and inspect a fake provider account.
 
 use crate::books::{Books, Flow, Payment, Stage};
-use crate::door::{Call, Middleware};
-use crate::trouble::ActiveFault;
+use crate::faults::ActiveFault;
+use crate::middleware::{Call, Middleware};
 use crate::{RefundFate, Trouble, payout, text};
 use aws_lc_rs::hmac;
 use bytes::Bytes;

@@ -11,23 +11,23 @@
 //! |---|---|
 //! | `fake` | the API with which tests control and inspect an account |
 //! | `books` | payments, refunds and disputes, shared by both providers |
-//! | `door` | request middleware |
-//! | `trouble`, `limits`, `keys` | fault injection, rate limits and idempotency keys |
+//! | `middleware` | request middleware |
+//! | `faults`, `rate_limits`, `idempotency` | fault injection, rate limits and idempotency keys |
 //! | `stripe`, `mollie` | endpoints and responses |
 //! | `payout` | payout reports |
 //! | `text` | formatting of amounts and times |
 
 mod books;
-mod door;
 mod fake;
-mod keys;
-mod limits;
+mod faults;
+mod idempotency;
+mod middleware;
 mod mollie;
 mod payout;
+mod rate_limits;
 mod stripe;
 mod text;
-mod trouble;
 
 pub use books::RefundFate;
 pub use fake::{Fake, Page, Sent, Service};
-pub use trouble::Trouble;
+pub use faults::Trouble;

@@ -1,6 +1,6 @@
 //! An in-process SMTP server for high volumes and fault injection.
 
-use crate::trouble::Trouble;
+use crate::faults::Trouble;
 use std::io;
 use std::net::Ipv4Addr;
 use std::sync::{Arc, Mutex};

@@ -1,6 +1,6 @@
 //! A fault-injecting TCP proxy on loopback.
 
-use crate::trouble::Trouble;
+use crate::faults::Trouble;
 use std::io;
 use std::net::Ipv4Addr;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};

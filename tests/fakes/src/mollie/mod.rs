@@ -3,7 +3,7 @@
 pub(crate) mod objects;
 
 use crate::books::{Books, Flow, Outflow, Payment, Stage};
-use crate::door::{Answer, Call, Refusal};
+use crate::middleware::{Answer, Call, Refusal};
 use crate::text::{decimal, is_url};
 use serde_json::{Value, json};
 

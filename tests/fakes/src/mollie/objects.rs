@@ -1,7 +1,7 @@
 //! Mollie's resources, as JSON.
 
 use crate::books::{Books, Flow, Outflow, Payment, Stage, standing};
-use crate::door::Refusal;
+use crate::middleware::Refusal;
 use crate::text;
 use serde_json::{Value, json};
 

@@ -1,7 +1,7 @@
 //! Stripe's objects, as JSON.
 
 use crate::books::{Books, Flow, Outflow, Payment, Stage};
-use crate::door::Refusal;
+use crate::middleware::Refusal;
 use serde_json::{Value, json};
 
 pub(crate) fn session(books: &Books, payment: &Payment, expands_intent: bool) -> Value {

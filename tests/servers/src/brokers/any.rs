@@ -1,7 +1,7 @@
 //! An enum over the three brokers, for tests that connect a relay to all of them.
 
 use super::{BrokerServer, Held, Kafka, Nats, Rabbit};
-use crate::trouble::Trouble;
+use crate::faults::Trouble;
 
 /// One of the brokers.
 pub enum AnyBroker {

@@ -6,9 +6,9 @@
 
 use super::kafka_limits::Limits;
 use super::{BrokerServer, Held};
+use crate::faults::Trouble;
 use crate::process::{Process, find_program, free_port};
 use crate::proxy::Proxy;
-use crate::trouble::Trouble;
 use rskafka::BackoffConfig;
 use rskafka::client::partition::{OffsetAt, UnknownTopicHandling};
 use rskafka::client::{Client, ClientBuilder};

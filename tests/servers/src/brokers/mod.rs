@@ -18,7 +18,7 @@ pub use kafka::Kafka;
 pub use nats::Nats;
 pub use rabbit::Rabbit;
 
-use crate::trouble::Trouble;
+use crate::faults::Trouble;
 
 /// The largest message that these brokers take, in bytes.
 const MESSAGE_LEN_MAX: usize = 128 << 10;

@@ -1,9 +1,9 @@
 //! `nats-server` with one stream, on disk.
 
 use super::{BrokerServer, Held, MESSAGE_LEN_MAX};
+use crate::faults::Trouble;
 use crate::process::{Process, find_program, free_port, wait_until};
 use crate::proxy::Proxy;
-use crate::trouble::Trouble;
 use async_nats::ConnectOptions;
 use async_nats::jetstream::stream::{Config, DiscardPolicy};
 use async_nats::jetstream::{self, Context};

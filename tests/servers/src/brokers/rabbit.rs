@@ -1,9 +1,9 @@
 //! RabbitMQ with one exchange and one quorum queue.
 
 use super::{BrokerServer, Held, MESSAGE_LEN_MAX};
+use crate::faults::Trouble;
 use crate::process::{Process, find_program, free_port, wait_until};
 use crate::proxy::Proxy;
-use crate::trouble::Trouble;
 use amqprs::channel::{
     BasicGetArguments, Channel, ExchangeDeclareArguments, QueueBindArguments, QueueDeclareArguments,
     QueueUnbindArguments,

@@ -1,9 +1,9 @@
 //! Request middleware: fault injection, authentication, rate limits and idempotency.
 
 use crate::books::Books;
-use crate::keys::{Keys, Known};
-use crate::limits::Limits;
-use crate::trouble::ActiveFault;
+use crate::faults::ActiveFault;
+use crate::idempotency::{Keys, Known};
+use crate::rate_limits::Limits;
 use crate::{Service, Trouble, mollie, stripe};
 use http::{HeaderMap, HeaderValue, Method};
 use serde_json::Value;

@@ -1,4 +1,4 @@
-"""Hooks of schemathesis for `described.rs`: they let most requests get past the first look-up, and keep webhooks at home."""
+"""Hooks of schemathesis for `openapi_fuzz.rs`: they let most requests get past the first look-up, and keep webhooks local."""
 
 import json
 import os
