@@ -6,7 +6,7 @@
 #   docker compose run --rm ctl ctl backup --out /data/monday
 #   docker compose run --rm add-node-4        # a fourth node, with its share of the groups
 #   docker compose up --detach gateway-3      # a third gateway; the proxy finds it
-#   deploy/replace                            # a new version while it sells
+#   deploy/replace                            # a rolling upgrade
 #   docker compose restart proxy              # after a change of deploy/haproxy.cfg
 #   docker compose --profile more down        # stops all, and keeps the data
 #
@@ -22,7 +22,7 @@ x-container: &container
   tmpfs: [/tmp]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
-  # Long enough to let requests under way finish and to write what changed.
+  # Long enough to let in-flight requests finish and to flush changes.
   stop_grace_period: 30s
   logging:
     driver: json-file
@@ -36,7 +36,7 @@ x-program: &program
 x-node: &node
   <<: *program
   networks: [cluster]
-  # A node reads its limit, and warns before it is reached. docs/operations/run.md says how much a house needs.
+  # A node reads its limit, and warns before it is reached. docs/operations/run.md says how much memory to allow.
   mem_limit: 2g
   depends_on:
     certs: { condition: service_completed_successfully }
@@ -107,7 +107,7 @@ x-ctl: &ctl
     VESTIBULE_TLS_CERT: /certs/operator.pem
     VESTIBULE_TLS_KEY: /certs/operator.key
     VESTIBULE_URL: http://gateway-1:8080
-  # What it writes, such as backups, outlives the container.
+  # Its files, such as backups, outlive the container.
   volumes: ["certs:/certs:ro", "backups:/data"]
 
 services:
@@ -120,7 +120,7 @@ services:
     network_mode: none
     volumes: ["certs:/certs"]
 
-  # Renews them before they end. Nodes and gateways take the new files without a restart.
+  # Renews them before they expire. Nodes and gateways take the new files without a restart.
   certs-renewal:
     <<: *program
     command:
@@ -230,7 +230,7 @@ services:
     command: [ctl, status]
 
 networks:
-  # Between nodes and gateways, without a way out.
+  # Between nodes and gateways, with no external access.
   cluster:
     internal: true
   # Between the proxy and the gateways. If your machine uses these addresses, choose others here and in
