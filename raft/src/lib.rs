@@ -26,12 +26,12 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
 pub mod checkpoint;
+mod compat;
 mod config;
 pub mod controller;
 #[expect(clippy::disallowed_methods, reason = "the directory that the real disk and store are in")]
 pub mod data;
 mod findings;
-mod former_names;
 pub mod group;
 mod host;
 mod instruments;
@@ -44,5 +44,6 @@ pub mod types;
 mod version;
 pub mod wal;
 
-pub use former_names::*;
+#[doc(hidden)]
+pub use crate::compat::root::*;
 pub use version::set_reported_version;

@@ -10,12 +10,8 @@ mod reasons;
 mod unfinished;
 mod view;
 
-/// The former name of the module.
-#[deprecated(note = "moved to `vestibule_cluster::placement`")]
-pub mod placing {
-    #![doc(hidden)]
-    pub use vestibule_cluster::placement::*;
-}
+#[doc(hidden)]
+pub use crate::compat::controller::*;
 
 use crate::group::Group;
 use crate::group::Groups;
