@@ -5,6 +5,6 @@
 //! - `engine_speed`, `engine_footprint`: the state machine on one core, and what ten million waiting buyers cost.
 //! - `engine_longest`: how long the longest single commands take.
 //! - `wal`: a durable append, compared with the bare `fdatasync` of the same disk.
-//! - `cluster`: three processes of the binary of this tree, which it builds. Durable holds, from the death of a leader
-//!   to the next hold, the CPU of idle groups, and disk use. With gateways: a profile, other programs beside ours, an
-//!   opening, a whole night, and growth. `docs/performance.md` has the figures.
+//! - `cluster`: builds the binary and runs three nodes. Measures durable holds, failover time, idle CPU and disk use.
+//!   With gateways, it adds a CPU profile, a comparison with other databases, a sale opening, a full sale and scaling
+//!   out. `docs/performance.md` has the results.

@@ -1,4 +1,4 @@
-//! The protocols of Vestibule: the `.proto` files of this crate and the code made from them.
+//! Vestibule's gRPC protocols: the `.proto` files and the code generated from them.
 //!
 //! [`v1::consensus_client`] is the protocol between nodes, [`v1::access_client`] that of gateways and tools with a
 //! node.

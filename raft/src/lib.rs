@@ -1,4 +1,4 @@
-//! Raft groups, and everything under and around them on one node.
+//! A multi-Raft node: its groups, write-ahead log, checkpoints, transport and controller.
 //!
 //! ```text
 //!  gateway ─▶ host::access_service ─▶ group (proposer) ─▶ openraft ─▶ group::log_store ─▶ wal ─▶ Disk
@@ -7,14 +7,14 @@
 //!                                                           └─▶ checkpoint ─▶ CheckpointStore
 //! ```
 //!
-//! The modules, from the ground up. Each uses only those before it; a test checks that.
+//! The modules, lowest layer first. Each uses only those before it; a test checks that.
 //!
 //! ```text
 #![doc = include_str!("layers.txt")]
 //! ```
 //!
-//! The crate `vestibule-cluster` is the client side. `vestibule-sync`, in `sync/`, has what threads share, tested in
-//! every interleaving.
+//! The crate `vestibule-cluster` is the client side. `vestibule-sync`, in `sync/`, has the synchronisation
+//! primitives, which are tested with loom.
 //!
 //! *Invariant:* commands for shards are not interpreted here. They travel as encoded bytes from the gateway to the
 //! state machine, so the engine can change without this crate. Only `host` and [`controller`] read the nodes and
@@ -29,7 +29,7 @@ pub mod checkpoint;
 mod compat;
 mod config;
 pub mod controller;
-#[expect(clippy::disallowed_methods, reason = "the directory that the real disk and store are in")]
+#[expect(clippy::disallowed_methods, reason = "manages the real data directory")]
 pub mod data;
 mod findings;
 pub mod group;

@@ -1,4 +1,4 @@
-//! The world outside a node, simulated from one seed.
+//! Deterministic simulation testing: one seed drives the network, disks, clocks, clients and faults of a cluster.
 //!
 //! ```text
 //!   options ──▶ world ──▶ machines, each with a real node ◀── faults
@@ -6,9 +6,9 @@
 //!                 └──▶ checkers look at all of it after every step
 //! ```
 //!
-//! To play a service of your own against it, begin with [`Simulation`].
+//! To test your own service against a simulated cluster, start with [`Simulation`].
 //!
-//! The modules, from the ground up. Each uses only those before it; a test checks that.
+//! The modules, lowest layer first. Each uses only those before it; a test checks that.
 //!
 //! ```text
 #![doc = include_str!("layers.txt")]

@@ -1,5 +1,5 @@
-//! A guard for speed: counts the instructions of a hold, a join, a status and a page, and compares them with
-//! `baseline.txt`. Unlike a time, a count is the same on a busy machine.
+//! Performance regression check: counts the instructions of a hold, a queue join, a status poll and a page, and
+//! compares them with `baseline.txt`. Unlike timings, instruction counts do not change on a busy machine.
 //!
 //! ```text
 //!   main ──▶ callgrind ──starts this program with --play──▶ cases ──▶ sale ──▶ gateway ──▶ local_cluster

@@ -1,4 +1,4 @@
-//! Seams: everything that a node needs from outside comes through one of these.
+//! Seams: the traits through which a node accesses disks, time, randomness and threads.
 //!
 //! Each has a real implementation here; the simulator brings its own. No other code of this crate reads a clock, draws
 //! randomness, touches a file or starts a thread. The seams that gateways and tools need too are in

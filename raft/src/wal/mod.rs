@@ -1,4 +1,4 @@
-//! The write-ahead log of a node: shared by all its groups, with one sync for everything that waits.
+//! The write-ahead log that all groups of a node share. Group commit makes all pending writes durable with one sync.
 //!
 //! ```text
 //! group 3 ─append─┐                      ┌─▶ group 3: on disk

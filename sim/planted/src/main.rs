@@ -1,4 +1,4 @@
-//! Makes the copy with all planted bugs, and runs what has to notice them.
+//! Mutation testing: builds a copy of the source with all planted bugs, and runs the tests that must detect them.
 
 use std::collections::BTreeMap;
 use std::io::{self, BufRead, BufReader};

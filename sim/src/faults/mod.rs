@@ -1,9 +1,9 @@
-//! What goes wrong: when faults come, and when they pass.
+//! Fault injection: schedules the start and end of each fault.
 //!
-//! To add one:
+//! To add a fault:
 //!
-//! 1. Add a [`Kind`], and its name and weight to [`KINDS`]. Seeds then draw other runs, so look at those that tests
-//!    name again.
+//! 1. Add a [`Kind`], and its name and weight to [`KINDS`]. This changes the run that each seed produces, so
+//!    recheck the seeds that tests name.
 //! 2. Give it a sentence in `sentence/list.rs`, fill its blanks in `choose`, and add an arm to `strike`. That returns
 //!    `None` if there was nothing to strike, and is then tried again.
 //! 3. Call `Tally::happened` where the fault takes effect: in `strike`, or in the disk, the store, the machine or the

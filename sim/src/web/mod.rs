@@ -7,13 +7,13 @@
 //!
 //! In reading order:
 //!
-//! - [`net`]: listener and connector. [`recorder`]: a cluster client that notes its calls.
-//! - [`options`]: what a seed decides about HTTP. [`serve`]: a gateway's process. [`provider`]: the payment provider.
-//!   `notices`: what it sends by itself. [`webhooks`]: counts rare cases of payments.
-//! - [`visits`]: what clients know. `browser`: the real client, which notes its calls. `visitor`, `person`,
-//!   `promoter`: buyers without and with a name, and the organiser. [`offender`]: slow clients, and too many. `inspector`: checks that gateways catch up at
-//!   the end.
-//! - `by_hand`: requests that do not go through the client.
+//! - [`net`]: listener and connector. [`recorder`]: a cluster client that records its calls.
+//! - [`options`]: a run's HTTP options. [`serve`]: a gateway's process. [`provider`]: the payment provider.
+//!   `notices`: the provider's webhooks. [`webhooks`]: counts rare payment cases.
+//! - [`visits`]: the recorded requests. `browser`: the real client, with recording.
+//! - `visitor`, `person`, `promoter`: random buyers, scripted buyers and the organiser.
+//! - [`offender`]: slow clients and request floods. `inspector`: checks that gateways catch up at the end.
+//! - `by_hand`: requests that bypass the client library.
 //! - [`host`]: a machine with clients on it.
 
 mod browser;

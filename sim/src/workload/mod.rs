@@ -1,9 +1,9 @@
-//! What the clients of a run do, through the real client of the cluster.
+//! The workload: simulated users that call the real cluster client.
 //!
-//! To add a task, take a [`Client`], which notes every call and repeats it under its id while the outcome is unknown.
+//! To add a task, take a [`Client`], which records every call and retries it under its id while the outcome is unknown.
 //! Start the task in `gateway.rs`; over HTTP take a `Browser`, and start it in `web/host.rs`. End when the stage is
 //! [`Stage::Closing`]. Draw everything from a `Dice` of its own name, so that the rest of the run stays the same. A
-//! sweep demands every command of the engine. Name what a visitor may be refused in `checkers/contract.rs`.
+//! sweep demands every command of the engine. List a visitor's allowed refusals in `checkers/contract.rs`.
 
 mod accounts;
 mod buyers;

@@ -1,4 +1,4 @@
-//! The same work here and on other programs, in one run: buyers who hold a seat durably and give it back.
+//! Compares Vestibule with etcd, PostgreSQL and Redis on one workload: durably holding and releasing a seat.
 //!
 //! The programs take turns, round after round, so that a noisy machine disturbs both sides of a ratio alike.
 

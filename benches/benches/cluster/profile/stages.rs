@@ -1,17 +1,17 @@
-//! Which stage a sample belongs to.
+//! Classifies `perf` samples into stages by thread and function name.
 
 /// Threads that do one thing.
 const BY_THREAD: [(&str, &str); 3] =
     [("checkpointer", "checkpoints"), ("sled-", "checkpoints"), ("wal-", "writing the log")];
 
-/// What the kernel was asked for, by a function on its stack.
+/// Kernel stages, identified by a function on the kernel stack.
 const BY_CALL: [(&[&str], &str); 3] = [
     (&["page_fault"], "new memory"),
     (&["sock_sendmsg", "sock_write", "sock_recvmsg", "sock_read", "sys_sendto", "sys_recvfrom", "tcp_"], "sockets"),
     (&["futex", "epoll", "eventfd", "sched_yield"], "waking and waiting"),
 ];
 
-/// By the function that runs; the first that fits counts. What was inlined counts for its caller.
+/// Stages by running function. The first match wins, and inlined code is attributed to its caller.
 const BY_FUNCTION: [(&[&str], &str); 13] = [
     (&["mi_", "malloc", "free", "__rust_", "memcpy", "memmove", "memset", "memcmp", "alloc::raw_vec"], "memory"),
     (&["aws_lc", "jsonwebtoken", "::tokens", "bn_", "BN_", "sqr8x", "mul4x", "mulx4x", "25519", "sha512"], "tokens"),
