@@ -569,13 +569,16 @@ pub enum Event {
         order: OrderId,
     },
     /// `errands.asked`: a relay job was enqueued for an organisation.
+    #[doc(alias = "job_requested")]
     ErrandAsked {
         /// The organisation.
         organisation: OrganisationId,
         /// The job.
+        #[doc(alias = "job")]
         errand: Box<crate::RelayJob>,
     },
     /// `sinks.mended`: a sink's dead-letter queue was changed manually, so its relay must reload it.
+    #[doc(alias = "dead_letters_resolved")]
     LanesMended {
         /// The sink.
         sink: String,

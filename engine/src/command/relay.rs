@@ -99,6 +99,7 @@ pub struct LaneProgress {
     /// The delivered messages. They leave the lane and reset its failure count. An empty lane is removed.
     pub delivered: Vec<OutboxMessageId>,
     /// Set if the next message failed.
+    #[doc(alias = "delivery_failure")]
     pub setback: Option<DeliveryFailure>,
 }
 
@@ -108,6 +109,7 @@ pub struct DeliveryAttempt {
     /// The receiver.
     pub receiver: u64,
     /// The message.
+    #[doc(alias = "outbox_message")]
     pub parcel: OutboxMessage,
     /// The time of the attempt, by the relay's clock.
     pub at: Timestamp,
@@ -116,6 +118,7 @@ pub struct DeliveryAttempt {
     /// Whether the message was delivered.
     pub is_delivered: bool,
     /// The receiver's response, at most [`RESPONSE_TEXT_LEN_MAX`] bytes.
+    #[doc(alias = "response")]
     pub said: String,
 }
 
@@ -138,8 +141,10 @@ pub struct ParkDelivery {
     /// The lane.
     pub lane: Lane,
     /// At least one.
+    #[doc(alias = "outbox_messages")]
     pub parcels: Vec<OutboxMessage>,
     /// The failure. A lane that is already dead-lettered keeps its existing failure.
+    #[doc(alias = "delivery_failure")]
     pub setback: DeliveryFailure,
 }
 
@@ -168,12 +173,14 @@ pub enum DeadLetterAction {
 /// Retries or drops dead letters. One command changes a bounded number of lanes or messages, and returns
 /// [`Outcome::Mended`](crate::Outcome::Mended).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[doc(alias = "retry_or_drop_dead_letters")]
 pub struct MendLanes {
     /// The sink.
     pub sink: String,
     /// The lanes.
     pub lanes: Lanes,
     /// The action.
+    #[doc(alias = "dead_letter_action")]
     pub remedy: DeadLetterAction,
 }
 
@@ -186,5 +193,6 @@ pub struct Redeliver {
     /// The receiver.
     pub receiver: u64,
     /// The message.
+    #[doc(alias = "outbox_message")]
     pub parcel: OutboxMessageId,
 }

@@ -139,6 +139,7 @@ pub enum ShardCommand {
     /// See [`ParkDeliveries`].
     ParkDeliveries(ParkDeliveries),
     /// See [`MendLanes`].
+    #[doc(alias = "retry_or_drop_dead_letters")]
     MendLanes(MendLanes),
     /// See [`Redeliver`].
     Redeliver(Redeliver),
@@ -155,10 +156,12 @@ pub enum ShardCommand {
     /// See [`NoteMailBounce`].
     NoteMailBounce(NoteMailBounce),
     /// See [`AskErrand`].
+    #[doc(alias = "request_job")]
     AskErrand(AskErrand),
     /// See [`CloseUnused`].
     CloseUnused(CloseUnused),
     /// See [`PeopleCommand`](crate::PeopleCommand).
+    #[doc(alias = "identity")]
     People(Box<crate::PeopleCommand>),
 }
 
@@ -575,6 +578,7 @@ pub struct SizeArea {
     /// The total capacity. `None` leaves it unchanged.
     pub capacity: Option<u32>,
     /// The number of blocked places. `None` leaves it unchanged.
+    #[doc(alias = "blocked")]
     pub kept_back: Option<u32>,
 }
 

@@ -60,6 +60,7 @@ pub struct Account {
     /// A requested new address that awaits confirmation.
     pub new_email: Option<String>,
     /// Name, language and email preferences.
+    #[doc(alias = "preferences")]
     pub wishes: AccountPreferences,
     /// The creation time.
     pub created_at: Timestamp,
@@ -207,6 +208,7 @@ pub struct Session {
     /// The fingerprint of the only valid refresh token.
     pub secret: Fingerprint,
     /// The authentication level.
+    #[doc(alias = "auth_level")]
     pub strength: AuthLevel,
     /// The browser and operating system.
     pub device: String,
@@ -312,6 +314,7 @@ pub struct Registration {
     /// The account id. Its home group is that of the address or login.
     pub user: UserId,
     /// Name, language and email preferences.
+    #[doc(alias = "preferences")]
     pub wishes: AccountPreferences,
     /// The initial credentials.
     pub origin: Origin,
@@ -399,6 +402,7 @@ pub enum AccountChange {
     /// Ends all sessions but this one.
     SignOutOthers(Option<u64>),
     /// Sets the name, language and email preferences.
+    #[doc(alias = "set_preferences")]
     Wish(AccountPreferences),
     /// Stores the fingerprint of a link that is about to be emailed to this address.
     PutLink(Purpose, Fingerprint, AddressKey),

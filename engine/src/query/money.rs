@@ -15,6 +15,7 @@ pub struct MoneyView {
     /// The order.
     pub order: OrderView,
     /// Its transactions.
+    #[doc(alias = "payment_history")]
     pub dealings: PaymentHistory,
     /// The payment whose result is not known yet, and when it was last begun.
     pub payment: Option<(PaymentId, Timestamp)>,

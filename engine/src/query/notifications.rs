@@ -90,6 +90,7 @@ pub struct LaneView {
     /// The number of failures since the lane was dead-lettered.
     pub failures: u32,
     /// The last failure and the next retry time.
+    #[doc(alias = "delivery_failure")]
     pub setback: DeliveryFailure,
 }
 
@@ -97,6 +98,7 @@ pub struct LaneView {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ParkedView {
     /// In order. Empty if the lane is not dead-lettered.
+    #[doc(alias = "outbox_messages")]
     pub parcels: Vec<OutboxMessage>,
     /// As in [`LaneView`].
     pub failures: u32,
