@@ -66,12 +66,12 @@ pub mod sale;
 mod search;
 pub mod seat_map;
 pub mod shard;
-mod spelling;
 pub mod status;
 mod stored_map;
 mod table;
 #[cfg(test)]
 mod test_rng;
+mod text_folding;
 pub mod time;
 pub mod transaction;
 #[cfg(test)]
@@ -96,8 +96,8 @@ pub use sale::*;
 pub use search::{EventMatcher, EventText, SEARCH_LEN_MAX};
 pub use seat_map::*;
 pub use shard::Shard;
-pub use spelling::plain;
 pub use status::*;
+pub use text_folding::plain;
 pub use time::*;
 pub use transaction::*;
 

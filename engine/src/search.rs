@@ -1,7 +1,7 @@
 //! Text search for events. The directory and the gateways' catalogue caches share it, so their results agree.
 
 use crate::incremental::cost;
-use crate::spelling::{Words, both_spellings, spellings};
+use crate::text_folding::{Words, both_spellings, spellings};
 use crate::{EventDetails, EventFilter};
 use std::collections::BTreeSet;
 

@@ -1,7 +1,7 @@
 //! Multilingual keywords for recognising seat remarks and column titles.
 
 use crate::seat_map::{SEAT_BLOCKED, SEAT_COMPANION, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE, SEAT_WHEELCHAIR};
-use crate::spelling::plain;
+use crate::text_folding::plain;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 

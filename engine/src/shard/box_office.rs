@@ -6,7 +6,7 @@ use super::order::{net_captured, owes};
 use super::seating::BlockId;
 use super::showtime::Showtime;
 use crate::incremental::{QueryBudget, cost};
-use crate::spelling::{Words, spellings};
+use crate::text_folding::{Words, spellings};
 use crate::{
     BlockView, BoughtView, CategoryId, Money, OrderFilter, OrderId, OrderState, OrderView, PaymentOutcome, QueryStep,
     RefundProgress, Report, ReturnedOnDay, SalesView, SeatId, ShardAnswer, ShowtimeId, SoldOnDay, Timestamp,

@@ -1,8 +1,8 @@
 //! All queries, and the model's answers.
 
 use super::{Model, ModelVenue};
-use crate::spelling::plain;
 use crate::test_rng::SeededRng;
+use crate::text_folding::plain;
 use crate::*;
 
 impl ModelVenue {

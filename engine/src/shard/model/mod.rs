@@ -10,10 +10,10 @@
 #![cfg_attr(not(test), allow(dead_code, reason = "tests look at the rest of it"))]
 
 mod amend;
+mod buyer_limits;
 mod group;
 mod holds;
 mod identity;
-mod late;
 mod layout;
 mod money;
 mod notifications;
