@@ -3,8 +3,8 @@
 //! machine must equal those of the model.
 //!
 //! The commands are sorted by topic into [`catalogue`], [`drafts`], [`overlap`], [`amend`], [`settings`], [`identity`],
-//! [`staff`], [`cluster`], [`groups`] and [`group`]. In tests, `answers` answers queries, and `random` plays random commands to machine and
-//! model side by side.
+//! [`staff`], [`cluster`], [`scaling`] and [`group`]. In tests, `answers` answers queries, and `random` applies
+//! random commands to the state machine and the model side by side.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
 #![cfg_attr(not(test), allow(dead_code, reason = "tests look at the rest of it"))]

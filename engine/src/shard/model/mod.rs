@@ -3,8 +3,8 @@
 //! those of the model.
 //!
 //! [`show`] is one showtime in its simplest form, [`layout`] its seats. The commands are sorted by topic into [`group`],
-//! [`sale`], [`queue`], [`holds`], [`money`], [`transactions`], [`amend`], [`waitlist`], [`post`], [`relays`] and
-//! [`people`]; [`views`] answers queries.
+//! [`sale`], [`queue`], [`holds`], [`money`], [`transactions`], [`amend`], [`waitlist`], [`notifications`],
+//! [`relays`], [`presence`], [`buyer_limits`] and [`identity`]; [`views`] answers queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
 #![cfg_attr(not(test), allow(dead_code, reason = "tests look at the rest of it"))]
