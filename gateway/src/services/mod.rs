@@ -46,8 +46,7 @@ pub(crate) use catalogue::profiles::{
 };
 pub(crate) use catalogue::venues::{NewVenue, VenueFile, decode_body_text, parse_venue_file};
 pub(crate) use checkout::holds::{
-    BasketRequest, HoldWithShowtime, SeatOfferReason, SeatPreferences, SeatRequest, SeatSearchOutcome, seat_ids,
-    to_best_seats,
+    BasketRequest, HoldWithShowtime, SeatOfferReason, SeatPreferences, SeatSearchOutcome, to_best_seats,
 };
 pub(crate) use checkout::order_documents::OrderDocumentKind;
 pub(crate) use context::buyer_state_cache::BuyerState;
@@ -57,6 +56,7 @@ pub(crate) use inventory::areas::StandingAreaStatus;
 pub(crate) use inventory::blocked_seats::BlocksChanged;
 pub(crate) use inventory::channels::{Channel, IssuedChannelCode};
 pub(crate) use inventory::seat_notation::{format_places, format_seats as write_seats, parse as read_seats};
+pub(crate) use inventory::seat_request::{SeatRequest, seat_ids};
 pub(crate) use notifications::dead_letters::{DeadLetterLaneId, DeadLetters};
 pub(crate) use notifications::emails::validate_email_template;
 pub(crate) use notifications::webhooks::{EndpointChange, WebhookLogEntry};

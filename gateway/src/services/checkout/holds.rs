@@ -11,59 +11,19 @@ pub(crate) use basket::{BasketRequest, SeatSearchOutcome, to_best_seats};
 pub(crate) use offers::{SeatOfferReason, SeatPreferences};
 
 use super::service::CheckoutService;
-use crate::cache::{Layout, SeatWrite, Showtime};
+use crate::cache::{SeatWrite, Showtime};
 use crate::common::error::{ServiceError, no_such_hold, no_such_showtime};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::inventory::channels::Channel;
+use crate::services::inventory::seat_request::SeatRequest;
 use crate::tokens::{Caller, Grant};
-use std::collections::BTreeSet;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BestSeats, ChangeHold, ExtendHold, HoldAnswer, HoldId, HoldSeats, HoldView, Outcome, Refusal, ReleaseHold,
-    SeatChoice, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketNumber, UserId,
+    ChangeHold, ExtendHold, HoldAnswer, HoldId, HoldSeats, HoldView, Outcome, Refusal, ReleaseHold, SeatChoice,
+    ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketNumber, UserId,
 };
-
-/// The maximum number of seats in a request. No sale allows a hold of more than a tenth of this.
-const REQUESTED_SEATS_MAX: usize = 1_000;
-
-/// The seats or standing places to hold, identified by name.
-#[derive(Debug, Clone)]
-pub(crate) enum SeatRequest {
-    /// Specific seats. `accessible` confirms that the buyer needs a wheelchair space or companion seat.
-    Seats { labels: Vec<String>, accessible: bool },
-    /// The best available seats.
-    Best(BestSeats),
-    /// Standing places in an area.
-    Area { area: String, quantity: u32 },
-}
-
-impl SeatRequest {
-    pub(in crate::services) fn into_choice(self, layout: &Layout) -> Result<SeatChoice, ServiceError> {
-        match self {
-            Self::Seats { labels, .. } if labels.len() > REQUESTED_SEATS_MAX => {
-                Err(ServiceError::TooManySeats { max: REQUESTED_SEATS_MAX })
-            }
-            Self::Seats { labels, .. } => {
-                let mut seen = BTreeSet::new();
-                let mut twice: Vec<&str> =
-                    labels.iter().map(String::as_str).filter(|label| !seen.insert(*label)).collect();
-                twice.dedup();
-                if !twice.is_empty() {
-                    // Dropping the duplicate would hold fewer seats than the buyer wants.
-                    return Err(ServiceError::DuplicateSeats { seats: twice.into_iter().map(str::to_owned).collect() });
-                }
-                seat_ids(&labels, layout).map(SeatChoice::Named)
-            }
-            Self::Best(best) => Ok(SeatChoice::Best(best)),
-            Self::Area { area, quantity } => {
-                let area = layout.map.area_id(&area).ok_or(ServiceError::UnknownArea { area })?;
-                Ok(SeatChoice::Area { area, quantity })
-            }
-        }
-    }
-}
 
 /// A hold with its showtime, which provides seat labels and prices.
 pub(crate) struct HoldWithShowtime {
@@ -298,20 +258,4 @@ impl CheckoutService {
 
 fn extract_hold(outcome: Outcome) -> Result<Box<HoldView>, Outcome> {
     if let Outcome::Held { hold } = outcome { Ok(hold) } else { Err(outcome) }
-}
-
-/// Resolves seat labels to ids.
-pub(crate) fn seat_ids(labels: &[String], layout: &Layout) -> Result<Vec<SeatId>, ServiceError> {
-    let (mut seats, mut unknown) = (Vec::with_capacity(labels.len()), Vec::new());
-    for label in labels {
-        match layout.index.seat_id(label) {
-            Some(seat) => seats.push(seat),
-            None => unknown.push(label.clone()),
-        }
-    }
-    if unknown.is_empty() {
-        return Ok(seats);
-    }
-    unknown.truncate(REQUESTED_SEATS_MAX);
-    Err(ServiceError::UnknownSeats { seats: unknown })
 }

@@ -4,11 +4,11 @@ use super::service::CheckoutService;
 use crate::cache::SeatWrite;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
-use crate::services::context::orders::OrderWithShowtime;
+use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
 use std::sync::Arc;
-use vestibule_engine::{BoughtView, CancelOrder, OrderId, OrderView, Outcome, ShardCommand, ShowtimeId};
+use vestibule_engine::{BoughtView, CancelOrder, OrderId, ShardCommand, ShowtimeId};
 use vestibule_notifications::passes::Pass;
 
 impl CheckoutService {
@@ -84,8 +84,4 @@ impl CheckoutService {
             Err(_) => Ok(None),
         }
     }
-}
-
-pub(in crate::services) fn extract_order(outcome: Outcome) -> Result<Box<OrderView>, Outcome> {
-    if let Outcome::Ordered { order } = outcome { Ok(order) } else { Err(outcome) }
 }

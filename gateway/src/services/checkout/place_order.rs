@@ -1,12 +1,11 @@
 //! Checkout: turns a hold into an order.
 
-use super::orders::extract_order;
 use super::service::CheckoutService;
 use crate::cache::SeatWrite;
 use crate::common::error::{ServiceError, no_such_hold};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
-use crate::services::context::orders::OrderWithShowtime;
+use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::payments::card_payments::payment_id;
 use crate::tokens::Caller;

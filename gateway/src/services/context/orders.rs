@@ -6,7 +6,7 @@ use crate::common::error::{ServiceError, no_such_order};
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt};
 use std::sync::Arc;
-use vestibule_engine::{BoughtView, BuyerHoldings, GroupId, OrderId, OrderView, Places};
+use vestibule_engine::{BoughtView, BuyerHoldings, GroupId, OrderId, OrderView, Outcome, Places};
 
 /// An order with its showtime, which provides seat labels and prices.
 pub(crate) struct OrderWithShowtime {
@@ -93,4 +93,8 @@ impl Context {
         self.cache.check_group(id.group(), no_such_order).await?;
         self.cluster.bought(id).await?.ok_or_else(no_such_order)
     }
+}
+
+pub(in crate::services) fn extract_order(outcome: Outcome) -> Result<Box<OrderView>, Outcome> {
+    if let Outcome::Ordered { order } = outcome { Ok(order) } else { Err(outcome) }
 }

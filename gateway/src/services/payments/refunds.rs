@@ -4,10 +4,9 @@ use super::service::PaymentService;
 use crate::cache::Layout;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
-use crate::services::checkout::holds::{SeatRequest, seat_ids};
-use crate::services::checkout::orders::extract_order;
-use crate::services::context::orders::OrderWithShowtime;
+use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::services::inventory::seat_request::{SeatRequest, seat_ids};
 use crate::tokens::Caller;
 use vestibule_engine::{
     Money, OrderId, OrderPart, OrderView, Places, RefundOrder, RefundPart, Refusal, SeatChoice, ShardCommand,

@@ -1,11 +1,12 @@
 //! The basket: a buyer's hold that has no order yet. All tabs of a browser share it.
 
+use super::HoldWithShowtime;
 use super::offers::{BuyerSeatView, Offer, SeatPreferences};
-use super::{HoldWithShowtime, SeatRequest};
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::checkout::service::CheckoutService;
 use crate::services::inventory::channels::Channel;
+use crate::services::inventory::seat_request::SeatRequest;
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_api::Code;
