@@ -211,7 +211,8 @@ async fn failures_are_dead_lettered_in_order_without_blocking_others() {
 async fn operators_retry_skip_and_drop_dead_letters() {
     let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
     fixture.endpoint(&server.url("/shop"), &["orders.completed"]).await;
-    let mend = async |body: Value| as_operator(&fixture, "POST", "/admin/sinks/webhooks/dead-letters", body).await;
+    let apply_action =
+        async |body: Value| as_operator(&fixture, "POST", "/admin/sinks/webhooks/dead-letters", body).await;
     // Sells two seats while the endpoint fails. Returns the orders and their lane.
     let park = async |seats: [&str; 2]| {
         fixture.until("nothing is parked", async || parked(&fixture).await == json!([])).await;
@@ -227,14 +228,17 @@ async fn operators_retry_skip_and_drop_dead_letters() {
     as_operator(&fixture, "DELETE", "/admin/sinks/webhooks", Value::Null).await.expect_problem(409, "in_use");
     let unknown = as_operator(&fixture, "POST", "/admin/sinks/fax/dead-letters", json!({"action": "retry"})).await;
     unknown.expect_problem(404, "no_such_sink");
-    mend(json!({"action": "skip"})).await.expect_problem(422, "out_of_bounds");
+    apply_action(json!({"action": "skip"})).await.expect_problem(422, "out_of_bounds");
     for count in [1, 0] {
-        assert_eq!(mend(json!({"action": "skip", "laneId": lane})).await.expect(StatusCode::OK)["count"], count);
+        assert_eq!(
+            apply_action(json!({"action": "skip", "laneId": lane})).await.expect(StatusCode::OK)["count"],
+            count
+        );
     }
     assert_eq!(orders(&server.expect_requests::<1>(&fixture, "/shop").await), sold[1..]);
 
     let (sold, _) = park(["A-3", "B-1"]).await;
-    assert_eq!(mend(json!({"action": "retry"})).await.expect(StatusCode::OK)["count"], 1);
+    assert_eq!(apply_action(json!({"action": "retry"})).await.expect(StatusCode::OK)["count"], 1);
     assert_eq!(orders(&server.expect_requests::<2>(&fixture, "/shop").await), sold);
 
     let (_, lane) = park(["B-2", "B-3"]).await;

@@ -226,8 +226,7 @@ impl BackOfficeService {
         until: Timestamp,
     ) -> Result<Vec<LedgerLine>, ServiceError> {
         let of_group = async |group| {
-            let (mut filter, mut lines) =
-                (LedgerFilter { organisation: organisation, from, until, before: None }, Vec::new());
+            let (mut filter, mut lines) = (LedgerFilter { organisation, from, until, before: None }, Vec::new());
             loop {
                 let (page, next) = self.ctx.cluster.ledger(GroupId(group), filter).await?;
                 lines.extend(page);

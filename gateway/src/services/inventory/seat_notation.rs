@@ -12,7 +12,7 @@ const SEATS_NAMED_MAX: usize = 1_000_000;
 
 /// Parses one selection per line: `Stalls`, `Stalls H`, `Stalls H–K`, `Stalls H 7–9, 12`, or an API seat label such as
 /// `Stalls-H-7`.
-pub(crate) fn parse(text: &str, layout: &Layout) -> Result<Vec<SeatId>, ServiceError> {
+pub(crate) fn parse_seats(text: &str, layout: &Layout) -> Result<Vec<SeatId>, ServiceError> {
     let refused =
         |line: &str, reason: &str| ServiceError::InvalidSeatList { line: line.to_owned(), reason: reason.to_owned() };
     let (mut seats, mut named) = (BTreeSet::new(), 0);
@@ -39,7 +39,7 @@ pub(crate) fn parse(text: &str, layout: &Layout) -> Result<Vec<SeatId>, ServiceE
 
 /// Finds the seats that match a search text. If the text has no section, all sections are searched.
 pub(crate) fn find(text: &str, layout: &Layout) -> Vec<SeatId> {
-    parse(text, layout).unwrap_or_else(|_| {
+    parse_seats(text, layout).unwrap_or_else(|_| {
         let (text, mut rows, mut found) =
             (strip_row_and_seat_words(&format!(", {text}")), layout.index.rows(), Vec::new());
         let text = text.trim_start_matches([',', ' ']);
@@ -158,7 +158,7 @@ fn strip_leading_zeros(mut text: &str) -> &str {
     text
 }
 
-/// Formats seats by row, in the notation that [`parse`] accepts: `Stalls H 7–9, 12`.
+/// Formats seats by row, in the notation that [`parse_seats`] accepts: `Stalls H 7–9, 12`.
 pub(crate) fn format_seats(seats: &[SeatId], layout: &Layout) -> Vec<String> {
     let mut rows: BTreeMap<SeatId, (RowSpan, BTreeSet<usize>)> = BTreeMap::new();
     for &seat in seats {
@@ -245,7 +245,7 @@ mod tests {
     }
 
     fn normalise(text: &str, layout: &Layout) -> String {
-        match parse(text, layout) {
+        match parse_seats(text, layout) {
             Ok(seats) => format_seats(&seats, layout).join("; "),
             Err(ServiceError::InvalidSeatList { line, .. }) => line + "?",
             Err(other) => panic!("{other}"),
@@ -280,7 +280,7 @@ mod tests {
             assert_eq!(normalise(text, &venue), format!("{text}?"));
         }
         let long = "Stalls\n".repeat(LINES_MAX + 1);
-        assert!(parse(&long, &venue).is_err());
+        assert!(parse_seats(&long, &venue).is_err());
     }
 
     #[test]
@@ -289,7 +289,7 @@ mod tests {
         for chosen in 1..1_u32 << 10 {
             let seats: Vec<SeatId> = (0..10).filter(|seat| chosen >> seat & 1 == 1).map(SeatId).collect();
             let text = format_seats(&seats, &venue).join("\n");
-            assert_eq!(parse(&text, &venue).ok(), Some(seats), "{text}");
+            assert_eq!(parse_seats(&text, &venue).ok(), Some(seats), "{text}");
         }
     }
 }

@@ -100,7 +100,7 @@ impl OrganisationService {
             TeamChange::Invite(id, email, rank, language_code(language)),
         )
         .await?;
-        let job = ShardCommand::AskErrand(AskErrand { organisation: organisation, errand: RelayJob::Invitation(id) });
+        let job = ShardCommand::AskErrand(AskErrand { organisation, errand: RelayJob::Invitation(id) });
         self.ctx.cluster.shard(group, request, job).await?.outcome()?;
         Ok(id)
     }
