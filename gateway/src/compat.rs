@@ -10,6 +10,12 @@ impl crate::Gateway {
     pub fn with_house_limit(self, per_minute: u32) -> crate::Gateway {
         self.with_organisation_limit(per_minute)
     }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `reconcile_payments`")]
+    pub async fn look_after_money(&self) {
+        self.reconcile_payments().await;
+    }
 }
 
 impl crate::GatewayConfig {

@@ -203,11 +203,6 @@ impl Gateway {
         self.app.payments.run_reconciler().await;
     }
 
-    /// An alias of [`reconcile_payments`](Self::reconcile_payments).
-    pub async fn look_after_money(&self) {
-        self.reconcile_payments().await;
-    }
-
     /// Periodically reports active buyers to the cluster, so that idle admitted buyers stop counting against capacity.
     /// Never returns. [`serve`](crate::serve) runs this task; it is optional for callers that serve the
     /// [`router`](Self::router) themselves. If no gateway reports, no buyer counts as idle.

@@ -100,7 +100,7 @@ async fn cancellation_refunds_all_buyers_and_shows_reason() {
     office.submit(&format!("{page}/cancel"), &[("reason", "A <storm> is coming"), ("sure", "1")]).await;
     assert!(office.page.contains("This date is cancelled"), "{}", office.page.html);
     let gateway = world.gateway.clone();
-    let _reconciler = tokio::spawn(async move { gateway.look_after_money().await });
+    let _reconciler = tokio::spawn(async move { gateway.reconcile_payments().await });
     let progress = async |wanted: &str| {
         for _ in 0..200 {
             if office.at(&world).open(&page).await.contains(wanted) {

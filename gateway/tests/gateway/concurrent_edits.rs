@@ -414,7 +414,7 @@ async fn refund_is_reported_on_its_own_day() {
     world.get(&format!("/orders/{order}/passes")).token(&token).send().await.expect(StatusCode::OK);
     world.jump(Duration::from_secs(2 * 86_400));
     let gateway = world.gateway.clone();
-    tokio::spawn(async move { gateway.look_after_money().await });
+    tokio::spawn(async move { gateway.reconcile_payments().await });
     let token = world.organizer().await;
     for back in [json!({"seats": ["Stalls-A-2"], "reason": "ill"}), json!({"amount": eur(350), "reason": "draught"})] {
         world

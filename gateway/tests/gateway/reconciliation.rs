@@ -99,7 +99,7 @@ impl PaymentFixture {
 
     fn start_reconciler(&self) {
         let gateway = self.world.gateway.clone();
-        tokio::spawn(async move { gateway.look_after_money().await });
+        tokio::spawn(async move { gateway.reconcile_payments().await });
     }
 
     /// An unpaid order.
@@ -151,7 +151,7 @@ async fn a_refund_pays_the_buyer_once() {
     let fixture = PaymentFixture::new(&bank).await;
     // Another gateway reconciles the same payments, and the provider's first responses are lost.
     let other = fixture.world.another_gateway_with_provider(bank.clone()).gateway;
-    tokio::spawn(async move { other.look_after_money().await });
+    tokio::spawn(async move { other.reconcile_payments().await });
     let order = fixture.bought(json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
     bank.is_silent.store(true, Ordering::SeqCst);
     let answer =

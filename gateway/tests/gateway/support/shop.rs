@@ -87,7 +87,7 @@ impl Shop {
             world,
             showtime,
             organisation,
-            reconciler: tokio::spawn(async move { gateway.look_after_money().await }),
+            reconciler: tokio::spawn(async move { gateway.reconcile_payments().await }),
         }
     }
 
