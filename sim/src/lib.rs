@@ -19,7 +19,6 @@
 //! choices are seeded, which needs `--cfg tokio_unstable` (`.cargo/config.toml`). Gateways sign with the keys in
 //! `keys/`, so that a signature depends only on the signed text.
 
-mod books;
 pub mod checkers;
 mod cli;
 pub mod clock;
@@ -27,19 +26,20 @@ mod compat;
 pub mod dice;
 mod director;
 pub mod disk;
+mod extension;
 pub mod faults;
 pub mod gateway;
 pub mod history;
 pub mod host;
 mod keys;
 mod kind;
+mod ledger;
 pub mod memory;
 mod moment;
 mod names;
 pub mod net;
 pub mod operator;
 pub mod options;
-mod own;
 mod plan;
 pub mod plant;
 pub mod player;
@@ -63,7 +63,7 @@ pub mod world;
 
 pub use checkers::{Checker, Look};
 pub use cli::Simulation;
-pub use own::{HostResult, Site};
+pub use extension::{HostResult, Site};
 pub use turmoil;
 
 /// Begins a [`Simulation`]. The crate that calls this has to depend on `mad-turmoil` 0.2, which replaces the clock and

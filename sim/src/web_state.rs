@@ -1,6 +1,6 @@
 //! What all clients and gateways over HTTP share during a run.
 
-use crate::books::Books;
+use crate::ledger::Books;
 use crate::trace::Trace;
 use crate::visits::{Offence, Visits};
 use std::collections::{BTreeMap, VecDeque};

@@ -10,11 +10,11 @@ macro_rules! say {
 mod determinism;
 mod explain;
 mod folder;
-mod forever;
 mod mutants;
 mod operations;
 mod play;
 mod process;
+mod resume_sweep;
 mod run;
 mod shrink;
 mod shrink_candidates;
@@ -23,8 +23,8 @@ mod syntax;
 mod verdict;
 
 use crate::checkers::{Checker, Look};
+use crate::extension::{EachStep, HostResult, Site};
 use crate::names::is_taken;
-use crate::own::{EachStep, HostResult, Site};
 use crate::scenario::Script;
 use crate::sentence::is_name;
 use clap::{Parser, Subcommand};

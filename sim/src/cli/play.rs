@@ -1,7 +1,7 @@
 //! Chooses a run, and plays it in this process.
 
 use super::process::{commit, quoted, typed};
-use crate::own::Own;
+use crate::extension::Own;
 use crate::plan::Plan;
 use crate::scenario::{SCENARIOS, Script};
 use crate::sentence::Span;

@@ -1,9 +1,9 @@
 //! `vestibule-sim sweep`: plays many seeds, each in a process of its own.
 
-use super::forever;
 use super::operations::operations;
 use super::play::{Planting, Program, Which};
 use super::process::{self, Playing, now};
+use super::resume_sweep;
 use super::verdict::simulated_ms;
 use crate::faults::{EDGE_EVERY, KINDS};
 use crate::power::EDGES;
@@ -149,8 +149,9 @@ pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
     let timeout = Duration::from_secs(args.seed_seconds);
     if let Some(folder) = &args.into {
         let (seeds, jobs) = (Some(args.seeds).filter(|_| !args.forever), args.jobs.max(1));
-        let bounds = forever::Bounds { seeds, deadline, jobs, timeout, shrink_minutes: args.shrink_minutes };
-        return forever::main(folder, args.first, &bounds).map_err(|error| format!("{}: {error}", folder.display()));
+        let bounds = resume_sweep::Bounds { seeds, deadline, jobs, timeout, shrink_minutes: args.shrink_minutes };
+        return resume_sweep::main(folder, args.first, &bounds)
+            .map_err(|error| format!("{}: {error}", folder.display()));
     }
     let run = args.scenario.as_deref().map(|name| program.choose(&Which::scenario(name))).transpose()?;
     let scenario = args.scenario.iter().flat_map(|name| ["--scenario".to_owned(), name.clone()]);

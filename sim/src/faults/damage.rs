@@ -1,7 +1,7 @@
 //! Faults that destroy durable data. They are injected only while the other nodes still have that data.
 
 use super::choose::mere_kill;
-use super::old_copy::OldCopy;
+use super::rollback::OldCopy;
 use super::{Faults, Heal};
 use crate::dice::Dice;
 use crate::host::{Machine, Standing};

@@ -16,7 +16,7 @@
 
 mod choose;
 mod damage;
-mod old_copy;
+mod rollback;
 mod strike;
 
 pub use crate::kind::{KINDS, Kind};
@@ -28,7 +28,7 @@ use crate::names::{gateway_name, host_name};
 use crate::plant::Plant;
 use crate::sentence::{Sentence, Who};
 use crate::trace::{Mark, Trace};
-use old_copy::OldCopy;
+use rollback::OldCopy;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::time::Duration;
@@ -59,7 +59,7 @@ enum Heal {
     /// A gateway or a service starts.
     BootHost(String),
     End(u64),
-    /// Old disks come back: see [`old_copy`].
+    /// Old disks come back: see [`rollback`].
     PutBack(Rc<OldCopy>),
 }
 

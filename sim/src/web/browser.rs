@@ -1,7 +1,7 @@
 //! The real HTTP client, which notes its requests and their answers.
 
-use super::by_hand::Request;
 use super::net::{HttpConnector, PORT};
+use super::raw_http::Request;
 use crate::dice::Dice;
 use crate::names::gateway_name;
 use crate::options::Options;

@@ -2,7 +2,7 @@
 //! inspector, and the sender of the payment provider's notices.
 
 use super::browser::Browser;
-use super::{inspector, notices, offender, promoter, provider, visitor};
+use super::{inspector, offender, organiser, provider, visitor, webhook_sender};
 use crate::dice::Dice;
 use crate::names::{address, visitors_name};
 use crate::net::SimConnector;
@@ -50,7 +50,7 @@ impl Host {
         });
         let organising = async {
             if self.number == 1 {
-                promoter::promote(browser("promoter".to_owned()), options, shop).await;
+                organiser::promote(browser("promoter".to_owned()), options, shop).await;
                 shop.web.leave();
             }
         };
@@ -67,7 +67,7 @@ impl Host {
                 let dice = |what: &str| Dice::new(options.seed, &format!("{what} of the provider"));
                 let (name, again) = (provider::NAME.to_owned(), options.market.again);
                 let client = Client::new(name, cluster, shop.history.clone(), dice("requests"), again);
-                notices::notify(
+                webhook_sender::notify(
                     browser(provider::NAME.to_owned()),
                     &client,
                     &options.web.provider,

@@ -2,7 +2,7 @@
 //! the ledger, for a checker to compare.
 
 use super::browser::{Browser, Way};
-use super::by_hand::Request;
+use super::raw_http::Request;
 use crate::visits::{HttpAction, Said};
 use crate::workload::{Shop, Stage};
 use serde_json::Value;

@@ -10,8 +10,8 @@
 pub use crate::names::PROVIDER as NAME;
 pub use crate::options::web::ProviderOptions;
 
-use crate::books::Course;
 use crate::dice::Dice;
+use crate::ledger::Course;
 use crate::trace::hexadecimal;
 use crate::visits::Charged;
 use crate::workload::{Shop, Stage};
@@ -209,8 +209,8 @@ fn signature_of(body: &[u8]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::books::{Books, Choice};
     use crate::history::History;
+    use crate::ledger::{Books, Choice};
     use crate::trace::Trace;
     use crate::visits::Event;
     use vestibule_engine::{GroupId, OrderId, PaymentId};

@@ -1,11 +1,11 @@
 //! Visitors who pay on the provider's page.
 
 use super::Visitor;
-use crate::books::Choice;
+use crate::ledger::Choice;
 use crate::visits::{HttpAction, ON_PAGE, Said};
 use crate::web::browser::Way;
-use crate::web::by_hand::Request;
 use crate::web::provider::PAGES;
+use crate::web::raw_http::Request;
 use serde_json::{Value, json};
 use vestibule_client::{IdempotencyKey, PaymentStatus, Token};
 use vestibule_engine::OrderId;

@@ -5,8 +5,8 @@
 //! level 1 does not track pending charges.
 
 use super::browser::Browser;
-use super::by_hand::Request;
 use super::provider::{ACCOUNT, ProviderOptions, SIGNATURE, signed};
+use super::raw_http::Request;
 use crate::dice::Dice;
 use crate::visits::{Charged, HttpAction, Said};
 use crate::workload::{Client, Shop, Stage};
