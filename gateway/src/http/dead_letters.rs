@@ -1,6 +1,6 @@
 //! The dead-letter queue view shared by the API and the pages.
 
-use crate::services::DeadLetters;
+use crate::services::{DeadLetterLane, DeadLetters};
 use vestibule_api::bodies::webhooks::{DeadLettersBody, LaneBody, SinkBody};
 use vestibule_api::time::Time;
 use vestibule_engine::{LaneView, OrderId, SinkView};
@@ -13,22 +13,22 @@ pub(crate) fn dead_letters_body(found: DeadLetters) -> DeadLettersBody {
         parked,
         given_up,
     };
-    let lanes =
-        found.lanes.into_iter().map(|(sink, name, LaneView { lane, len, kind, since, setback: failure, .. })| {
-            let is_of_order = [sinks::MAIL, sinks::MAIL_NEWS].contains(&sink.as_str()) && lane.showtime.is_some();
-            LaneBody {
-                lane_id: name.to_string(),
-                showtime_id: lane.showtime.map(|id| id.to_string()),
-                order_id: is_of_order.then(|| OrderId::new(name.group, lane.key).to_string()),
-                endpoint_id: (sink == sinks::WEBHOOKS).then(|| endpoint_name(lane.receiver)),
-                sink,
-                r#type: kind,
-                since: Time(since),
-                parked: len,
-                reason: failure.why,
-                next_try_at: failure.next_at.map(Time),
-            }
-        });
+    let lanes = found.lanes.into_iter().map(|DeadLetterLane { sink, id, view }| {
+        let LaneView { lane, len, kind, since, setback: failure, .. } = view;
+        let is_of_order = [sinks::MAIL, sinks::MAIL_NEWS].contains(&sink.as_str()) && lane.showtime.is_some();
+        LaneBody {
+            lane_id: id.to_string(),
+            showtime_id: lane.showtime.map(|id| id.to_string()),
+            order_id: is_of_order.then(|| OrderId::new(id.group, lane.key).to_string()),
+            endpoint_id: (sink == sinks::WEBHOOKS).then(|| endpoint_name(lane.receiver)),
+            sink,
+            r#type: kind,
+            since: Time(since),
+            parked: len,
+            reason: failure.why,
+            next_try_at: failure.next_at.map(Time),
+        }
+    });
     let silent_groups = found.unreachable_groups.iter().map(|group| group.0).collect();
     DeadLettersBody { sinks: found.sinks.into_iter().map(sink).collect(), lanes: lanes.collect(), silent_groups }
 }

@@ -7,7 +7,7 @@ use crate::http::extract::{Body, Id, NoBody};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::http::responses::json;
-use crate::services::{AppState, SecondFactorId};
+use crate::services::{AppState, SecondFactorId, SignedIn};
 use crate::tokens::Caller;
 use axum::extract::Path;
 use axum::extract::State;
@@ -60,10 +60,10 @@ fn session_bodies(account: &Account, own: u64) -> Vec<SessionBody> {
 async fn membership_bodies(app: &AppState, user: UserId) -> Result<Vec<MembershipBody>, ServiceError> {
     let organisations = app.organisations.list_memberships(user).await?.into_iter();
     Ok(organisations
-        .map(|(organisation, name, rank)| MembershipBody {
-            organisation_id: organisation.to_string(),
-            name,
-            role: rank.as_str(),
+        .map(|membership| MembershipBody {
+            organisation_id: membership.organisation.to_string(),
+            name: membership.organisation_name,
+            role: membership.role.as_str(),
         })
         .collect())
 }
@@ -83,7 +83,7 @@ fn no_content() -> Response {
 
 /// `GET /account`
 pub(super) async fn show(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
-    let (user, _, account) = app.sessions.get_own_account(caller).await?;
+    let SignedIn { user, account, .. } = app.sessions.get_own_account(caller).await?;
     json(StatusCode::OK, &user_body(user, &account))
 }
 
@@ -122,7 +122,8 @@ pub(super) async fn orders(State(app): State<Arc<AppState>>, caller: Caller) -> 
 
 /// `GET /account/export`
 pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
-    let ((user, own, account), orders) = (app.sessions.get_own_account(caller).await?, order_list(&app, caller).await?);
+    let (SignedIn { user, session: own, account }, orders) =
+        (app.sessions.get_own_account(caller).await?, order_list(&app, caller).await?);
     if !orders.complete {
         return Err(Problem::new(
             Code::Unavailable,
@@ -145,7 +146,7 @@ pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> 
 
 /// `GET /account/sessions`
 pub(super) async fn sessions(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
-    let (_, own, account) = app.sessions.get_own_account(caller).await?;
+    let SignedIn { session: own, account, .. } = app.sessions.get_own_account(caller).await?;
     json(StatusCode::OK, &SessionList { items: session_bodies(&account, own) })
 }
 

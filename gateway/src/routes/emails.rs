@@ -7,7 +7,7 @@ use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
 use crate::http::responses::{download, json, replayed};
-use crate::services::{AppState, ContactMethods, OrderDocumentKind, WriteResult, validate_email_template};
+use crate::services::{AppState, Bounce, ContactMethods, OrderDocumentKind, WriteResult, validate_email_template};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -186,7 +186,7 @@ pub(super) async fn resend(
 
 /// `GET /orders/{id}/bounces`
 pub(super) async fn bounces(State(app): State<Arc<AppState>>, Id(id): Id<OrderId>, caller: Caller) -> HandlerResult {
-    let body = |(at, email, reason)| BounceBody { at: Time(at), email, reason };
+    let body = |Bounce { at, address: email, reason }| BounceBody { at: Time(at), email, reason };
     json(
         StatusCode::OK,
         &BounceList { items: app.notifications.list_bounces(caller, id).await?.into_iter().map(body).collect() },

@@ -7,7 +7,7 @@ use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
 use crate::http::responses::json;
 use crate::services::{
-    AppState, Ledger, LedgerSelection, PayoutReconciliation, ledger_line_kind, ledger_line_method,
+    AppState, Ledger, LedgerSelection, PayoutMatch, PayoutReconciliation, ledger_line_kind, ledger_line_method,
     ledger_line_reference,
 };
 use crate::tokens::Caller;
@@ -99,7 +99,7 @@ pub(super) async fn compare_payout(
 ) -> Result<Response, Problem> {
     let file = read_body(request, &app, app.ctx.config.plan_len_max).await?;
     let payout: PayoutReconciliation = app.back_office.compare_payout(caller, file).await?;
-    let items = payout.compared().map(|(row, result, ours)| PayoutLineBody {
+    let items = payout.compared().map(|PayoutMatch { row, result, line: ours }| PayoutLineBody {
         line: row.line as u64,
         label: row.label.clone(),
         gross: row.gross.into(),

@@ -33,7 +33,8 @@ pub(crate) use back_office::box_office::{OrderSearch, parse_order_id};
 pub(crate) use back_office::demand_report::{COMPARED_MAX, DemandReport};
 pub(crate) use back_office::last_names::last_name;
 pub(crate) use back_office::ledger::{
-    Ledger, LedgerSelection, PayoutReconciliation, ledger_line_kind, ledger_line_method, ledger_line_reference,
+    Ledger, LedgerSelection, PayoutMatch, PayoutReconciliation, ledger_line_kind, ledger_line_method,
+    ledger_line_reference,
 };
 pub(crate) use back_office::revenue_report::{RevenueReport, RevenueTotals};
 pub(crate) use back_office::sales_report::{ShowtimeGuestList, quantity, wheelchair_spaces};
@@ -57,14 +58,14 @@ pub(crate) use inventory::blocked_seats::BlocksChanged;
 pub(crate) use inventory::channels::{Channel, IssuedChannelCode};
 pub(crate) use inventory::seat_notation::{format_places, format_seats, parse_seats};
 pub(crate) use inventory::seat_request::{SeatRequest, seat_ids};
-pub(crate) use notifications::dead_letters::{DeadLetterLaneId, DeadLetters};
-pub(crate) use notifications::emails::validate_email_template;
+pub(crate) use notifications::dead_letters::{DeadLetterLane, DeadLetterLaneId, DeadLetters};
+pub(crate) use notifications::emails::{Bounce, validate_email_template};
 pub(crate) use notifications::webhooks::{EndpointChange, WebhookLogEntry};
 pub(crate) use operations::admin_client::ClusterOverview;
 pub(crate) use operations::health::monitor_clock_skew;
 pub(crate) use organisations::administration::OrganisationRow;
 pub(crate) use organisations::api_keys::ApiKeyParams;
-pub(crate) use organisations::team::VerifiedInvitation;
+pub(crate) use organisations::team::{Membership, VerifiedInvitation};
 pub(crate) use payments::card_payments::CardPaymentResult;
 pub(crate) use payments::hosted_payments::{HostedPayment, PROVIDER_WEBHOOK_PATH, PaymentStage, return_path};
 pub(crate) use payments::refund_processing::NextRefundStatus;
@@ -84,5 +85,6 @@ pub(crate) use sales::queue_control::QueueControl;
 pub(crate) use sales::sale_settings::{FullSaleSettings, SaleChange};
 pub(crate) use sales::showtime_changes::RescheduleRequest;
 pub(crate) use sessions::api_key_auth::KeyId;
+pub(crate) use sessions::authentication::SignedIn;
 pub(crate) use sessions::login::{IssuedSession, SignInContext};
 pub(crate) use state::AppState;

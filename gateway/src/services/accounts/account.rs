@@ -3,7 +3,8 @@
 use super::service::AccountService;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::validation;
-use crate::services::sessions::account_store::{extract_number, parse_link_token};
+use crate::services::sessions::account_store::{ShardResponses, extract_number, parse_link_token};
+use crate::services::sessions::authentication::SignedIn;
 use crate::services::sessions::login::language_code;
 use crate::tokens::Caller;
 use std::cmp::Reverse;
@@ -30,7 +31,7 @@ impl AccountService {
         language: Option<Language>,
         [reminders, messages]: [Option<bool>; 2],
     ) -> Result<(), ServiceError> {
-        let (user, _, account) = self.sessions.get_own_account(caller).await?;
+        let SignedIn { user, account, .. } = self.sessions.get_own_account(caller).await?;
         let before = account.wishes;
         let wishes = AccountPreferences {
             name: name.map(validation::parse_buyer_name).transpose()?.unwrap_or(before.name),
@@ -42,7 +43,7 @@ impl AccountService {
     }
 
     pub(crate) async fn resend_confirmation_email(&self, caller: Caller) -> Result<(), ServiceError> {
-        let (user, _, account) = self.sessions.get_own_account(caller).await?;
+        let SignedIn { user, account, .. } = self.sessions.get_own_account(caller).await?;
         let email = account.email.as_deref().filter(|_| !account.is_confirmed);
         let key = AddressKey::of_mail(
             email.ok_or_else(|| out_of_bounds("email", "the account has no unconfirmed email address"))?,
@@ -101,7 +102,7 @@ impl AccountService {
 
     /// Sets the caller's password, and ends their other sessions.
     pub(crate) async fn set_password(&self, caller: Caller, password: &str) -> Result<(), ServiceError> {
-        let (user, session, account) = self.sessions.require_recent_auth(caller).await?;
+        let SignedIn { user, session, account } = self.sessions.require_recent_auth(caller).await?;
         let email = account
             .email
             .as_deref()
@@ -117,7 +118,8 @@ impl AccountService {
     /// Emails a confirmation link to the caller's new address. The response does not reveal whether the address is
     /// taken.
     pub(crate) async fn request_email_change(&self, caller: Caller, email: &str) -> Result<(), ServiceError> {
-        let ((user, ..), email) = (self.sessions.require_recent_auth(caller).await?, validation::parse_email(email)?);
+        let (SignedIn { user, .. }, email) =
+            (self.sessions.require_recent_auth(caller).await?, validation::parse_email(email)?);
         let key = AddressKey::of_mail(&email);
         self.notifications.require_email_relay(self.sessions.address_home_group(key).await?).await?;
         self.sessions.change_account(user, AccountChange::WantAddress(email)).await?;
@@ -129,7 +131,7 @@ impl AccountService {
     /// can use the link, so a stranger who opens it does not give away their address.
     pub(crate) async fn confirm_email_change(&self, caller: Caller, token: &str) -> Result<(), ServiceError> {
         let (user, account) = self.sessions.verify_email_link(token, Purpose::Move).await?;
-        if self.sessions.get_own_account(caller).await?.0 != user {
+        if self.sessions.get_own_account(caller).await?.user != user {
             return Err(Denial::OtherAddress.into());
         }
         let email = account.new_email.clone().ok_or(ServiceError::SignInLinkExpired)?;
@@ -149,10 +151,10 @@ impl AccountService {
         &self,
         caller: Caller,
     ) -> Result<(Vec<AccountOrderEntry>, bool), ServiceError> {
-        let (user, _, account) = self.sessions.get_own_account(caller).await?;
+        let SignedIn { user, account, .. } = self.sessions.get_own_account(caller).await?;
         self.sessions.merge_guests(user, &account).await;
         let Some(email) = account.confirmed() else { return Ok((Vec::new(), true)) };
-        let (answers, is_complete) = self
+        let ShardResponses { answers, is_complete } = self
             .sessions
             .query_identity_shards(&PeopleQuery::Orders(ExactAddress::of(email)), Consistency::AppliedMin(0))
             .await?;

@@ -4,16 +4,26 @@
 use super::service::AccountService;
 use crate::common::error::ServiceError;
 use crate::common::validation;
+use crate::services::sessions::TeamSubsetKey;
+use crate::services::sessions::authentication::SignedIn;
 use crate::services::sessions::login::{IssuedSession, SignInContext};
 use crate::tokens::Caller;
+use serde::{Deserialize, Serialize};
 use vestibule_auth::provider::{Attempt, Failure, Identity, Provider};
 use vestibule_engine::{AccountChange, AddressKey, Denial, Login, Millis, Origin, Proof, UserId};
 
 /// How long a user may take to sign in at the provider.
 const ATTEMPT_TTL: Millis = Millis::from_secs(15 * 60);
 
-/// The attempt's secret, the redirect target, and the session whose account the login is being linked to.
-type LoginCookieState = (String, String, Option<(UserId, u64)>);
+/// The signed content of the state cookie. The field order is part of the encoding.
+#[derive(Serialize, Deserialize)]
+struct LoginCookieState {
+    secret: String,
+    /// The redirect target.
+    next: String,
+    /// The session whose account the login is being linked to.
+    link_to: Option<(UserId, u64)>,
+}
 
 fn login_error(provider: &Provider, failure: &Failure) -> ServiceError {
     tracing::warn!(provider = provider.name, %failure, "sign-in at an external identity provider failed");
@@ -42,14 +52,15 @@ impl AccountService {
         let ((provider, callback_url), secret) =
             (self.login_provider(name)?, format!("{:032x}{:032x}", self.ctx.ids.draw(), self.ctx.ids.draw()));
         let session = match link_to {
-            Some(caller) => Some(self.sessions.require_recent_auth(caller).await.map(|(user, id, _)| (user, id))?),
+            Some(caller) => Some(self.sessions.require_recent_auth(caller).await.map(|own| (own.user, own.session))?),
             None => None,
         };
         let url = provider
             .begin(Attempt { secret: &secret, redirect_uri: &callback_url })
             .await
             .map_err(|failure| login_error(provider, &failure))?;
-        Ok((url, self.ctx.tokens.sign_payload(&callback_url, (secret, next, session), ATTEMPT_TTL).await?))
+        let state = LoginCookieState { secret, next: next.to_owned(), link_to: session };
+        Ok((url, self.ctx.tokens.sign_payload(&callback_url, state, ATTEMPT_TTL).await?))
     }
 
     /// Handles the provider's callback, given the state cookie and the `state`, `code` and `iss` parameters. Returns
@@ -62,7 +73,7 @@ impl AccountService {
         sign_in: &SignInContext,
     ) -> Result<(Option<IssuedSession>, String), ServiceError> {
         let (provider, callback_url) = self.login_provider(name)?;
-        let (secret, next, link_to): LoginCookieState = self.ctx.tokens.verify_payload(&callback_url, cookie).await?;
+        let LoginCookieState { secret, next, link_to } = self.ctx.tokens.verify_payload(&callback_url, cookie).await?;
         // A missing code means that the sign-in was declined at the provider.
         answer[1].ok_or(Denial::Credentials)?;
         let identity = provider
@@ -73,7 +84,7 @@ impl AccountService {
         if let Some(session @ (user, _)) = link_to {
             let caller =
                 sign_in.previous_caller.filter(|caller| caller.session() == Ok(session)).ok_or(Denial::SessionOver)?;
-            let (.., account) = self.sessions.get_own_account(caller).await?;
+            let account = self.sessions.get_own_account(caller).await?.account;
             self.require_provider_membership(provider, user).await?;
             self.sessions
                 .change_account(user, AccountChange::AddLogin(login, self.sessions.claim_address(key, user).await?))
@@ -121,7 +132,7 @@ impl AccountService {
     async fn require_provider_membership(&self, provider: &Provider, user: UserId) -> Result<(), ServiceError> {
         let Some(organisation) = provider.organisation else { return Ok(()) };
         self.sessions
-            .get_team_subset((organisation, Some(user), None), true)
+            .get_team_subset(TeamSubsetKey::member(organisation, user), true)
             .await?
             .members
             .get(&user)
@@ -130,7 +141,7 @@ impl AccountService {
     }
 
     pub(crate) async fn unlink_external_login(&self, caller: Caller, key: AddressKey) -> Result<(), ServiceError> {
-        let (user, _, account) = self.sessions.require_recent_auth(caller).await?;
+        let SignedIn { user, account, .. } = self.sessions.require_recent_auth(caller).await?;
         self.sessions.change_account(user, AccountChange::RemoveLogin(key)).await?;
         self.sessions.evict_cached_sessions(user, &account);
         self.sessions.release_address(key, user).await;

@@ -3,7 +3,8 @@
 use super::service::AccountService;
 use crate::common::error::{ServiceError, unexpected};
 use crate::common::validation;
-use crate::services::sessions::account_store::is_refusal;
+use crate::services::organisations::team::Membership;
+use crate::services::sessions::account_store::{ShardResponses, is_refusal};
 use crate::tokens::Caller;
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -78,9 +79,9 @@ impl AccountService {
 
     /// Deletes the caller's account. Organisations keep the orders they sold.
     pub(crate) async fn close_account(&self, caller: Caller) -> Result<(), ServiceError> {
-        let (user, ..) = self.sessions.require_recent_auth(caller).await?;
+        let user = self.sessions.require_recent_auth(caller).await?.user;
         let organisations = self.organisations.list_memberships(user).await?;
-        for (organisation, ..) in organisations.iter().filter(|(.., rank)| *rank == MemberRole::Admin) {
+        for Membership { organisation, .. } in organisations.iter().filter(|it| it.role == MemberRole::Admin) {
             if self
                 .ctx
                 .cluster
@@ -125,7 +126,7 @@ impl AccountService {
         for key in account.iter().flat_map(|account| account.keys()).collect::<Vec<_>>() {
             self.sessions.release_address(key, user).await;
         }
-        for (organisation, ..) in self.organisations.list_memberships(user).await? {
+        for Membership { organisation, .. } in self.organisations.list_memberships(user).await? {
             // After a restore, the user may be the last admin again. That is harmless: the account cannot sign in, and
             // an operator can invite another admin.
             self.organisations
@@ -142,7 +143,7 @@ impl AccountService {
         address: ExactAddress,
         at: Timestamp,
     ) -> Result<(u64, bool), ServiceError> {
-        let (answers, mut is_complete) =
+        let ShardResponses { answers, mut is_complete } =
             self.sessions.query_identity_shards(&PeopleQuery::Orders(address), Consistency::Linearizable).await?;
         let mut all = 0;
         for (group, _) in answers.into_iter().filter(|(_, answer)| *answer != PeopleAnswer::Orders(Vec::new())) {
@@ -197,7 +198,7 @@ impl AccountService {
             .into_iter()
             .filter_map(|(organisation, it)| Some((organisation, it.retention_months?)))
             .collect();
-        let (answers, _) = self
+        let ShardResponses { answers, .. } = self
             .sessions
             .query_identity_shards(
                 &PeopleQuery::Unforgotten(months.keys().copied().collect()),

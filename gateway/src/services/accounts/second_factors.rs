@@ -4,6 +4,7 @@ use super::service::AccountService;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::sessions::account_store::{decode_token, encode_token};
+use crate::services::sessions::authentication::SignedIn;
 use crate::services::sessions::login::{IssuedSession, SignInContext, hash_code};
 use crate::tokens::Caller;
 use vestibule_auth::{passkey, totp};
@@ -118,7 +119,7 @@ impl AccountService {
         typed: &str,
         key: &IdempotencyKey,
     ) -> Result<Vec<String>, ServiceError> {
-        let (user, session, account) = self.sessions.require_recent_auth(caller).await?;
+        let SignedIn { user, session, account } = self.sessions.require_recent_auth(caller).await?;
         let secret = totp::read_secret(secret).ok_or_else(|| out_of_bounds("secret", "expected 20 bytes in base32"))?;
         let step = totp::step_of(&secret, typed, self.ctx.tokens.now_secs());
         let step = step.ok_or_else(|| out_of_bounds("code", "does not match the authenticator app's current code"))?;
@@ -156,7 +157,7 @@ impl AccountService {
         device: String,
         key: &IdempotencyKey,
     ) -> Result<Vec<String>, ServiceError> {
-        let (user, session, account) = self.sessions.require_recent_auth(caller).await?;
+        let SignedIn { user, session, account } = self.sessions.require_recent_auth(caller).await?;
         self.check_passkey_challenge(Some(caller), answer.challenge).await?;
         let made = passkey::Ceremony { origin: &self.ctx.site().origin, challenge: answer.challenge }
             .verify_registration(answer.client_data, answer.attestation);
@@ -199,7 +200,7 @@ impl AccountService {
 
     /// Removes a factor of the caller.
     pub(crate) async fn remove_factor(&self, caller: Caller, factor: SecondFactorId) -> Result<(), ServiceError> {
-        let (user, session, account) = self.sessions.require_recent_auth(caller).await?;
+        let SignedIn { user, session, account } = self.sessions.require_recent_auth(caller).await?;
         let change = match factor {
             SecondFactorId::Authenticator => AccountChange::SetAuthenticator(None, session),
             SecondFactorId::Passkey(id) => AccountChange::RemovePasskey(id),
@@ -234,7 +235,7 @@ impl AccountService {
         caller: Caller,
         key: &IdempotencyKey,
     ) -> Result<Vec<String>, ServiceError> {
-        let (user, _, account) = self.sessions.require_recent_auth(caller).await?;
+        let SignedIn { user, account, .. } = self.sessions.require_recent_auth(caller).await?;
         if !account.has_factor() {
             return Err(ServiceError::SecondFactor);
         }

@@ -332,14 +332,22 @@ impl BackOfficeService {
     }
 }
 
+/// A payout row with the ledger line that it matches.
+pub(crate) struct PayoutMatch<'a> {
+    pub(crate) row: &'a Row,
+    /// The match status, as named in the API and in translation keys.
+    pub(crate) result: &'static str,
+    pub(crate) line: Option<&'a LedgerLine>,
+}
+
 impl PayoutReconciliation {
-    /// Each payout row with its match status (as named in the API and in translation keys) and its ledger line.
-    pub(crate) fn compared(&self) -> impl Iterator<Item = (&Row, &'static str, Option<&LedgerLine>)> {
+    /// Each payout row with its match status and its ledger line.
+    pub(crate) fn compared(&self) -> impl Iterator<Item = PayoutMatch<'_>> {
         self.rows.iter().zip(&self.comparison.verdicts).map(|(row, verdict)| match *verdict {
-            Verdict::Same(at) => (row, "same", self.ledger.get(at)),
-            Verdict::Differs(at) => (row, "differs", self.ledger.get(at)),
-            Verdict::Unknown => (row, "unknown", None),
-            Verdict::OfAccount => (row, "account", None),
+            Verdict::Same(at) => PayoutMatch { row, result: "same", line: self.ledger.get(at) },
+            Verdict::Differs(at) => PayoutMatch { row, result: "differs", line: self.ledger.get(at) },
+            Verdict::Unknown => PayoutMatch { row, result: "unknown", line: None },
+            Verdict::OfAccount => PayoutMatch { row, result: "account", line: None },
         })
     }
 

@@ -20,9 +20,17 @@ const LISTED_MAX: usize = 50;
 pub(crate) struct DeadLetters {
     /// Sorted by name, with totals across all groups.
     pub(crate) sinks: Vec<SinkView>,
-    /// Up to `LISTED_MAX` lanes per sink, each with its sink's name.
-    pub(crate) lanes: Vec<(String, DeadLetterLaneId, LaneView)>,
+    /// Up to `LISTED_MAX` lanes per sink.
+    pub(crate) lanes: Vec<DeadLetterLane>,
     pub(crate) unreachable_groups: Vec<GroupId>,
+}
+
+/// A dead-lettered lane with the name of its sink.
+#[derive(Debug)]
+pub(crate) struct DeadLetterLane {
+    pub(crate) sink: String,
+    pub(crate) id: DeadLetterLaneId,
+    pub(crate) view: LaneView,
 }
 
 /// Identifies a dead-lettered lane and the message that was at its head when it was listed.
@@ -81,15 +89,15 @@ impl NotificationService {
                     };
                     let lanes = self.ctx.cluster.lanes(group, filter).await.unwrap_or_default();
                     *listed += lanes.len();
-                    found.lanes.extend(
-                        lanes.into_iter().map(|it| {
-                            (sink.sink.clone(), DeadLetterLaneId { group, lane: it.lane, first: it.first }, it)
-                        }),
-                    );
+                    found.lanes.extend(lanes.into_iter().map(|it| DeadLetterLane {
+                        sink: sink.sink.clone(),
+                        id: DeadLetterLaneId { group, lane: it.lane, first: it.first },
+                        view: it,
+                    }));
                 }
             }
         }
-        found.lanes.sort_by_key(|(_, _, view)| (view.setback.next_at.is_some(), view.since));
+        found.lanes.sort_by_key(|DeadLetterLane { view, .. }| (view.setback.next_at.is_some(), view.since));
         Ok(DeadLetters { sinks: sums.into_values().map(|(sum, _)| sum).collect(), ..found })
     }
 

@@ -51,6 +51,13 @@ pub(crate) fn validate_email_template(
     Ok(EmailTemplate { subject, text })
 }
 
+/// An email that could not be delivered.
+pub(crate) struct Bounce {
+    pub(crate) at: Timestamp,
+    pub(crate) address: String,
+    pub(crate) reason: String,
+}
+
 impl NotificationService {
     /// Records the language for an order's emails. Orders placed during a cluster upgrade get English emails.
     pub(in crate::services) async fn record_order_language(
@@ -220,15 +227,11 @@ impl NotificationService {
             .into_write_result(None, |_| Ok(()))
     }
 
-    /// The time, address and reason of each bounced email for an order of the caller's organisation, oldest first.
-    pub(crate) async fn list_bounces(
-        &self,
-        caller: Caller,
-        order: OrderId,
-    ) -> Result<Vec<(Timestamp, String, String)>, ServiceError> {
+    /// The bounced emails for an order of the caller's organisation, oldest first.
+    pub(crate) async fn list_bounces(&self, caller: Caller, order: OrderId) -> Result<Vec<Bounce>, ServiceError> {
         self.ctx.get_organisation_order(caller, order).await?;
         let bounces = self.ctx.cluster.order_notes(order).await?.into_iter().filter_map(|note| match note.change {
-            OrderChanged::Bounced { address, why } => Some((note.at, address, why)),
+            OrderChanged::Bounced { address, why } => Some(Bounce { at: note.at, address, reason: why }),
             _ => None,
         });
         Ok(bounces.collect())

@@ -7,6 +7,7 @@ use crate::common::error::{ServiceError, TokenError};
 use crate::services::sessions::account_store::hash_secret;
 use crate::services::sessions::api_key_auth::KeyId;
 use crate::tokens::{AuthSource, Caller};
+use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use vestibule_api::Code;
 use vestibule_api::rights::{Scope, Scopes};
@@ -36,8 +37,17 @@ pub(crate) struct OAuthAuthorizationRequest {
     scope: String,
 }
 
-/// The user, the code's secret, a fingerprint of client, redirect URI and PKCE challenge, the nonce, and the scope.
-type AuthorizationCodePayload = (UserId, u128, u128, Option<String>, String);
+/// The signed content of an authorization code. The field order is part of the encoding.
+#[derive(Serialize, Deserialize)]
+struct AuthorizationCodePayload {
+    user: UserId,
+    /// The exposed secret, which makes the code single-use.
+    secret: u128,
+    /// A fingerprint of the client, redirect URI and PKCE challenge.
+    bound: u128,
+    nonce: Option<String>,
+    scope: String,
+}
 
 fn binding(client: KeyId, redirect_uri: &str, challenge: &str) -> u128 {
     vestibule_engine::fingerprint(&[client.to_string().as_bytes(), redirect_uri.as_bytes(), challenge.as_bytes()])
@@ -96,13 +106,19 @@ impl OrganisationService {
     ) -> Result<String, ServiceError> {
         let (name, value) = match (request.error, allowed_by) {
             (None, Some(caller)) => {
-                let ((user, ..), secret) = (self.sessions.get_own_account(caller).await?, self.ctx.ids.draw());
+                let user = self.sessions.get_own_account(caller).await?.user;
+                let secret = self.ctx.ids.draw();
                 self.sessions
                     .change_account(user, AccountChange::PutLink(Purpose::Grant, hash_secret(secret), AddressKey(0)))
                     .await?;
                 let bound = binding(request.client, &request.redirect_uri, &request.challenge);
-                let granted: AuthorizationCodePayload =
-                    (user, secret, bound, request.nonce.clone(), request.scope.clone());
+                let granted = AuthorizationCodePayload {
+                    user,
+                    secret,
+                    bound,
+                    nonce: request.nonce.clone(),
+                    scope: request.scope.clone(),
+                };
                 ("code", self.ctx.tokens.sign_payload("grant", granted, Millis::from_secs(60)).await?)
             }
             (error, _) => ("error", error.unwrap_or("access_denied").to_owned()),
@@ -160,7 +176,7 @@ impl OrganisationService {
     }
 
     async fn exchange_authorization_code(&self, client: KeyId, code: &str, shown: u128) -> Result<Value, ServiceError> {
-        let (user, secret, bound, nonce, scope): AuthorizationCodePayload =
+        let AuthorizationCodePayload { user, secret, bound, nonce, scope } =
             self.ctx.tokens.verify_payload("grant", code).await?;
         if bound != shown {
             return Err(INVALID_GRANT);

@@ -4,7 +4,9 @@ use super::service::OrganisationService;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
+use crate::services::sessions::TeamSubsetKey;
 use crate::services::sessions::account_store::{decode_token, hash_secret};
+use crate::services::sessions::authentication::SignedIn;
 use crate::services::sessions::login::{IssuedSession, SignInContext, language_code};
 use crate::tokens::{AuthSource, Caller, Grant};
 use vestibule_api::rights::Scope;
@@ -30,6 +32,13 @@ pub(crate) struct VerifiedInvitation {
     secret: u128,
 }
 
+/// An account's role in one organisation.
+pub(crate) struct Membership {
+    pub(crate) organisation: OrganisationId,
+    pub(crate) organisation_name: String,
+    pub(crate) role: MemberRole,
+}
+
 impl OrganisationService {
     /// The caller as recorded in the audit log, and their role if they are a member.
     pub(crate) async fn audit_actor(&self, caller: Caller) -> Result<(Actor, Option<MemberRole>), ServiceError> {
@@ -38,12 +47,12 @@ impl OrganisationService {
         };
         let found = match caller.via {
             AuthSource::Session(user, _) => {
-                let team = self.sessions.get_team_subset((organisation, Some(user), None), false).await?;
+                let team = self.sessions.get_team_subset(TeamSubsetKey::member(organisation, user), false).await?;
                 team.members.get(&user).map(|member| (Actor::Person(user, member.name.clone()), Some(member.rank)))
             }
             AuthSource::Key(id) => self
                 .sessions
-                .get_team_subset((organisation, None, Some(id)), false)
+                .get_team_subset(TeamSubsetKey::api_key(organisation, id), false)
                 .await?
                 .keys
                 .get(&id)
@@ -130,7 +139,7 @@ impl OrganisationService {
         caller: Caller,
         token: &str,
     ) -> Result<VerifiedInvitation, ServiceError> {
-        let (invited, (user, _, account)) =
+        let (invited, SignedIn { user, account, .. }) =
             (self.get_invitation(token).await?, self.sessions.get_own_account(caller).await?);
         let email = account.confirmed().ok_or(Denial::OtherAddress)?.to_owned();
         let name = Some(account.wishes.name).filter(|name| !name.is_empty()).unwrap_or_else(|| email.clone());
@@ -166,13 +175,13 @@ impl OrganisationService {
         self.accept_invitation(issued.caller(), token).await.map(|_| issued)
     }
 
-    /// The id and name of each organisation that an account belongs to, with its role there.
-    pub(crate) async fn list_memberships(
-        &self,
-        user: UserId,
-    ) -> Result<Vec<(OrganisationId, String, MemberRole)>, ServiceError> {
+    /// The organisations that an account belongs to.
+    pub(crate) async fn list_memberships(&self, user: UserId) -> Result<Vec<Membership>, ServiceError> {
         match self.ctx.cluster.ask_staff(StaffQuery::Memberships(user), Consistency::Linearizable).await? {
-            StaffAnswer::Memberships(organisations) => Ok(organisations),
+            StaffAnswer::Memberships(organisations) => Ok(organisations
+                .into_iter()
+                .map(|(organisation, organisation_name, role)| Membership { organisation, organisation_name, role })
+                .collect()),
             _ => Ok(Vec::new()),
         }
     }
@@ -184,8 +193,9 @@ impl OrganisationService {
         caller: Caller,
         organisation: OrganisationId,
     ) -> Result<(Caller, u64), ServiceError> {
-        let ((user, id, account), now) = (self.sessions.get_own_account(caller).await?, self.ctx.clock.now());
-        let team = self.sessions.get_team_subset((organisation, Some(user), None), true).await?;
+        let (SignedIn { user, session: id, account }, now) =
+            (self.sessions.get_own_account(caller).await?, self.ctx.clock.now());
+        let team = self.sessions.get_team_subset(TeamSubsetKey::member(organisation, user), true).await?;
         let member = team.members.get(&user).ok_or(ServiceError::WrongOrganisation)?;
         let session =
             account.session(id, now).filter(|it| it.strength == AuthLevel::Double).ok_or(ServiceError::SecondFactor)?;
@@ -208,7 +218,7 @@ impl OrganisationService {
         caller: Caller,
         organisation: OrganisationId,
     ) -> Result<(), ServiceError> {
-        let (user, ..) = self.sessions.require_recent_auth(caller).await?;
+        let SignedIn { user, .. } = self.sessions.require_recent_auth(caller).await?;
         self.end_membership(user, organisation).await
     }
 
@@ -217,7 +227,7 @@ impl OrganisationService {
         user: UserId,
         organisation: OrganisationId,
     ) -> Result<(), ServiceError> {
-        let team = self.sessions.get_team_subset((organisation, Some(user), None), true).await?;
+        let team = self.sessions.get_team_subset(TeamSubsetKey::member(organisation, user), true).await?;
         let name = team.members.get(&user).ok_or(vestibule_engine::Refusal::NoSuchOrganisation)?.name.clone();
         self.send_team_change(organisation, Actor::Person(user, name), TeamChange::Remove(user)).await
     }

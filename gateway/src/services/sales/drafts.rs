@@ -70,6 +70,13 @@ fn parse_draft(record: DraftRecord) -> Result<Draft, ServiceError> {
     Ok(Draft { id: showtime, organisation, event, changed_at, version, outline })
 }
 
+/// The draft or showtime that a new draft is copied from.
+struct CopySource {
+    event: Option<EventId>,
+    outline: Outline,
+    first_date: Option<Timestamp>,
+}
+
 impl SalesService {
     /// A draft of the caller's organisation. Other organisations' drafts are reported as not found.
     pub(crate) async fn get_own_draft(&self, caller: Caller, id: ShowtimeId) -> Result<Draft, ServiceError> {
@@ -316,12 +323,12 @@ impl SalesService {
         id: ShowtimeId,
         dates: Vec<Timestamp>,
     ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
-        let (event, outline, first) = match self.get_own_draft(caller, id).await {
+        let CopySource { event, outline, first_date } = match self.get_own_draft(caller, id).await {
             Err(error) if error.is_not_found() => self.outline_from_showtime(caller, id).await?,
             draft => {
                 let draft = draft?;
-                let first = draft.outline.dates.first().copied();
-                (draft.event, draft.outline, first)
+                let first_date = draft.outline.dates.first().copied();
+                CopySource { event: draft.event, outline: draft.outline, first_date }
             }
         };
         let mut outline = self.with_venue_time_zone(outline).await?;
@@ -330,7 +337,7 @@ impl SalesService {
         if outline.sale.opens_at.is_some_and(|at| at <= now) {
             (outline.sale.prequeue_at, outline.sale.opens_at, outline.sale.beacon) = (None, None, None);
         }
-        outline.sale.closes_at = match (first, dates.first()) {
+        outline.sale.closes_at = match (first_date, dates.first()) {
             (Some(first), Some(&date)) => {
                 Outline { dates: vec![first], ..outline.clone() }.sale_for_date(date).closes_at
             }
@@ -341,11 +348,7 @@ impl SalesService {
     }
 
     /// Reconstructs a showtime's outline. Also returns its event and start time.
-    async fn outline_from_showtime(
-        &self,
-        caller: Caller,
-        id: ShowtimeId,
-    ) -> Result<(Option<EventId>, Outline, Option<Timestamp>), ServiceError> {
+    async fn outline_from_showtime(&self, caller: Caller, id: ShowtimeId) -> Result<CopySource, ServiceError> {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         let (info, layout) = (&showtime.info, &showtime.layout);
         let names = layout.map.categories.iter().map(|category| category.name.clone());
@@ -361,7 +364,7 @@ impl SalesService {
             original: Some(id),
             ..Outline::default()
         };
-        Ok((Some(info.event), outline, Some(showtime.starts_at())))
+        Ok(CopySource { event: Some(info.event), outline, first_date: Some(showtime.starts_at()) })
     }
 
     /// Sets the outline's time zone to the venue's, if the venue has one.

@@ -14,6 +14,13 @@ use vestibule_engine::{
 
 const GROUP_CONCURRENCY: usize = 16;
 
+/// The responses to a query that was sent to all shards.
+pub(in crate::services) struct ShardResponses {
+    pub(in crate::services) answers: Vec<(GroupId, PeopleAnswer)>,
+    /// Whether every shard responded.
+    pub(in crate::services) is_complete: bool,
+}
+
 /// Encodes numbers as a base64url token.
 pub(in crate::services) fn encode_token(parts: &[u128]) -> String {
     BASE64_URL_SAFE_NO_PAD.encode(parts.iter().flat_map(|part| part.to_be_bytes()).collect::<Vec<_>>())
@@ -156,18 +163,18 @@ impl SessionService {
         Ok([0, 1].map(|half| u128::from_be_bytes(bytes.as_chunks().0[half])))
     }
 
-    /// Queries all shards. Returns the responses and whether every shard responded.
+    /// Queries all shards, skipping those that fail.
     pub(in crate::services) async fn query_identity_shards(
         &self,
         query: &PeopleQuery,
         consistency: Consistency,
-    ) -> Result<(Vec<(GroupId, PeopleAnswer)>, bool), ServiceError> {
+    ) -> Result<ShardResponses, ServiceError> {
         let ask = |group| async move {
             Some((group, self.ctx.cluster.ask_people(group, query.clone(), consistency).await.ok()?))
         };
         let answers: Vec<_> =
             stream::iter(self.ctx.all_groups().await?).map(ask).buffer_unordered(GROUP_CONCURRENCY).collect().await;
         let is_complete = answers.iter().all(Option::is_some);
-        Ok((answers.into_iter().flatten().collect(), is_complete))
+        Ok(ShardResponses { answers: answers.into_iter().flatten().collect(), is_complete })
     }
 }

@@ -2,7 +2,7 @@
 
 use super::account_store::decode_token;
 use super::authentication::API_KEY_PREFIX;
-use super::service::SessionService;
+use super::service::{SessionService, TeamSubsetKey};
 use crate::common::error::{ServiceError, TokenError};
 use crate::tokens::{AuthSource, Caller, Grant, Verified};
 use sha2::{Digest, Sha256};
@@ -51,7 +51,7 @@ impl SessionService {
             let _ = self
                 .send_staff_command(StaffCommand::Team(organisation, Actor::Operator, TeamChange::UseKey(id)))
                 .await;
-            self.teams.evict(&(organisation, None, Some(id)));
+            self.teams.evict(&TeamSubsetKey::api_key(organisation, id));
         }
         Ok(Scopes(key.scopes))
     }
@@ -90,7 +90,7 @@ impl SessionService {
         KeyId(organisation, id): KeyId,
         bypass_cache: bool,
     ) -> Result<ApiKey, ServiceError> {
-        let team = self.get_team_subset((organisation, None, Some(id)), bypass_cache).await?;
+        let team = self.get_team_subset(TeamSubsetKey::api_key(organisation, id), bypass_cache).await?;
         team.keys.get(&id).filter(|key| self.ctx.clock.now() < key.ends_at).cloned().ok_or(TokenError::Revoked.into())
     }
 }

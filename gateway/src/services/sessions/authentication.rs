@@ -22,6 +22,13 @@ const REPLICA_LAG_WINDOW: Millis = Millis::from_secs(15);
 /// How long after authenticating a session may change the account's credentials.
 const RECENT_AUTH_WINDOW: Millis = Millis::from_secs(10 * 60);
 
+/// A signed-in user with their current session id and account.
+pub(crate) struct SignedIn {
+    pub(crate) user: UserId,
+    pub(crate) session: u64,
+    pub(crate) account: Box<Account>,
+}
+
 impl SessionService {
     /// Checks a token or an API key.
     pub(crate) async fn authenticate(&self, token: &str, is_write: bool) -> Result<Verified, ServiceError> {
@@ -53,7 +60,7 @@ impl SessionService {
             (AuthSource::Session(user, id), Some(org)) => {
                 let (live, team) = (
                     self.get_active_session(user, id, is_write).await?,
-                    self.get_team_subset((org, Some(user), None), is_write).await?,
+                    self.get_team_subset(TeamSubsetKey::member(org, user), is_write).await?,
                 );
                 let member = team.members.get(&user).ok_or(TokenError::Revoked)?;
                 if live.auth_level != AuthLevel::Double || live.authenticated_at <= member.signed_out_at {
@@ -111,9 +118,10 @@ impl SessionService {
     /// Returns a team containing only the given member or API key. Cached unless `bypass_cache` is set.
     pub(in crate::services) async fn get_team_subset(
         &self,
-        of @ (organisation, user, key): TeamSubsetKey,
+        subset: TeamSubsetKey,
         bypass_cache: bool,
     ) -> Result<Arc<Team>, ServiceError> {
+        let TeamSubsetKey { organisation, user, key } = subset;
         let consistency =
             if user.is_some() || key.is_some() { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
         let read = async {
@@ -123,7 +131,7 @@ impl SessionService {
             }
         };
         let has_them = |team: &Arc<Team>| team.members.len() + team.keys.len() > 0 || (user, key) == (None, None);
-        self.teams.get(of, |team| !bypass_cache && has_them(team), read).await
+        self.teams.get(subset, |team| !bypass_cache && has_them(team), read).await
     }
 
     /// Fails open, because tokens from `vestibule ctl` must keep working while the directory is unavailable.
@@ -133,7 +141,7 @@ impl SessionService {
         }
         let team = tokio::time::timeout(
             self.ctx.config.read_patience / 8,
-            self.get_team_subset((organisation, None, None), false),
+            self.get_team_subset(TeamSubsetKey::organisation_only(organisation), false),
         )
         .await;
         matches!(team, Ok(Ok(team)) if team.is_closed)
@@ -171,7 +179,7 @@ impl SessionService {
         showtime: impl Future<Output = Result<Option<ShowtimeId>, ServiceError>>,
     ) -> Result<(), ServiceError> {
         let AuthSource::Key(id) = caller.via else { return Ok(()) };
-        let team = self.get_team_subset((caller.organiser()?.organisation()?, None, Some(id)), false).await?;
+        let team = self.get_team_subset(TeamSubsetKey::api_key(caller.organiser()?.organisation()?, id), false).await?;
         let only = &team.keys.get(&id).ok_or(TokenError::Revoked)?.showtimes;
         match only.is_empty() || showtime.await?.is_some_and(|showtime| only.contains(&showtime)) {
             true => Ok(()),
@@ -180,25 +188,23 @@ impl SessionService {
     }
 
     /// The caller's user id, session id and account, from a linearizable read.
-    pub(crate) async fn get_own_account(&self, caller: Caller) -> Result<(UserId, u64, Box<Account>), ServiceError> {
+    pub(crate) async fn get_own_account(&self, caller: Caller) -> Result<SignedIn, ServiceError> {
         let ((user, id), now) = (caller.session()?, self.ctx.clock.now());
         let mut account = self.read_account(user).await?.ok_or(Denial::SessionOver)?;
         if account.session(id, now).ok_or(Denial::SessionOver)?.strength == AuthLevel::Half {
             return Err(ServiceError::SecondFactor);
         }
         account.sessions.retain(|session| now < session.ends_at());
-        Ok((user, id, account))
+        Ok(SignedIn { user, session: id, account })
     }
 
     /// Like `get_own_account`, but requires recent authentication, including the second factor if the account has one.
-    pub(crate) async fn require_recent_auth(
-        &self,
-        caller: Caller,
-    ) -> Result<(UserId, u64, Box<Account>), ServiceError> {
-        let ((user, id, account), now) = (self.get_own_account(caller).await?, self.ctx.clock.now());
+    pub(crate) async fn require_recent_auth(&self, caller: Caller) -> Result<SignedIn, ServiceError> {
+        let (SignedIn { user, session: id, account }, now) =
+            (self.get_own_account(caller).await?, self.ctx.clock.now());
         let session = account.session(id, now).ok_or(Denial::SessionOver)?;
         let is_fresh = now <= session.proved_at + RECENT_AUTH_WINDOW
             && (session.strength == AuthLevel::Double || !account.has_factor());
-        if is_fresh { Ok((user, id, account)) } else { Err(ServiceError::SignInAgain) }
+        if is_fresh { Ok(SignedIn { user, session: id, account }) } else { Err(ServiceError::SignInAgain) }
     }
 }

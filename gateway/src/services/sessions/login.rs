@@ -3,7 +3,10 @@
 //! A refresh token consists of the account id, a family secret and a per-token secret. The session id is derived from
 //! the family secret, so only a past holder of one of the session's tokens can trigger reuse detection and revoke it.
 
-use super::account_store::{decode_token, encode_token, extract_number, hash_secret, is_refusal, parse_link_token};
+use super::account_store::{
+    ShardResponses, decode_token, encode_token, extract_number, hash_secret, is_refusal, parse_link_token,
+};
+use super::authentication::SignedIn;
 use super::service::SessionService;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
@@ -263,7 +266,7 @@ impl SessionService {
     /// retried on the next call.
     pub(in crate::services) async fn merge_guests(&self, heir: UserId, account: &Account) {
         let one = async |former: UserId| {
-            let (answers, mut is_complete) =
+            let ShardResponses { answers, mut is_complete } =
                 self.query_identity_shards(&PeopleQuery::Traces(former), Consistency::Linearizable).await?;
             for (group, answer) in answers {
                 if let PeopleAnswer::Traces(showtimes) = answer
@@ -326,7 +329,7 @@ impl SessionService {
 
     /// Ends all other sessions of the caller's account.
     pub(crate) async fn end_other_sessions(&self, caller: Caller) -> Result<(), ServiceError> {
-        let (user, own, account) = self.get_own_account(caller).await?;
+        let SignedIn { user, session: own, account } = self.get_own_account(caller).await?;
         self.change_account(user, AccountChange::SignOutOthers(Some(own))).await?;
         self.evict_cached_sessions(user, &account);
         Ok(())

@@ -8,3 +8,4 @@ mod service;
 mod sign_in_links;
 
 pub(crate) use service::SessionService;
+pub(super) use service::TeamSubsetKey;

@@ -21,7 +21,26 @@ pub(super) struct CachedSession {
 }
 
 /// An organisation, and optionally one of its members or API keys.
-pub(super) type TeamSubsetKey = (OrganisationId, Option<UserId>, Option<u64>);
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub(in crate::services) struct TeamSubsetKey {
+    pub(super) organisation: OrganisationId,
+    pub(super) user: Option<UserId>,
+    pub(super) key: Option<u64>,
+}
+
+impl TeamSubsetKey {
+    pub(super) fn organisation_only(organisation: OrganisationId) -> Self {
+        Self { organisation, user: None, key: None }
+    }
+
+    pub(in crate::services) fn member(organisation: OrganisationId, user: UserId) -> Self {
+        Self { organisation, user: Some(user), key: None }
+    }
+
+    pub(in crate::services) fn api_key(organisation: OrganisationId, key: u64) -> Self {
+        Self { organisation, user: None, key: Some(key) }
+    }
+}
 
 /// Authentication: sign-in, sessions and the verification of callers.
 pub(crate) struct SessionService {

@@ -65,6 +65,16 @@ struct Part {
     run: usize,
 }
 
+/// The sort key of a [`Part`]. Fields are compared in order, and lower is better.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct PartRank {
+    breaks_orphan_rule: bool,
+    lacks_companion: bool,
+    companions: usize,
+    leaves_orphan: bool,
+    distance: u64,
+}
+
 impl SeatSearch {
     pub(super) fn new(map: &SeatMap, is_free: impl Fn(SeatId) -> bool, prevents_orphans: bool) -> Self {
         let (mut seats, mut runs, mut steps) = (Vec::new(), Vec::<Range<usize>>::new(), Vec::new());
@@ -259,13 +269,16 @@ impl SeatSearch {
         parts.filter(suits).min_by_key(|part| self.rank(part, to))
     }
 
-    /// The sort key of a part. Lower is better.
-    fn rank(&self, part: &Part, to: Point) -> (bool, bool, usize, bool, u64) {
+    fn rank(&self, part: &Part, to: Point) -> PartRank {
         let seats = &self.seats[part.seats.clone()];
-        let leaves_single = self.leaves_orphan(part);
-        let companions = seats.iter().filter(|seat| seat.is_companion()).count();
-        let away = seats.iter().map(|seat| seat.at.distance(to)).sum();
-        (leaves_single && self.prevents_orphans, self.lacks_companion(part), companions, leaves_single, away)
+        let leaves_orphan = self.leaves_orphan(part);
+        PartRank {
+            breaks_orphan_rule: leaves_orphan && self.prevents_orphans,
+            lacks_companion: self.lacks_companion(part),
+            companions: seats.iter().filter(|seat| seat.is_companion()).count(),
+            leaves_orphan,
+            distance: seats.iter().map(|seat| seat.at.distance(to)).sum(),
+        }
     }
 
     /// Whether the part has no wheelchair space with a companion seat beside it.
