@@ -8,6 +8,7 @@ pub(crate) mod error;
 pub(crate) mod idempotency;
 pub(crate) mod metrics;
 pub(crate) mod retry_after;
+pub(crate) mod secret;
 pub(crate) mod shared_body;
 pub(crate) mod single_flight;
 pub(crate) mod site;

@@ -8,6 +8,7 @@ use super::request_id::{REQUEST_ID, RequestIds};
 use super::reserved_slots::ReservedSlots;
 use super::security_headers::{add_nosniff, add_security_headers};
 use crate::common::metrics::{RouteMetrics, ShedReason};
+use crate::common::secret::RawSecret;
 use crate::http::problem::Problem;
 use crate::pages;
 use crate::services::AppState;
@@ -54,7 +55,7 @@ impl Edge {
             slots: Slots::new(app.ctx.config.requests_max),
             reserve: ReservedSlots::new(app.ctx.config.requests_max),
             cors: OnceLock::new(),
-            ids: RequestIds::new(app.ctx.ids.draw()),
+            ids: RequestIds::new(RawSecret::new(app.ctx.ids.draw())),
             fast_path_metrics: OnceLock::new(),
             app,
         }

@@ -1,5 +1,6 @@
 //! Request ids (`X-Request-Id`) for responses and logs.
 
+use crate::common::secret::RawSecret;
 use http::{HeaderMap, HeaderName, HeaderValue};
 use sha2::{Digest, Sha256};
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -12,12 +13,12 @@ const REQUEST_ID_LEN_MAX: usize = 64;
 
 /// Generates ids without a system call, by hashing a secret and a counter. The hash hides the counter.
 pub(super) struct RequestIds {
-    secret: u128,
+    secret: RawSecret,
     count: AtomicU64,
 }
 
 impl RequestIds {
-    pub(super) fn new(secret: u128) -> Self {
+    pub(super) fn new(secret: RawSecret) -> Self {
         Self { secret, count: AtomicU64::new(0) }
     }
 
@@ -34,7 +35,8 @@ impl RequestIds {
     /// An id for a request that came without one.
     pub(super) fn generate(&self) -> HeaderValue {
         let count = self.count.fetch_add(1, Ordering::Relaxed);
-        let digest = Sha256::new().chain_update(self.secret.to_le_bytes()).chain_update(count.to_le_bytes()).finalize();
+        let digest =
+            Sha256::new().chain_update(self.secret.expose().to_le_bytes()).chain_update(count.to_le_bytes()).finalize();
         HeaderValue::try_from(hex(&digest[..16])).unwrap_or_else(|_| HeaderValue::from_static("none"))
     }
 }

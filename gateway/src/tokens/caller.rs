@@ -1,6 +1,7 @@
 //! The authenticated caller, and authorisation checks.
 
 use crate::common::error::{ServiceError, no_such_ticket};
+use crate::common::secret::RawSecret;
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_engine::{OrganisationId, Role, ShowtimeId, TicketId, TicketNumber, UserId};
 
@@ -33,7 +34,7 @@ pub(crate) enum AuthSource {
     /// This organisation's shop authenticated the buyer.
     Shop(OrganisationId),
     /// An operator's sign-in link, identified by its secret.
-    Link(u128),
+    Link(RawSecret),
 }
 
 /// What a valid token proves.

@@ -38,7 +38,7 @@ impl Tokens {
                 (claims.key, claims.scope) = (Some(format!("{id:016x}")), Some(caller.scopes.names().join(" ")))
             }
             AuthSource::Shop(org) => claims.shop = Some(org.to_string()),
-            AuthSource::Link(secret) => claims.sid = Some(format!("{secret:032x}")),
+            AuthSource::Link(secret) => claims.sid = Some(format!("{:032x}", secret.expose())),
         }
         claims.jti.insert_str(0, &signed_in_at.map(|at| format!("{SIGNED_IN}{at}-")).unwrap_or_default());
         if caller.by_cookie && role == Role::Customer {

@@ -4,6 +4,7 @@ use super::caller::{AuthSource, Caller, Grant, Staff};
 use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, SIGNED_IN, STAFF, TICKET};
 use super::key_ring::{KeyRing, PublicKey};
 use crate::common::error::TokenError;
+use crate::common::secret::RawSecret;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use serde::Deserialize;
@@ -218,7 +219,7 @@ fn auth_source(claims: &Claims, user: vestibule_engine::UserId, grant: Grant) ->
         }
         // Only a session grants access to an account.
         _ if user.home().is_some() => return None,
-        (Role::Admin, None, Some(secret), None, None) => AuthSource::Link(u128::from_str_radix(secret, 16).ok()?),
+        (Role::Admin, None, Some(secret), None, None) => AuthSource::Link(RawSecret::from_hex(secret)?),
         (Role::Staff, Some(_), None, Some(id), None) => AuthSource::Key(u64::from_str_radix(id, 16).ok()?),
         (Role::Customer, None, None, None, Some(org)) => AuthSource::Shop(org.parse().ok()?),
         (_, _, None, None, None) => AuthSource::Token,

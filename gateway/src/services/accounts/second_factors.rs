@@ -9,7 +9,7 @@ use crate::services::sessions::login::{IssuedSession, SignInContext, hash_code};
 use crate::tokens::Caller;
 use vestibule_auth::{passkey, totp};
 use vestibule_engine::{
-    Account, AccountChange, Authenticator, Denial, Factor, Millis, Passkey, Proof, UserId, fingerprint,
+    Account, AccountChange, Authenticator, Denial, Factor, Fingerprint, Millis, Passkey, Proof, UserId, fingerprint,
 };
 use vestibule_notifications::links::LETTERS;
 
@@ -40,7 +40,7 @@ pub(crate) struct Assertion<'a> {
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum SecondFactorId {
     Authenticator,
-    Passkey(u128),
+    Passkey(Fingerprint),
 }
 
 /// Formats bits as a base32 code in groups of four characters, for easy typing.
@@ -245,7 +245,7 @@ impl AccountService {
     async fn derive_recovery_codes(&self, user: UserId, key: &IdempotencyKey) -> Result<Vec<String>, ServiceError> {
         let [seed, _] = self.sessions.derive_secrets(key, &[b"recovery", &user.0.to_be_bytes()]).await?;
         Ok((0..RECOVERY_CODES)
-            .map(|at| format_code(fingerprint(&[&seed.to_be_bytes(), &[at as u8]]), RECOVERY_LEN))
+            .map(|at| format_code(fingerprint(&[&seed.expose().to_be_bytes(), &[at as u8]]), RECOVERY_LEN))
             .collect())
     }
 

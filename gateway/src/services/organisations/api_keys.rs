@@ -61,8 +61,8 @@ impl OrganisationService {
             self.sessions.derive_secrets(key, parts).await?,
             self.sessions.derive_secrets(&key.step("id"), parts).await?,
         );
-        let id = KeyId(organisation, id as u64);
-        let text = format!("{API_KEY_PREFIX}{}", encode_token(&[id.bits(), high, low]));
+        let id = KeyId(organisation, id.expose() as u64);
+        let text = format!("{API_KEY_PREFIX}{}", encode_token(&[id.bits(), high.expose(), low.expose()]));
         let stored = ApiKey {
             name,
             hash: Sha256::digest(&text).into(),

@@ -4,7 +4,7 @@
 
 use super::service::OrganisationService;
 use crate::common::error::{ServiceError, TokenError};
-use crate::services::sessions::account_store::hash_secret;
+use crate::common::secret::RawSecret;
 use crate::services::sessions::api_key_auth::KeyId;
 use crate::tokens::{AuthSource, Caller};
 use serde::{Deserialize, Serialize};
@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use vestibule_api::Code;
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_auth::provider::{challenge_of, with_query};
-use vestibule_engine::{AccountChange, AddressKey, Millis, Purpose, UserId};
+use vestibule_engine::{AccountChange, AddressKey, Fingerprint, Millis, Purpose, UserId};
 
 /// The lifetime of tokens issued to clients.
 const TOKEN_TTL_SECS: u64 = 15 * 60;
@@ -44,12 +44,12 @@ struct AuthorizationCodePayload {
     /// The exposed secret, which makes the code single-use.
     secret: u128,
     /// A fingerprint of the client, redirect URI and PKCE challenge.
-    bound: u128,
+    bound: Fingerprint,
     nonce: Option<String>,
     scope: String,
 }
 
-fn binding(client: KeyId, redirect_uri: &str, challenge: &str) -> u128 {
+fn binding(client: KeyId, redirect_uri: &str, challenge: &str) -> Fingerprint {
     vestibule_engine::fingerprint(&[client.to_string().as_bytes(), redirect_uri.as_bytes(), challenge.as_bytes()])
 }
 
@@ -107,14 +107,14 @@ impl OrganisationService {
         let (name, value) = match (request.error, allowed_by) {
             (None, Some(caller)) => {
                 let user = self.sessions.get_own_account(caller).await?.user;
-                let secret = self.ctx.ids.draw();
+                let secret = RawSecret::new(self.ctx.ids.draw());
                 self.sessions
-                    .change_account(user, AccountChange::PutLink(Purpose::Grant, hash_secret(secret), AddressKey(0)))
+                    .change_account(user, AccountChange::PutLink(Purpose::Grant, secret.fingerprint(), AddressKey(0)))
                     .await?;
                 let bound = binding(request.client, &request.redirect_uri, &request.challenge);
                 let granted = AuthorizationCodePayload {
                     user,
-                    secret,
+                    secret: secret.expose(),
                     bound,
                     nonce: request.nonce.clone(),
                     scope: request.scope.clone(),
@@ -175,13 +175,18 @@ impl OrganisationService {
         }
     }
 
-    async fn exchange_authorization_code(&self, client: KeyId, code: &str, shown: u128) -> Result<Value, ServiceError> {
+    async fn exchange_authorization_code(
+        &self,
+        client: KeyId,
+        code: &str,
+        shown: Fingerprint,
+    ) -> Result<Value, ServiceError> {
         let AuthorizationCodePayload { user, secret, bound, nonce, scope } =
             self.ctx.tokens.verify_payload("grant", code).await?;
         if bound != shown {
             return Err(INVALID_GRANT);
         }
-        self.sessions.change_account(user, AccountChange::UseGrant(hash_secret(secret))).await?;
+        self.sessions.change_account(user, AccountChange::UseGrant(RawSecret::new(secret).fingerprint())).await?;
         let (mut claims, now) = (self.oidc_claims(user, &scope).await?, self.ctx.tokens.now_secs());
         (claims["iss"], claims["aud"]) = (self.ctx.tokens.issuer().into(), client.to_string().into());
         (claims["iat"], claims["exp"]) = (now.into(), (now + TOKEN_TTL_SECS).into());

@@ -3,17 +3,18 @@
 use super::service::OrganisationService;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
+use crate::common::secret::RawSecret;
 use crate::common::validation;
 use crate::services::sessions::TeamSubsetKey;
-use crate::services::sessions::account_store::{decode_token, hash_secret};
+use crate::services::sessions::account_store::decode_token;
 use crate::services::sessions::authentication::SignedIn;
 use crate::services::sessions::login::{IssuedSession, SignInContext, language_code};
 use crate::tokens::{AuthSource, Caller, Grant};
 use vestibule_api::rights::Scope;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Actor, AddressKey, AskErrand, AuthLevel, Denial, Invitation, MemberRole, Millis, OrganisationId, Origin, RelayJob,
-    Role, ShardCommand, StaffAnswer, StaffCommand, StaffQuery, Team, TeamChange, UserId,
+    Actor, AddressKey, AskErrand, AuthLevel, Denial, Fingerprint, Invitation, MemberRole, Millis, OrganisationId,
+    Origin, RelayJob, Role, ShardCommand, StaffAnswer, StaffCommand, StaffQuery, Team, TeamChange, UserId, fingerprint,
 };
 use vestibule_web::Language;
 
@@ -29,7 +30,7 @@ pub(crate) struct VerifiedInvitation {
     /// Whether an account exists for the invited email address.
     pub(crate) has_account: bool,
     id: u64,
-    secret: u128,
+    secret_hash: Fingerprint,
 }
 
 /// An account's role in one organisation.
@@ -102,7 +103,7 @@ impl OrganisationService {
         self.notifications.require_email_relay(group).await?;
         let request =
             key.step(&format!("{organisation} {email} {}", rank.as_str())).request_id(&*self.ctx.ids, caller.user);
-        let id = hash_secret(request.0) as u64;
+        let id = fingerprint(&[&request.0.to_be_bytes()]) as u64;
         self.send_team_change(
             organisation,
             self.audit_actor(caller).await?.0,
@@ -117,10 +118,11 @@ impl OrganisationService {
     /// Returns the invitation for a link that is still valid.
     pub(crate) async fn get_invitation(&self, token: &str) -> Result<VerifiedInvitation, ServiceError> {
         let [ids, secret] = decode_token(token).ok_or(ServiceError::SignInLinkExpired)?;
-        let (organisation, id, secret) = (OrganisationId((ids >> 64) as u64), ids as u64, hash_secret(secret));
+        let (organisation, id) = (OrganisationId((ids >> 64) as u64), ids as u64);
+        let secret_hash = RawSecret::new(secret).fingerprint();
         let invitation = self.ctx.cluster.team(organisation).await?.invitations.remove(&id);
         let invitation = invitation
-            .filter(|it| it.secrets.contains(&secret) && self.ctx.clock.now() < it.ends_at)
+            .filter(|it| it.secrets.contains(&secret_hash) && self.ctx.clock.now() < it.ends_at)
             .ok_or(ServiceError::SignInLinkExpired)?;
         let has_account = self.sessions.find_address_owner(AddressKey::of_mail(&invitation.email)).await?.is_some();
         Ok(VerifiedInvitation {
@@ -129,7 +131,7 @@ impl OrganisationService {
             invitation,
             has_account,
             id,
-            secret,
+            secret_hash,
         })
     }
 
@@ -146,7 +148,7 @@ impl OrganisationService {
         self.send_team_change(
             invited.organisation,
             Actor::Person(user, name),
-            TeamChange::Accept(invited.id, invited.secret, email),
+            TeamChange::Accept(invited.id, invited.secret_hash, email),
         )
         .await?;
         Ok(invited)

@@ -84,7 +84,7 @@ impl QueueService {
         let salt = id.0.to_be_bytes();
         let [seed, _] = self.sessions.derive_secrets(key, &[b"codes", &salt]).await?;
         let made: Vec<_> = (0..count)
-            .map(|at| format_code(fingerprint(&[&seed.to_be_bytes(), &(at as u64).to_be_bytes()]), CODE_LEN))
+            .map(|at| format_code(fingerprint(&[&seed.expose().to_be_bytes(), &(at as u64).to_be_bytes()]), CODE_LEN))
             .collect();
         let all = own.iter().copied().chain(made.iter().map(String::as_str)).map(|code| hash_code(&salt, code));
         self.sessions.send_identity_command(id.group(), PeopleCommand::AddCodes(id, all.collect())).await?;

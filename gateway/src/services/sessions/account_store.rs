@@ -3,13 +3,14 @@
 use super::service::SessionService;
 use crate::common::error::{ServiceError, unexpected};
 use crate::common::idempotency::IdempotencyKey;
+use crate::common::secret::RawSecret;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use futures::{StreamExt, stream};
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Account, AccountChange, AddressKey, AddressStep, Denial, GroupId, Outcome, PeopleAnswer, PeopleCommand,
-    PeopleQuery, Refusal, RequestId, StaffCommand, Timestamp, UserId, codec, fingerprint,
+    Account, AccountChange, AddressKey, AddressStep, Denial, Fingerprint, GroupId, Outcome, PeopleAnswer,
+    PeopleCommand, PeopleQuery, Refusal, RequestId, StaffCommand, Timestamp, UserId, codec, fingerprint,
 };
 
 const GROUP_CONCURRENCY: usize = 16;
@@ -33,14 +34,11 @@ pub(in crate::services) fn decode_token<const N: usize>(text: &str) -> Option<[u
     bytes.as_chunks().0.iter().map(|part| u128::from_be_bytes(*part)).collect::<Vec<_>>().try_into().ok()
 }
 
-/// Hashes a secret for storage.
-pub(in crate::services) fn hash_secret(secret: u128) -> u128 {
-    fingerprint(&[&secret.to_be_bytes()])
-}
-
 /// Returns the account id and hashed secret of an emailed link.
-pub(in crate::services) fn parse_link_token(token: &str) -> Result<(UserId, u128), ServiceError> {
-    decode_token(token).map(|[user, secret]| (UserId(user), hash_secret(secret))).ok_or(ServiceError::SignInLinkExpired)
+pub(in crate::services) fn parse_link_token(token: &str) -> Result<(UserId, Fingerprint), ServiceError> {
+    decode_token(token)
+        .map(|[user, secret]| (UserId(user), RawSecret::new(secret).fingerprint()))
+        .ok_or(ServiceError::SignInLinkExpired)
 }
 
 /// Extracts the value of [`Outcome::Stored`].
@@ -157,10 +155,10 @@ impl SessionService {
         &self,
         key: &IdempotencyKey,
         parts: &[&[u8]],
-    ) -> Result<[u128; 2], ServiceError> {
-        let Ok(key) = key.required() else { return Ok([self.ctx.ids.draw(), self.ctx.ids.draw()]) };
+    ) -> Result<[RawSecret; 2], ServiceError> {
+        let Ok(key) = key.required() else { return Ok([self.ctx.ids.draw(), self.ctx.ids.draw()].map(RawSecret::new)) };
         let bytes = self.ctx.tokens.derive(&[&[key.as_bytes()], parts].concat()).await?;
-        Ok([0, 1].map(|half| u128::from_be_bytes(bytes.as_chunks().0[half])))
+        Ok([0, 1].map(|half| RawSecret::new(u128::from_be_bytes(bytes.as_chunks().0[half]))))
     }
 
     /// Queries all shards, skipping those that fail.

@@ -3,22 +3,21 @@
 //! A refresh token consists of the account id, a family secret and a per-token secret. The session id is derived from
 //! the family secret, so only a past holder of one of the session's tokens can trigger reuse detection and revoke it.
 
-use super::account_store::{
-    ShardResponses, decode_token, encode_token, extract_number, hash_secret, is_refusal, parse_link_token,
-};
+use super::account_store::{ShardResponses, decode_token, encode_token, extract_number, is_refusal, parse_link_token};
 use super::authentication::SignedIn;
 use super::service::SessionService;
 use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
+use crate::common::secret::RawSecret;
 use crate::common::validation;
 use crate::tokens::{AuthSource, Caller, Grant};
 use std::time::Duration;
 use vestibule_auth::{password, totp};
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Account, AccountChange, AccountPreferences, AddressKey, AddressStep, AuthLevel, Denial, Factor, LanguageCode,
-    NewSession, Origin, PasswordHash, PeopleAnswer, PeopleCommand, PeopleQuery, Proof, Purpose, Refusal, Registration,
-    Role, UserId, fingerprint,
+    Account, AccountChange, AccountPreferences, AddressKey, AddressStep, AuthLevel, Denial, Factor, Fingerprint,
+    LanguageCode, NewSession, Origin, PasswordHash, PeopleAnswer, PeopleCommand, PeopleQuery, Proof, Purpose, Refusal,
+    Registration, Role, UserId, fingerprint,
 };
 use vestibule_notifications::links::{LETTERS, digit};
 use vestibule_web::Language;
@@ -59,12 +58,12 @@ pub(in crate::services) fn language_code(language: Language) -> LanguageCode {
     LanguageCode::new(language.code()).unwrap_or(LanguageCode::USUAL)
 }
 
-fn session_id_of_family(family: u128) -> u64 {
-    hash_secret(family) as u64
+fn session_id_of_family(family: RawSecret) -> u64 {
+    family.fingerprint() as u64
 }
 
 /// Hashes a code for storage, ignoring case, dashes and spaces, and treating O as 0.
-pub(in crate::services) fn hash_code(salt: &[u8], typed: &str) -> u128 {
+pub(in crate::services) fn hash_code(salt: &[u8], typed: &str) -> Fingerprint {
     let plain = |letter: char| {
         digit(letter).map_or(letter.to_ascii_uppercase(), |digit| char::from(LETTERS[usize::from(digit)]))
     };
@@ -104,7 +103,7 @@ impl SessionService {
         let parts: &[&[u8]] = &[b"register", &key.0.to_be_bytes(), credential.as_bytes()];
         let (home, [random, _]) =
             (self.address_home_group(key).await?, self.derive_secrets(&sign_in.key.step("user"), parts).await?);
-        let user = UserId::of_account(home, random);
+        let user = UserId::of_account(home, random.expose());
         let (session, token) = self.prepare_session(user, parts, sign_in).await?;
         let (id, wishes) = (
             session.id,
@@ -241,11 +240,11 @@ impl SessionService {
         };
         let session = NewSession {
             id: session_id_of_family(family),
-            secret: hash_secret(secret),
+            secret: secret.fingerprint(),
             device: sign_in.device.clone(),
             former,
         };
-        Ok((session, encode_token(&[user.0, family, secret])))
+        Ok((session, encode_token(&[user.0, family.expose(), secret.expose()])))
     }
 
     async fn load_issued_session(
@@ -288,7 +287,8 @@ impl SessionService {
         let [user, family, _] = decode_token(token).ok_or(Denial::SessionOver)?;
         let (user, grant) = (UserId(user), Grant::Access { role: Role::Customer, organisation: None });
         let account = self.read_account(user).await?.ok_or(Denial::SessionOver)?;
-        let session = account.session(session_id_of_family(family), self.ctx.clock.now()).ok_or(Denial::SessionOver)?;
+        let id = session_id_of_family(RawSecret::new(family));
+        let session = account.session(id, self.ctx.clock.now()).ok_or(Denial::SessionOver)?;
         Ok(Caller { via: AuthSource::Session(user, session.id), ..Caller::plain(user, grant, false) })
     }
 
@@ -300,17 +300,18 @@ impl SessionService {
         key: &IdempotencyKey,
     ) -> Result<IssuedSession, ServiceError> {
         let (user, session) = self.peek_refresh_token(token).await?.session()?;
-        let [_, family, used] = decode_token(token).ok_or(Denial::SessionOver)?;
+        let [_, family, used] = decode_token::<3>(token).ok_or(Denial::SessionOver)?.map(RawSecret::new);
         // Not derived from the token signing keys, which may be rotated before a retry.
-        let next =
-            key.required().map_or_else(|_| self.ctx.ids.draw(), |key| fingerprint(&[token.as_bytes(), key.as_bytes()]));
-        let change = AccountChange::Refresh { session, used: hash_secret(used), next: hash_secret(next) };
+        let next = RawSecret::new(
+            key.required().map_or_else(|_| self.ctx.ids.draw(), |key| fingerprint(&[token.as_bytes(), key.as_bytes()])),
+        );
+        let change = AccountChange::Refresh { session, used: used.fingerprint(), next: next.fingerprint() };
         if extract_number(self.change_account(user, change).await?)? == 0 {
             self.active.evict(&(user, session));
             tracing::info!(%user, "refresh token reuse detected; session revoked");
             return Err(Denial::SessionOver.into());
         }
-        self.load_issued_session(user, session, encode_token(&[user.0, family, next])).await
+        self.load_issued_session(user, session, encode_token(&[user.0, family.expose(), next.expose()])).await
     }
 
     /// Ends the given session of the caller's account, or the current session if `which` is `None`.

@@ -1,6 +1,7 @@
 //! The state and dependencies of [`SessionService`].
 
 use crate::common::config::HeavyWork;
+use crate::common::secret::RawSecret;
 use crate::common::ttl_cache::TtlCache;
 use crate::services::context::Context;
 use crate::services::notifications::NotificationService;
@@ -52,7 +53,7 @@ pub(crate) struct SessionService {
     pub(in crate::services) active: TtlCache<(UserId, u64), Option<CachedSession>>,
     pub(in crate::services) teams: TtlCache<TeamSubsetKey, Arc<Team>>,
     /// The expiry time of each operator session, keyed by its secret.
-    pub(super) operator_sessions: TtlCache<u128, Option<Timestamp>>,
+    pub(super) operator_sessions: TtlCache<RawSecret, Option<Timestamp>>,
 }
 
 impl SessionService {

@@ -3,18 +3,19 @@
 use super::service::SessionService;
 use crate::common::error::{ServiceError, unexpected};
 use crate::common::idempotency::IdempotencyKey;
+use crate::common::secret::RawSecret;
 use crate::tokens::{AuthSource, Caller, Grant};
 use sha2::{Digest, Sha256};
 use std::time::Duration;
 use vestibule_api::hex::hex;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    CreateOrganisation, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Millis, OrganisationId, Outcome, PutSignIn,
-    RequestId, Role, StaffAnswer, StaffQuery, TakeSignIn, UserId,
+    CreateOrganisation, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Fingerprint, Millis, OrganisationId,
+    Outcome, PutSignIn, RequestId, Role, StaffAnswer, StaffQuery, TakeSignIn, UserId,
 };
 
 /// The hash under which the directory stores the secret of a link.
-fn link_hash(code: &str) -> u128 {
+fn link_hash(code: &str) -> Fingerprint {
     let mut first = [0; 16];
     first.copy_from_slice(&Sha256::digest(code)[..16]);
     u128::from_be_bytes(first)
@@ -22,8 +23,8 @@ fn link_hash(code: &str) -> u128 {
 
 /// The hash under which the directory stores an operator's session. Only operators can store one, so a compromised
 /// gateway cannot create an operator. The input is invalid UTF-8, so the hash cannot equal a link's hash.
-fn session_hash(secret: u128) -> u128 {
-    vestibule_engine::fingerprint(&[&[0xff], &secret.to_be_bytes()])
+fn session_hash(secret: RawSecret) -> Fingerprint {
+    vestibule_engine::fingerprint(&[&[0xff], &secret.expose().to_be_bytes()])
 }
 
 /// How long an operator's session outlasts its link, and the longest time that the directory stores either.
@@ -60,8 +61,8 @@ impl SessionService {
         organisation: Option<OrganisationId>,
         ttl: Duration,
     ) -> Result<String, ServiceError> {
-        let secret = self.ctx.ids.draw();
-        let code = hex(&secret.to_be_bytes());
+        let secret = RawSecret::new(self.ctx.ids.draw());
+        let code = hex(&secret.expose().to_be_bytes());
         let session = (role == Role::Admin)
             .then(|| (session_hash(secret), ttl.saturating_add(OPERATOR_SESSION_TTL).min(STORED_TTL_MAX)));
         for (secret_hash, ttl) in [(link_hash(&code), ttl)].into_iter().chain(session) {
@@ -84,7 +85,7 @@ impl SessionService {
                 let mut caller = Caller::plain(user, Grant::Access { role, organisation }, false);
                 // Links from older versions of `vestibule ctl` have no session. They work until operators have their
                 // own key.
-                if let (Ok(()), Ok(secret)) = (caller.admin(), u128::from_str_radix(code, 16))
+                if let (Ok(()), Some(secret)) = (caller.admin(), RawSecret::from_hex(code))
                     && self.require_operator_session(secret).await.is_ok()
                 {
                     caller.via = AuthSource::Link(secret);
@@ -97,7 +98,7 @@ impl SessionService {
 
     /// Fails if an operator's session has ended. A cached session stays valid while the directory is unavailable,
     /// because that is when operators need the console most.
-    pub(super) async fn require_operator_session(&self, secret: u128) -> Result<(), ServiceError> {
+    pub(super) async fn require_operator_session(&self, secret: RawSecret) -> Result<(), ServiceError> {
         let ask = async |consistency| {
             let answer =
                 self.ctx.cluster.ask_staff(StaffQuery::OperatorSession(session_hash(secret)), consistency).await?;
