@@ -1,5 +1,6 @@
-//! HTML pages for buyers, organisers and operators. The gateway fills a [`View`] and a [`Frame`], and [`render`] turns
-//! them into HTML. This crate does not depend on clusters, requests or cookies, and reads neither the clock nor files.
+//! HTML pages for buyers, organisers and operators. The gateway fills a [`View`], a [`Frame`] and
+//! [`views::PageDetails`], and [`render_page`] turns them into HTML. This crate does not depend on clusters, requests
+//! or cookies, and reads neither the clock nor files.
 //!
 //! ```text
 //!   View, Frame ──▶ render ──▶ templates/*.html ──▶ HTML
@@ -35,8 +36,8 @@ pub use formats::minor_digits;
 pub use plain_text::Words;
 pub use qr::qr_svg;
 pub use render::email::render_email;
-pub use render::queue_banner::render_turns;
-pub use render::{CONTENT_SECURITY_POLICY, RenderError, render, render_with, word};
+pub use render::queue_banner::render_queue_banner;
+pub use render::{CONTENT_SECURITY_POLICY, RenderError, render, render_page, word};
 pub use views::{Frame, Language, View};
 
 #[doc(hidden)]

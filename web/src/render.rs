@@ -9,7 +9,7 @@ use crate::{
     Frame, Language, View, assets_url, formats, phrases, qr,
     texts::{TextError, Texts},
     times::{self, Local},
-    views::{Checkout, Details, HoldItem, Moment, PlanStep, Problem, QueueViewState, Seats},
+    views::{Checkout, HoldItem, Moment, OrganiserDetails, PageDetails, PlanStep, Problem, QueueViewState, Seats},
 };
 use fluent_bundle::FluentArgs;
 use minijinja::{
@@ -35,11 +35,11 @@ pub struct RenderError(String);
 
 /// Renders a view as a complete HTML page.
 pub fn render(view: &View, frame: &Frame) -> Result<String, RenderError> {
-    render_with(view, frame, &Details::default())
+    render_page(view, frame, &PageDetails::default())
 }
 
-/// Like [`render`], with optional [`Details`].
-pub fn render_with(view: &View, frame: &Frame, details: &Details) -> Result<String, RenderError> {
+/// Like [`render`], with optional [`PageDetails`].
+pub fn render_page(view: &View, frame: &Frame, details: &PageDetails) -> Result<String, RenderError> {
     let template = pages(language_of(view, frame))?.get_template(template(view, details)).map_err(RenderError::new)?;
     template.render(context(view, frame, details)).map_err(RenderError::new)
 }
@@ -63,7 +63,7 @@ struct Files;
 static PAGES: LazyLock<[(Language, Result<Environment<'static>, RenderError>); 2]> =
     LazyLock::new(|| Language::OFFERED.map(|language| (language, environment(language))));
 
-fn template(view: &View, details: &Details) -> &'static str {
+fn template(view: &View, details: &PageDetails) -> &'static str {
     match view {
         View::Home(_) => "home.html",
         View::Event(_) => "event.html",
@@ -75,8 +75,8 @@ fn template(view: &View, details: &Details) -> &'static str {
         View::Tickets(_) => "tickets.html",
         View::Place(_) => "device-transfer.html",
         View::SignIn(_) => "organiser/sign-in.html",
-        View::Evenings(_) if details.office.figures.is_some() => "organiser/statistics.html",
-        View::Evenings(_) if details.office.comparison.is_some() => "organiser/comparison.html",
+        View::Evenings(_) if details.organiser.statistics.showtime.is_some() => "organiser/statistics.html",
+        View::Evenings(_) if details.organiser.statistics.comparison.is_some() => "organiser/comparison.html",
         View::Evenings(_) => "organiser/showtimes.html",
         View::Console(_) => "organiser/console.html",
         View::FoundOrders(_) => "organiser/orders.html",
@@ -121,7 +121,7 @@ fn pages(language: Language) -> Result<&'static Environment<'static>, RenderErro
 }
 
 /// The values for every template, and additional ones for some views.
-fn context(view: &View, frame: &Frame, details: &Details) -> Value {
+fn context(view: &View, frame: &Frame, details: &PageDetails) -> Value {
     // A browser would read such a path as another host.
     let path = match frame.path.as_bytes() {
         [b'/', b'/' | b'\\', ..] => "/",
@@ -140,12 +140,29 @@ fn context(view: &View, frame: &Frame, details: &Details) -> Value {
         view => data(view),
         frame => Serde(seller.as_ref().unwrap_or(frame)),
         details => Serde(details),
+        page => organiser_page(view, &details.organiser),
         path,
         here,
         renew,
         again => (!frame.still).then_some(path),
         quantity => quantity(held),
         list => if let View::Seats(seats) = view { seats::context(seats, path) } else { Value::UNDEFINED },
+    }
+}
+
+/// The details of an organiser page. Other pages do not pay for serialising them.
+fn organiser_page(view: &View, details: &OrganiserDetails) -> Value {
+    match view {
+        View::Console(_) => Serde(&details.console).into(),
+        View::SaleTerms(_) => Serde(&details.terms).into(),
+        View::KeptSeats(_) => Serde(&details.blocked_seats).into(),
+        View::FoundOrders(_) => Serde(&details.order_list).into(),
+        View::HouseOrder(_) => Serde(&details.order).into(),
+        View::GuestList(_) => Serde(&details.guest_list).into(),
+        View::SalesReport(_) => Serde(&details.report).into(),
+        View::Evenings(_) => Serde(&details.statistics).into(),
+        View::Planner(_) => Serde(&details.planner).into(),
+        _ => Value::UNDEFINED,
     }
 }
 
@@ -274,8 +291,8 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
 
     // Whether the member viewing an organiser page has this scope.
     pages.add_function("may", |state: &State<'_, '_>, scope: &str| -> Result<bool, Error> {
-        let colleague = state.lookup("details").unwrap_or_default().get_attr("colleague")?;
-        Ok(colleague.is_none() || colleague.get_attr("scopes")?.try_iter()?.any(|own| own.as_str() == Some(scope)))
+        let member = state.lookup("details").unwrap_or_default().get_attr("member")?;
+        Ok(member.is_none() || member.get_attr("scopes")?.try_iter()?.any(|own| own.as_str() == Some(scope)))
     });
 
     pages.add_function("iso", |at: Value| moment(&at).map(|at| at.iso()));

@@ -12,7 +12,7 @@ use crate::{
 use std::{io::Write, time::Instant};
 
 fn page(sample: &Sample) -> String {
-    crate::render_with(&sample.view, &sample.frame, &sample.details).expect("a page").replace("&#x2f;", "/")
+    crate::render_page(&sample.view, &sample.frame, &sample.details).expect("a page").replace("&#x2f;", "/")
 }
 
 /// Unescapes slashes, to keep URLs in assertions readable.
@@ -340,7 +340,7 @@ fn identity_with_texts(page: &mut crate::views::IdentityPage, text: &str) {
     texts.into_iter().for_each(|known| text.clone_into(known));
 }
 
-fn details_with_texts(mut details: crate::views::Details, text: &str) -> crate::views::Details {
+fn details_with_texts(mut details: crate::views::PageDetails, text: &str) -> crate::views::PageDetails {
     let other = || text.to_owned();
     let about = &mut details.about;
     about.changes.values_mut().for_each(|change| change.reason = other());
@@ -355,16 +355,22 @@ fn details_with_texts(mut details: crate::views::Details, text: &str) -> crate::
         Some(Awaited::Transfer(invoice)) => invoice.fields.iter_mut().for_each(|(_, text)| *text = other()),
         Some(Awaited::Pending) | None => {}
     }
-    details.office.books.iter_mut().flat_map(|books| &mut books.rows).for_each(|row| row.reference = other());
+    details
+        .organiser
+        .order
+        .finances
+        .iter_mut()
+        .flat_map(|books| &mut books.rows)
+        .for_each(|row| row.reference = other());
     details.areas.iter_mut().for_each(|area| area.name = other());
-    for block in details.undo.iter_mut().chain(&mut details.overlaps) {
+    for block in details.organiser.blocked_seats.undo.iter_mut().chain(&mut details.organiser.blocked_seats.overlaps) {
         (block.words, block.reason, block.channel) = (other(), other(), Some(other()));
     }
-    for question in &mut details.questions {
+    for question in &mut details.organiser.planner.questions {
         (question.source, question.text, question.seats) = (other(), other(), vec![other()]);
     }
-    details.theirs.iter_mut().flatten().for_each(|saved| saved.value = other());
-    details.others.iter_mut().for_each(|evening| evening.show.title = other());
+    details.form.conflicts.iter_mut().flatten().for_each(|saved| saved.value = other());
+    details.organiser.planner.overlaps.iter_mut().for_each(|evening| evening.show.title = other());
     details
 }
 

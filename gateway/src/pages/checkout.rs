@@ -35,7 +35,7 @@ pub(super) async fn checkout(
         None => prefilled_form(visit).await,
     };
     add_payment_methods(visit, &mut pay, &context.showtime, context.cached_event.as_deref()).await;
-    visit.details.seen = hold_fingerprint(hold);
+    visit.details.form.version = hold_fingerprint(hold);
     visit.details.pay.until = hold.expires_at.0;
     if pay.email.problem.is_some() {
         visit.details.pay.meant = validation::suggest_email(&pay.email.value);

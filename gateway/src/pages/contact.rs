@@ -72,7 +72,7 @@ async fn render_page(
     let showtime = app.ctx.cache.showtime(ticket.showtime).await?;
     let cached_event = load_event(&app, &showtime).await;
     visit.add_showtime_info(&showtime, cached_event.as_deref());
-    (visit.path, visit.details.relayed) =
+    (visit.path, visit.details.channels) =
         (path(ticket), app.notifications.cached_relay_capabilities(showtime.group()).await);
     let usual = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
     let page = NotificationsPage::Contact {

@@ -35,7 +35,7 @@ impl Visit {
     pub(super) async fn add_entry_requirements(&mut self, id: ShowtimeId) {
         let Ok(Ok(view)) = tokio::time::timeout(TIMEOUT, self.app.queue.get_gate(id, false)).await else { return };
         if view.gate != Gate::default() && self.passed_gate != Some(format!("{id}.{}", view.version)) {
-            self.details.asks = Some(requirements_view(&self.app, &view.gate));
+            self.details.entry_requirements = Some(requirements_view(&self.app, &view.gate));
         }
     }
 

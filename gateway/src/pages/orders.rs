@@ -116,7 +116,7 @@ pub(super) async fn order_page(
     // Reading the status refreshes the cancellation state. The tickets are shown even if the read fails.
     let _ = showtime.status().await;
     visit.add_showtime_info(showtime, cached_event.as_deref());
-    visit.details.relayed = app.notifications.cached_relay_capabilities(showtime.group()).await;
+    visit.details.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
     add_ticket_info(&mut visit, here, cached_event.as_deref());
     let mut unfinished = None;
     let is_cancelled = showtime.terms().cancellation.is_some();

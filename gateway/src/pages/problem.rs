@@ -11,7 +11,7 @@ use http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use serde_json::Value;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
-use vestibule_web::views::{Details, Forms, IdentityPage, Problem as Shown, RefusalInfo, SignIn, Topic};
+use vestibule_web::views::{Forms, IdentityPage, PageDetails, Problem as Shown, RefusalInfo, SignIn, Topic};
 use vestibule_web::{Frame, View};
 
 /// Path prefixes that always return JSON errors, regardless of the `Accept` header.
@@ -55,16 +55,16 @@ pub(crate) async fn render_error_page(
     let language = language::negotiate(query, headers, &site);
     let key = hex(&app.ctx.ids.draw().to_be_bytes());
     let frame = Frame::new(language, language::without_settings(uri.path(), query), key);
-    let mut details = Details::default();
+    let mut details = PageDetails::default();
     // Load the queue banner only for client errors, to avoid extra work on an overloaded or failing gateway.
     if !is_for_organisers && matches!(view, View::Problem(Shown::NotFound | Shown::Gone { .. } | Shown::Refused { .. }))
     {
         let turns =
             load_queue_statuses(app, &Session::read(headers, &site), &read_queues_cookie(headers, &site), None).await;
-        details.line.turns = Some(turns.into_iter().flatten().collect());
+        details.queue.turns = Some(turns.into_iter().flatten().collect());
     }
-    details.office.site = site.url("");
-    match vestibule_web::render_with(&view, &frame, &details) {
+    details.site_url = site.url("");
+    match vestibule_web::render_page(&view, &frame, &details) {
         Ok(page) => {
             let mut response = html(problem.status(), page, site.is_https());
             if let Some(secs) = problem.retry_after_secs() {

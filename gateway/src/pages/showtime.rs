@@ -164,17 +164,18 @@ async fn render_page(
         _ if held.is_some() || context.can_choose_seats() => {
             let form = refused.as_ref().map(|refused| refused.form);
             let ticket = context.standing.ticket.as_ref();
-            visit.details.session = ticket.map(|ticket| TicketId { showtime: id, number: ticket.number }.to_string());
-            visit.details.session_seconds = context.status.view.sale.admission.session_ttl.0 / 1_000;
+            visit.details.session.ticket =
+                ticket.map(|ticket| TicketId { showtime: id, number: ticket.number }.to_string());
+            visit.details.session.extension_seconds = context.status.view.sale.admission.session_ttl.0 / 1_000;
             (View::Seats(seats::view(&app, &context, held, query, form).await?), None)
         }
         _ => {
             let (view, renew_after) = queue::view(&app, &context, visit.caller).await?;
-            visit.details.line = queue::details(&context);
+            visit.details.queue = queue::details(&context);
             // The replaced sale was never used, so redirect without an explanation. Its URL may still appear in
             // announcements.
             let moved_to =
-                visit.details.line.new_sale.clone().filter(|path| path != "/" && is_unused(&context.status.view));
+                visit.details.queue.new_sale.clone().filter(|path| path != "/" && is_unused(&context.status.view));
             if let Some(path) = moved_to {
                 return visit.redirect(&path, None, None);
             }
@@ -186,7 +187,7 @@ async fn render_page(
     if is_new && context.status.stale_age().is_none() && context.status.view.state != QueueState::Closed {
         Box::pin(visit.add_entry_requirements(id)).await;
     }
-    visit.details.relayed = app.notifications.cached_relay_capabilities(id.group()).await;
+    visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
     visit.details.seats = seats::details(&app, &context, &view, query).await?;
     let status = refused.as_ref().map_or(StatusCode::OK, |refused| refused.problem.status());
     let notice = notice.or_else(|| {

@@ -23,7 +23,7 @@ use tokio::time::Instant;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
 use vestibule_engine::{Actor, GroupId, HoldId, OrderId, PaymentId, ShowtimeId};
-use vestibule_web::views::{CurrentMember, Details, Notice, Turn};
+use vestibule_web::views::{CurrentMember, Notice, PageDetails, Turn};
 use vestibule_web::{Frame, Language, View};
 
 /// Lifetime of the flash message cookie.
@@ -55,7 +55,7 @@ pub(super) struct Visit {
     /// The URL at which a GET shows this page.
     pub(super) path: String,
     /// Additional template data besides the view.
-    pub(super) details: Box<Details>,
+    pub(super) details: Box<PageDetails>,
     /// The showtime whose queue status this page already shows. The banner omits it.
     pub(super) current_showtime: Option<ShowtimeId>,
     /// The buyer details from an unfinished checkout.
@@ -268,7 +268,7 @@ impl Visit {
             self.load_queue_banner().await?;
         }
         if let Some(caller) = self.staff_caller.filter(|caller| caller.session().is_ok()) {
-            self.details.colleague = Some(Box::pin(staff_member_view(&self.app, caller)).await);
+            self.details.member = Some(Box::pin(staff_member_view(&self.app, caller)).await);
         }
         let mut frame = Frame::new(self.language, self.path, key);
         frame.house = settings.heading;
@@ -279,7 +279,7 @@ impl Visit {
             // Render on the blocking pool: ten thousand rows would delay other requests.
             View::GuestList(_) => {
                 let view = view.clone();
-                let render = move || vestibule_web::render_with(&view, &frame, &self.details).map(PageBody::Private);
+                let render = move || vestibule_web::render_page(&view, &frame, &self.details).map(PageBody::Private);
                 self.app.ctx.file_pool.run(render).await?
             }
             view => self.app.pages.render(view, frame, &self.details),
@@ -311,7 +311,7 @@ impl Visit {
     pub(super) async fn render_banner(mut self) -> Result<Response, Problem> {
         self.load_queue_banner().await?;
         let frame = Frame::new(self.language, self.path, hex(&self.app.ctx.ids.draw().to_be_bytes()));
-        let banner = vestibule_web::render_turns(&frame, &self.details).map_err(Problem::internal)?;
+        let banner = vestibule_web::render_queue_banner(&frame, &self.details).map_err(Problem::internal)?;
         Ok(with_cookies(
             html(StatusCode::OK, banner, self.app.ctx.site().is_https()),
             self.cookies,
@@ -326,7 +326,7 @@ impl Visit {
         for (id, turn) in others.into_iter().zip(&turns) {
             self.track_queue(id, !matches!(turn, None | Some(Turn::Missed { .. })));
         }
-        self.details.line.turns = Some(turns.into_iter().flatten().collect());
+        self.details.queue.turns = Some(turns.into_iter().flatten().collect());
         if self.have_queues_changed {
             self.cookies.push(session::queues_cookie(&self.queues, &self.app.ctx.site())?);
         }

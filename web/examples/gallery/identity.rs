@@ -27,9 +27,9 @@ fn add<'a>(samples: &'a mut Vec<Sample>, name: &str, topic: Topic, values: &[(&s
     forms.values.extend(values.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())));
     let sample = like(samples, "home", &format!("people-{name}"));
     if matches!(topic, Topic::Team { .. } | Topic::Keys { .. } | Topic::Log { .. } | Topic::Gate { .. }) {
-        sample.details.colleague = Some(colleague("admin", &SCOPES[..10]));
+        sample.details.member = Some(colleague("admin", &SCOPES[..10]));
     }
-    (sample.details.relayed.mail, sample.details.relayed.mailbox) = (true, name == "mailed");
+    (sample.details.channels.mail, sample.details.channels.mailbox) = (true, name == "mailed");
     sample.view = View::People(IdentityPage { topic, forms, onward: "?next=%2Ftickets".to_owned() });
     let View::People(page) = &mut sample.view else { unreachable!("it was just set") };
     &mut page.forms
@@ -155,11 +155,11 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
     let operator = like(samples, "home", "people-operator");
     (operator.view, operator.frame.path) = (View::SignIn(SignIn { code: None, over: false }), "/cluster".to_owned());
     let order = with(samples, "house-order", "box-office");
-    (order.colleague, order.deeds) =
+    (order.member, order.organiser.order.audit_entries) =
         (Some(colleague("staff", &SCOPES[..3])), vec![audit_entry("refund"), audit_entry("resend")]);
     let list = samples.iter().find(|it| matches!(&it.view, View::Evenings(list) if !list.rows.is_empty()));
     let list = list.expect("a list of evenings").name.clone();
-    like(samples, &list, "people-door").details.colleague = Some(colleague("door", &SCOPES[..2]));
+    like(samples, &list, "people-door").details.member = Some(colleague("door", &SCOPES[..2]));
 }
 
 fn add_entry_rule_pages(samples: &mut Vec<Sample>) {
@@ -180,5 +180,5 @@ fn add_entry_rule_pages(samples: &mut Vec<Sample>) {
         let topic = Topic::Entry { show: show(), asks: asks(admits), lacks, challenge };
         add(samples, &format!("entry-{name}"), topic, &[("url", "/account/with/github")]);
     }
-    with(samples, "queue-outside", "gate").asks = Some(asks("confirmed"));
+    with(samples, "queue-outside", "gate").entry_requirements = Some(asks("confirmed"));
 }

@@ -186,7 +186,7 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         let transfer =
             ["asked", "part"].contains(&state).then(|| (REFERENCE.to_owned(), euros(90), moment(OPENING + 7 * DAY)));
         let sample = like(samples, "house-order", state);
-        sample.details.office.books = Some(OrderFinances {
+        sample.details.organiser.order.finances = Some(OrderFinances {
             rows: rows(),
             transfer,
             owes: Some((euros(72), state)),
@@ -240,7 +240,7 @@ fn add_sale_pages(samples: &mut Vec<Sample>) {
         ("transfers-wrong", forms(&values[1..], &[("until", "until")], None), true),
         ("no-account", Forms::default(), false),
     ] {
-        like(samples, "organiser-terms", what).details.office.transfers = Some((forms, has_account));
+        like(samples, "organiser-terms", what).details.organiser.terms.transfers = Some((forms, has_account));
     }
-    like(samples, "organiser-live-early", "too-fast").details.office.payments_max = Some(30);
+    like(samples, "organiser-live-early", "too-fast").details.organiser.console.payments_max = Some(30);
 }

@@ -27,7 +27,7 @@ fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&
 /// Adds a page. A name ending in `-unsent` simulates having no relay.
 fn add(samples: &mut Vec<Sample>, name: &str, page: NotificationsPage) {
     let (sample, is_sent) = (like(samples, "home", &format!("post-{name}")), !name.ends_with("-unsent"));
-    (sample.view, sample.details.relayed) = (View::Post(page), relayed(is_sent, is_sent));
+    (sample.view, sample.details.channels) = (View::Post(page), relayed(is_sent, is_sent));
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
@@ -38,18 +38,18 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
             || matches!(it.details.pay.awaited, Some(Awaited::Transfer { .. }))
     };
     for base in samples.iter().filter(promises).map(|it| it.name.clone()).collect::<Vec<_>>() {
-        with(samples, &base, "mailed").relayed = relayed(true, true);
+        with(samples, &base, "mailed").channels = relayed(true, true);
     }
     for (what, mail, sms) in [("mail", true, false), ("sms", false, true), ("both", true, true)] {
-        with(samples, "queue-waiting", what).relayed = relayed(mail, sms);
+        with(samples, "queue-waiting", what).channels = relayed(mail, sms);
     }
     let order = samples
         .iter()
         .find(|it| matches!(&it.view, View::HouseOrder(order) if order.left.is_some()))
         .map(|it| it.name.clone());
     let details = with(samples, &order.expect("an order has tickets"), "bounced");
-    (details.relayed, details.office.is_resent) = (relayed(true, false), true);
-    details.office.bounce = Some("550 5.1.1 User unknown".to_owned());
+    (details.channels, details.organiser.order.is_resent) = (relayed(true, false), true);
+    details.organiser.order.bounce = Some("550 5.1.1 User unknown".to_owned());
     let note = |what: &str| OrderNoteView {
         what: what.to_owned(),
         amount: None,
@@ -57,7 +57,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         at: moment(OPENING),
         after: 1,
     };
-    details.office.notes = vec![note("resent"), note("bounced")];
+    details.organiser.order.notes = vec![note("resent"), note("bounced")];
     add_email_pages(samples);
     add_webhook_pages(samples);
     add_operator_pages(samples);

@@ -3,8 +3,8 @@
 use super::{DAY, HOUR, OPENING, SATURDAY, Sample, euros, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{
-    AreaPlaces, Comparison, FunnelStep, GuestMarks, HeldSeats, OfficeDetails, OrderNoteView, OrderSelection, SeatsDone,
-    Show, ShowChoice, ShowtimeListPage, ShowtimeStatsView,
+    AreaPlaces, Comparison, FunnelStep, GuestMarks, HeldSeats, OrderNoteView, OrderSelection, OrganiserDetails,
+    SeatsDone, Show, ShowChoice, ShowtimeListPage, ShowtimeStatsView, StatisticsDetails,
 };
 
 /// Adds a copy of the sample named `base`.
@@ -14,15 +14,15 @@ pub(super) fn like<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> 
     samples.last_mut().expect("it was just added")
 }
 
-fn with<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut OfficeDetails {
-    &mut like(samples, base, what).details.office
+fn with<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut OrganiserDetails {
+    &mut like(samples, base, what).details.organiser
 }
 
 /// Adds a statistics page at this path.
-fn page<'a>(samples: &'a mut Vec<Sample>, what: &str, path: &str) -> &'a mut OfficeDetails {
+fn page<'a>(samples: &'a mut Vec<Sample>, what: &str, path: &str) -> &'a mut StatisticsDetails {
     let sample = like(samples, "house-report", what);
     (sample.view, sample.frame.path) = (View::Evenings(ShowtimeListPage::default()), path.to_owned());
-    &mut sample.details.office
+    &mut sample.details.organiser.statistics
 }
 
 /// Statistics for a showtime `later` days ahead. Each funnel stage has its counts of current and departed buyers.
@@ -61,26 +61,27 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     like(samples, "organiser-live-early", "areas").details.areas = vec![area.clone()];
 
     let guests = &mut like(samples, "house-guests", "marks").details;
-    guests.office.guests = vec![GuestMarks { name: ["Ann ", "Byrne", ""].map(str::to_owned), wheelchairs: 1 }];
+    guests.organiser.guest_list.marks =
+        vec![GuestMarks { name: ["Ann ", "Byrne", ""].map(str::to_owned), wheelchairs: 1 }];
     let held = |name: &str, channel: Option<&str>| HeldSeats {
         name: name.to_owned(),
         channel: channel.map(str::to_owned),
         places: vec!["Stalls A 1–4".to_owned()],
         quantity: 4,
     };
-    (guests.office.held, guests.areas) =
+    (guests.organiser.guest_list.blocks, guests.areas) =
         (vec![held("City Bank", Some("City Bank")), held("", None)], vec![area.clone()]);
 
     let ticked = vec!["order_1".to_owned(), "order_2".to_owned()];
     let ticks =
         OrderSelection { elsewhere: ticked.clone(), ticked, next: "1f".to_owned(), ..OrderSelection::default() };
-    with(samples, "house-orders", "ticked").ticks = ticks.clone();
-    with(samples, "house-orders", "ticked-full").ticks = OrderSelection { is_full: true, ..ticks };
+    with(samples, "house-orders", "ticked").order_list.selection = ticks.clone();
+    with(samples, "house-orders", "ticked-full").order_list.selection = OrderSelection { is_full: true, ..ticks };
 
     let ticket = &mut like(samples, "house-order", "renewed").details.ticket;
     let code = "7K2M-9QXA-4T0B-HW3E-C8RN";
     (ticket.link, ticket.renewed) = (Some((format!("https://tickets.example/t/{code}"), code.to_owned())), true);
-    let order = with(samples, "house-order", "notes");
+    let order = &mut with(samples, "house-order", "notes").order;
     let note = |what: &str, amount, text: &str| OrderNoteView {
         what: what.to_owned(),
         amount,
@@ -99,11 +100,12 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     if let View::KeptSeats(kept) = &mut like(samples, "house-seats", "partly").view {
         (kept.done, kept.taken) = (Some(SeatsDone::Kept), vec!["Stalls A 3".to_owned()]);
     }
-    with(samples, "house-seats", "no-name").lacks_name = true;
+    with(samples, "house-seats", "no-name").blocked_seats.lacks_name = true;
     let typed = |sample: &&Sample| matches!(&sample.view, View::KeptSeats(kept) if kept.code.is_some());
     let coded = samples.iter().find(typed).expect("a sample with a code").name.clone();
     let sponsor = like(samples, &coded, "sponsor");
-    (sponsor.details.office.code_for, sponsor.details.areas) = ("City Bank".to_owned(), vec![area]);
+    (sponsor.details.organiser.blocked_seats.code_channel, sponsor.details.areas) =
+        ("City Bank".to_owned(), vec![area]);
     if let View::KeptSeats(kept) = &mut sponsor.view {
         kept.typed.wrong = Some("Floor".to_owned());
         for block in kept.blocks.iter_mut().take(1) {
@@ -112,12 +114,12 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     }
 
     let terms = like(samples, "organiser-terms", "all");
-    (terms.details.office.other_dates, terms.details.office.is_for_all_dates) = (4, true);
+    (terms.details.organiser.terms.other_dates, terms.details.organiser.terms.is_for_all_dates) = (4, true);
     if let View::SaleTerms(terms) = &mut terms.view {
         terms.done = true;
     }
     let failed = with(samples, "organiser-terms", "failed");
-    (failed.other_dates, failed.failed_dates) = (1, vec![moment(SATURDAY + DAY)]);
+    (failed.terms.other_dates, failed.terms.failed_dates) = (1, vec![moment(SATURDAY + DAY)]);
 }
 
 fn add_stats_pages(samples: &mut Vec<Sample>) {
@@ -131,7 +133,7 @@ fn add_stats_pages(samples: &mut Vec<Sample>) {
     let all = [("selling", selling), ("over", over), ("direct", direct), ("ahead", ahead), ("unordered", unordered)];
     for (what, figures) in &all {
         let details = page(samples, &format!("figures-{what}"), "/organiser/showtimes/showtime_13/figures");
-        details.figures = Some(figures.clone());
+        details.showtime = Some(figures.clone());
         details.dates = if *what == "direct" { Vec::new() } else { vec![show().showtime; 2] };
     }
     let shows: Vec<ShowtimeStatsView> = all.into_iter().take(4).map(|(_, figures)| figures).collect();

@@ -30,9 +30,9 @@ mod turns;
 use vestibule_web::{
     Frame, Language, View,
     views::{
-        Area, BestForm, Card, Checkout, Code, Console, Details, DrawPage, DrawState, Entrants, EventPage, FieldProblem,
-        Filters, Fixed, FormField, Hold, HoldItem, Home, Message, Moment, Money, MyNumber, MyTickets, Notice,
-        OpenSection, Order, OrderCard, OrderState, OtherShowtime, Pass, PassState, Pay, Place, PlaceLink, PlacePage,
+        Area, BestForm, Card, Checkout, Code, Console, DrawPage, DrawState, Entrants, EventPage, FieldProblem, Filters,
+        Fixed, FormField, Hold, HoldItem, Home, Message, Moment, Money, MyNumber, MyTickets, Notice, OpenSection,
+        Order, OrderCard, OrderState, OtherShowtime, PageDetails, Pass, PassState, Pay, Place, PlaceLink, PlacePage,
         PlannerFieldError, PriceGroup, Problem, QueueAction, QueuePage, QueueStatsView, QueueViewState, Randomness,
         RefundView, Row, SaleState, SaleStatsView, SaleTerms, SalesChart, Seat, SeatName, SeatState, Seats,
         SectionLink, Show, ShowtimeListPage, ShowtimeListRow, ShowtimeRow, ShowtimeState, SignIn, TestCard, Undo,
@@ -52,7 +52,7 @@ pub(crate) struct Sample {
     pub(crate) name: String,
     pub(crate) view: View,
     pub(crate) frame: Frame,
-    pub(crate) details: Details,
+    pub(crate) details: PageDetails,
 }
 
 /// Every page in every state.
@@ -62,7 +62,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
         let mut frame = Frame::new(language, "/showtimes/showtime_13", "key-1");
         frame.house = Some("Theatre Royal".to_owned());
         change(&mut frame);
-        samples.push(Sample { name: name.to_owned(), view, frame, details: Details::default() });
+        samples.push(Sample { name: name.to_owned(), view, frame, details: PageDetails::default() });
     };
     let still = |_: &mut Frame| {};
     let renewing = |frame: &mut Frame| frame.renew_after = Some(5);

@@ -26,13 +26,13 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("missed", Turn::Missed { show: show() }),
         ("unknown", Turn::Unknown { showtime: show().showtime }),
     ] {
-        like(samples, "home", &format!("turn-{what}")).details.line.turns = Some(vec![turn]);
+        like(samples, "home", &format!("turn-{what}")).details.queue.turns = Some(vec![turn]);
     }
-    like(samples, "seats", "turn").details.line.turns = Some(vec![called]);
+    like(samples, "seats", "turn").details.queue.turns = Some(vec![called]);
 
-    like(samples, "queue-waiting", "slow").details.line.delay = Some(Delay::Slow { room: 3 });
-    like(samples, "queue-waiting", "standstill").details.line.delay = Some(Delay::Still);
-    like(samples, "queue-before", "beacon").details.line.has_beacon = true;
+    like(samples, "queue-waiting", "slow").details.queue.delay = Some(Delay::Slow { room: 3 });
+    like(samples, "queue-waiting", "standstill").details.queue.delay = Some(Delay::Still);
+    like(samples, "queue-before", "beacon").details.queue.has_beacon = true;
     for (what, stand) in [
         (
             "empty",

@@ -265,7 +265,9 @@ impl IdentityPage {
             Topic::SignIn { .. } => "identity/sign-in.html",
             Topic::Verify { .. } => "identity/verify.html",
             Topic::Account(_) => "identity/account.html",
-            Topic::Factor { .. } | Topic::Authenticator { .. } | Topic::Recovery { .. } => "identity/second-factor.html",
+            Topic::Factor { .. } | Topic::Authenticator { .. } | Topic::Recovery { .. } => {
+                "identity/second-factor.html"
+            }
             Topic::Work { .. } => "identity/choose-organisation.html",
             Topic::Team { .. } => "identity/team.html",
             Topic::Keys { .. } => "identity/api-keys.html",

@@ -86,7 +86,7 @@ async fn render_gate(
         .values
         .extend(form_with_values(&[("admits", &admits), ("work", if view.gate.needs_work { "1" } else { "" })]).values);
     visit.add_schedule_change(&showtime, Some(&cached_event));
-    (visit.path, visit.details.office.site) = (format!("/organiser{}", entry_path_of(id)), app.ctx.site().url(""));
+    (visit.path, visit.details.site_url) = (format!("/organiser{}", entry_path_of(id)), app.ctx.site().url(""));
     let (show, providers) = (show(&showtime, Some(&cached_event)), providers(&app));
     visit
         .render_identity_page(Topic::Gate { show, providers, codes: view.codes, used: view.codes_used, made }, forms)

@@ -219,7 +219,7 @@ impl Visit {
             Topic::Step { step: "mailed" } | Topic::Account(_) | Topic::Team { .. } | Topic::Organisations { .. }
         ) {
             // Relays serve all groups, so checking any one group is enough.
-            self.details.relayed = self.app.notifications.cached_relay_capabilities(GroupId(1)).await;
+            self.details.channels = self.app.notifications.cached_relay_capabilities(GroupId(1)).await;
         }
         let onward = next.map(|next| with_next_param("", next)).unwrap_or_default();
         self.render(status, &View::People(IdentityPage { topic, forms, onward }), settings).await

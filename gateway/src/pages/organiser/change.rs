@@ -168,7 +168,7 @@ async fn render_page(
     let back = with_retry(|| app.sales.get_refund_progress(caller, id)).await?;
     visit.path = path_of(id);
     visit.add_schedule_change(&showtime, Some(&cached_event));
-    visit.details.relayed = app.notifications.cached_relay_capabilities(showtime.group()).await;
+    visit.details.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
     let (terms, currency) = (showtime.terms(), back.returned.currency.to_string());
     let written =
         |(at, price): (usize, &Money)| (format!("price-{at}"), format_amount(price.amount, minor_digits(&currency)));

@@ -119,13 +119,15 @@ async fn render_page(
         undo,
         is_new,
     });
-    visit.details.pace = typed("rate").zip(typed("inside")).map(|(rate, inside)| [rate, inside]);
+    visit.details.organiser.console.admission_input =
+        typed("rate").zip(typed("inside")).map(|(rate, inside)| [rate, inside]);
     // If this fails, only the areas are missing.
     visit.details.areas =
         app.inventory.list_areas(caller, id).await.into_iter().flatten().map(super::seats::area_places).collect();
-    visit.details.office.payments_max = app.payments.provider_capabilities(showtime.info.organisation).per_minute;
-    visit.details.successor = successor.map(|successor| successor.to_string());
-    (visit.details.seen, visit.details.theirs) = (seen, conflicts);
+    visit.details.organiser.console.payments_max =
+        app.payments.provider_capabilities(showtime.info.organisation).per_minute;
+    visit.details.organiser.console.successor = successor.map(|successor| successor.to_string());
+    (visit.details.form.version, visit.details.form.conflicts) = (seen, conflicts);
     let status = match (&refused, form) {
         (Some(problem), _) => problem.status(),
         (None, Some(_)) => StatusCode::PRECONDITION_FAILED,

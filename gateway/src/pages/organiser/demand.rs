@@ -28,8 +28,8 @@ pub(crate) async fn show_one(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: 
     let found = with_retry(|| app.back_office.get_demand_report(caller, id)).await?;
     let mut dates: Vec<_> = found.cached_event.on_offer().map(|other| (other.starts_at, other.showtime)).collect();
     dates.sort_by_key(|(at, _)| at.0.abs_diff(found.showtime.starts_at().0));
-    visit.details.office.dates = dates.iter().take(COMPARED_MAX).map(|(_, id)| id.to_string()).collect();
-    visit.details.office.figures = Some(demand_stats(&found).await);
+    visit.details.organiser.statistics.dates = dates.iter().take(COMPARED_MAX).map(|(_, id)| id.to_string()).collect();
+    visit.details.organiser.statistics.showtime = Some(demand_stats(&found).await);
     visit.add_schedule_change(&found.showtime, Some(&found.cached_event));
     render_page(visit, found.showtime.info.organisation).await
 }
@@ -62,7 +62,7 @@ pub(crate) async fn compare(caller: Caller, mut visit: Visit, RawQuery(query): R
     choices.sort_by_key(|(_, choice)| choice.starts_at.millis);
     let choices = choices.into_iter().map(|(id, choice)| ShowChoice { is_chosen: ids.contains(&id), ..choice });
     let max = COMPARED_MAX as u64;
-    visit.details.office.comparison =
+    visit.details.organiser.statistics.comparison =
         Some(Comparison { shows, choices: choices.collect(), max, is_cut, is_incomplete });
     render_page(visit, organisation).await
 }

@@ -67,7 +67,7 @@ pub(crate) async fn show_one(
     query: Query,
 ) -> Result<Response, Problem> {
     visit.details.ticket.renewed = query.text("renewed").is_some();
-    visit.details.office.is_resent = query.text("resent").is_some();
+    visit.details.organiser.order.is_resent = query.text("resent").is_some();
     let written = query.text("did").and_then(|did| OrderDone::ALL.into_iter().find(|written| written.as_str() == did));
     let booked = query.text("booked").filter(|what| ["transfer", "own", "cancel"].contains(what));
     render_order(id, caller, visit, Extras { done: written, booked, ..Extras::default() }).await
@@ -232,7 +232,7 @@ pub(super) async fn render_order(
     // A partial payment counts as a refund due until the rest arrives, so hide that entry.
     history.retain(|happened| found.transfer.is_none() || !matches!(happened.what, OrderHistoryEvent::Due { .. }));
     let is_unbooked = extras.rejected_booking.is_some();
-    visit.details.office.books =
+    visit.details.organiser.order.finances =
         Some(transactions_view(&found, zone.as_deref(), extras.rejected_booking, extras.booked));
     if let Some(place) = app.back_office.buyer_queue_position(&order).await {
         history.insert(0, OrderHistoryEntry { what: OrderHistoryEvent::CameIn { place }, at: None });
@@ -255,20 +255,21 @@ pub(super) async fn render_order(
         let has_refund = order.refunded.amount + order.refund_due.amount > 0 || refunded != Places::default();
         has_refund && matches!(problem.code(), Code::NotInOrder | Code::WrongOrderState | Code::MoreThanDue)
     };
-    visit.details.office.is_refunded_before = extras.is_outdated || extras.refused.as_ref().is_some_and(is_gone);
+    visit.details.organiser.order.is_refunded_before =
+        extras.is_outdated || extras.refused.as_ref().is_some_and(is_gone);
     let notes = with_retry(|| app.back_office.list_order_notes(&order)).await?;
-    (visit.details.office.bounce, visit.details.relayed) =
+    (visit.details.organiser.order.bounce, visit.details.channels) =
         (last_bounce(&notes, &order.email), app.notifications.cached_relay_capabilities(id.group()).await);
-    visit.details.office.notes = notes.into_iter().filter_map(|note| note_view(note, &history, &at)).collect();
-    let is_beside = is_beside || visit.details.office.is_refunded_before;
+    visit.details.organiser.order.notes = notes.into_iter().filter_map(|note| note_view(note, &history, &at)).collect();
+    let is_beside = is_beside || visit.details.organiser.order.is_refunded_before;
     let notice = extras.refused.as_ref().filter(|_| !is_beside).and_then(error_notice);
-    visit.details.seen = field_fingerprints(&fields(&order.email, name.as_deref()));
-    visit.details.theirs = extras.conflicts;
+    visit.details.form.version = field_fingerprints(&fields(&order.email, name.as_deref()));
+    visit.details.form.conflicts = extras.conflicts;
     // The page must work while the directory, which stores the audit log, is unavailable.
     let audit_entries =
         app.organisations.list_audit_entries(showtime.info.organisation, None, Some(id.to_string()), AUDIT_ENTRIES_MAX);
     if let Ok(Ok(audit_entries)) = tokio::time::timeout(AUDIT_ENTRIES_TIMEOUT, audit_entries).await {
-        visit.details.deeds = audit_entries
+        visit.details.organiser.order.audit_entries = audit_entries
             .into_iter()
             .rev()
             .map(|(_, audit_entry)| audit_log::row(audit_entry, zone.as_deref()))
@@ -296,7 +297,7 @@ pub(super) async fn render_order(
     };
     let status = match &extras.refused {
         Some(problem) => problem.status(),
-        None if visit.details.theirs.is_some() => StatusCode::PRECONDITION_FAILED,
+        None if visit.details.form.conflicts.is_some() => StatusCode::PRECONDITION_FAILED,
         None if is_unbooked && extras.booked.is_none() => StatusCode::UNPROCESSABLE_ENTITY,
         None if extras.is_outdated || is_unbooked => StatusCode::CONFLICT,
         None => StatusCode::OK,

@@ -145,7 +145,7 @@ async fn render_page(
         let paid = rows.iter().filter(|row| matches!(row.standing, OrderStatusView::Paid | OrderStatusView::PartBack));
         ticked = elsewhere.iter().chain(paid.map(|row| &row.order)).cloned().collect();
     }
-    visit.details.office.ticks = OrderSelection {
+    visit.details.organiser.order_list.selection = OrderSelection {
         is_full: elsewhere.len() + rows.len() + PAGE_LEN as usize > TICKED_MAX,
         ticked,
         elsewhere,

@@ -33,7 +33,7 @@ pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit
     let cached_event = app.ctx.cached_event(showtime.info.event).await.ok();
     let show = show(&showtime, cached_event.as_deref());
     visit.add_schedule_change(&showtime, cached_event.as_deref());
-    visit.details.books = Some(app.ctx.file_pool.run(move || sales_breakdown(&movements)).await?);
+    visit.details.organiser.report.revenue = Some(app.ctx.file_pool.run(move || sales_breakdown(&movements)).await?);
     let view = SalesReport {
         // Superseded by `details.books`.
         categories: Vec::new(),
@@ -90,10 +90,12 @@ pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visi
     let (_, blocks) = with_retry(|| app.inventory.list_seat_blocks(caller, id)).await?;
     let work = move || (guest_list(&guests, &states, now), guest_highlights(&guests), reserved_seats(blocks, &guests));
     let view;
-    (view, visit.details.office.guests, visit.details.office.held) = app.ctx.file_pool.run(work).await?;
+    (view, visit.details.organiser.guest_list.marks, visit.details.organiser.guest_list.blocks) =
+        app.ctx.file_pool.run(work).await?;
     visit.details.areas =
         with_retry(|| app.inventory.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
-    visit.details.earlier = app.sales.get_showtime_replacements(id).await?.0.iter().map(ToString::to_string).collect();
+    visit.details.organiser.guest_list.replaced_showtimes =
+        app.sales.get_showtime_replacements(id).await?.0.iter().map(ToString::to_string).collect();
     visit.render(StatusCode::OK, &View::GuestList(view), FrameSettings { heading, ..FrameSettings::default() }).await
 }
 

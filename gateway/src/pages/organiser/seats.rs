@@ -93,7 +93,7 @@ pub(crate) async fn show_blocks(
     mut visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
-    visit.details.is_sized = query.text("did") == Some("sized");
+    visit.details.organiser.blocked_seats.is_area_resized = query.text("did") == Some("sized");
     let written = query.text("did").and_then(|did| SeatsDone::ALL.into_iter().find(|written| written.as_str() == did));
     render_page(id, caller, visit, Extras { done: written, ..Extras::default() }).await
 }
@@ -263,8 +263,8 @@ pub(crate) async fn resize_area(
             // Unedited fields show their current values.
             let typed = |name| if matches!(read(name), Ok(None)) { String::new() } else { form.text(name).to_owned() };
             let typed = ["area", "capacity", "kept"].map(typed);
-            visit.details.is_area_theirs = problem.code() == Code::VersionMismatch;
-            visit.details.wrong_area =
+            visit.details.organiser.blocked_seats.has_area_conflict = problem.code() == Code::VersionMismatch;
+            visit.details.organiser.blocked_seats.rejected_area =
                 Some(typed).filter(|_| matches!(problem.code(), Code::OutOfBounds | Code::VersionMismatch));
             render_page(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await
         }
@@ -309,7 +309,7 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
     let sold_in = blocks.iter().filter(|block| block.reason == SOLD_BEFORE).filter_map(|block| {
         Some((layout.index.label(*block.seats.first()?)?.to_owned(), replaced.first()?.to_string()))
     });
-    visit.details.sold_in = sold_in.collect();
+    visit.details.organiser.blocked_seats.sold_in = sold_in.collect();
     // It begins with a word, so that a page without blocks has one as well.
     let seen = blocks.iter().map(block_fingerprint).fold("blocks".to_owned(), |seen, mark| format!("{seen} {mark}"));
     let blocks = blocks.into_iter().filter_map(|block| {
@@ -341,11 +341,11 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
         channel: block.channel,
     };
     let undo = extras.changed.unblocked.into_iter().map(in_words);
-    visit.details.overlaps = extras.overlaps.into_iter().map(in_words).collect();
+    visit.details.organiser.blocked_seats.overlaps = extras.overlaps.into_iter().map(in_words).collect();
     visit.details.areas =
         with_retry(|| app.inventory.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
-    visit.details.office.code_for = extras.code_for;
-    visit.details.office.lacks_name = extras.lacks_name;
+    visit.details.organiser.blocked_seats.code_channel = extras.code_for;
+    visit.details.organiser.blocked_seats.lacks_name = extras.lacks_name;
     let view = BlockedSeatsPage {
         taken: write_seats(&taken, layout),
         venue: showtime.info.venue.to_string(),
@@ -360,18 +360,23 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
         show,
         typed: extras.typed,
     };
-    (visit.details.undo, visit.details.seen, visit.details.theirs) = (undo.collect(), seen, extras.conflicts);
+    (visit.details.organiser.blocked_seats.undo, visit.details.form.version, visit.details.form.conflicts) =
+        (undo.collect(), seen, extras.conflicts);
     let status = match &extras.refused {
         Some(problem) => problem.status(),
-        None if visit.details.theirs.is_some() => StatusCode::PRECONDITION_FAILED,
-        None if !visit.details.overlaps.is_empty() => StatusCode::CONFLICT,
+        None if visit.details.form.conflicts.is_some() => StatusCode::PRECONDITION_FAILED,
+        None if !visit.details.organiser.blocked_seats.overlaps.is_empty() => StatusCode::CONFLICT,
         None if extras.lacks_name => StatusCode::UNPROCESSABLE_ENTITY,
         None => StatusCode::OK,
     };
     let notice = extras
         .refused
         .as_ref()
-        .filter(|_| view.typed.wrong.is_none() && view.taken.is_empty() && visit.details.wrong_area.is_none())
+        .filter(|_| {
+            view.typed.wrong.is_none()
+                && view.taken.is_empty()
+                && visit.details.organiser.blocked_seats.rejected_area.is_none()
+        })
         .and_then(error_notice);
     let settings = FrameSettings {
         heading: app.ctx.organisation_name(showtime.info.organisation).await,

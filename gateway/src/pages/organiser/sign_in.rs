@@ -23,7 +23,7 @@ pub(crate) async fn show(Path(code): Path<String>, visit: Visit) -> Result<Respo
 
 /// `GET /sign-in`: explains how to get a link.
 pub(crate) async fn show_instructions(mut visit: Visit) -> Result<Response, Problem> {
-    visit.details.office.site = visit.app.ctx.site().url("");
+    visit.details.site_url = visit.app.ctx.site().url("");
     visit.render(StatusCode::OK, &View::SignIn(SignIn { code: None, over: false }), FrameSettings::default()).await
 }
 
@@ -38,7 +38,7 @@ pub(crate) async fn redeem_link(Path(code): Path<String>, mut visit: Visit, form
         }
         Err(problem) if problem.code() == Code::NoSuchSignIn => {
             let view = View::SignIn(SignIn { code: None, over: true });
-            visit.details.office.site = app.ctx.site().url("");
+            visit.details.site_url = app.ctx.site().url("");
             visit.render(StatusCode::GONE, &view, FrameSettings::default()).await
         }
         Err(problem) => Err(problem),

@@ -57,8 +57,8 @@ pub(crate) async fn show_terms(
     mut visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
-    visit.details.office.is_for_all_dates = query.text("done") == Some("all");
-    visit.details.office.has_moved = query.text("moved").is_some();
+    visit.details.organiser.terms.is_for_all_dates = query.text("done") == Some("all");
+    visit.details.organiser.terms.has_moved = query.text("moved").is_some();
     let extras = Extras { is_offer_saved: query.text("transfers").is_some(), ..Extras::default() };
     render_page(id, caller, visit, query.text("done").is_some(), extras).await
 }
@@ -148,8 +148,8 @@ async fn copy_limits_and_respond(
         Some(moment(record.starts_at, cached_event.zone(record.venue)))
     });
     let failed: Vec<_> = failed.buffered(CONCURRENCY).collect().await;
-    visit.details.office.failed_dates = failed.into_iter().flatten().collect();
-    if visit.details.office.failed_dates.is_empty() {
+    visit.details.organiser.terms.failed_dates = failed.into_iter().flatten().collect();
+    if visit.details.organiser.terms.failed_dates.is_empty() {
         return visit.redirect(&path("all"), written, None);
     }
     render_page(id, caller, visit, false, Extras::default()).await
@@ -388,17 +388,18 @@ async fn render_page(
         wrong,
         done: written,
     };
-    visit.details.office.other_dates =
+    visit.details.organiser.terms.other_dates =
         cached_event.as_deref().map_or(0, |cached_event| other_dates(&app, id, cached_event).len() as u64);
-    visit.details.office.is_for_all_dates |= form.is_some_and(|form| !form.text("all").is_empty());
+    visit.details.organiser.terms.is_for_all_dates |= form.is_some_and(|form| !form.text("all").is_empty());
     let (offered, has_account) = with_retry(|| app.bank_transfers.get_transfer_terms(caller, id)).await?;
     let transfers = transfer_terms::fields(offered, (&showtime, &clock), offer, is_offer_saved);
-    visit.details.office.transfers = Some((transfers, has_account));
+    visit.details.organiser.terms.transfers = Some((transfers, has_account));
     // The page still works if this query fails, for example during an upgrade.
-    visit.details.office.rush =
+    visit.details.organiser.terms.dedicated_group =
         app.sales.get_dedicated_group(caller, id).await.ok().map(|group| dedicated_group_view(group, zone));
-    visit.details.by_address = with_retry(|| app.sales.has_email_limit(id)).await?;
-    (visit.details.seen, visit.details.theirs) = (field_fingerprints(&fields(&status, &clock)), conflicts);
+    visit.details.organiser.terms.has_email_limit = with_retry(|| app.sales.has_email_limit(id)).await?;
+    (visit.details.form.version, visit.details.form.conflicts) =
+        (field_fingerprints(&fields(&status, &clock)), conflicts);
     let notice = problem.as_ref().filter(|_| view.wrong.is_empty()).and_then(error_notice);
     let heading = app.ctx.organisation_name(showtime.info.organisation).await;
     visit

@@ -57,7 +57,7 @@ async fn render_notifications_page(
     page: NotificationsPage,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    (visit.path, visit.details.relayed) = (
+    (visit.path, visit.details.channels) = (
         path,
         app.notifications.fetch_relay_capabilities(app.ctx.organisation_home_group(organisation.id).await?).await?,
     );

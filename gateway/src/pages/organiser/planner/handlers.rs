@@ -131,7 +131,9 @@ pub(crate) async fn save(
     let mut seen = VenueStep::default();
     let wrong = match step {
         Step::Show => show::apply_form(&mut context, &form),
-        Step::Venue => venue::apply_form(&mut context, &form, file, (&mut seen, &mut visit.details)).await?,
+        Step::Venue => {
+            venue::apply_form(&mut context, &form, file, (&mut seen, &mut visit.details.organiser.planner)).await?
+        }
         Step::Prices => prices::apply_form(&mut context, &form),
         Step::Schedule => schedule::apply_form(&mut context, &form),
         Step::Limits => limits::apply_form(&mut context, &form),
@@ -145,7 +147,7 @@ pub(crate) async fn save(
     if is_stale && draft.outline != before {
         return render_conflict(caller, visit, Draft { outline: before, ..draft }, step, &form).await;
     }
-    if wrong.is_empty() && visit.details.questions.is_empty() {
+    if wrong.is_empty() && visit.details.organiser.planner.questions.is_empty() {
         match with_retry(|| app.sales.save_draft(caller, &form.key, &draft)).await {
             Ok(_) if form.has("later") => return visit.redirect("/organiser?drafts=1", None, None),
             Ok(_) => {

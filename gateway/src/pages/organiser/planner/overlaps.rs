@@ -5,7 +5,7 @@ use crate::http::problem::Problem;
 use crate::pages::organiser::stats::sale_stats;
 use crate::pages::view_models::show;
 use vestibule_engine::{ShowtimeRecord, ShowtimeState, VenueId};
-use vestibule_web::views::{Details, ShowtimeListRow};
+use vestibule_web::views::{PlannerDetails, ShowtimeListRow};
 
 /// Maximum number of overlapping showtimes listed. If there are more, the page asks again.
 pub(super) const OVERLAPS_MAX: usize = 20;
@@ -39,10 +39,11 @@ pub(super) async fn overlaps_on_other_plans(context: &PlannerContext) -> Result<
 
 /// Adds the overlapping showtimes to the page, and whether a copied draft keeps its original's layout. Lists none if
 /// the directory is unavailable; the directory checks again on publication.
-pub(super) async fn add_overlaps(context: &PlannerContext, details: &mut Details) {
+pub(super) async fn add_overlaps(context: &PlannerContext, details: &mut PlannerDetails) {
     let (app, outline) = (&context.app, &context.outline);
     let (Some(venue), Some(layout)) = (outline.venue, &context.layout) else { return };
-    details.copy_keeps = original_layout(context).await.map(|original| original == (venue, layout.seat_map_version));
+    details.inherits_blocks =
+        original_layout(context).await.map(|original| original == (venue, layout.seat_map_version));
     let mut found = overlaps_on_other_plans(context).await.unwrap_or_default();
     found.extend(app.sales.list_overlapping_showtimes(context.caller, venue, &outline.dates).await.unwrap_or_default());
     for record in found.iter().take(OVERLAPS_MAX) {
@@ -56,6 +57,6 @@ pub(super) async fn add_overlaps(context: &PlannerContext, details: &mut Details
             Ok(status) => sale_stats(app, context.caller, &showtime, cached_event.as_deref(), &status).await.ok(),
             Err(_) => None,
         };
-        details.others.push(ShowtimeListRow { show: show(&showtime, cached_event.as_deref()), figures });
+        details.overlaps.push(ShowtimeListRow { show: show(&showtime, cached_event.as_deref()), figures });
     }
 }

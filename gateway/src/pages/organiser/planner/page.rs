@@ -27,11 +27,11 @@ impl PlannerContext {
             step.venues = venue::choices(&self).await;
         }
         if let PlanStep::Review(_) = step_view {
-            visit.details.has_lots = self.outline.sale.lots_until().is_some();
-            visit.details.opens_late = self.outline.sale.opens_at.is_some_and(|at| at <= self.now);
-            overlaps::add_overlaps(&self, &mut visit.details).await;
+            visit.details.organiser.planner.has_draw = self.outline.sale.lots_until().is_some();
+            visit.details.organiser.planner.opens_late = self.outline.sale.opens_at.is_some_and(|at| at <= self.now);
+            overlaps::add_overlaps(&self, &mut visit.details.organiser.planner).await;
         }
-        visit.details.office.expects_rush = self.outline.crowd.is_hot();
+        visit.details.organiser.planner.wants_dedicated_group = self.outline.crowd.is_hot();
         let zone = self.outline.effective_time_zone(&self.venues);
         // An edit conflict has its own message.
         let (theirs, problem) = match problem {

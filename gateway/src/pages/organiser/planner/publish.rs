@@ -59,7 +59,7 @@ pub(super) async fn publish(
     let Ok(draft) = app.sales.get_own_draft(caller, id).await else { return Err(problem) };
     let context = PlannerContext::from_draft(&app, caller, draft).await?;
     let now = context.view(Step::Review, None);
-    visit.details.answers =
+    visit.details.organiser.planner.overlap_answers =
         form.fields_with_prefix("other-").map(|(id, answer)| (id.to_owned(), answer.to_owned())).collect();
     context.render_page(visit, now, FieldErrors::new(), Some(problem)).await
 }

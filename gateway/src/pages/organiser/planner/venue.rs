@@ -19,7 +19,7 @@ use vestibule_engine::{
 use vestibule_seatlist::CategoryPrice;
 use vestibule_web::minor_digits;
 use vestibule_web::views::{
-    ChosenVenue, Details, Drawing, PlanNote, PlannerFieldError, VenueChoice, VenuePart, VenueStep,
+    ChosenVenue, Drawing, PlanNote, PlannerDetails, PlannerFieldError, VenueChoice, VenuePart, VenueStep,
 };
 
 /// Maximum number of seats in a generated layout.
@@ -33,14 +33,14 @@ pub(super) async fn apply_form(
     context: &mut PlannerContext,
     form: &Form,
     file: Bytes,
-    (seen, details): (&mut VenueStep, &mut Details),
+    (seen, details): (&mut VenueStep, &mut PlannerDetails),
 ) -> Result<FieldErrors, Problem> {
-    details.standing = form.text("standing").to_owned();
+    details.standing_capacity = form.text("standing").to_owned();
     let mut wrong = FieldErrors::new();
     let way = match form.text("house") {
         // Filling in one of the options selects it.
         "" if !file.is_empty() => "file",
-        "" if !form.text("seats").is_empty() || !details.standing.is_empty() => "made",
+        "" if !form.text("seats").is_empty() || !details.standing_capacity.is_empty() => "made",
         way => way,
     };
     let before = context.clock();
@@ -100,7 +100,7 @@ pub(super) async fn apply_form(
         return Ok(wrong);
     }
     if let Some((asked, file)) = open {
-        (details.questions, details.carried) = (asked.into_iter().map(questions::view).collect(), file);
+        (details.questions, details.encoded_file) = (asked.into_iter().map(questions::view).collect(), file);
         return Ok(wrong);
     }
     let venue = match find_identical_venue(context, &new, &map).await? {

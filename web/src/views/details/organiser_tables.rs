@@ -1,57 +1,7 @@
-//! Optional data for the organiser pages.
+//! Rows, tables and statistics that the organiser pages show.
 
-use crate::views::{Forms, Moment, Money, OrderFinances, Show, SoldBy};
+use crate::views::{Moment, Money, Show, SoldBy};
 use serde::Serialize;
-
-/// Optional data for the organiser pages.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
-pub struct OfficeDetails {
-    /// Sign-in: this site's URL, for the command that creates a sign-in link.
-    pub site: String,
-    /// The statistics of one showtime, shown instead of the showtime list.
-    pub figures: Option<ShowtimeStatsView>,
-    /// Statistics: the ids of the event's showtimes, for comparison.
-    pub dates: Vec<String>,
-    /// The statistics of several showtimes, shown instead of the showtime list.
-    pub comparison: Option<Comparison>,
-    /// Guest list: extra data for each row.
-    pub guests: Vec<GuestMarks>,
-    /// Guest list: seats blocked for a named party.
-    pub held: Vec<HeldSeats>,
-    /// Orders: the selected orders.
-    pub ticks: OrderSelection,
-    /// One order: the changes made by organisers.
-    pub notes: Vec<OrderNoteView>,
-    /// One order: the mail server's response, if the last email bounced.
-    pub bounce: Option<String>,
-    /// One order: whether its tickets were just sent again.
-    pub is_resent: bool,
-    /// One order: whether a refund was skipped because of an earlier one.
-    pub is_refunded_before: bool,
-    /// Blocked seats: the channel of the displayed access code.
-    pub code_for: String,
-    /// Blocked seats: whether an access code was requested without a name.
-    pub lacks_name: bool,
-    /// Terms: the number of the event's other upcoming showtimes.
-    pub other_dates: u64,
-    /// Terms: whether the limits also apply to the other showtimes.
-    pub is_for_all_dates: bool,
-    /// Terms: the showtimes whose limits could not be changed.
-    pub failed_dates: Vec<Moment>,
-    /// Terms: the bank transfer form, and whether the organisation has a bank account.
-    pub transfers: Option<(Forms, bool)>,
-    /// Terms: whether the sale has a dedicated Raft group.
-    pub rush: Option<DedicatedGroupView>,
-    /// Terms: whether the sale just moved to a dedicated group.
-    pub has_moved: bool,
-    /// Planner: whether the sale should get a dedicated group.
-    pub expects_rush: bool,
-    /// Console: the provider's limit on payments per minute.
-    pub payments_max: Option<u32>,
-    /// One order: its transactions and balances.
-    pub books: Option<OrderFinances>,
-}
 
 /// Whether a sale has a dedicated Raft group.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

@@ -1,0 +1,171 @@
+//! Optional data for the organiser pages, with one struct per page.
+
+use super::{
+    Comparison, DedicatedGroupView, GuestMarks, HeldSeats, OrderNoteView, OrderSelection, RevenueTables, SeatQuestion,
+    SeatsUndo, ShowtimeStatsView,
+};
+use crate::views::{AuditEntryRow, Forms, Moment, OrderFinances, ShowtimeListRow};
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// Optional data for the organiser pages. Each page reads only its own field.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct OrganiserDetails {
+    /// For the live sale console.
+    pub console: ConsoleDetails,
+    /// For the sale settings page.
+    pub terms: TermsDetails,
+    /// For the blocked seats page.
+    pub blocked_seats: BlockedSeatsDetails,
+    /// For the order list.
+    pub order_list: OrderListDetails,
+    /// For the organiser's view of one order.
+    pub order: OrderDetails,
+    /// For the guest list.
+    pub guest_list: GuestListDetails,
+    /// For the sales report.
+    pub report: ReportDetails,
+    /// For the statistics pages.
+    pub statistics: StatisticsDetails,
+    /// For the new sale wizard.
+    pub planner: PlannerDetails,
+}
+
+/// Optional data for the live sale console.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct ConsoleDetails {
+    /// The unsaved input of the two admission limit fields.
+    pub admission_input: Option<[String; 2]>,
+    /// The id of the showtime that has replaced this one.
+    pub successor: Option<String>,
+    /// The provider's limit on payments per minute.
+    pub payments_max: Option<u32>,
+}
+
+/// Optional data for the sale settings page.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct TermsDetails {
+    /// Whether the per-buyer limit also applies per email address.
+    pub has_email_limit: bool,
+    /// The number of the event's other upcoming showtimes.
+    pub other_dates: u64,
+    /// Whether the limits also apply to the other showtimes.
+    pub is_for_all_dates: bool,
+    /// The showtimes whose limits could not be changed.
+    pub failed_dates: Vec<Moment>,
+    /// The bank transfer form, and whether the organisation has a bank account.
+    pub transfers: Option<(Forms, bool)>,
+    /// Whether the sale has a dedicated Raft group.
+    pub dedicated_group: Option<DedicatedGroupView>,
+    /// Whether the sale just moved to a dedicated group.
+    pub has_moved: bool,
+}
+
+/// Optional data for the blocked seats page.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct BlockedSeatsDetails {
+    /// The blocks that were just released, for undo.
+    pub undo: Vec<SeatsUndo>,
+    /// The id of the replaced showtime that sold a block's seats, keyed by the block's first seat.
+    pub sold_in: BTreeMap<String, String>,
+    /// Submitted seats that are already blocked for another reason.
+    pub overlaps: Vec<SeatsUndo>,
+    /// The channel of the displayed access code.
+    pub code_channel: String,
+    /// Whether an access code was requested without a name.
+    pub lacks_name: bool,
+    /// Whether a standing area was just changed.
+    pub is_area_resized: bool,
+    /// A rejected area form: the area's name and the two submitted values.
+    pub rejected_area: Option<[String; 3]>,
+    /// Whether the area form was rejected because of a concurrent edit.
+    pub has_area_conflict: bool,
+}
+
+/// Optional data for the order list.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct OrderListDetails {
+    /// The selected orders.
+    pub selection: OrderSelection,
+}
+
+/// Optional data for the organiser's view of one order.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct OrderDetails {
+    /// The order's audit log entries.
+    pub audit_entries: Vec<AuditEntryRow>,
+    /// The changes made by organisers.
+    pub notes: Vec<OrderNoteView>,
+    /// The mail server's response, if the last email bounced.
+    pub bounce: Option<String>,
+    /// Whether the tickets were just sent again.
+    pub is_resent: bool,
+    /// Whether a refund was skipped because of an earlier one.
+    pub is_refunded_before: bool,
+    /// The order's transactions and balances.
+    pub finances: Option<OrderFinances>,
+}
+
+/// Optional data for the guest list.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct GuestListDetails {
+    /// Extra data for each row.
+    pub marks: Vec<GuestMarks>,
+    /// Seats blocked for a named party.
+    pub blocks: Vec<HeldSeats>,
+    /// The ids of replaced showtimes, whose guests also attend.
+    pub replaced_showtimes: Vec<String>,
+}
+
+/// Optional data for the sales report.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct ReportDetails {
+    /// Revenue and refunds.
+    pub revenue: Option<RevenueTables>,
+}
+
+/// Optional data for the statistics pages.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct StatisticsDetails {
+    /// The statistics of one showtime, shown instead of the showtime list.
+    pub showtime: Option<ShowtimeStatsView>,
+    /// The ids of the event's showtimes, for comparison.
+    pub dates: Vec<String>,
+    /// The statistics of several showtimes, shown instead of the showtime list.
+    pub comparison: Option<Comparison>,
+}
+
+/// Optional data for the new sale wizard.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct PlannerDetails {
+    /// Venue step: the form field for standing capacity.
+    pub standing_capacity: String,
+    /// Venue step: the questions to answer before a file is imported.
+    pub questions: Vec<SeatQuestion>,
+    /// Venue step: the uploaded file, encoded by the gateway. The form sends it back unchanged.
+    pub encoded_file: String,
+    /// Whether the sale should get a dedicated group.
+    pub wants_dedicated_group: bool,
+    /// Review step: whether the planned opening has passed, so that the sale would open at once.
+    pub opens_late: bool,
+    /// Whether the first buyers get their positions by a draw.
+    pub has_draw: bool,
+    /// Overlapping showtimes at the venue. The organiser chooses which still take place.
+    pub overlaps: Vec<ShowtimeListRow>,
+    /// The ids of overlapping showtimes that use another seating plan and cannot be replaced.
+    pub other_plans: Vec<String>,
+    /// The answers given so far, by the id of the other showtime: `replace` or `beside`.
+    pub overlap_answers: BTreeMap<String, String>,
+    /// For a copied showtime: whether it inherits the original's blocked seats.
+    pub inherits_blocks: Option<bool>,
+}

@@ -1,0 +1,71 @@
+//! All optional data that a page is rendered from.
+
+use super::{
+    About, AreaPlaces, ClusterDetails, DrawDetails, OrganiserDetails, PayDetails, QueuePageDetails, SeatDetails,
+    TicketDetails,
+};
+use crate::views::{CurrentMember, EnabledChannels, EntryRequirements, SavedField};
+use serde::Serialize;
+
+/// Optional page data, which templates read as `details`.
+///
+/// Callers build views with struct literals, so views cannot gain fields. Add a new field to the non-exhaustive struct
+/// of its page, or here if several pages use it.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct PageDetails {
+    /// Event and seller information.
+    pub about: About,
+    /// For the ticket pages.
+    pub ticket: TicketDetails,
+    /// For the queue page and the queue banner.
+    pub queue: QueuePageDetails,
+    /// For the draw page.
+    pub draw: DrawDetails,
+    /// For the seat selection page.
+    pub seats: SeatDetails,
+    /// For the payment pages.
+    pub pay: PayDetails,
+    /// For the cluster status page.
+    pub cluster: ClusterDetails,
+    /// For the organiser pages. A template gets only the struct of its own page, as `page`.
+    #[serde(skip)]
+    pub organiser: OrganiserDetails,
+
+    /// The enabled notification channels.
+    pub channels: EnabledChannels,
+    /// The member viewing an organiser page. If `None`, the page offers all actions.
+    pub member: Option<CurrentMember>,
+    /// Queue and seats: the entry requirements for a visitor who has not joined yet.
+    pub entry_requirements: Option<EntryRequirements>,
+    /// The ids of the page's showtimes that have only wheelchair spaces and companion seats left.
+    pub only_accessible: Vec<String>,
+    /// The standing areas, for the console, the guest list and the blocked seats page.
+    pub areas: Vec<AreaPlaces>,
+    /// This site's URL, for pages that show an absolute link or a command.
+    pub site_url: String,
+    /// The buyer's seat selection session.
+    pub session: SessionDetails,
+    /// The state that forms use to detect concurrent edits.
+    pub form: FormState,
+}
+
+/// The buyer's seat selection session.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct SessionDetails {
+    /// The id of the queue ticket whose session can be extended.
+    pub ticket: Option<String>,
+    /// The length of the extended session, counted from the request.
+    pub extension_seconds: u64,
+}
+
+/// The state that forms use to detect concurrent edits.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct FormState {
+    /// The displayed state, encoded by the gateway. Forms send it back unchanged.
+    pub version: String,
+    /// Fields that another user has changed since the page was loaded.
+    pub conflicts: Option<Vec<SavedField>>,
+}
