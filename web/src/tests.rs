@@ -157,7 +157,7 @@ fn with_texts(mut view: View, text: &str) -> View {
         View::Tickets(tickets) => tickets.orders.iter_mut().for_each(|order| order.show.title = other()),
         View::Place(place) => place.show.title = other(),
         View::Evenings(evenings) => {
-            evenings.rows.iter_mut().for_each(|evening| evening.show.title = other());
+            evenings.rows.iter_mut().for_each(|row| row.show.title = other());
             evenings.drafts.iter_mut().flatten().filter(|it| !it.title.is_empty()).for_each(|it| it.title = other());
         }
         View::Planner(planner) => {
@@ -370,7 +370,7 @@ fn details_with_texts(mut details: crate::views::PageDetails, text: &str) -> cra
         (question.source, question.text, question.seats) = (other(), other(), vec![other()]);
     }
     details.form.conflicts.iter_mut().flatten().for_each(|saved| saved.value = other());
-    details.organiser.planner.overlaps.iter_mut().for_each(|evening| evening.show.title = other());
+    details.organiser.planner.overlaps.iter_mut().for_each(|row| row.show.title = other());
     details
 }
 
@@ -381,12 +381,11 @@ fn plan_with_texts(step: &mut PlanStep, text: &str) {
             show.known.iter_mut().for_each(|title| *title = other());
             (show.title, show.category, show.city, show.description) = (other(), other(), other(), other());
         }
-        PlanStep::House(organisation) => {
-            (organisation.name, organisation.city, organisation.seats, organisation.rows) =
-                (other(), other(), other(), other());
-            organisation.venues.iter_mut().for_each(|venue| venue.name = other());
-            organisation.notes.iter_mut().for_each(|note| (note.place, note.message) = (other(), other()));
-            if let Some(taken) = &mut organisation.taken {
+        PlanStep::House(venue) => {
+            (venue.name, venue.city, venue.seats, venue.rows) = (other(), other(), other(), other());
+            venue.venues.iter_mut().for_each(|venue| venue.name = other());
+            venue.notes.iter_mut().for_each(|note| (note.place, note.message) = (other(), other()));
+            if let Some(taken) = &mut venue.taken {
                 taken.name = other();
                 taken.parts.iter_mut().for_each(|part| part.name = other());
             }
@@ -400,7 +399,7 @@ fn plan_with_texts(step: &mut PlanStep, text: &str) {
         PlanStep::Review(review) => {
             review.title = other();
             review.groups.iter_mut().for_each(|group| group.name = other());
-            review.house.iter_mut().for_each(|organisation| organisation.name = other());
+            review.house.iter_mut().for_each(|venue| venue.name = other());
             review.missing.iter_mut().flat_map(|gap| &mut gap.name).for_each(|name| *name = other());
         }
     }

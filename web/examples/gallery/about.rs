@@ -109,15 +109,15 @@ fn add_organiser_pages(samples: &mut Vec<Sample>, id: &str) {
     };
     let selling = [63, 0, 0, 0];
     for done in ["move", "prices", "asked"] {
-        like(samples, "event-bare", &format!("house-change-{done}")).view = change(selling, &[], Some(done));
+        like(samples, "event-bare", &format!("office-change-{done}")).view = change(selling, &[], Some(done));
     }
     for why in ["time", "same", "passed", "taken"] {
         let wrong = [("starts", why), ("price-1", "price"), ("reason", "needed")];
-        like(samples, "event-bare", &format!("house-change-{why}")).view = change(selling, &wrong, None);
+        like(samples, "event-bare", &format!("office-change-{why}")).view = change(selling, &wrong, None);
     }
     for (name, counts) in [("repaying", [8, 20, 2, 33]), ("repaid", [0, 0, 0, 63]), ("repaying-by-hand", [0, 1, 0, 0])]
     {
-        let sample = like(samples, "event-bare", &format!("house-{name}"));
+        let sample = like(samples, "event-bare", &format!("office-{name}"));
         (sample.view, sample.frame.renew_after) = (change(counts, &[], None), (name == "repaying").then_some(5));
         sample.details.about.changes.extend([canceled(id)]);
     }
@@ -136,7 +136,7 @@ fn add_organiser_pages(samples: &mut Vec<Sample>, id: &str) {
         })
     };
     for done in ["show", "venue", "seller"] {
-        let sample = like(samples, "event-bare", &format!("house-about-{done}"));
+        let sample = like(samples, "event-bare", &format!("office-about-{done}"));
         sample.view = describe(&[], Some(done));
         fill_about(&mut sample.details.about);
     }
@@ -149,6 +149,6 @@ fn add_organiser_pages(samples: &mut Vec<Sample>, id: &str) {
             ("phone", "phone"),
             ("termsUrl", "link"),
         ];
-        like(samples, "event-bare", &format!("house-about-{why}")).view = describe(&wrong, None);
+        like(samples, "event-bare", &format!("office-about-{why}")).view = describe(&wrong, None);
     }
 }

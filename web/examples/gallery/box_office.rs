@@ -21,7 +21,7 @@ const STANDINGS: [OrderStatusView; 7] = [
 
 pub(super) fn add_all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
     let of_organisation = |frame: &mut Frame| frame.path = "/organiser/orders".to_owned();
-    add("house-orders", View::FoundOrders(orders()), &of_organisation);
+    add("office-orders", View::FoundOrders(orders()), &of_organisation);
     let search = Search { showtime: "showtime_13".to_owned(), state: "completed".to_owned(), ..Search::default() };
     let outcome =
         |order: &str, problem: Option<&str>| Outcome { order: order.to_owned(), problem: problem.map(str::to_owned) };
@@ -32,24 +32,24 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
         outcome("order_8F3D08", Some("more_than_due")),
     ];
     add(
-        "house-orders-returned",
+        "office-orders-returned",
         View::FoundOrders(FoundOrders { search, outcomes, next: None, ..orders() }),
         &of_organisation,
     );
-    add("house-orders-none", View::FoundOrders(FoundOrders { rows: Vec::new(), ..orders() }), &of_organisation);
+    add("office-orders-none", View::FoundOrders(FoundOrders { rows: Vec::new(), ..orders() }), &of_organisation);
 
     let several = question(&[Some(190), None, Some(95)], false);
-    add("house-refund", View::RefundQuestion(several), &of_organisation);
-    add("house-refund-kept", View::RefundQuestion(question(&[Some(190)], true)), &of_organisation);
-    add("house-refund-nothing", View::RefundQuestion(question(&[None], false)), &of_organisation);
+    add("office-refund", View::RefundQuestion(several), &of_organisation);
+    add("office-refund-kept", View::RefundQuestion(question(&[Some(190)], true)), &of_organisation);
+    add("office-refund-nothing", View::RefundQuestion(question(&[None], false)), &of_organisation);
 
-    add("house-order", View::HouseOrder(order()), &of_organisation);
+    add("office-order", View::HouseOrder(order()), &of_organisation);
     let link =
         Some(TicketLink { url: "https://tickets.example/place/abc.def".to_owned(), ends_at: moment(SATURDAY + DAY) });
     let done = Some(OrderDone::Refund);
     let (standing, left) = (OrderStatusView::PartBack, Some(euros(95)));
     add(
-        "house-order-link",
+        "office-order-link",
         View::HouseOrder(OrganiserOrder { link, done, standing, left, ..order() }),
         &of_organisation,
     );
@@ -64,8 +64,8 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
         done: Some(OrderDone::Address),
         ..order()
     };
-    add("house-order-over", View::HouseOrder(over.clone()), &of_organisation);
-    add("house-order-empty", View::HouseOrder(OrganiserOrder { items: Vec::new(), ..over }), &of_organisation);
+    add("office-order-over", View::HouseOrder(over.clone()), &of_organisation);
+    add("office-order-empty", View::HouseOrder(OrganiserOrder { items: Vec::new(), ..over }), &of_organisation);
 }
 
 fn question(amounts: &[Option<i64>], keeps_seats: bool) -> RefundQuestion {

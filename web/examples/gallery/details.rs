@@ -76,22 +76,22 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     grown.advice = vec!["no group uses node 4: `vestibule ctl rebalance` gives it its share".to_owned()];
     grown.moves =
         vec![(moment(OPENING), "node 2 takes the lead of g3 from node 1".to_owned(), "node 1 is drained".to_owned())];
-    with(samples, "house-order", "theirs").form.conflicts =
+    with(samples, "office-order", "theirs").form.conflicts =
         Some(vec![saved("name", "Ann"), saved("email", "ann@example.org")]);
-    with(samples, "house-guests", "earlier").organiser.guest_list.replaced_showtimes = vec!["showtime_12".to_owned()];
+    with(samples, "office-guests", "earlier").organiser.guest_list.replaced_showtimes = vec!["showtime_12".to_owned()];
 
-    let replaced = with(samples, "house-seats", "replaced");
+    let replaced = with(samples, "office-seats", "replaced");
     replaced.organiser.blocked_seats.sold_in.insert("Stalls-A-1".to_owned(), "showtime_12".to_owned());
     replaced.form.conflicts =
         Some(vec![SavedField { group: Some("cameras".to_owned()), ..saved("kept", "Stalls A 1–7") }]);
     let (words, reason) = ("Stalls A 1–7\nStalls B 1–7".to_owned(), "first night".to_owned());
-    with(samples, "house-seats-none", "undo").organiser.blocked_seats.undo =
+    with(samples, "office-seats-none", "undo").organiser.blocked_seats.undo =
         vec![SeatsUndo { words, reason, channel: Some("Press".to_owned()) }];
 
     let sponsor = SeatsUndo { words: "Stalls A 1–7".to_owned(), reason: "sponsor".to_owned(), channel: None };
     let by_plan = SeatsUndo { reason: "kept back by the plan of the house".to_owned(), ..sponsor.clone() };
-    with(samples, "house-seats", "overlap").organiser.blocked_seats.overlaps = vec![sponsor, by_plan];
-    let areas = with(samples, "house-seats", "areas");
+    with(samples, "office-seats", "overlap").organiser.blocked_seats.overlaps = vec![sponsor, by_plan];
+    let areas = with(samples, "office-seats", "areas");
     let area =
         |name: &str| AreaPlaces { name: name.to_owned(), capacity: 3_000, kept_back: 200, taken: 1_204, free: 1_596 };
     (areas.areas, areas.organiser.blocked_seats.is_area_resized) = (vec![area("Floor"), area("Terrace")], true);
@@ -99,7 +99,7 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     let mut conflict = areas.clone();
     (conflict.organiser.blocked_seats.has_area_conflict, conflict.organiser.blocked_seats.is_area_resized) =
         (true, false);
-    *with(samples, "house-seats", "area-theirs") = conflict;
+    *with(samples, "office-seats", "area-theirs") = conflict;
 
     let line = |by, quantity, gross, back| RevenueRow {
         by,
@@ -110,7 +110,7 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     };
     let (price, day) = (|name: &str| SoldBy::Category { name: name.to_owned() }, |at| SoldBy::Day { day: moment(at) });
     let total = line(SoldBy::Channel { name: None }, 3, 40, 13);
-    with(samples, "house-report", "books").organiser.report.revenue = Some(RevenueTables {
+    with(samples, "office-report", "books").organiser.report.revenue = Some(RevenueTables {
         categories: vec![line(price("Stalls"), 4, 40, 0), line(price(""), -1, 0, 13)],
         days: vec![line(day(OPENING), 4, 40, 0), line(day(OPENING + DAY), -1, 0, 13)],
         channels: vec![total.clone()],
@@ -125,7 +125,7 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         more: 0,
         answer: "keepBack".to_owned(),
     };
-    with(samples, "plan-house-taken", "questions").organiser.planner.questions =
+    with(samples, "plan-venue-taken", "questions").organiser.planner.questions =
         vec![question("Patrons", 2), question("pillar", 6)];
     with(samples, "plan-review", "late").organiser.planner.opens_late = true;
     let taken = &mut with(samples, "plan-review-fifo", "taken").organiser.planner;

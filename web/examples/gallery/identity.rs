@@ -25,7 +25,7 @@ const ANN: (&str, &str) = ("email", "ann.byrne@example.org");
 fn add<'a>(samples: &'a mut Vec<Sample>, name: &str, topic: Topic, values: &[(&str, &str)]) -> &'a mut Forms {
     let mut forms = Forms::default();
     forms.values.extend(values.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())));
-    let sample = like(samples, "home", &format!("people-{name}"));
+    let sample = like(samples, "home", &format!("identity-{name}"));
     if matches!(topic, Topic::Team { .. } | Topic::Keys { .. } | Topic::Log { .. } | Topic::Gate { .. }) {
         sample.details.member = Some(colleague("admin", &SCOPES[..10]));
     }
@@ -152,14 +152,14 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
     let organisations = vec![organisation("Abbey Theatre", 7), organisation("The Gate", 0)];
     add(samples, "organisations", Topic::Organisations { houses: organisations }, &[("id", "org_7")]);
     add(samples, "organisations-none", Topic::Organisations { houses: Vec::new() }, &[]);
-    let operator = like(samples, "home", "people-operator");
+    let operator = like(samples, "home", "identity-operator");
     (operator.view, operator.frame.path) = (View::SignIn(SignIn { code: None, over: false }), "/cluster".to_owned());
-    let order = with(samples, "house-order", "box-office");
+    let order = with(samples, "office-order", "box-office");
     (order.member, order.organiser.order.audit_entries) =
         (Some(colleague("staff", &SCOPES[..3])), vec![audit_entry("refund"), audit_entry("resend")]);
     let list = samples.iter().find(|it| matches!(&it.view, View::Evenings(list) if !list.rows.is_empty()));
-    let list = list.expect("a list of evenings").name.clone();
-    like(samples, &list, "people-door").details.member = Some(colleague("door", &SCOPES[..2]));
+    let list = list.expect("a list of showtimes").name.clone();
+    like(samples, &list, "identity-door").details.member = Some(colleague("door", &SCOPES[..2]));
 }
 
 fn add_entry_rule_pages(samples: &mut Vec<Sample>) {

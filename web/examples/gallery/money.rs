@@ -175,7 +175,7 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         all.push((why, MoneyPage { unreadable, ..empty.clone() }));
     }
     for (name, view) in all {
-        page(samples, "house-report", &format!("money-{name}"), "/organiser/money", View::Money(view));
+        page(samples, "office-report", &format!("money-{name}"), "/organiser/money", View::Money(view));
     }
 
     let values = [("booked", "1"), ("arrived", "90.00"), ("returned", "72.00")];
@@ -185,7 +185,7 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         let wrong: &[_] = if state == "asked" { &[("arrived", "amount"), ("returned", "more")] } else { &[] };
         let transfer =
             ["asked", "part"].contains(&state).then(|| (REFERENCE.to_owned(), euros(90), moment(OPENING + 7 * DAY)));
-        let sample = like(samples, "house-order", state);
+        let sample = like(samples, "office-order", state);
         sample.details.organiser.order.finances = Some(OrderFinances {
             rows: rows(),
             transfer,
@@ -219,7 +219,7 @@ fn add_import_pages(samples: &mut Vec<Sample>) {
     for (name, view) in
         [("statement", loaded), ("statement-asked", asked), ("statement-empty", StatementPage::default())]
     {
-        page(samples, "house-report", name, "/organiser/money", View::Statement(view));
+        page(samples, "office-report", name, "/organiser/money", View::Statement(view));
     }
     let rows = ["differs", "unknown", "missing", "same", "account"].map(|result| PayoutRow {
         label: "charge pi_3QxT7bLkdIwHu7ix0Zr8Kq2M".to_owned(),
@@ -230,7 +230,7 @@ fn add_import_pages(samples: &mut Vec<Sample>) {
     });
     let view =
         PayoutPage { sums: vec![[48_210, 930, 47_280].map(euros)], differences: 3, rows: rows.into(), more: 312 };
-    page(samples, "house-report", "payout", "/organiser/money", View::Payout(view));
+    page(samples, "office-report", "payout", "/organiser/money", View::Payout(view));
 }
 
 fn add_sale_pages(samples: &mut Vec<Sample>) {

@@ -20,7 +20,7 @@ fn with<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut Org
 
 /// Adds a statistics page at this path.
 fn page<'a>(samples: &'a mut Vec<Sample>, what: &str, path: &str) -> &'a mut StatisticsDetails {
-    let sample = like(samples, "house-report", what);
+    let sample = like(samples, "office-report", what);
     (sample.view, sample.frame.path) = (View::Evenings(ShowtimeListPage::default()), path.to_owned());
     &mut sample.details.organiser.statistics
 }
@@ -60,7 +60,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let area = AreaPlaces { name: "Floor".to_owned(), capacity: 3_000, kept_back: 200, taken: 1_204, free: 1_596 };
     like(samples, "organiser-live-early", "areas").details.areas = vec![area.clone()];
 
-    let guests = &mut like(samples, "house-guests", "marks").details;
+    let guests = &mut like(samples, "office-guests", "marks").details;
     guests.organiser.guest_list.marks =
         vec![GuestMarks { name: ["Ann ", "Byrne", ""].map(str::to_owned), wheelchairs: 1 }];
     let held = |name: &str, channel: Option<&str>| HeldSeats {
@@ -75,13 +75,13 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let ticked = vec!["order_1".to_owned(), "order_2".to_owned()];
     let ticks =
         OrderSelection { elsewhere: ticked.clone(), ticked, next: "1f".to_owned(), ..OrderSelection::default() };
-    with(samples, "house-orders", "ticked").order_list.selection = ticks.clone();
-    with(samples, "house-orders", "ticked-full").order_list.selection = OrderSelection { is_full: true, ..ticks };
+    with(samples, "office-orders", "ticked").order_list.selection = ticks.clone();
+    with(samples, "office-orders", "ticked-full").order_list.selection = OrderSelection { is_full: true, ..ticks };
 
-    let ticket = &mut like(samples, "house-order", "renewed").details.ticket;
+    let ticket = &mut like(samples, "office-order", "renewed").details.ticket;
     let code = "7K2M-9QXA-4T0B-HW3E-C8RN";
     (ticket.link, ticket.renewed) = (Some((format!("https://tickets.example/t/{code}"), code.to_owned())), true);
-    let order = &mut with(samples, "house-order", "notes").order;
+    let order = &mut with(samples, "office-order", "notes").order;
     let note = |what: &str, amount, text: &str| OrderNoteView {
         what: what.to_owned(),
         amount,
@@ -97,10 +97,10 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         note("refunded", Some(euros(72)), "Child is ill"),
     ];
 
-    if let View::KeptSeats(kept) = &mut like(samples, "house-seats", "partly").view {
+    if let View::KeptSeats(kept) = &mut like(samples, "office-seats", "partly").view {
         (kept.done, kept.taken) = (Some(SeatsDone::Kept), vec!["Stalls A 3".to_owned()]);
     }
-    with(samples, "house-seats", "no-name").blocked_seats.lacks_name = true;
+    with(samples, "office-seats", "no-name").blocked_seats.lacks_name = true;
     let typed = |sample: &&Sample| matches!(&sample.view, View::KeptSeats(kept) if kept.code.is_some());
     let coded = samples.iter().find(typed).expect("a sample with a code").name.clone();
     let sponsor = like(samples, &coded, "sponsor");

@@ -60,13 +60,13 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View)) {
         zones: words(&["Europe/Berlin", "Europe/Dublin"]),
         ..VenueStep::default()
     };
-    step("house", PlanStep::House(Box::new(choose.clone())), none());
+    step("venue", PlanStep::House(Box::new(choose.clone())), none());
     let seats = |from: i64| (0..200).map(|at| format!("M{} {}h0", at % 20 * 10 + 5, from + at / 20 * 10)).collect();
     let drawing =
         Drawing { width: 200, height: 200, seats: vec![seats(5), seats(105)], marks: vec![[35, 45], [45, 45]] };
     let notes = vec![PlanNote { place: "line 12".to_owned(), message: "the seat has no category".to_owned() }];
     let read = VenueStep { notes: notes.clone(), drawing: Some(drawing.clone()), ..choose.clone() };
-    step("house-wrong", PlanStep::House(Box::new(read)), [("file".to_owned(), PlannerFieldError::File)].into());
+    step("venue-wrong", PlanStep::House(Box::new(read)), [("file".to_owned(), PlannerFieldError::File)].into());
     let part = |name: &str, rows, seats| VenuePart { name: name.to_owned(), rows, seats };
     let taken = ChosenVenue {
         name: "Theatre Royal".to_owned(),
@@ -78,7 +78,7 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View)) {
         kept_back: 2,
     };
     let venue_step = VenueStep { taken: Some(taken.clone()), notes, drawing: Some(drawing), ..choose };
-    step("house-taken", PlanStep::House(Box::new(venue_step)), none());
+    step("venue-taken", PlanStep::House(Box::new(venue_step)), none());
 
     let group = |name: &str, seats: u64, price: Option<i64>| PriceField {
         name: name.to_owned(),

@@ -20,12 +20,12 @@ mod notifications;
 mod office;
 #[path = "planner.rs"]
 mod planner;
+#[path = "queue_banner.rs"]
+mod queue_banner;
 #[path = "reports.rs"]
 mod reports;
 #[path = "seat_selection.rs"]
 mod seat_selection;
-#[path = "turns.rs"]
-mod turns;
 
 use vestibule_web::{
     Frame, Language, View,
@@ -154,7 +154,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     }
     details::add_all(&mut samples);
     about::add_all(&mut samples);
-    turns::add_all(&mut samples);
+    queue_banner::add_all(&mut samples);
     seat_selection::add_all(&mut samples);
     office::add_all(&mut samples);
     money::add_all(&mut samples);
@@ -557,7 +557,7 @@ pub(crate) fn seats(hold: Option<Hold>) -> Seats {
         sections: vec![section("Stalls", 225), section("Circle", 172), section("Balcony", 0)],
         open: Some(OpenSection::new("Stalls", 0, (0..14).map(row))),
         areas: Vec::new(),
-        code: if has_hold { Code::Opened { channel: "Friends of the house".to_owned() } } else { Code::Wanted },
+        code: if has_hold { Code::Opened { channel: "Friends of the opera".to_owned() } } else { Code::Wanted },
         opened: Vec::new(),
         asks_need: true,
         best: BestForm { quantity: 2, section: String::new(), category: String::new(), accessible: false },
