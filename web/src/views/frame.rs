@@ -12,6 +12,7 @@ pub struct Frame {
     /// stops auto-refresh, and refreshing without scripts. After a rejected form, this is the form's page.
     pub path: String,
     /// The name of the organisation or site operator, for the header. Defaults to Vestibule.
+    #[doc(alias = "organisation")]
     pub house: Option<String>,
     /// The idempotency key in all forms of the page.
     pub key: String,

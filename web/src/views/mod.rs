@@ -84,6 +84,7 @@ pub enum View {
     /// One event with its showtimes (`/events/{event}`).
     Event(EventPage),
     /// The queue of a showtime, in every state (`/showtimes/{showtime}`).
+    #[doc(alias = "Queue")]
     Line(QueuePage),
     /// The draw of a queue (`/showtimes/{showtime}/draw`).
     Draw(DrawPage),
@@ -100,12 +101,14 @@ pub enum View {
     /// An organiser signs in (`/sign-in/{code}`).
     SignIn(SignIn),
     /// An organisation's showtimes (`/organiser`).
+    #[doc(alias = "ShowtimeList")]
     Evenings(ShowtimeListPage),
     /// The live sale console (`/organiser/showtimes/{showtime}`).
     Console(Console),
     /// An organisation's orders (`/organiser/orders`).
     FoundOrders(FoundOrders),
     /// One order, for organisers (`/organiser/orders/{order}`).
+    #[doc(alias = "OrganiserOrder")]
     HouseOrder(OrganiserOrder),
     /// Confirmation before a refund (`POST /organiser/orders/{order}/refund`, `POST /organiser/orders/refunds`).
     RefundQuestion(RefundQuestion),
@@ -114,6 +117,7 @@ pub enum View {
     /// The guest list (`/organiser/showtimes/{showtime}/guests`).
     GuestList(GuestList),
     /// Blocked seats (`/organiser/showtimes/{showtime}/seats`).
+    #[doc(alias = "BlockedSeats")]
     KeptSeats(BlockedSeatsPage),
     /// An error page.
     Problem(Problem),
@@ -142,7 +146,9 @@ pub enum View {
     /// The result of a payout reconciliation (`POST /organiser/money/payout`).
     Payout(PayoutPage),
     /// A page about email or webhooks.
+    #[doc(alias = "Notifications")]
     Post(NotificationsPage),
     /// A page about accounts, teams or sale entry rules.
+    #[doc(alias = "Identity")]
     People(IdentityPage),
 }
