@@ -12,7 +12,7 @@ use vestibule_engine::{AuthLevel, Credentials, OrganisationId, Team, Timestamp, 
 
 /// An active session, with the account credentials that entry gates check.
 #[derive(Debug, Clone)]
-pub(super) struct CachedSession {
+pub(in crate::services) struct CachedSession {
     pub(super) auth_level: AuthLevel,
     pub(super) began_at: Timestamp,
     pub(super) authenticated_at: Timestamp,
