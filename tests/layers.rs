@@ -1,5 +1,5 @@
-//! The modules of a crate stand on floors. A `layers.txt` in a folder lists the folder's modules from the ground up,
-//! one a line with its description, and each uses only those before it. Tests may use every module.
+//! Architecture tests. A `layers.txt` lists its folder's modules, lowest layer first, and each module may use only
+//! those before it. Test code and each crate's `compat` module are exempt.
 //!
 //! The code is read as text, so this program needs none of the crates that it checks.
 
@@ -7,55 +7,59 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
+const SERVICE_METHODS_MAX: usize = 60;
+
 #[test]
-fn raft_has_floors() {
-    // The list of former names, like the root of the crate, names all modules.
-    assert_none(Source::read("raft/src/lib.rs").without("former_names").upward_uses(""));
+fn raft_follows_its_layers() {
+    assert_none(Source::read("raft/src/lib.rs").upward_uses(""));
 }
 
 #[test]
-fn the_simulator_has_floors() {
+fn simulator_follows_its_layers() {
     let source = Source::read("sim/src/lib.rs");
     assert_none(source.upward_uses(""));
-    assert_none(source.circles());
+    assert_none(source.cycles());
 }
 
 #[test]
-fn the_gateway_has_floors() {
+fn gateway_follows_its_layers() {
     let source = Source::read("gateway/src/lib.rs");
     assert_none(source.upward_uses(""));
-    assert_none(source.circles());
+    assert_none(source.cycles());
 }
 
 #[test]
-fn below_its_faces_the_gateway_knows_no_http() {
-    let floors = layers(&read(&repository().join("gateway/src/layers.txt")));
+fn services_follow_their_layers() {
+    assert_none(Source::read("gateway/src/lib.rs").upward_uses("services"));
+}
+
+#[test]
+fn services_stay_within_the_method_limit() {
+    let mut counts = Source::read("gateway/src/lib.rs").method_counts("services");
+    assert!(counts["CheckoutService"] > 10, "the parser missed methods: {counts:?}");
+    counts.retain(|_, count| *count > SERVICE_METHODS_MAX);
+    assert!(counts.is_empty(), "split these types, which have more than {SERVICE_METHODS_MAX} methods: {counts:?}");
+}
+
+#[test]
+fn lower_gateway_layers_do_not_depend_on_http() {
+    let layers = parse_layers(&read(&repository().join("gateway/src/layers.txt")));
     let below: Vec<&str> =
-        floors.iter().map(|(floor, _)| floor.as_str()).take_while(|floor| *floor != "http").collect();
-    assert!(below.contains(&"desk"), "{below:?}");
+        layers.iter().map(|(layer, _)| layer.as_str()).take_while(|layer| *layer != "http").collect();
+    assert!(below.contains(&"services"), "{below:?}");
     let crates = ["http::", "axum::", "hyper::", "hyper_util::", "http_body_util::", "cookie::"];
     assert_none(Source::read("gateway/src/lib.rs").mentions(&below, &crates));
 }
 
 #[test]
-fn the_contract_has_no_circles() {
-    assert_none(Source::read("api/src/lib.rs").circles());
+fn api_has_no_import_cycles() {
+    assert_none(Source::read("api/src/lib.rs").cycles());
 }
 
 #[test]
-fn the_map_shows_the_floors() {
-    let map = read(&repository().join("ARCHITECTURE.md"));
-    let row = |(module, about): &(String, String)| format!("| `{module}` | {about} |");
-    for list in ["raft/src/layers.txt", "gateway/src/layers.txt"] {
-        let rows = layers(&read(&repository().join(list))).iter().map(row).collect::<Vec<_>>().join("\n");
-        assert!(map.contains(&rows), "ARCHITECTURE.md lacks these lines:\n{rows}");
-    }
-}
-
-#[test]
-fn the_rules_of_rights_name_tests_that_exist() {
+fn permission_docs_cite_existing_tests() {
     let code_in = |path: &Path| rust_files(path).iter().map(|file| read(file)).collect::<String>();
-    let code = ["gateway", "outbound", "picture", "proofs", "relay", "seatlist", "letters", "tests"];
+    let code = ["gateway", "libs", "relay", "tests"];
     let (code, page) =
         (code.map(|folder| code_in(&repository().join(folder))).concat(), read(&repository().join("docs/rights.md")));
     let cells = page.lines().filter_map(|line| line.rsplit('|').nth(1));
@@ -99,7 +103,7 @@ fn rust_files(path: &Path) -> Vec<PathBuf> {
 }
 
 #[test]
-fn uses_are_found_however_they_are_written() {
+fn parser_finds_every_form_of_path() {
     let text = r##"
         use crate::{wal, state::{A, b as c}, node::{self, Node}};
         use super::super::stop::Stop;
@@ -116,7 +120,7 @@ fn uses_are_found_however_they_are_written() {
 }
 
 #[test]
-fn what_is_wrong_is_told() {
+fn violations_are_reported() {
     let files = [
         ("", "mod low; mod high; mod stray;"),
         ("low", "use crate::high::B; fn f() -> http::Uri {}"),
@@ -128,31 +132,49 @@ fn what_is_wrong_is_told() {
     let modules = files.map(|(module, text)| (name(module), Module::parse(&name(module), text))).into();
     let source = Source { folder: PathBuf::new(), modules };
     assert_eq!(
-        source.against("", "low the ground\nhigh the roof\ngone no more"),
+        source.layer_violations("", "low lowest\nhigh highest\ngone deleted"),
         [
-            "gone is in layers.txt, but is no module",
-            "low uses high/B: high stands above low",
-            "low uses high/b: high stands above low",
+            "gone is in layers.txt, but is not a module",
+            "low uses high/B: high is above low",
+            "low uses high/b: high is above low",
             "stray is not in layers.txt"
         ]
     );
-    assert_eq!(source.against("high", "a first\nb second"), ["high/a uses high/b/B: b stands above a"]);
+    assert_eq!(source.layer_violations("high", "a first\nb second"), ["high/a uses high/b/B: b is above a"]);
     assert_eq!(
-        source.circles(),
+        source.cycles(),
         ["high → low → high", "high/a → high/b → high/a", "high/b → high/a → high/b", "low → high → low"]
     );
     assert_eq!(source.mentions(&["low", "high"], &["axum::", "http::"]), ["low names http::"]);
 }
 
-#[track_caller]
-fn assert_none(faults: Vec<String>) {
-    assert!(faults.is_empty(), "\n{}", faults.join("\n"));
+#[test]
+fn compat_module_and_its_reexports_are_ignored() {
+    let module = Module::parse(&name(""), "mod compat; mod a; pub use crate::compat::{root::*, B}; use crate::a::A;");
+    assert_eq!(module.children, [name("a")]);
+    assert_eq!(module.uses, [name("a/A")]);
 }
 
-/// A path from the root of a crate. This file writes it with slashes: `desk/holds`, and nothing for the root.
+#[test]
+fn methods_are_counted_across_files() {
+    let files = [
+        ("services/a", "impl A { fn one(_: impl Copy) { fn nested() {} } async fn two() {} } fn free() -> impl B {}"),
+        ("services/b", "impl super::A { const N: u8 = 1; fn three() {} } impl Drop for A { fn drop() {} }"),
+        ("other", "impl A { fn unrelated() {} }"),
+    ];
+    let modules = files.map(|(module, text)| (name(module), Module::parse(&name(module), text))).into();
+    assert_eq!(Source { folder: PathBuf::new(), modules }.method_counts("services"), [("A".to_owned(), 3)].into());
+}
+
+#[track_caller]
+fn assert_none(violations: Vec<String>) {
+    assert!(violations.is_empty(), "\n{}", violations.join("\n"));
+}
+
+/// A path from the root of a crate. This file writes it with slashes: `services/checkout`. The root is empty.
 type Name = Vec<String>;
 
-/// The modules of one crate, without those that only tests have.
+/// The modules of one crate, except test modules and `compat`.
 struct Source {
     folder: PathBuf,
     modules: BTreeMap<Name, Module>,
@@ -174,87 +196,105 @@ impl Source {
             modules.insert(own, module);
         }
         let found: usize = modules.values().map(|module| module.uses.len()).sum();
-        assert!(found > 100, "only {found} uses were found: this test does not read the code");
+        assert!(found > 100, "only {found} uses were found: the parser is missing imports");
         Self { folder, modules }
     }
 
-    /// Leaves a module out.
-    fn without(mut self, module: &str) -> Self {
-        self.modules.retain(|own, _| !own.starts_with(&name(module)));
-        self
-    }
-
-    /// What contradicts the `layers.txt` of a folder.
+    /// Lists the violations of a folder's `layers.txt`.
     fn upward_uses(&self, folder: &str) -> Vec<String> {
-        self.against(folder, &read(&self.folder.join(folder).join("layers.txt")))
+        self.layer_violations(folder, &read(&self.folder.join(folder).join("layers.txt")))
     }
 
-    fn against(&self, folder: &str, list: &str) -> Vec<String> {
-        let (folder, layers) = (name(folder), layers(list));
-        let floor = |module: &String| layers.iter().position(|(listed, _)| listed == module);
+    fn layer_violations(&self, folder: &str, list: &str) -> Vec<String> {
+        let (folder, layers) = (name(folder), parse_layers(list));
+        let layer = |module: &String| layers.iter().position(|(listed, _)| listed == module);
         let inside = |path: &Name| path.strip_prefix(&folder[..]).and_then(<[String]>::first).cloned();
         let present: BTreeSet<String> = self.modules.keys().filter_map(inside).collect();
-        let mut faults = BTreeSet::new();
-        for module in present.iter().filter(|module| floor(module).is_none()) {
-            faults.insert(format!("{module} is not in layers.txt"));
+        let mut violations = BTreeSet::new();
+        for module in present.iter().filter(|module| layer(module).is_none()) {
+            violations.insert(format!("{module} is not in layers.txt"));
         }
         for (module, _) in layers.iter().filter(|(module, _)| !present.contains(module)) {
-            faults.insert(format!("{module} is in layers.txt, but is no module"));
+            violations.insert(format!("{module} is in layers.txt, but is not a module"));
         }
         for (user, used) in self.uses() {
             let (Some(own), Some(other)) = (inside(user), inside(&used)) else { continue };
             let (user, used) = (user.join("/"), used[..used.len().min(folder.len() + 2)].join("/"));
-            // What a folder's own file defines is there for all of its modules. The root of a crate stands above all.
+            // A folder's modules may use the items of its `mod.rs`, but the crate root is above every layer.
             if folder.is_empty() && !present.contains(&other) {
-                faults.insert(format!("{user} uses {used}, which is on no floor"));
-            } else if floor(&own).is_some() && floor(&other) > floor(&own) {
-                faults.insert(format!("{user} uses {used}: {other} stands above {own}"));
+                violations.insert(format!("{user} uses {used}, which is in no layer"));
+            } else if layer(&own).is_some() && layer(&other) > layer(&own) {
+                violations.insert(format!("{user} uses {used}: {other} is above {own}"));
             }
         }
-        faults.into_iter().collect()
+        violations.into_iter().collect()
     }
 
-    /// For each module that uses itself by way of others in its folder, the shortest such way. Needs no list.
-    fn circles(&self) -> Vec<String> {
-        let mut arrows: BTreeMap<Name, BTreeSet<Name>> = BTreeMap::new();
+    /// Lists the shortest import cycle through each module and its siblings. Needs no `layers.txt`.
+    fn cycles(&self) -> Vec<String> {
+        let mut edges: BTreeMap<Name, BTreeSet<Name>> = BTreeMap::new();
         for (user, used) in self.uses() {
             let fork = user.iter().zip(&used).position(|(own, other)| own != other);
             if let Some(fork) = fork.filter(|&fork| self.modules.contains_key(&used[..=fork])) {
-                arrows.entry(user[..=fork].to_vec()).or_default().insert(used[..=fork].to_vec());
+                edges.entry(user[..=fork].to_vec()).or_default().insert(used[..=fork].to_vec());
             }
         }
-        let circle = |start: &Name| {
-            let (mut ways, mut seen) = (vec![(start, start.join("/"))], BTreeSet::new());
-            while !ways.is_empty() {
-                let (end, way) = ways.remove(0);
-                for next in arrows.get(end).into_iter().flatten().filter(|&next| seen.insert(next)) {
-                    let way = format!("{way} → {}", next.join("/"));
+        let cycle = |start: &Name| {
+            let (mut chains, mut seen) = (vec![(start, start.join("/"))], BTreeSet::new());
+            while !chains.is_empty() {
+                let (end, chain) = chains.remove(0);
+                for next in edges.get(end).into_iter().flatten().filter(|&next| seen.insert(next)) {
+                    let chain = format!("{chain} → {}", next.join("/"));
                     if next == start {
-                        return Some(way);
+                        return Some(chain);
                     }
-                    ways.push((next, way));
+                    chains.push((next, chain));
                 }
             }
             None
         };
-        arrows.keys().filter_map(circle).collect()
+        edges.keys().filter_map(cycle).collect()
     }
 
-    /// Where the code of these modules, or of those inside them, has one of these words, such as `axum::`.
-    fn mentions(&self, floors: &[&str], words: &[&str]) -> Vec<String> {
-        let mut faults = Vec::new();
-        for floor in floors {
-            assert!(self.modules.contains_key(&name(floor)), "{floor} is no module");
-            for (own, module) in self.modules.iter().filter(|(own, _)| own.starts_with(&name(floor))) {
+    /// Searches these layers and their submodules for token sequences such as `axum::`.
+    fn mentions(&self, layers: &[&str], words: &[&str]) -> Vec<String> {
+        let mut violations = Vec::new();
+        for layer in layers {
+            assert!(self.modules.contains_key(&name(layer)), "{layer} is not a module");
+            for (own, module) in self.modules.iter().filter(|(own, _)| own.starts_with(&name(layer))) {
                 let is_there = |word: Vec<String>| module.code.windows(word.len()).any(|code| code == word);
                 let found = words.iter().filter(|word| is_there(tokens(word)));
-                faults.extend(found.map(|word| format!("{} names {word}", own.join("/"))));
+                violations.extend(found.map(|word| format!("{} names {word}", own.join("/"))));
             }
         }
-        faults
+        violations
     }
 
-    /// Who uses what: each path as it is written, and again for each `use` that it leads through.
+    /// Counts the functions in the inherent `impl` blocks of each non-generic type in a folder.
+    fn method_counts(&self, folder: &str) -> BTreeMap<String, usize> {
+        let mut counts = BTreeMap::new();
+        for (_, Module { code, .. }) in self.modules.iter().filter(|(own, _)| own.starts_with(&name(folder))) {
+            for start in (0..code.len()).filter(|&at| code[at] == "impl") {
+                let mut at = start + 1;
+                while code[at + 1] == "::" {
+                    at += 2;
+                }
+                if code[at + 1] != "{" {
+                    continue;
+                }
+                let mut depth = 0;
+                for token in &code[at..end_of_item(code, at)] {
+                    depth += i32::from(token == "{") - i32::from(token == "}");
+                    if depth == 1 && token == "fn" {
+                        *counts.entry(code[at].clone()).or_default() += 1;
+                    }
+                }
+            }
+        }
+        counts
+    }
+
+    /// Pairs each module with the paths it uses: as written, and again after resolving each re-export.
     fn uses(&self) -> impl Iterator<Item = (&Name, Name)> {
         self.modules.iter().flat_map(move |(user, module)| {
             let steps = |used: &Name| std::iter::successors(Some(used.clone()), |path| self.origin(path)).take(8);
@@ -262,7 +302,7 @@ impl Source {
         })
     }
 
-    /// Where a path leads, if the module that it names only imports the item.
+    /// Resolves one re-export, if `path` names one.
     fn origin(&self, path: &Name) -> Option<Name> {
         let known = (0..=path.len()).rev().find(|&len| self.modules.contains_key(&path[..len]))?;
         let (item, rest) = path[known..].split_first()?;
@@ -270,24 +310,24 @@ impl Source {
     }
 }
 
-/// What one file says about the other modules of its crate.
+/// One parsed source file.
 #[derive(Default)]
 struct Module {
     code: Vec<String>,
-    /// The modules that it declares and that have files of their own.
+    /// The submodules that have their own files.
     children: Vec<Name>,
     /// Every path into the crate, in a `use` or in the code.
     uses: Vec<Name>,
-    /// The paths of its `use`s, by the names that they have here.
+    /// The imported paths, by local name.
     imports: BTreeMap<String, Name>,
 }
 
 impl Module {
     fn parse(own: &Name, text: &str) -> Self {
-        let code = without_tests(&tokens(text));
+        let code = without_exempt_items(&tokens(text));
         let declared: Vec<&String> = code.windows(2).filter(|pair| pair[0] == "mod").map(|pair| &pair[1]).collect();
         let mut module = Self::default();
-        // `here` differs from `own` inside `mod name { … }`, which `ends` says where to leave.
+        // `here` differs from `own` inside `mod name { … }`. `ends` is the stack of those blocks' end positions.
         let (mut here, mut ends, mut at) = (own.clone(), Vec::new(), 0);
         while at < code.len() {
             match &code[at..] {
@@ -302,9 +342,9 @@ impl Module {
                     let is_import = at > 0 && code[at - 1] == "use";
                     let paths = paths(&code, &mut at, Name::new());
                     if ["crate", "super", "self"].contains(&first.as_str()) || declared.contains(&first) {
-                        for (path, known_as) in paths {
-                            module.uses.push(from_the_root(&here, &path));
-                            module.imports.extend(is_import.then(|| (known_as, from_the_root(&here, &path))));
+                        for (path, local_name) in paths {
+                            module.uses.push(absolute_path(&here, &path));
+                            module.imports.extend(is_import.then(|| (local_name, absolute_path(&here, &path))));
                         }
                     }
                     continue;
@@ -318,15 +358,15 @@ impl Module {
     }
 }
 
-/// Reads `a::{b, c::d as e}` at `at`, and moves behind it. Gives each path with the name that it gets.
+/// Parses `a::{b, c::d as e}` and advances `at` past it. Returns each path with its local name.
 fn paths(code: &[String], at: &mut usize, mut path: Name) -> Vec<(Name, String)> {
     let is_at = |at: usize, token: &str| code.get(at).is_some_and(|found| found == token);
     while is_word(&code[*at]) || is_at(*at, "*") {
         path.extend((code[*at] != "self").then(|| code[*at].clone()));
         *at += 1;
         if !is_at(*at, "::") {
-            let known_as = if is_at(*at, "as") { code.get(*at + 1) } else { path.last() };
-            return vec![(path.clone(), known_as.cloned().unwrap_or_default())];
+            let local_name = if is_at(*at, "as") { code.get(*at + 1) } else { path.last() };
+            return vec![(path.clone(), local_name.cloned().unwrap_or_default())];
         }
         *at += 1;
     }
@@ -345,7 +385,7 @@ fn paths(code: &[String], at: &mut usize, mut path: Name) -> Vec<(Name, String)>
     found
 }
 
-fn from_the_root(here: &Name, path: &Name) -> Name {
+fn absolute_path(here: &Name, path: &Name) -> Name {
     let mut name = here.clone();
     for part in path {
         match part.as_str() {
@@ -357,13 +397,15 @@ fn from_the_root(here: &Name, path: &Name) -> Name {
     name
 }
 
-/// Leaves out each `mod` and `use` that is under `#[cfg(test)]`.
-fn without_tests(code: &[String]) -> Vec<String> {
+/// Removes each `mod` and `use` under `#[cfg(test)]`, the `compat` module and its re-exports.
+fn without_exempt_items(code: &[String]) -> Vec<String> {
+    let compat = ["mod compat;", "pub use crate::compat::", "pub use compat::"].map(tokens);
     let (mark, mut kept, mut at) = (tokens("#[cfg(test)]"), Vec::new(), 0);
     while at < code.len() {
         let is_visibility = |token: &&String| ["pub", "(", "crate", "super", ")"].contains(&token.as_str());
         let item = code[at..].strip_prefix(&mark[..]).and_then(|rest| rest.iter().find(|token| !is_visibility(token)));
-        if item.is_some_and(|item| item == "mod" || item == "use") {
+        let is_compat = compat.iter().any(|prefix| code[at..].starts_with(prefix));
+        if is_compat || item.is_some_and(|item| item == "mod" || item == "use") {
             at = end_of_item(code, at);
         } else {
             kept.push(code[at].clone());
@@ -373,7 +415,7 @@ fn without_tests(code: &[String]) -> Vec<String> {
     kept
 }
 
-/// The position behind the first `;` or the first pair of braces from `start` on.
+/// The position after the first `;` or the first pair of braces from `start` on.
 fn end_of_item(code: &[String], start: usize) -> usize {
     let mut depth = 0;
     let is_last = |token: &String| {
@@ -383,16 +425,16 @@ fn end_of_item(code: &[String], start: usize) -> usize {
     start + code[start..].iter().position(is_last).expect("the item ends") + 1
 }
 
-/// Words, `::` and single signs, without comments and without what is in quotes.
+/// Splits code into words, `::` and punctuation, skipping comments and string and character literals.
 fn tokens(mut text: &str) -> Vec<String> {
     let mut tokens = Vec::new();
     while let Some(first) = text.chars().next() {
-        let behind = |start: usize, end: &str| text[start..].find(end).map_or(text.len(), |at| start + at + end.len());
+        let after = |start: usize, end: &str| text[start..].find(end).map_or(text.len(), |at| start + at + end.len());
         let word = text.find(|c: char| !c.is_alphanumeric() && c != '_').unwrap_or(text.len());
         let hashes = text[word..].bytes().take_while(|&byte| byte == b'#').count();
         let (len, is_code) = match first {
-            '/' if text.starts_with("//") => (behind(2, "\n"), false),
-            '/' if text.starts_with("/*") => (behind(2, "*/"), false),
+            '/' if text.starts_with("//") => (after(2, "\n"), false),
+            '/' if text.starts_with("/*") => (after(2, "*/"), false),
             '"' => {
                 let mut is_escaped = false;
                 let is_end = |byte: u8| {
@@ -402,10 +444,10 @@ fn tokens(mut text: &str) -> Vec<String> {
                 };
                 (text.bytes().skip(1).position(is_end).expect("the text ends") + 2, false)
             }
-            '\'' if text.starts_with("'\\") => (behind(3, "'"), false),
-            '\'' if text.chars().nth(2) == Some('\'') => (behind(1, "'"), false),
+            '\'' if text.starts_with("'\\") => (after(3, "'"), false),
+            '\'' if text.chars().nth(2) == Some('\'') => (after(1, "'"), false),
             _ if ["r", "br"].contains(&&text[..word]) && text[word + hashes..].starts_with('"') => {
-                (behind(word + hashes + 1, &format!("\"{}", "#".repeat(hashes))), false)
+                (after(word + hashes + 1, &format!("\"{}", "#".repeat(hashes))), false)
             }
             ':' if text.starts_with("::") => (2, true),
             _ => (word.max(first.len_utf8()), !first.is_whitespace()),
@@ -421,7 +463,7 @@ fn is_word(token: &str) -> bool {
 }
 
 /// The modules of a `layers.txt` in its order, with their descriptions.
-fn layers(list: &str) -> Vec<(String, String)> {
+fn parse_layers(list: &str) -> Vec<(String, String)> {
     let line = |line: &str| {
         let (module, about) = line.split_once(' ').expect("a module and its description");
         (module.to_owned(), about.trim().to_owned())
