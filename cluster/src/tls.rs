@@ -18,6 +18,7 @@
 
 mod connection;
 mod expiry;
+mod expiry_log;
 mod identity;
 mod metrics;
 

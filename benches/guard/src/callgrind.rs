@@ -1,6 +1,6 @@
 //! Runs this program under callgrind, and reads what it has counted.
 //!
-//! Callgrind writes a profile at every [`mark`], and counts from zero again. Each case stands between two marks, so
+//! Callgrind writes a profile at every `marker::mark`, and counts from zero again. Each case stands between two marks, so
 //! every second profile is that of a case:
 //!
 //! ```text
@@ -9,18 +9,10 @@
 
 use crate::Result;
 use crate::cases::{CASES, Case};
+use crate::marker::MARK;
 use std::path::Path;
 use std::process::Command;
 use std::{env, fs};
-
-/// The function of the C library that [`mark`] calls, and nothing else does. A function of ours would not do: release
-/// builds have no names. Callgrind's own requests need unsafe code.
-const MARK: &str = "getppid";
-
-/// Ends one profile and begins the next. Without callgrind it has no effect.
-pub(crate) fn mark() {
-    std::hint::black_box(std::os::unix::process::parent_id());
-}
 
 pub(crate) fn is_installed() -> bool {
     Command::new("valgrind").arg("--version").output().is_ok()

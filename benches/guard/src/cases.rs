@@ -1,7 +1,7 @@
 //! The requests that are counted.
 
 use crate::sale::{Answer, Buyer, Sale, post, seat_name};
-use crate::{Result, callgrind};
+use crate::{Result, marker};
 use axum::body::Body;
 use axum::http::{Request, StatusCode};
 use serde_json::json;
@@ -119,11 +119,11 @@ async fn count(sale: &Sale, case: Case, requests: Vec<Request<Body>>) -> Result<
     let (mut answers, began) = (Vec::with_capacity(requests.len()), Instant::now());
     for request in requests {
         if answers.len() == UNCOUNTED {
-            callgrind::mark();
+            marker::mark();
         }
         answers.push(sale.send(request).await?);
     }
-    callgrind::mark();
+    marker::mark();
     // The paused clock jumps when all tasks wait, and no count shows such a wait.
     if began.elapsed().is_zero() { Ok(answers) } else { Err("a request has waited for a timer".into()) }
 }

@@ -12,6 +12,7 @@ mod callgrind;
 mod cases;
 mod keys;
 mod local_cluster;
+mod marker;
 mod sale;
 
 use baseline::Counts;

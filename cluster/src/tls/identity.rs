@@ -1,7 +1,7 @@
 //! The certificates of one member of a cluster. They can be renewed while it runs.
 
-use super::connection::{ExpiryLogThrottle, LoggingClientVerifier};
 use super::expiry::CertificateExpiry;
+use super::expiry_log::{ExpiryLogThrottle, LoggingClientVerifier};
 use crate::tls::bears;
 use rustls_pki_types::pem::PemObject;
 use rustls_pki_types::{CertificateDer, PrivateKeyDer, UnixTime};

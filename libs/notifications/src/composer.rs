@@ -8,7 +8,7 @@ use crate::email::{Email, EmailReason, PendingTransfer};
 use crate::email_template::{EmailKind, EmailTemplate};
 use crate::error::ComposeError;
 use crate::links::order_number;
-use crate::organisation::OrganisationSettings;
+use crate::organisation::bank_details;
 use crate::reader::CachedReader;
 use crate::webhook_endpoint::{DisabledReason, endpoint_name};
 use std::sync::Arc;
@@ -17,7 +17,6 @@ use vestibule_engine::{
     AddressKey, BoughtView, Contact, Event, EventRecord, LanguageCode, Money, News, OrderId, OrderState, OrderView,
     OrganisationId, PaymentOutcome, RelayJob, RequestId, TicketId, Timestamp,
 };
-use vestibule_payments::bank::reference;
 use vestibule_web::Language;
 
 /// Composes notifications for one cluster and its public URL.
@@ -43,16 +42,6 @@ pub struct TurnNotification {
 
 pub(crate) fn language_of(code: LanguageCode) -> Language {
     Language::choose(Some(code.as_str()), None)
-}
-
-/// Returns the bank details for paying an order. Empty if the organisation has removed its bank account.
-pub(crate) fn bank_details(organisation: &OrganisationSettings, order: OrderId) -> Vec<(&'static str, String)> {
-    let Some((holder, iban)) = organisation.text("accountHolder").zip(organisation.text("iban")) else {
-        return Vec::new();
-    };
-    let bic = organisation.text("bic").map(|bic| ("bic", bic.to_owned()));
-    let fields = [("accountHolder", holder.to_owned()), ("iban", reference::in_blocks(iban))].into_iter().chain(bic);
-    fields.chain([("reference", reference::in_blocks(&reference::of(order)))]).collect()
 }
 
 /// The sum of an order's due and completed refunds, in the currency of `like`.

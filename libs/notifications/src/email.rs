@@ -4,7 +4,7 @@ use crate::attachments::{File, qr_image_name};
 use crate::booking_details::BookingDetails;
 use crate::email_template::{EmailKind, EmailTemplate, fill};
 use crate::error::ComposeError;
-use crate::organisation::colour_text;
+use crate::organisation::{bank_details, colour_text};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use vestibule_engine::{OrderId, Timestamp};
@@ -289,8 +289,7 @@ impl Email {
         let occasion = match kind {
             EmailKind::Tickets => EmailReason::Tickets,
             EmailKind::Transfer => {
-                let account =
-                    crate::composer::bank_details(&booking.organisation, OrderId::new(vestibule_engine::GroupId(1), 1));
+                let account = bank_details(&booking.organisation, OrderId::new(vestibule_engine::GroupId(1), 1));
                 EmailReason::Transfer(PendingTransfer { amount, pay_by: soon(7 * 24 * 3_600_000), account })
             }
             EmailKind::Lapsed => EmailReason::Lapsed,

@@ -32,6 +32,7 @@ mod organisation;
 pub mod passes;
 mod reader;
 pub mod seats;
+mod setting;
 mod webhook_endpoint;
 
 pub use attachments::File;

@@ -1,10 +1,11 @@
 //! An organisation's notification settings: profile, brand colour, email templates and webhook endpoints.
 
 use crate::email_template::{EmailKind, EmailTemplate};
+use crate::setting::put_setting_command;
 use crate::webhook_endpoint::{self, Endpoint};
-use serde::Serialize;
 use std::collections::BTreeMap;
-use vestibule_engine::{DirectoryCommand, OrganisationId, Profile, PutSetting, Secret, Setting};
+use vestibule_engine::{DirectoryCommand, OrderId, OrganisationId, Profile, Setting};
+use vestibule_payments::bank::reference;
 use vestibule_web::Language;
 
 /// The default brand colour, which is the accent colour of the pages.
@@ -28,15 +29,14 @@ pub struct OrganisationSettings {
     templates: BTreeMap<String, EmailTemplate>,
 }
 
-/// Returns the command that stores a setting as JSON, or deletes it if `value` is `None`.
-pub(crate) fn put_setting_command(
-    organisation: OrganisationId,
-    name: String,
-    expected_version: Option<u64>,
-    value: Option<&impl Serialize>,
-) -> DirectoryCommand {
-    let value = value.map(|value| Secret(serde_json::to_string(value).unwrap_or_default()));
-    DirectoryCommand::PutSetting(PutSetting { organisation, name, expected_version, value })
+/// Returns the bank details for paying an order. Empty if the organisation has removed its bank account.
+pub(crate) fn bank_details(organisation: &OrganisationSettings, order: OrderId) -> Vec<(&'static str, String)> {
+    let Some((holder, iban)) = organisation.text("accountHolder").zip(organisation.text("iban")) else {
+        return Vec::new();
+    };
+    let bic = organisation.text("bic").map(|bic| ("bic", bic.to_owned()));
+    let fields = [("accountHolder", holder.to_owned()), ("iban", reference::in_blocks(iban))].into_iter().chain(bic);
+    fields.chain([("reference", reference::in_blocks(&reference::of(order)))]).collect()
 }
 
 fn template_setting_name(kind: EmailKind, language: Language) -> String {

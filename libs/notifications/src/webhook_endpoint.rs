@@ -1,6 +1,6 @@
 //! Webhook endpoints: event subscriptions, signing secrets and the private-host allowlist.
 
-use crate::organisation::put_setting_command;
+use crate::setting::put_setting_command;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use serde::{Deserialize, Serialize};

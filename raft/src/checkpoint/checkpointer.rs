@@ -2,7 +2,6 @@
 
 use super::attached::Attached;
 use super::meta::{IDENTITY_KEY, META_KEY, check_identity, damaged, identity, row_key, seal, unseal, unseal_row};
-use super::outage::Outage;
 use super::progress::{CheckpointerProgress, Condition};
 use super::slot::Slot;
 use super::{CATALOG, CheckpointMeta, Saved, namespace, next_index};
@@ -32,6 +31,13 @@ pub(super) enum Request {
     Work(Job),
     /// Write all changes, and stop.
     Close(oneshot::Sender<io::Result<()>>),
+}
+
+/// The state of an outage: the store cannot be used until it is replaced.
+pub(super) struct Outage {
+    pub(super) not_before: Instant,
+    /// How many bytes the last attempt is known to need. With less free space there is no new attempt.
+    pub(super) needed: u64,
 }
 
 pub(super) struct Checkpointer {

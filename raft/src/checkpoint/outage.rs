@@ -5,7 +5,7 @@
 //! a failed flush. Memory holds every group's whole state, so nothing is lost, but the log cannot be purged beyond the
 //! last flush. The old store stays on disk until the new one is complete, so one of them survives a crash.
 
-use super::checkpointer::Checkpointer;
+use super::checkpointer::{Checkpointer, Outage};
 use super::meta::{IDENTITY_KEY, META_KEY, damaged, identity, row_key, seal};
 use super::progress::Condition;
 use super::reading::Pinned;
@@ -31,13 +31,6 @@ const REPAIRS_WINDOW: Duration = Duration::from_secs(3_600);
 /// How long making a new store waits for the log. Nothing else is done meanwhile.
 const LOG_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// The state of an outage: the store cannot be used until it is replaced.
-pub(super) struct Outage {
-    not_before: Instant,
-    /// How many bytes the last attempt is known to need. With less free space there is no new attempt.
-    needed: u64,
-}
-
 /// Whether the node can continue without its store after this error, until the store is replaced.
 pub(super) fn is_recoverable(error: &io::Error) -> bool {
     error.kind() == io::ErrorKind::StorageFull || is_damage(error)
@@ -54,7 +47,7 @@ impl Checkpointer {
     pub(super) fn survive(&mut self, error: io::Error) -> io::Result<()> {
         let now = Instant::now();
         if is_damage(&error) {
-            self.repairs.retain(|mended| now < *mended + REPAIRS_WINDOW);
+            self.repairs.retain(|repaired| now < *repaired + REPAIRS_WINDOW);
             let is_whole = self.all_attached.load(Ordering::Relaxed);
             if self.outage.is_some() || !is_whole || self.repairs.len() >= REPAIRS_MAX {
                 self.fail.send_replace(Condition::Failed(error.to_string()));

@@ -12,9 +12,8 @@
 //! So a crash between two steps leaves at most one extra segment at the end, without a frame in it, or some extra ones
 //! at the beginning. They are removed on opening. A crash never leaves a segment missing.
 
-use super::recover::OpenError;
+use super::error::OpenError;
 use super::stamp::{self, BadStamp, Owner};
-use super::torn_tail;
 use crate::seams::{Disk, DiskFile};
 use std::io;
 use std::sync::Arc;
@@ -27,6 +26,10 @@ const WORDS: usize = 4;
 pub(super) const SLOT_LEN: u64 = 4096;
 /// Length of the file.
 pub(crate) const MANIFEST_LEN: u64 = 2 * SLOT_LEN;
+pub(super) const TORN_TAIL_MAGIC: [u8; 8] = *b"VSTBWCUT";
+/// The torn-tail marker's offset: in the page of the first slot, after the slot itself.
+pub(super) const TORN_TAIL_AT: u64 = SLOT_LEN / 2;
+pub(super) const TORN_TAIL_LEN: usize = 512;
 
 /// The content of the manifest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -49,7 +52,7 @@ pub(crate) struct Manifest {
     owner: Owner,
     generation: u64,
     pub(crate) extent: Extent,
-    /// The frame that was cut off, if any: see [`super::cut`].
+    /// The frame that was cut off, if any: see [`super::torn_tail`].
     pub(super) cut: Option<u64>,
 }
 
@@ -77,6 +80,16 @@ impl Slots {
             (Ok(good), Err(_)) | (Err(_), Ok(good)) => Ok(good),
             (Err(bad), Err(_)) => Err(bad),
         }
+    }
+}
+
+/// The number of the frame that was cut off, if these bytes of a manifest have the mark. A damaged mark counts too.
+pub(super) fn find_torn_tail(manifest: &[u8], owner: Owner) -> Option<u64> {
+    let sector = manifest.get(TORN_TAIL_AT as usize..TORN_TAIL_AT as usize + TORN_TAIL_LEN)?;
+    match stamp::decode(TORN_TAIL_MAGIC, owner, sector) {
+        Ok([frame]) => Some(frame),
+        Err(BadStamp::Blank) => None,
+        Err(_) => Some(0),
     }
 }
 
@@ -108,7 +121,7 @@ impl Manifest {
         let (generation, extent) = slots
             .newest()
             .map_err(|bad| OpenError::of_stamp(bad, MANIFEST_NAME, owner, "neither of its slots is valid"))?;
-        Ok(Self { file, owner, generation, extent, cut: torn_tail::find(&bytes, owner) })
+        Ok(Self { file, owner, generation, extent, cut: find_torn_tail(&bytes, owner) })
     }
 
     /// Writes a new extent. Returns once it is durable.

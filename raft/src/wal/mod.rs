@@ -15,6 +15,7 @@
 //! purge are copied to the end of the log, so that they do not keep old segments. A manifest lists the segments.
 
 mod cold_reader;
+mod error;
 mod group_log;
 mod manifest;
 mod move_up;
@@ -32,11 +33,12 @@ mod torn_tail;
 #[expect(clippy::disallowed_methods, reason = "it reads the files of a node that does not run")]
 mod verify;
 
+pub use error::OpenError;
 pub(crate) use manifest::MANIFEST_NAME;
 pub use move_up::MovedUp;
 pub(crate) use peer_positions::{Seen, Sighting};
 pub use record::{Ballot, EntryBody};
-pub use recover::{OpenError, RecoveryReport};
+pub use recover::RecoveryReport;
 pub use stamp::Owner;
 pub(crate) use stamp::{BadStamp, decode as decode_stamp, encode as encode_stamp};
 pub use torn_tail::accept;

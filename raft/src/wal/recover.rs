@@ -16,12 +16,13 @@
 //! being dropped: they are removed. Frames are numbered without gaps over all segments, so a segment that was exchanged
 //! is noticed. Within a group, each record carries a hash over the records before it.
 
+use super::error::OpenError;
 use super::group_log::{GroupLog, Place};
 use super::manifest::{MANIFEST_NAME, Manifest};
 use super::record::{self, FRAME_HEADER_LEN, Record, RecordBody};
 use super::resident;
 use super::segment::{self, BadHeader, SEGMENT_HEADER_LEN, Segment};
-use super::stamp::{BadStamp, FORMAT, Owner};
+use super::stamp::Owner;
 use super::syncer::{Extents, Head, Written};
 use super::torn_tail;
 use super::{WalConfig, lock};
@@ -31,71 +32,6 @@ use std::collections::BTreeMap;
 use std::io;
 use std::sync::{Arc, Mutex};
 use vestibule_engine::GroupId;
-
-/// Why a log cannot be opened. Nothing was changed on disk.
-#[derive(Debug, thiserror::Error)]
-pub enum OpenError {
-    /// The disk failed.
-    #[error("the log cannot be read: {0}")]
-    Io(#[source] io::Error),
-    /// A file belongs to another node, another cluster, or an earlier data directory of this node.
-    #[error("{file} belongs to {found}; this is {expected}")]
-    Foreign {
-        /// The file.
-        file: String,
-        /// Its owner.
-        found: Owner,
-        /// The owner of this data directory.
-        expected: Owner,
-    },
-    /// A file was written by another version.
-    #[error("{file} has format {found}; this version reads format {FORMAT}")]
-    OtherFormat {
-        /// The file.
-        file: String,
-        /// Its format.
-        found: u32,
-    },
-    /// There are segments but no manifest that lists them.
-    #[error("the log has segments but no manifest")]
-    NoManifest,
-    /// A segment is missing.
-    #[error("segment {0:016x} is missing")]
-    MissingSegment(u64),
-    /// Data that was durable has changed.
-    #[error("the log is damaged in {file} at byte {offset}: {reason}")]
-    Damaged {
-        /// The file.
-        file: String,
-        /// The offset in it.
-        offset: u64,
-        /// What is wrong there.
-        reason: String,
-    },
-    /// A group's log has a gap, or ends before its commit point.
-    #[error("the log of {group} lacks entry {index}")]
-    Hole {
-        /// The group.
-        group: GroupId,
-        /// The first missing index.
-        index: u64,
-    },
-}
-
-impl OpenError {
-    pub(crate) fn of_stamp(bad: BadStamp, file: &str, expected: Owner, damage: &str) -> Self {
-        let file = file.to_owned();
-        match bad {
-            BadStamp::Foreign(found) => Self::Foreign { file, found, expected },
-            BadStamp::OtherFormat(found) => Self::OtherFormat { file, found },
-            BadStamp::Blank | BadStamp::Damaged => Self::Damaged { file, offset: 0, reason: damage.to_owned() },
-        }
-    }
-
-    fn damaged(segment: u64, offset: usize, reason: String) -> Self {
-        Self::Damaged { file: segment::segment_name(segment), offset: offset as u64, reason }
-    }
-}
 
 /// The result of log recovery.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -16,7 +16,6 @@
 //! disk. A quarter of that segment is kept for votes, and entries from other leaders are refused. Purging continues.
 
 use super::segment::{self, SPARE_NAME};
-use super::syncer::Head;
 use super::{Shared, WalConfig};
 use std::io;
 use std::sync::Arc;
@@ -46,9 +45,9 @@ impl Shared {
         self.free_bytes.load(Ordering::Relaxed) >= segment_len.max(ballast_len).saturating_mul(ROOMY_FACTOR)
     }
 
-    /// Notes how many bytes of the current segment are left.
-    pub(crate) fn note_head(&self, head: &Head) {
-        self.head_left.store(head.left(self.config.segment_len), Ordering::Relaxed);
+    /// Records how many bytes of the current segment are left.
+    pub(crate) fn set_head_left(&self, bytes: u64) {
+        self.head_left.store(bytes, Ordering::Relaxed);
     }
 
     pub(crate) fn queued_bytes(&self) -> u64 {

@@ -267,7 +267,7 @@ impl Syncer {
         lock(&self.shared.segments).insert(number, segment.clone());
         self.head.segment = Some(segment);
         self.head.offset = SEGMENT_HEADER_LEN;
-        self.shared.note_head(&self.head);
+        self.shared.set_head_left(self.head.left(self.shared.config.segment_len));
         // On a full disk, assume that this is the last segment until the next disk check.
         self.shared.is_last_segment.store(*self.shared.full.borrow(), Ordering::Relaxed);
         lock(&self.shared.stats).segments += 1;
@@ -320,7 +320,7 @@ impl Syncer {
         self.shared.instruments.sync.observe_duration(before_sync.elapsed());
         self.shared.instruments.records.observe(records.len() as u64);
         self.head.offset += self.frame.len() as u64;
-        self.shared.note_head(&self.head);
+        self.shared.set_head_left(self.head.left(self.shared.config.segment_len));
         self.shared.frames.store(self.head.next_sequence, Ordering::SeqCst);
         self.head.next_sequence += 1;
         let mut stats = lock(&self.shared.stats);

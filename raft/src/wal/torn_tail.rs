@@ -5,32 +5,17 @@
 //! indistinguishable. So the marker is made durable before the frame is truncated. It is stored in an unused sector of
 //! the manifest, because a full disk may have no room for another file.
 
-use super::manifest::{MANIFEST_NAME, SLOT_LEN};
+use super::manifest::{MANIFEST_NAME, TORN_TAIL_AT, TORN_TAIL_LEN, TORN_TAIL_MAGIC};
 use super::peer_positions::SEEN_NAME;
-use super::stamp::{self, BadStamp, Owner};
+use super::stamp::{self, Owner};
 use super::{Shared, Wal};
 use crate::seams::{Disk, DiskFile};
 use std::io;
 use std::sync::Arc;
 
-const MAGIC: [u8; 8] = *b"VSTBWCUT";
-/// In the page of the first slot, after the slot itself.
-const AT: u64 = SLOT_LEN / 2;
-const LEN: usize = 512;
-
-/// The number of the frame that was cut off, if these bytes of a manifest have the mark. A damaged mark counts too.
-pub(super) fn find(manifest: &[u8], owner: Owner) -> Option<u64> {
-    let sector = manifest.get(AT as usize..AT as usize + LEN)?;
-    match stamp::decode(MAGIC, owner, sector) {
-        Ok([frame]) => Some(frame),
-        Err(BadStamp::Blank) => None,
-        Err(_) => Some(0),
-    }
-}
-
 /// Marks durably that this frame is cut off.
 pub(super) async fn mark(manifest: &dyn DiskFile, owner: Owner, frame: u64) -> io::Result<()> {
-    manifest.write_at(AT, &stamp::encode(MAGIC, owner, &[frame])).await?;
+    manifest.write_at(TORN_TAIL_AT, &stamp::encode(TORN_TAIL_MAGIC, owner, &[frame])).await?;
     manifest.sync_data().await
 }
 
@@ -48,7 +33,7 @@ pub async fn accept(disk: &dyn Disk) -> io::Result<()> {
 /// Removes the mark.
 async fn clear(disk: &dyn Disk) -> io::Result<()> {
     let manifest = disk.open(MANIFEST_NAME).await?;
-    manifest.write_at(AT, &[0; LEN]).await?;
+    manifest.write_at(TORN_TAIL_AT, &[0; TORN_TAIL_LEN]).await?;
     manifest.sync_data().await
 }
 

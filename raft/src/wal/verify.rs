@@ -3,13 +3,12 @@
 //! Opening a log stops at the first error. This applies the same rules, continues after each error, and changes
 //! nothing.
 
-use super::manifest::{Extent, MANIFEST_NAME, Slots};
+use super::manifest::{Extent, MANIFEST_NAME, Slots, find_torn_tail};
 use super::peer_positions::{self, SEEN_NAME};
 use super::record::{self, FRAME_HEADER_LEN, RecordBody};
 use super::recover::later_frame;
 use super::segment::{self, BadHeader, SEGMENT_HEADER_LEN};
 use super::stamp::{BadStamp, Owner};
-use super::torn_tail;
 use crate::findings::{Finding, Report};
 use bytes::Bytes;
 use std::collections::BTreeMap;
@@ -134,7 +133,7 @@ fn verify_manifest(bytes: &[u8], owner: Owner, report: &mut Report) -> Option<Ex
             report.add(Finding { offset: Some(offset), ..Finding::damage(in_log(MANIFEST_NAME), reason) });
         }
     }
-    if torn_tail::find(bytes, owner).is_some() {
+    if find_torn_tail(bytes, owner).is_some() {
         let reason = "the log tail was truncated, and the node has not caught up with a leader since";
         report.add(Finding::note(in_log(MANIFEST_NAME), reason));
     }

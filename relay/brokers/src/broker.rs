@@ -1,5 +1,6 @@
 //! The common entry point for all kinds of broker.
 
+use crate::error::BrokerError;
 use crate::message::{Message, Unpublished};
 use crate::pool::{Pool, Publish};
 use crate::settings::BrokerSettings;
@@ -7,23 +8,6 @@ use tokio_rustls::rustls::crypto::aws_lc_rs;
 
 /// Publishes to one broker. It connects lazily and reconnects after errors.
 pub struct Broker(Box<dyn Publish>);
-
-/// Why broker settings are invalid. Messages never quote values, because a secret may be under the wrong key.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
-pub enum BrokerError {
-    /// The program was built without this kind of broker.
-    #[error("this program was built without {0}: build it with `--features {0}`")]
-    NotBuiltIn(&'static str),
-    /// A setting has an invalid value.
-    #[error("`{key}` {why}")]
-    BadSetting {
-        /// The key in the table.
-        key: &'static str,
-        /// The problem, worded to follow the key.
-        why: String,
-    },
-}
 
 impl Broker {
     /// Checks the settings and reads their `ca_file`. Connects to nothing.
@@ -55,11 +39,5 @@ impl Broker {
     /// resend all the messages.
     pub async fn publish(&self, messages: &[Message]) -> Result<(), Unpublished> {
         self.0.publish(messages).await
-    }
-}
-
-impl BrokerError {
-    pub(crate) fn bad(key: &'static str, why: impl Into<String>) -> Self {
-        Self::BadSetting { key, why: why.into() }
     }
 }

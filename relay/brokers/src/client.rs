@@ -1,7 +1,10 @@
 //! The trait that each broker protocol implements. The pool handles timeouts and connection reuse.
 
 use crate::message::Message;
-use crate::pool::PUBLISH_TIMEOUT;
+use std::time::Duration;
+
+/// How long a call may take, from waiting for a connection to the last confirmation.
+pub const PUBLISH_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// A client for one broker protocol.
 pub(crate) trait Client: Send + Sync + 'static {

@@ -1,6 +1,6 @@
 //! Broker addresses and TLS configuration.
 
-use crate::broker::BrokerError;
+use crate::error::BrokerError;
 use std::fmt;
 use std::net::Ipv6Addr;
 use std::path::Path;

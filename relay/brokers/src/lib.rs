@@ -27,6 +27,7 @@ mod broker;
 mod client;
 mod compat;
 mod endpoint;
+mod error;
 #[cfg(feature = "kafka")]
 mod kafka;
 // Outside of `kafka`, so that its tests run without the feature.
@@ -39,9 +40,10 @@ mod pool;
 mod rabbitmq;
 mod settings;
 
-pub use broker::{Broker, BrokerError};
+pub use broker::Broker;
+pub use client::PUBLISH_TIMEOUT;
+pub use error::BrokerError;
 pub use message::{BODY_LEN_MAX, Message, Unpublished};
-pub use pool::PUBLISH_TIMEOUT;
 pub use settings::{BrokerSettings, KafkaSettings, Mechanism, NatsSettings, RabbitmqSettings, Sasl, Secret};
 
 #[doc(hidden)]

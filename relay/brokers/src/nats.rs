@@ -3,11 +3,10 @@
 //! A JetStream publish is a plain request with a JSON reply. The client's `jetstream` feature is not used, because it would
 //! enable tokio's `test-util` in the shipped binary.
 
-use crate::broker::BrokerError;
-use crate::client::{Client, Failure};
+use crate::client::{Client, Failure, PUBLISH_TIMEOUT};
 use crate::endpoint::{Endpoint, Tls, tls};
+use crate::error::BrokerError;
 use crate::message::{CONTENT_TYPE, Message, is_dotted_name};
-use crate::pool::PUBLISH_TIMEOUT;
 use crate::settings::NatsSettings;
 use async_nats::{ConnectOptions, HeaderMap, HeaderValue, Request, RequestError, RequestErrorKind};
 use serde::Deserialize;

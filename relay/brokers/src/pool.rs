@@ -3,7 +3,7 @@
 //! A connection returns to the pool only when no response is outstanding. A cancelled or timed-out call closes its
 //! connection, so a stale confirmation is never attributed to another message.
 
-use crate::client::{Client, Failure};
+use crate::client::{Client, Failure, PUBLISH_TIMEOUT};
 use crate::message::{Message, Unpublished};
 use futures::future::BoxFuture;
 use parking_lot::Mutex;
@@ -11,8 +11,6 @@ use std::time::Duration;
 use tokio::sync::Semaphore;
 use tokio::time::{Instant, timeout};
 
-/// How long a call may take, from waiting for a connection to the last confirmation.
-pub const PUBLISH_TIMEOUT: Duration = Duration::from_secs(10);
 /// The maximum number of concurrent calls to the broker. Others wait.
 const CONNECTIONS_MAX: usize = 16;
 /// Connections idle for longer are discarded, because routers drop idle connections silently.

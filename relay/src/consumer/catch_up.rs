@@ -4,7 +4,7 @@
 //! unique part number, so every relay generates the same ids. They are not part of the hash chain.
 
 use super::GroupSink;
-use super::reader::{ReadBatch, route};
+use super::routing::{ReadBatch, route};
 use tokio::sync::mpsc::Sender;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{

@@ -13,6 +13,7 @@
 mod backlog;
 mod catch_up;
 mod reader;
+mod routing;
 mod sending;
 mod standby;
 mod worker;

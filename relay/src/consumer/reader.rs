@@ -2,28 +2,19 @@
 
 use super::GroupSink;
 use super::catch_up::catch_up;
+use super::routing::{ReadBatch, route};
 use crate::context::RETRY_DELAY;
 use futures::StreamExt;
 use std::time::Duration;
 use tokio::sync::mpsc::Sender;
 use tokio::time::{sleep, timeout};
 use vestibule_cluster::WatchError;
-use vestibule_engine::{Event, EventRecord, Gap, Lane, OutboxMessage, Sequence};
+use vestibule_engine::{Event, Gap, OutboxMessage, Sequence};
 
 /// A watch that is idle for this long is restarted, because its node may be partitioned.
 const WATCH_IDLE_TIMEOUT: Duration = Duration::from_secs(5);
 /// The maximum number of events per batch.
 const CHUNK_LEN: usize = 256;
-
-/// A batch of routed messages.
-#[derive(Default)]
-pub(super) struct ReadBatch {
-    pub(super) messages: Vec<(Lane, OutboxMessage)>,
-    /// The last event examined; `None` for synthetic catch-up events.
-    pub(super) through: Option<Sequence>,
-    /// Whether dead-lettered lanes were manually retried or dropped.
-    pub(super) dead_letters_changed: bool,
-}
 
 /// Emits catch-up events for the gap, then follows the log after `acknowledged`. Returns if the next event is no longer
 /// in the log.
@@ -61,16 +52,5 @@ pub(super) async fn read(target: GroupSink, gap: Option<Gap>, acknowledged: Sequ
                 break;
             }
         }
-    }
-}
-
-/// Retries until routing succeeds, because no event may be skipped.
-pub(super) async fn route(target: &GroupSink, record: &EventRecord) -> Vec<(Lane, u64)> {
-    loop {
-        match target.deliverer.route(record).await {
-            Ok(lanes) => return lanes,
-            Err(error) => tracing::debug!(group = %target.group, %error, "cannot route event, retrying"),
-        }
-        sleep(RETRY_DELAY).await;
     }
 }

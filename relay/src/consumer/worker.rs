@@ -4,7 +4,8 @@
 
 use super::GroupSink;
 use super::backlog::Backlog;
-use super::reader::{ReadBatch, read};
+use super::reader::read;
+use super::routing::ReadBatch;
 use super::sending::{JobReport, LeaseState, send};
 use crate::context::{LEASE_DURATION, RETRY_DELAY};
 use crate::deliverer::{Failure, truncate_response};

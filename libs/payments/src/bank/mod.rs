@@ -5,6 +5,7 @@
 //! - [`statement`]: parses incoming payments from bank statements.
 //! - [`payout`]: reconciles a provider's payout report with the ledger.
 
+mod error;
 pub mod payee;
 pub mod payout;
 pub mod reference;

@@ -1,6 +1,6 @@
 //! Parses CSV files, detecting the encoding, the delimiter and the header row.
 
-use super::statement::{BadFile, LINES_MAX};
+use super::error::{BadFile, LINES_MAX};
 use csv::StringRecord;
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use vestibule_engine::Currency;

@@ -6,9 +6,9 @@
 
 mod failure;
 
-use crate::broker::BrokerError;
 use crate::client::{Client, Failure};
 use crate::endpoint::{Endpoint, Tls, tls};
+use crate::error::BrokerError;
 use crate::kafka_partition::partition_of;
 use crate::message::{CONTENT_TYPE, Message};
 use crate::settings::{KafkaSettings, Mechanism, Sasl};

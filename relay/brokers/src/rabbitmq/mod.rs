@@ -14,11 +14,10 @@
 mod listener;
 mod session;
 
-use crate::broker::BrokerError;
-use crate::client::{Client, Failure};
+use crate::client::{Client, Failure, PUBLISH_TIMEOUT};
 use crate::endpoint::{Endpoint, tls};
+use crate::error::BrokerError;
 use crate::message::{Message, NAME_LEN_MAX};
-use crate::pool::PUBLISH_TIMEOUT;
 use crate::settings::RabbitmqSettings;
 use amqprs::connection::OpenConnectionArguments;
 use amqprs::tls::TlsAdaptor;

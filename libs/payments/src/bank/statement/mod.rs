@@ -9,12 +9,11 @@ pub(super) mod numbers;
 #[cfg(test)]
 mod tests;
 
+pub use super::error::{BadFile, LINES_MAX};
+
 use super::table;
 use jiff::civil::Date;
 use vestibule_engine::{Currency, Money, OrderId};
-
-/// The maximum number of lines in a statement or payout report.
-pub const LINES_MAX: usize = 20_000;
 
 /// A parsed bank statement.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -41,23 +40,6 @@ pub struct Credit {
     /// The deduplication key, 32 hex digits. It is stable across imports and unique within the file, even for identical
     /// lines. For a line with an order reference, it is also independent of the file format.
     pub checksum: String,
-}
-
-/// Why a file cannot be parsed. The whole file is rejected.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum BadFile {
-    /// The file is empty or has an unsupported format.
-    #[error("the file format is not supported")]
-    Format,
-    /// A required column is missing: `date`, `amount`, `text` or `currency`.
-    #[error("the file has no column for the {0}")]
-    Column(&'static str),
-    /// This line, counted from 1, cannot be parsed.
-    #[error("line {0} cannot be read")]
-    Line(usize),
-    /// The file has too many lines.
-    #[error("the file has more than {LINES_MAX} lines: export a shorter date range")]
-    TooLong,
 }
 
 /// Parses a statement, detecting its format and encoding. `default_currency` applies to a CSV file that specifies none.
