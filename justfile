@@ -16,7 +16,7 @@ nightly $VESTIBULE_SERVERS="required":
     just loom 3
     just fuzz 60
     just chaos
-    just described
+    just openapi-fuzz
 
 # Formats the code.
 fmt:
@@ -77,12 +77,12 @@ brokers:
 
 # The tests named `long_…`, and the chaos and upgrade tests in their short form. The slowest ones run only in `nightly`.
 long $VESTIBULE_RANDOM_COMMANDS="100000":
-    cargo test --locked --no-fail-fast --tests -- --ignored long_ --skip described::
-    cargo test --locked --no-fail-fast --features brokers --test chaos -- --skip slow_disk:: --skip growing:: --skip receivers:: --skip damaged::
+    cargo test --locked --no-fail-fast --tests -- --ignored long_ --skip openapi_fuzz::
+    cargo test --locked --no-fail-fast --features brokers --test chaos -- --skip slow_disk:: --skip scaling:: --skip receivers:: --skip damaged::
 
-# Schemathesis against the demo. `just described guest` is one caller.
-described $VESTIBULE_CALLER="":
-    VESTIBULE_SCHEMATHESIS=full cargo test --locked --test program -- --ignored --nocapture described::
+# Schemathesis against the demo. `just openapi-fuzz guest` is one caller.
+openapi-fuzz $VESTIBULE_CALLER="":
+    VESTIBULE_SCHEMATHESIS=full cargo test --locked --test program -- --ignored --nocapture openapi_fuzz::
 
 # Optimised, the simulator is ten times as fast. Built one by one, the two would get other features and two builds of what they share.
 [private]
@@ -113,7 +113,7 @@ fuzz seconds="5":
     engine/fuzz/run command_decoding {{seconds}}
     engine/fuzz/run row_decoding {{seconds}}
 
-# The bad days of docs/testing.md in full numbers. Some need root. `long` has a short form.
+# The chaos tests of docs/testing.md at full size. Some need root. `long` has a short form.
 chaos:
     VESTIBULE_CHAOS=full cargo test --locked --features brokers --test chaos -- --nocapture
 

@@ -36,3 +36,6 @@ pub mod stripe;
 pub use accounts::{Account, Accounts};
 pub use api_client::{Reply, Transport};
 pub use provider::*;
+
+#[doc(hidden)]
+pub use crate::compat::root::*;

@@ -23,7 +23,7 @@ pub(super) async fn make(comparison: &mut Comparison<'_>) {
     let (client, arguments) = (&comparison.client.clone(), &RefCell::new(BTreeSet::new()));
     macro_rules! calls {
         ($($name:ident($($argument:expr),*);)+) => {$(
-            let make: CallFn<'_> = &|| Box::pin(async { shown(client.$name($(noted($argument, arguments)),*).await) });
+            let make: CallFn<'_> = &|| Box::pin(async { debug_result(client.$name($(record_argument($argument, arguments)),*).await) });
             comparison.call(stringify!($name), make).await;
         )+};
     }

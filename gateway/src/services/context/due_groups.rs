@@ -7,7 +7,7 @@ use vestibule_engine::GroupId;
 
 /// Groups that the reconciler should process before its next regular round.
 #[derive(Default)]
-pub(super) struct DueGroups {
+pub(in crate::services) struct DueGroups {
     groups: Mutex<BTreeSet<GroupId>>,
     pub(in crate::services) added: Notify,
 }

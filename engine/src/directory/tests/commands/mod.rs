@@ -127,7 +127,7 @@ fn dependent(row: DirectoryRow) -> DirectoryRow {
 }
 
 fn apart(row: DirectoryRow, incompatible_with: &'static [&'static str]) -> DirectoryRow {
-    DirectoryRow { incompatible_with: apart, ..row }
+    DirectoryRow { incompatible_with, ..row }
 }
 
 pub(super) fn ask(

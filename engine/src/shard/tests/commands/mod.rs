@@ -186,7 +186,7 @@ fn dependent(row: ShardRow) -> ShardRow {
 }
 
 fn apart(row: ShardRow, incompatible_with: &'static [&'static str]) -> ShardRow {
-    ShardRow { incompatible_with: apart, ..row }
+    ShardRow { incompatible_with, ..row }
 }
 
 /// A refusal case that needs a setup function as well as a script.
