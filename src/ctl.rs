@@ -84,8 +84,8 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         CtlCommand::Recover(args) => crate::recover::run(&args).await,
         CtlCommand::Certs(args) if args.keep_renewing => certs::keep_renewing(&args).await,
         CtlCommand::Certs(args) => certs::issue(&args),
-        CtlCommand::VerifyData { directory, request_timeout_seconds, scratch, json } => {
-            verify::run(&directory, scratch.as_deref(), Duration::from_secs(request_timeout_seconds), json)
+        CtlCommand::VerifyData { directory, read_timeout_seconds, scratch, json } => {
+            verify::run(&directory, scratch.as_deref(), Duration::from_secs(read_timeout_seconds), json)
         }
         CtlCommand::AcceptData { directory } => {
             vestibule_raft::data::accept(&directory)?;

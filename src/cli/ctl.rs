@@ -158,7 +158,7 @@ pub(crate) enum CtlCommand {
         /// Timeout for reading checkpoints, in seconds without progress. On timeout they are reported as not checked.
         /// The whole read may take longer.
         #[arg(long, alias = "patience-seconds", value_name = "SECONDS", default_value_t = 120)]
-        request_timeout_seconds: u64,
+        read_timeout_seconds: u64,
         /// Directory for a temporary copy of the checkpoints; by default the system's temporary directory.
         #[arg(long)]
         scratch: Option<PathBuf>,

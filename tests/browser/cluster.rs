@@ -16,7 +16,7 @@ fn cluster_page_is_keyboard_operable() {
     let drain = "button[name=drain][value='4']";
     window.see(drain);
     axe::check(&window, "cluster");
-    window.picture("cluster-desk");
+    window.picture("cluster-desktop");
 
     // The statistics refresh without moving the focus.
     window.run(&format!("document.querySelector(\"{drain}\").focus()"));
@@ -36,5 +36,5 @@ fn cluster_page_is_keyboard_operable() {
         troubles.contains("Node 2 cannot be reached; every group still has a majority").then_some(())
     });
     axe::check(&window, "cluster with a dead node");
-    window.picture("cluster-dead-node-desk");
+    window.picture("cluster-dead-node-desktop");
 }

@@ -110,7 +110,7 @@ fn buyer_queues_picks_seats_and_gets_tickets() {
     first.see("#best");
     join(&second, &cluster, &showtime);
     second.see("[data-stand='waiting']");
-    second.picture("waiting-desk");
+    second.picture("waiting-desktop");
     axe::check(&second, "waiting");
 
     // Without JavaScript, request the two best seats.
@@ -138,15 +138,15 @@ fn buyer_queues_picks_seats_and_gets_tickets() {
 
     // The second buyer's page shows the call without a reload.
     second.see("form[action$='/claim'] button");
-    second.picture("called-desk");
+    second.picture("called-desktop");
     axe::check(&second, "called");
     second.press("form[action$='/claim'] button");
     choose_on_map(&second, 2);
-    second.picture("seats-desk");
+    second.picture("seats-desktop");
     axe::check(&second, "seats");
     second.press(".basket button[form=seats]");
     pay(&second, 2);
-    second.picture("tickets-desk");
+    second.picture("tickets-desktop");
     axe::check(&second, "tickets");
     second.open(&format!("{}/tickets", cluster.urls()[0]));
     second.see("a[href^='/orders/']");
@@ -172,7 +172,7 @@ fn second_buyer_of_a_seat_sees_the_conflict() {
     quick.see(HOLD_TIMER);
     slow.press(".basket button[form=seats]");
     slow.see(".notice");
-    slow.picture("seat-taken-desk");
+    slow.picture("seat-taken-desktop");
     assert_eq!(slow.text(HOLD_TIMER), None, "nothing is kept for the second");
     quick.press(".basket button[form=seats]");
     pay(&quick, 1);

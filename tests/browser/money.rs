@@ -73,5 +73,5 @@ fn redirect_and_transfer_payments_appear_in_the_ledger() {
     let ledger = office.see("#ledger .lines");
     assert!(ledger.contains("Test payments") && ledger.contains("€999"), "{ledger}");
     axe::check(&office, "money");
-    office.picture("money-desk");
+    office.picture("money-desktop");
 }

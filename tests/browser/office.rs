@@ -31,17 +31,17 @@ fn order_search_and_seat_refund_are_keyboard_operable() {
     go_to(&office, "#q", 'b');
     office.keys("uyer@".chars().chain([ENTER]));
     office.see("tbody a[href^='/organiser/orders/order_']");
-    office.picture("office-orders-desk");
+    office.picture("office-orders-desktop");
     go_to(&office, "tbody a[href^='/organiser/orders/order_']", ENTER);
     office.see("form[action$='/refund']");
-    office.picture("office-order-desk");
+    office.picture("office-order-desktop");
     axe::check(&office, "order");
     go_to(&office, "input[name=seat]", SPACE);
     go_to(&office, "form[action$='/refund'] button.main", ENTER);
     // The page asks for confirmation.
     office.see("form[action$='/refund'] button.bad");
     axe::check(&office, "what goes back");
-    office.picture("office-refund-desk");
+    office.picture("office-refund-desktop");
     go_to(&office, "form[action$='/refund'] button.bad", ENTER);
     office.see(".notice.done");
     let left = office.run("return document.querySelectorAll('input[name=seat]').length");
@@ -79,7 +79,7 @@ fn seats_are_blocked_by_dragging_or_typing() {
         let words = office.run("return document.querySelector('#words').value");
         words.as_str().is_some_and(|words| !words.is_empty()).then_some(())
     });
-    office.picture("office-seats-desk");
+    office.picture("office-seats-desktop");
     office.write("#reason", "cameras");
     office.press("#keep button.main");
     office.see(".notice.done");
@@ -99,7 +99,7 @@ fn seats_are_blocked_by_dragging_or_typing() {
     for page in ["figures", "report", "guests"] {
         office.open(&format!("{path}/{page}"));
         office.see("h1");
-        office.picture(&format!("office-{page}-desk"));
+        office.picture(&format!("office-{page}-desktop"));
         axe::check(&office, page);
     }
     office.press("header a[href='/organiser/figures']");

@@ -125,7 +125,7 @@ fn newest_segment(data: &Path) -> PathBuf {
 
 /// Whether `ctl verify-data` finds no damage in the victim's data.
 fn is_clean(cluster: &Cluster) -> bool {
-    let args = ["ctl", "verify-data", "--request-timeout-seconds", "10"];
+    let args = ["ctl", "verify-data", "--read-timeout-seconds", "10"];
     let output = vestibule(&args).arg(cluster.node_data(VICTIM)).output().expect("the binary runs");
     output.status.success()
 }

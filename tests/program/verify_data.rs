@@ -21,7 +21,7 @@ fn files(directory: &Path) -> Vec<PathBuf> {
 /// Runs `ctl verify-data`. Returns whether it succeeded, and its report.
 fn look(directory: &Path) -> (bool, Value) {
     let directory = directory.to_str().expect("plain names");
-    let args = ["ctl", "verify-data", directory, "--request-timeout-seconds", "5", "--json"];
+    let args = ["ctl", "verify-data", directory, "--read-timeout-seconds", "5", "--json"];
     let output = vestibule(&args).output().expect("the binary runs");
     let report = serde_json::from_slice(&output.stdout);
     (output.status.success(), report.unwrap_or_else(|_| String::from_utf8_lossy(&output.stderr).into_owned().into()))
@@ -82,7 +82,7 @@ fn slow_sync_does_not_fail_checkpoint_verification() {
     std::fs::write(&sync, "#!/bin/sh\nexec sleep 3\n").expect("files can be written");
     std::fs::set_permissions(&sync, std::os::unix::fs::PermissionsExt::from_mode(0o700)).expect("it is ours");
     let path = format!("{}:{}", slow.path().display(), std::env::var("PATH").expect("programs are found by it"));
-    let args = ["ctl", "verify-data", data.to_str().expect("plain names"), "--request-timeout-seconds", "1"];
+    let args = ["ctl", "verify-data", data.to_str().expect("plain names"), "--read-timeout-seconds", "1"];
     let begun = std::time::Instant::now();
     let output = vestibule(&args).env("PATH", path).output().expect("the binary runs");
     let says = String::from_utf8_lossy(&output.stdout);

@@ -8,7 +8,7 @@ use lru::LruCache;
 use parking_lot::Mutex;
 use std::num::NonZeroUsize;
 use std::sync::Arc;
-use vestibule_web::views::Details;
+use vestibule_web::views::PageDetails;
 use vestibule_web::{Frame, RenderError, View};
 
 /// How many pages are kept.
@@ -26,7 +26,7 @@ pub(crate) struct PageCache {
 struct CachedPage {
     view: View,
     frame: Frame,
-    details: Details,
+    details: PageDetails,
     text: Text,
 }
 
@@ -49,10 +49,10 @@ impl PageCache {
     }
 
     /// Renders a page, unless that was done before.
-    pub(crate) fn render(&self, view: &View, mut frame: Frame, details: &Details) -> Result<PageBody, RenderError> {
+    pub(crate) fn render(&self, view: &View, mut frame: Frame, details: &PageDetails) -> Result<PageBody, RenderError> {
         // The query string appears in the page's links, and may differ for each visitor.
         if !is_cacheable(view, details) || frame.path.contains('?') {
-            return vestibule_web::render_with(view, &frame, details).map(PageBody::Private);
+            return vestibule_web::render_page(view, &frame, details).map(PageBody::Private);
         }
         let key = std::mem::replace(&mut frame.key, self.placeholder.clone());
         let name = (frame.path.clone(), frame.language.code());
@@ -62,7 +62,7 @@ impl PageCache {
         {
             return Ok(known.text.with_key(&key));
         }
-        let page = vestibule_web::render_with(view, &frame, details)?;
+        let page = vestibule_web::render_page(view, &frame, details)?;
         let len = page.len() + frame.path.len();
         let text = match page.contains(&self.placeholder) {
             true => Text::AroundKeys(page.split(&self.placeholder).map(str::to_owned).collect()),
@@ -88,11 +88,11 @@ impl Text {
 }
 
 /// Whether the page has no visitor-specific content.
-fn is_cacheable(view: &View, details: &Details) -> bool {
+fn is_cacheable(view: &View, details: &PageDetails) -> bool {
     let is_public = match view {
         View::Home(_) | View::Event(_) | View::Canceled(_) => true,
         View::Line(line) => line.ticket.is_none() && line.link.is_none(),
         _ => false,
     };
-    is_public && details.pay.bought.is_none() && details.line.turns.as_ref().is_none_or(Vec::is_empty)
+    is_public && details.pay.bought.is_none() && details.queue.turns.as_ref().is_none_or(Vec::is_empty)
 }

@@ -10,6 +10,7 @@ use crate::cache::{CachedEvent, Showtime};
 use crate::common::idempotency::digest;
 use crate::common::validation;
 use crate::http::problem::Problem;
+use crate::services::SignedIn;
 use std::time::Duration;
 use tokio::time::timeout;
 use vestibule_api::Code;
@@ -54,7 +55,7 @@ pub(super) async fn checkout(
 async fn prefilled_form(visit: &Visit) -> Pay {
     let mut pay = blank_form(visit);
     if let Some(caller) = visit.caller.filter(|caller| caller.session().is_ok() && visit.saved_buyer.is_none())
-        && let Ok(Ok((.., account))) =
+        && let Ok(Ok(SignedIn { account, .. })) =
             timeout(ACCOUNT_TIMEOUT, Box::pin(visit.app.sessions.get_own_account(caller))).await
     {
         (pay.name.value, pay.email.value) = (account.wishes.name, account.email.unwrap_or_default());

@@ -12,7 +12,7 @@ use crate::common::error::no_such_order;
 use crate::http::extract::{Id, Query};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
-use crate::services::{OrderWithShowtime, left_of};
+use crate::services::{OrderWithShowtime, refundable_amount};
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::{
@@ -138,7 +138,7 @@ pub(super) async fn order_page(
         State::PendingPayment if matches!(opened, OrderAccess::ByLink { .. }) => return Err(no_such_order().into()),
         // The order is about to be refunded.
         State::Completed if is_cancelled => {
-            OrderState::Refunded(RefundView { amount: money(left_of(order)), done: false })
+            OrderState::Refunded(RefundView { amount: money(refundable_amount(order)), done: false })
         }
         State::PendingPayment if is_cancelled => OrderState::Canceled,
         State::PendingPayment => {

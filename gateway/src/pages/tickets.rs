@@ -7,7 +7,7 @@ use super::visit::{FrameSettings, Visit, with_retry};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::http::session::cookie;
-use crate::services::{left_of, quantity};
+use crate::services::{quantity, refundable_amount};
 use axum::response::Response;
 use futures::future::join_all;
 use http::{HeaderMap, StatusCode};
@@ -79,7 +79,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
             order: order.order.to_string(),
             show: show(&showtime, cached_event.as_deref()),
             quantity: quantity(&order.places),
-            total: money(if order.state == OrderState::Completed { left_of(order) } else { order.total }),
+            total: money(if order.state == OrderState::Completed { refundable_amount(order) } else { order.total }),
             to_pay,
             refunded: matches!(order.state, OrderState::RefundDue | OrderState::Refunded),
         };

@@ -116,23 +116,23 @@ fn order_keeps_its_email_while_a_payment_or_refund_is_outstanding() {
         2s ann order h2                              => o2 pendingPayment until 602s: A2, 5000
         2s ann cancel o2                             => o2 canceled: A2, 5000
         2s ann order h3                              => o3 pendingPayment until 602s: A3, 5000
-        3s org people erase ann@example.org house=2  => 0 mended
-        3s org people erase Ann@example.org until=1s => 1 mended
+        3s org people erase ann@example.org house=2  => 0 changed
+        3s org people erase Ann@example.org until=1s => 1 changed
         3s org find Ann                              => o3 of ann@example.org, o2 of ann@example.org, more before o2
         3s org show o1                               => o1 completed: A1, 5000, captured 5000
-        3s org people forget unpaid                  => 3 mended
+        3s org people forget unpaid                  => 3 changed
         3s org show forgotten                        => None
         4s ann pay o3 p1 ok 5000                     => o3 completed: A3, 5000, captured 5000
-        4s org people forget unpaid                  => 3 mended
+        4s org people forget unpaid                  => 3 changed
         4s org show forgotten                        => Some(Unpaid)
         4s org refund o3                             => o3 refundDue: , 5000, captured 5000, due 5000
-        4s org people erase ann@example.org          => 0 mended, more to do
-        4s org people forget all                     => 3 mended
+        4s org people erase ann@example.org          => 0 changed, more to do
+        4s org people forget all                     => 3 changed
         4s org show forgotten                        => Some(Unpaid)
         5s org repay o3 r9 ok 5000                   => o3 refunded: , 5000, captured 5000, refunded 5000
-        5s org people forget all from=3              => 3 mended
+        5s org people forget all from=3              => 3 changed
         5s org show forgotten                        => Some(Unpaid)
-        5s org people forget all                     => 3 mended
+        5s org people forget all                     => 3 changed
         5s org show forgotten                        => All
         5s org find erased                           => o3 of erased@invalid, o2 of erased@invalid, more before o2
     "#]]);
@@ -153,11 +153,11 @@ fn bulk_identity_changes_run_in_batches() {
     }
     let lines = expect![[r#"
         2s ann show traces                => 200 from Some(3)
-        2s org people erase a@b.example   => 256 mended, more to do
-        2s org people forget all from=256 => 512 mended, more to do
+        2s org people erase a@b.example   => 256 changed, more to do
+        2s org people forget all from=256 => 512 changed, more to do
         2s org show forgotten             => None
-        2s org people forget all from=512 => 600 mended
-        2s org people erase a@b.example   => 0 mended
+        2s org people forget all from=512 => 600 changed
+        2s org people erase a@b.example   => 0 changed
     "#]];
     crate::transcript::check(lines, |left| world.run(left));
     world.check_storage();

@@ -175,17 +175,17 @@ fn dead_letter_actions_run_in_batches() {
         0s org mend mail all retry                  => refused: there is no such sink
         0s one lease mail 300s                      => leased until 300s, at 0
         1s one park mail r1/1:1,2,3 r1/2:4 r2/1:1,5 => parked, parked, parked
-        2s org mend mail all retry                  => 2 mended, more to do
-        2s org mend mail all retry                  => 1 mended
-        2s org mend mail all retry                  => 0 mended
+        2s org mend mail all retry                  => 2 changed, more to do
+        2s org mend mail all retry                  => 1 changed
+        2s org mend mail all retry                  => 0 changed
         2s org show events                          => sinks.mended sinks.mended
         3s one reached mail 0 sent=r1/1 again=3s    => done
-        3s org mend mail r1 retry                   => 1 mended
+        3s org mend mail r1 retry                   => 1 changed
         4s one reached mail 0 sent=r2/1 again=never => done
-        5s org mend mail r2/1 skip=1                => 1 mended
+        5s org mend mail r2/1 skip=1                => 1 changed
         5s org show lanes                           => r1/1:1,2,3 at 3s; r1/2:4 at 2s; r2/1:5 at 5s
-        6s org mend mail r1 drop                    => 2 mended, more to do
-        6s org mend mail r1 drop                    => 2 mended
+        6s org mend mail r1 drop                    => 2 changed, more to do
+        6s org mend mail r1 drop                    => 2 changed
         6s org show lanes                           => r2/1:5 at 5s
     "#]]);
 }

@@ -13,11 +13,11 @@ use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::view_models::moment;
 use crate::pages::visit::{Visit, with_retry};
-use crate::services::{AppState, SecondFactorId};
+use crate::services::{AppState, Membership, SecondFactorId, SignedIn};
 use crate::tokens::Caller;
 use http::HeaderMap;
 use std::cmp::Reverse;
-use vestibule_engine::{AuthLevel, MemberRole, OrganisationId};
+use vestibule_engine::AuthLevel;
 use vestibule_web::views::{AccountView, Forms, Listed, Topic};
 
 /// The result of an action on the account page.
@@ -30,8 +30,8 @@ enum ActionOutcome {
     Closed,
 }
 
-pub(super) fn membership_row((id, name, rank): (OrganisationId, String, MemberRole)) -> Listed {
-    Listed { id: id.to_string(), name, role: rank.as_str(), ..Listed::default() }
+pub(super) fn membership_row(Membership { organisation, organisation_name, role }: Membership) -> Listed {
+    Listed { id: organisation.to_string(), name: organisation_name, role: role.as_str(), ..Listed::default() }
 }
 
 /// `GET /account`
@@ -96,7 +96,7 @@ async fn change(app: &AppState, caller: Caller, headers: &HeaderMap, form: &Form
         }
         "unlink" => {
             for login in
-                app.sessions.get_own_account(caller).await?.2.logins.iter().filter(|login| login.provider == id)
+                app.sessions.get_own_account(caller).await?.account.logins.iter().filter(|login| login.provider == id)
             {
                 app.accounts.unlink_external_login(caller, login.key).await?;
             }
@@ -121,7 +121,7 @@ async fn render_page(mut visit: Visit, mut forms: Forms) -> PageResult {
     let app = visit.app.clone();
     visit.path = ACCOUNT.to_owned();
     let Some(caller) = visit.signed_in() else { return visit.redirect_to(SIGN_IN) };
-    let (user, own, mut account) = match with_retry(|| app.sessions.get_own_account(caller)).await {
+    let SignedIn { user, session: own, mut account } = match with_retry(|| app.sessions.get_own_account(caller)).await {
         Ok(found) => found,
         Err(problem) => return visit.redirect_to(required_auth_step(problem)?),
     };

@@ -130,7 +130,7 @@ async fn missing_requirement(
         .signed_in()
         .filter(|_| matches!(gate.admits, SaleAudience::Confirmed | SaleAudience::Provider(_)))
     {
-        Some(caller) => Some(with_retry(|| visit.app.sessions.get_own_account(caller)).await?.2),
+        Some(caller) => Some(with_retry(|| visit.app.sessions.get_own_account(caller)).await?.account),
         None => None,
     };
     Ok(match (&gate.admits, account) {

@@ -71,7 +71,7 @@ pub(crate) async fn show_consent(visit: Visit, query: Query) -> PageResult {
         return visit.redirect_to(&url);
     }
     let Some(caller) = visit.signed_in() else { return visit.redirect_via(SIGN_IN) };
-    let email = with_retry(|| visit.app.sessions.get_own_account(caller)).await?.2.email.unwrap_or_default();
+    let email = with_retry(|| visit.app.sessions.get_own_account(caller)).await?.account.email.unwrap_or_default();
     visit
         .render_step(
             "authorize",

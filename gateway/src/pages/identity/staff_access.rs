@@ -11,7 +11,7 @@ use crate::http::problem::Problem;
 use crate::http::session;
 use crate::pages::form::Form;
 use crate::pages::visit::{Visit, with_retry};
-use crate::services::VerifiedInvitation;
+use crate::services::{Membership, SignedIn, VerifiedInvitation};
 use axum::extract::Path;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
@@ -39,12 +39,12 @@ pub(crate) async fn choose(mut visit: Visit, form: Form) -> PageResult {
 async fn start_staff_session(mut visit: Visit, wanted: Option<OrganisationId>) -> PageResult {
     let app = visit.app.clone();
     let Some(caller) = visit.signed_in() else { return visit.redirect_via(SIGN_IN) };
-    let (user, _, account) = match with_retry(|| app.sessions.get_own_account(caller)).await {
+    let SignedIn { user, account, .. } = match with_retry(|| app.sessions.get_own_account(caller)).await {
         Ok(found) => found,
         Err(problem) => return visit.redirect_via(required_auth_step(problem)?),
     };
     let mut organisations = with_retry(|| app.organisations.list_memberships(user)).await?;
-    organisations.retain(|(organisation, ..)| wanted.is_none_or(|wanted| wanted == *organisation));
+    organisations.retain(|Membership { organisation, .. }| wanted.is_none_or(|wanted| wanted == *organisation));
     let organisation = match organisations[..] {
         [] => {
             return visit
@@ -56,7 +56,7 @@ async fn start_staff_session(mut visit: Visit, wanted: Option<OrganisationId>) -
                 )
                 .await;
         }
-        [(organisation, ..)] => organisation,
+        [Membership { organisation, .. }] => organisation,
         _ => {
             return visit
                 .render_identity_page(
@@ -84,7 +84,7 @@ async fn invitation_step(visit: &Visit, invited: &VerifiedInvitation) -> Result<
     let Some(caller) = visit.signed_in() else {
         return Ok(if invited.has_account { "invited-known" } else { "invited-new" });
     };
-    let (.., account) = with_retry(|| visit.app.sessions.get_own_account(caller)).await?;
+    let SignedIn { account, .. } = with_retry(|| visit.app.sessions.get_own_account(caller)).await?;
     let is_theirs =
         account.confirmed().map(AddressKey::of_mail) == Some(AddressKey::of_mail(&invited.invitation.email));
     Ok(if is_theirs { "invited" } else { "invited-other" })

@@ -9,7 +9,7 @@ use crate::http::account_cookies;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::visit::{Visit, with_retry};
-use crate::services::{AccountService, AppState, Attestation};
+use crate::services::{AccountService, AppState, Attestation, SignedIn};
 use crate::tokens::Caller;
 use http::HeaderMap;
 use vestibule_api::Code;
@@ -95,7 +95,7 @@ pub(super) fn required_auth_step(problem: Problem) -> Result<&'static str, Probl
 async fn require_recent_auth(visit: &Visit) -> Result<Result<(Caller, Box<Account>), &'static str>, Problem> {
     let Some(caller) = visit.signed_in() else { return Ok(Err(SIGN_IN)) };
     match with_retry(|| visit.app.sessions.require_recent_auth(caller)).await {
-        Ok((.., account)) => Ok(Ok((caller, account))),
+        Ok(SignedIn { account, .. }) => Ok(Ok((caller, account))),
         Err(problem) => required_auth_step(problem).map(Err),
     }
 }

@@ -13,7 +13,7 @@ use crate::pages::identity::audit_log;
 use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{items, moment, money, order_number, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
-use crate::services::{OrderWithShowtime, RefundSelection, format_places, left_of};
+use crate::services::{OrderWithShowtime, RefundSelection, format_places, refundable_amount};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -86,7 +86,7 @@ pub(crate) async fn refund(Id(id): Id<OrderId>, caller: Caller, visit: Visit, fo
     if refused.is_none() && form.text("sure").is_empty() {
         // Standing places have no ids, so only the remaining amount reveals a concurrent refund.
         let (here, _) = with_retry(|| app.ctx.get_organisation_order(caller, id)).await?;
-        if form.parsed::<i64>("left").is_some_and(|seen| left_of(&here.order).amount < seen) {
+        if form.parsed::<i64>("left").is_some_and(|seen| refundable_amount(&here.order).amount < seen) {
             return render_order(id, caller, visit, Extras { is_outdated: true, ..Extras::default() }).await;
         }
         let plan = || app.payments.preview_refund(caller, id, &parts, keeps_places, form.text("reason"));
@@ -289,7 +289,7 @@ pub(super) async fn render_order(
         standing: order_status_view(&order),
         total: money(order.total),
         items: items(&order.places, Some(order.hold), &showtime),
-        left: refundable_amount(&order).map(money),
+        left: offered_refund(&order).map(money),
         history,
         link,
         done: extras.done,
@@ -311,9 +311,9 @@ pub(super) async fn render_order(
 }
 
 /// The refundable amount; `None` if the order is unpaid or has no places left.
-fn refundable_amount(order: &OrderView) -> Option<Money> {
+fn offered_refund(order: &OrderView) -> Option<Money> {
     let has_places = order.places != Places::default();
-    (order.state == OrderState::Completed && has_places).then(|| left_of(order))
+    (order.state == OrderState::Completed && has_places).then(|| refundable_amount(order))
 }
 
 /// Converts a note and positions it in the history: after the purchase, and before any refund that it caused.

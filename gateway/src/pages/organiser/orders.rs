@@ -190,7 +190,7 @@ pub(super) fn order_status_view(order: &OrderView) -> OrderStatusView {
     match order.state {
         OrderState::PendingPayment => OrderStatusView::ToPay,
         // Refunding an overpayment does not make the order partially refunded.
-        OrderState::Completed if crate::services::left_of(order).amount < order.total.amount => {
+        OrderState::Completed if crate::services::refundable_amount(order).amount < order.total.amount => {
             OrderStatusView::PartBack
         }
         OrderState::Completed => OrderStatusView::Paid,

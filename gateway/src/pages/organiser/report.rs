@@ -7,7 +7,8 @@ use crate::http::problem::Problem;
 use crate::pages::view_models::{moment, money, show};
 use crate::pages::visit::{FrameSettings, Visit, with_retry};
 use crate::services::{
-    RevenueReport, RevenueTotals, ShowtimeGuestList, format_places, last_name, quantity, wheelchair_spaces, write_seats,
+    RevenueReport, RevenueTotals, ShowtimeGuestList, format_places, format_seats, last_name, quantity,
+    wheelchair_spaces,
 };
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -137,7 +138,7 @@ fn reserved_seats(mut blocks: Vec<BlockView>, guests: &ShowtimeGuestList) -> Vec
     blocks.retain(|block| ![PLAN_BLOCK_REASON, SOLD_BEFORE].contains(&block.reason.as_str()));
     blocks.sort_by_cached_key(|block| vestibule_engine::plain(&block.reason));
     let held = blocks.into_iter().map(|block| HeldSeats {
-        places: write_seats(&block.seats, &guests.showtime.layout),
+        places: format_seats(&block.seats, &guests.showtime.layout),
         quantity: block.seats.len() as u64,
         name: block.reason,
         channel: block.channel,

@@ -9,7 +9,7 @@ use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{moment, show};
 use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::services::{
-    AppState, BlocksChanged, IssuedChannelCode, StandingAreaStatus, WriteResult, read_seats, write_seats,
+    AppState, BlocksChanged, IssuedChannelCode, StandingAreaStatus, WriteResult, format_seats, parse_seats,
 };
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -79,7 +79,7 @@ async fn find_conflicting_blocks(
             && !seen.contains(&block_fingerprint(block).as_str())
     };
     let theirs = blocks.iter().filter(is_unseen).map(|block| {
-        let mut places = write_seats(&block.seats, &showtime.layout);
+        let mut places = format_seats(&block.seats, &showtime.layout);
         places.truncate(ROWS_NAMED);
         SavedField { field: "kept".to_owned(), group: Some(block.reason.clone()), value: places.join("; ") }
     });
@@ -120,7 +120,7 @@ pub(crate) async fn change(
     let change = async || {
         let (_, showtime) = app.ctx.get_own_showtime(caller, id).await?;
         let words = form.text("words").to_owned();
-        let mut seats = app.ctx.file_pool.run(move || read_seats(&words, &showtime.layout)).await??;
+        let mut seats = app.ctx.file_pool.run(move || parse_seats(&words, &showtime.layout)).await??;
         if seats.is_empty() {
             return Err(Problem::new(Code::NothingChosen, "no seats were entered").with("field", "words"));
         }
@@ -313,7 +313,7 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
     // It begins with a word, so that a page without blocks has one as well.
     let seen = blocks.iter().map(block_fingerprint).fold("blocks".to_owned(), |seen, mark| format!("{seen} {mark}"));
     let blocks = blocks.into_iter().filter_map(|block| {
-        let mut places = write_seats(&block.seats, layout);
+        let mut places = format_seats(&block.seats, layout);
         let more = places.len().saturating_sub(ROWS_NAMED);
         places.truncate(ROWS_NAMED);
         Some(BlockRow {
@@ -336,7 +336,7 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
         .into_iter()
         .collect();
     let in_words = |block: BlockView| SeatsUndo {
-        words: write_seats(&block.seats, layout).join("\n"),
+        words: format_seats(&block.seats, layout).join("\n"),
         reason: block.reason,
         channel: block.channel,
     };
@@ -347,7 +347,7 @@ async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: E
     visit.details.organiser.blocked_seats.code_channel = extras.code_for;
     visit.details.organiser.blocked_seats.lacks_name = extras.lacks_name;
     let view = BlockedSeatsPage {
-        taken: write_seats(&taken, layout),
+        taken: format_seats(&taken, layout),
         venue: showtime.info.venue.to_string(),
         has_seats: layout.index.seat_count() > 0,
         blocks: blocks.collect(),

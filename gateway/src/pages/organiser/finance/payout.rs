@@ -6,7 +6,7 @@ use crate::pages::form::Form;
 use crate::pages::organiser::order_transactions::order_id_and_number;
 use crate::pages::view_models::money;
 use crate::pages::visit::Visit;
-use crate::services::ledger_line_reference;
+use crate::services::{PayoutMatch, ledger_line_reference};
 use crate::tokens::Caller;
 use axum::extract::Request;
 use axum::response::Response;
@@ -28,7 +28,7 @@ pub(crate) async fn compare(caller: Caller, visit: Visit, request: Request) -> R
         Err(error) => return render_upload_error(caller, visit, "payout", error).await,
     };
     let ours = |line: &LedgerLine| (order_id_and_number(line.order), money(line.amount));
-    let listed = payout.compared().map(|(row, result, line)| {
+    let listed = payout.compared().map(|PayoutMatch { row, result, line }| {
         let theirs = Some((row.line as u64, money(row.gross), money(row.fee)));
         PayoutRow { label: row.label.clone(), result, theirs, ours: line.map(ours) }
     });
