@@ -425,7 +425,7 @@ pub(crate) async fn rebalance(nodes: Nodes, until: WaitArgs) -> anyhow::Result<E
     let admin = admin(&nodes)?;
     let Rebalanced { changed, left_out } = admin.rebalance().await?;
     for node in &left_out {
-        eprintln!("Skipped node {node}, which is unreachable or has a full disk.");
+        eprintln!("Node {node} was left out because it is unreachable or has a full disk.");
     }
     if !until.no_wait {
         wait_for_placement(&admin, until, |_| true).await?;

@@ -377,11 +377,7 @@ impl<'a> SeatMapBuilder<'a> {
                 let first = *self.normalised_labels.entry(normalised_seat_key(section, row, number)).or_insert(at);
                 if first != at {
                     let first = self.namer.name(Location::Seat(first));
-                    self.warn(
-                        place,
-                        "seat_number",
-                        format!("{first} seems to be the same chair: this one is kept back"),
-                    );
+                    self.warn(place, "seat_number", format!("{first} seems to be the same chair: this one is blocked"));
                     flags |= SEAT_BLOCKED;
                 }
             }
@@ -435,7 +431,7 @@ impl<'a> SeatMapBuilder<'a> {
             Err(_) => false,
         };
         if !is_free {
-            self.warn(place, "status", format!("the seat's status is {status}: it is kept back"));
+            self.warn(place, "status", format!("the seat's status is {status}: it is blocked"));
         }
         !is_free
     }

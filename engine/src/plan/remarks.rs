@@ -170,7 +170,7 @@ impl Remarks {
             seats.iter().for_each(|&seat| flags[seat] |= Answer::ALL[answer as usize].2);
             let (count, seats) = (seats.len(), format_by_row(seats.into_iter().map(&name).collect()));
             if !answers.contains_key(&number) {
-                let fate = if answer == Answer::Sell { "on sale" } else { "kept back" };
+                let fate = if answer == Answer::Sell { "on sale" } else { "blocked" };
                 let more = if seats.len() > 3 { "; …" } else { "" };
                 let some = excerpt(&seats[..seats.len().min(3)].join("; "));
                 let message = format!("“{text}” under “{source}” is not understood; {fate}: {some}{more}");

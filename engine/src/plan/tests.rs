@@ -150,7 +150,7 @@ fn accepts_real_world_plan_variations() {
             zone 2 (Parkett), row 1 (A), seat 1 (4): the seat has no category: it is not for sale
         a seat that is sold
             3 Parkett-A-4 g5 300000 0 Stalls 0b100000
-            zone 2 (Parkett), row 1 (A), seat 1 (4): the seat's status is "sold": it is kept back
+            zone 2 (Parkett), row 1 (A), seat 1 (4): the seat's status is "sold": it is blocked
         a seat that is available
         a seat that we keep back
             3 Parkett-A-4 g5 300000 0 Stalls 0b100000

@@ -46,8 +46,8 @@ async fn third_party_plans_import_as_expected() {
         row-without-number: 201 2
         seat-guid-twice: 201 2
         seat-status-sold: 201 3
-            zone 1 (Z), row 1, seat 2: the seat's status is "sold": it is kept back
-            zone 1 (Z), row 1, seat 3: the seat's status is "void": it is kept back
+            zone 1 (Z), row 1, seat 2: the seat's status is "sold": it is blocked
+            zone 1 (Z), row 1, seat 3: the seat's status is "void": it is blocked
         seat-without-category: 201 2
             zone 1 (Loge 3), row 1, seat 2: the seat has no category: it is not for sale
         seats-listed-out-of-order: 201 5

@@ -2,7 +2,7 @@
 //!
 //! - [`password`]: the password policy and the hashing pool.
 //! - [`totp`]: authenticator app codes.
-//! - [`passkey`]: WebAuthn.
+//! - [`passkey`]: passkeys (WebAuthn) for sign-in.
 //! - [`provider`]: single sign-on with OpenID Connect or GitHub.
 //! - [`proof_of_work`]: ALTCHA challenges.
 

@@ -105,7 +105,7 @@ fn ambiguous_input_is_reported_with_its_location() {
             warning line 8, column Preis: “A” costs 50.00 here and 45.00 in line 6
             warning line 9, column Kategorie: there is no category: these seats are not for sale
             warning line 11, column Kategorie: there is no category: these seats are not for sale
-            warning question 1: “45,5O” under “Preis” is not understood; kept back: P 1 2
+            warning question 1: “45,5O” under “Preis” is not understood; blocked: P 1 2
         "#]],
     );
     check(
@@ -171,7 +171,7 @@ fn expands_seat_ranges_and_lists() {
             warning line 4, column Platz: this is read as the name of one seat: several are written like “1-4, 6” or “1-9 odd”
             warning line 5, column Platz: this is read as the name of one seat: several are written like “1-4, 6” or “1-9 odd”
             warning line 6, column Reihe: “5-6” is read as 2 rows
-            warning question 1: “Plätze” under “Platz” is not understood; kept back: P 4 12 Plätze
+            warning question 1: “Plätze” under “Platz” is not understood; blocked: P 4 12 Plätze
         "#]],
     );
     check(
@@ -194,7 +194,7 @@ fn unrecognised_remarks_are_reported() {
         expect![[r#"
             Seat list
             P | 1 | 1!33=P
-            warning question 1: “Rollstuhl, Klavier, Säule” under “Hinweis” is not understood; kept back: P 1 1
+            warning question 1: “Rollstuhl, Klavier, Säule” under “Hinweis” is not understood; blocked: P 1 1
         "#]],
     );
 }

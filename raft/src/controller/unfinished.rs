@@ -20,7 +20,7 @@ impl Unfinished {
         }
     }
 
-    /// The showtime that has waited longest, among those that `can_be` finished and have waited for `patience`.
+    /// The showtime that has waited longest, among those that `can_be` finished and have waited for `timeout`.
     pub(super) fn due(
         &self,
         now: Instant,

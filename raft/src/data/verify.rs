@@ -41,7 +41,7 @@ pub enum VerifyError {
 }
 
 /// Checks the data directory at `path`. `scratch` is an empty directory for a copy of the checkpoints. Gives up if no
-/// progress is made with them for `patience`. Blocks.
+/// progress is made with them for `timeout`. Blocks.
 pub fn verify(path: &Path, scratch: &Path, timeout: Duration) -> Result<Report, VerifyError> {
     let io = |path: &Path| {
         let path = path.to_path_buf();
@@ -254,7 +254,7 @@ fn verify_checkpoints(
 }
 
 /// Runs `read` on a separate thread, because sled may panic on a damaged database. Gives up when it reports nothing for
-/// `patience`.
+/// `timeout`.
 fn read_watched<F>(timeout: Duration, report: Report, read: F) -> Result<Report, VerifyError>
 where
     F: FnOnce(&mut Report, Sender<ReaderMessage>) -> Result<(), String> + Send + 'static,

@@ -70,7 +70,7 @@ impl NodeMetrics {
         match text::encode(&mut text, &self.registry) {
             Ok(()) => text,
             Err(error) => {
-                tracing::error!(%error, "the metrics cannot be written");
+                tracing::error!(%error, "failed to encode metrics");
                 String::new()
             }
         }

@@ -134,7 +134,7 @@ impl SledOpenError {
 
 impl SledStore {
     /// Opens or creates the database in `directory`. Blocks. Damage is reported at once. With good files sled may take
-    /// up to `patience`; after that the files stay as they are.
+    /// up to `timeout`; after that the files stay as they are.
     pub fn open(directory: &Path, timeout: Duration) -> Result<Self, SledOpenError> {
         finish_replacement(directory)?;
         let database = Mutex::new(open(directory, timeout)?);

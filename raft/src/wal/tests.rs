@@ -328,8 +328,8 @@ async fn manifest_survives_corrupt_older_slot() {
     // Without the newer slot nobody knows that the log was closed cleanly, but the segments are still known.
     damage(&[newer]);
     open(dir.path()).await.expect("the older half is enough").0.close().await;
-    let mended = std::fs::read(&path).expect("the manifest can be read");
-    assert!(manifest::Slots::decode(&mended, OWNER).0.iter().all(Result::is_ok), "both are good again");
+    let repaired = std::fs::read(&path).expect("the manifest can be read");
+    assert!(manifest::Slots::decode(&repaired, OWNER).0.iter().all(Result::is_ok), "both are good again");
     damage(&[older, newer]);
     assert!(matches!(open(dir.path()).await, Err(OpenError::Damaged { file, .. }) if file == "manifest"));
 }

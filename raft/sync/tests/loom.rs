@@ -34,18 +34,18 @@ fn monitor_loses_no_wake_up() {
 #[test]
 fn accepted_work_is_taken_in_order() {
     loom::model(|| {
-        let desk = Arc::new(HandOff::default());
+        let hand_off = Arc::new(HandOff::default());
         let pusher = thread::spawn({
-            let desk = desk.clone();
-            move || (0..2).filter(|number| desk.push(*number).is_ok()).collect::<Vec<_>>()
+            let hand_off = hand_off.clone();
+            move || (0..2).filter(|number| hand_off.push(*number).is_ok()).collect::<Vec<_>>()
         });
         let finisher = thread::spawn({
-            let desk = desk.clone();
-            move || desk.finish()
+            let hand_off = hand_off.clone();
+            move || hand_off.finish()
         });
         let taken = block_on(async {
             let mut taken = Vec::new();
-            while let Some(items) = desk.take(everything).await {
+            while let Some(items) = hand_off.take(everything).await {
                 taken.extend(items);
             }
             taken
@@ -53,30 +53,30 @@ fn accepted_work_is_taken_in_order() {
         finisher.join().expect("no thread panics");
         // The order in which the worker runs does not matter: everything accepted was taken, and nothing else.
         assert_eq!(pusher.join().expect("no thread panics"), taken);
-        assert_eq!(desk.close().len(), 0);
+        assert_eq!(hand_off.close().len(), 0);
     });
 }
 
 #[test]
 fn close_returns_untaken_work() {
     loom::model(|| {
-        let desk = Arc::new(HandOff::default());
+        let hand_off = Arc::new(HandOff::default());
         let pushers: Vec<_> = (0..2)
             .map(|number| {
-                let desk = desk.clone();
-                thread::spawn(move || desk.push(number).is_ok())
+                let hand_off = hand_off.clone();
+                thread::spawn(move || hand_off.push(number).is_ok())
             })
             .collect();
         let worker = thread::spawn({
-            let desk = desk.clone();
+            let hand_off = hand_off.clone();
             move || {
                 // The worker fails at the first item, or ends before one arrives.
-                let first = block_on(desk.take(|items, _| items.pop_front()));
-                first.into_iter().chain(desk.close()).collect::<Vec<usize>>()
+                let first = block_on(hand_off.take(|items, _| items.pop_front()));
+                first.into_iter().chain(hand_off.close()).collect::<Vec<usize>>()
             }
         });
         let accepted: Vec<bool> = pushers.into_iter().map(|pusher| pusher.join().expect("no thread panics")).collect();
-        desk.finish();
+        hand_off.finish();
         let mut handled = worker.join().expect("no thread panics");
         handled.sort_unstable();
         let expected: Vec<usize> = (0..2).filter(|number| accepted[*number]).collect();
@@ -87,17 +87,17 @@ fn close_returns_untaken_work() {
 #[test]
 fn deferred_items_are_taken_on_finish() {
     loom::model(|| {
-        let desk = Arc::new(HandOff::<u8>::default());
+        let hand_off = Arc::new(HandOff::<u8>::default());
         let amender = thread::spawn({
-            let desk = desk.clone();
-            move || desk.amend(|items| items.push_back(1)).is_some()
+            let hand_off = hand_off.clone();
+            move || hand_off.amend(|items| items.push_back(1)).is_some()
         });
         let finisher = thread::spawn({
-            let desk = desk.clone();
-            move || desk.finish()
+            let hand_off = hand_off.clone();
+            move || hand_off.finish()
         });
         // Like the syncer with commit points: alone they are only taken at the end.
-        let taken = block_on(desk.take(|items, is_last| if is_last { items.pop_front() } else { None }));
+        let taken = block_on(hand_off.take(|items, is_last| if is_last { items.pop_front() } else { None }));
         finisher.join().expect("no thread panics");
         assert_eq!(amender.join().expect("no thread panics"), taken.is_some());
     });

@@ -121,7 +121,7 @@ impl WebhookDeliverer {
         let mut endpoint = endpoint.clone();
         endpoint.switch(Some(why), self.composer.now());
         if cluster.directory(self.composer.request(), endpoint.stored(organisation)).await?.result.is_ok() {
-            let job = AskErrand { organisation: organisation, errand: RelayJob::EndpointOff(id) };
+            let job = AskErrand { organisation, errand: RelayJob::EndpointOff(id) };
             cluster.shard(group, self.composer.request(), ShardCommand::AskErrand(job)).await?;
         }
         Ok(())

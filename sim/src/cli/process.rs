@@ -84,7 +84,7 @@ impl Playing {
         Ok(Self { child, readers: [read_all(stdout), read_all(stderr)], since: now() })
     }
 
-    /// The output, if the process has ended. After `patience` it is killed, and the result is an error.
+    /// The output, if the process has ended. After `timeout` it is killed, and the result is an error.
     pub(super) fn poll(mut self, timeout: Duration) -> Result<io::Result<Output>, Self> {
         let is_late = now() - self.since > timeout;
         match self.child.try_wait() {
@@ -109,7 +109,7 @@ impl Playing {
         drop(self.poll(Duration::ZERO));
     }
 
-    /// Waits for it, but no longer than `patience`.
+    /// Waits for it, but no longer than `timeout`.
     pub(super) fn wait(mut self, timeout: Duration) -> io::Result<Output> {
         loop {
             match self.poll(timeout) {

@@ -87,7 +87,7 @@ fn place(what: &str) -> String {
     file.rsplit_once("/src/").map_or(file, |(start, _)| &file[start.rfind('/').map_or(0, |at| at + 1)..]).to_owned()
 }
 
-/// Plays a seed with a bug, or without one. A run that takes longer than `patience` is ended.
+/// Plays a seed with a bug, or without one. A run that takes longer than `timeout` is ended.
 pub(super) fn judge(seed: u64, bug: Option<&str>, timeout: Duration) -> io::Result<Verdict> {
     let mut command = process::elsewhere(seed)?;
     command.args(bug.into_iter().flat_map(|name| ["--plant", name]));

@@ -8,14 +8,8 @@ fn only_new_records_grow_the_catalogue() {
     let mut directory = Directory::new(GroupId::DIRECTORY);
     let organisation = OrganisationId(1);
     let found = CreateOrganisation { by: UserId(1), name: "Opera".into() };
-    let draft = |draft| PutDraft {
-        by: UserId(1),
-        organisation: organisation,
-        draft,
-        event: None,
-        plan: "{}".into(),
-        expected_version: None,
-    };
+    let draft =
+        |draft| PutDraft { by: UserId(1), organisation, draft, event: None, plan: "{}".into(), expected_version: None };
     let groups = SetGroups { expected_version: None, count: 1 };
     let steps = [
         (DirectoryCommand::SetGroups(groups), false),

@@ -12,10 +12,10 @@ fn all_seat_remarks_are_considered() {
             Seat list
             H | 1 | 1!32=H 2!32=H 3!1=H 4!1=H 5!32=H 6!32=H 7!32=H 8!32=H
             H | 2 | 1!32=H 2=H 3!32=H 4!32=H
-            warning question 1: “not sold” under “Notes” is not understood; kept back: H 1 5
-            warning question 2: “House” under “Notes” is not understood; kept back: H 1 6–8; H 2 1
-            warning question 3: “Miller” under “column 5” is not understood; kept back: H 2 3
-            warning question 4: “*” under “Seat” is not understood; kept back: H 2 4
+            warning question 1: “not sold” under “Notes” is not understood; blocked: H 1 5
+            warning question 2: “House” under “Notes” is not understood; blocked: H 1 6–8; H 2 1
+            warning question 3: “Miller” under “column 5” is not understood; blocked: H 2 3
+            warning question 4: “*” under “Seat” is not understood; blocked: H 2 4
         "#]],
     );
     check(
@@ -37,7 +37,7 @@ fn all_seat_remarks_are_considered() {
             A costs 10.00
             warning line 4, column Preis: “verkauft” is no price
             warning line 6: “Reihe 1 nur für Abonnenten” is not read: a remark counts only in the line of its seats
-            warning question 1: “Rang (gesperrt)” under “Block” is not understood; kept back: Rang (gesperrt) 1 1
+            warning question 1: “Rang (gesperrt)” under “Block” is not understood; blocked: Rang (gesperrt) 1 1
         "#]],
     );
 }
@@ -240,8 +240,8 @@ fn mostly_sold_venue_is_not_inverted() {
         expect![[r#"
         Seat list
         Hall | A | 1!32=Hall 2!32=Hall 3!32=Hall 4!32=Hall
-        warning question 1: “Y” under “paid” is not understood; kept back: Hall A 1–3
-        warning question 2: “N” under “paid” is not understood; kept back: Hall A 4
+        warning question 1: “Y” under “paid” is not understood; blocked: Hall A 1–3
+        warning question 2: “N” under “paid” is not understood; blocked: Hall A 4
     "#]],
     );
     let lines: Vec<String> =
@@ -250,7 +250,7 @@ fn mostly_sold_venue_is_not_inverted() {
     expect![[r#"
         Seat list
         Hall | A | 1!32=Hall 2!32=Hall 3!32=Hall 4!32=Hall 5!32=Hall 6!32=Hall 7!32=Hall 8!32=Hall 9!32=Hall 10!32=Hall 11!32=Hall 12!32=Hall 13!32=Hall 14!32=Hall 15=Hall 16=Hall
-        warning question 1: “7001, 7002, …” under “idTicket” is not understood; kept back: Hall A 1–14
+        warning question 1: “7001, 7002, …” under “idTicket” is not understood; blocked: Hall A 1–14
     "#]].assert_eq(&transcript(&read_answered(list.as_bytes(), &Answer::list("2:sell").unwrap())));
 }
 
@@ -263,7 +263,7 @@ fn remark_in_name_column_creates_no_seat_or_section() {
         Hall | A | 1=Hall 2=Hall 3=Hall 4!32=Hall 5!32=Hall 6!32=Hall 7a!32=Hall
         problem line 3, column Seat: seat 2 of this row is in line 2 already
         problem line 6, column Seat: seat A-1 of this row is in line 2 already
-        warning question 1: “*” under “Seat” is not understood; kept back: Hall A 7a
+        warning question 1: “*” under “Seat” is not understood; blocked: Hall A 7a
     "#]],
     );
     check(
@@ -271,7 +271,7 @@ fn remark_in_name_column_creates_no_seat_or_section() {
         expect![[r#"
         Seat list
         S | A | 1!32=S 2=S
-        warning question 1: “Miller” under “Block” is not understood; kept back: S A 1
+        warning question 1: “Miller” under “Block” is not understood; blocked: S A 1
     "#]],
     );
     check(
@@ -279,8 +279,8 @@ fn remark_in_name_column_creates_no_seat_or_section() {
         expect![[r#"
         Seat list
         Hall | A | 1!32=B 2!32=Press 3=B
-        warning question 1: “Press” under “Category” is not understood; kept back: Hall A 2
-        warning question 2: “x” under “Block” is not understood; kept back: Hall A 1
+        warning question 1: “Press” under “Category” is not understood; blocked: Hall A 2
+        warning question 2: “x” under “Block” is not understood; blocked: Hall A 1
     "#]],
     );
     check(
@@ -307,10 +307,10 @@ fn reduced_prices_block_no_seats_and_staff_seats_are_not_sold() {
             39.00 costs 39.00
             29.00 costs 29.00
             warning the file: the prices under “Ermäßigt” are not used: every seat is sold at its full price
-            warning question 1: “Intendanz” under “Bemerkung” is not understood; kept back: P 1 3
-            warning question 2: “Feuerwehr” under “Bemerkung” is not understood; kept back: P 1 4
-            warning question 3: “Arzt” under “Bemerkung” is not understood; kept back: P 2 5
-            warning question 4: “Regie” under “Bemerkung” is not understood; kept back: P 2 6
+            warning question 1: “Intendanz” under “Bemerkung” is not understood; blocked: P 1 3
+            warning question 2: “Feuerwehr” under “Bemerkung” is not understood; blocked: P 1 4
+            warning question 3: “Arzt” under “Bemerkung” is not understood; blocked: P 2 5
+            warning question 4: “Regie” under “Bemerkung” is not understood; blocked: P 2 6
         "#]],
     );
 }
