@@ -239,8 +239,8 @@ fn check_receipt(draw: &Draw, receipt: &Receipt) -> Vec<CheckResult> {
     {
         let place = position + 1;
         all.push(match receipt.place {
-            Some(told) if told != place => {
-                CheckResult::Failed(format!("Ticket {number} drew place {place}, and the receipt says {told}."))
+            Some(reported) if reported != place => {
+                CheckResult::Failed(format!("Ticket {number} drew place {place}, and the receipt says {reported}."))
             }
             _ => CheckResult::Passed(format!("Ticket {number} drew place {place} of {count}.")),
         });

@@ -177,7 +177,7 @@ impl<'a> EventEnvelope<'a> {
     ) -> Option<Self> {
         let (showtime_id, kind) = (record.showtime?.to_string(), record.event.kind());
         let is_public = audience == Audience::Public;
-        let mut data = data(&record.event, map, index)?;
+        let mut data = event_payload(&record.event, map, index)?;
         if is_public {
             data.whose = None;
         }
@@ -226,7 +226,7 @@ fn is_public_event(event: &Event) -> bool {
     matches!(event.kind().split('.').next(), Some("inventory" | "queue"))
 }
 
-fn data<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> Option<Data<'a>> {
+fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> Option<Data<'a>> {
     let labels = |seats: &[SeatId]| seats.iter().filter_map(|&seat| index.label(seat)).collect();
     let named = |places: &Places| {
         let areas = places

@@ -86,9 +86,9 @@ pub struct Scopes(pub u16);
 
 impl Scopes {
     /// The scopes that a role grants.
-    pub fn of(rank: MemberRole) -> Self {
+    pub fn of(role: MemberRole) -> Self {
         use Scope::*;
-        let own: &[Scope] = match rank {
+        let own: &[Scope] = match role {
             MemberRole::Door => &[Door],
             MemberRole::Staff => &[Door, Orders],
             MemberRole::Finance => &[Orders, Money, Reports, Audit],

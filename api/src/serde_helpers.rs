@@ -21,9 +21,9 @@ pub(crate) fn clearable<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
 pub(crate) fn each_once<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
     deserializer: D,
 ) -> Result<BTreeMap<String, T>, D::Error> {
-    struct EachOnce<T>(PhantomData<T>);
+    struct UniqueKeysVisitor<T>(PhantomData<T>);
 
-    impl<'de, T: Deserialize<'de>> de::Visitor<'de> for EachOnce<T> {
+    impl<'de, T: Deserialize<'de>> de::Visitor<'de> for UniqueKeysVisitor<T> {
         type Value = BTreeMap<String, T>;
 
         fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -43,5 +43,5 @@ pub(crate) fn each_once<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
         }
     }
 
-    deserializer.deserialize_map(EachOnce(PhantomData))
+    deserializer.deserialize_map(UniqueKeysVisitor(PhantomData))
 }

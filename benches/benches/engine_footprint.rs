@@ -38,7 +38,7 @@ fn layout(rows: usize, across: usize) -> Arc<SeatMap> {
     Arc::new(SeatMap::new("Bench".into(), vec![category], vec![section], Vec::new()).expect("a sound plan"))
 }
 
-fn ask(shard: &mut Shard, at: u64, commands: Vec<ShardCommand>) {
+fn apply_commands(shard: &mut Shard, at: u64, commands: Vec<ShardCommand>) {
     let batch: Vec<_> = commands.into_iter().map(|command| Envelope { request: None, command }).collect();
     for reply in shard.apply(Timestamp(at), &batch) {
         reply.result.expect("the benchmark sends valid commands");
@@ -57,11 +57,11 @@ fn create(seat_map: Arc<SeatMap>, sale: Sale) -> Shard {
     });
     // Events are dropped at once: this measures the line, not its history.
     let limits = SetLimits { event_age_min: Some(Millis(0)), ..SetLimits::default() };
-    ask(&mut shard, 0, vec![command, ShardCommand::SetLimits(limits)]);
+    apply_commands(&mut shard, 0, vec![command, ShardCommand::SetLimits(limits)]);
     shard
 }
 
-fn line() {
+fn measure_queue() {
     let admission = Admission { rate_per_minute: 60_000_000, active_max: 100_000, ..Admission::default() };
     let (prequeue_at, opens_at) = (Some(Timestamp(0)), Some(Timestamp(1_000_000_000)));
     let sale = Sale { method: Method::Draw, prequeue_at, opens_at, admission, ..Sale::default() };
@@ -72,7 +72,7 @@ fn line() {
         let user =
             |n: u64| UserId(u128::from(batch * 1_000 + n + 1).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835));
         let joins = (0..1_000).map(|n| ShardCommand::JoinQueue(JoinQueue { showtime: SHOWTIME, user: user(n) }));
-        ask(&mut shard, 1 + batch, joins.collect());
+        apply_commands(&mut shard, 1 + batch, joins.collect());
         // Rows are written now and then, as a checkpoint would.
         if batch % 100 == 99 {
             shard.drain_dirty();
@@ -92,21 +92,21 @@ fn line() {
         ShardAnswer::Showtime(Some(view)) => view.cursor,
         _ => 0,
     };
-    ask(&mut shard, 1_999_998, vec![update(1)]);
-    let started = (Instant::now(), on_processor());
-    ask(&mut shard, 1_999_999, vec![ShardCommand::OpenQueue(OpenQueue { showtime: SHOWTIME })]);
-    let opened = (started.0.elapsed(), on_processor() - started.1);
+    apply_commands(&mut shard, 1_999_998, vec![update(1)]);
+    let started = (Instant::now(), thread_cpu_nanos());
+    apply_commands(&mut shard, 1_999_999, vec![ShardCommand::OpenQueue(OpenQueue { showtime: SHOWTIME })]);
+    let opened = (started.0.elapsed(), thread_cpu_nanos() - started.1);
     assert_eq!(cursor(&shard), 1);
     println!("opened the draw of {BUYERS} and called 1: {:?}, {} ns on the processor", opened.0, opened.1);
-    let started = (Instant::now(), on_processor());
-    ask(&mut shard, 2_000_100, vec![update(100_000)]);
-    let called = (started.0.elapsed(), on_processor() - started.1);
+    let started = (Instant::now(), thread_cpu_nanos());
+    apply_commands(&mut shard, 2_000_100, vec![update(100_000)]);
+    let called = (started.0.elapsed(), thread_cpu_nanos() - started.1);
     assert_eq!(cursor(&shard), 100_000);
     println!("made room and called 99,999 at once: {:?}, {} ns on the processor", called.0, called.1);
     for step in 1..=3 {
         // All of them miss their claim, and the next 100,000 are called.
         let started = Instant::now();
-        ask(&mut shard, 2_000_000 + step * 120_000, vec![ShardCommand::Tick]);
+        apply_commands(&mut shard, 2_000_000 + step * 120_000, vec![ShardCommand::Tick]);
         println!("ended 100,000 claims and called 100,000: {:?}", started.elapsed());
     }
     let rows = Instant::now();
@@ -142,7 +142,7 @@ fn best() {
         })
     };
     for seat in (0..60_000).filter(|_| coin()) {
-        ask(&mut shard, 1, vec![hold(1 + u64::from(seat), SeatChoice::Named(vec![SeatId(seat)]))]);
+        apply_commands(&mut shard, 1, vec![hold(1 + u64::from(seat), SeatChoice::Named(vec![SeatId(seat)]))]);
     }
     // The near seats go one wish after the other, so the search reaches further and further.
     let mut times: Vec<Duration> = Vec::new();
@@ -175,7 +175,7 @@ fn best() {
 }
 
 /// Nanoseconds that this thread has spent on a processor, so that other processes do not count.
-fn on_processor() -> u64 {
+fn thread_cpu_nanos() -> u64 {
     let text = std::fs::read_to_string("/proc/thread-self/schedstat").unwrap_or_default();
     text.split_whitespace().next().and_then(|nanos| nanos.parse().ok()).unwrap_or(0)
 }
@@ -221,13 +221,13 @@ fn commands() {
             let sale = Sale { method: Method::Passthrough, opens_at: Some(Timestamp(0)), ..Sale::default() };
             let mut shard = create(map.clone(), sale);
             shard.drain_dirty();
-            let started = on_processor();
+            let started = thread_cpu_nanos();
             for (batch, at) in envelopes.chunks(64).zip(2..) {
                 let replies = shard.apply(Timestamp(at), batch);
                 assert!(replies.iter().all(|reply| reply.result.is_ok()));
             }
             let rows = shard.drain_dirty();
-            fastest = fastest.min(on_processor() - started);
+            fastest = fastest.min(thread_cpu_nanos() - started);
             drop(rows);
         }
         let each = fastest as f64 / COUNT as f64;
@@ -275,7 +275,7 @@ fn venue_memory() {
         let mut shard = Shard::new(GROUP);
         if !has_history {
             let limits = SetLimits { event_age_min: Some(Millis(0)), ..SetLimits::default() };
-            ask(&mut shard, 0, vec![ShardCommand::SetLimits(limits)]);
+            apply_commands(&mut shard, 0, vec![ShardCommand::SetLimits(limits)]);
         }
         let before = resident();
         let sale = Sale { method: Method::Passthrough, opens_at: Some(Timestamp(0)), ..Sale::default() };
@@ -289,7 +289,7 @@ fn venue_memory() {
                 draw_secret: [7; 32],
             })
         };
-        (1..=SHOWS).for_each(|show| ask(&mut shard, 0, vec![create(show)]));
+        (1..=SHOWS).for_each(|show| apply_commands(&mut shard, 0, vec![create(show)]));
         shard.drain_dirty();
         if !has_history {
             tell("a seat of a venue's first show", SHOWS * SEATS, before);
@@ -362,7 +362,7 @@ fn sell_out(shard: &mut Shard, map: &Arc<SeatMap>, show: u64, day: u64) {
     }
     // Places are drawn after the first minute, and everybody is called.
     let called = shard.now() + Millis(70_000);
-    pass(shard, called);
+    advance_time(shard, called);
     for number in 1..=ORDERS {
         let (user, ticket) = (UserId(mix(number)), TicketNumber(number));
         send(shard, ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket }));
@@ -379,11 +379,11 @@ fn sell_out(shard: &mut Shard, map: &Arc<SeatMap>, show: u64, day: u64) {
 }
 
 /// Lets time pass as a leader does: with an entry whenever something is due.
-fn pass(shard: &mut Shard, until: Timestamp) {
+fn advance_time(shard: &mut Shard, until: Timestamp) {
     while let Some(due) = shard.next_due().filter(|due| *due <= until) {
-        ask(shard, due.0, vec![ShardCommand::Tick]);
+        apply_commands(shard, due.0, vec![ShardCommand::Tick]);
     }
-    ask(shard, until.0, vec![ShardCommand::Tick]);
+    apply_commands(shard, until.0, vec![ShardCommand::Tick]);
 }
 
 /// The memory that each further show adds for good. The smallest figure comes first, and no shard is dropped, since memory
@@ -398,14 +398,14 @@ fn old_shows() {
         ("on the day of its sale", false, false),
     ] {
         let (mut shard, mut before) = (Shard::new(GROUP), 0);
-        ask(&mut shard, 0, vec![ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })]);
+        apply_commands(&mut shard, 0, vec![ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })]);
         for show in 1..=FIRST + SHOWS {
             sell_out(&mut shard, &map, show, if is_over { 10 * show } else { 0 });
             if is_over {
                 let later = Timestamp((10 * show + 9) * DAY);
-                pass(&mut shard, later);
+                advance_time(&mut shard, later);
                 while shard.has_expired(later) {
-                    ask(&mut shard, later.0, vec![ShardCommand::Tick]);
+                    apply_commands(&mut shard, later.0, vec![ShardCommand::Tick]);
                 }
             }
             shard.drain_dirty();
@@ -446,7 +446,7 @@ fn accounts() {
         while made < count {
             let commands = (made..made + 1_000).flat_map(of).map(|command| ShardCommand::People(Box::new(command)));
             // Small times would take fewer bytes than real ones.
-            ask(&mut shard, 20_000 * DAY + made, commands.collect());
+            apply_commands(&mut shard, 20_000 * DAY + made, commands.collect());
             shard.drain_dirty();
             made += 1_000;
         }
@@ -466,5 +466,5 @@ fn main() {
     venue_memory();
     commands();
     best();
-    line();
+    measure_queue();
 }

@@ -66,7 +66,7 @@ struct Group {
 impl Group {
     fn new(seat_map: Arc<SeatMap>, sale: Sale) -> Self {
         let mut group = Self { shard: Shard::new(GROUP), now: Timestamp(1_000) };
-        group.ask(ShardCommand::CreateShowtime(CreateShowtime {
+        group.time_command(ShardCommand::CreateShowtime(CreateShowtime {
             showtime: SHOWTIME,
             organisation: OrganisationId(1),
             seat_map,
@@ -83,18 +83,18 @@ impl Group {
         (begun.elapsed(), reply.result)
     }
 
-    fn ask(&mut self, command: ShardCommand) -> Duration {
+    fn time_command(&mut self, command: ShardCommand) -> Duration {
         let (took, result) = self.apply(None, command);
         result.expect("the benchmark sends valid commands");
         took
     }
 
     /// Does what falls due, step by step, until nothing does within a second of log time. Returns the times as text.
-    fn work_off(&mut self) -> String {
+    fn process_deadlines(&mut self) -> String {
         let mut steps = Vec::new();
         while let Some(due) = self.shard.next_due().filter(|due| due.0 <= self.now.0 + 1_000) {
             self.now = due;
-            steps.push(self.ask(ShardCommand::Tick));
+            steps.push(self.time_command(ShardCommand::Tick));
         }
         let mean = steps.iter().sum::<Duration>() / (steps.len() as u32).max(1);
         format!(
@@ -110,7 +110,7 @@ fn block(group: &mut Group, seats: impl Iterator<Item = u32>) {
     let seats: Vec<SeatId> = seats.map(SeatId).collect();
     for some in seats.chunks(SEATS_A_COMMAND) {
         let (seats, reason) = (some.to_vec(), "kept".to_owned());
-        group.ask(ShardCommand::BlockSeats(BlockSeats { showtime: SHOWTIME, seats, reason, channel: None }));
+        group.time_command(ShardCommand::BlockSeats(BlockSeats { showtime: SHOWTIME, seats, reason, channel: None }));
     }
 }
 
@@ -125,34 +125,34 @@ fn sold_out(quantity: u32, is_by_category: bool) -> Group {
     for user in 1..=u128::from(SEATS) {
         let category = is_by_category.then(|| format!("C{}", user % u128::from(CATEGORIES)));
         let (user, together) = (UserId(user), false);
-        group.ask(ShardCommand::JoinWaitlist(JoinWaitlist { showtime: SHOWTIME, user, quantity, category, together }));
+        group.time_command(ShardCommand::JoinWaitlist(JoinWaitlist { showtime: SHOWTIME, user, quantity, category, together }));
     }
     group
 }
 
 fn waitlist() {
     let mut group = sold_out(1, false);
-    let took = group.ask(unblock(0..SEATS_A_COMMAND as u32));
-    println!("{SEATS_A_COMMAND} seats come free, {SEATS} wait for one: {took:.2?}, {}", group.work_off());
+    let took = group.time_command(unblock(0..SEATS_A_COMMAND as u32));
+    println!("{SEATS_A_COMMAND} seats come free, {SEATS} wait for one: {took:.2?}, {}", group.process_deadlines());
     group.now.0 += 400_000;
-    let took = group.ask(ShardCommand::Tick);
-    println!("all those offers expire: {took:.2?}, {}", group.work_off());
+    let took = group.time_command(ShardCommand::Tick);
+    println!("all those offers expire: {took:.2?}, {}", group.process_deadlines());
 
     let mut group = sold_out(2, true);
-    let took = group.ask(unblock((0..SEATS_A_COMMAND as u32).map(|seat| 2 * seat)));
-    println!("every other seat of {} comes free, two wanted: {took:.2?}, {}", 2 * SEATS_A_COMMAND, group.work_off());
+    let took = group.time_command(unblock((0..SEATS_A_COMMAND as u32).map(|seat| 2 * seat)));
+    println!("every other seat of {} comes free, two wanted: {took:.2?}, {}", 2 * SEATS_A_COMMAND, group.process_deadlines());
 
     let mut group = sold_out(1, false);
     let offers = |waitlist| {
         let patch = SalePatch { waitlist: Some(waitlist), ..SalePatch::default() };
         ShardCommand::UpdateSale(UpdateSale { showtime: SHOWTIME, patch })
     };
-    group.ask(offers(false));
+    group.time_command(offers(false));
     for from in (0..SEATS).step_by(SEATS_A_COMMAND) {
-        group.ask(unblock(from..from + SEATS_A_COMMAND as u32));
+        group.time_command(unblock(from..from + SEATS_A_COMMAND as u32));
     }
-    let took = group.ask(offers(true));
-    println!("the waitlist begins, {SEATS} wait and all is free: {took:.2?}, {}", group.work_off());
+    let took = group.time_command(offers(true));
+    println!("the waitlist begins, {SEATS} wait and all is free: {took:.2?}, {}", group.process_deadlines());
 }
 
 fn joins() {
@@ -204,7 +204,7 @@ fn requests() {
         group.apply(Some(RequestId(number)), ShardCommand::Tick).1.expect("a tick is never refused");
     }
     group.now.0 += 25 * 3_600_000;
-    let took: Vec<Duration> = (0..600).map(|_| group.ask(ShardCommand::Tick)).collect();
+    let took: Vec<Duration> = (0..600).map(|_| group.time_command(ShardCommand::Tick)).collect();
     let longest = took.iter().max().copied().unwrap_or_default();
     println!("a tick 25 h after {REQUESTS} remembered requests: {:.2?}; longest of 600: {longest:.2?}", took[0]);
 }

@@ -221,7 +221,7 @@ fn scattered(criterion: &mut Criterion) {
 }
 
 /// Opening a draw of a million, and calling 100,000 of them at once: neither depends on how many there are.
-fn line(criterion: &mut Criterion) {
+fn measure_queue(criterion: &mut Criterion) {
     const ENTRANTS: u64 = 1_000_000;
     let update = |active_max: u32| {
         let patch = SalePatch { active_max: Some(active_max), ..SalePatch::default() };
@@ -341,5 +341,5 @@ fn waitlist(criterion: &mut Criterion) {
     group.finish();
 }
 
-criterion_group!(benches, commands, best, scattered, draw, line, gaps, waitlist);
+criterion_group!(benches, commands, best, scattered, draw, measure_queue, gaps, waitlist);
 criterion_main!(benches);

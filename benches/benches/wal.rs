@@ -169,8 +169,8 @@ async fn append_and_wait(wal: &Wal, groups: u64) {
     for number in 0..groups {
         waiting.push(append_to(wal, number).await);
     }
-    for told in waiting {
-        told.await.expect("it is told").expect("the disk works");
+    for reported in waiting {
+        reported.await.expect("it is told").expect("the disk works");
     }
 }
 
@@ -182,11 +182,11 @@ async fn append_to(wal: &Wal, group: u64) -> oneshot::Receiver<io::Result<()>> {
         let upto = LogPosition { term: 1, node: 1, index: index - 1_000 };
         log.purge(upto).await.expect("it purges");
     }
-    let (tell, told) = oneshot::channel();
+    let (tell, reported) = oneshot::channel();
     let body = EntryBody::Batch(Bytes::from_static(&[7; ENTRY_LEN]));
     let on_flushed = Box::new(|result| tell.send(result).expect("it is waited for"));
     log.append(vec![(LogPosition { term: 1, node: 1, index }, body)], on_flushed).await.expect("it appends");
-    told
+    reported
 }
 
 criterion_group!(benches, bare, append);

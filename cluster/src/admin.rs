@@ -38,7 +38,7 @@ const STATUS_TIMEOUT: Duration = Duration::from_secs(2);
 /// How long `add_node` waits for the new node to listen. Operators often add a node right after starting it.
 const START_TIMEOUT: Duration = Duration::from_secs(15);
 /// How long `add_node` waits between attempts to reach the new node.
-const START_PAUSE: Duration = Duration::from_millis(100);
+const START_RETRY_INTERVAL: Duration = Duration::from_millis(100);
 /// How long the directory may take to answer.
 const TIMEOUT: Duration = Duration::from_secs(10);
 /// The timeout for the directory and for each node in [`Admin::quick_overview`], which pages and `ctl` poll.
@@ -119,11 +119,11 @@ impl Admin {
     async fn query_directory(&self, query: DirectoryQuery, timeout: Duration) -> Result<DirectoryAnswer, AdminError> {
         let cluster: &dyn Cluster = &*self.cluster;
         let answered = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, timeout);
-        answered.await.map(|(answer, _)| answer).map_err(|error| self.explain(error.into()))
+        answered.await.map(|(answer, _)| answer).map_err(|error| self.with_isolation_error(error.into()))
     }
 
     /// Replaces a timeout error with the connection errors when no node is reachable.
-    fn explain(&self, error: AdminError) -> AdminError {
+    fn with_isolation_error(&self, error: AdminError) -> AdminError {
         let is_silence = matches!(
             error,
             AdminError::NotRead(QueryError::Unavailable(_)) | AdminError::NotProposed(ProposeError::NoLeader(_))
@@ -135,8 +135,8 @@ impl Admin {
         let cluster: &dyn Cluster = &*self.cluster;
         // With a request id a command can be sent again when its answer is lost: it then returns its first result.
         let envelope = Envelope { request: Some(RequestId(self.ids.draw())), command };
-        let told = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await;
-        let (reply, _) = told.map_err(|error| self.explain(error.into()))?;
+        let reported = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await;
+        let (reply, _) = reported.map_err(|error| self.with_isolation_error(error.into()))?;
         reply.result.map_err(AdminError::Refused)
     }
 
@@ -227,13 +227,13 @@ impl Admin {
     }
 
     /// The status of a node. Waits up to 15 s for a node that was just started.
-    async fn status_once_up(&self, address: &str) -> Result<v1::StatusResponse, AdminError> {
+    async fn wait_for_status(&self, address: &str) -> Result<v1::StatusResponse, AdminError> {
         let deadline = Instant::now() + START_TIMEOUT;
         loop {
             match self.cluster.ask(address, STATUS_TIMEOUT).await {
                 Ok(status) => return Ok(status),
                 Err(why) if Instant::now() >= deadline => return Err(AdminError::Failed(format!("{address}: {why}"))),
-                Err(_) => sleep(START_PAUSE).await,
+                Err(_) => sleep(START_RETRY_INTERVAL).await,
             }
         }
     }
@@ -241,7 +241,7 @@ impl Admin {
     /// Adds the running node `node`, which listens at `address`, to the cluster. Waits up to 15 s for it. The address
     /// must be the one that the node advertises.
     pub async fn add_node(&self, node: NodeId, address: &str) -> Result<NodeRecord, AdminError> {
-        let status = self.status_once_up(address).await?;
+        let status = self.wait_for_status(address).await?;
         if status.node != node {
             return Err(AdminError::Failed(format!("node {} listens at {address}, not node {node}", status.node)));
         }
@@ -274,8 +274,8 @@ impl Admin {
         let incarnation = u128::from_str_radix(&status.incarnation, 16)
             .map_err(|_| AdminError::Failed(format!("{address} did not report a valid data incarnation")))?;
         let (number, address) = (NodeNumber(node), address.to_owned());
-        let ask = RegisterNode { node: number, expected_version: None, address, incarnation };
-        self.propose_to_directory(DirectoryCommand::RegisterNode(ask)).await?;
+        let request = RegisterNode { node: number, expected_version: None, address, incarnation };
+        self.propose_to_directory(DirectoryCommand::RegisterNode(request)).await?;
         self.node(node).await
     }
 
@@ -305,13 +305,13 @@ impl Admin {
                 _ => Err(AdminError::Failed(format!("node {node} was removed"))),
             };
         }
-        let ask = RetireNode {
+        let request = RetireNode {
             node: record.node,
             expected_version: Some(record.version),
             state,
             active_min: if force { 0 } else { REPLICAS as u32 },
         };
-        match self.propose_to_directory(DirectoryCommand::RetireNode(ask)).await {
+        match self.propose_to_directory(DirectoryCommand::RetireNode(request)).await {
             Err(AdminError::Refused(Refusal::TooFewNodes { left })) => Err(AdminError::TooFewNodes { node, left }),
             Err(error) => Err(error),
             Ok(_) => self.node(node).await,
@@ -324,8 +324,8 @@ impl Admin {
     }
 
     async fn set_state(&self, record: &NodeRecord, state: NodeState) -> Result<NodeRecord, AdminError> {
-        let ask = SetNodeState { node: record.node, expected_version: Some(record.version), state };
-        self.propose_to_directory(DirectoryCommand::SetNodeState(ask)).await?;
+        let request = SetNodeState { node: record.node, expected_version: Some(record.version), state };
+        self.propose_to_directory(DirectoryCommand::SetNodeState(request)).await?;
         self.node(record.node.0).await
     }
 
@@ -355,8 +355,8 @@ impl Admin {
             }
             let voters: Vec<NodeNumber> = voters.into_iter().map(NodeNumber).collect();
             let expected_version = placements.get(&group).map(|placement| placement.version);
-            let ask = SetPlacement { group, voters: voters.clone(), expected_version };
-            match self.propose_to_directory(DirectoryCommand::SetPlacement(ask)).await? {
+            let request = SetPlacement { group, voters: voters.clone(), expected_version };
+            match self.propose_to_directory(DirectoryCommand::SetPlacement(request)).await? {
                 Outcome::Stored { version } => changed.push(PlacementRecord { group, voters, version }),
                 other => return Err(AdminError::Failed(format!("unexpected outcome: {other:?}"))),
             }
@@ -369,7 +369,7 @@ impl Admin {
         match self.query_directory(DirectoryQuery::GroupPlan, TIMEOUT).await {
             Ok(DirectoryAnswer::GroupPlan(plan)) => Ok(plan),
             Ok(other) => Err(unexpected(&other)),
-            Err(AdminError::NotRead(QueryError::Malformed(_))) => Err(not_upgraded()),
+            Err(AdminError::NotRead(QueryError::Malformed(_))) => Err(not_upgraded_error()),
             Err(error) => Err(error),
         }
     }
@@ -377,8 +377,8 @@ impl Admin {
     /// Sets the total number of shard groups. New groups get showtimes once the controller has formed them.
     pub async fn grow(&self, count: u32) -> Result<(), AdminError> {
         match self.propose_to_directory(DirectoryCommand::PlanGroups(PlanGroups { count })).await {
-            Err(AdminError::NotProposed(ProposeError::Malformed(_))) => Err(not_upgraded()),
-            told => told.map(drop),
+            Err(AdminError::NotProposed(ProposeError::Malformed(_))) => Err(not_upgraded_error()),
+            reported => reported.map(drop),
         }
     }
 
@@ -397,7 +397,7 @@ impl Admin {
     }
 }
 
-fn not_upgraded() -> AdminError {
+fn not_upgraded_error() -> AdminError {
     let why = "the cluster is not at level 3 yet: upgrade all nodes and gateways first. `vestibule ctl status` \
      lists the outdated ones";
     AdminError::Failed(why.to_owned())
@@ -420,11 +420,11 @@ mod tests {
     }
 
     /// Registers four nodes.
-    fn register(part: &mut FakeState) {
+    fn register(state: &mut FakeState) {
         for node in (1..=4).map(NodeNumber) {
-            let ask = RegisterNode { node, expected_version: None, address: format!("{}:1", node.0), incarnation: 1 };
-            let envelope = Envelope { request: None, command: DirectoryCommand::RegisterNode(ask) };
-            assert!(part.directory.apply(Timestamp(0), &[envelope])[0].result.is_ok());
+            let request = RegisterNode { node, expected_version: None, address: format!("{}:1", node.0), incarnation: 1 };
+            let envelope = Envelope { request: None, command: DirectoryCommand::RegisterNode(request) };
+            assert!(state.directory.apply(Timestamp(0), &[envelope])[0].result.is_ok());
         }
     }
 
@@ -432,11 +432,11 @@ mod tests {
     async fn command_is_retried_after_lost_response() {
         let (leader, address) = FakeNode::start().await;
         register(&mut leader.state());
-        leader.state().answers_lost = 1;
+        leader.state().responses_to_drop = 1;
         let drained = admin(vec![address]).drain(2, false).await.expect("it was done");
         assert_eq!((drained.state, drained.version), (NodeState::Draining, 2));
-        let part = leader.state();
-        assert_eq!((part.answers_lost, part.index), (0, 2), "it was asked twice");
+        let state = leader.state();
+        assert_eq!((state.responses_to_drop, state.index), (0, 2), "it was asked twice");
     }
 
     #[tokio::test]

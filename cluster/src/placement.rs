@@ -24,7 +24,7 @@ pub fn first_voters(group: GroupId, nodes: &BTreeSet<NodeId>) -> BTreeSet<NodeId
     nodes.iter().cycle().skip(start).take(replicas(nodes.len()).min(nodes.len())).copied().collect()
 }
 
-fn loads(wanted: &Voters, active: &BTreeSet<NodeId>) -> BTreeMap<NodeId, usize> {
+fn replica_counts(wanted: &Voters, active: &BTreeSet<NodeId>) -> BTreeMap<NodeId, usize> {
     let mut loads: BTreeMap<NodeId, usize> = active.iter().map(|node| (*node, 0)).collect();
     for voter in wanted.values().flatten() {
         if let Some(load) = loads.get_mut(voter) {
@@ -105,7 +105,7 @@ impl Zones {
 
     /// The voters of a new group: the least loaded `open` nodes, in different zones.
     pub fn voters(&self, wanted: &Voters, open: &BTreeSet<NodeId>) -> BTreeSet<NodeId> {
-        let (loads, mut voters) = (loads(wanted, open), BTreeSet::new());
+        let (loads, mut voters) = (replica_counts(wanted, open), BTreeSet::new());
         for _ in 0..REPLICAS {
             voters.extend(self.least_loaded(&loads, open, &voters));
         }
@@ -120,7 +120,7 @@ impl Zones {
             let mut voters = next[group].clone();
             let leaving: Vec<NodeId> = voters.difference(active).copied().collect();
             for node in leaving {
-                if let Some(substitute) = self.least_loaded(&loads(&next, active), open, &(&voters & active)) {
+                if let Some(substitute) = self.least_loaded(&replica_counts(&next, active), open, &(&voters & active)) {
                     voters.remove(&node);
                     voters.insert(substitute);
                     next.insert(*group, voters.clone());
@@ -130,7 +130,7 @@ impl Zones {
                 }
             }
             while voters.len() < replicas(active.len()) {
-                let Some(node) = self.least_loaded(&loads(&next, active), open, &voters) else { break };
+                let Some(node) = self.least_loaded(&replica_counts(&next, active), open, &voters) else { break };
                 voters.insert(node);
                 next.insert(*group, voters.clone());
             }
@@ -145,11 +145,11 @@ impl Zones {
         let mut next = wanted.clone();
         // A voter that gives no answer may be in any zone.
         for (group, voters) in wanted.iter().filter(|(_, it)| it.is_subset(open) && self.count(it) < it.len()) {
-            let loads = loads(&next, open);
+            let loads = replica_counts(&next, open);
             let to = self.least_loaded(&loads, open, voters).filter(|to| self.count_in_same_zone(*to, voters) == 0);
             let from = voters.iter().max_by_key(|node| (self.count_in_same_zone(**node, voters), loads[node], **node));
             if let Some((from, to)) = from.zip(to) {
-                next.insert(*group, swapped(voters, *from, to));
+                next.insert(*group, with_voter_replaced(voters, *from, to));
             }
         }
         next.retain(|group, voters| wanted[group] != *voters);
@@ -177,7 +177,7 @@ impl Zones {
         open: &BTreeSet<NodeId>,
     ) -> Option<(GroupId, BTreeSet<NodeId>)> {
         let mut idlest: Vec<(usize, NodeId)> =
-            loads(wanted, active).into_iter().map(|(node, load)| (load, node)).collect();
+            replica_counts(wanted, active).into_iter().map(|(node, load)| (load, node)).collect();
         idlest.sort_unstable();
         let mut fullest = idlest.clone();
         fullest.sort_by_key(|&(load, node)| (std::cmp::Reverse(load), node));
@@ -187,13 +187,13 @@ impl Zones {
         pairs.find_map(|(from, to)| {
             // The directory moves last, because every node has a replica of it anyway.
             let mut movable = wanted.iter().rev().filter(|(_, voters)| voters.contains(&from) && !voters.contains(&to));
-            let (group, voters) = movable.find(|(_, it)| self.count(&swapped(it, from, to)) >= self.count(it))?;
-            Some((*group, swapped(voters, from, to)))
+            let (group, voters) = movable.find(|(_, it)| self.count(&with_voter_replaced(it, from, to)) >= self.count(it))?;
+            Some((*group, with_voter_replaced(voters, from, to)))
         })
     }
 }
 
-fn swapped(voters: &BTreeSet<NodeId>, from: NodeId, to: NodeId) -> BTreeSet<NodeId> {
+fn with_voter_replaced(voters: &BTreeSet<NodeId>, from: NodeId, to: NodeId) -> BTreeSet<NodeId> {
     voters.iter().map(|voter| if *voter == from { to } else { *voter }).collect()
 }
 
@@ -210,7 +210,7 @@ mod tests {
     }
 
     fn spread(wanted: &Voters, active: &BTreeSet<NodeId>) -> (usize, usize) {
-        let loads = loads(wanted, active);
+        let loads = replica_counts(wanted, active);
         (*loads.values().min().expect("nodes"), *loads.values().max().expect("nodes"))
     }
 
@@ -238,7 +238,7 @@ mod tests {
     }
 
     #[test]
-    fn a_voter_stays_when_nobody_can_replace_it() {
+    fn voter_without_replacement_stays() {
         let wanted = placed(2, &nodes(1..=3));
         assert_eq!(
             repair(&wanted, &nodes([1, 2]), &nodes([1, 2])),
@@ -257,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn balancing_moves_no_more_than_it_must() {
+    fn balancing_minimises_moves() {
         let wanted = placed(8, &nodes(1..=3));
         let active = nodes(1..=4);
         let changes = balance(&wanted, &active, &active);
@@ -296,7 +296,7 @@ mod tests {
         (0..2).for_each(|_| wanted.extend(zones.spread(&wanted, &all)));
         assert!(zones.spread(&wanted, &all).is_empty());
         wanted.extend(zones.balance(&wanted, &all, &all));
-        let loads: Vec<usize> = loads(&wanted, &all).into_values().collect();
+        let loads: Vec<usize> = replica_counts(&wanted, &all).into_values().collect();
         assert!(loads[..3].iter().all(|load| (2..=3).contains(load)) && loads[3..] == [4, 4, 8], "{loads:?}");
         let left = nodes([1, 2, 3, 5, 6]);
         wanted.extend(zones.repair(&wanted, &left, &left));
@@ -309,8 +309,8 @@ mod tests {
         let active = nodes(1..=5);
         let open = nodes([1, 2, 3, 5]);
         let next: Voters = wanted.clone().into_iter().chain(balance(&wanted, &active, &open)).collect();
-        assert_eq!(loads(&next, &active)[&4], 0);
-        assert!(loads(&next, &active)[&5] > 0);
+        assert_eq!(replica_counts(&next, &active)[&4], 0);
+        assert!(replica_counts(&next, &active)[&5] > 0);
         // Node 2 leaves and node 3 is full, so only nodes 1 and 5 can take its replicas.
         let (active, open) = (nodes([1, 3, 4, 5]), nodes([1, 5]));
         let next: Voters = wanted.clone().into_iter().chain(repair(&wanted, &active, &open)).collect();

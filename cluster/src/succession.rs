@@ -19,7 +19,7 @@ pub const SOLD_BEFORE: &str = "sold in the sale that this one replaced";
 /// The most seats that one command blocks.
 const SEATS_MAX: usize = 10_000;
 /// The byte of a held seat and of a sold one: see [`SeatsView`](vestibule_engine::SeatsView).
-const TAKEN: [u8; 2] = [1, 2];
+const TAKEN_STATES: [u8; 2] = [1, 2];
 
 /// The blocked and taken seats that a showtime inherits from the showtimes it replaces.
 #[derive(Debug, Default)]
@@ -41,9 +41,9 @@ pub async fn inherit(
     showtime: ShowtimeId,
     timeout: Duration,
 ) -> Result<Inheritance, AdminError> {
-    let (replaced, original) = origins(cluster, showtime, timeout).await?;
+    let (replaced, original) = query_origins(cluster, showtime, timeout).await?;
     let mut inheritance = match original {
-        Some(original) => copied(cluster, original, timeout).await?,
+        Some(original) => inherit_from_original(cluster, original, timeout).await?,
         None => Inheritance::default(),
     };
     for old in replaced {
@@ -51,22 +51,22 @@ pub async fn inherit(
         let (reply, position) = cluster.propose::<Shard>(old.group(), &close, timeout).await?;
         reply.result.map_err(AdminError::Refused)?;
         inheritance.ended.push((old, position.index));
-        let ask = async |query| cluster.query::<Shard>(old.group(), &query, Consistency::Linearizable, timeout).await;
-        if let (ShardAnswer::Blocks(Some(blocks)), _) = ask(ShardQuery::Blocks(old)).await? {
+        let request = async |query| cluster.query::<Shard>(old.group(), &query, Consistency::Linearizable, timeout).await;
+        if let (ShardAnswer::Blocks(Some(blocks)), _) = request(ShardQuery::Blocks(old)).await? {
             inheritance.blocks.extend(blocks);
         }
-        if let (ShardAnswer::AreaSizes(sizes), _) = ask(ShardQuery::AreaSizes(old)).await? {
-            inheritance.take_smaller(sizes);
+        if let (ShardAnswer::AreaSizes(sizes), _) = request(ShardQuery::AreaSizes(old)).await? {
+            inheritance.merge_area_sizes(sizes);
         }
-        if let (ShardAnswer::Seats(Some(seats)), _) = ask(ShardQuery::Seats(old)).await? {
-            inheritance.take_over(&seats.states, &seats.areas);
+        if let (ShardAnswer::Seats(Some(seats)), _) = request(ShardQuery::Seats(old)).await? {
+            inheritance.add_taken_seats(&seats.states, &seats.areas);
         }
     }
     Ok(inheritance)
 }
 
 /// The showtimes that this one replaces, and the original if it is a copy.
-async fn origins(
+async fn query_origins(
     cluster: &dyn Cluster,
     showtime: ShowtimeId,
     timeout: Duration,
@@ -82,32 +82,32 @@ async fn origins(
 
 /// The inheritance of a copy. Seats that the original lost to a replaced sale were sold for another date, so the copy
 /// offers them.
-async fn copied(cluster: &dyn Cluster, id: ShowtimeId, timeout: Duration) -> Result<Inheritance, AdminError> {
-    let ask =
+async fn inherit_from_original(cluster: &dyn Cluster, id: ShowtimeId, timeout: Duration) -> Result<Inheritance, AdminError> {
+    let request =
         |group, query| async move { cluster.query::<Shard>(group, &query, Consistency::Linearizable, timeout).await };
     let mut inheritance = Inheritance::default();
     for query in [ShardQuery::SoldByChannel(id), ShardQuery::Blocks(id), ShardQuery::AreaSizes(id)] {
-        match ask(id.group(), query).await?.0 {
+        match request(id.group(), query).await?.0 {
             ShardAnswer::Blocks(Some(blocks)) => inheritance.blocks.extend(blocks),
             ShardAnswer::AreaSizes(sizes) => inheritance.sizes = sizes,
             _ => {}
         }
     }
     inheritance.blocks.retain(|block| ![SOLD_BEFORE, PLAN_BLOCK_REASON].contains(&&*block.reason));
-    let mut earlier = origins(cluster, id, timeout).await?.0;
+    let mut earlier = query_origins(cluster, id, timeout).await?.0;
     while let Some(old) = earlier.pop().filter(|_| !inheritance.sizes.is_empty()) {
-        if let (ShardAnswer::Seats(Some(seats)), _) = ask(old.group(), ShardQuery::Seats(old)).await? {
+        if let (ShardAnswer::Seats(Some(seats)), _) = request(old.group(), ShardQuery::Seats(old)).await? {
             for (size, area) in inheritance.sizes.iter_mut().zip(seats.areas) {
                 size.capacity = (size.capacity + area.sold).min(AREA_CAPACITY_MAX);
             }
         }
-        earlier.extend(origins(cluster, old, timeout).await?.0);
+        earlier.extend(query_origins(cluster, old, timeout).await?.0);
     }
     Ok(inheritance)
 }
 
 impl Inheritance {
-    fn take_smaller(&mut self, mut sizes: Vec<AreaSize>) {
+    fn merge_area_sizes(&mut self, mut sizes: Vec<AreaSize>) {
         for (size, known) in sizes.iter_mut().zip(&self.sizes).filter(|(size, known)| known.on_sale() < size.on_sale())
         {
             *size = *known;
@@ -115,9 +115,9 @@ impl Inheritance {
         self.sizes = sizes;
     }
 
-    fn take_over(&mut self, states: &[u8], areas: &[AreaCounts]) {
+    fn add_taken_seats(&mut self, states: &[u8], areas: &[AreaCounts]) {
         let seats: Vec<SeatId> =
-            (0..).map(SeatId).zip(states).filter(|(_, state)| TAKEN.contains(state)).map(|(seat, _)| seat).collect();
+            (0..).map(SeatId).zip(states).filter(|(_, state)| TAKEN_STATES.contains(state)).map(|(seat, _)| seat).collect();
         if !seats.is_empty() {
             self.blocks.push(BlockView { reason: SOLD_BEFORE.to_owned(), channel: None, seats });
         }
@@ -193,13 +193,13 @@ mod tests {
         let counts = |held, sold| AreaCounts { capacity: 10, held, sold };
         let mut inheritance = Inheritance::default();
         assert!(Arc::ptr_eq(&inheritance.layout(&map), &map) && !inheritance.is_created(&Err(Refusal::AlreadyExists)));
-        inheritance.take_over(&[0, 1, 2, 3], &[counts(0, 0), counts(2, 3)]);
-        inheritance.take_over(&[2, 0, 0, 0], &[counts(0, 0), counts(0, 5)]);
+        inheritance.add_taken_seats(&[0, 1, 2, 3], &[counts(0, 0), counts(2, 3)]);
+        inheritance.add_taken_seats(&[2, 0, 0, 0], &[counts(0, 0), counts(0, 5)]);
         let left: Vec<u32> = inheritance.layout(&map).areas.iter().map(|area| area.capacity).collect();
         assert_eq!(left, [10, 0]);
         inheritance.layout(&map).check().expect("a layout that can be stored");
         let blocked = inheritance.blocks(ShowtimeId(7), &map).map(|command| match command {
-            ShardCommand::BlockSeats(ask) => ask.seats,
+            ShardCommand::BlockSeats(request) => request.seats,
             other => panic!("{other:?} blocks nothing"),
         });
         assert_eq!(blocked.collect::<Vec<_>>(), [vec![SeatId(1), SeatId(2)], vec![SeatId(0)]]);

@@ -34,8 +34,8 @@ impl Unreached {
         let mut texts = Vec::new();
         let mut cause = status.source();
         while let Some(error) = cause {
-            let known = error.downcast_ref::<io::Error>().and_then(Self::of_io);
-            if let Some(known) = known.or_else(|| Self::of_text(&error.to_string())) {
+            let known = error.downcast_ref::<io::Error>().and_then(Self::from_io_error);
+            if let Some(known) = known.or_else(|| Self::from_error_text(&error.to_string())) {
                 return known;
             }
             texts.push(error.to_string());
@@ -50,7 +50,7 @@ impl Unreached {
         }
     }
 
-    fn of_io(error: &io::Error) -> Option<Self> {
+    fn from_io_error(error: &io::Error) -> Option<Self> {
         match error.kind() {
             io::ErrorKind::ConnectionRefused => Some(Self::Refused),
             io::ErrorKind::HostUnreachable | io::ErrorKind::NetworkUnreachable => Some(Self::NoWay),
@@ -60,7 +60,7 @@ impl Unreached {
     }
 
     /// Errors that libraries only report as text.
-    fn of_text(text: &str) -> Option<Self> {
+    fn from_error_text(text: &str) -> Option<Self> {
         let has = |part: &str| text.contains(part);
         if has("failed to lookup address") || has("dns error") {
             return Some(Self::NoSuchHost);
@@ -125,7 +125,7 @@ mod tests {
     use vestibule_proto::v1;
     use vestibule_proto::v1::access_client::AccessClient;
 
-    async fn asking(connector: &dyn Connector, address: &str) -> Unreached {
+    async fn status_error(connector: &dyn Connector, address: &str) -> Unreached {
         let mut client = AccessClient::new(connector.channel(address).expect("a channel"));
         Unreached::of(&client.status(v1::StatusRequest {}).await.expect_err("no node is there"))
     }
@@ -142,17 +142,17 @@ mod tests {
             drop(listener);
             stream
         });
-        assert_eq!(asking(&TcpConnector, &address).await, Unreached::AsksForCertificates);
+        assert_eq!(status_error(&TcpConnector, &address).await, Unreached::AsksForCertificates);
         drop(server.await);
-        assert_eq!(asking(&TcpConnector, &address).await, Unreached::Refused);
+        assert_eq!(status_error(&TcpConnector, &address).await, Unreached::Refused);
         // Longer than a DNS label may be, so no name server is asked.
         let nowhere = format!("{}:1", "x".repeat(64));
-        assert_eq!(asking(&InsecureConnector, &nowhere).await, Unreached::NoSuchHost);
+        assert_eq!(status_error(&InsecureConnector, &nowhere).await, Unreached::NoSuchHost);
     }
 
     #[test]
     fn library_error_texts_are_classified() {
-        let of = |text: &str| Unreached::of_text(text).map(|reason| reason.to_string()).unwrap_or_default();
+        let of = |text: &str| Unreached::from_error_text(text).map(|reason| reason.to_string()).unwrap_or_default();
         assert!(of("received corrupt message of type InvalidContentType").contains("uses plain text"));
         assert!(of("invalid peer certificate: Expired").ends_with("rejected the node's certificate: Expired"));
         assert!(

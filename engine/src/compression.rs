@@ -8,6 +8,6 @@ pub(crate) fn compress(bytes: &[u8]) -> Box<[u8]> {
     miniz_oxide::deflate::compress_to_vec(bytes, LEVEL).as_slice().into()
 }
 
-pub(crate) fn decompress(packed: &[u8]) -> Vec<u8> {
-    miniz_oxide::inflate::decompress_to_vec(packed).expect("it was packed here")
+pub(crate) fn decompress(compressed: &[u8]) -> Vec<u8> {
+    miniz_oxide::inflate::decompress_to_vec(compressed).expect("it was packed here")
 }

@@ -291,13 +291,13 @@ impl GroupState {
         reply
     }
 
-    pub(crate) fn set_limits(&mut self, ask: &SetLimits, events: &mut Events) -> Result<Outcome, Refusal> {
+    pub(crate) fn set_limits(&mut self, args: &SetLimits, events: &mut Events) -> Result<Outcome, Refusal> {
         let limits = Limits {
-            requests_max: ask.requests_max.unwrap_or(self.limits.requests_max),
-            request_age_max: ask.request_age_max.unwrap_or(self.limits.request_age_max),
-            event_age_min: ask.event_age_min.unwrap_or(self.limits.event_age_min),
-            events_max: ask.events_max.unwrap_or(self.limits.events_max),
-            tickets_max: ask.tickets_max.unwrap_or(self.limits.tickets_max),
+            requests_max: args.requests_max.unwrap_or(self.limits.requests_max),
+            request_age_max: args.request_age_max.unwrap_or(self.limits.request_age_max),
+            event_age_min: args.event_age_min.unwrap_or(self.limits.event_age_min),
+            events_max: args.events_max.unwrap_or(self.limits.events_max),
+            tickets_max: args.tickets_max.unwrap_or(self.limits.tickets_max),
         };
         limits.check()?;
 
@@ -315,50 +315,50 @@ impl GroupState {
         Ok(Outcome::Done)
     }
 
-    pub(crate) fn raise_level(&mut self, ask: &RaiseLevel) -> Result<Outcome, Refusal> {
-        if !(1..=LEVEL_MAX).contains(&ask.to) {
-            return Err(Refusal::out_of_bounds("level", format!("{} is not between 1 and {LEVEL_MAX}", ask.to)));
+    pub(crate) fn raise_level(&mut self, args: &RaiseLevel) -> Result<Outcome, Refusal> {
+        if !(1..=LEVEL_MAX).contains(&args.to) {
+            return Err(Refusal::out_of_bounds("level", format!("{} is not between 1 and {LEVEL_MAX}", args.to)));
         }
-        if ask.history == 0 {
+        if args.history == 0 {
             return Err(Refusal::out_of_bounds("history", "0 is no name"));
         }
 
         let before = self.raised.clone();
         let raised = self.raised.get_or_insert(LevelRecord { level: 1, histories: vec![(1, 0)] });
-        raised.level = raised.level.max(ask.to);
+        raised.level = raised.level.max(args.to);
         if let Some((_, history @ 0)) = raised.histories.last_mut() {
-            *history = ask.history;
+            *history = args.history;
         }
         self.raised_dirty |= self.raised != before;
         Ok(Outcome::Done)
     }
 
-    pub(crate) fn register_sink(&mut self, ask: &RegisterSink) -> Result<Outcome, Refusal> {
-        check_sink(&ask.sink)?;
-        if !self.journal.sinks.contains_key(&ask.sink) && self.journal.sinks.len() >= SINKS_MAX {
+    pub(crate) fn register_sink(&mut self, args: &RegisterSink) -> Result<Outcome, Refusal> {
+        check_sink(&args.sink)?;
+        if !self.journal.sinks.contains_key(&args.sink) && self.journal.sinks.len() >= SINKS_MAX {
             return Err(Refusal::AtCapacity { what: "sinks".into() });
         }
 
         let anew = Sink { acknowledged: self.journal.records().first(), is_lapsed: false };
-        let sink = self.journal.sinks.entry(ask.sink.clone()).or_insert_with(|| anew.clone());
+        let sink = self.journal.sinks.entry(args.sink.clone()).or_insert_with(|| anew.clone());
         if sink.is_lapsed {
             *sink = anew;
         }
         Ok(Outcome::Done)
     }
 
-    pub(crate) fn acknowledge_events(&mut self, ask: &AcknowledgeEvents) -> Result<Outcome, Refusal> {
-        check_sink(&ask.sink)?;
-        self.check_sequence(ask.sequence)?;
+    pub(crate) fn acknowledge_events(&mut self, args: &AcknowledgeEvents) -> Result<Outcome, Refusal> {
+        check_sink(&args.sink)?;
+        self.check_sequence(args.sequence)?;
         let oldest = self.journal.records().first() + 1;
-        let Some(sink) = self.journal.sinks.get_mut(&ask.sink) else {
+        let Some(sink) = self.journal.sinks.get_mut(&args.sink) else {
             return Err(Refusal::NoSuchSink);
         };
         if sink.is_lapsed {
             return Err(Refusal::SinkLapsed { oldest });
         }
 
-        sink.acknowledged = ask.sequence.max(sink.acknowledged);
+        sink.acknowledged = args.sequence.max(sink.acknowledged);
         Ok(Outcome::Done)
     }
 
@@ -370,10 +370,10 @@ impl GroupState {
         }
     }
 
-    pub(crate) fn remove_sink(&mut self, ask: &RemoveSink) -> Result<Outcome, Refusal> {
-        check_sink(&ask.sink)?;
+    pub(crate) fn remove_sink(&mut self, args: &RemoveSink) -> Result<Outcome, Refusal> {
+        check_sink(&args.sink)?;
 
-        self.journal.sinks.remove(&ask.sink);
+        self.journal.sinks.remove(&args.sink);
         Ok(Outcome::Done)
     }
 

@@ -11,7 +11,7 @@ use std::sync::Arc;
 const AISLE_RATIO: (u128, u128) = (7, 4);
 
 /// The minimum number of seat distances needed to estimate a row's typical spacing.
-const STEPS_MIN: usize = 3;
+const SPACING_SAMPLES_MIN: usize = 3;
 
 /// A row, with its seats in physical order.
 pub(crate) struct PlacedRow {
@@ -58,12 +58,12 @@ pub(crate) fn as_listed(section: &Section) -> Vec<PlacedRow> {
 pub(crate) fn by_position(section: &Section) -> Vec<PlacedRow> {
     let rows: Vec<Vec<Point>> = section.rows.iter().map(points).collect();
     let orders: Vec<Vec<usize>> = rows.iter().map(|points| seats_in_order(points)).collect();
-    let steps_of = |number: usize| steps(&rows[number], &orders[number]);
+    let steps_of = |number: usize| neighbour_distances(&rows[number], &orders[number]);
     let all: Vec<u64> = (0..rows.len()).flat_map(steps_of).collect();
-    let usual_of_all = usual(all);
+    let usual_of_all = typical_spacing(all);
     let place = |row: usize| {
         let (order, steps, listed) = (&orders[row], steps_of(row), &section.rows[row].seats);
-        let usual = if steps.len() < STEPS_MIN { usual_of_all } else { usual(steps.clone()) };
+        let usual = if steps.len() < SPACING_SAMPLES_MIN { usual_of_all } else { typical_spacing(steps.clone()) };
         let is_wide = |step: u64| usual > 0 && u128::from(step) * AISLE_RATIO.1 > u128::from(usual) * AISLE_RATIO.0;
         let is_marked =
             |one: usize, next: usize| one.abs_diff(next) == 1 && listed[one.min(next)].flags & SEAT_GAP_AFTER != 0;
@@ -112,24 +112,24 @@ impl SeatMap {
 }
 
 /// The indexes of the points, sorted by `key` if that makes the path shorter.
-fn in_order(points: &[Point], key: impl Fn(usize) -> i64) -> Vec<usize> {
+fn sort_if_shorter(points: &[Point], key: impl Fn(usize) -> i64) -> Vec<usize> {
     let listed: Vec<usize> = (0..points.len()).collect();
     if listed.is_sorted_by_key(|&index| key(index)) {
         return listed;
     }
     let mut sorted = listed.clone();
     sorted.sort_by_key(|&index| key(index));
-    let way = |order: &[usize]| steps(points, order).into_iter().map(u128::from).sum::<u128>();
+    let way = |order: &[usize]| neighbour_distances(points, order).into_iter().map(u128::from).sum::<u128>();
     if way(&sorted) < way(&listed) { sorted } else { listed }
 }
 
 /// The distance from each point to the next.
-fn steps(points: &[Point], order: &[usize]) -> Vec<u64> {
+fn neighbour_distances(points: &[Point], order: &[usize]) -> Vec<u64> {
     order.windows(2).map(|pair| points[pair[0]].distance(points[pair[1]])).collect()
 }
 
 /// The usual distance: the lower quartile, so that a few aisles do not change it.
-fn usual(mut steps: Vec<u64>) -> u64 {
+fn typical_spacing(mut steps: Vec<u64>) -> u64 {
     let quarter = steps.len() / 4;
     if steps.is_empty() { 0 } else { *steps.select_nth_unstable(quarter).1 }
 }
@@ -143,7 +143,7 @@ fn seats_in_order(points: &[Point]) -> Vec<usize> {
     let one = farthest(0);
     let other = farthest(one);
     let (first, last) = (points[one.min(other)], points[one.max(other)]);
-    in_order(points, |seat| points[seat].from(first).dot(last.from(first)))
+    sort_if_shorter(points, |seat| points[seat].from(first).dot(last.from(first)))
 }
 
 /// Rows ordered by depth, measured perpendicular to the longest row at its middle. The order starts at whichever
@@ -164,7 +164,7 @@ fn rows_in_order(rows: &[Vec<Point>], orders: &[Vec<usize>]) -> Vec<usize> {
     let front = (0..rows.len()).min_by_key(|&row| behind(row));
     let back = (0..rows.len()).rev().max_by_key(|&row| behind(row));
     let sign = if front <= back { 1 } else { -1 };
-    in_order(&seats, |row| sign * behind(row))
+    sort_if_shorter(&seats, |row| sign * behind(row))
 }
 
 #[cfg(test)]
@@ -186,7 +186,7 @@ mod tests {
     }
 
     /// Rows by name and seats by number, in physical order.
-    fn shown(section: &Section, placed: &[PlacedRow]) -> String {
+    fn format_rows(section: &Section, placed: &[PlacedRow]) -> String {
         let row = |placed: &PlacedRow| {
             let row = &section.rows[placed.row];
             let seat = |&(seat, has_aisle): &(usize, bool)| {
@@ -200,14 +200,14 @@ mod tests {
     #[track_caller]
     fn check(rows: &[(&str, Vec<(i32, i32)>)], wanted: &str) {
         let mut section = section(rows);
-        assert_eq!(shown(&section, &by_position(&section)), wanted);
+        assert_eq!(format_rows(&section, &by_position(&section)), wanted);
         // Sorting is idempotent, and afterwards the list order alone determines adjacency.
         sort_seats_by_position(&mut section);
         let mut listed = as_listed(&section);
         let placed = by_position(&section);
         listed.sort_by_key(|row| placed.iter().position(|placed| placed.row == row.row));
-        assert_eq!(shown(&section, &listed), wanted);
-        assert_eq!(shown(&section, &placed), wanted);
+        assert_eq!(format_rows(&section, &listed), wanted);
+        assert_eq!(format_rows(&section, &placed), wanted);
     }
 
     fn straight(xs: &[i32]) -> Vec<(i32, i32)> {
@@ -232,7 +232,7 @@ mod tests {
         let sections = vec![section(&[("A", straight(&[0, 25, 75, 100, 50, 225]))])];
         let map = Arc::new(SeatMap::new("Hall".into(), vec![category], sections, Vec::new()).unwrap());
         let marked = map.with_aisles();
-        assert_eq!(shown(&marked.sections[0], &as_listed(&marked.sections[0])), "A 1 2 | 3 4 | 5 | 6");
+        assert_eq!(format_rows(&marked.sections[0], &as_listed(&marked.sections[0])), "A 1 2 | 3 4 | 5 | 6");
         assert!(Arc::ptr_eq(&marked, &marked.with_aisles()), "there is nothing more to mark");
     }
 

@@ -52,13 +52,13 @@ pub(crate) fn unknown(observed: &BTreeSet<(String, String)>, rows: &[(String, St
 }
 
 /// The sort key of a refusal. A dependent limit comes after all not-found refusals.
-fn place(refusal: &Refusal, is_dependent: bool) -> (u16, bool) {
+fn precedence_key(refusal: &Refusal, is_dependent: bool) -> (u16, bool) {
     if is_dependent { (Refusal::NoSuchSink.precedence(), true) } else { (refusal.precedence(), false) }
 }
 
 /// The names of an enumeration's variants, in the order in which they are numbered when stored.
 pub(crate) fn variants<T: DeserializeOwned>() -> &'static [&'static str] {
-    let mut names = Names::default();
+    let mut names = VariantNames::default();
     T::deserialize(&mut names).map(drop).expect_err("it is only asked for its variants");
     names.0
 }
@@ -87,9 +87,9 @@ pub(crate) fn sorted_samples<'a, C: Clone + 'a>(samples: impl Iterator<Item = &'
 
 /// A deserializer that takes the names of a type's variants, and then fails.
 #[derive(Default)]
-struct Names(&'static [&'static str]);
+struct VariantNames(&'static [&'static str]);
 
-impl<'de> Deserializer<'de> for &mut Names {
+impl<'de> Deserializer<'de> for &mut VariantNames {
     type Error = value::Error;
 
     fn deserialize_any<V: Visitor<'de>>(self, _: V) -> Result<V::Value, value::Error> {
@@ -113,10 +113,10 @@ impl<'de> Deserializer<'de> for &mut Names {
 }
 
 /// Sends a command to a machine, at the machine's own time.
-type Ask<W, C> = fn(&mut W, Option<RequestId>, C) -> Result<Outcome, Refusal>;
+type ApplyFn<W, C> = fn(&mut W, Option<RequestId>, C) -> Result<Outcome, Refusal>;
 
 /// Checks every row alone, and every two of a command together. The harmless commands change nothing.
-pub(crate) fn check<W, C>(cases: Vec<Case<W, C>>, harmless: [C; 2], base: fn() -> W, ask: Ask<W, C>)
+pub(crate) fn check<W, C>(cases: Vec<Case<W, C>>, harmless: [C; 2], base: fn() -> W, apply_command: ApplyFn<W, C>)
 where
     C: Clone + Debug + DeserializeOwned,
 {
@@ -128,13 +128,13 @@ where
         let another = harmless.iter().find(|other| name_of(other) != name).expect("the two are of two kinds");
         let play = |chosen: &[&Row<W, C>], request: Option<RequestId>| {
             let (mut world, mut command) = (base(), command.clone());
-            ask(&mut world, Some(USED), another.clone()).expect("it is harmless");
+            apply_command(&mut world, Some(USED), another.clone()).expect("it is harmless");
             prepare(&mut world);
             for row in chosen {
                 (row.setup)(&mut world);
                 (row.mutate)(&mut command);
             }
-            ask(&mut world, request, command)
+            apply_command(&mut world, request, command)
         };
         if let Err(refusal) = play(&[], None) {
             failures.push(format!("{name} as it stands: {refusal:?}"));
@@ -150,7 +150,7 @@ where
         for row in &rows {
             match play(&[row], None) {
                 Err(refusal) if name_of(&refusal) == row.wanted => {
-                    placed.push((place(&refusal, row.is_dependent), row))
+                    placed.push((precedence_key(&refusal, row.is_dependent), row))
                 }
                 other => failures.push(format!("{name} with {}: {other:?}", row.wanted)),
             }

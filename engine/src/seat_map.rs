@@ -338,7 +338,7 @@ impl SeatMap {
 
     /// Checks every rule and returns the first violation.
     pub fn check(&self) -> Result<(), SeatMapError> {
-        self.check_by(Rules::at(LEVEL_MAX))
+        self.check_with_rules(Rules::at(LEVEL_MAX))
     }
 
     /// The level that a command with this map needs.
@@ -353,7 +353,7 @@ impl SeatMap {
     }
 
     /// Runs [`check`](Self::check) under the rules of a group's level.
-    pub(crate) fn check_by(&self, rules: Rules) -> Result<(), SeatMapError> {
+    pub(crate) fn check_with_rules(&self, rules: Rules) -> Result<(), SeatMapError> {
         check_named("plan", &self.name, NAME_LEN_MAX)?;
         for (what, count, max) in [
             ("seats", self.seat_count(), SEATS_MAX),

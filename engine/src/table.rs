@@ -72,7 +72,7 @@ struct Page<T> {
 struct CompressedPage<T> {
     row: Box<[u8]>,
     /// The decompressed slots, cached on first read.
-    copy: OnceLock<Vec<Option<T>>>,
+    decompressed: OnceLock<Vec<Option<T>>>,
 }
 
 impl<T: DeserializeOwned> CompressedPage<T> {
@@ -90,7 +90,7 @@ impl<T: DeserializeOwned> Page<T> {
     #[cold]
     fn open(&mut self) {
         if let Some(mut compressed) = self.compressed.take() {
-            self.slots = compressed.copy.take().unwrap_or_else(|| compressed.slots());
+            self.slots = compressed.decompressed.take().unwrap_or_else(|| compressed.slots());
         }
     }
 }
@@ -104,12 +104,12 @@ impl<T> Default for Table<T> {
 
 impl<T: DeserializeOwned> Table<T> {
     fn slots<'a>(&'a self, page: &'a Page<T>) -> &'a [Option<T>] {
-        page.compressed.as_ref().map_or(&page.slots, |compressed| self.copy(compressed))
+        page.compressed.as_ref().map_or(&page.slots, |compressed| self.decompressed(compressed))
     }
 
     #[cold]
-    fn copy<'a>(&self, compressed: &'a CompressedPage<T>) -> &'a [Option<T>] {
-        compressed.copy.get_or_init(|| {
+    fn decompressed<'a>(&self, compressed: &'a CompressedPage<T>) -> &'a [Option<T>] {
+        compressed.decompressed.get_or_init(|| {
             self.has_copies.store(true, Ordering::Relaxed);
             compressed.slots()
         })
@@ -208,7 +208,7 @@ impl<T: Serialize + DeserializeOwned> Table<T> {
     pub(crate) fn compress_below(&mut self, below: u64) -> bool {
         if std::mem::take(self.has_copies.get_mut()) {
             let compressed = self.pages.values_mut().filter_map(|page| page.compressed.as_mut());
-            compressed.for_each(|compressed| drop(compressed.copy.take()));
+            compressed.for_each(|compressed| drop(compressed.decompressed.take()));
         }
         let next = || self.pages.range(self.compressed_before..).next().map(|(&number, _)| number);
         let Some(number) = self.reopened.pop_first().or_else(|| next().filter(|number| *number < below / PAGE_LEN))
@@ -218,7 +218,7 @@ impl<T: Serialize + DeserializeOwned> Table<T> {
         self.compressed_before = self.compressed_before.max(number + 1);
         if let Some(page) = self.pages.get_mut(&number) {
             page.compressed =
-                Some(Box::new(CompressedPage { row: compress(&Self::page_row(page)), copy: OnceLock::new() }));
+                Some(Box::new(CompressedPage { row: compress(&Self::page_row(page)), decompressed: OnceLock::new() }));
             page.slots = Vec::new();
         }
         true
@@ -227,7 +227,7 @@ impl<T: Serialize + DeserializeOwned> Table<T> {
     /// The number of pages held uncompressed in memory.
     #[cfg(test)]
     pub(crate) fn pages_uncompressed(&self) -> usize {
-        self.pages.values().filter(|page| page.compressed.as_ref().is_none_or(|it| it.copy.get().is_some())).count()
+        self.pages.values().filter(|page| page.compressed.as_ref().is_none_or(|it| it.decompressed.get().is_some())).count()
     }
 
     fn page_row(page: &Page<T>) -> Vec<u8> {

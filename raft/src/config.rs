@@ -19,7 +19,7 @@ pub use vestibule_sync::proposal_queue::Bounds;
 /// The longest that a snapshot may take: a day.
 const SNAPSHOT_MAX_MILLIS: u64 = 86_400_000;
 /// A leader that was silent for this many times the longest election timeout counts as gone.
-const SILENT_ELECTIONS: u32 = 4;
+const LEADER_TIMEOUT_FACTOR: u32 = 4;
 /// Settings of a node.
 #[derive(Debug, Clone)]
 pub struct NodeConfig {
@@ -83,7 +83,7 @@ pub struct NodeOptions {
 
 impl Default for NodeOptions {
     fn default() -> Self {
-        let (calm, pack_after) = (Duration::from_secs(5 * 60), crate::state::PACK_AFTER);
+        let (calm, pack_after) = (Duration::from_secs(5 * 60), crate::state::COMPRESS_AFTER);
         Self { meter: Arc::new(Unmeasured), version: Version::default(), zone: None, calm, pack_after }
     }
 }
@@ -92,7 +92,7 @@ impl NodeOptions {
     /// Validates the settings.
     pub fn check(&self) -> Result<(), StartError> {
         match &self.zone {
-            Some(zone) if !is_name(zone) || zone.len() > ZONE_LEN_MAX => Err(StartError::Config(format!(
+            Some(zone) if !is_valid_name(zone) || zone.len() > ZONE_LEN_MAX => Err(StartError::Config(format!(
                 "invalid zone {zone:?}: expected 1 to {ZONE_LEN_MAX} letters, digits, '-', '_' or '.'"
             ))),
             _ => Ok(()),
@@ -100,7 +100,7 @@ impl NodeOptions {
     }
 }
 
-fn is_name(text: &str) -> bool {
+fn is_valid_name(text: &str) -> bool {
     !text.is_empty() && text.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
 }
 
@@ -118,8 +118,8 @@ pub struct Timing {
 
 impl Timing {
     /// How long the leader of a group may be silent before it counts as gone.
-    pub(crate) fn silence_max(&self) -> Duration {
-        self.election_max * SILENT_ELECTIONS
+    pub(crate) fn leader_timeout(&self) -> Duration {
+        self.election_max * LEADER_TIMEOUT_FACTOR
     }
 }
 
@@ -166,7 +166,7 @@ impl NodeConfig {
     /// Validates the settings.
     pub fn check(&self) -> Result<(), StartError> {
         let bad = |reason: String| Err(StartError::Config(reason));
-        if !is_name(&self.cluster) {
+        if !is_valid_name(&self.cluster) {
             return bad(format!("invalid cluster name {:?}: expected letters, digits, '-', '_' or '.'", self.cluster));
         }
         if self.id == 0 || self.peers.contains_key(&0) {
@@ -271,7 +271,7 @@ pub enum StartError {
 }
 
 impl StartError {
-    pub(crate) fn of_checkpoint(error: io::Error) -> Self {
+    pub(crate) fn from_checkpoint_error(error: io::Error) -> Self {
         let inner = error.get_ref();
         if let Some(foreign) = inner.and_then(|inner| inner.downcast_ref::<ForeignCheckpoints>()) {
             return Self::ForeignCheckpoints(*foreign);

@@ -36,11 +36,11 @@ pub(crate) struct Instruments {
     pub(crate) watches_cut_off: AtomicU64,
     /// Requests forwarded to a leader that their callers could not reach.
     pub(crate) requests_forwarded: AtomicU64,
-    pub(crate) proposals: [AtomicU64; RESULTS.len()],
+    pub(crate) proposals: [AtomicU64; PROPOSAL_RESULTS.len()],
 }
 
 /// The possible results of a proposed command.
-pub(crate) const RESULTS: [&str; 9] = [
+pub(crate) const PROPOSAL_RESULTS: [&str; 9] = [
     "applied",
     "refused",
     "not_leader",
@@ -54,7 +54,7 @@ pub(crate) const RESULTS: [&str; 9] = [
 
 impl Instruments {
     /// Counts the result of a command, and returns its name. `Ok` is the machine's reply, an outcome or a refusal.
-    pub(crate) fn proposed<T, E>(&self, result: Result<&Result<T, E>, Kind>) -> &'static str {
+    pub(crate) fn record_proposal<T, E>(&self, result: Result<&Result<T, E>, Kind>) -> &'static str {
         let index = match result {
             Ok(Ok(_)) => 0,
             Ok(Err(_)) | Err(Kind::ShortOfMemory) => 1,
@@ -67,11 +67,11 @@ impl Instruments {
             Err(_) => 8,
         };
         self.proposals[index].fetch_add(1, Ordering::Relaxed);
-        RESULTS[index]
+        PROPOSAL_RESULTS[index]
     }
 
     /// Records how long a snapshot transfer took, or that it failed.
-    pub(crate) fn transferred<T, E>(&self, times: &Distribution, begun: Instant, result: &Result<T, E>) {
+    pub(crate) fn record_transfer<T, E>(&self, times: &Distribution, begun: Instant, result: &Result<T, E>) {
         match result {
             Ok(_) => times.observe_duration(begun.elapsed()),
             Err(_) => drop(self.snapshots_failed.fetch_add(1, Ordering::Relaxed)),

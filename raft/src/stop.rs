@@ -7,7 +7,7 @@ use tokio::sync::watch;
 pub(crate) struct Stop(watch::Receiver<bool>);
 
 /// Creates the signal's sender and receiver.
-pub(crate) fn switch() -> (watch::Sender<bool>, Stop) {
+pub(crate) fn channel() -> (watch::Sender<bool>, Stop) {
     let (sender, receiver) = watch::channel(false);
     (sender, Stop(receiver))
 }
@@ -20,7 +20,7 @@ impl Stop {
     }
 
     /// Runs `work` until it completes or the signal fires.
-    pub(crate) async fn bound(mut self, work: impl Future<Output = ()>) {
+    pub(crate) async fn run_until_stopped(mut self, work: impl Future<Output = ()>) {
         tokio::select! {
             () = work => {}
             () = self.stopped() => {}

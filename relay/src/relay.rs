@@ -108,19 +108,19 @@ impl Relay {
     pub async fn is_ready(&self) -> bool {
         let has_all =
             |view: &SinksView| self.deliverers.iter().all(|it| view.sinks.iter().any(|sink| sink.sink == it.sink()));
-        let views = self.views().await;
+        let views = self.query_sinks().await;
         !views.is_empty() && views.iter().all(|view| view.as_ref().is_some_and(has_all))
     }
 
     /// Renders the metrics as OpenMetrics. The delay and dead-letter gauges are current and cover the whole cluster.
     pub async fn metrics(&self) -> String {
-        let (views, context) = (self.views().await, &self.context);
+        let (views, context) = (self.query_sinks().await, &self.context);
         let silent = views.iter().filter(|view| view.is_none()).count();
         let sinks: Vec<_> = views.into_iter().flatten().flat_map(|view| view.sinks).collect();
         context.metrics.render(&sinks, context.clock.now(), context.leases.load(Ordering::Relaxed), silent)
     }
 
-    async fn views(&self) -> Vec<Option<SinksView>> {
+    async fn query_sinks(&self) -> Vec<Option<SinksView>> {
         let view =
             async |group| self.context.cluster.sinks(GroupId(group), None, Consistency::AppliedMin(0)).await.ok();
         join_all((1..=self.groups.load(Ordering::Relaxed)).map(view)).await

@@ -365,7 +365,7 @@ impl SimDisk {
         let edge = edge(&self.lock());
         let pass = self.power.pass(edge);
         if pass == Pass::Off {
-            return Err(self.power.gone().await);
+            return Err(self.power.power_off_error().await);
         }
         let done = {
             let mut inner = self.lock();
@@ -373,7 +373,7 @@ impl SimDisk {
             match op.filter(|op| inner.is_failing(*op)) {
                 Some(op) => {
                     self.tally.happened(op.kind());
-                    self.power.note_failure();
+                    self.power.record_failure();
                     spoil(&mut inner);
                     Err(io::Error::other(format!("the device failed: {op:?}")))
                 }
@@ -383,16 +383,16 @@ impl SimDisk {
         if let Err(error) = &done
             && error.kind() == io::ErrorKind::StorageFull
         {
-            self.note_full();
+            self.record_disk_full();
         }
         match pass {
-            Pass::Last => Err(self.power.gone().await),
+            Pass::Last => Err(self.power.power_off_error().await),
             _ => done,
         }
     }
 
     /// Counts a full disk, once for each capacity limit.
-    fn note_full(&self) {
+    fn record_disk_full(&self) {
         if !std::mem::replace(&mut self.lock().was_full, true) {
             self.tally.happened(Kind::DiskFull);
         }
@@ -403,7 +403,7 @@ impl SimDisk {
 pub(crate) const STALL: Duration = Duration::from_secs(2);
 
 /// The edge of a write, by the file's name, the offset and the bytes.
-fn write_edge(name: &str, offset: u64, bytes: &[u8]) -> Edge {
+fn write_crash_point(name: &str, offset: u64, bytes: &[u8]) -> Edge {
     if name.starts_with("manifest") {
         return Edge::ManifestWrite;
     }
@@ -433,7 +433,7 @@ fn record_kinds(frame: &[u8]) -> Vec<u8> {
     kinds
 }
 
-fn sync_edge(name: &str) -> Edge {
+fn sync_crash_point(name: &str) -> Edge {
     match name {
         _ if name.starts_with("manifest") => Edge::ManifestSync,
         _ if name.ends_with(".wal") => Edge::FrameSync,
@@ -441,7 +441,7 @@ fn sync_edge(name: &str) -> Edge {
     }
 }
 
-fn rename_edge(from: &str) -> Edge {
+fn rename_crash_point(from: &str) -> Edge {
     if from.ends_with(".draft") { Edge::FileName } else { Edge::Recycle }
 }
 
@@ -462,7 +462,7 @@ impl Inner {
         self.capacity.saturating_sub(self.used_bytes())
     }
 
-    fn note_names(&mut self) {
+    fn record_name_change(&mut self) {
         self.unsynced_names.push(self.names.clone());
     }
 
@@ -490,13 +490,13 @@ struct SimFile {
 }
 
 impl SimFile {
-    fn check_life(&self, inner: &Inner) -> io::Result<()> {
+    fn require_valid_handle(&self, inner: &Inner) -> io::Result<()> {
         if inner.life == self.life { Ok(()) } else { Err(io::Error::other("the handle is from before a power cut")) }
     }
 
     fn with<T>(&self, act: impl FnOnce(&mut Inner, FileId) -> io::Result<T>) -> io::Result<T> {
         let mut inner = self.disk.lock();
-        self.check_life(&inner)?;
+        self.require_valid_handle(&inner)?;
         act(&mut inner, self.file)
     }
 }
@@ -523,7 +523,7 @@ impl Disk for SimDisk {
                 let zeroes = vec![0; usize::try_from(len).map_err(io::Error::other)?];
                 inner.files.insert(file, FileState { cached: zeroes, ..FileState::default() });
                 inner.names.insert(name.to_owned(), file);
-                inner.note_names();
+                inner.record_name_change();
                 Ok((file, inner.life))
             };
             let (file, life) = self.step(Some(Op::Create), |_| Edge::FileCreate, |_| {}, create).await?;
@@ -545,10 +545,10 @@ impl Disk for SimDisk {
             let rename = |inner: &mut Inner| {
                 let file = inner.names.remove(from).ok_or_else(not_found)?;
                 inner.names.insert(to.to_owned(), file);
-                inner.note_names();
+                inner.record_name_change();
                 Ok(())
             };
-            self.step(Some(Op::Rename), |_| rename_edge(from), |_| {}, rename).await
+            self.step(Some(Op::Rename), |_| rename_crash_point(from), |_| {}, rename).await
         })
     }
 
@@ -556,7 +556,7 @@ impl Disk for SimDisk {
         Box::pin(async move {
             let remove = |inner: &mut Inner| {
                 inner.names.remove(name).ok_or_else(not_found)?;
-                inner.note_names();
+                inner.record_name_change();
                 Ok(())
             };
             self.step(Some(Op::Remove), |_| Edge::FileRemove, |_| {}, remove).await
@@ -585,7 +585,7 @@ impl Disk for SimDisk {
                 (free, ballast.is_some_and(|ballast| free < ballast))
             };
             if is_short {
-                self.note_full();
+                self.record_disk_full();
             }
             Ok(free)
         })
@@ -600,7 +600,7 @@ impl DiskFile for SimFile {
     fn write_at<'a>(&'a self, offset: u64, bytes: &'a [u8]) -> BoxFuture<'a, io::Result<()>> {
         Box::pin(async move {
             let write = |inner: &mut Inner| {
-                self.check_life(inner)?;
+                self.require_valid_handle(inner)?;
                 let free = inner.free_bytes();
                 let state = inner.files.get_mut(&self.file).ok_or_else(not_found)?;
                 let offset = usize::try_from(offset).map_err(io::Error::other)?;
@@ -617,7 +617,7 @@ impl DiskFile for SimFile {
                     state.write(usize::try_from(offset).unwrap_or(0), &bytes[..part]);
                 }
             };
-            let edge = |inner: &Inner| write_edge(inner.name_of(self.file), offset, bytes);
+            let edge = |inner: &Inner| write_crash_point(inner.name_of(self.file), offset, bytes);
             self.disk.step(Some(Op::Write), edge, spoil, write).await
         })
     }
@@ -629,7 +629,7 @@ impl DiskFile for SimFile {
                 self.disk.power.check().await;
                 if self.disk.lock().is_failing(Op::Read) {
                     self.disk.tally.happened(Kind::ReadError);
-                    self.disk.power.note_failure();
+                    self.disk.power.record_failure();
                     return Err(io::Error::other("the device failed: Read"));
                 }
             }
@@ -646,7 +646,7 @@ impl DiskFile for SimFile {
             // A write that arrives during a slow sync is covered only by the next one.
             let extent = self.disk.lock().files.get(&self.file).map(FileState::now).unwrap_or_default();
             let sync = |inner: &mut Inner| {
-                self.check_life(inner)?;
+                self.require_valid_handle(inner)?;
                 inner.files.get_mut(&self.file).ok_or_else(not_found)?.settle(extent);
                 Ok(())
             };
@@ -656,7 +656,7 @@ impl DiskFile for SimFile {
                     inner.lost_sectors += state.settle_some(extent, &mut inner.random);
                 }
             };
-            self.disk.step(Some(Op::Sync), |inner| sync_edge(inner.name_of(self.file)), spoil, sync).await
+            self.disk.step(Some(Op::Sync), |inner| sync_crash_point(inner.name_of(self.file)), spoil, sync).await
         })
     }
 }

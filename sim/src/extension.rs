@@ -98,25 +98,25 @@ impl<F: FnMut(&Look) -> Result<(), String>> Checker for EachStep<F> {
 /// The code of a host.
 pub(crate) type Software = Box<dyn Fn(Site) -> LocalBoxFuture<'static, HostResult>>;
 /// The first host that ended with an error, and that error.
-pub(crate) type Complaint = Rc<RefCell<Option<(&'static str, String)>>>;
+pub(crate) type FirstHostError = Rc<RefCell<Option<(&'static str, String)>>>;
 
 /// All that a program adds to the simulator.
 #[derive(Default)]
-pub(crate) struct Own {
+pub(crate) struct Extensions {
     pub(crate) services: Vec<(&'static str, Software)>,
     pub(crate) workloads: Vec<(&'static str, Software)>,
     pub(crate) checkers: Vec<Box<dyn Checker>>,
 }
 
-impl Own {
+impl Extensions {
     pub(crate) fn added(&self) -> Added {
         let names = |hosts: &[(&'static str, Software)]| hosts.iter().map(|(name, _)| *name).collect();
         Added { services: names(&self.services), workloads: names(&self.workloads) }
     }
 
     /// Puts its hosts on the network.
-    pub(crate) fn add_hosts(&mut self, plant: &mut Plant, options: &Options, shop: &Shop, trace: &Trace) -> Complaint {
-        let complaint = Complaint::default();
+    pub(crate) fn add_hosts(&mut self, plant: &mut Plant, options: &Options, shop: &Shop, trace: &Trace) -> FirstHostError {
+        let complaint = FirstHostError::default();
         shop.web.expect_visitors(self.workloads.len());
         let services = self.services.drain(..).map(|host| (host, true));
         for ((name, software), is_service) in services.chain(self.workloads.drain(..).map(|host| (host, false))) {

@@ -233,22 +233,22 @@ impl History {
 
 /// The newest position of each group that one client has been told of. Clones share it.
 #[derive(Clone, Default)]
-pub(crate) struct Heard(Arc<Mutex<BTreeMap<GroupId, u64>>>);
+pub(crate) struct ObservedPositions(Arc<Mutex<BTreeMap<GroupId, u64>>>);
 
-impl Heard {
+impl ObservedPositions {
     fn lock(&self) -> MutexGuard<'_, BTreeMap<GroupId, u64>> {
         self.0.lock().expect("no holder of this lock panics")
     }
 
-    pub(crate) fn note(&self, group: GroupId, position: Position) {
-        let mut heard = self.lock();
-        let index = heard.entry(group).or_default();
+    pub(crate) fn record(&self, group: GroupId, position: Position) {
+        let mut received = self.lock();
+        let index = received.entry(group).or_default();
         *index = position.index.max(*index);
     }
 
     /// The freshness required for this client's query. The cluster client guarantees monotonic reads, so the call is
     /// recorded as if it had requested them.
-    pub(crate) fn owed(&self, group: GroupId, asked: Consistency) -> Consistency {
+    pub(crate) fn required_consistency(&self, group: GroupId, asked: Consistency) -> Consistency {
         match asked {
             Consistency::AppliedMin(index) => {
                 Consistency::AppliedMin(index.max(*self.lock().entry(group).or_default()))
@@ -292,14 +292,14 @@ fn as_of(number: usize, at: Position, answer: &str) -> String {
 }
 
 /// The command or query as text. Of a long one, such as a venue's layout, only name and length.
-fn describe(ask: &Ask) -> String {
-    let text = match ask {
+fn describe(request: &Ask) -> String {
+    let text = match request {
         Ask::Directory(command) => format!("{command:?}"),
         Ask::Shard(command) => format!("{command:?}"),
         Ask::Read(query, consistency) => format!("{query:?}, {consistency:?}"),
         Ask::LookUp(query, consistency) => format!("{query:?}, {consistency:?}"),
     };
-    if text.len() > 400 { format!("{} ({} bytes)", ask.name(), text.len()) } else { text }
+    if text.len() > 400 { format!("{} ({} bytes)", request.name(), text.len()) } else { text }
 }
 
 #[cfg(test)]
@@ -331,14 +331,14 @@ mod tests {
 
     #[test]
     fn client_reads_must_be_monotonic() {
-        let heard = Heard::default();
-        [7, 3].into_iter().for_each(|index| heard.note(GROUP, Position { term: 1, index }));
-        let owed = |group, index| heard.owed(group, Consistency::AppliedMin(index));
+        let received = ObservedPositions::default();
+        [7, 3].into_iter().for_each(|index| received.record(GROUP, Position { term: 1, index }));
+        let owed = |group, index| received.required_consistency(group, Consistency::AppliedMin(index));
         assert_eq!([owed(GROUP, 0), owed(GROUP, 9), owed(GroupId(2), 0)], [7, 9, 0].map(Consistency::AppliedMin));
     }
 
     #[test]
-    fn what_gateways_repeat_is_one_call_from_the_first_attempt_on() {
+    fn gateway_retries_count_as_one_call() {
         let history = History::new(Trace::default());
         let attempt = |user| history.attempt("gateway-1", GROUP, RequestId(1), ask(user));
         drop(attempt(1));

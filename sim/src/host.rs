@@ -30,7 +30,7 @@ use vestibule_raft::wal::{OpenError, Owner, Wal, WalConfig};
 const CLUSTER: (&str, u64) = ("sim", 0x51);
 
 /// How long nothing moves before and after an opening: a part of the sale.
-const CALM: Duration = Duration::from_millis(1_500);
+const REBALANCING_FREEZE: Duration = Duration::from_millis(1_500);
 
 /// Whether a machine's node belongs to the cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -80,13 +80,13 @@ pub struct Machine {
     /// were put away.
     pub is_marred: Cell<bool>,
     /// Whether the node came up on damaged data, and no check after a power cut has found its data complete since.
-    may_lack: Cell<bool>,
+    may_lack_data: Cell<bool>,
     /// The last life of the node that began on damaged data.
-    marred_life: Cell<u64>,
+    corrupt_start: Cell<u64>,
     /// Whether its log lost its last frame, and the node has not yet settled what that may have held.
     pub has_lost_tail: Cell<bool>,
     /// Whether the node has noticed the lost frame.
-    knows: Cell<bool>,
+    has_detected_lost_tail: Cell<bool>,
     /// Since when the node has been unsettled, because its log may have lost entries or a vote.
     pub unsettled_since: Cell<Option<Duration>>,
     /// How many times the node noticed a lost frame and then settled what it may have held.
@@ -140,10 +140,10 @@ impl Machine {
             is_rotten: Cell::new(false),
             has_rotten_manifest: Cell::new(false),
             is_marred: Cell::new(false),
-            may_lack: Cell::new(false),
-            marred_life: Cell::new(0),
+            may_lack_data: Cell::new(false),
+            corrupt_start: Cell::new(0),
             has_lost_tail: Cell::new(false),
-            knows: Cell::new(false),
+            has_detected_lost_tail: Cell::new(false),
             unsettled_since: Cell::new(None),
             forgot: Cell::new(0),
             failed_since: Cell::new(None),
@@ -203,9 +203,9 @@ impl Machine {
 
     /// Judges what a check of its disks found after a power cut. `Err` is damage that no fault explains.
     pub fn judge_look(&self, found: Result<(), String>) -> Result<(), String> {
-        let may_lack = self.is_marred.get() || self.may_lack.get();
+        let may_lack = self.is_marred.get() || self.may_lack_data.get();
         if found.is_ok() {
-            self.may_lack.set(false);
+            self.may_lack_data.set(false);
         }
         if may_lack { Ok(()) } else { found }
     }
@@ -215,8 +215,8 @@ impl Machine {
     pub fn is_settling(&self, node: &Node) -> bool {
         let is_settling = self.has_lost_tail.get() && node.is_in_doubt();
         if is_settling {
-            self.knows.set(true);
-        } else if self.knows.replace(false) {
+            self.has_detected_lost_tail.set(true);
+        } else if self.has_detected_lost_tail.replace(false) {
             self.has_lost_tail.set(false);
             self.forgot.set(self.forgot.get() + 1);
         }
@@ -228,7 +228,7 @@ impl Machine {
         let remade = self.node().map_or(0, |node| node.checkpoints_remade());
         let mut losses = self.losses.take();
         // The life that finds the damage may remake the checkpoint. Later lives have no reason to.
-        if remade > 0 && self.marred_life.replace(self.lives.get()) != self.lives.get() {
+        if remade > 0 && self.corrupt_start.replace(self.lives.get()) != self.lives.get() {
             losses.push(format!("node {} remakes a checkpoint that no fault damaged", self.id));
         }
         losses
@@ -265,7 +265,7 @@ impl Machine {
         let ended = match self.start().await {
             Ok(node) => {
                 let node = Rc::new(node);
-                self.note_up();
+                self.record_started();
                 self.node.replace(Some(node.clone()));
                 self.trace.note(host_name(self.id), format!("node {} is up, life {}", self.id, self.lives.get()));
                 let failed = self.serve(&node).await;
@@ -298,10 +298,10 @@ impl Machine {
     }
 
     /// The node is up. It has read all its data, and repaired or put away what was damaged.
-    fn note_up(&self) {
+    fn record_started(&self) {
         if self.is_marred.replace(false) {
-            self.may_lack.set(true);
-            self.marred_life.set(self.lives.get());
+            self.may_lack_data.set(true);
+            self.corrupt_start.set(self.lives.get());
         }
     }
 
@@ -373,7 +373,7 @@ impl Machine {
 
 fn node_options(id: NodeId, options: &Options) -> NodeOptions {
     let mut node = NodeOptions::default();
-    (node.zone, node.calm) = (options.zone(id), CALM);
+    (node.zone, node.calm) = (options.zone(id), REBALANCING_FREEZE);
     if let Some(upgrade) = &options.upgrade {
         node.version.client_memory = upgrade.client_memory;
     }
@@ -429,12 +429,12 @@ mod tests {
         machine.judge_look(missing()).expect_err("nobody took anything");
         machine.is_marred.set(true);
         machine.judge_look(missing()).expect("a bit was flipped");
-        machine.note_up();
+        machine.record_started();
         assert!(!machine.is_marred.get(), "the node has seen it");
         machine.judge_look(missing()).expect("a peer's checkpoint may be on its way");
         machine.judge_look(Ok(())).expect("nothing is missing");
         machine.judge_look(missing()).expect_err("nothing was");
-        machine.note_up();
+        machine.record_started();
         machine.judge_look(missing()).expect_err("nobody took anything since");
     }
 }

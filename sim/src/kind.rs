@@ -164,7 +164,7 @@ pub const KINDS: &[(Kind, &str, u64)] = &[
 
 impl Kind {
     /// Whether it comes only in runs in which the cluster grows.
-    pub(crate) fn is_of_growth(self) -> bool {
+    pub(crate) fn is_growth_only(self) -> bool {
         matches!(self, Self::AddGroup | Self::ZoneLoss)
     }
 

@@ -4,7 +4,7 @@ mod pages;
 mod refunds;
 
 pub(crate) use pages::Choice;
-pub(crate) use refunds::Course;
+pub(crate) use refunds::RefundPlan;
 
 use crate::names::PROVIDER;
 use crate::trace::Trace;
@@ -17,7 +17,7 @@ use vestibule_payments::WebhookEvent;
 
 /// The provider's decisions and pending webhooks. Clones share state.
 #[derive(Clone)]
-pub(crate) struct Books {
+pub(crate) struct ProviderLedger {
     trace: Trace,
     pub(crate) visits: Visits,
     inner: Arc<Mutex<Inner>>,
@@ -31,13 +31,13 @@ struct Inner {
     page_keys: BTreeMap<(PaymentId, Timestamp), Option<String>>,
     refunds: Vec<refunds::Refund>,
     /// Keys of refunds under which an error is stored, and since when.
-    spoiled: BTreeMap<PaymentId, Duration>,
+    stored_errors: BTreeMap<PaymentId, Duration>,
     /// Orders of which a refund has failed.
     failed: BTreeSet<OrderId>,
     /// Token charges awaiting a webhook, with their due times.
-    notices: Vec<(Duration, Charged)>,
+    charge_webhooks: Vec<(Duration, Charged)>,
     /// Unsent webhooks for hosted payments and their refunds.
-    news: Vec<WebhookEvent>,
+    page_webhooks: Vec<WebhookEvent>,
     is_closed: bool,
     counts: BTreeMap<&'static str, u64>,
 }
@@ -48,7 +48,7 @@ impl Inner {
     }
 }
 
-impl Books {
+impl ProviderLedger {
     /// Empty books. Every decision is noted in `visits` too.
     pub(crate) fn new(trace: Trace, visits: Visits) -> Self {
         Self { trace, visits, inner: Arc::default() }
@@ -68,7 +68,7 @@ impl Books {
         let known = inner.charges.get(&charged.payment).copied();
         if known.is_none() {
             inner.charges.insert(charged.payment, charged);
-            inner.notices.push((self.trace.now() + notice_after, charged));
+            inner.charge_webhooks.push((self.trace.now() + notice_after, charged));
         }
         drop(inner);
         let outcome = known.map_or(charged.outcome, |known| known.outcome);
@@ -90,31 +90,31 @@ impl Books {
         self.lock().charges.get(&payment).map(|charged| charged.outcome)
     }
 
-    pub(crate) fn add_notice(&self, charged: Charged, after: Duration) {
-        self.lock().notices.push((self.trace.now() + after, charged));
+    pub(crate) fn schedule_webhook(&self, charged: Charged, after: Duration) {
+        self.lock().charge_webhooks.push((self.trace.now() + after, charged));
     }
 
     /// Takes the notices that are due, or all.
     pub(crate) fn take_due(&self, all: bool) -> Vec<Charged> {
         let now = self.trace.now();
-        let due = self.lock().notices.extract_if(.., |(at, _)| all || *at <= now).collect::<Vec<_>>();
+        let due = self.lock().charge_webhooks.extract_if(.., |(at, _)| all || *at <= now).collect::<Vec<_>>();
         due.into_iter().map(|(_, charged)| charged).collect()
     }
 
     /// Applies the changes that are due (or all scheduled changes) and takes the resulting webhooks.
-    pub(crate) fn take_news(&self, all: bool) -> Vec<WebhookEvent> {
+    pub(crate) fn take_page_webhooks(&self, all: bool) -> Vec<WebhookEvent> {
         let (mut inner, until) = (self.lock(), if all { Duration::MAX } else { self.trace.now() });
-        self.hear_banks(&mut inner, until);
-        self.move_refunds(&mut inner, until);
-        std::mem::take(&mut inner.news)
+        self.apply_bank_responses(&mut inner, until);
+        self.advance_refunds(&mut inner, until);
+        std::mem::take(&mut inner.page_webhooks)
     }
 
     /// Closes the books if nothing is left to happen or to tell, and returns whether they are closed. No money is taken
     /// after that.
     pub(crate) fn close(&self) -> bool {
         let mut inner = self.lock();
-        inner.is_closed = inner.notices.is_empty()
-            && inner.news.is_empty()
+        inner.is_closed = inner.charge_webhooks.is_empty()
+            && inner.page_webhooks.is_empty()
             && !inner.pages.values().any(pages::Page::waits_for_bank)
             && !inner.refunds.iter().any(refunds::Refund::will_change);
         inner.is_closed

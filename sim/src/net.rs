@@ -37,7 +37,7 @@ impl AsyncRead for Connection {
     fn poll_read(mut self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
         let before = buf.filled().len();
         let polled = Pin::new(&mut self.stream).poll_read(cx, buf);
-        self.trace.note_wire(&buf.filled()[before..]);
+        self.trace.record_network_bytes(&buf.filled()[before..]);
         polled
     }
 }

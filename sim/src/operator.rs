@@ -34,7 +34,7 @@ const DRAIN_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// An order to the operator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Order {
+enum OperatorTask {
     Add(NodeId),
     Remove(NodeId),
     Drain(NodeId),
@@ -51,7 +51,7 @@ pub struct Operator {
     trace: Trace,
     tally: Tally,
     ids: Arc<SimIds>,
-    orders: RefCell<VecDeque<Order>>,
+    orders: RefCell<VecDeque<OperatorTask>>,
     is_working: Cell<bool>,
     /// The node that is being added.
     adding: Cell<Option<NodeId>>,
@@ -63,7 +63,7 @@ pub struct Operator {
     leaving: RefCell<BTreeSet<NodeId>>,
     told: Notify,
     /// Signals that `leaving` has grown.
-    parted: Notify,
+    removal_started: Notify,
 }
 
 impl Operator {
@@ -81,49 +81,49 @@ impl Operator {
             removing: Cell::default(),
             leaving: RefCell::default(),
             told: Notify::new(),
-            parted: Notify::new(),
+            removal_started: Notify::new(),
         }
     }
 
-    fn order(&self, order: Order) {
+    fn enqueue(&self, order: OperatorTask) {
         self.orders.borrow_mut().push_back(order);
         self.told.notify_one();
     }
 
     /// Orders a running node to be added to the cluster.
     pub fn add(&self, node: NodeId) {
-        self.order(Order::Add(node));
+        self.enqueue(OperatorTask::Add(node));
     }
 
     /// Orders a node to be removed for good.
     pub fn remove(&self, node: NodeId) {
-        self.order(Order::Remove(node));
+        self.enqueue(OperatorTask::Remove(node));
     }
 
     /// Orders a node to be drained, and then activated again.
     pub fn drain(&self, node: NodeId) {
-        self.order(Order::Drain(node));
+        self.enqueue(OperatorTask::Drain(node));
     }
 
     /// Orders one more group, unless there are `max`. The operator does not wait until it is formed, so that other orders
     /// meet a group that is not.
     pub fn add_group(&self, max: u32) {
-        self.order(Order::AddGroup(max));
+        self.enqueue(OperatorTask::AddGroup(max));
     }
 
     /// Orders the groups to be spread evenly.
     pub fn rebalance(&self) {
-        self.order(Order::Rebalance);
+        self.enqueue(OperatorTask::Rebalance);
     }
 
     /// Orders the leadership of a group to be transferred to a node.
     pub fn transfer(&self, group: GroupId, to: NodeId) {
-        self.order(Order::Transfer(group, to));
+        self.enqueue(OperatorTask::Transfer(group, to));
     }
 
     /// Orders a flood: more proposals at once than a group accepts.
     pub fn flood(&self, group: GroupId) {
-        self.order(Order::Flood(group));
+        self.enqueue(OperatorTask::Flood(group));
     }
 
     /// Whether an order is not done yet.
@@ -133,13 +133,13 @@ impl Operator {
 
     /// Whether a node is being added or removed, or is ordered to be.
     pub fn moves(&self, node: NodeId) -> bool {
-        self.adding.get() == Some(node) || self.orders.borrow().contains(&Order::Add(node)) || self.removes(node)
+        self.adding.get() == Some(node) || self.orders.borrow().contains(&OperatorTask::Add(node)) || self.removes(node)
     }
 
     /// Whether a node is being removed, or is ordered to be.
     pub fn removes(&self, node: NodeId) -> bool {
         self.removing.get() == Some(node)
-            || self.orders.borrow().contains(&Order::Remove(node))
+            || self.orders.borrow().contains(&OperatorTask::Remove(node))
             || self.leaving.borrow().contains(&node)
     }
 
@@ -152,7 +152,7 @@ impl Operator {
     pub async fn run(&self) {
         let cluster = GrpcCluster::new(self.seeds.clone(), Arc::new(SimConnector::new(self.trace.clone())));
         let admin = Admin::new(cluster.clone(), self.ids.clone());
-        futures::future::join(self.work(&*cluster, &admin), self.see_off(&admin)).await;
+        futures::future::join(self.work(&*cluster, &admin), self.await_removals(&admin)).await;
     }
 
     async fn work(&self, cluster: &dyn Cluster, admin: &Admin) {
@@ -163,81 +163,81 @@ impl Operator {
                 continue;
             };
             self.is_working.set(true);
-            self.note(format!("{order:?} begins"));
+            self.log(format!("{order:?} begins"));
             match order {
-                Order::Add(node) => {
+                OperatorTask::Add(node) => {
                     self.adding.set(Some(node));
                     let added = self.do_add(admin, node).await;
                     self.adding.set(None);
                     added
                 }
-                Order::Remove(node) => self.do_remove(admin, node).await,
-                Order::Drain(node) => self.do_drain(admin, node).await,
+                OperatorTask::Remove(node) => self.do_remove(admin, node).await,
+                OperatorTask::Drain(node) => self.do_drain(admin, node).await,
                 // Not repeated: an upgrade that it would wait for may wait for the next order.
-                Order::AddGroup(max) => {
+                OperatorTask::AddGroup(max) => {
                     let grow = async { admin.grow(max.min(admin.group_plan().await?.planned + 1)).await };
                     match grow.await {
                         Ok(()) => self.tally.happened(Kind::AddGroup),
-                        Err(error) => self.note(format!("{order:?}: {error}")),
+                        Err(error) => self.log(format!("{order:?}: {error}")),
                     }
                 }
-                Order::Rebalance => {
-                    self.insist("rebalance", async || admin.rebalance().await).await;
+                OperatorTask::Rebalance => {
+                    self.retry("rebalance", async || admin.rebalance().await).await;
                     self.tally.happened(Kind::Rebalance);
                 }
-                Order::Transfer(group, to) => match admin.transfer(group, to).await {
+                OperatorTask::Transfer(group, to) => match admin.transfer(group, to).await {
                     Ok(()) => self.tally.happened(Kind::AdminTransfer),
-                    Err(error) => self.note(format!("{order:?}: {error}")),
+                    Err(error) => self.log(format!("{order:?}: {error}")),
                 },
-                Order::Flood(group) => self.do_flood(cluster, group).await,
+                OperatorTask::Flood(group) => self.do_flood(cluster, group).await,
             }
-            self.note(format!("{order:?} is done"));
+            self.log(format!("{order:?} is done"));
             self.is_working.set(false);
         }
     }
 
-    fn note(&self, what: String) {
+    fn log(&self, what: String) {
         self.trace.note(OPERATOR, what);
     }
 
     /// Retries until it succeeds.
-    async fn insist<T>(&self, what: &str, attempt: impl AsyncFn() -> Result<T, AdminError>) -> T {
+    async fn retry<T>(&self, what: &str, attempt: impl AsyncFn() -> Result<T, AdminError>) -> T {
         loop {
             match attempt().await {
                 Ok(done) => return done,
-                Err(error) => self.note(format!("{what}: {error}")),
+                Err(error) => self.log(format!("{what}: {error}")),
             }
             sleep(PAUSE).await;
         }
     }
 
     async fn do_add(&self, admin: &Admin, node: NodeId) {
-        self.insist("add", async || admin.add_node(node, &address(node)).await).await;
+        self.retry("add", async || admin.add_node(node, &address(node)).await).await;
         self.tally.happened(Kind::AddNode);
     }
 
     async fn do_remove(&self, admin: &Admin, node: NodeId) {
         self.removing.set(Some(node));
-        self.insist("remove", async || admin.remove_node(node, false).await).await;
+        self.retry("remove", async || admin.remove_node(node, false).await).await;
         self.removing.set(None);
         self.removed.borrow_mut().push(node);
         self.leaving.borrow_mut().insert(node);
-        self.parted.notify_one();
+        self.removal_started.notify_one();
     }
 
     /// Waits until nodes in removal have left, one check for all of them.
-    async fn see_off(&self, admin: &Admin) {
+    async fn await_removals(&self, admin: &Admin) {
         loop {
             if self.leaving.borrow().is_empty() {
-                self.parted.notified().await;
+                self.removal_started.notified().await;
             }
-            let nodes = self.insist("look", async || admin.nodes().await).await;
+            let nodes = self.retry("look", async || admin.nodes().await).await;
             let has_left = |node: &NodeId| nodes[node].state == NodeState::Removed;
             let left: Vec<NodeId> = self.leaving.borrow().iter().copied().filter(has_left).collect();
             for node in left {
                 self.leaving.borrow_mut().remove(&node);
                 self.tally.happened(Kind::RemoveNode);
-                self.note(format!("node {node} has left"));
+                self.log(format!("node {node} has left"));
             }
             sleep(PAUSE).await;
         }
@@ -258,7 +258,7 @@ impl Operator {
                 }
             }
         }
-        self.note(format!("{answered} proposals were answered, {refused} refused as overload"));
+        self.log(format!("{answered} proposals were answered, {refused} refused as overload"));
         if refused > 0 {
             self.tally.happened(Kind::Overload);
         }
@@ -266,7 +266,7 @@ impl Operator {
 
     async fn do_drain(&self, admin: &Admin, node: NodeId) {
         // If there are no more nodes than replicas of a group, only leaderships can move.
-        let record = self.insist("drain", async || match admin.drain(node, false).await {
+        let record = self.retry("drain", async || match admin.drain(node, false).await {
             Err(AdminError::TooFewNodes { .. }) => admin.drain(node, true).await,
             drained => drained,
         });
@@ -287,6 +287,6 @@ impl Operator {
             }
             sleep(PAUSE).await;
         }
-        self.insist("activate", async || admin.activate(node).await).await;
+        self.retry("activate", async || admin.activate(node).await).await;
     }
 }

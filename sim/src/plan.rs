@@ -7,8 +7,8 @@ use std::fmt;
 use std::time::Duration;
 
 /// One seed in this many has a quiet period of selling after its faults. Only then do delays count as violations.
-const LULL_EVERY: u64 = 3;
-const LULL: Duration = Duration::from_secs(10);
+const QUIET_PERIOD_EVERY: u64 = 3;
+const QUIET_PERIOD: Duration = Duration::from_secs(10);
 
 /// What a run plays.
 #[derive(Debug, Clone)]
@@ -29,13 +29,13 @@ pub(crate) struct Plan {
 impl Plan {
     /// A run that these options decide alone.
     pub(crate) fn of(options: Options) -> Self {
-        let has_lull = options.scenario.is_none() && options.seed % LULL_EVERY == LULL_EVERY - 1;
-        let lull = if has_lull { LULL } else { Duration::ZERO };
+        let has_lull = options.scenario.is_none() && options.seed % QUIET_PERIOD_EVERY == QUIET_PERIOD_EVERY - 1;
+        let lull = if has_lull { QUIET_PERIOD } else { Duration::ZERO };
         Self { sale: options.chaos, options, steps: Vec::new(), lull, is_thorough: true, is_organiser_idle: false }
     }
 
     /// The named buyers who act in the scenario.
-    pub(crate) fn people(&self) -> BTreeSet<String> {
+    pub(crate) fn named_buyers(&self) -> BTreeSet<String> {
         let acts = self.steps.iter().filter(|step| matches!(step.sentence.meaning, Meaning::Act(_)));
         acts.filter_map(|step| step.sentence.who.as_ref().and_then(Who::host)).collect()
     }

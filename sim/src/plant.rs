@@ -205,7 +205,7 @@ impl Plant {
         for machine in self.machines.values().cloned().collect::<Vec<_>>() {
             self.losses.extend(machine.take_losses());
             if let Some((edge, end)) = machine.power.take_burnt() {
-                self.note(format!("{} ends at {edge}: {end:?}", host_name(machine.id)));
+                self.log(format!("{} ends at {edge}: {end:?}", host_name(machine.id)));
                 match end {
                     End::Power => {
                         self.tally.happened(Kind::PowerCutInWrite);
@@ -220,11 +220,11 @@ impl Plant {
                 down.push(machine.id);
             } else if let Some(ended) = machine.take_ended() {
                 self.kill(machine.id);
-                down.extend(self.judge(&machine, &ended));
-            } else if let Some(what) = self.runs_on(&machine) {
+                down.extend(self.check_exit(&machine, &ended));
+            } else if let Some(what) = self.check_ignored_error(&machine) {
                 self.losses.push(what);
-            } else if self.waits_in_vain(&machine) {
-                self.note(format!("the operator has {} accept its log as it is", host_name(machine.id)));
+            } else if self.is_recovery_stuck(&machine) {
+                self.log(format!("the operator has {} accept its log as it is", host_name(machine.id)));
                 self.kill(machine.id);
                 let accepted = vestibule_raft::wal::accept(&machine.disk).now_or_never();
                 self.losses.extend(
@@ -241,7 +241,7 @@ impl Plant {
         }
         for gateway in self.gateways.clone() {
             if gateway.take_stopped() {
-                self.note(format!("{} has stopped", gateway_name(gateway.number)));
+                self.log(format!("{} has stopped", gateway_name(gateway.number)));
                 self.tally.happened(Kind::GatewayStop);
                 self.kill_gateway(gateway.number);
                 self.stopped_gateways.push(gateway.number);
@@ -285,7 +285,7 @@ impl Plant {
     }
 
     /// Asks the most advanced replica of the directory.
-    fn ask_directory(&self, query: &DirectoryQuery) -> Option<DirectoryAnswer> {
+    fn query_directory(&self, query: &DirectoryQuery) -> Option<DirectoryAnswer> {
         let nodes = self.members().into_iter().filter_map(|id| self.machines[&id].node());
         let states = nodes.filter_map(|node| node.state(GroupId::DIRECTORY));
         let (answer, _) = states.max_by_key(|state| state.progress().next_index)?.query(&codec::encode(query)).ok()?;
@@ -294,11 +294,11 @@ impl Plant {
 
     /// The nodes and placements in the directory, from its most advanced replica.
     pub fn directory(&self) -> (BTreeMap<NodeId, NodeRecord>, BTreeMap<GroupId, PlacementRecord>) {
-        let nodes = match self.ask_directory(&DirectoryQuery::Nodes) {
+        let nodes = match self.query_directory(&DirectoryQuery::Nodes) {
             Some(DirectoryAnswer::Nodes(nodes)) => nodes.into_iter().map(|node| (node.node.0, node)).collect(),
             _ => BTreeMap::new(),
         };
-        let placements = match self.ask_directory(&DirectoryQuery::Placements) {
+        let placements = match self.query_directory(&DirectoryQuery::Placements) {
             Some(DirectoryAnswer::Placements(placements)) => {
                 placements.into_iter().map(|placement| (placement.group, placement)).collect()
             }
@@ -410,7 +410,7 @@ impl Plant {
         if let Some(node) = self.members().iter().find(|node| self.machines[*node].running.get() < LEVEL_MAX) {
             return Some(format!("node {node} runs an older version"));
         }
-        if let Some(DirectoryAnswer::GroupPlan(plan)) = self.ask_directory(&DirectoryQuery::GroupPlan)
+        if let Some(DirectoryAnswer::GroupPlan(plan)) = self.query_directory(&DirectoryQuery::GroupPlan)
             && plan.count < plan.planned
         {
             return Some(format!("{} of {} groups are formed", plan.count, plan.planned));
@@ -447,7 +447,7 @@ impl Plant {
         self.members().iter().map(|node| self.machines[node].store.bytes()).max().unwrap_or(0)
     }
 
-    fn note(&self, what: String) {
+    fn log(&self, what: String) {
         self.trace.note("world", what);
     }
 
@@ -486,7 +486,7 @@ impl Plant {
         // First the disks, then the network, so that tasks which still run while the host is taken down change nothing.
         machine.power.cut();
         let name = host_name(node);
-        let others: Vec<String> = self.everything().into_iter().filter(|other| *other != name).collect();
+        let others: Vec<String> = self.all_host_names().into_iter().filter(|other| *other != name).collect();
         for other in &others {
             self.sim.partition(name.as_str(), other.as_str());
         }
@@ -501,7 +501,7 @@ impl Plant {
     }
 
     /// The names of all machines, spare ones and the operator's included.
-    fn everything(&self) -> Vec<String> {
+    fn all_host_names(&self) -> Vec<String> {
         let gateways = self.gateways.iter().map(|gateway| gateway_name(gateway.number));
         let machines = self.machines.keys().map(|node| host_name(*node));
         machines.chain(gateways).chain(self.added.iter().cloned()).chain([OPERATOR.to_owned()]).collect()

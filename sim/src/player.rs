@@ -70,7 +70,7 @@ pub struct Played {
 impl Played {
     /// All events of this entry, in order.
     pub fn events(&self) -> impl Iterator<Item = &EventRecord> {
-        self.due.iter().chain(self.commands.iter().flat_map(|told| &told.events))
+        self.due.iter().chain(self.commands.iter().flat_map(|reported| &reported.events))
     }
 }
 
@@ -92,8 +92,8 @@ struct Typed<M: StateMachine, N: Model<Command = M::Command>> {
 }
 
 impl<M: StateMachine, N: Model<Command = M::Command>> Typed<M, N> {
-    fn new(group: GroupId, machine: M, model: N, ask: fn(M::Command) -> Ask) -> Self {
-        Self { group, machine, model, ask, done: BTreeSet::new() }
+    fn new(group: GroupId, machine: M, model: N, request: fn(M::Command) -> Ask) -> Self {
+        Self { group, machine, model, ask: request, done: BTreeSet::new() }
     }
 
     /// Events after `since`. Some may be dropped as soon as they are made; those are taken from the model.
@@ -111,7 +111,7 @@ impl<M: StateMachine, N: Model<Command = M::Command>> Typed<M, N> {
     }
 
     /// Whether the model has forgotten as many events.
-    fn compare_forgotten(&self) -> Result<(), String> {
+    fn compare_evicted(&self) -> Result<(), String> {
         let (oldest, forgotten) = (self.machine.events(1, 0).err().unwrap_or(1), self.model.forgotten());
         if oldest == forgotten + 1 {
             return Ok(());
@@ -139,10 +139,10 @@ impl<M: StateMachine, N: Model<Command = M::Command>> Machine for Typed<M, N> {
         let since = self.machine.last_sequence();
         self.machine.apply(at, &[]);
         self.model.advance(at);
-        self.compare_forgotten()?;
+        self.compare_evicted()?;
         let due = self.new_events(since)?;
         self.compare_events(since, &due)?;
-        let mut told = Vec::new();
+        let mut reported = Vec::new();
         for command in commands {
             let envelope: Envelope<M::Command> = codec::decode(&command).map_err(|error| error.to_string())?;
             let since = self.machine.last_sequence();
@@ -154,14 +154,14 @@ impl<M: StateMachine, N: Model<Command = M::Command>> Machine for Typed<M, N> {
                 let command = (self.ask)(envelope.command);
                 return Err(format!("{}: {command:?} gave {reply:?}, but the model says {modelled:?}", self.group));
             }
-            self.compare_forgotten()?;
+            self.compare_evicted()?;
             let events = self.new_events(since)?;
             self.compare_events(since, &events)?;
             let is_done = !reply.replayed && reply.result != Err(Refusal::RequestIdReused);
             let is_anew = is_done && envelope.request.is_some_and(|request| !self.done.insert(request));
-            told.push(Told { request: envelope.request, ask: (self.ask)(envelope.command), reply, is_anew, events });
+            reported.push(Told { request: envelope.request, ask: (self.ask)(envelope.command), reply, is_anew, events });
         }
-        Ok((at, due, told))
+        Ok((at, due, reported))
     }
 
     fn digest(&self) -> [u8; 32] {
@@ -193,11 +193,11 @@ struct Group {
 impl Group {
     fn new(group: GroupId) -> Self {
         let machine: Box<dyn Machine> = if group == GroupId::DIRECTORY {
-            let ask = |command| Ask::Directory(Box::new(command));
-            Box::new(Typed::new(group, Directory::new(group), DirectoryModel::default(), ask))
+            let request = |command| Ask::Directory(Box::new(command));
+            Box::new(Typed::new(group, Directory::new(group), DirectoryModel::default(), request))
         } else {
-            let ask = |command| Ask::Shard(Box::new(command));
-            Box::new(Typed::new(group, Shard::new(group), ShardModel::new(group), ask))
+            let request = |command| Ask::Shard(Box::new(command));
+            Box::new(Typed::new(group, Shard::new(group), ShardModel::new(group), request))
         };
         Self { machine, next: 0, ahead: BTreeMap::new() }
     }
@@ -208,13 +208,13 @@ impl Group {
 pub struct Player {
     groups: BTreeMap<GroupId, Group>,
     /// Whether it takes digests and audits only where [`is_examined`] says so.
-    is_sparing: bool,
+    is_sampling: bool,
 }
 
 impl Player {
     /// A player for a whole run.
-    pub(crate) fn sparing() -> Self {
-        Self { is_sparing: true, ..Self::default() }
+    pub(crate) fn sampling() -> Self {
+        Self { is_sampling: true, ..Self::default() }
     }
 
     /// When the next thing falls due in each group.
@@ -240,7 +240,7 @@ impl Player {
                     }
                     _ => (None, Vec::new(), Vec::new()),
                 };
-                let (digest, audit) = match !self.is_sparing || is_examined(position.index) {
+                let (digest, audit) = match !self.is_sampling || is_examined(position.index) {
                     true => (group.machine.digest(), group.machine.audit()),
                     false => ([0; 32], Ok(())),
                 };
@@ -277,7 +277,7 @@ mod tests {
     }
 
     #[test]
-    fn entries_are_played_once_and_in_order() {
+    fn entries_are_replayed_once_and_in_order() {
         let mut player = Player::default();
         assert!(player.play(&[entry(1)]).expect("it decodes").is_empty());
         player.finish().expect_err("entry 0 is missing");
@@ -288,13 +288,13 @@ mod tests {
     }
 
     #[test]
-    fn what_the_model_would_not_say_is_noticed() {
+    fn model_mismatch_is_detected() {
         let acknowledge = AcknowledgeEvents { sink: "relay".to_owned(), sequence: 0 };
         let envelope = Envelope { request: None, command: ShardCommand::AcknowledgeEvents(acknowledge) };
         let batch = Batch::new(Timestamp(1), &[codec::encode(&envelope).into()]);
         let group = GroupId(1);
-        let ask = |command| Ask::Shard(Box::new(command));
-        let mut typed = Typed::new(group, Shard::new(group), ShardModel::new(group), ask);
+        let request = |command| Ask::Shard(Box::new(command));
+        let mut typed = Typed::new(group, Shard::new(group), ShardModel::new(group), request);
         Machine::apply(&mut typed, &batch).expect("both know no such sink");
         let register = ShardCommand::RegisterSink(RegisterSink { sink: "relay".to_owned() });
         Model::apply(&mut typed.model, Timestamp(1), &Envelope { request: None, command: register });
@@ -303,7 +303,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_decode_is_noticed() {
+    fn undecodable_entry_is_detected() {
         let body = EntryBody::Batch(bytes::Bytes::from_static(b"?"));
         Player::default().play(&[AppliedEntry { body, ..entry(0) }]).expect_err("it is no batch");
     }

@@ -181,7 +181,7 @@ impl Power {
     }
 
     /// Notes that an operation of the machine's devices has failed.
-    pub(crate) fn note_failure(&self) {
+    pub(crate) fn record_failure(&self) {
         self.lock().has_failed = true;
     }
 
@@ -233,7 +233,7 @@ impl Power {
     }
 
     /// The result of an operation without power.
-    pub(crate) async fn gone(&self) -> io::Error {
+    pub(crate) async fn power_off_error(&self) -> io::Error {
         if self.lock().hangs {
             std::future::pending::<()>().await;
         }
@@ -257,7 +257,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_fuse_burns_at_its_edge_and_not_before() {
+    fn fuse_triggers_only_at_its_crash_point() {
         let power = Power::default();
         power.arm(Fuse { edge: Some(Edge::FrameSync), passes: 1, takes_effect: true, end: End::Power });
         assert_eq!(power.pass(Edge::FrameWrite), Pass::On);

@@ -62,10 +62,10 @@ mod tests {
         let log = wal.group(GroupId(1));
         let position = |index| LogPosition { term: 1, node: 1, index };
         for index in 0..10 {
-            let (tell, told) = oneshot::channel();
+            let (tell, reported) = oneshot::channel();
             let entry = (position(index), EntryBody::Batch(Bytes::from_static(b"something")));
             log.append(vec![entry], Box::new(|done| drop(tell.send(done)))).await.unwrap();
-            told.await.unwrap().unwrap();
+            reported.await.unwrap().unwrap();
         }
         if let Some(purged) = purged {
             log.purge(position(purged)).await.unwrap();
@@ -80,7 +80,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn what_is_whole_is_not_complained_of_and_a_flipped_bit_is() {
+    async fn intact_data_passes_and_flipped_bit_is_reported() {
         let disk = disk(None).await;
         assert_eq!(damage(&disk).await, [""; 0]);
         disk.rot().expect("there is something to flip a bit of");
@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_log_that_begins_behind_the_checkpoint_is_damage() {
+    async fn gap_between_checkpoint_and_log_is_reported() {
         let found = damage(&disk(Some(5)).await).await;
         assert_eq!(found, ["the checkpoint ends before entry 0, but the log begins after entry 5"]);
     }

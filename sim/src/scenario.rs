@@ -31,7 +31,7 @@ pub const SCENARIOS: &[Scenario] = include!(concat!(env!("OUT_DIR"), "/scenarios
 /// A scenario that is built in, as far as options can say it: of its steps only the faults, with the time and the node.
 pub fn find(name: &str) -> Option<Options> {
     let scenario = SCENARIOS.iter().find(|scenario| scenario.name == name)?;
-    let plan = Script::read(scenario.text).ok()?.plan(&Added::default()).ok()?;
+    let plan = Script::parse(scenario.text).ok()?.plan(&Added::default()).ok()?;
     let script = plan.steps.iter().filter_map(|step| {
         let number = step.sentence.named().find_map(|who| match who {
             Who::Node(node) => Some(*node),
@@ -51,12 +51,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_scenario_can_be_played_and_written_again() {
+    fn every_scenario_is_valid_and_round_trips() {
         for Scenario { name, about, text } in SCENARIOS {
-            let script = Script::read(text).unwrap_or_else(|error| panic!("{name}: {error}"));
+            let script = Script::parse(text).unwrap_or_else(|error| panic!("{name}: {error}"));
             script.plan(&Added::default()).unwrap_or_else(|error| panic!("{name}: {error}"));
             assert!(!about.is_empty() && script.about == *about, "{name} says in its first lines what it shows");
-            assert_eq!(Script::read(&script.to_string()), Ok(script), "{name}");
+            assert_eq!(Script::parse(&script.to_string()), Ok(script), "{name}");
             assert!(find(name).is_some_and(|options| !options.faults.script.is_empty()), "{name}");
         }
     }

@@ -47,7 +47,7 @@ struct Inner {
     random: ChaCha8Rng,
     image: Image,
     /// The new store that is being written to replace `image`.
-    anew: Option<Image>,
+    replacement: Option<Image>,
     /// Changing operations left until the disk is full; `None` while it has room.
     room: Option<u64>,
     /// Changing operations left until one fails.
@@ -99,7 +99,7 @@ impl Image {
 
 impl Inner {
     fn image(&mut self) -> &mut Image {
-        self.anew.as_mut().unwrap_or(&mut self.image)
+        self.replacement.as_mut().unwrap_or(&mut self.image)
     }
 
     /// Counts a changing operation, if there is room for it.
@@ -123,7 +123,7 @@ impl Inner {
 
     /// The edge at which something is written.
     fn write_edge(&self, namespace: &str, changes: &StoredChanges) -> Edge {
-        if self.anew.is_some() {
+        if self.replacement.is_some() {
             return Edge::StoreAnew;
         }
         if namespace == CATALOG {
@@ -145,7 +145,7 @@ impl Inner {
     /// The edge at which what was written is flushed.
     fn flush_edge(&self) -> Edge {
         match &self.last {
-            _ if self.anew.is_some() => Edge::StoreAnew,
+            _ if self.replacement.is_some() => Edge::StoreAnew,
             Some((Edge::SnapshotPage, _)) => Edge::SnapshotFlush,
             Some((Edge::SnapshotSwap, _)) => Edge::SwapFlush,
             _ => Edge::CheckpointFlush,
@@ -172,7 +172,7 @@ impl SimStore {
         let inner = Inner {
             random: ChaCha8Rng::seed_from_u64(seed),
             image: Image::default(),
-            anew: None,
+            replacement: None,
             room: None,
             failure: None,
             read_failure: None,
@@ -227,7 +227,7 @@ impl SimStore {
     /// Loses what a power cut loses: from now on the store holds what survived.
     pub fn settle(&self) {
         let mut inner = self.lock();
-        inner.anew = None;
+        inner.replacement = None;
         inner.last = None;
         let survivors = inner.image.unflushed.len() + 1;
         let survivors = inner.draw(survivors);
@@ -258,25 +258,25 @@ impl SimStore {
         let edge = edge(&self.lock());
         let pass = self.power.pass(edge);
         if pass == Pass::Off {
-            return Err(self.power.gone().await);
+            return Err(self.power.power_off_error().await);
         }
         let done = {
             let mut inner = self.lock();
             let stepped = inner.step(&self.tally);
             if stepped.as_ref().is_err_and(|error| error.kind() != io::ErrorKind::StorageFull) {
-                self.power.note_failure();
+                self.power.record_failure();
             }
             act(&mut inner, stepped)
         };
         match pass {
-            Pass::Last => Err(self.power.gone().await),
+            Pass::Last => Err(self.power.power_off_error().await),
             _ => done,
         }
     }
 
     /// Reading needs power, too.
     async fn check_power(&self) -> io::Result<()> {
-        if self.power.is_on() { Ok(()) } else { Err(self.power.gone().await) }
+        if self.power.is_on() { Ok(()) } else { Err(self.power.power_off_error().await) }
     }
 
     /// The disk is full after `operations` more changing operations; `None` makes room.
@@ -287,7 +287,7 @@ impl SimStore {
     /// Replaces the store with an empty one, as an operator does with damaged checkpoints.
     pub fn wipe(&self) {
         let mut inner = self.lock();
-        (inner.image, inner.anew) = (Image::default(), None);
+        (inner.image, inner.replacement) = (Image::default(), None);
     }
 
     /// What the worst power cut would leave.
@@ -298,7 +298,7 @@ impl SimStore {
     /// Replaces all rows with an older copy.
     pub fn put_back(&self, rows: Rows) {
         let mut inner = self.lock();
-        (inner.image, inner.anew) = (Image { cached: rows.clone(), durable: rows, ..Image::default() }, None);
+        (inner.image, inner.replacement) = (Image { cached: rows.clone(), durable: rows, ..Image::default() }, None);
     }
 
     /// Flips a bit of one durable value. Returns its namespace, or `None` if there is no value.
@@ -448,7 +448,7 @@ impl CheckpointStore for SimStore {
                 return Err(error);
             }
             // The old store, which has hit a full disk, is not used any more. The new one may hit it too.
-            inner.anew = Some(Image { has_failed: inner.room == Some(0), ..Image::default() });
+            inner.replacement = Some(Image { has_failed: inner.room == Some(0), ..Image::default() });
             inner.check_failed()
         };
         Box::pin(self.step(|_| Edge::StoreAnew, begin))
@@ -456,7 +456,7 @@ impl CheckpointStore for SimStore {
 
     fn abandon_anew(&self) -> BoxFuture<'_, io::Result<()>> {
         let abandon = |inner: &mut Inner, stepped: io::Result<()>| {
-            inner.anew = Some(Image { has_failed: true, ..Image::default() });
+            inner.replacement = Some(Image { has_failed: true, ..Image::default() });
             // Removing files takes no room.
             stepped.or_else(|error| if error.kind() == io::ErrorKind::StorageFull { Ok(()) } else { Err(error) })
         };
@@ -469,7 +469,7 @@ impl CheckpointStore for SimStore {
             if stepped.is_err() && inner.draw(2) == 0 {
                 return stepped;
             }
-            if let Some(image) = inner.anew.take() {
+            if let Some(image) = inner.replacement.take() {
                 inner.image = image;
             }
             stepped
@@ -483,7 +483,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_read_fails_once_where_it_is_to() {
+    fn injected_read_failure_occurs_once() {
         let (tally, mut sim) = (Tally::default(), turmoil::Builder::new().build());
         let store = SimStore::of_machine(1, Power::default(), tally.clone());
         store.fail_read_after(1);
@@ -499,7 +499,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_full_disk_counts_once_it_is_met() {
+    async fn full_disk_is_counted_only_when_hit() {
         let tally = Tally::default();
         let store = SimStore::of_machine(1, Power::default(), tally.clone());
         store.fill_after(Some(1));

@@ -33,15 +33,15 @@ impl std::fmt::Display for Line {
 
 /// What a line means, for those who draw or filter a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Mark {
+pub(crate) enum Annotation {
     /// A fault begins on these machines; on the whole cluster if it names none. One that `lasts` has an end.
     Fault { number: usize, hosts: Vec<String>, sentence: String, lasts: bool },
     /// It ends.
-    Over { number: usize, hosts: Vec<String> },
+    FaultEnded { number: usize, hosts: Vec<String> },
     /// A process starts, or is gone.
-    Runs { host: String, is_up: bool },
+    ProcessState { host: String, is_up: bool },
     /// The node of the line begins or ceases to lead a group.
-    Leads { group: GroupId, leads: bool },
+    Leadership { group: GroupId, leads: bool },
     /// A stage of the run begins.
     Stage(&'static str),
 }
@@ -57,11 +57,11 @@ struct Inner {
     now: Duration,
     lines: Vec<Line>,
     /// By the index of their lines.
-    marks: BTreeMap<usize, Mark>,
+    marks: BTreeMap<usize, Annotation>,
     /// The faults that the seed drew, as a scenario writes them, with their times in the sale.
-    drawn: Vec<(Duration, String)>,
+    random_faults: Vec<(Duration, String)>,
     /// Over all bytes that were read from the network, in order.
-    wire: u32,
+    network_crc: u32,
     wire_bytes: u64,
 }
 
@@ -87,7 +87,7 @@ impl Trace {
     }
 
     /// Adds a line, and what it means.
-    pub(crate) fn mark(&self, host: impl Into<String>, what: impl Into<String>, mark: Mark) {
+    pub(crate) fn mark(&self, host: impl Into<String>, what: impl Into<String>, mark: Annotation) {
         self.note(host, what);
         let mut inner = self.lock();
         let last = inner.lines.len() - 1;
@@ -95,24 +95,24 @@ impl Trace {
     }
 
     /// What lines mean, by their indexes.
-    pub(crate) fn marks(&self) -> BTreeMap<usize, Mark> {
+    pub(crate) fn marks(&self) -> BTreeMap<usize, Annotation> {
         self.lock().marks.clone()
     }
 
     /// When a stage began, if it has.
     pub(crate) fn beginning_of(&self, stage: &'static str) -> Option<Duration> {
         let inner = self.lock();
-        inner.marks.iter().find(|(_, mark)| **mark == Mark::Stage(stage)).map(|(index, _)| inner.lines[*index].at)
+        inner.marks.iter().find(|(_, mark)| **mark == Annotation::Stage(stage)).map(|(index, _)| inner.lines[*index].at)
     }
 
     /// Notes a fault that the seed drew.
-    pub(crate) fn note_drawn(&self, at: Duration, sentence: String) {
-        self.lock().drawn.push((at, sentence));
+    pub(crate) fn record_random_fault(&self, at: Duration, sentence: String) {
+        self.lock().random_faults.push((at, sentence));
     }
 
     /// The faults that the seed drew.
-    pub(crate) fn drawn(&self) -> Vec<(Duration, String)> {
-        self.lock().drawn.clone()
+    pub(crate) fn random_faults(&self) -> Vec<(Duration, String)> {
+        self.lock().random_faults.clone()
     }
 
     /// The time of the last step that is complete. Unlike [`Self::now`] it can be asked while a host panics.
@@ -121,9 +121,9 @@ impl Trace {
     }
 
     /// Adds bytes that came from the network.
-    pub(crate) fn note_wire(&self, bytes: &[u8]) {
+    pub(crate) fn record_network_bytes(&self, bytes: &[u8]) {
         let mut inner = self.lock();
-        inner.wire = crc32c::crc32c_append(inner.wire, bytes);
+        inner.network_crc = crc32c::crc32c_append(inner.network_crc, bytes);
         inner.wire_bytes += bytes.len() as u64;
     }
 
@@ -148,7 +148,7 @@ impl Trace {
             digest.update(line.what.as_bytes());
             digest.update([0]);
         }
-        digest.update(inner.wire.to_le_bytes());
+        digest.update(inner.network_crc.to_le_bytes());
         digest.update(inner.wire_bytes.to_le_bytes());
         hexadecimal(&digest.finalize()[..16])
     }
@@ -217,11 +217,11 @@ impl<S: Subscriber> Layer<S> for Journal {
 
     fn on_event(&self, event: &Event<'_>, _context: Context<'_, S>) {
         #[derive(Default)]
-        struct Words {
+        struct LogFields {
             message: String,
             fields: String,
         }
-        impl Visit for Words {
+        impl Visit for LogFields {
             fn record_debug(&mut self, field: &Field, value: &dyn std::fmt::Debug) {
                 let written = match field.name() {
                     "message" => write!(self.message, "{value:?}"),
@@ -230,7 +230,7 @@ impl<S: Subscriber> Layer<S> for Journal {
                 written.expect("a string takes everything");
             }
         }
-        let mut words = Words::default();
+        let mut words = LogFields::default();
         event.record(&mut words);
         let level = event.metadata().level().as_str().to_lowercase();
         let what = format!("{level}: {}{}", words.message, words.fields);

@@ -16,9 +16,9 @@ use vestibule_engine::{GroupId, LEVEL_MAX, Outcome, ShardCommand, ShowtimeId, Ti
 use vestibule_raft::types::NodeId;
 
 /// How often to check whether a node has caught up.
-const LOOK_INTERVAL: Duration = Duration::from_millis(50);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 /// How long to wait for a restarted node to catch up before the next one's turn.
-const TURN_TIMEOUT: Duration = Duration::from_secs(3);
+const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Upgrades the nodes of a run, one at a time.
 pub struct Upgrades {
@@ -30,9 +30,9 @@ pub struct Upgrades {
     /// The node that was restarted last, and until when to wait for it.
     turn: Option<(NodeId, Duration)>,
     /// The life in which each node was asked to stop.
-    asked: BTreeMap<NodeId, u64>,
+    stop_requested: BTreeMap<NodeId, u64>,
     /// The term in which each group was led last.
-    led: BTreeMap<GroupId, u64>,
+    leader_terms: BTreeMap<GroupId, u64>,
     /// Users that have joined a line.
     joined: BTreeSet<(ShowtimeId, UserId)>,
     counts: BTreeMap<&'static str, u64>,
@@ -42,14 +42,14 @@ impl Upgrades {
     /// An upgrade that has not begun.
     pub fn new(options: Option<Upgrade>, dice: Dice, trace: Trace) -> Self {
         let (next, is_last_call, turn, asked, led, joined, counts) = Default::default();
-        Self { options, dice, trace, next, is_last_call, turn, asked, led, joined, counts }
+        Self { options, dice, trace, next, is_last_call, turn, stop_requested: asked, leader_terms: led, joined, counts }
     }
 
     /// Takes the next step. With `is_last_call`, every node has to reach the new version soon.
     pub fn act(&mut self, plant: &Plant, is_last_call: bool) {
         let now = plant.elapsed();
         let Some(options) = self.options.clone().filter(|_| now >= self.next) else { return };
-        (self.next, self.is_last_call) = (now + LOOK_INTERVAL, is_last_call);
+        (self.next, self.is_last_call) = (now + POLL_INTERVAL, is_last_call);
         self.restart(plant);
         if let Some((node, until)) = self.turn {
             let runs = plant.machines[&node].node().is_some() && plant.machines[&node].runs_what_is_installed();
@@ -80,7 +80,7 @@ impl Upgrades {
         self.trace.note("world", format!("UPGRADE {} to a version that supports level {to}", host_name(node)));
         self.count(if to == LEVEL_MAX { "forward" } else { "back" });
         plant.machines[&node].installed.set(to);
-        self.turn = Some((node, now + TURN_TIMEOUT));
+        self.turn = Some((node, now + CATCH_UP_TIMEOUT));
         self.restart(plant);
     }
 
@@ -88,7 +88,7 @@ impl Upgrades {
     fn restart(&mut self, plant: &Plant) {
         for (&node, machine) in &plant.machines {
             let is_due = machine.node().is_some() && !machine.runs_what_is_installed();
-            if is_due && self.asked.insert(node, machine.lives()) != Some(machine.lives()) {
+            if is_due && self.stop_requested.insert(node, machine.lives()) != Some(machine.lives()) {
                 machine.ask_to_stop();
             }
         }
@@ -102,26 +102,26 @@ impl Upgrades {
         for (node, group, view) in
             look.nodes.iter().flat_map(|(node, seen)| seen.groups.iter().map(move |(group, view)| (node, group, view)))
         {
-            if view.is_leader && self.led.get(group).is_none_or(|term| *term < view.term) {
-                self.led.insert(*group, view.term);
+            if view.is_leader && self.leader_terms.get(group).is_none_or(|term| *term < view.term) {
+                self.leader_terms.insert(*group, view.term);
                 if is_mixed {
                     self.count(if runs_old(node) { "led-by-old" } else { "led-by-new" });
                 }
             }
         }
-        for told in look.played.iter().flat_map(|played| &played.commands).filter(|told| !told.reply.replayed) {
-            self.count_told(told, &options);
+        for reported in look.played.iter().flat_map(|played| &played.commands).filter(|reported| !reported.reply.replayed) {
+            self.count_command(reported, &options);
         }
     }
 
-    fn count_told(&mut self, told: &Told, options: &Upgrade) {
-        let (Ask::Shard(command), Ok(outcome)) = (&told.ask, &told.reply.result) else { return };
+    fn count_command(&mut self, reported: &Told, options: &Upgrade) {
+        let (Ask::Shard(command), Ok(outcome)) = (&reported.ask, &reported.reply.result) else { return };
         match (&**command, outcome) {
-            (ShardCommand::RaiseLevel(ask), _) if ask.to > options.from && !self.is_last_call => {
+            (ShardCommand::RaiseLevel(request), _) if request.to > options.from && !self.is_last_call => {
                 self.count("raised-in-sale")
             }
-            (ShardCommand::JoinQueue(ask), Outcome::Queued { ticket, joined }) => {
-                let is_first = self.joined.insert((ask.showtime, ask.user));
+            (ShardCommand::JoinQueue(request), Outcome::Queued { ticket, joined }) => {
+                let is_first = self.joined.insert((request.showtime, request.user));
                 let is_over = matches!(ticket.state, TicketState::Done | TicketState::Left | TicketState::Expired);
                 if *joined && !is_first {
                     self.count("new-ticket");

@@ -1,6 +1,6 @@
 //! What all clients and gateways over HTTP share during a run.
 
-use crate::ledger::Books;
+use crate::ledger::ProviderLedger;
 use crate::trace::Trace;
 use crate::visits::{Offence, Visits};
 use std::collections::{BTreeMap, VecDeque};
@@ -17,7 +17,7 @@ pub struct Web {
     /// What clients know.
     pub visits: Visits,
     /// What the payment provider knows.
-    pub(crate) books: Books,
+    pub(crate) books: ProviderLedger,
     inner: Arc<Mutex<Inner>>,
 }
 
@@ -42,7 +42,7 @@ impl Web {
     /// A state in which nothing has happened yet.
     pub fn new(trace: Trace) -> Self {
         let visits = Visits::new(trace.clone());
-        Self { books: Books::new(trace, visits.clone()), visits, inner: Arc::default() }
+        Self { books: ProviderLedger::new(trace, visits.clone()), visits, inner: Arc::default() }
     }
 
     fn lock(&self) -> MutexGuard<'_, Inner> {
@@ -99,7 +99,7 @@ impl Web {
         is_taken
     }
 
-    pub(crate) fn take_wanted(&self) -> Option<(Offence, usize)> {
+    pub(crate) fn take_queued_offence(&self) -> Option<(Offence, usize)> {
         self.lock().wanted.pop_front()
     }
 
@@ -112,7 +112,7 @@ impl Web {
     }
 
     /// An order was paid.
-    pub(crate) fn note_sold(&self, order: OrderId) {
+    pub(crate) fn record_sold(&self, order: OrderId) {
         let mut inner = self.lock();
         if inner.sold.len() >= SOLD_MAX {
             inner.sold.pop_front();
@@ -129,7 +129,7 @@ impl Web {
         self.lock().last_events.get(&showtime).copied().unwrap_or(0)
     }
 
-    pub(crate) fn note_inspected(&self) {
+    pub(crate) fn mark_inspected(&self) {
         self.lock().is_inspected = true;
     }
 

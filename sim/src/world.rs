@@ -16,7 +16,7 @@ use crate::checkers::timely::{Timely, time_of};
 use crate::checkers::{self, Look, Panel, Violation};
 use crate::dice::Dice;
 use crate::director::{Director, Halt};
-use crate::extension::{Complaint, Own};
+use crate::extension::{FirstHostError, Extensions};
 use crate::faults::Faults;
 use crate::history::History;
 use crate::kind::Kind;
@@ -25,7 +25,7 @@ use crate::plan::Plan;
 use crate::plant::Plant;
 use crate::relays::Relays;
 use crate::scan;
-use crate::trace::{Mark, Trace};
+use crate::trace::{Annotation, Trace};
 use crate::upgrade::Upgrades;
 use crate::web::webhooks::Webhooks;
 use crate::workload::{Shop, Stage};
@@ -83,14 +83,14 @@ pub struct World {
     timely: Timely,
     weather: HealthTracker,
     director: Director,
-    complaint: Complaint,
+    complaint: FirstHostError,
     webhooks: Webhooks,
     /// When replicas may be compared next.
     next_comparison: Duration,
     /// For each node its life, and for each group the next index of its log to look at.
-    looked: BTreeMap<NodeId, (u64, BTreeMap<GroupId, u64>)>,
+    log_cursors: BTreeMap<NodeId, (u64, BTreeMap<GroupId, u64>)>,
     /// The error of a node that could not read its own log.
-    unread: Option<String>,
+    log_read_error: Option<String>,
     happenings: usize,
     visits: usize,
     /// The terms of all groups at the moment from which on they must not change.
@@ -101,11 +101,11 @@ pub struct World {
 impl World {
     /// Sets everything up; nothing has happened yet.
     pub fn new(options: Options, trace: Trace) -> Self {
-        Self::of(Plan::of(options), Own::default(), trace)
+        Self::of(Plan::of(options), Extensions::default(), trace)
     }
 
     /// The same with the steps of a scenario, and with hosts and checkers of one's own.
-    pub(crate) fn of(plan: Plan, mut own: Own, trace: Trace) -> Self {
+    pub(crate) fn of(plan: Plan, mut own: Extensions, trace: Trace) -> Self {
         let options = plan.options.clone();
         let mut dice = Dice::new(options.seed, "world");
         let mut shop = Shop::new(History::new(trace.clone()));
@@ -136,8 +136,8 @@ impl World {
             complaint,
             next_comparison: Duration::ZERO,
             webhooks: Webhooks::default(),
-            looked: BTreeMap::new(),
-            unread: None,
+            log_cursors: BTreeMap::new(),
+            log_read_error: None,
             happenings: 0,
             visits: 0,
             terms: BTreeMap::new(),
@@ -153,7 +153,7 @@ impl World {
         self.shop.set_stage(Stage::Selling);
         self.sell()?;
         self.faults.end(&mut self.plant);
-        self.relays.calm();
+        self.relays.stop_faults();
         if !self.plan.lull.is_zero() {
             self.begin(LULL, "no more faults, and the sale goes on");
             let until = self.plant.elapsed() + self.plan.lull;
@@ -166,12 +166,12 @@ impl World {
         self.run_until("every group serves, and all buyers have finished", timeout, |world| {
             world.plant.gateways.iter().all(|gateway| !gateway.is_busy()) && !world.shop.web.is_busy()
         })?;
-        self.run_until("all replicas are equal", timeout, Self::is_still)?;
+        self.run_until("all replicas are equal", timeout, Self::has_converged)?;
         self.scan_disks()?;
-        self.keep_quiet()?;
+        self.run_idle()?;
         self.inspect_gateways()?;
         self.await_relays()?;
-        let mut last = self.look();
+        let mut last = self.observe_nodes();
         checkers::observe(&mut self.checkers, &mut last)?;
         // A removed node that knows no running node cannot learn of its removal. It still runs, with old data.
         let members = self.plant.members();
@@ -198,13 +198,13 @@ impl World {
     }
 
     fn begin(&self, stage: &'static str, what: &str) {
-        self.trace.mark("world", what, Mark::Stage(stage));
+        self.trace.mark("world", what, Annotation::Stage(stage));
     }
 
     /// The time in which faults come.
     fn sell(&mut self) -> Result<(), Failure> {
         let start = self.plant.elapsed();
-        while self.goes_on(self.plant.elapsed() - start) {
+        while self.should_continue_faults(self.plant.elapsed() - start) {
             self.faults.act(&mut self.plant);
             match self.director.act(self.plant.elapsed() - start, &mut self.faults, &mut self.plant) {
                 Ok(()) => {}
@@ -212,9 +212,9 @@ impl World {
                 Err(Halt::Stuck(what)) => return Err(Failure::Void(what)),
             }
             self.upgrades.act(&self.plant, false);
-            self.relays.trouble(self.plant.elapsed());
+            self.relays.schedule_faults(self.plant.elapsed());
             self.step()?;
-            if !self.shop.has_sold() && self.lacks().is_none() {
+            if !self.shop.has_sold() && self.missing_coverage().is_none() {
                 self.shop.note_has_sold();
             }
             let calm_after = self.options.demands.calm_after;
@@ -222,15 +222,15 @@ impl World {
                 self.terms = self.plant.terms();
             }
         }
-        self.check_demands(start)?;
+        self.check_expectations(start)?;
         let hint = if self.options.scenario.is_some() { "; `thorough = no` lets that pass" } else { "" };
-        self.lacks()
+        self.missing_coverage()
             .filter(|_| self.plan.is_thorough)
             .map_or(Ok(()), |what| Err(Failure::Void(format!("too little was sold: {what}{hint}"))))
     }
 
     /// Whether faults go on after this much of the sale.
-    fn goes_on(&self, elapsed: Duration) -> bool {
+    fn should_continue_faults(&self, elapsed: Duration) -> bool {
         let proves_nothing = || {
             let lacks_faults =
                 !self.faults.are_complete(&self.plant) || self.director.without_effect(&self.plant).is_some();
@@ -240,7 +240,7 @@ impl World {
     }
 
     /// Runs without requests. Deadlines must still be processed, and no payment or refund may stay pending.
-    fn keep_quiet(&mut self) -> Result<(), Failure> {
+    fn run_idle(&mut self) -> Result<(), Failure> {
         self.begin("quiet", "nobody asks for anything, and what is due has to happen");
         let until = self.plant.elapsed() + QUIET;
         // A payment is given up only after a minute, so not every run waits for that.
@@ -249,7 +249,7 @@ impl World {
             (!waits_for_money || world.timely.refunds.is_done())
                 && world.checkers.due().into_values().all(|due| time_of(due) > until)
         })?;
-        self.run_until("all replicas are equal again", self.timeout(), Self::is_still)
+        self.run_until("all replicas are equal again", self.timeout(), Self::has_converged)
     }
 
     /// How long the cluster may take to converge: nodes may have to send each other all their data, twice.
@@ -258,9 +258,9 @@ impl World {
         self.options.calm_max + Duration::from_secs(2 * self.plant.checkpoint_bytes() as u64 / rate)
     }
 
-    fn run_until(&mut self, what: &str, timeout: Duration, is_so: impl Fn(&mut Self) -> bool) -> Result<(), Failure> {
+    fn run_until(&mut self, what: &str, timeout: Duration, condition: impl Fn(&mut Self) -> bool) -> Result<(), Failure> {
         let deadline = self.plant.elapsed() + timeout;
-        while !is_so(self) {
+        while !condition(self) {
             if self.plant.elapsed() >= deadline {
                 let unsettled = self.plant.unsettled().map(|what| format!(": {what}")).unwrap_or_default();
                 return Err(Failure::TooLate(format!("{what} (waited {timeout:?}){unsettled}")));
@@ -285,8 +285,8 @@ impl World {
         if let Some((checker, what)) = self.complaint.take() {
             return Err(Violation { checker, what }.into());
         }
-        let mut look = self.look();
-        if let Some(what) = self.unread.take() {
+        let mut look = self.observe_nodes();
+        if let Some(what) = self.log_read_error.take() {
             return Err(Violation { checker: "disks", what }.into());
         }
         look.happenings.iter().for_each(|happening| self.count(happening));
@@ -294,13 +294,13 @@ impl World {
         self.weather.observe(&look, &self.plant, self.groups as usize + 1, &self.trace);
         let observed = checkers::observe(&mut self.checkers, &mut look);
         // What broke a rule has to be in the trace.
-        self.note_events(&look);
+        self.trace_events(&look);
         observed?;
         self.groups = checkers::formed::planned(&look).fold(self.groups, u32::max);
         self.shop.groups_planned.store(self.groups, std::sync::atomic::Ordering::SeqCst);
         self.timely.observe(&look, &self.weather.health, &self.checkers.due())?;
         self.director.observe(&look);
-        let anew = look.played.iter().flat_map(|played| &played.commands).filter(|told| told.is_anew).count() as u64;
+        let anew = look.played.iter().flat_map(|played| &played.commands).filter(|reported| reported.is_anew).count() as u64;
         if anew > 0 {
             *self.summary.forgotten.entry("requests-asked-again").or_default() += anew;
         }
@@ -311,7 +311,7 @@ impl World {
         Ok(())
     }
 
-    fn note_events(&self, look: &Look) {
+    fn trace_events(&self, look: &Look) {
         for played in &look.played {
             for record in played.events() {
                 let showtime = record.showtime.map(|showtime| format!(" of {showtime}")).unwrap_or_default();
@@ -333,7 +333,7 @@ impl World {
             scan::look_through(&self.plant.machines[node]).map_err(|what| Violation { checker: "disks", what })?;
         }
         nodes.iter().for_each(|node| self.plant.boot(*node));
-        self.run_until("all replicas are equal after a power cut", self.timeout(), Self::is_still)?;
+        self.run_until("all replicas are equal after a power cut", self.timeout(), Self::has_converged)?;
         for (group, (index, digest)) in before {
             let (now, state) = &self.summary.states[&group];
             if *now < index || *now == index && *state != digest {
@@ -365,7 +365,7 @@ impl World {
         let timeout = self.timeout();
         self.run_until("gateways show all that has happened", timeout, |world| world.shop.web.is_inspected())?;
         // Whatever fell due in the meantime has to reach all replicas as well.
-        self.run_until("all replicas are equal once more", timeout, Self::is_still)
+        self.run_until("all replicas are equal once more", timeout, Self::has_converged)
     }
 
     /// Waits until relays have nothing left to do, and all replicas are equal.
@@ -373,7 +373,7 @@ impl World {
         if self.options.relays == 0 {
             return Ok(());
         }
-        let is_over = |world: &mut Self| world.relays.are_done(&world.plant, world.groups) && world.is_still();
+        let is_over = |world: &mut Self| world.relays.are_done(&world.plant, world.groups) && world.has_converged();
         self.run_until("relays have acknowledged every event, and nothing is parked", self.timeout(), is_over)
     }
 }

@@ -1,8 +1,8 @@
 //! JavaScript enhancements: the admission alert on every page, and a checkout that survives a lost connection.
 
 use crate::driver::Driver;
-use crate::support::{Cluster, ask, eventually, turn};
-use crate::{address, axe, join, see_tickets};
+use crate::support::{Cluster, http_request, eventually, run_serially};
+use crate::{sale_url, axe, join, wait_for_tickets};
 use serde_json::json;
 
 /// The window of a small laptop.
@@ -10,35 +10,35 @@ const LAPTOP: (u32, u32) = (1366, 650);
 
 #[test]
 fn checkout_survives_going_offline_and_the_next_buyer_is_alerted() {
-    let _turn = turn();
+    let _turn = run_serially();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     let showtime = cluster.sell(&cluster.token(), &["--max-active", "1"]);
     let (ann, bob) = (driver.window(LAPTOP.0, LAPTOP.1), driver.window(LAPTOP.0, LAPTOP.1));
     join(&ann, &cluster, &showtime);
-    ann.write("#best input[name=quantity]", "6");
-    ann.press("#best .row button.button");
-    ann.see(".basket [data-seat]");
+    ann.fill_in("#best input[name=quantity]", "6");
+    ann.click("#best .row button.button");
+    ann.wait_for(".basket [data-seat]");
     join(&bob, &cluster, &showtime);
-    bob.see("[data-stand='waiting']");
+    bob.wait_for("[data-stand='waiting']");
     bob.open(&cluster.urls()[0]);
-    bob.see("[data-turn='waiting']");
+    bob.wait_for("[data-turn='waiting']");
 
-    let checkout = format!("{}?pay=1", address(&cluster, &showtime));
+    let checkout = format!("{}?pay=1", sale_url(&cluster, &showtime));
     ann.open(&checkout);
     let is_in_sight = "const box = (it) => document.querySelector(it).getBoundingClientRect();
         return ['[role=timer]', '.total', '[data-order]'].every((it) => box(it).top >= 0 && box(it).bottom <= innerHeight)";
     assert_eq!(ann.run(is_in_sight), json!(true));
     // The dialog that offers more time interrupts typing, which then resumes in the same field.
-    ann.write("#name", "Ann By");
+    ann.fill_in("#name", "Ann By");
     ann.run("document.getElementById('more-time').showModal()");
-    ann.press("[formmethod=dialog]");
+    ann.click("[formmethod=dialog]");
     ann.run_async("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
-    ann.keys("rne".chars());
+    ann.send_keys("rne".chars());
     assert_eq!(ann.run("return document.getElementById('name').value"), "Ann Byrne");
-    ann.write("#email", "ann@gmail");
-    ann.press("[data-order]");
-    ann.press("[data-meant]");
+    ann.fill_in("#email", "ann@gmail");
+    ann.click("[data-order]");
+    ann.click("[data-meant]");
     // Typed input survives a reload.
     ann.open(&checkout);
     eventually("the address is back", || (ann.run("return email.value") == "ann@gmail.com").then_some(()));
@@ -48,42 +48,42 @@ fn checkout_survives_going_offline_and_the_next_buyer_is_alerted() {
         ann.command("Network.enable", &json!({}));
         ann.command("Network.emulateNetworkConditions", &network);
     };
-    ann.press(crate::TEST_CARD);
+    ann.click(crate::TEST_CARD);
     connect(false);
-    ann.press("[data-order]");
-    assert!(ann.see("[data-unanswered]").contains("don’t pay again"));
+    ann.click("[data-order]");
+    assert!(ann.wait_for("[data-unanswered]").contains("don’t pay again"));
     axe::check(&ann, "checkout without a connection");
     connect(true);
-    see_tickets(&ann, 6);
+    wait_for_tickets(&ann, 6);
     ann.back();
-    assert!(ann.see(".notice.done").contains("You have 6 tickets"));
+    assert!(ann.wait_for(".notice.done").contains("You have 6 tickets"));
 
-    assert!(bob.see("[data-turn='called']").contains("It’s your turn: "));
+    assert!(bob.wait_for("[data-turn='called']").contains("It’s your turn: "));
     assert!(bob.run("return document.title").as_str().is_some_and(|title| title.starts_with("It’s your turn")));
     axe::check(&bob, "home with a call");
-    bob.press("[data-turn='called'] button");
-    bob.see("#best");
+    bob.click("[data-turn='called'] button");
+    bob.wait_for("#best");
 }
 
 #[test]
 fn waiting_page_shows_a_cancellation() {
-    let _turn = turn();
+    let _turn = run_serially();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--max-active", "1"]);
     let (ann, bob) = (driver.window(LAPTOP.0, LAPTOP.1), driver.window(LAPTOP.0, LAPTOP.1));
     join(&ann, &cluster, &showtime);
-    ann.see("#best");
+    ann.wait_for("#best");
     join(&bob, &cluster, &showtime);
-    bob.see("[data-stand='waiting']");
+    bob.wait_for("[data-stand='waiting']");
     let head = format!(
         "POST /api/v1/showtimes/{showtime}/cancel HTTP/1.1\r\nAuthorization: Bearer {token}\r\n\
          Content-Type: application/json"
     );
     eventually("the date is cancelled", || {
-        ask(cluster.http_address(), &head, r#"{"reason": "A storm"}"#).starts_with("HTTP/1.1 202").then_some(())
+        http_request(cluster.http_address(), &head, r#"{"reason": "A storm"}"#).starts_with("HTTP/1.1 202").then_some(())
     });
-    assert!(bob.see("main[data-stand='canceled']").contains("A storm"));
+    assert!(bob.wait_for("main[data-stand='canceled']").contains("A storm"));
     axe::check(&bob, "a cancelled date");
 }

@@ -168,7 +168,7 @@ impl Window<'_> {
 
     /// Waits until an element is visible, and returns its text.
     #[track_caller]
-    pub(crate) fn see(&self, selector: &str) -> String {
+    pub(crate) fn wait_for(&self, selector: &str) -> String {
         let began = Instant::now();
         while began.elapsed() < TIMEOUT / 4 {
             if let Some(text) = self.text(selector) {
@@ -186,7 +186,7 @@ impl Window<'_> {
     }
 
     /// Clicks an element as soon as that is possible.
-    pub(crate) fn press(&self, selector: &str) {
+    pub(crate) fn click(&self, selector: &str) {
         eventually(&format!("{selector} can be pressed"), || {
             let pressed = self.post(&format!("/element/{}/click", self.find(selector)?), &json!({})).ok();
             if pressed.is_none() {
@@ -199,7 +199,7 @@ impl Window<'_> {
     }
 
     /// Replaces the text in a field.
-    pub(crate) fn write(&self, selector: &str, text: &str) {
+    pub(crate) fn fill_in(&self, selector: &str, text: &str) {
         eventually(&format!("{selector} takes text"), || {
             let field = self.find(selector)?;
             self.post(&format!("/element/{field}/clear"), &json!({})).ok()?;
@@ -216,7 +216,7 @@ impl Window<'_> {
     }
 
     /// Types on the keyboard, wherever the focus is.
-    pub(crate) fn keys(&self, keys: impl IntoIterator<Item = char>) {
+    pub(crate) fn send_keys(&self, keys: impl IntoIterator<Item = char>) {
         let one = |key: char| [json!({"type": "keyDown", "value": key}), json!({"type": "keyUp", "value": key})];
         let actions: Vec<Value> = keys.into_iter().flat_map(one).collect();
         self.post("/actions", &json!({ "actions": [{ "type": "key", "id": "keyboard", "actions": actions }] }))
@@ -224,7 +224,7 @@ impl Window<'_> {
     }
 
     /// Clicks at a point in the window.
-    pub(crate) fn press_at(&self, x: i64, y: i64) {
+    pub(crate) fn click_at(&self, x: i64, y: i64) {
         let actions = json!([
             { "type": "pointerMove", "duration": 0, "x": x, "y": y },
             { "type": "pointerDown", "button": 0 },
@@ -247,7 +247,7 @@ impl Window<'_> {
     }
 
     /// Saves a full-page screenshot in the directory `VESTIBULE_PICTURES`, if that is set.
-    pub(crate) fn picture(&self, name: &str) {
+    pub(crate) fn screenshot(&self, name: &str) {
         let Ok(directory) = std::env::var("VESTIBULE_PICTURES") else { return };
         let taken = self.command("Page.captureScreenshot", &json!({ "captureBeyondViewport": true }));
         let path = std::path::Path::new(&directory).join(format!("{name}.png.base64"));

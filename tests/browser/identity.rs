@@ -2,7 +2,7 @@
 
 use crate::driver::Driver;
 use crate::support::relay::{Relay, mail_table};
-use crate::support::{Cluster, eventually, turn};
+use crate::support::{Cluster, eventually, run_serially};
 use crate::{DESKTOP, HOLD_TIMER, axe, choose_on_map};
 use mail_parser::MessageParser;
 use serde_json::json;
@@ -10,7 +10,7 @@ use vestibule_servers::SmtpServer;
 
 #[test]
 fn buyer_registers_uses_a_passkey_and_solves_proof_of_work() {
-    let _turn = turn();
+    let _turn = run_serially();
     let Some(driver) = Driver::start() else { return };
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let Some(smtp) = runtime.block_on(SmtpServer::start()) else { return };
@@ -26,38 +26,38 @@ fn buyer_registers_uses_a_passkey_and_solves_proof_of_work() {
     window.command("WebAuthn.enable", &json!({}));
     window.command("WebAuthn.addVirtualAuthenticator", &json!({ "options": device }));
     axe::check(&window, "register");
-    window.write("#name", "Ann Byrne");
-    window.write("#email", "ann@example.org");
-    window.write("#password", "purple lamp under water");
-    window.press("main button.main");
+    window.fill_in("#name", "Ann Byrne");
+    window.fill_in("#email", "ann@example.org");
+    window.fill_in("#password", "purple lamp under water");
+    window.click("main button.main");
 
     let received = eventually("the mail arrives", || smtp.mails().pop());
     let mail = MessageParser::default().parse(&received.raw).expect("a mail");
     let text = mail.body_text(0).expect("a text");
     let (_, secret) = text.split_whitespace().find_map(|word| word.split_once("/account/confirm/")).expect("a link");
     window.open(&format!("{site}/account/confirm/{secret}"));
-    window.press("main button.main");
-    window.see(".notice.done");
+    window.click("main button.main");
+    window.wait_for(".notice.done");
     axe::check(&window, "account");
-    window.press("form[data-passkey] button");
-    window.see("#codes");
-    window.press("main a.button.main");
-    window.see("input[value=remove-passkey] ~ div button");
-    window.press("input[value=sign-out] ~ div button");
-    window.see("a[href^='/account/register']");
+    window.click("form[data-passkey] button");
+    window.wait_for("#codes");
+    window.click("main a.button.main");
+    window.wait_for("input[value=remove-passkey] ~ div button");
+    window.click("input[value=sign-out] ~ div button");
+    window.wait_for("a[href^='/account/register']");
     axe::check(&window, "sign-in");
 
     // Requesting seats redirects to the eligibility check, then to sign-in, and then back.
     let gate = json!({"admits": "confirmed", "proofOfWork": true});
     cluster.call(&token, "PATCH", &format!("/showtimes/{showtime}/entry"), &gate);
     window.open(&format!("{site}/showtimes/{showtime}"));
-    window.press("#best .row button.button");
-    window.press("main a[href^='/account/sign-in?next=']");
-    window.press("form[data-passkey] button");
-    window.see("[data-work]");
+    window.click("#best .row button.button");
+    window.click("main a[href^='/account/sign-in?next=']");
+    window.click("form[data-passkey] button");
+    window.wait_for("[data-work]");
     axe::check(&window, "entry");
-    window.press("main button.main");
+    window.click("main button.main");
     eventually("the work is done", || window.text(".map canvas"));
     choose_on_map(&window, 1);
-    window.see(HOLD_TIMER);
+    window.wait_for(HOLD_TIMER);
 }

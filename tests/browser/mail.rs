@@ -2,8 +2,8 @@
 
 use crate::driver::Driver;
 use crate::support::relay::{Relay, mail_table};
-use crate::support::{Cluster, ask, eventually, files, turn};
-use crate::{DESKTOP, HOLD_TIMER, PHONE, address, pay, see_tickets};
+use crate::support::{Cluster, http_request, eventually, files, run_serially};
+use crate::{DESKTOP, HOLD_TIMER, PHONE, sale_url, pay, wait_for_tickets};
 use aws_lc_rs::signature::{ED25519, UnparsedPublicKey};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -16,7 +16,7 @@ use vestibule_servers::{SmtpServer, find_program};
 
 #[test]
 fn emailed_tickets_scan_and_verify() {
-    let _turn = turn();
+    let _turn = run_serially();
     let Some(driver) = Driver::start() else { return };
     let Some(_) = find_program("pdftoppm", "run `apt-get install poppler-utils`") else { return };
     let Some(_) = find_program("zbarimg", "run `apt-get install zbar-tools`") else { return };
@@ -27,10 +27,10 @@ fn emailed_tickets_scan_and_verify() {
     let _relay = Relay::start(&cluster, &mail_table(smtp.port()));
 
     let laptop = driver.window(DESKTOP.0, DESKTOP.1);
-    laptop.open(&address(&cluster, &showtime));
-    laptop.press("#best .row button.button");
-    laptop.see(HOLD_TIMER);
-    laptop.press(".basket button[form=seats]");
+    laptop.open(&sale_url(&cluster, &showtime));
+    laptop.click("#best .row button.button");
+    laptop.wait_for(HOLD_TIMER);
+    laptop.click(".basket button[form=seats]");
     pay(&laptop, 2);
     let page = laptop.url();
     let order =
@@ -47,7 +47,7 @@ fn emailed_tickets_scan_and_verify() {
     };
     assert!(attached(".ics").starts_with(b"BEGIN:VCALENDAR"));
 
-    let answer = ask(cluster.http_address(), "GET /.well-known/pass-keys.json HTTP/1.1", "");
+    let answer = http_request(cluster.http_address(), "GET /.well-known/pass-keys.json HTTP/1.1", "");
     let keys: Value = serde_json::from_str(answer.split_once("\r\n\r\n").expect("a body").1).expect("JSON");
     let showtime: ShowtimeId = showtime.parse().expect("an id");
     let mut seats = BTreeSet::new();
@@ -68,7 +68,7 @@ fn emailed_tickets_scan_and_verify() {
     assert!(html.contains(&format!("href=\"{link}\"")), "{html}");
     let phone = driver.window(PHONE.0, PHONE.1);
     phone.open(link);
-    see_tickets(&phone, 2);
+    wait_for_tickets(&phone, 2);
     assert_eq!(smtp.mails().len(), 1);
 }
 

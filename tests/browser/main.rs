@@ -18,7 +18,7 @@ mod tickets;
 
 use driver::{Driver, ENTER, SPACE, TAB, Window};
 use serde_json::json;
-use support::{Cluster, eventually, group_of, turn};
+use support::{Cluster, eventually, group_of, run_serially};
 
 /// Window sizes: a desktop, and the narrowest phone that is supported.
 const DESKTOP: (u32, u32) = (1280, 800);
@@ -31,7 +31,7 @@ const HOLD_TIMER: &str = ".basket .timer";
 const TEST_CARD: &str = "input[value=tok_ok]";
 
 /// The URL of a showtime's sale page.
-fn address(cluster: &Cluster, showtime: &str) -> String {
+fn sale_url(cluster: &Cluster, showtime: &str) -> String {
     format!("{}/showtimes/{showtime}", cluster.urls()[0])
 }
 
@@ -44,18 +44,18 @@ fn sign_in(window: &Window<'_>, cluster: &Cluster, more: &[&str]) {
         output.status.success().then(|| String::from_utf8(output.stdout).expect("text").trim().to_owned())
     });
     window.open(&link);
-    go_to(window, "form[action^='/sign-in/'] button", ENTER);
+    focus_and_press(window, "form[action^='/sign-in/'] button", ENTER);
 }
 
 /// Joins the queue.
 fn join(window: &Window<'_>, cluster: &Cluster, showtime: &str) {
-    window.open(&address(cluster, showtime));
-    window.press("form[action$='/join'] button");
+    window.open(&sale_url(cluster, showtime));
+    window.click("form[action$='/join'] button");
 }
 
 /// Clicks seats on the map until this many are chosen.
 fn choose_on_map(window: &Window<'_>, count: usize) {
-    window.see(".map canvas");
+    window.wait_for(".map canvas");
     let [left, top, width, height] = ["left", "top", "width", "height"].map(|side| {
         let side = window.run(&format!("return document.querySelector('.map canvas').getBoundingClientRect().{side}"));
         side.as_f64().expect("a number") as i64
@@ -67,7 +67,7 @@ fn choose_on_map(window: &Window<'_>, count: usize) {
                 return Some(());
             }
             // A line across the middle of the map, so that no seat is clicked twice.
-            window.press_at(left + width / 4 + step * width / 80, top + height / 2);
+            window.click_at(left + width / 4 + step * width / 80, top + height / 2);
         }
         (chosen() >= count).then_some(())
     });
@@ -75,24 +75,24 @@ fn choose_on_map(window: &Window<'_>, count: usize) {
 
 /// Pays at the checkout and waits for the tickets.
 fn pay(window: &Window<'_>, tickets: usize) {
-    window.see("form[action$='/order']");
+    window.wait_for("form[action$='/order']");
     axe::check(window, "checkout");
-    window.write("#name", "Ann Byrne");
-    window.write("#email", "buyer@example.org");
-    window.press(TEST_CARD);
-    window.press("form[action$='/order'] button.main");
-    see_tickets(window, tickets);
+    window.fill_in("#name", "Ann Byrne");
+    window.fill_in("#email", "buyer@example.org");
+    window.click(TEST_CARD);
+    window.click("form[action$='/order'] button.main");
+    wait_for_tickets(window, tickets);
 }
 
-fn see_tickets(window: &Window<'_>, tickets: usize) {
-    window.see("article.ticket svg");
+fn wait_for_tickets(window: &Window<'_>, tickets: usize) {
+    window.wait_for("article.ticket svg");
     let codes = window.run("return document.querySelectorAll('article.ticket svg').length");
-    assert_eq!(codes, tickets, "{}", window.see("main"));
+    assert_eq!(codes, tickets, "{}", window.wait_for("main"));
 }
 
 #[test]
 fn buyer_queues_picks_seats_and_gets_tickets() {
-    let _turn = turn();
+    let _turn = run_serially();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     // There is room for one buyer, so the second one waits.
@@ -100,62 +100,62 @@ fn buyer_queues_picks_seats_and_gets_tickets() {
     let (first, second) = (driver.window_without_script(PHONE.0, PHONE.1), driver.window(DESKTOP.0, DESKTOP.1));
 
     first.open(&cluster.urls()[0]);
-    first.picture("home-phone");
+    first.screenshot("home-phone");
     second.open(&cluster.urls()[0]);
     axe::check(&second, "home");
-    first.press("main a[href^='/events/']");
-    first.picture("event-phone");
-    first.press("a.button.main[href^='/showtimes/']");
-    first.press("form[action$='/join'] button");
-    first.see("#best");
+    first.click("main a[href^='/events/']");
+    first.screenshot("event-phone");
+    first.click("a.button.main[href^='/showtimes/']");
+    first.click("form[action$='/join'] button");
+    first.wait_for("#best");
     join(&second, &cluster, &showtime);
-    second.see("[data-stand='waiting']");
-    second.picture("waiting-desktop");
+    second.wait_for("[data-stand='waiting']");
+    second.screenshot("waiting-desktop");
     axe::check(&second, "waiting");
 
     // Without JavaScript, request the two best seats.
-    first.write("#best input[name=quantity]", "2");
-    first.press("#best .row button.button");
-    first.see(".basket [data-seat]");
-    first.picture("seats-phone-without-script");
-    first.press(".basket a.button.main");
-    first.picture("checkout-phone");
-    first.write("#name", "Ann Byrne");
-    first.write("#email", "not an address");
-    first.press(TEST_CARD);
-    first.press("form[action$='/order'] button.main");
-    first.see("#email-error");
-    first.write("#email", "buyer@example.org");
-    first.press("form[action$='/order'] button.main");
-    first.see("article.ticket svg");
-    first.picture("tickets-phone");
+    first.fill_in("#best input[name=quantity]", "2");
+    first.click("#best .row button.button");
+    first.wait_for(".basket [data-seat]");
+    first.screenshot("seats-phone-without-script");
+    first.click(".basket a.button.main");
+    first.screenshot("checkout-phone");
+    first.fill_in("#name", "Ann Byrne");
+    first.fill_in("#email", "not an address");
+    first.click(TEST_CARD);
+    first.click("form[action$='/order'] button.main");
+    first.wait_for("#email-error");
+    first.fill_in("#email", "buyer@example.org");
+    first.click("form[action$='/order'] button.main");
+    first.wait_for("article.ticket svg");
+    first.screenshot("tickets-phone");
     // Going back and ordering again gives the same order.
     let order = first.url();
     first.back();
-    first.press("form[action$='/order'] button.main");
-    first.see("article.ticket svg");
+    first.click("form[action$='/order'] button.main");
+    first.wait_for("article.ticket svg");
     assert_eq!(first.url(), order);
 
     // The second buyer's page shows the call without a reload.
-    second.see("form[action$='/claim'] button");
-    second.picture("called-desktop");
+    second.wait_for("form[action$='/claim'] button");
+    second.screenshot("called-desktop");
     axe::check(&second, "called");
-    second.press("form[action$='/claim'] button");
+    second.click("form[action$='/claim'] button");
     choose_on_map(&second, 2);
-    second.picture("seats-desktop");
+    second.screenshot("seats-desktop");
     axe::check(&second, "seats");
-    second.press(".basket button[form=seats]");
+    second.click(".basket button[form=seats]");
     pay(&second, 2);
-    second.picture("tickets-desktop");
+    second.screenshot("tickets-desktop");
     axe::check(&second, "tickets");
     second.open(&format!("{}/tickets", cluster.urls()[0]));
-    second.see("a[href^='/orders/']");
+    second.wait_for("a[href^='/orders/']");
     axe::check(&second, "my tickets");
 }
 
 #[test]
 fn second_buyer_of_a_seat_sees_the_conflict() {
-    let _turn = turn();
+    let _turn = run_serially();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
@@ -163,77 +163,77 @@ fn second_buyer_of_a_seat_sees_the_conflict() {
     // Without JavaScript, the page is not updated after loading.
     let (quick, slow) = (driver.window(DESKTOP.0, DESKTOP.1), driver.window_without_script(DESKTOP.0, DESKTOP.1));
     for window in [&quick, &slow] {
-        window.open(&address(&cluster, &showtime));
-        window.press("#seats details[data-row='C'] summary");
-        window.see(wanted);
+        window.open(&sale_url(&cluster, &showtime));
+        window.click("#seats details[data-row='C'] summary");
+        window.wait_for(wanted);
     }
-    slow.press(wanted);
-    quick.press(wanted);
-    quick.see(HOLD_TIMER);
-    slow.press(".basket button[form=seats]");
-    slow.see(".notice");
-    slow.picture("seat-taken-desktop");
+    slow.click(wanted);
+    quick.click(wanted);
+    quick.wait_for(HOLD_TIMER);
+    slow.click(".basket button[form=seats]");
+    slow.wait_for(".notice");
+    slow.screenshot("seat-taken-desktop");
     assert_eq!(slow.text(HOLD_TIMER), None, "nothing is kept for the second");
-    quick.press(".basket button[form=seats]");
+    quick.click(".basket button[form=seats]");
     pay(&quick, 1);
 }
 
 #[test]
 fn purchase_is_keyboard_operable() {
-    let _turn = turn();
+    let _turn = run_serially();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     cluster.sell(&cluster.token(), &["--method", "passthrough"]);
     let window = driver.window(DESKTOP.0, DESKTOP.1);
     window.open(&cluster.urls()[0]);
-    go_to(&window, "main a[href^='/events/']", ENTER);
-    go_to(&window, "main a.button.main", ENTER);
-    window.see("#best");
-    go_to(&window, "#best .row button.button", ENTER);
-    window.see(HOLD_TIMER);
-    go_to(&window, ".basket button[form=seats]", SPACE);
-    window.see("form[action$='/order']");
-    go_to(&window, "#name", 'A');
-    window.keys("nn Byrne".chars());
-    go_to(&window, "#email", 'b');
-    window.keys("uyer@example.org".chars());
-    go_to(&window, "form[action$='/order'] button.main", ENTER);
-    go_to(&window, "button[value=pay]", ENTER);
-    see_tickets(&window, 2);
+    focus_and_press(&window, "main a[href^='/events/']", ENTER);
+    focus_and_press(&window, "main a.button.main", ENTER);
+    window.wait_for("#best");
+    focus_and_press(&window, "#best .row button.button", ENTER);
+    window.wait_for(HOLD_TIMER);
+    focus_and_press(&window, ".basket button[form=seats]", SPACE);
+    window.wait_for("form[action$='/order']");
+    focus_and_press(&window, "#name", 'A');
+    window.send_keys("nn Byrne".chars());
+    focus_and_press(&window, "#email", 'b');
+    window.send_keys("uyer@example.org".chars());
+    focus_and_press(&window, "form[action$='/order'] button.main", ENTER);
+    focus_and_press(&window, "button[value=pay]", ENTER);
+    wait_for_tickets(&window, 2);
 }
 
 /// Moves the focus to an element, and presses a key there.
-fn go_to(window: &Window<'_>, selector: &str, key: char) {
-    window.see(selector);
+fn focus_and_press(window: &Window<'_>, selector: &str, key: char) {
+    window.wait_for(selector);
     for _ in 0..200 {
         let is_there = window.run(&format!("return document.activeElement.matches(\"{selector}\")"));
         if is_there == json!(true) {
-            return window.keys([key]);
+            return window.send_keys([key]);
         }
-        window.keys([TAB]);
+        window.send_keys([TAB]);
     }
     panic!("the keyboard does not come to {selector}");
 }
 
 #[test]
 fn hold_survives_leader_failover_before_payment() {
-    let _turn = turn();
+    let _turn = run_serially();
     let Some(driver) = Driver::start() else { return };
     let mut cluster = Cluster::start(3, 1);
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
     let window = driver.window(PHONE.0, PHONE.1);
-    window.open(&address(&cluster, &showtime));
-    window.press("#best .row button.button");
-    window.see(HOLD_TIMER);
-    window.press(".basket button[form=seats]");
-    window.see("form[action$='/order']");
+    window.open(&sale_url(&cluster, &showtime));
+    window.click("#best .row button.button");
+    window.wait_for(HOLD_TIMER);
+    window.click(".basket button[form=seats]");
+    window.wait_for("form[action$='/order']");
     cluster.kill_node(cluster.leader(group_of(&showtime)));
     pay(&window, 2);
 }
 
 #[test]
 fn waiting_page_shows_schedule_changes() {
-    let _turn = turn();
+    let _turn = run_serially();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     let token = cluster.token();
@@ -241,7 +241,7 @@ fn waiting_page_shows_schedule_changes() {
         let head = format!(
             "{method} /api/v1{path} HTTP/1.1\r\nAuthorization: Bearer {token}\r\nContent-Type: application/json"
         );
-        let answer = support::ask(cluster.http_address(), &head, &body.to_string());
+        let answer = support::http_request(cluster.http_address(), &head, &body.to_string());
         assert!(answer.starts_with("HTTP/1.1 20"), "{answer}");
         serde_json::from_str(answer.split_once("\r\n\r\n").expect("a body").1).expect("JSON")
     };
@@ -253,11 +253,11 @@ fn waiting_page_shows_schedule_changes() {
     });
     let id = call("POST", "/showtimes", show)["showtimeId"].as_str().expect("an id").to_owned();
     let window = driver.window(PHONE.0, PHONE.1);
-    window.open(&address(&cluster, &id));
+    window.open(&sale_url(&cluster, &id));
 
     // The countdown ends before the page receives the postponed prequeue time.
     window.run("document.body.dispatchEvent(new Event('timerend', {bubbles: true}))");
-    window.see("form[action$='/join']");
+    window.wait_for("form[action$='/join']");
     call("PATCH", &format!("/showtimes/{id}/sale"), json!({"prequeueAt": "2098-06-15T10:00:00Z"}));
     eventually("the page has the new time", || window.text("main").filter(|text| text.contains("15 June")));
     assert_eq!(window.text("form[action$='/join']"), None);

@@ -34,7 +34,7 @@ fn javascript_tests_pass() {
     runtime.spawn(async move { axum::serve(listener, Router::new().route("/{*path}", get(file))).await });
     let window = driver.window(DESKTOP.0, DESKTOP.1);
     window.open(&format!("http://{address}/tests/browser/index.html"));
-    window.see("html[data-result]");
+    window.wait_for("html[data-result]");
     let result = window.run("return document.documentElement.dataset.result");
-    assert!(result.as_str().is_some_and(|result| result.starts_with("passed")), "{}", window.see("#report"));
+    assert!(result.as_str().is_some_and(|result| result.starts_with("passed")), "{}", window.wait_for("#report"));
 }

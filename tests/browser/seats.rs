@@ -1,8 +1,8 @@
 //! The seat selection page in Chromium: behaviour that depends on JavaScript and CSS.
 
 use crate::driver::Driver;
-use crate::support::{Cluster, ask, eventually, turn};
-use crate::{HOLD_TIMER, address, axe};
+use crate::support::{Cluster, http_request, eventually, run_serially};
+use crate::{HOLD_TIMER, sale_url, axe};
 use serde_json::json;
 
 /// A small laptop.
@@ -10,7 +10,7 @@ const LAPTOP: (u32, u32) = (1366, 650);
 
 #[test]
 fn wheelchair_seat_selection_works_on_a_small_laptop() {
-    let _turn = turn();
+    let _turn = run_serially();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     let token = cluster.token();
@@ -20,10 +20,10 @@ fn wheelchair_seat_selection_works_on_a_small_laptop() {
          Content-Type: application/json"
     );
     eventually("wheelchair spaces are reserved", || {
-        ask(cluster.http_address(), &head, r#"{"accessibleOpensHours": 24}"#).starts_with("HTTP/1.1 200").then_some(())
+        http_request(cluster.http_address(), &head, r#"{"accessibleOpensHours": 24}"#).starts_with("HTTP/1.1 200").then_some(())
     });
     let window = driver.window(LAPTOP.0, LAPTOP.1);
-    window.open(&address(&cluster, &showtime));
+    window.open(&sale_url(&cluster, &showtime));
     let has = |count: usize| {
         let lines = || window.run("return document.querySelectorAll('#chosen li').length");
         eventually(&format!("the basket has {count} seats"), || (lines() == json!(count)).then_some(()));
@@ -31,27 +31,27 @@ fn wheelchair_seat_selection_works_on_a_small_laptop() {
 
     // Selecting a wheelchair space shows a prompt there, and confirming it turns the switch on. The prompt requires the
     // seats to be loaded.
-    window.see(".map canvas[width]");
+    window.wait_for(".map canvas[width]");
     let is_above = "const box = (it) => document.querySelector(it).getBoundingClientRect();
         return ['h1', '.chips'].every((it) => box(it).bottom <= box('.map').top)";
     assert_eq!(window.run(is_above), json!(true), "the map covers neither title nor prices");
-    window.press("#seats details[data-row='A'] summary");
-    window.press("label:has(> input[value='Stalls-A-23'])");
-    window.press("details[data-row='A'] #need button[value=yes]");
-    window.see(HOLD_TIMER);
-    assert!(window.see("#chosen").contains("wheelchair space"));
-    window.press("button[value=beside]");
+    window.click("#seats details[data-row='A'] summary");
+    window.click("label:has(> input[value='Stalls-A-23'])");
+    window.click("details[data-row='A'] #need button[value=yes]");
+    window.wait_for(HOLD_TIMER);
+    assert!(window.wait_for("#chosen").contains("wheelchair space"));
+    window.click("button[value=beside]");
     has(2);
-    assert!(window.see("#chosen").contains("companion seat"));
+    assert!(window.wait_for("#chosen").contains("companion seat"));
 
     // The button shows a busy state during the search.
-    window.write("#best input[name=quantity]", "6");
+    window.fill_in("#best input[name=quantity]", "6");
     let pressed =
         window.run("const find = document.querySelector('[value=find]'); find.click(); return find.textContent");
     assert_eq!(pressed, "Searching…");
-    window.see("#offer");
+    window.wait_for("#offer");
     axe::check(&window, "an offer");
-    window.press("#offer button[value=swap]");
+    window.click("#offer button[value=swap]");
     has(6);
     for part in [".basket .total", HOLD_TIMER, ".basket button.main"] {
         let in_sight = window.run(&format!(
@@ -60,12 +60,12 @@ fn wheelchair_seat_selection_works_on_a_small_laptop() {
         ));
         assert_eq!(in_sight, true, "{part}");
     }
-    window.picture("seats-laptop");
+    window.screenshot("seats-laptop");
 
     window.run(&format!("new BroadcastChannel('basket {showtime}').onmessage = (event) => (window.told = event.data)"));
-    window.press("#best [data-step='1']");
-    assert_eq!(window.see("#told"), "You can choose up to 6 tickets.");
-    window.press("[data-release] button");
+    window.click("#best [data-step='1']");
+    assert_eq!(window.wait_for("#told"), "You can choose up to 6 tickets.");
+    window.click("[data-release] button");
     eventually("other tabs hear that nothing is held", || {
         (window.run("return window.told") == json!("")).then_some(())
     });

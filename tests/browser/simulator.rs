@@ -1,7 +1,7 @@
 //! The simulator's HTML report.
 
 use crate::driver::Driver;
-use crate::support::{PROGRAM, turn};
+use crate::support::{PROGRAM, run_serially};
 use crate::{DESKTOP, axe};
 use std::path::Path;
 use std::process::Command;
@@ -13,7 +13,7 @@ at 3 s: expect ann has no tickets";
 
 #[test]
 fn html_report_opens_at_the_failure_and_shows_histories() {
-    let _turn = turn();
+    let _turn = run_serially();
     let simulator = Path::new(PROGRAM).with_file_name("vestibule-sim");
     if !simulator.exists() {
         return vestibule_servers::skip_test("the simulator is not built; run `cargo build --bins`");
@@ -27,15 +27,15 @@ fn html_report_opens_at_the_failure_and_shows_histories() {
 
     let window = driver.window(DESKTOP.0, DESKTOP.1);
     window.open(&format!("file://{}", folder.path().join("run.html").display()));
-    assert_eq!(window.see("h1"), "Scenario it failed");
-    assert!(window.see("#story .broken").contains("`at 3 s: expect ann has no tickets` is not so"));
-    window.see("#rows .broken");
+    assert_eq!(window.wait_for("h1"), "Scenario it failed");
+    assert!(window.wait_for("#story .broken").contains("`at 3 s: expect ann has no tickets` is not so"));
+    window.wait_for("#rows .broken");
     let rows = window.run("return document.querySelectorAll('#rows > *').length").as_u64();
     assert!(rows.is_some_and(|rows| rows < 40), "only what is in sight is made: {rows:?}");
     axe::check(&window, "the page of a run");
 
-    window.press("#story .broken .id");
-    assert!(window.see("#story h2").starts_with("The story of Order(g1."));
+    window.click("#story .broken .id");
+    assert!(window.wait_for("#story h2").starts_with("The story of Order(g1."));
     let story = window.run("return document.querySelector('#story').textContent");
     for words in ["SeatsHeld", "OrderPlaced", "provider", "OrderCompleted"] {
         assert!(story.as_str().is_some_and(|story| story.contains(words)), "{words}: {story}");

@@ -1,22 +1,22 @@
 //! Offline tickets on a phone that did not make the purchase.
 
 use crate::driver::Driver;
-use crate::support::{Cluster, eventually, turn};
-use crate::{DESKTOP, HOLD_TIMER, PHONE, address, axe, pay, see_tickets};
+use crate::support::{Cluster, eventually, run_serially};
+use crate::{DESKTOP, HOLD_TIMER, PHONE, sale_url, axe, pay, wait_for_tickets};
 
 #[test]
 fn tickets_bought_on_a_laptop_open_offline_on_a_phone() {
-    let _turn = turn();
+    let _turn = run_serially();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
     let laptop = driver.window(DESKTOP.0, DESKTOP.1);
-    laptop.open(&address(&cluster, &showtime));
-    laptop.press("#best .row button.button");
-    laptop.see(HOLD_TIMER);
-    laptop.press(".basket button[form=seats]");
+    laptop.open(&sale_url(&cluster, &showtime));
+    laptop.click("#best .row button.button");
+    laptop.wait_for(HOLD_TIMER);
+    laptop.click(".basket button[form=seats]");
     pay(&laptop, 2);
-    let link = laptop.see("#link a[href*='/t/']");
+    let link = laptop.wait_for("#link a[href*='/t/']");
     drop(laptop);
 
     let (phone, home) = (driver.window(PHONE.0, PHONE.1), cluster.urls()[0].clone());
@@ -26,14 +26,14 @@ fn tickets_bought_on_a_laptop_open_offline_on_a_phone() {
     drop(cluster);
 
     phone.open(&link);
-    see_tickets(&phone, 2);
-    assert!(phone.see("[data-offline]").contains("saved on your device"));
+    wait_for_tickets(&phone, 2);
+    assert!(phone.wait_for("[data-offline]").contains("saved on your device"));
     assert_eq!(
         phone.run("return getComputedStyle(document.querySelector('.ticket')).display"),
         "grid",
         "it has its styles"
     );
     phone.open(&home);
-    phone.press(".programme a");
-    see_tickets(&phone, 2);
+    phone.click(".programme a");
+    wait_for_tickets(&phone, 2);
 }

@@ -15,7 +15,7 @@ use vestibule_client::{
 /// The number of concurrent buyers.
 const BUYERS: usize = 8;
 /// The pause after a failed request, and between two buyers, so that the seats last for the whole test.
-const REST: Duration = Duration::from_millis(100);
+const PAUSE: Duration = Duration::from_millis(100);
 
 /// One seat that was confirmed to a buyer.
 struct Purchase {
@@ -40,7 +40,7 @@ struct SharedState {
 
 impl SharedState {
     /// Calls [`retry_until_answered`], counts the response and records its latency.
-    async fn serve<T, F: Future<Output = Result<T, Error>>>(&self, step: &str, call: impl FnMut() -> F) -> T {
+    async fn timed_request<T, F: Future<Output = Result<T, Error>>>(&self, step: &str, call: impl FnMut() -> F) -> T {
         let asked = Instant::now();
         let answer = retry_until_answered(step, call).await;
         let waited = u64::try_from(asked.elapsed().as_millis()).expect("the timeout is short");
@@ -134,34 +134,34 @@ impl Crowd {
 }
 
 /// Runs buyers in sequence. Of every four, one only holds a seat, one orders it, and two pay.
-async fn buy(stall: Arc<SharedState>) -> Vec<Purchase> {
+async fn buy(shared: Arc<SharedState>) -> Vec<Purchase> {
     let mut purchases = Vec::new();
-    let client = &stall.client;
-    while !stall.closing.load(Ordering::SeqCst) {
-        let number = stall.next.fetch_add(1, Ordering::SeqCst);
-        let seat = stall.seats.get(number).expect("there are enough seats for the test");
+    let client = &shared.client;
+    while !shared.closing.load(Ordering::SeqCst) {
+        let number = shared.next.fetch_add(1, Ordering::SeqCst);
+        let seat = shared.seats.get(number).expect("there are enough seats for the test");
         let key = |step: &str| IdempotencyKey::new(format!("{step}-{number}")).expect("a key");
         let guest = retry_until_answered("guest", || client.guest()).await.access_token;
         let wish = HoldRequest::Seats { seats: vec![seat.clone()] };
-        let showtime = stall.showtime.as_str().into();
+        let showtime = shared.showtime.as_str().into();
         let hold_key = key("hold");
-        let hold = stall.serve("hold", || client.hold(&guest, &showtime, &wish, &hold_key)).await;
-        assert_eq!(names(&hold.seats), [seat]);
+        let hold = shared.timed_request("hold", || client.hold(&guest, &showtime, &wish, &hold_key)).await;
+        assert_eq!(seat_names(&hold.seats), [seat]);
         let mut order = None;
         let steps = number % 4;
         if steps > 0 {
             let order_key = key("order");
             let place = || client.order(&guest, &hold.hold_id, "ann@example.org", &order_key);
-            let placed = stall.serve("order", place).await;
+            let placed = shared.timed_request("order", place).await;
             if steps > 1 {
                 let pay_key = key("pay");
-                let paid = stall.serve("pay", || client.pay(&guest, &placed.order_id, "tok_ok", &pay_key)).await;
+                let paid = shared.timed_request("pay", || client.pay(&guest, &placed.order_id, "tok_ok", &pay_key)).await;
                 assert_eq!(paid.status, PaymentStatus::Succeeded, "{number}");
             }
             order = Some((placed, steps > 1));
         }
         purchases.push(Purchase { guest, hold, order });
-        tokio::time::sleep(REST).await;
+        tokio::time::sleep(PAUSE).await;
     }
     purchases
 }
@@ -177,11 +177,11 @@ async fn retry_until_answered<T, F: Future<Output = Result<T, Error>>>(step: &st
             }
             Err(error) => panic!("{step}: {error}"),
         }
-        tokio::time::sleep(REST).await;
+        tokio::time::sleep(PAUSE).await;
     }
 }
 
-fn names(seats: &[PricedSeat]) -> Vec<&str> {
+fn seat_names(seats: &[PricedSeat]) -> Vec<&str> {
     seats.iter().map(|seat| &*seat.id).collect()
 }
 
@@ -205,8 +205,8 @@ impl Acknowledged {
         let client = Client::new(cluster.urls(), Settings::default(), 6).expect("a client");
         runtime.block_on(async {
             let all = futures::stream::iter(&self.purchases);
-            all.for_each_concurrent(BUYERS, |purchase| find(&client, purchase)).await;
-            self.count(&client).await;
+            all.for_each_concurrent(BUYERS, |purchase| check_purchase(&client, purchase)).await;
+            self.check_seats(&client).await;
         });
         let longest = self.longest_wait();
         eprintln!("{} purchases were acknowledged, and all of them found", self.purchases.len());
@@ -214,13 +214,13 @@ impl Acknowledged {
     }
 
     /// Checks all seats: those that were paid are sold, those that were held are held, and all others are free.
-    async fn count(&self, client: &Client) {
+    async fn check_seats(&self, client: &Client) {
         let free = self.stall.seats.iter().map(|seat| (seat.clone(), SeatState::Available));
         let mut expected: BTreeMap<String, SeatState> = free.collect();
         for Purchase { hold, order, .. } in &self.purchases {
             let is_paid = matches!(order, Some((_, true)));
             let state = if is_paid { SeatState::Sold } else { SeatState::Held };
-            expected.extend(names(&hold.seats).into_iter().map(|seat| (seat.to_owned(), state)));
+            expected.extend(seat_names(&hold.seats).into_iter().map(|seat| (seat.to_owned(), state)));
         }
         let showtime = self.stall.showtime.as_str().into();
         let deadline = Instant::now() + TIMEOUT;
@@ -230,13 +230,13 @@ impl Acknowledged {
             let wrong = expected.iter().find(|(seat, state)| found.get(*seat) != Some(*state));
             let Some((seat, state)) = wrong else { return };
             assert!(Instant::now() < deadline, "seat {seat} is {:?}, not {state:?}", found.get(seat));
-            tokio::time::sleep(REST).await;
+            tokio::time::sleep(PAUSE).await;
         }
     }
 }
 
 /// Verifies one acknowledged purchase.
-async fn find(client: &Client, purchase: &Purchase) {
+async fn check_purchase(client: &Client, purchase: &Purchase) {
     let Purchase { guest, hold, order } = purchase;
     let Some((order, is_paid)) = order else {
         let found = retry_until_answered("hold again", || client.get_hold(guest, &hold.hold_id)).await;

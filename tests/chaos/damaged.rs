@@ -2,7 +2,7 @@
 
 use crate::buyers::Crowd;
 use crate::support::{Cluster, Origin, eventually, files, vestibule};
-use crate::{repetitions, turn};
+use crate::{repetitions, run_serially};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
@@ -40,7 +40,7 @@ fn kind(path: &Path) -> (&'static str, Expected) {
 }
 
 /// The offsets to corrupt in a file, each with its expected outcome. Prefers non-zero bytes.
-fn spots(expected: Expected, bytes: &[u8], count: usize) -> Vec<(usize, Expected)> {
+fn corruption_offsets(expected: Expected, bytes: &[u8], count: usize) -> Vec<(usize, Expected)> {
     if bytes.is_empty() {
         // A lock file is empty, and its content is never read.
         return vec![(0, expected)];
@@ -54,7 +54,7 @@ fn spots(expected: Expected, bytes: &[u8], count: usize) -> Vec<(usize, Expected
 }
 
 /// The offsets to corrupt in a log segment: in its first page, and in its first, a middle and its last frame.
-fn spots_of_segment(bytes: &[u8], is_newest: bool) -> Vec<(usize, Expected)> {
+fn segment_corruption_offsets(bytes: &[u8], is_newest: bool) -> Vec<(usize, Expected)> {
     let frames = frames(bytes);
     // The rest of the header's page is unused.
     let mut spots = vec![(20, Expected::Refused), (2_048, Expected::Repaired)];
@@ -80,7 +80,7 @@ fn frames(bytes: &[u8]) -> Vec<usize> {
     frames
 }
 
-fn flip(file: &Path, at: usize) {
+fn flip_byte(file: &Path, at: usize) {
     let mut bytes = std::fs::read(file).expect("it can be read");
     if at == bytes.len() {
         bytes.push(0);
@@ -90,7 +90,7 @@ fn flip(file: &Path, at: usize) {
 }
 
 /// Removes quarantined checkpoints, as the node itself does later. The node refuses to start if there are three.
-fn clear_aside(data: &Path) {
+fn remove_quarantined(data: &Path) {
     for entry in std::fs::read_dir(data).expect("it is there").map(|entry| entry.expect("it can be read")) {
         if entry.file_name().to_string_lossy().starts_with("checkpoint.broken.") {
             std::fs::remove_dir_all(entry.path()).expect("it can be removed");
@@ -100,7 +100,7 @@ fn clear_aside(data: &Path) {
 
 /// Starts the victim after `what` was corrupted. Returns its log: `Ok` if it catches up, `Err` if it exits.
 fn start(cluster: &mut Cluster, what: &str) -> Result<String, String> {
-    let targets = cluster.targets();
+    let targets = cluster.applied_indexes();
     let log = cluster.node_log(VICTIM);
     let before = std::fs::read_to_string(&log).unwrap_or_default().len();
     cluster.start_node(VICTIM);
@@ -132,7 +132,7 @@ fn is_clean(cluster: &Cluster) -> bool {
 
 #[test]
 fn corrupt_file_is_reported_or_repaired() {
-    let _turn = turn();
+    let _turn = run_serially();
     let mut cluster = Cluster::without_nodes(3, 2, &["--segment-mib", "4", "--ballast-mib", "1"]);
     cluster.log_nodes("warn");
     (1..=3).for_each(|id| cluster.start_node(id));
@@ -156,11 +156,11 @@ fn corrupt_file_is_reported_or_repaired() {
             // Starting the node may have changed or removed the file, for example by using a spare segment.
             let Ok(bytes) = std::fs::read(&file) else { break };
             let spots = match kind {
-                "segment" => spots_of_segment(&bytes, file == newest_segment(&data)),
-                _ => spots(expected, &bytes, repetitions(1, 4)),
+                "segment" => segment_corruption_offsets(&bytes, file == newest_segment(&data)),
+                _ => corruption_offsets(expected, &bytes, repetitions(1, 4)),
             };
             let Some(&(at, expected)) = spots.get(nth) else { break };
-            flip(&file, at);
+            flip_byte(&file, at);
             let is_clean = is_clean(&cluster);
             let (_, refused, made_good) = seen.get_mut(kind).expect("it was entered");
             match start(&mut cluster, &format!("byte {at} of {}", path.display())) {
@@ -173,7 +173,7 @@ fn corrupt_file_is_reported_or_repaired() {
                     *made_good += 1;
                     crowd.wait_for_responses(5);
                     cluster.kill_node(VICTIM);
-                    clear_aside(&data);
+                    remove_quarantined(&data);
                 }
                 Err(says) => {
                     assert_ne!(expected, Expected::Repaired, "byte {at} of {}: {says}", path.display());
@@ -181,7 +181,7 @@ fn corrupt_file_is_reported_or_repaired() {
                     assert!(says.contains(name), "byte {at} of {}: {says}", path.display());
                     assert!(!is_clean, "byte {at} of {} passes verify-data", path.display());
                     *refused += 1;
-                    flip(&file, at);
+                    flip_byte(&file, at);
                     // The other nodes keep serving.
                     crowd.wait_for_responses(5);
                 }
@@ -195,7 +195,7 @@ fn corrupt_file_is_reported_or_repaired() {
 
     // A node whose log stays damaged is replaced by another one, which gets everything from its peers.
     let segment = segments(&data).next().expect("there is a segment");
-    flip(&segment, 4096 + 200);
+    flip_byte(&segment, 4096 + 200);
     assert!(start(&mut cluster, "a byte of the log").is_err());
     let id = cluster.start_another(Origin::Joins);
     eventually("the node is known", || cluster.status().iter().any(|node| node["node"] == id).then_some(()));

@@ -3,17 +3,17 @@
 use crate::buyers::Crowd;
 use crate::session::Session;
 use crate::support::{Cluster, eventually};
-use crate::{group_of, repetitions, turn};
+use crate::{group_of, repetitions, run_serially};
 use std::time::{Duration, Instant};
 use vestibule_engine::{HoldAnswer, HoldId, ShardAnswer, ShardQuery, codec};
 
 /// The number of queries sent while the node is suspended, and again right after it resumes.
-const QUESTIONS: usize = 50;
+const QUERIES: usize = 50;
 
 /// Checks what a node answers about a hold that it missed: it may refuse to answer, but it must not deny the hold.
-fn judge(session: &mut Session, hold: HoldId) -> (usize, usize) {
+fn check_no_stale_reads(session: &mut Session, hold: HoldId) -> (usize, usize) {
     let (mut answered, mut refused) = (0, 0);
-    for _ in 0..QUESTIONS {
+    for _ in 0..QUERIES {
         match session.next() {
             Some(Ok(answer)) => {
                 let ShardAnswer::Hold(found) = codec::decode(&answer).expect("an answer") else {
@@ -35,7 +35,7 @@ fn judge(session: &mut Session, hold: HoldId) -> (usize, usize) {
 
 #[test]
 fn resumed_leader_serves_no_stale_reads_and_loses_no_writes() {
-    let _turn = turn();
+    let _turn = run_serially();
     let mut cluster = Cluster::start(3, 2);
     let token = cluster.token();
     let showtime = cluster.sell_arena(&token, repetitions(12_000, 40_000));
@@ -55,12 +55,12 @@ fn resumed_leader_serves_no_stale_reads_and_loses_no_writes() {
         }
 
         // The suspended node reads these queries first when it resumes.
-        (0..QUESTIONS).for_each(|_| session.ask_linearizable(group, &ShardQuery::Hold(hold)));
+        (0..QUERIES).for_each(|_| session.query_linearizable(group, &ShardQuery::Hold(hold)));
         cluster.node(old).signal("CONT");
-        let waiting = judge(&mut session, hold);
+        let waiting = check_no_stale_reads(&mut session, hold);
         let mut session = Session::open(&cluster.node_address(old));
-        (0..QUESTIONS).for_each(|_| session.ask_linearizable(group, &ShardQuery::Hold(hold)));
-        let later = judge(&mut session, hold);
+        (0..QUERIES).for_each(|_| session.query_linearizable(group, &ShardQuery::Hold(hold)));
+        let later = check_no_stale_reads(&mut session, hold);
         assert!(waiting.0 + waiting.1 + later.0 + later.1 > 0, "the node said nothing");
         eprintln!("frozen for {span:?}: (answered, refused) {waiting:?} of what waited, {later:?} after");
         cluster.wait_until_caught_up(old);

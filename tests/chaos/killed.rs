@@ -2,11 +2,11 @@
 
 use crate::buyers::Crowd;
 use crate::support::{Cluster, vestibule};
-use crate::{repetitions, turn};
+use crate::{repetitions, run_serially};
 
 #[test]
 fn acknowledged_writes_survive_killing_any_or_all_nodes() {
-    let _turn = turn();
+    let _turn = run_serially();
     let mut cluster = Cluster::without_nodes(3, 2, &["--segment-mib", "4", "--ballast-mib", "1"]);
     (1..=3).for_each(|id| cluster.start_node(id));
     let token = cluster.token();

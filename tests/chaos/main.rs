@@ -20,7 +20,7 @@ mod slow_disk;
 mod upgrade;
 
 use std::process::Command;
-use support::{group_of, repetitions, turn};
+use support::{group_of, repetitions, run_serially};
 
 /// Runs a system tool. `Err` has its error output.
 fn run(command: &[&str]) -> Result<(), String> {

@@ -1,7 +1,7 @@
 //! Nodes are added and removed during a load test.
 
 use crate::support::{Cluster, Origin, Process, clean_report, eventually};
-use crate::{group_of, turn};
+use crate::{group_of, run_serially};
 use serde_json::Value;
 use std::time::Instant;
 
@@ -16,14 +16,14 @@ fn rush(cluster: &Cluster, seed: &str) -> Process {
 }
 
 /// Runs an operator command and returns its result.
-pub(crate) fn operate(cluster: &Cluster, args: &[&str]) -> Value {
+pub(crate) fn run_ctl(cluster: &Cluster, args: &[&str]) -> Value {
     let output = cluster.ctl(args).args(["--timeout-seconds", "100", "--json"]).output().expect("the binary runs");
     assert!(output.status.success(), "{args:?}: {}", String::from_utf8_lossy(&output.stderr));
     serde_json::from_slice(&output.stdout).expect("one line of JSON")
 }
 
 /// The number of groups in which a node is a voter, according to their leaders.
-pub(crate) fn votes_of(cluster: &Cluster, id: usize) -> usize {
+pub(crate) fn voter_group_count(cluster: &Cluster, id: usize) -> usize {
     let status = cluster.status();
     let all = status.iter().flat_map(|node| {
         let groups = node["groups"].as_array().cloned().unwrap_or_default();
@@ -34,23 +34,23 @@ pub(crate) fn votes_of(cluster: &Cluster, id: usize) -> usize {
 
 /// Removes a node during a sale. Its process exits by itself.
 pub(crate) fn remove(cluster: &mut Cluster, id: usize) {
-    let removed = operate(cluster, &["remove-node", &id.to_string()]);
+    let removed = run_ctl(cluster, &["remove-node", &id.to_string()]);
     assert_eq!(removed["state"], "removed", "{removed}");
-    assert!(!cluster.node_ends(id).success(), "a removed node says that it cannot go on");
-    assert_eq!(votes_of(cluster, id), 0);
+    assert!(!cluster.wait_for_node_exit(id).success(), "a removed node says that it cannot go on");
+    assert_eq!(voter_group_count(cluster, id), 0);
 }
 
 #[test]
 fn nodes_join_and_leave_under_load() {
-    let _turn = turn();
+    let _turn = run_serially();
     let mut cluster = Cluster::start(3, 2);
     let mut rush = rush(&cluster, "61");
     let began = Instant::now();
     let id = cluster.start_another(Origin::Joins);
     eventually("the node is known", || cluster.status().iter().any(|node| node["node"] == id).then_some(()));
-    let moved = operate(&cluster, &["rebalance"]);
+    let moved = run_ctl(&cluster, &["rebalance"]);
     assert!(!moved["placements"].as_array().expect("placements").is_empty());
-    assert!(votes_of(&cluster, id) >= 2, "node {id} has {} groups", votes_of(&cluster, id));
+    assert!(voter_group_count(&cluster, id) >= 2, "node {id} has {} groups", voter_group_count(&cluster, id));
     eprintln!("after {:?} node {id} has its share", began.elapsed());
     remove(&mut cluster, 1);
     eprintln!("after {:?} node 1 is gone", began.elapsed());
@@ -60,15 +60,15 @@ fn nodes_join_and_leave_under_load() {
 
 #[test]
 fn waiting_node_is_added_and_another_removed_under_load() {
-    let _turn = turn();
+    let _turn = run_serially();
     let mut cluster = Cluster::start(3, 2);
     let mut rush = rush(&cluster, "62");
     let began = Instant::now();
     let id = cluster.start_another(Origin::Waits);
     let address = cluster.node_address(id);
-    let added = operate(&cluster, &["add-node", &id.to_string(), &address, "--rebalance"]);
+    let added = run_ctl(&cluster, &["add-node", &id.to_string(), &address, "--rebalance"]);
     assert_eq!((&added["state"], &added["address"]), (&"active".into(), &address.into()), "{added}");
-    assert!(votes_of(&cluster, id) >= 2, "node {id} has {} groups", votes_of(&cluster, id));
+    assert!(voter_group_count(&cluster, id) >= 2, "node {id} has {} groups", voter_group_count(&cluster, id));
     eprintln!("after {:?} node {id} has its share", began.elapsed());
     remove(&mut cluster, 2);
     eprintln!("after {:?} node 2 is gone", began.elapsed());

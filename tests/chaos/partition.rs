@@ -1,8 +1,8 @@
 //! Network partitions, with each node in its own network namespace.
 
 use crate::buyers::Crowd;
-use crate::support::{Cluster, ask, eventually, vestibule_in};
-use crate::{group_of, repetitions, run, turn};
+use crate::support::{Cluster, http_request, eventually, vestibule_in};
+use crate::{group_of, repetitions, run, run_serially};
 use serde_json::Value;
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
@@ -17,7 +17,7 @@ struct Network {
 impl Network {
     /// Creates the network. Names contain the process id to avoid clashes with other tests; interface names must be
     /// short.
-    fn lay() -> Result<Self, String> {
+    fn create() -> Result<Self, String> {
         let network = Self { number: std::process::id() };
         let (bridge, subnet) = (network.bridge(), network.subnet());
         run(&["ip", "link", "add", &bridge, "type", "bridge"])?;
@@ -59,11 +59,11 @@ impl Network {
     }
 
     /// Drops a node's traffic to the host, where the gateway runs. Its traffic to other nodes is unaffected.
-    fn hide(&self, node: usize) {
+    fn block_host(&self, node: usize) {
         self.route(node, "add").expect("a route can be added");
     }
 
-    fn show(&self, node: usize) {
+    fn unblock_host(&self, node: usize) {
         self.route(node, "delete").expect("the route can be removed");
     }
 
@@ -72,11 +72,11 @@ impl Network {
         run(&["ip", "-n", &self.namespace(node), "route", change, "blackhole", &here])
     }
 
-    fn pull(&self, node: usize) {
+    fn disconnect(&self, node: usize) {
         run(&["ip", "link", "set", &self.port(node), "down"]).expect("the cable can be pulled");
     }
 
-    fn plug(&self, node: usize) {
+    fn reconnect(&self, node: usize) {
         run(&["ip", "link", "set", &self.port(node), "up"]).expect("the cable can be plugged in");
     }
 }
@@ -92,7 +92,7 @@ impl Drop for Network {
 }
 
 /// Runs `ctl` where only one node can be reached. Returns whether it succeeded, and its output.
-fn ctl_beside(network: &Network, cluster: &Cluster, node: usize, args: &[&str]) -> (bool, Vec<u8>) {
+fn ctl_in_namespace(network: &Network, cluster: &Cluster, node: usize, args: &[&str]) -> (bool, Vec<u8>) {
     let (nodes, plain) = (cluster.node_address(node), "--insecure-plaintext");
     let args = [&["ctl"], args, &["--nodes", &nodes, plain]].concat();
     let output = vestibule_in(&network.namespace(node), &args).output().expect("the binary runs");
@@ -100,13 +100,13 @@ fn ctl_beside(network: &Network, cluster: &Cluster, node: usize, args: &[&str]) 
 }
 
 /// Whether a command that is sent to this node is carried out.
-fn takes_commands(network: &Network, cluster: &Cluster, node: usize) -> bool {
-    ctl_beside(network, cluster, node, &["token", "--organisation", "Lonely House"]).0
+fn accepts_commands(network: &Network, cluster: &Cluster, node: usize) -> bool {
+    ctl_in_namespace(network, cluster, node, &["token", "--organisation", "Lonely House"]).0
 }
 
 /// Whether the node answers a linearizable query: `status` reads the node list.
-fn answers_questions(network: &Network, cluster: &Cluster, node: usize) -> bool {
-    let (_, overview) = ctl_beside(network, cluster, node, &["status", "--json"]);
+fn answers_queries(network: &Network, cluster: &Cluster, node: usize) -> bool {
+    let (_, overview) = ctl_in_namespace(network, cluster, node, &["status", "--json"]);
     let overview: Value = serde_json::from_slice(&overview).expect("JSON");
     assert!(overview["reports"][0]["groups"].is_array(), "the node itself is there: {overview}");
     overview["nodes"].as_array().is_some_and(|nodes| !nodes.is_empty())
@@ -114,8 +114,8 @@ fn answers_questions(network: &Network, cluster: &Cluster, node: usize) -> bool 
 
 #[test]
 fn gateway_partitioned_from_the_leader_keeps_selling() {
-    let _turn = turn();
-    let network = match Network::lay() {
+    let _turn = run_serially();
+    let network = match Network::create() {
         Ok(network) => network,
         Err(reason) => {
             vestibule_servers::skip_test(format!("no network namespace can be created: {reason}"));
@@ -129,17 +129,17 @@ fn gateway_partitioned_from_the_leader_keeps_selling() {
     let crowd = Crowd::start(&cluster, &showtime);
     crowd.wait_for_responses(20);
     let leader = cluster.leader(group_of(&showtime));
-    network.hide(leader);
+    network.block_host(leader);
     let began = Instant::now();
     crowd.wait_for_responses(100);
     let took = began.elapsed();
     assert!(took < Duration::from_secs(10), "the next hundred answers took {took:?}");
     eventually("the gateway says whom it does not reach", || {
-        let ready = ask(cluster.http_address(), "GET /health/ready HTTP/1.1", "");
+        let ready = http_request(cluster.http_address(), "GET /health/ready HTTP/1.1", "");
         ready.contains(&format!("\"unreachedNodes\":[{leader}]")).then_some(())
     });
     crowd.wait_for_responses(100);
-    network.show(leader);
+    network.unblock_host(leader);
     crowd.wait_for_responses(20);
     assert_eq!(cluster.leader(group_of(&showtime)), leader, "it led all the time");
     eprintln!("without the leader in reach, a hundred answers took {took:?}");
@@ -150,8 +150,8 @@ fn gateway_partitioned_from_the_leader_keeps_selling() {
 
 #[test]
 fn only_the_majority_serves_until_the_partition_heals() {
-    let _turn = turn();
-    let network = match Network::lay() {
+    let _turn = run_serially();
+    let network = match Network::create() {
         Ok(network) => network,
         Err(reason) => {
             vestibule_servers::skip_test(format!("no network namespace can be created: {reason}"));
@@ -168,22 +168,22 @@ fn only_the_majority_serves_until_the_partition_heals() {
     for _ in 0..repetitions(1, 5) {
         crowd.wait_for_responses(20);
         let alone = cluster.leader(group);
-        assert!(takes_commands(&network, &cluster, alone), "it does while it is not alone");
-        assert!(answers_questions(&network, &cluster, alone), "it does while it is not alone");
-        network.pull(alone);
+        assert!(accepts_commands(&network, &cluster, alone), "it does while it is not alone");
+        assert!(answers_queries(&network, &cluster, alone), "it does while it is not alone");
+        network.disconnect(alone);
         let began = Instant::now();
         eventually("another leads", || (cluster.leader(group) != alone).then_some(()));
         crowd.wait_for_responses(20);
         // Run both checks concurrently, because the node takes a while to refuse.
         let (answers, takes) = std::thread::scope(|scope| {
-            let takes = scope.spawn(|| takes_commands(&network, &cluster, alone));
-            (answers_questions(&network, &cluster, alone), takes.join().expect("it does not panic"))
+            let takes = scope.spawn(|| accepts_commands(&network, &cluster, alone));
+            (answers_queries(&network, &cluster, alone), takes.join().expect("it does not panic"))
         });
         assert!(!takes && !answers, "without a majority it takes commands: {takes}, answers questions: {answers}");
         while began.elapsed() < span {
             crowd.wait_for_responses(10);
         }
-        network.plug(alone);
+        network.reconnect(alone);
         cluster.wait_until_caught_up(alone);
         eprintln!("node {alone} was alone for {:?}", began.elapsed());
     }

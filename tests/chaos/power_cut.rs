@@ -2,7 +2,7 @@
 
 use crate::buyers::Crowd;
 use crate::support::{Cluster, eventually, vestibule};
-use crate::{group_of, repetitions, run, turn};
+use crate::{group_of, repetitions, run, run_serially};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 
@@ -21,7 +21,7 @@ fn text(path: &Path) -> &str {
 }
 
 impl Disk {
-    fn make() -> Result<Self, String> {
+    fn create() -> Result<Self, String> {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (image, mount) = (directory.path().join("image"), directory.path().join("mount"));
         std::fs::create_dir(&mount).expect("a directory");
@@ -37,7 +37,7 @@ impl Disk {
         run(&["mount", "-o", "loop", text(&self.directory.path().join("image")), text(&self.mount)])
     }
 
-    fn cut(&self) {
+    fn cut_power(&self) {
         run(&["perl", "-e", CUT, text(&self.mount)]).expect("the power can be cut");
     }
 
@@ -60,8 +60,8 @@ impl Drop for Disk {
 
 #[test]
 fn acknowledged_writes_survive_a_power_cut_of_all_nodes() {
-    let _turn = turn();
-    let disk = match Disk::make() {
+    let _turn = run_serially();
+    let disk = match Disk::create() {
         Ok(disk) => disk,
         Err(reason) => {
             vestibule_servers::skip_test(format!("no disk image can be mounted: {reason}"));
@@ -89,7 +89,7 @@ fn acknowledged_writes_survive_a_power_cut_of_all_nodes() {
         eventually("all nodes have saved it", || {
             (cluster.status().iter().filter(has_saved).count() == 3).then_some(())
         });
-        disk.cut();
+        disk.cut_power();
         for id in 1..=3 {
             // The nodes would detect the failure and exit, but a power cut stops them immediately.
             cluster.kill_node(id);

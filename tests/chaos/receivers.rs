@@ -6,7 +6,7 @@
 
 use crate::support::relay::{Relay, mail_table};
 use crate::support::{Cluster, TIMEOUT, clean_report, eventually};
-use crate::{repetitions, turn};
+use crate::{repetitions, run_serially};
 use aws_lc_rs::hmac;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -20,12 +20,12 @@ use vestibule_servers::{AnyBroker, BrokerServer, FakeEndpoint, FakeHook, FakeMai
 
 /// The longest delivery gap allowed at the healthy endpoint while a showtime has pending events. A slow endpoint gets
 /// 15 seconds.
-const SILENCE_MAX: Duration = Duration::from_secs(10);
+const DELIVERY_GAP_MAX: Duration = Duration::from_secs(10);
 /// Failover waits for the dead relay's lease to expire.
 const LEASE: Duration = Duration::from_secs(15);
 
 /// The events of each showtime, in the order in which they first arrived.
-type Firsts = BTreeMap<String, Vec<Value>>;
+type FirstDeliveries = BTreeMap<String, Vec<Value>>;
 
 struct Fixture {
     relays: Vec<Relay>,
@@ -40,23 +40,23 @@ struct Fixture {
 
 #[test]
 fn delivery_is_complete_and_ordered_despite_receiver_faults() {
-    let _turn = turn();
+    let _turn = run_serially();
     let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a runtime");
     // The RabbitMQ client needs a runtime when it is dropped.
     let _inside = runtime.enter();
-    let mut day = Fixture::start();
-    let token = day.cluster.token();
-    let secrets = [&day.healthy, &day.troubled].map(|endpoint| {
+    let mut fixture = Fixture::start();
+    let token = fixture.cluster.token();
+    let secrets = [&fixture.healthy, &fixture.troubled].map(|endpoint| {
         let added = json!({"url": endpoint.url(), "events": ["*"]});
-        text(&day.cluster.call(&token, "POST", "/webhook-endpoints", &added), "secret").to_owned()
+        text(&fixture.cluster.call(&token, "POST", "/webhook-endpoints", &added), "secret").to_owned()
     });
     let wanted_from = Instant::now() + Duration::from_secs(1);
-    let showtimes = [(); 2].map(|()| day.cluster.sell_arena(&token, repetitions(1_000, 10_000)));
-    until("the endpoints get events, which they do a second after they were added", || Instant::now() > wanted_from);
+    let showtimes = [(); 2].map(|()| fixture.cluster.sell_arena(&token, repetitions(1_000, 10_000)));
+    poll_until("the endpoints get events, which they do a second after they were added", || Instant::now() > wanted_from);
 
     let (buyers, mut paid, mut killed_at) = ((repetitions(64, 3_000) / 8).to_string(), 0, None);
     for (wave, trouble) in Trouble::ALL.into_iter().enumerate() {
-        let (begun, before) = (Instant::now(), day.troubled.count());
+        let (begun, before) = (Instant::now(), fixture.troubled.count());
         let rush = |cluster: &Cluster, index: usize| {
             let seed = (2 * wave + index).to_string();
             cluster.start_rush(
@@ -66,49 +66,49 @@ fn delivery_is_complete_and_ordered_despite_receiver_faults() {
             )
         };
         // The fault begins in the middle of the first rush, and the second one has it from the start.
-        let first = rush(&day.cluster, 0);
-        until("the wave has begun", || day.troubled.count() > before + repetitions(5, 200));
+        let first = rush(&fixture.cluster, 0);
+        poll_until("the wave has begun", || fixture.troubled.count() > before + repetitions(5, 200));
         if wave == 2 {
-            day.relays.sort_by_cached_key(|relay| relay.figure("leases"));
-            day.relays.pop().expect("there are two").process.kill();
+            fixture.relays.sort_by_cached_key(|relay| relay.metric_value("leases"));
+            fixture.relays.pop().expect("there are two").process.kill();
             killed_at = Some(SystemTime::now());
         }
-        let failures = day.failures();
-        day.trouble(Some(trouble));
-        for rush in [first, rush(&day.cluster, 1)] {
+        let failures = fixture.failures();
+        fixture.set_fault(Some(trouble));
+        for rush in [first, rush(&fixture.cluster, 1)] {
             paid += clean_report(rush.finish())["ordersPaid"].as_u64().expect("a number") as usize;
         }
 
-        until("the healthy endpoint has heard of all orders, while the trouble lasts", || {
-            let completed = day.healthy.hooks().into_iter().filter(|hook| hook.body.contains("\"orders.completed\""));
+        poll_until("the healthy endpoint has heard of all orders, while the trouble lasts", || {
+            let completed = fixture.healthy.hooks().into_iter().filter(|hook| hook.body.contains("\"orders.completed\""));
             completed.map(|hook| hook.id).collect::<BTreeSet<_>>().len() >= paid
         });
-        until("each receiver has failed", || day.failures().iter().zip(&failures).all(|(now, before)| now > before));
+        poll_until("each receiver has failed", || fixture.failures().iter().zip(&failures).all(|(now, before)| now > before));
         // A slow receiver's messages would be dead-lettered only after a second long timeout.
         if trouble != Trouble::Slow {
-            until("each receiver has dead letters", || day.parked().0.len() == day.sinks().len());
+            poll_until("each receiver has dead letters", || fixture.dead_letter_status().0.len() == fixture.sinks().len());
         }
         let ended = begun.elapsed();
-        day.trouble(None);
-        day.drain();
+        fixture.set_fault(None);
+        fixture.drain();
         println!(
             "{trouble:?}: {paid} orders are paid; it ended after {ended:.0?}, all was sent after {:.0?}",
             begun.elapsed()
         );
     }
 
-    let orders = day.orders(&token);
+    let orders = fixture.orders(&token);
     assert_eq!(orders.iter().filter(|order| order["state"] == "completed").count(), paid);
-    let events = check_hooks("the healthy endpoint", &day.healthy.hooks(), &secrets[0]);
-    check_orders(&orders, &events, &day.smtp.mails());
-    check_silence(&day.healthy.hooks(), killed_at.expect("a relay was killed"));
+    let events = check_webhooks("the healthy endpoint", &fixture.healthy.hooks(), &secrets[0]);
+    check_orders(&orders, &events, &fixture.smtp.mails());
+    check_delivery_gaps(&fixture.healthy.hooks(), killed_at.expect("a relay was killed"));
 
-    let hooks = day.troubled.hooks();
-    check_same("the troubled endpoint", &check_hooks("the troubled endpoint", &hooks, &secrets[1]), &events);
+    let hooks = fixture.troubled.hooks();
+    check_same("the troubled endpoint", &check_webhooks("the troubled endpoint", &hooks, &secrets[1]), &events);
     assert!(hooks.len() > events.values().map(Vec::len).sum(), "what it answered too late came again");
-    for broker in &day.brokers {
-        let bodies = day.runtime.block_on(broker.messages());
-        check_same(broker.name(), &firsts(broker.name(), bodies.iter().map(Vec::as_slice)), &events);
+    for broker in &fixture.brokers {
+        let bodies = fixture.runtime.block_on(broker.messages());
+        check_same(broker.name(), &first_deliveries(broker.name(), bodies.iter().map(Vec::as_slice)), &events);
     }
 }
 
@@ -134,7 +134,7 @@ impl Fixture {
         brokers.chain(["mail".to_owned(), "webhooks".to_owned()]).collect()
     }
 
-    fn trouble(&mut self, trouble: Option<Trouble>) {
+    fn set_fault(&mut self, trouble: Option<Trouble>) {
         self.smtp.trouble(trouble);
         self.troubled.trouble(trouble);
         self.brokers.iter_mut().for_each(|broker| self.runtime.block_on(broker.trouble(trouble)));
@@ -143,12 +143,12 @@ impl Fixture {
     /// The failure count of each faulty receiver's sink, across the running relays.
     fn failures(&self) -> Vec<u64> {
         let samples: Vec<_> = self.sinks().iter().map(|sink| format!("failures_total{{sink=\"{sink}\"}}")).collect();
-        let of_relays: Vec<_> = self.relays.iter().map(Relay::figures).collect();
+        let of_relays: Vec<_> = self.relays.iter().map(Relay::metric_samples).collect();
         samples.iter().map(|sample| of_relays.iter().filter_map(|all| all.get(sample)).sum()).collect()
     }
 
     /// The sinks that have dead letters, and whether all other messages were delivered.
-    fn parked(&self) -> (Vec<String>, bool) {
+    fn dead_letter_status(&self) -> (Vec<String>, bool) {
         let view = self.cluster.call(&self.admin, "GET", "/admin/sinks", &Value::Null);
         let sinks = view["sinks"].as_array().expect("a list");
         let parked = sinks.iter().filter(|sink| sink["parked"] != 0).map(|sink| text(sink, "sink").to_owned());
@@ -157,8 +157,8 @@ impl Fixture {
 
     /// Retries dead letters without waiting for their backoff, as an operator would, until none is left.
     fn drain(&self) {
-        until("everything is sent", || {
-            let (parked, is_sent) = self.parked();
+        poll_until("everything is sent", || {
+            let (parked, is_sent) = self.dead_letter_status();
             for sink in &parked {
                 let path = format!("/admin/sinks/{sink}/dead-letters");
                 self.cluster.call(&self.admin, "POST", &path, &json!({"action": "retry"}));
@@ -179,8 +179,8 @@ impl Fixture {
 }
 
 /// Checks that duplicates are identical, and that first deliveries are in order.
-fn firsts<'a>(who: &str, bodies: impl Iterator<Item = &'a [u8]>) -> Firsts {
-    let (mut seen, mut firsts, mut repeats) = (BTreeMap::new(), Firsts::new(), 0);
+fn first_deliveries<'a>(who: &str, bodies: impl Iterator<Item = &'a [u8]>) -> FirstDeliveries {
+    let (mut seen, mut firsts, mut repeats) = (BTreeMap::new(), FirstDeliveries::new(), 0);
     // CloudEvents encodes the sequence number as a string.
     let sequence = |event: &Value| event["sequence"].as_u64().or_else(|| text(event, "sequence").parse().ok());
     for body in bodies {
@@ -198,7 +198,7 @@ fn firsts<'a>(who: &str, bodies: impl Iterator<Item = &'a [u8]>) -> Firsts {
     firsts
 }
 
-fn check_hooks(who: &str, hooks: &[FakeHook], secret: &str) -> Firsts {
+fn check_webhooks(who: &str, hooks: &[FakeHook], secret: &str) -> FirstDeliveries {
     let key = BASE64_STANDARD.decode(secret.strip_prefix("whsec_").expect("a secret")).expect("base64");
     let key = hmac::Key::new(hmac::HMAC_SHA256, &key);
     for FakeHook { id, timestamp, signature, body, .. } in hooks {
@@ -206,10 +206,10 @@ fn check_hooks(who: &str, hooks: &[FakeHook], secret: &str) -> Firsts {
         assert_eq!(*signature, format!("v1,{}", BASE64_STANDARD.encode(tag)), "{who}: {body}");
         assert!(body.contains(&format!("\"id\":\"{id}\"")), "{who} got {body} as {id}");
     }
-    firsts(who, hooks.iter().map(|hook| hook.body.as_bytes()))
+    first_deliveries(who, hooks.iter().map(|hook| hook.body.as_bytes()))
 }
 
-fn check_same(who: &str, got: &Firsts, wanted: &Firsts) {
+fn check_same(who: &str, got: &FirstDeliveries, wanted: &FirstDeliveries) {
     assert!(got.keys().eq(wanted.keys()), "{who} knows of {:?}", got.keys());
     for (got, wanted) in got.values().zip(wanted.values()) {
         for (got, wanted) in got.iter().zip(wanted) {
@@ -221,7 +221,7 @@ fn check_same(who: &str, got: &Firsts, wanted: &Firsts) {
 }
 
 /// Checks that each order's events occur once, and that each paid order's ticket email has a single message id.
-fn check_orders(orders: &[Value], events: &Firsts, mails: &[FakeMail]) {
+fn check_orders(orders: &[Value], events: &FirstDeliveries, mails: &[FakeMail]) {
     let mut ids: BTreeMap<_, Vec<&str>> = BTreeMap::new();
     for event in events.values().flatten() {
         let about = event["data"]["orderId"].as_str().or(event["data"]["holdId"].as_str());
@@ -247,18 +247,18 @@ fn check_orders(orders: &[Value], events: &Firsts, mails: &[FakeMail]) {
             only("orderId", "inventory.seats.purchased");
             let mail =
                 by_id.remove(only("orderId", "orders.completed")).unwrap_or_else(|| panic!("no mail for {order}"));
-            assert!(mail.recipient == order["email"] && is_tickets(mail), "{mail:?} for {order}");
+            assert!(mail.recipient == order["email"] && is_ticket_email(mail), "{mail:?} for {order}");
         }
     }
-    assert_eq!(by_id.into_values().find(|mail| is_tickets(mail)), None, "nobody has paid for these tickets");
+    assert_eq!(by_id.into_values().find(|mail| is_ticket_email(mail)), None, "nobody has paid for these tickets");
 }
 
-fn is_tickets(mail: &FakeMail) -> bool {
+fn is_ticket_email(mail: &FakeMail) -> bool {
     mail.subject.starts_with("Your tickets")
 }
 
 /// Checks the longest delivery gap at the endpoint while a showtime had a pending event.
-fn check_silence(hooks: &[FakeHook], killed_at: SystemTime) {
+fn check_delivery_gaps(hooks: &[FakeHook], killed_at: SystemTime) {
     let (mut last, mut longest) = (BTreeMap::new(), [Duration::ZERO; 2]);
     for hook in hooks {
         let event: Value = serde_json::from_str(&hook.body).expect("JSON");
@@ -270,7 +270,7 @@ fn check_silence(hooks: &[FakeHook], killed_at: SystemTime) {
     }
     let [usually, after_death] = longest;
     println!("the healthy endpoint waited up to {usually:.1?}, and {after_death:.1?} when a relay had died");
-    assert!(usually < SILENCE_MAX && after_death < LEASE + SILENCE_MAX);
+    assert!(usually < DELIVERY_GAP_MAX && after_death < LEASE + DELIVERY_GAP_MAX);
 }
 
 fn text<'a>(value: &'a Value, key: &str) -> &'a str {
@@ -279,7 +279,7 @@ fn text<'a>(value: &'a Value, key: &str) -> &'a str {
 
 /// Waits for a condition. Polls infrequently, because polling slows the processes and thousands of tickets are slow to
 /// render.
-fn until(what: &str, mut is_so: impl FnMut() -> bool) {
+fn poll_until(what: &str, mut is_so: impl FnMut() -> bool) {
     let deadline = Instant::now() + TIMEOUT * repetitions(1, 5) as u32;
     let mut pause = Duration::from_millis(10);
     while !is_so() {

@@ -1,12 +1,12 @@
 //! A rolling restart of all nodes fails no request.
 
 use crate::support::{Cluster, clean_report, eventually};
-use crate::{group_of, repetitions, turn};
+use crate::{group_of, repetitions, run_serially};
 use std::time::Instant;
 
 #[test]
 fn rolling_restart_fails_no_request() {
-    let _turn = turn();
+    let _turn = run_serially();
     let mut cluster = Cluster::start(3, 2);
     let token = cluster.token();
     // The queue sets the pace, so that the rush outlasts the restarts.

@@ -2,14 +2,14 @@
 
 use crate::buyers::Crowd;
 use crate::support::Cluster;
-use crate::{run, turn};
+use crate::{run, run_serially};
 
 /// The node that is rolled back.
 const VICTIM: usize = 3;
 
 #[test]
 fn rolled_back_node_is_rejected_without_data_loss() {
-    let _turn = turn();
+    let _turn = run_serially();
     let mut cluster = Cluster::without_nodes(3, 1, &["--segment-mib", "4", "--ballast-mib", "1"]);
     cluster.log_nodes("error,openraft=off");
     (1..=3).for_each(|id| cluster.start_node(id));
@@ -37,7 +37,7 @@ fn rolled_back_node_is_rejected_without_data_loss() {
     cluster.kill_node(1);
     cluster.start_node(VICTIM);
     cluster.start_node(2);
-    assert!(!cluster.node_ends(VICTIM).success());
+    assert!(!cluster.wait_for_node_exit(VICTIM).success());
     let log = std::fs::read_to_string(cluster.node_log(VICTIM)).expect("a log");
     assert!(log.contains("the data of node 3 is older than it was"), "{log}");
     cluster.start_node(1);

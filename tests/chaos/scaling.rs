@@ -2,15 +2,15 @@
 //! during a sale.
 
 use crate::buyers::Crowd;
-use crate::membership::{operate, remove, votes_of};
-use crate::support::{Cluster, Origin, PROGRAM, eventually, group_of, released, turn};
+use crate::membership::{run_ctl, remove, voter_group_count};
+use crate::support::{Cluster, Origin, PROGRAM, eventually, group_of, released, run_serially};
 use crate::upgrade::wait_for_level;
 use std::path::Path;
 use std::time::Duration;
 
 #[test]
 fn cluster_scales_out_during_a_sale() {
-    let _turn = turn();
+    let _turn = run_serially();
     let root = tempfile::tempdir().expect("a temporary directory");
     let Some(program) = released::SECOND.program(root.path()) else { return };
     let mut cluster = Cluster::start_with_groups(&program, 3, 2, 2);
@@ -50,7 +50,7 @@ fn cluster_scales_out_during_a_sale() {
     let advice = cluster.ctl(&["status"]).output().expect("the binary runs").stdout;
     let advice = String::from_utf8_lossy(&advice);
     assert!(advice.contains("more nodes (6) than groups (2)") && advice.contains("no group uses node 6"), "{advice}");
-    assert_eq!(operate(&cluster, &["groups", "12"])["count"], 12);
+    assert_eq!(run_ctl(&cluster, &["groups", "12"])["count"], 12);
     gaps.push(("more nodes and groups", crowd.take_longest_wait()));
 
     // This showtime takes the empty second group, so the next one goes to a new group.
@@ -60,14 +60,14 @@ fn cluster_scales_out_during_a_sale() {
     let newcomers = Crowd::start(&cluster, &second);
     newcomers.take_longest_wait();
     crowd.take_longest_wait();
-    operate(&cluster, &["rebalance"]);
+    run_ctl(&cluster, &["rebalance"]);
     gaps.push(("rebalance", crowd.take_longest_wait().max(newcomers.take_longest_wait())));
     // Running gateways keep using the node addresses that they have discovered.
-    cluster.ask_from(4);
+    cluster.use_seeds_from(4);
     (1..=3).for_each(|id| remove(&mut cluster, id));
     gaps.push(("removal", crowd.take_longest_wait().max(newcomers.take_longest_wait())));
 
-    assert_eq!([4, 5, 6].map(|id| votes_of(&cluster, id)), [13; 3], "twelve groups and the directory");
+    assert_eq!([4, 5, 6].map(|id| voter_group_count(&cluster, id)), [13; 3], "twelve groups and the directory");
     [crowd.finish(), newcomers.finish()].iter().for_each(|books| books.check(&cluster));
     eprintln!("the longest gap: {killed:?} after a killed leader, {gaps:?}");
     assert!(gaps.iter().all(|(_, gap)| *gap <= 2 * killed), "{gaps:?}, and {killed:?} after a killed leader");

@@ -47,7 +47,7 @@ impl Session {
     }
 
     /// Sends a linearizable query, which only the leader may answer.
-    pub(crate) fn ask_linearizable(&mut self, group: u64, query: &ShardQuery) {
+    pub(crate) fn query_linearizable(&mut self, group: u64, query: &ShardQuery) {
         let consistency = Some(Consistency::Linearizable(true));
         let query = v1::Query { query: codec::encode(query).into(), consistency };
         self.send(group, v1::request::Body::Query(query));

@@ -3,7 +3,7 @@
 use crate::buyers::Crowd;
 use crate::session::Session;
 use crate::support::{Cluster, vestibule_with_slow_disk};
-use crate::{group_of, repetitions, turn};
+use crate::{group_of, repetitions, run_serially};
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 use vestibule_engine::{SetQueueMessage, ShardCommand, ShowtimeId};
@@ -19,7 +19,7 @@ const LOAD_LEN: usize = 100_000;
 const LOAD_GAP: Duration = Duration::from_millis(25);
 
 /// The median latency of sequential holds.
-fn median(crowd: &Crowd) -> Duration {
+fn median_latency(crowd: &Crowd) -> Duration {
     let mut times: Vec<Duration> = (0..HOLDS)
         .map(|_| {
             let began = Instant::now();
@@ -32,16 +32,16 @@ fn median(crowd: &Crowd) -> Duration {
 }
 
 /// A guard that stops the load on drop.
-struct Over<'a>(&'a AtomicBool);
+struct StopOnDrop<'a>(&'a AtomicBool);
 
-impl Drop for Over<'_> {
+impl Drop for StopOnDrop<'_> {
     fn drop(&mut self) {
         self.0.store(true, Ordering::SeqCst);
     }
 }
 
 /// Proposes and counts large commands until stopped. The group logs each command and then refuses it.
-fn load(cluster: &Cluster, showtime: &str, is_over: &AtomicBool, count: &AtomicUsize) {
+fn generate_load(cluster: &Cluster, showtime: &str, is_over: &AtomicBool, count: &AtomicUsize) {
     let (group, showtime): (u64, ShowtimeId) = (group_of(showtime), showtime.parse().expect("a showtime's id"));
     let text = Some("x".repeat(LOAD_LEN));
     let command = || ShardCommand::SetQueueMessage(SetQueueMessage { showtime, text: text.clone() });
@@ -62,7 +62,7 @@ fn load(cluster: &Cluster, showtime: &str, is_over: &AtomicBool, count: &AtomicU
 
 #[test]
 fn slow_follower_disk_causes_no_slowdown_or_crash() {
-    let _turn = turn();
+    let _turn = run_serially();
     let probe = vestibule_with_slow_disk(Duration::from_millis(1), &["--version"]).output();
     let works = probe.as_ref().is_ok_and(|output| output.status.success());
     if !works {
@@ -77,7 +77,7 @@ fn slow_follower_disk_causes_no_slowdown_or_crash() {
     let group = group_of(&showtime);
     let crowd = Crowd::start(&cluster, &showtime);
     crowd.wait_for_responses(50);
-    let usual = median(&crowd);
+    let usual = median_latency(&crowd);
 
     let leader = cluster.leader(group);
     let slow = leader % 3 + 1;
@@ -89,7 +89,7 @@ fn slow_follower_disk_causes_no_slowdown_or_crash() {
         let moved = cluster.ctl(&["transfer", &format!("g{group}"), &leader.to_string()]).output();
         assert!(moved.expect("the binary runs").status.success());
     }
-    let with_slow = median(&crowd);
+    let with_slow = median_latency(&crowd);
     eprintln!("median hold: {usual:?}, with a slow follower {with_slow:?}");
     assert!(with_slow < usual + DELAY * 2 / 3, "{with_slow:?} with a slow follower, {usual:?} without");
 
@@ -98,8 +98,8 @@ fn slow_follower_disk_causes_no_slowdown_or_crash() {
     let (is_over, count) = (AtomicBool::new(false), AtomicUsize::new(0));
     std::thread::scope(|scope| {
         // Stop the load when this scope exits, even on a panic.
-        let _over = Over(&is_over);
-        scope.spawn(|| load(&cluster, &showtime, &is_over, &count));
+        let _over = StopOnDrop(&is_over);
+        scope.spawn(|| generate_load(&cluster, &showtime, &is_over, &count));
         let began = Instant::now();
         while began.elapsed() < span {
             crowd.wait_for_responses(5);

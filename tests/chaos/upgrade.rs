@@ -2,7 +2,7 @@
 
 use crate::buyers::Crowd;
 use crate::support::{
-    Cluster, GROUPS, Origin, PROGRAM, ask, clean_report, eventually, group_of, hex, released, repetitions, turn,
+    Cluster, GROUPS, Origin, PROGRAM, http_request, clean_report, eventually, group_of, hex, released, repetitions, run_serially,
 };
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -20,7 +20,7 @@ const REFUSED_MAX: Duration = Duration::from_secs(5);
 
 /// One of the cluster's processes, by its number.
 #[derive(Debug, Clone, Copy)]
-enum Part {
+enum ClusterProcess {
     Node(usize),
     Gateway(usize),
 }
@@ -41,65 +41,65 @@ fn rolling_upgrade_from_the_third_release() {
 }
 
 fn upgrade_from(release: released::Release) {
-    let _turn = turn();
+    let _turn = run_serially();
     let root = tempfile::tempdir().expect("a temporary directory");
     let Some(program) = release.program(root.path()) else { return };
     // Across the rounds, each node is upgraded first once and last once. The last node is the only one on the old
     // version.
     for round in 0..repetitions(1, 3) {
-        let node = |number: usize| Part::Node((number + round) % 3 + 1);
-        replace_all(&program, &[node(2), Part::Gateway(1), node(0), Part::Gateway(2), node(1)]);
+        let node = |number: usize| ClusterProcess::Node((number + round) % 3 + 1);
+        replace_all(&program, &[node(2), ClusterProcess::Gateway(1), node(0), ClusterProcess::Gateway(2), node(1)]);
     }
 }
 
 #[test]
 fn checkpoints_transfer_between_versions_in_both_directions() {
-    let _turn = turn();
+    let _turn = run_serially();
     let root = tempfile::tempdir().expect("a temporary directory");
     let Some(program) = released::LAST.program(root.path()) else { return };
     let mut cluster = Cluster::start_version(&program, 3, 1, &["--segment-mib", "1", "--ballast-mib", "1"]);
     let token = cluster.token();
     eventually("the log no longer has everything", || {
         cluster.sell_arena(&token, 8_000);
-        (1..=3).all(|id| directory(&cluster, id, "purgedIndex") > 0).then_some(())
+        (1..=3).all(|id| directory_stat(&cluster, id, "purgedIndex") > 0).then_some(())
     });
     // A node that joins gets the directory from its leader.
     cluster.use_program(Path::new(PROGRAM));
-    joins(&mut cluster);
+    add_node_from_checkpoint(&mut cluster);
     cluster.stop_node(1);
     cluster.start_node(1);
     cluster.wait_until_caught_up(1);
-    lead(&cluster, 1, "g0");
+    transfer_leadership(&cluster, 1, "g0");
     cluster.use_program(&program);
-    joins(&mut cluster);
+    add_node_from_checkpoint(&mut cluster);
 }
 
 /// Adds a node, and checks that it catches up from a checkpoint.
-fn joins(cluster: &mut Cluster) {
+fn add_node_from_checkpoint(cluster: &mut Cluster) {
     let target = cluster.applied(0);
     let id = cluster.start_another(Origin::Joins);
-    eventually("the node has the directory", || (directory(cluster, id, "appliedIndex") >= target).then_some(()));
-    assert!(directory(cluster, id, "purgedIndex") > 0, "node {id} was sent the log");
+    eventually("the node has the directory", || (directory_stat(cluster, id, "appliedIndex") >= target).then_some(()));
+    assert!(directory_stat(cluster, id, "purgedIndex") > 0, "node {id} was sent the log");
 }
 
 /// Reads a statistic of the directory group on a node.
-fn directory(cluster: &Cluster, id: usize, name: &str) -> u64 {
+fn directory_stat(cluster: &Cluster, id: usize, name: &str) -> u64 {
     let status = cluster.status();
     let groups = status.iter().filter(|node| node["node"] == id).filter_map(|node| node["groups"].as_array());
     groups.flatten().find(|group| group["group"] == 0).and_then(|group| group[name].as_u64()).unwrap_or(0)
 }
 
-fn replace_all(released: &Path, order: &[Part]) {
+fn replace_all(released: &Path, order: &[ClusterProcess]) {
     let new = Path::new(PROGRAM);
     let mut cluster = Cluster::start_version(released, 3, 2, &[]);
     let token = cluster.token();
     let showtime = cluster.sell_arena(&token, repetitions(8_000, 30_000));
     let crowd = Crowd::start(&cluster, &showtime);
     // Other buyers use a showtime with a queue.
-    let with_line = cluster.sell(&token, &["--hold-seconds", "5"]);
-    never_expire(&cluster, &token, &with_line);
+    let with_queue = cluster.sell(&token, &["--hold-seconds", "5"]);
+    never_expire(&cluster, &token, &with_queue);
     let start_rush = |cluster: &Cluster, seed: usize| {
-        cluster.start_rush(&with_line, "80", &["--concurrency", "40", "--seed", &seed.to_string()])
+        cluster.start_rush(&with_queue, "80", &["--concurrency", "40", "--seed", &seed.to_string()])
     };
     let mut rush = start_rush(&cluster, 0);
     crowd.wait_for_responses(20);
@@ -111,20 +111,20 @@ fn replace_all(released: &Path, order: &[Part]) {
             clean_report(std::mem::replace(&mut rush, start_rush(&cluster, seed)).finish());
         }
         match *part {
-            Part::Gateway(number) => cluster.restart_gateway(number),
-            Part::Node(id) => {
+            ClusterProcess::Gateway(number) => cluster.restart_gateway(number),
+            ClusterProcess::Node(id) => {
                 cluster.stop_node(id);
                 cluster.start_node(id);
                 cluster.wait_until_caught_up(id);
             }
         }
         for program in [released, new] {
-            eventually("all nodes answer to both versions", || answer_all(&cluster, program).then_some(()));
+            eventually("all nodes answer to both versions", || all_nodes_report(&cluster, program).then_some(()));
         }
         // Nodes of each version lead nodes of the other.
         for leader in 1..=3 {
-            for showtime in [&showtime, &with_line] {
-                lead(&cluster, leader, &format!("g{}", group_of(showtime)));
+            for showtime in [&showtime, &with_queue] {
+                transfer_leadership(&cluster, leader, &format!("g{}", group_of(showtime)));
             }
             crowd.wait_for_responses(repetitions(10, 100));
         }
@@ -147,26 +147,26 @@ fn replace_all(released: &Path, order: &[Part]) {
     cluster.kill_gateways();
     (1..=3).for_each(|id| cluster.wait_until_caught_up(id));
     (1..=3).for_each(|id| cluster.stop_node(id));
-    let [first, second, third] = [1, 2, 3].map(|id| states(&cluster.node_data(id), id));
+    let [first, second, third] = [1, 2, 3].map(|id| state_digests(&cluster.node_data(id), id));
     assert!(first == second && second == third, "the replicas differ: {first:#?} {second:#?} {third:#?}");
 
     // The old binary reports that it cannot read this data, and changes nothing.
     cluster.use_program(released);
     let says = cluster.start_expecting_failure(1);
     assert!(says.contains(&format!("vestibule-data {}", LEVEL_MAX + 1)), "{says}");
-    assert!(states(&cluster.node_data(1), 1) == first);
+    assert!(state_digests(&cluster.node_data(1), 1) == first);
 }
 
 /// Sets a sale's timeouts to a day, so that nothing expires after the last request.
 fn never_expire(cluster: &Cluster, token: &str, showtime: &str) {
     let head = format!("PATCH /api/v1/showtimes/{showtime}/sale HTTP/1.1\r\nAuthorization: Bearer {token}");
     let body = r#"{"admission": {"claimSeconds": 86400, "sessionSeconds": 86400}}"#;
-    let answer = ask(cluster.http_address(), &format!("{head}\r\nContent-Type: application/json"), body);
+    let answer = http_request(cluster.http_address(), &format!("{head}\r\nContent-Type: application/json"), body);
     assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");
 }
 
 /// Transfers the leadership of a group to a node.
-fn lead(cluster: &Cluster, id: usize, group: &str) {
+fn transfer_leadership(cluster: &Cluster, id: usize, group: &str) {
     eventually("the node leads", || {
         // Another election may have come in between.
         let output = cluster.ctl(&["transfer", group, &id.to_string()]).output().expect("the binary runs");
@@ -187,7 +187,7 @@ pub(crate) fn wait_for_level(cluster: &Cluster) {
 }
 
 /// Whether `ctl status` of a version gets a report of every node, with a leader for every group.
-fn answer_all(cluster: &Cluster, program: &Path) -> bool {
+fn all_nodes_report(cluster: &Cluster, program: &Path) -> bool {
     let output = cluster.ctl_of(program, &["status", "--json"]).output().expect("the program runs");
     let overview: Value = serde_json::from_slice(&output.stdout).expect("JSON");
     let reports = overview["reports"].as_array().expect("reports");
@@ -197,7 +197,7 @@ fn answer_all(cluster: &Cluster, program: &Path) -> bool {
 }
 
 /// The digest of each group's state, as a stopped node has it on disk.
-fn states(data: &Path, id: usize) -> BTreeMap<u64, String> {
+fn state_digests(data: &Path, id: usize) -> BTreeMap<u64, String> {
     let data = DataDir::open(data, "vestibule", id as u64, &SystemIds).expect("the node's data");
     let store = data.checkpoint_store().expect("sled opens");
     let (checkpoints, task) = Checkpoints::new(store, data.owner(), Duration::from_secs(1));

@@ -1,6 +1,6 @@
 //! The relay with real brokers. `just brokers` runs this, since it needs the feature `brokers`.
 
-use crate::metrics::{documented, health, scrape_metrics};
+use crate::metrics::{documented_metrics, health, scrape_metrics};
 use crate::relay::{buy, runtime};
 use crate::support::relay::Relay;
 use crate::support::{Cluster, GROUPS, eventually};
@@ -34,7 +34,7 @@ fn brokers_get_cloud_events_and_the_metrics_count_them() {
     let (source, mut all) = (format!("{}/showtimes/{showtime}", cluster.urls()[0]), Vec::new());
     for broker in &brokers {
         let delivered = format!("delivered_total{{sink=\"broker:{}\"}}", broker.name());
-        eventually("the relay has counted all", || (relay.figure(&delivered) >= PURCHASE.len() as u64).then_some(()));
+        eventually("the relay has counted all", || (relay.metric_value(&delivered) >= PURCHASE.len() as u64).then_some(()));
         let held = runtime.block_on(broker.held());
         assert_eq!(held.len(), PURCHASE.len(), "{:?}", held.iter().map(|it| &it.envelope).collect::<Vec<_>>());
         for (message, (name, fields)) in held.iter().zip(PURCHASE) {
@@ -63,16 +63,16 @@ fn brokers_get_cloud_events_and_the_metrics_count_them() {
 
     assert!(health(relay.metrics, "live") && health(relay.metrics, "ready"));
     let before = scrape_metrics(relay.metrics);
-    assert_eq!(before.of("vestibule_relay_groups_silent"), 0.0);
-    assert_eq!(before.of("vestibule_relay_dead_letters{sink=\"webhooks\"}"), 0.0);
-    assert_eq!(before.of("vestibule_relay_dropped_total{sink=\"webhooks\"}"), 0.0, "an alarm needs the first rise");
+    assert_eq!(before.value_of("vestibule_relay_groups_silent"), 0.0);
+    assert_eq!(before.value_of("vestibule_relay_dead_letters{sink=\"webhooks\"}"), 0.0);
+    assert_eq!(before.value_of("vestibule_relay_dropped_total{sink=\"webhooks\"}"), 0.0, "an alarm needs the first rise");
 
     // Without its cluster the relay is live but not ready, and still shuts down on request.
     cluster.kill_node(1);
     eventually("the relay notices", || (!health(relay.metrics, "ready")).then_some(()));
     assert!(health(relay.metrics, "live"));
-    assert_eq!(relay.figure("groups_silent"), GROUPS);
+    assert_eq!(relay.metric_value("groups_silent"), GROUPS);
     relay.process.signal("TERM");
     assert!(relay.process.wait().success());
-    assert_eq!(before.names, documented(true), "docs/operations/metrics.md lists other names than the code");
+    assert_eq!(before.names, documented_metrics(true), "docs/operations/metrics.md lists other names than the code");
 }

@@ -21,13 +21,13 @@ fn long_rush_survives_leader_failover_and_the_node_rejoins() {
     assert_eq!(report["buyers"], 600, "{report}");
 
     cluster.start_node(leader);
-    catches_up(&cluster, leader, group_of(&showtime));
+    wait_for_catch_up(&cluster, leader, group_of(&showtime));
     let rush = cluster.start_rush(&showtime, "60", &["--seed", "12"]);
     clean_report(rush.finish());
 }
 
 /// Waits until a node has caught up with its peers.
-fn catches_up(cluster: &Cluster, node: usize, group: u64) {
+fn wait_for_catch_up(cluster: &Cluster, node: usize, group: u64) {
     let target = applied(cluster, group);
     eventually("the node has caught up", || {
         let node = cluster.status().into_iter().find(|found| found["node"] == node)?;
@@ -44,7 +44,7 @@ fn long_corruption_is_reported_and_checkpoints_are_rebuilt() {
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--hold-seconds", "5"]);
     clean_report(cluster.start_rush(&showtime, "100", &["--seed", "21"]).finish());
-    catches_up(&cluster, 2, group_of(&showtime));
+    wait_for_catch_up(&cluster, 2, group_of(&showtime));
     cluster.kill_node(2);
 
     // A corrupt checkpoint is quarantined and rebuilt from the log.
@@ -52,7 +52,7 @@ fn long_corruption_is_reported_and_checkpoints_are_rebuilt() {
         flip_in_the_middle(&file);
     }
     cluster.start_node(2);
-    catches_up(&cluster, 2, group_of(&showtime));
+    wait_for_catch_up(&cluster, 2, group_of(&showtime));
     clean_report(cluster.start_rush(&showtime, "60", &["--seed", "22"]).finish());
     // The damaged files are kept until the new checkpoint is complete.
     let aside = cluster.node_data(2).join("checkpoint.broken.1");

@@ -9,12 +9,12 @@ use std::collections::BTreeSet;
 use std::process::Command;
 
 /// A document as JSON, with its merge keys (`<<`) resolved.
-fn plain(yaml: &Yaml<'_>) -> Value {
+fn yaml_to_json(yaml: &Yaml<'_>) -> Value {
     if let Some(entries) = yaml.as_mapping() {
         let mut plain_entries = Map::new();
         let mut merged = Map::new();
         for (key, value) in entries {
-            match (key.as_str().expect("keys are text"), plain(value)) {
+            match (key.as_str().expect("keys are text"), yaml_to_json(value)) {
                 ("<<", Value::Object(others)) => merged.extend(others),
                 ("<<", other) => panic!("{other} cannot be merged"),
                 (key, value) => drop(plain_entries.insert(key.to_owned(), value)),
@@ -26,7 +26,7 @@ fn plain(yaml: &Yaml<'_>) -> Value {
         return Value::Object(plain_entries);
     }
     if let Some(items) = yaml.as_sequence() {
-        return items.iter().map(plain).collect();
+        return items.iter().map(yaml_to_json).collect();
     }
     let text = yaml.as_str().map(Value::from);
     let number = || yaml.as_integer().map(Value::from);
@@ -38,7 +38,7 @@ fn compose() -> Value {
     let text = include_str!("../../docker-compose.yml");
     let documents = Yaml::load_from_str(text).expect("it is YAML");
     assert_eq!(documents.len(), 1);
-    plain(&documents[0])
+    yaml_to_json(&documents[0])
 }
 
 fn words(value: &Value) -> Vec<String> {

@@ -3,7 +3,7 @@
 use crate::support::{Cluster, Process, clean_report, eventually, vestibule};
 use serde_json::Value;
 
-fn ready(demo: &mut Process) -> (String, String, Value) {
+fn wait_until_ready(demo: &mut Process) -> (String, String, Value) {
     let line: Value = serde_json::from_str(&demo.first_line()).expect("one line of JSON");
     let text = |key: &str| line[key].as_str().unwrap_or_else(|| panic!("{key} in {line}")).to_owned();
     (text("url"), text("showtimeId"), line.clone())
@@ -13,7 +13,7 @@ fn ready(demo: &mut Process) -> (String, String, Value) {
 fn rush_on_the_demo_leaves_consistent_records() {
     let mut demo =
         Process::start("demo", &["demo", "--ephemeral", "--http", "127.0.0.1:0", "--json", "--hold-seconds", "5"]);
-    let (url, showtime, line) = ready(&mut demo);
+    let (url, showtime, line) = wait_until_ready(&mut demo);
     assert_eq!(line["nodes"].as_array().map(Vec::len), Some(3));
     assert!(line["organizerToken"].as_str().is_some_and(|token| token.split('.').count() == 3));
     let data = std::path::PathBuf::from(line["nodes"][0]["data"].as_str().expect("a path"));
@@ -52,7 +52,7 @@ fn long_demo_keeps_its_state_across_restarts() {
     let args =
         ["demo", "--http", "127.0.0.1:0", "--json", "--hold-seconds", "5", "--data", data.to_str().expect("plain")];
     let mut demo = Process::start("demo", &args);
-    let (url, showtime, _) = ready(&mut demo);
+    let (url, showtime, _) = wait_until_ready(&mut demo);
     let rush = Process::start("rush", &["rush", "--url", &url, "--showtime", &showtime, "--buyers", "60", "--json"]);
     clean_report(rush.finish());
     let sold_before = sold(&url, &showtime);
@@ -61,7 +61,7 @@ fn long_demo_keeps_its_state_across_restarts() {
     assert!(demo.wait().success());
 
     let mut demo = Process::start("demo", &args);
-    let (url, same, _) = ready(&mut demo);
+    let (url, same, _) = wait_until_ready(&mut demo);
     assert_eq!(same, showtime);
     assert_eq!(eventually("the seats are shown", || Some(sold(&url, &showtime))), sold_before);
     let rush = Process::start("rush", &["rush", "--url", &url, "--showtime", &showtime, "--buyers", "60", "--json"]);

@@ -1,6 +1,6 @@
 //! Diagnostics of an unhealthy cluster: logs, `ctl status`, metrics and health checks.
 
-use crate::support::{Cluster, GROUPS, Process, ask, eventually, files, free_addresses, refusal, vestibule};
+use crate::support::{Cluster, GROUPS, Process, http_request, eventually, files, free_addresses, refusal, vestibule};
 use http_body_util::{BodyExt, Full};
 use serde_json::Value;
 use std::net::SocketAddr;
@@ -14,26 +14,26 @@ use tonic::transport::Endpoint;
 const LOG: &str = "warn,vestibule=info,openraft=off";
 
 /// The messages that a node has logged so far, with their levels.
-fn says(cluster: &Cluster, id: usize) -> Vec<(String, String)> {
+fn log_messages(cluster: &Cluster, id: usize) -> Vec<(String, String)> {
     let log = std::fs::read_to_string(cluster.node_log(id)).expect("a log");
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
     let lines = log.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
     lines.map(|line| (text(&line["level"]), text(&line["fields"]["message"]))).collect()
 }
 
-fn count(cluster: &Cluster, id: usize, level: &str, parts: &[&str]) -> usize {
+fn count_logged(cluster: &Cluster, id: usize, level: &str, parts: &[&str]) -> usize {
     let has = |line: &(String, String)| line.0 == level && parts.iter().all(|part| line.1.contains(part));
-    says(cluster, id).iter().filter(|line| has(line)).count()
+    log_messages(cluster, id).iter().filter(|line| has(line)).count()
 }
 
 fn wait_for_log(cluster: &Cluster, id: usize, level: &str, parts: &[&str]) {
-    eventually(&format!("node {id} says {parts:?}"), || (count(cluster, id, level, parts) == 1).then_some(()));
+    eventually(&format!("node {id} says {parts:?}"), || (count_logged(cluster, id, level, parts) == 1).then_some(()));
 }
 
 /// Whether a node or gateway is ready, or why not. The answer must come within a second.
 fn readiness(address: SocketAddr) -> Result<(), String> {
     let begun = Instant::now();
-    let answer = ask(address, "GET /health/ready HTTP/1.1", "");
+    let answer = http_request(address, "GET /health/ready HTTP/1.1", "");
     assert!(begun.elapsed() < Duration::from_secs(1), "after {:?}: {answer}", begun.elapsed());
     if answer.starts_with("HTTP/1.1 200") { Ok(()) } else { Err(answer) }
 }
@@ -46,7 +46,7 @@ fn text(output: &Output) -> String {
 fn quorum_loss_is_reported_everywhere() {
     let mut cluster = Cluster::start_logging(3, LOG);
     cluster.token();
-    cluster.targets();
+    cluster.applied_indexes();
     wait_for_log(
         &cluster,
         1,
@@ -73,7 +73,7 @@ fn quorum_loss_is_reported_everywhere() {
     let reports = cluster.status();
     let groups = reports.iter().filter_map(|report| report["groups"].as_array()).flatten();
     assert_eq!(groups.filter(|group| group["leader"] == 0).count() as u64, GROUPS + 1, "{reports:?}");
-    let figures = ask(cluster.metrics_address(1), "GET /metrics HTTP/1.1", "");
+    let figures = http_request(cluster.metrics_address(1), "GET /metrics HTTP/1.1", "");
     for group in 0..=GROUPS {
         for name in ["leader", "leads"] {
             let figure = format!("vestibule_node_group_{name}{{group=\"{group}\"}} 0");
@@ -90,9 +90,9 @@ fn quorum_loss_is_reported_everywhere() {
     wait_for_log(&cluster, 1, "WARN", &["quorum restored: 2 of 3"]);
     // Each message was logged only once.
     for (level, part) in [("WARN", "node 2 at"), ("WARN", "node 3 at"), ("ERROR", "quorum")] {
-        assert!(count(&cluster, 1, level, &[part]) <= 2, "{part}: {:?}", says(&cluster, 1));
+        assert!(count_logged(&cluster, 1, level, &[part]) <= 2, "{part}: {:?}", log_messages(&cluster, 1));
     }
-    assert_eq!(count(&cluster, 1, "INFO", &["the node is up"]), 1);
+    assert_eq!(count_logged(&cluster, 1, "INFO", &["the node is up"]), 1);
 }
 
 #[test]
@@ -128,13 +128,13 @@ fn unreachable_cluster_logs_addresses_and_causes() {
     let reason = readiness(http).expect_err("there is no cluster");
     assert!(reason.contains("none of the cluster's nodes can be reached") && reason.contains("is refused"), "{reason}");
     assert!(!reason.contains(&nodes), "{reason}");
-    let answer = ask(http, "GET /api/v1/events HTTP/1.1", "");
+    let answer = http_request(http, "GET /api/v1/events HTTP/1.1", "");
     assert!(answer.starts_with("HTTP/1.1 503") && answer.contains("none of the cluster's nodes"), "{answer}");
     assert!(!answer.contains(&nodes), "{answer}");
 
     // `ctl` is for operators, so it does show the addresses.
-    let says = refusal(&["ctl", "token", "--nodes", &nodes]);
-    assert!(says.contains(&format!("{nodes}: the connection is refused")), "{says}");
+    let stderr = refusal(&["ctl", "token", "--nodes", &nodes]);
+    assert!(stderr.contains(&format!("{nodes}: the connection is refused")), "{stderr}");
 }
 
 #[test]
@@ -146,21 +146,21 @@ fn ctl_reports_missing_or_unexpected_certificates() {
     // Retry, because the connection occasionally breaks before the cause is known.
     eventually("the tool says that the nodes ask for certificates", || {
         let bare = vestibule(&["ctl", "status", "--nodes", &secured.node_list()]).output().expect("the binary runs");
-        let says = text(&bare);
-        assert!(!bare.status.success(), "{says}");
-        (says.contains("the node requires TLS") && says.contains("--tls-ca")).then_some(())
+        let stderr = text(&bare);
+        assert!(!bare.status.success(), "{stderr}");
+        (stderr.contains("the node requires TLS") && stderr.contains("--tls-ca")).then_some(())
     });
     eventually("another says so too", || {
-        let says = refusal(&["ctl", "token", "--nodes", &secured.node_list()]);
-        says.contains("the node requires TLS").then_some(())
+        let stderr = refusal(&["ctl", "token", "--nodes", &secured.node_list()]);
+        stderr.contains("the node requires TLS").then_some(())
     });
 
     let mut args = vec!["ctl".to_owned(), "status".to_owned(), "--nodes".to_owned(), plain.node_list()];
-    args.extend(secured.security("operator"));
+    args.extend(secured.tls_args("operator"));
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
     let dressed = vestibule(&args).output().expect("the binary runs");
-    let says = text(&dressed);
-    assert!(!dressed.status.success() && says.contains("the node uses plain text"), "{says}");
+    let stderr = text(&dressed);
+    assert!(!dressed.status.success() && stderr.contains("the node uses plain text"), "{stderr}");
 }
 
 #[test]
@@ -171,8 +171,8 @@ fn command_exits_quietly_on_a_broken_pipe() {
         let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the binary starts");
         drop(child.stdout.take());
         let output = child.wait_with_output().expect("it ends");
-        let says = String::from_utf8_lossy(&output.stderr).into_owned();
-        assert_eq!((output.status.code(), says.as_str()), (Some(code), ""), "{args:?}");
+        let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
+        assert_eq!((output.status.code(), stderr.as_str()), (Some(code), ""), "{args:?}");
     }
 }
 

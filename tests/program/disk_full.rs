@@ -21,41 +21,41 @@ impl Tmpfs {
     fn fill(&self) {
         let filler = self.0.join("filler");
         // `dd` fails once the disk is full, as intended.
-        let _ = Command::new("dd").args(["if=/dev/zero", "bs=64k", "status=none"]).arg(of(&filler)).status();
+        let _ = Command::new("dd").args(["if=/dev/zero", "bs=64k", "status=none"]).arg(dd_output_arg(&filler)).status();
         assert!(filler.exists(), "there is no filler");
     }
 
     /// Fills any space that has been freed since.
-    fn fill_up(&self) {
+    fn refill(&self) {
         let more = self.0.join("more");
         let mut command = Command::new("dd");
         command.args(["if=/dev/zero", "bs=4k", "status=none", "oflag=append", "conv=notrunc"]);
         // `dd` fails once the disk is full, as intended.
-        let _ = command.arg(of(&more)).status();
+        let _ = command.arg(dd_output_arg(&more)).status();
     }
 
     /// Frees the space that [`fill_up`](Self::fill_up) used, if any.
-    fn make_some_room(&self) {
+    fn undo_refill(&self) {
         let removed = std::fs::remove_file(self.0.join("more"));
         let is_gone = removed.as_ref().map_or_else(|error| error.kind() == std::io::ErrorKind::NotFound, |()| true);
         assert!(is_gone, "{removed:?}");
     }
 
     /// Frees at least 4 MiB: the node may have used its ballast's space before the disk was refilled.
-    fn make_room_to_start(&self) {
+    fn free_space_for_startup(&self) {
         let given_back = std::fs::metadata(self.0.join("more")).map_or(0, |more| more.len());
-        self.make_some_room();
+        self.undo_refill();
         let filler = std::fs::File::options().write(true).open(self.0.join("filler")).expect("the filler is there");
         let len = filler.metadata().expect("it has a length").len();
         filler.set_len(len - (4_u64 << 20).saturating_sub(given_back)).expect("it can be cut");
     }
 
-    fn make_room(&self) {
+    fn free_space(&self) {
         std::fs::remove_file(self.0.join("filler")).expect("the filler can be removed");
     }
 }
 
-fn of(path: &Path) -> String {
+fn dd_output_arg(path: &Path) -> String {
     format!("of={}", path.display())
 }
 
@@ -67,7 +67,7 @@ impl Drop for Tmpfs {
 }
 
 /// Whether each node reports that its disk is full.
-fn full(cluster: &Cluster) -> Vec<Option<bool>> {
+fn disk_full_flags(cluster: &Cluster) -> Vec<Option<bool>> {
     cluster.status().iter().map(|node| node["diskFull"].as_bool()).collect()
 }
 
@@ -95,13 +95,13 @@ fn long_sales_survive_one_full_disk_and_resume_after_all_are_full() {
     // One disk is full: other nodes take over that node's leaderships, and buyers notice nothing.
     let leader = cluster.leader(group(&queued));
     disks[leader - 1].fill();
-    eventually("the node notices", || (full(&cluster)[leader - 1] == Some(true)).then_some(()));
+    eventually("the node notices", || (disk_full_flags(&cluster)[leader - 1] == Some(true)).then_some(()));
     eventually("another node leads", || (cluster.leader(group(&queued)) != leader).then_some(()));
     clean_report(cluster.start_rush(&queued, "200", &["--seed", "31"]).finish());
 
     // All disks are full: new commands are refused with a reason, and reads still work.
     disks.iter().enumerate().filter(|(at, _)| at + 1 != leader).for_each(|(_, disk)| disk.fill());
-    eventually("all nodes notice", || full(&cluster).iter().all(|full| *full == Some(true)).then_some(()));
+    eventually("all nodes notice", || disk_full_flags(&cluster).iter().all(|full| *full == Some(true)).then_some(()));
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     runtime.block_on(async {
         let client = Client::new(cluster.urls(), Settings::default(), 5).expect("a client");
@@ -113,8 +113,8 @@ fn long_sales_survive_one_full_disk_and_resume_after_all_are_full() {
         assert!(format!("{refused:?}").contains("disk_full"), "{refused:?}");
 
         // Once space is freed, the same request succeeds.
-        disks.iter().for_each(Tmpfs::make_room);
-        eventually("there is room", || full(&cluster).iter().all(|full| *full == Some(false)).then_some(()));
+        disks.iter().for_each(Tmpfs::free_space);
+        eventually("there is room", || disk_full_flags(&cluster).iter().all(|full| *full == Some(false)).then_some(()));
         client.hold(&guest, &open.as_str().into(), &wish, &key).await.expect("a hold");
     });
     clean_report(cluster.start_rush(&queued, "60", &["--seed", "32"]).finish());
@@ -140,15 +140,15 @@ fn long_node_restarted_on_a_full_disk_rejoins_and_keeps_its_checkpoints() {
     cluster.wait_until_caught_up(1);
 
     disk.fill();
-    eventually("the node notices", || (full(&cluster)[0] == Some(true)).then_some(()));
+    eventually("the node notices", || (disk_full_flags(&cluster)[0] == Some(true)).then_some(()));
     // Also fill the space that the node freed by deleting its ballast file.
-    disk.fill_up();
+    disk.refill();
     for (what, seed) in [("killed", "42"), ("stopped", "43")] {
         match what {
             "killed" => cluster.kill_node(1),
             _ => cluster.stop_node(1),
         }
-        disk.fill_up();
+        disk.refill();
         cluster.start_node(1);
         let is_full = |node: &serde_json::Value| node["node"] == 1 && node["diskFull"] == true;
         let is_up = eventually("it is up, and says that its disk is full, or it has ended", || {
@@ -158,7 +158,7 @@ fn long_node_restarted_on_a_full_disk_rejoins_and_keeps_its_checkpoints() {
         if !is_up {
             // Opening checkpoints needs free space. The node leaves them untouched until there is some.
             eprintln!("{what}: it ended for want of room");
-            disk.make_room_to_start();
+            disk.free_space_for_startup();
             cluster.start_node(1);
         }
         clean_report(cluster.start_rush(&showtime, "40", &["--seed", seed]).finish());
@@ -169,9 +169,9 @@ fn long_node_restarted_on_a_full_disk_rejoins_and_keeps_its_checkpoints() {
         assert!(!aside.flatten().any(|entry| is_aside(entry.file_name())), "{what}: its checkpoint was not damaged");
     }
 
-    disk.make_room();
-    disk.make_some_room();
-    eventually("there is room", || (full(&cluster)[0] == Some(false)).then_some(()));
+    disk.free_space();
+    disk.undo_refill();
+    eventually("there is room", || (disk_full_flags(&cluster)[0] == Some(false)).then_some(()));
     clean_report(cluster.start_rush(&showtime, "40", &["--seed", "44"]).finish());
     cluster.kill_all_and_restart();
     clean_report(cluster.start_rush(&showtime, "40", &["--seed", "45"]).finish());

@@ -15,9 +15,9 @@ fn with_open_umask(args: &[&str]) -> Command {
 }
 
 /// Lists a path and its descendants, if it exists.
-fn all(path: &Path) -> Vec<PathBuf> {
+fn list_recursively(path: &Path) -> Vec<PathBuf> {
     let below = std::fs::read_dir(path).into_iter().flatten().filter_map(Result::ok);
-    let below = below.flat_map(|entry| all(&entry.path()));
+    let below = below.flat_map(|entry| list_recursively(&entry.path()));
     path.exists().then(|| path.to_owned()).into_iter().chain(below).collect()
 }
 
@@ -27,7 +27,7 @@ fn mode(path: &Path) -> Option<u32> {
 }
 
 fn assert_private(root: &Path) {
-    let open = all(root).into_iter().filter_map(|path| Some((mode(&path)?, path)));
+    let open = list_recursively(root).into_iter().filter_map(|path| Some((mode(&path)?, path)));
     let open: Vec<String> =
         open.filter(|(mode, _)| mode & 0o077 != 0).map(|(mode, path)| format!("{mode:o} {}", path.display())).collect();
     assert!(open.is_empty(), "others may use: {open:#?}");
@@ -45,7 +45,7 @@ fn key_files_are_readable_only_by_the_owner() {
         (demo, line["nodes"][0]["grpc"].as_str().expect("an address").to_owned())
     };
     let (mut demo, node) = start();
-    let files = all(data.as_ref());
+    let files = list_recursively(data.as_ref());
     let is_there = |name: &str| files.iter().any(|file| file.to_string_lossy().contains(name));
     assert!(["/wal/", "/checkpoint/slabs/", "/identity", "demo.json"].into_iter().all(is_there), "{files:#?}");
     assert_private(data.as_ref());
@@ -58,7 +58,7 @@ fn key_files_are_readable_only_by_the_owner() {
         let output = with_open_umask(&args).output().expect("the binary runs");
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     }
-    assert!(all(certs.as_ref()).len() > 4, "an authority and a node, with their keys");
+    assert!(list_recursively(certs.as_ref()).len() > 4, "an authority and a node, with their keys");
     assert_private(certs.as_ref());
     assert_private(backup.as_ref());
     demo.interrupt();
@@ -66,7 +66,7 @@ fn key_files_are_readable_only_by_the_owner() {
 
     // File modes as older versions left them.
     let node_data = Path::new(&data).join("node1");
-    for path in all(&node_data) {
+    for path in list_recursively(&node_data) {
         let open = if path.is_dir() { 0o755 } else { 0o644 };
         std::fs::set_permissions(path, Permissions::from_mode(open)).expect("it is ours");
     }

@@ -1,6 +1,6 @@
 //! Key rotation requires an operator certificate, and a restored cluster reapplies erasures.
 
-use crate::support::{Cluster, ask, eventually, refusal};
+use crate::support::{Cluster, http_request, eventually, refusal};
 use serde_json::{Value, json};
 use std::net::TcpStream;
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use vestibule_engine::{
 
 const TIMEOUT: Duration = Duration::from_secs(30);
 
-fn printed(cluster: &Cluster, args: &[&str]) -> String {
+fn ctl_output(cluster: &Cluster, args: &[&str]) -> String {
     eventually("ctl succeeds", || {
         let output = cluster.ctl(args).output().expect("the binary runs");
         output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
@@ -23,18 +23,18 @@ fn printed(cluster: &Cluster, args: &[&str]) -> String {
 #[tokio::test(flavor = "multi_thread")]
 async fn gateway_cannot_rotate_keys_or_become_an_operator() {
     let cluster = Cluster::start_secured(1, 1);
-    printed(&cluster, &["rotate-keys"]);
-    let (staff, operator) = (cluster.token(), printed(&cluster, &["token", "--admin"]));
+    ctl_output(&cluster, &["rotate-keys"]);
+    let (staff, operator) = (cluster.token(), ctl_output(&cluster, &["token", "--admin"]));
     let statuses = || {
         [(&staff, "venues"), (&operator, "admin/organisations")].map(|(token, path)| {
             let head = format!("GET /api/v1/{path} HTTP/1.1\r\nAuthorization: Bearer {token}");
-            ask(cluster.http_address(), &head, "")[9..12].to_owned()
+            http_request(cluster.http_address(), &head, "")[9..12].to_owned()
         })
     };
     eventually("the gateway listens", || TcpStream::connect(cluster.http_address()).ok());
     eventually("both tokens count", || (statuses() == ["200"; 2]).then_some(()));
 
-    let (nodes, security) = (cluster.node_list(), cluster.security("gateway"));
+    let (nodes, security) = (cluster.node_list(), cluster.tls_args("gateway"));
     for command in [&["rotate-keys"][..], &["token", "--admin"], &["sign-in", "--admin"]] {
         let security: Vec<_> = security.iter().map(String::as_str).collect();
         let says = refusal(&[&["ctl"], command, &["--nodes", &nodes], &security].concat());
@@ -55,18 +55,18 @@ async fn gateway_cannot_rotate_keys_or_become_an_operator() {
         }),
         DirectoryCommand::RotateTokenKey(RotateTokenKey { expected_version: None, add: None, retire: None }),
     ] {
-        let told = nodes.propose::<Directory>(GroupId::DIRECTORY, &Envelope { request: None, command }, TIMEOUT).await;
-        assert!(matches!(told, Err(ProposeError::Forbidden(_))), "{told:?}");
+        let reported = nodes.propose::<Directory>(GroupId::DIRECTORY, &Envelope { request: None, command }, TIMEOUT).await;
+        assert!(matches!(reported, Err(ProposeError::Forbidden(_))), "{reported:?}");
     }
     let query = DirectoryQuery::Staff(StaffQuery::OperatorKey);
-    let told = nodes.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await;
-    assert!(told.is_err());
+    let reported = nodes.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await;
+    assert!(reported.is_err());
     let query = DirectoryQuery::Staff(StaffQuery::Keys);
     nodes.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await.expect("the others");
 
-    printed(&cluster, &["rotate-keys"]);
+    ctl_output(&cluster, &["rotate-keys"]);
     assert_eq!(statuses(), ["200"; 2], "the old keys overlap");
-    printed(&cluster, &["rotate-keys", "--compromised"]);
+    ctl_output(&cluster, &["rotate-keys", "--compromised"]);
     eventually("neither counts", || (statuses() == ["401"; 2]).then_some(()));
     cluster.call(&cluster.token(), "GET", "/venues", &Value::Null);
 }
@@ -84,9 +84,9 @@ fn restored_cluster_reapplies_later_erasures() {
     let order = old.call(guest, "POST", "/orders", &json!({"holdId": hold["holdId"], "email": "ann@example.org"}));
     let order = format!("/orders/{}", order["orderId"].as_str().expect("an id"));
     old.call(guest, "POST", &format!("{order}/payments"), &json!({"method": {"type": "card", "token": "tok_ok"}}));
-    printed(&old, &["backup", "--out", &backup]);
+    ctl_output(&old, &["backup", "--out", &backup]);
     old.call(&staff, "POST", "/erasures", &json!({"email": "ann@example.org"}));
-    let words = printed(&old, &["erasures"]);
+    let words = ctl_output(&old, &["erasures"]);
     assert!(words.starts_with("erasure:") && !words.contains("ann"), "{words}");
     std::fs::write(&list, words).expect("it can be written");
     drop(old);
@@ -95,11 +95,11 @@ fn restored_cluster_reapplies_later_erasures() {
         eventually("its gateway listens", || TcpStream::connect(cluster.http_address()).ok());
         cluster.call(&staff, "GET", &order, &Value::Null).to_string().contains("ann@")
     };
-    let told = Cluster::restore_with(backup.as_ref(), "second", 1, &["--erasures", &list]);
-    eventually("she is erased again", || (!names_her(&told)).then_some(()));
-    drop(told);
+    let reported = Cluster::restore_with(backup.as_ref(), "second", 1, &["--erasures", &list]);
+    eventually("she is erased again", || (!names_her(&reported)).then_some(()));
+    drop(reported);
     let untold = Cluster::restore(backup.as_ref(), "third", 1);
     assert!(names_her(&untold));
-    printed(&untold, &["erasures", "--repeat", &list]);
+    ctl_output(&untold, &["erasures", "--repeat", &list]);
     assert!(!names_her(&untold));
 }

@@ -1,6 +1,6 @@
 //! Nodes that are low on memory report it, refuse new long-lived data and keep selling.
 
-use crate::support::{Cluster, ask, clean_report, eventually, vestibule};
+use crate::support::{Cluster, http_request, clean_report, eventually, vestibule};
 use std::process::Output;
 use vestibule_client::{Client, Settings};
 
@@ -36,11 +36,11 @@ fn sales_continue_while_a_node_is_low_on_memory() {
     let node = cluster.status().into_iter().find(|node| node["node"] == 3).expect("it answers");
     assert_eq!(node["memoryLimitBytes"], 20 << 20);
     assert!(node["memoryUsedBytes"].as_u64().is_some_and(|used| used > 20 << 20), "{node}");
-    let metrics = ask(cluster.metrics_address(3), "GET /metrics HTTP/1.1", "");
+    let metrics = http_request(cluster.metrics_address(3), "GET /metrics HTTP/1.1", "");
     assert!(metrics.contains("\nvestibule_node_memory_short 1\n"), "{metrics}");
     let log = std::fs::read_to_string(cluster.node_log(3)).expect("its log");
-    let told: Vec<&str> = log.lines().filter(|line| line.contains("of 20 MiB of memory")).collect();
-    assert!(told.len() == 1 && told[0].contains("running sales continue"), "{told:?}");
+    let reported: Vec<&str> = log.lines().filter(|line| line.contains("of 20 MiB of memory")).collect();
+    assert!(reported.len() == 1 && reported[0].contains("running sales continue"), "{reported:?}");
 
     // An organiser gets an immediate refusal with the reason.
     let refused = eventually("something new is refused", || {

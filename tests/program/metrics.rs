@@ -1,12 +1,12 @@
 //! Metrics, health checks and logs of nodes and gateways.
 
-use crate::support::{Cluster, ask, clean_report, eventually, vestibule};
+use crate::support::{Cluster, http_request, clean_report, eventually, vestibule};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
 
 pub(crate) fn scrape_metrics(address: SocketAddr) -> MetricSamples {
-    let answer = ask(address, "GET /metrics HTTP/1.1", "");
+    let answer = http_request(address, "GET /metrics HTTP/1.1", "");
     assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");
     assert!(answer.contains("# EOF"), "it is whole");
     let samples = answer.lines().filter(|line| line.starts_with("vestibule_"));
@@ -25,7 +25,7 @@ pub(crate) struct MetricSamples {
 }
 
 impl MetricSamples {
-    pub(crate) fn of(&self, sample: &str) -> f64 {
+    pub(crate) fn value_of(&self, sample: &str) -> f64 {
         *self.samples.get(sample).unwrap_or_else(|| panic!("no {sample} among {:?}", self.samples.keys()))
     }
 }
@@ -37,7 +37,7 @@ pub(crate) fn health(address: SocketAddr, what: &str) -> bool {
 }
 
 /// The metric names in `docs/operations/metrics.md`: either the relay's or all others.
-pub(crate) fn documented(of_relays: bool) -> BTreeSet<String> {
+pub(crate) fn documented_metrics(of_relays: bool) -> BTreeSet<String> {
     let page = include_str!("../../docs/operations/metrics.md");
     let rows = page.lines().filter_map(|line| line.strip_prefix("| `vestibule_"));
     let rows = rows.filter(|row| row.starts_with("relay_") == of_relays);
@@ -56,9 +56,9 @@ fn metrics_are_documented_and_accurate() {
     let gateway = scrape_metrics(cluster.http_address());
     let mut names = gateway.names.clone();
     nodes.iter().for_each(|node| names.extend(node.names.iter().cloned()));
-    assert_eq!(names, documented(false), "docs/operations/metrics.md lists other names than the code");
+    assert_eq!(names, documented_metrics(false), "docs/operations/metrics.md lists other names than the code");
 
-    let sum = |sample: &str| nodes.iter().map(|node| node.of(sample)).sum::<f64>();
+    let sum = |sample: &str| nodes.iter().map(|node| node.value_of(sample)).sum::<f64>();
     for group in 0..=4 {
         assert_eq!(sum(&format!("vestibule_node_group_leads{{group=\"{group}\"}}")), 1.0, "g{group}");
     }
@@ -74,9 +74,9 @@ fn metrics_are_documented_and_accurate() {
     assert!(sum("vestibule_node_log_sync_seconds_sum") > 0.0);
     assert!(sum("vestibule_node_checkpoint_flush_seconds_count") > 0.0);
     for node in &nodes {
-        assert!(node.of("vestibule_node_log_written_bytes_total") > 10_000.0);
-        assert_eq!(node.of("vestibule_node_groups_waiting"), 0.0);
-        let led = (0..=4).filter(|group| node.of(&format!("vestibule_node_group_leads{{group=\"{group}\"}}")) == 1.0);
+        assert!(node.value_of("vestibule_node_log_written_bytes_total") > 10_000.0);
+        assert_eq!(node.value_of("vestibule_node_groups_waiting"), 0.0);
+        let led = (0..=4).filter(|group| node.value_of(&format!("vestibule_node_group_leads{{group=\"{group}\"}}")) == 1.0);
         let peers = node.samples.keys().filter(|name| name.starts_with("vestibule_node_group_replication_lag{"));
         assert_eq!(peers.count(), led.count() * 2, "a leader knows how far its two followers are");
     }
@@ -103,7 +103,7 @@ fn request_id_propagates_from_gateway_to_group() {
         "POST /api/v1/events HTTP/1.1\r\nAuthorization: Bearer {token}\r\nIdempotency-Key: one\r\n\
          X-Request-Id: from-the-box-office-7\r\nContent-Type: application/json"
     );
-    let answer = ask(cluster.http_address(), &head, body);
+    let answer = http_request(cluster.http_address(), &head, body);
     assert!(answer.starts_with("HTTP/1.1 201"), "{answer}");
     let found = eventually("the log names the request", || {
         let log = std::fs::read_to_string(cluster.node_log(1)).expect("a log");

@@ -2,7 +2,7 @@
 //! caller. No response may be a 500 or violate the document. The settings are in `openapi_fuzz.toml`, the hooks in
 //! `openapi_fuzz.py`.
 
-use crate::support::{Process, ask, eventually, vestibule};
+use crate::support::{Process, http_request, eventually, vestibule};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::net::{SocketAddr, TcpListener};
@@ -45,10 +45,10 @@ fn long_responses_match_openapi_and_are_never_500() {
     let is_full = std::env::var("VESTIBULE_SCHEMATHESIS").is_ok_and(|form| form == "full");
     let only = std::env::var("VESTIBULE_CALLER").unwrap_or_default();
     let demo = Demo::start();
-    let people = json!({"kept": demo.people("kept"), "doomed": demo.people("doomed")});
+    let people = json!({"kept": demo.team_resources("kept"), "doomed": demo.team_resources("doomed")});
     let callers = CALLERS.iter().filter(|caller| caller.name.contains(&only));
     let failed: Vec<_> =
-        callers.filter(|caller| !demo.passes(caller, &people, is_full)).map(|caller| caller.name).collect();
+        callers.filter(|caller| !demo.fuzz_as(caller, &people, is_full)).map(|caller| caller.name).collect();
     assert!(failed.is_empty(), "schemathesis has found something as {failed:?}");
 }
 
@@ -74,7 +74,7 @@ impl Demo {
         Self { _process: process, http, node: text(&line["nodes"][0]["grpc"]), webhook }
     }
 
-    fn passes(&self, caller: &Caller, people: &Value, is_full: bool) -> bool {
+    fn fuzz_as(&self, caller: &Caller, people: &Value, is_full: bool) -> bool {
         let token = (caller.token)(self);
         let buyer = token.clone().filter(|_| caller.buys).unwrap_or_else(|| self.guest());
         let (staff, webhook) =
@@ -85,7 +85,7 @@ impl Demo {
         {
             self.call(&staff, "DELETE", &format!("/webhook-endpoints/{}", text(&old["endpointId"])), &Value::Null);
         }
-        let [kept, doomed] = [(); 2].map(|()| self.things(&staff, &buyer, &webhook));
+        let [kept, doomed] = [(); 2].map(|()| self.path_resources(&staff, &buyer, &webhook));
         let things = json!({"kept": kept, "doomed": doomed, "people": people, "webhook": webhook, "token": token});
 
         let (folder, file) = (
@@ -117,7 +117,7 @@ impl Demo {
     }
 
     /// One resource for each path parameter, keyed by parameter name.
-    fn things(&self, staff: &str, buyer: &str, webhook: &str) -> Value {
+    fn path_resources(&self, staff: &str, buyer: &str, webhook: &str) -> Value {
         let make = |token: &str, path: &str, body: Value, id: &str| text(&self.post(token, path, &body)[id]);
         let seat = |number: u32| json!({"category": "Stalls", "position": {"x": 50 * number, "y": 0}, "seat_guid": format!("A-{number}"), "seat_number": number.to_string()});
         let row =
@@ -159,7 +159,7 @@ impl Demo {
     }
 
     /// Creates the team resources that a path can name, with the member's token.
-    fn people(&self, name: &str) -> Value {
+    fn team_resources(&self, name: &str) -> Value {
         let (staff, member) = (self.ctl_token(&[]), self.invited(name, "door").0);
         let invitation =
             self.post(&staff, "/invitations", &json!({"email": format!("{name}@example.com"), "role": "door"}));
@@ -173,7 +173,7 @@ impl Demo {
     /// The session of a new account with a confirmed address.
     fn account(&self, name: &str) -> Value {
         let body = json!({"email": format!("{name}@example.org"), "password": "plums ripen in october", "name": name});
-        let (session, token) = self.mailed("/account/confirm/", || self.post("", "/auth/register", &body));
+        let (session, token) = self.call_and_read_email("/account/confirm/", || self.post("", "/auth/register", &body));
         self.post(&text(&session["accessToken"]), "/auth/confirm", &token);
         session
     }
@@ -181,7 +181,7 @@ impl Demo {
     /// The session and membership of a new account that accepted an invitation.
     fn invited(&self, name: &str, role: &str) -> (Value, Value) {
         let (session, body) = (self.account(name), json!({"email": format!("{name}@example.org"), "role": role}));
-        let (_, token) = self.mailed("/invitations/", || self.post(&self.ctl_token(&[]), "/invitations", &body));
+        let (_, token) = self.call_and_read_email("/invitations/", || self.post(&self.ctl_token(&[]), "/invitations", &body));
         let membership = self.post(&text(&session["accessToken"]), "/account/memberships", &token);
         (session, membership)
     }
@@ -205,9 +205,9 @@ impl Demo {
 
     /// Runs a call that triggers an email. Returns its response, and a request body with the token from the emailed
     /// link under `path`.
-    fn mailed(&self, path: &str, call: impl FnOnce() -> Value) -> (Value, Value) {
+    fn call_and_read_email(&self, path: &str, call: impl FnOnce() -> Value) -> (Value, Value) {
         let page = |at: &str| {
-            ask(self.http, &format!("GET /mailbox{at} HTTP/1.1\r\nHost: localhost"), "").replace("&#x2f;", "/")
+            http_request(self.http, &format!("GET /mailbox{at} HTTP/1.1\r\nHost: localhost"), "").replace("&#x2f;", "/")
         };
         let mails = || -> BTreeSet<String> {
             let (page, is_end) = (page(""), |letter| matches!(letter, '"' | '/' | '#'));
@@ -249,7 +249,7 @@ impl Demo {
         );
         let body = if body.is_null() { String::new() } else { body.to_string() };
         let answer = eventually("the demo answers", || {
-            Some(ask(self.http, &head, &body)).filter(|answer| !answer.starts_with("HTTP/1.1 503"))
+            Some(http_request(self.http, &head, &body)).filter(|answer| !answer.starts_with("HTTP/1.1 503"))
         });
         assert!(answer.starts_with("HTTP/1.1 20"), "{method} {path}: {answer}");
         answer.split_once("\r\n\r\n").and_then(|(_, body)| serde_json::from_str(body).ok()).unwrap_or_default()

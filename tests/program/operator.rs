@@ -1,23 +1,23 @@
 //! Operator commands during a sale: draining, reactivating, adding and removing nodes, and transferring leadership.
 
-use crate::support::{Cluster, GROUPS, Origin, Process, ask, clean_report, eventually, free_addresses};
+use crate::support::{Cluster, GROUPS, Origin, Process, http_request, clean_report, eventually, free_addresses};
 use serde_json::Value;
 use std::net::SocketAddr;
 use std::process::Output;
 
 /// Runs an operator command that waits until it has taken effect.
-fn operate(cluster: &Cluster, args: &[&str]) -> Output {
+fn run_ctl(cluster: &Cluster, args: &[&str]) -> Output {
     cluster.ctl(args).args(["--timeout-seconds", "100", "--json"]).output().expect("the binary runs")
 }
 
 /// The output of a command, which must succeed.
-fn granted(output: Output) -> Value {
+fn expect_success(output: Output) -> Value {
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     serde_json::from_slice(&output.stdout).expect("one line of JSON")
 }
 
 /// The error output of a command, which must be refused.
-fn refused(output: Output) -> String {
+fn expect_refusal(output: Output) -> String {
     assert!(!output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
     String::from_utf8(output.stderr).expect("text")
 }
@@ -52,22 +52,22 @@ fn rush(cluster: &Cluster, seed: &str) -> (Process, u64) {
 fn long_node_is_drained_under_load_and_reactivated() {
     let mut cluster = Cluster::start(3, 2);
     cluster.token();
-    cluster.targets();
-    let says = refused(operate(&cluster, &["drain", "1"]));
-    assert!(says.contains("2 active nodes"), "{says}");
+    cluster.applied_indexes();
+    let stderr = expect_refusal(run_ctl(&cluster, &["drain", "1"]));
+    assert!(stderr.contains("2 active nodes"), "{stderr}");
 
     let id = cluster.start_another(Origin::Joins);
     eventually("the node is known", || cluster.status().iter().any(|node| node["node"] == id).then_some(()));
     let (rush, group) = rush(&cluster, "71");
     let drained = cluster.leader(group);
-    let record = granted(operate(&cluster, &["drain", &drained.to_string()]));
+    let record = expect_success(run_ctl(&cluster, &["drain", &drained.to_string()]));
     assert_eq!((&record["node"], &record["state"]), (&drained.into(), &"draining".into()), "{record}");
     // Every node hosts the directory. A drained node is neither leader nor voter in any group.
     eventually("the node is empty", || (groups_of(&cluster, drained) == (vec![0], 0, 0)).then_some(()));
     assert!(cluster.node(drained).is_running(), "a drained node goes on");
     // Without this node, too few active ones would be left.
-    let says = refused(operate(&cluster, &["remove-node", &id.to_string()]));
-    assert!(says.contains("2 active nodes"), "{says}");
+    let stderr = expect_refusal(run_ctl(&cluster, &["remove-node", &id.to_string()]));
+    assert!(stderr.contains("2 active nodes"), "{stderr}");
     clean_report(rush.finish());
 
     // The cluster does not need the drained node.
@@ -76,15 +76,15 @@ fn long_node_is_drained_under_load_and_reactivated() {
     cluster.start_node(drained);
     clean_report(rush.finish());
 
-    let record = granted(operate(&cluster, &["drain", &drained.to_string(), "--undo"]));
+    let record = expect_success(run_ctl(&cluster, &["drain", &drained.to_string(), "--undo"]));
     assert_eq!(record["state"], "active", "{record}");
-    granted(operate(&cluster, &["rebalance"]));
+    expect_success(run_ctl(&cluster, &["rebalance"]));
     let (groups, _, votes) = groups_of(&cluster, drained);
     assert!(groups.len() > 1 && votes > 0, "node {drained} has {groups:?} and votes in {votes}");
 }
 
 /// The words of each row in the `ctl status` table, and whether the cluster is reported healthy.
-fn table(cluster: &Cluster) -> (Vec<Vec<String>>, bool) {
+fn status_table(cluster: &Cluster) -> (Vec<Vec<String>>, bool) {
     let printed = cluster.ctl(&["status"]).output().expect("the binary runs");
     let text = String::from_utf8(printed.stdout).expect("text");
     let words = |line: &str| line.split_whitespace().map(str::to_owned).collect();
@@ -92,8 +92,8 @@ fn table(cluster: &Cluster) -> (Vec<Vec<String>>, bool) {
 }
 
 /// Whether the table agrees with the reports of the nodes.
-fn table_is_right(cluster: &Cluster) -> bool {
-    let (rows, is_well) = table(cluster);
+fn table_matches_reports(cluster: &Cluster) -> bool {
+    let (rows, is_well) = status_table(cluster);
     let begins = |wanted: &[String]| rows.iter().any(|row| row.starts_with(wanted));
     let nodes = (1..=3).all(|id| {
         let (groups, leads, _) = groups_of(cluster, id);
@@ -116,19 +116,19 @@ fn long_leadership_transfers_to_the_requested_node() {
         let to = leader % 3 + 1;
         let transferred = cluster.ctl(&["transfer", &name, &to.to_string(), "--json"]).output();
         // The command returns once the target node is the leader.
-        assert_eq!(granted(transferred.expect("the binary runs"))["leader"], to);
+        assert_eq!(expect_success(transferred.expect("the binary runs"))["leader"], to);
         assert_eq!(cluster.leader(group), to);
     }
     for (group, to, why) in [(name.as_str(), "9", "not a voter"), (&format!("g{}", GROUPS + 1), "1", "no leader")] {
-        let says = refused(cluster.ctl(&["transfer", group, to, "--json"]).output().expect("the binary runs"));
-        assert!(says.contains(why), "{group} to {to}: {says}");
+        let stderr = expect_refusal(cluster.ctl(&["transfer", group, to, "--json"]).output().expect("the binary runs"));
+        assert!(stderr.contains(why), "{group} to {to}: {stderr}");
     }
     clean_report(rush.finish());
 
-    eventually("the table says the same", || table_is_right(&cluster).then_some(()));
+    eventually("the table says the same", || table_matches_reports(&cluster).then_some(()));
     cluster.kill_node(3);
     let row = eventually("the directory says that there is a node 3", || {
-        let (rows, is_well) = table(&cluster);
+        let (rows, is_well) = status_table(&cluster);
         assert!(!is_well, "it is dead");
         rows.into_iter().find(|row| row.first().is_some_and(|word| word == "3"))
     });
@@ -140,27 +140,27 @@ fn long_leadership_transfers_to_the_requested_node() {
 fn long_membership_changes_work_with_mutual_tls() {
     let mut cluster = Cluster::start_secured(3, 1);
     let token = cluster.token();
-    cluster.targets();
+    cluster.applied_indexes();
     let joined = cluster.start_another(Origin::Joins);
     eventually("the node is known", || cluster.status().iter().any(|node| node["node"] == joined).then_some(()));
     let added = cluster.start_another(Origin::Waits);
     // The certificate identifies the node, so a wrong node id is refused.
     let address = cluster.node_address(added);
-    let says = refused(operate(&cluster, &["add-node", "9", &address]));
-    assert!(says.contains(&format!("node {added} listens at")), "{says}");
-    let record = granted(operate(&cluster, &["add-node", &added.to_string(), &address, "--rebalance"]));
+    let stderr = expect_refusal(run_ctl(&cluster, &["add-node", "9", &address]));
+    assert!(stderr.contains(&format!("node {added} listens at")), "{stderr}");
+    let record = expect_success(run_ctl(&cluster, &["add-node", &added.to_string(), &address, "--rebalance"]));
     assert_eq!((&record["state"], &record["address"]), (&"active".into(), &address.as_str().into()), "{record}");
 
     let showtime = cluster.sell(&token, &["--hold-seconds", "5"]);
     let rush = cluster.start_rush(&showtime, "200", &["--concurrency", "20", "--seed", "74"]);
     for (id, command) in [(1, "drain"), (1, "remove-node")] {
-        granted(operate(&cluster, &[command, &id.to_string()]));
+        expect_success(run_ctl(&cluster, &[command, &id.to_string()]));
     }
     // The removed node is notified and exits.
-    assert!(!cluster.node_ends(1).success());
+    assert!(!cluster.wait_for_node_exit(1).success());
     cluster.stop_node(joined);
     cluster.start_node(joined);
-    eventually("all is well again", || table(&cluster).1.then_some(()));
+    eventually("all is well again", || status_table(&cluster).1.then_some(()));
     clean_report(rush.finish());
 
     // Now quorum depends on the added nodes.
@@ -171,7 +171,7 @@ fn long_membership_changes_work_with_mutual_tls() {
 
 /// Calls a gateway's operator API. Returns the status line and the JSON body.
 fn call(gateway: SocketAddr, token: &str, call: &str) -> (String, Value) {
-    let answer = ask(gateway, &format!("{call} HTTP/1.1\r\nAuthorization: Bearer {token}"), "");
+    let answer = http_request(gateway, &format!("{call} HTTP/1.1\r\nAuthorization: Bearer {token}"), "");
     let (head, body) = answer.split_once("\r\n\r\n").expect("a head and a body");
     (head.lines().next().unwrap_or_default().to_owned(), serde_json::from_str(body).expect("JSON"))
 }
@@ -180,7 +180,7 @@ fn call(gateway: SocketAddr, token: &str, call: &str) -> (String, Value) {
 fn gateway_needs_an_operator_certificate_to_change_the_cluster() {
     let mut cluster = Cluster::start_secured(4, 1);
     cluster.token();
-    cluster.targets();
+    cluster.applied_indexes();
     let token = String::from_utf8(cluster.ctl(&["token", "--admin"]).output().expect("the binary runs").stdout);
     let token = token.expect("text").trim().to_owned();
     let looks = cluster.http_address();
@@ -194,9 +194,9 @@ fn gateway_needs_an_operator_certificate_to_change_the_cluster() {
 
     // A second gateway has an operator certificate in addition to its own.
     let changes = free_addresses(1)[0];
-    let (http, nodes, operator) = (changes.to_string(), cluster.node_list(), cluster.security("operator"));
+    let (http, nodes, operator) = (changes.to_string(), cluster.node_list(), cluster.tls_args("operator"));
     let mut args = vec!["gateway", "--http", &http, "--nodes", &nodes, "--admin-cert", &operator[3], "--admin-key"];
-    let security = cluster.security("gateway");
+    let security = cluster.tls_args("gateway");
     args.push(&operator[5]);
     args.extend(security.iter().map(String::as_str));
     let _gateway = Process::start("gateway of operators", &args);

@@ -1,6 +1,6 @@
 //! HAProxy with `deploy/haproxy.cfg` in front of two gateways.
 
-use crate::support::{Cluster, Process, TIMEOUT, ask, eventually, free_addresses};
+use crate::support::{Cluster, Process, TIMEOUT, http_request, eventually, free_addresses};
 use serde_json::Value;
 use std::io::{Read, Write};
 use std::net::{SocketAddr, TcpStream};
@@ -69,13 +69,13 @@ fn configuration(proxy: SocketAddr, gateways: [SocketAddr; 2]) -> String {
 fn wait_until_serving(address: SocketAddr) {
     eventually("it serves", || {
         TcpStream::connect(address).ok()?;
-        ask(address, "GET /health/serving HTTP/1.1", "").starts_with("HTTP/1.1 200").then_some(())
+        http_request(address, "GET /health/serving HTTP/1.1", "").starts_with("HTTP/1.1 200").then_some(())
     });
 }
 
 /// The token of a new guest. The first attempt must succeed.
 fn new_guest(address: SocketAddr) -> String {
-    let answer = ask(address, "POST /api/v1/auth/guest HTTP/1.1", "");
+    let answer = http_request(address, "POST /api/v1/auth/guest HTTP/1.1", "");
     assert!(answer.starts_with("HTTP/1.1 201"), "{answer}");
     let (_, body) = answer.split_once("\r\n\r\n").expect("a head");
     let body: Value = serde_json::from_str(body).expect("JSON");

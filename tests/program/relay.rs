@@ -1,7 +1,7 @@
 //! The relay with real servers: email bounces and invalid settings.
 
 use crate::support::relay::{Relay, mail_table};
-use crate::support::{Cluster, ask, eventually, free_addresses, refusal};
+use crate::support::{Cluster, http_request, eventually, free_addresses, refusal};
 use serde_json::{Value, json};
 use tokio::runtime::Runtime;
 use vestibule_client::{BestSeats, Client, HoldRequest, Settings};
@@ -29,11 +29,11 @@ fn sign_in(cluster: &Cluster) -> String {
     let output = cluster.ctl(&["sign-in", "--public-url", url]).output().expect("the binary runs");
     let link = String::from_utf8(output.stdout).expect("text");
     let path = link.trim().strip_prefix(url).expect("a link");
-    let page = ask(cluster.http_address(), &format!("GET {path} HTTP/1.1"), "");
+    let page = http_request(cluster.http_address(), &format!("GET {path} HTTP/1.1"), "");
     let key = page.split_once("name=\"key\" value=\"").and_then(|(_, rest)| rest.split('"').next());
     let form = "Sec-Fetch-Site: same-origin\r\nContent-Type: application/x-www-form-urlencoded";
     let body = format!("key={}", key.unwrap_or_else(|| panic!("no form in {page}")));
-    let answer = ask(cluster.http_address(), &format!("POST {path} HTTP/1.1\r\n{form}"), &body);
+    let answer = http_request(cluster.http_address(), &format!("POST {path} HTTP/1.1\r\n{form}"), &body);
     assert!(answer.starts_with("HTTP/1.1 303"), "{answer}");
     let cookies = answer.lines().filter_map(|line| line.strip_prefix("set-cookie: ")?.split(';').next());
     format!("Cookie: {}", cookies.collect::<Vec<_>>().join("; "))
@@ -69,7 +69,7 @@ fn bounces_appear_on_their_orders_unless_forged() {
     let cookies = sign_in(&cluster);
     let bounces =
         |order| cluster.call(&token, "GET", &format!("/orders/{order}/bounces"), &Value::Null)["items"].take();
-    let page = |order| ask(cluster.http_address(), &format!("GET /organiser/orders/{order} HTTP/1.1\r\n{cookies}"), "");
+    let page = |order| http_request(cluster.http_address(), &format!("GET /organiser/orders/{order} HTTP/1.1\r\n{cookies}"), "");
     for (order, email) in [&refused, &returned] {
         let found =
             eventually("the bounce is noted", || bounces(order).as_array().filter(|it| !it.is_empty()).cloned());
@@ -82,7 +82,7 @@ fn bounces_appear_on_their_orders_unless_forged() {
     assert_eq!(bounces(&arrived.0), json!([]));
     let page = page(&arrived.0);
     assert!(page.contains(arrived.1) && !page.contains("did not arrive"), "{page}");
-    assert_eq!(relay.figure("dead_letters{sink=\"mail\"}"), 0, "only the box office can fix a bounce");
+    assert_eq!(relay.metric_value("dead_letters{sink=\"mail\"}"), 0, "only the box office can fix a bounce");
 }
 
 #[test]

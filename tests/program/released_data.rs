@@ -2,7 +2,7 @@
 //! responses before and after the level is raised, and its log replays to the same state.
 
 use crate::support::released::{FIRST, Release, SECOND, THIRD};
-use crate::support::{Cluster, TIMEOUT, ask, eventually, hex, vestibule};
+use crate::support::{Cluster, TIMEOUT, http_request, eventually, hex, vestibule};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -56,7 +56,7 @@ impl Connector for RemappingConnector {
 
 /// A released cluster's data running on the current code. It runs in-process, so that addresses and clock can be
 /// replaced.
-struct World {
+struct ReleasedCluster {
     runtime: Runtime,
     nodes: Vec<(Node, DataDir)>,
     http: SocketAddr,
@@ -64,7 +64,7 @@ struct World {
     token: String,
 }
 
-impl World {
+impl ReleasedCluster {
     fn start(data: &Path, at: Timestamp) -> Self {
         let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build().expect("a runtime");
         let clock = Arc::new(RecordingDayClock { since: Instant::now(), at });
@@ -119,11 +119,11 @@ impl World {
 }
 
 /// The current API's response to an organiser.
-fn says(http: SocketAddr, token: &str, path: &str) -> Value {
+fn get_json(http: SocketAddr, token: &str, path: &str) -> Value {
     let head = format!("GET /api/v1{path} HTTP/1.1\r\nAuthorization: Bearer {token}");
     eventually("the API answers", || {
         // Retry while the groups elect leaders.
-        let answer = ask(http, &head, "");
+        let answer = http_request(http, &head, "");
         let (_, body) = answer.split_once("\r\n\r\n").filter(|_| answer.starts_with("HTTP/1.1 200"))?;
         Some(serde_json::from_str(body).expect("JSON"))
     })
@@ -174,12 +174,12 @@ fn ctl(args: &[&str], path: &Path) -> Value {
 }
 
 /// Fails if an answer differs from the recorded one.
-fn check_answers(release: Release, world: &World) {
+fn check_answers(release: Release, world: &ReleasedCluster) {
     let mut wrong = Vec::new();
-    for (path, mut then) in release.answers() {
+    for (path, mut then) in release.recorded_responses() {
         // Raising the group's level restarts the measurement of queue speed.
         then.as_object_mut().expect("an object").remove("rateAchieved");
-        let mut today = says(world.http, &world.token, &path);
+        let mut today = get_json(world.http, &world.token, &path);
         // The sequence number is per group, and the third release's other showtimes have advanced it.
         if release == THIRD && path.ends_with("/seats") && today["sequence"].as_u64() > then["sequence"].as_u64() {
             today["sequence"] = then["sequence"].clone();
@@ -193,11 +193,11 @@ fn check_answers(release: Release, world: &World) {
 fn check_account(recorded: &Value, http: SocketAddr) {
     let head = "POST /api/v1/auth/login HTTP/1.1\r\nContent-Type: application/json";
     let answer = eventually("the cluster answers", || {
-        Some(ask(http, head, &recorded["account"].to_string())).filter(|answer| !answer.starts_with("HTTP/1.1 503"))
+        Some(http_request(http, head, &recorded["account"].to_string())).filter(|answer| !answer.starts_with("HTTP/1.1 503"))
     });
     let session: Value = serde_json::from_str(answer.split_once("\r\n\r\n").expect("a body").1).expect("JSON");
     let token = session["accessToken"].as_str().unwrap_or_else(|| panic!("{answer}"));
-    assert_eq!(says(http, token, "/account/orders")["items"][0]["order"]["orderId"], recorded["accountOrder"]);
+    assert_eq!(get_json(http, token, "/account/orders")["items"][0]["order"]["orderId"], recorded["accountOrder"]);
 }
 
 /// Opens the data, raises all groups to the current level, and replays the log.
@@ -208,7 +208,7 @@ fn check_data(release: Release) {
         ctl(&["verify-data"], &data.join(format!("node{id}")));
     }
     let backup = ctl(&["verify-backup"], &backup);
-    let world = World::start(&data, Timestamp(backup["begunAt"].as_u64().expect("a time")));
+    let world = ReleasedCluster::start(&data, Timestamp(backup["begunAt"].as_u64().expect("a time")));
     check_answers(release, &world);
     let groups = backup["groups"].as_array().expect("groups").iter();
     let groups =
@@ -270,13 +270,13 @@ fn check_backup(release: Release) {
     let cluster = Cluster::restore(&release.backup(root.path()), "restored", 1);
     let token = cluster.token();
     let checks = [("/seats", ["counts", "states"]), ("/report", ["captured", "categories"])];
-    for (path, then) in release.answers() {
+    for (path, then) in release.recorded_responses() {
         let Some((_, parts)) = checks.iter().find(|(ending, _)| path.ends_with(ending)) else { continue };
         let then = without_holds(&then);
         let mut wrong = Vec::new();
         let deadline = Instant::now() + TIMEOUT;
         while Instant::now() < deadline {
-            let today = says(cluster.http_address(), &token, &path);
+            let today = get_json(cluster.http_address(), &token, &path);
             wrong = parts.map(|part| differences(part, &then[part], &today[part])).concat();
             if wrong.is_empty() {
                 break;

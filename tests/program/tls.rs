@@ -1,6 +1,6 @@
 //! Mutual TLS: authentication and authorisation by certificate.
 
-use crate::support::{Cluster, ask, clean_report, eventually, refusal, vestibule};
+use crate::support::{Cluster, http_request, clean_report, eventually, refusal, vestibule};
 use futures::StreamExt;
 use rcgen::{BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair};
 use serde_json::Value;
@@ -23,12 +23,12 @@ use vestibule_proto::v1::failure::Kind;
 use vestibule_raft::seams::{Clock, Connector, SystemClock};
 
 /// A certificate with its key, in PEM form.
-struct Pair {
+struct CertAndKey {
     certificate: String,
     key: String,
 }
 
-impl Pair {
+impl CertAndKey {
     fn read(directory: &Path, who: &str) -> Self {
         let read =
             |ending: &str| std::fs::read_to_string(directory.join(format!("{who}.{ending}"))).expect("it is there");
@@ -59,7 +59,7 @@ impl Pair {
 
 /// The name and key of the CA that `ctl certs` created.
 fn authority(directory: &Path) -> (&'static str, KeyPair) {
-    let key = KeyPair::from_pem(&Pair::read(directory, "ca").key).expect("the authority's key");
+    let key = KeyPair::from_pem(&CertAndKey::read(directory, "ca").key).expect("the authority's key");
     ("Vestibule cluster authority", key)
 }
 
@@ -67,7 +67,7 @@ fn authority(directory: &Path) -> (&'static str, KeyPair) {
 struct Caller {
     address: String,
     authority: String,
-    pair: Option<Pair>,
+    pair: Option<CertAndKey>,
     /// The incarnation of node 2's data.
     incarnation: String,
 }
@@ -77,7 +77,7 @@ impl Caller {
         let mut tls = ClientTlsConfig::new()
             .ca_certificate(Certificate::from_pem(&self.authority))
             .domain_name("node-1.vestibule");
-        if let Some(Pair { certificate, key }) = &self.pair {
+        if let Some(CertAndKey { certificate, key }) = &self.pair {
             tls = tls.identity(Identity::from_pem(certificate, key));
         }
         let endpoint = Endpoint::from_shared(format!("https://{}", self.address)).expect("an address");
@@ -106,7 +106,7 @@ async fn vote(channel: Channel, from: u64, incarnation: &str) -> Status {
 }
 
 /// Whether the call was authorised, in which case it fails only because the group does not exist.
-fn is_let_in(status: &Status) -> bool {
+fn is_authorised(status: &Status) -> bool {
     status.code() == Code::Unavailable && status.message().contains("does not host")
 }
 
@@ -128,11 +128,11 @@ async fn certificates_determine_identity_and_permissions() {
         pair,
         incarnation: incarnation.clone(),
     };
-    let own = |who| with(Some(Pair::read(directory, who)));
+    let own = |who| with(Some(CertAndKey::read(directory, who)));
 
     // Peer RPCs require a node certificate that matches the sender's id.
     let status = own("node-2").vote(2).await;
-    assert!(is_let_in(&status), "{status:?}");
+    assert!(is_authorised(&status), "{status:?}");
     for (who, from) in [("node-2", 3), ("node-2", 1), ("gateway", 2), ("operator", 2)] {
         let status = own(who).vote(from).await;
         assert_eq!(status.code(), Code::PermissionDenied, "{who} as node {from}: {status:?}");
@@ -148,7 +148,7 @@ async fn certificates_determine_identity_and_permissions() {
         async move { AccessClient::new(channel).backup(v1::BackupRequest { group: 999 }).await }
     };
     let status = backup("operator").await.expect_err("there is no such group");
-    assert!(is_let_in(&status), "{status:?}");
+    assert!(is_authorised(&status), "{status:?}");
     for who in ["gateway", "node-2"] {
         let status = backup(who).await.expect_err("it is not for them");
         assert_eq!(status.code(), Code::PermissionDenied, "{who}: {status:?}");
@@ -156,21 +156,21 @@ async fn certificates_determine_identity_and_permissions() {
 
     // Commands that change the cluster require an operator or node certificate.
     for (who, is_allowed) in [("operator", true), ("node-2", true), ("gateway", false)] {
-        let Pair { certificate, key } = Pair::read(directory, who);
+        let CertAndKey { certificate, key } = CertAndKey::read(directory, who);
         let tls = Tls::from_pem(authority.as_bytes(), certificate.as_bytes(), key.as_bytes()).expect("they fit");
         let nodes = GrpcCluster::new(vec![cluster.node_address(1)], Arc::new(TlsConnector(tls)));
         let ask = SetNodeState { node: NodeNumber(99), expected_version: None, state: NodeState::Draining };
         let envelope = Envelope { request: None, command: DirectoryCommand::SetNodeState(ask) };
         let nodes: &dyn vestibule_cluster::Cluster = &*nodes;
-        let told = nodes.propose::<Directory>(GroupId::DIRECTORY, &envelope, Duration::from_secs(30)).await;
-        match told {
+        let reported = nodes.propose::<Directory>(GroupId::DIRECTORY, &envelope, Duration::from_secs(30)).await;
+        match reported {
             Ok((reply, _)) => assert!(is_allowed && reply.result == Err(Refusal::NoSuchNode), "{who}: {reply:?}"),
             Err(ProposeError::Forbidden(_)) => assert!(!is_allowed, "{who}"),
             Err(error) => panic!("{who}: {error}"),
         }
         let envelope = Envelope { request: None, command: ShardCommand::SetLimits(SetLimits::default()) };
-        let told = nodes.propose::<Shard>(GroupId(1), &envelope, Duration::from_secs(30)).await;
-        match told {
+        let reported = nodes.propose::<Shard>(GroupId(1), &envelope, Duration::from_secs(30)).await;
+        match reported {
             Ok((reply, _)) => assert!(is_allowed && reply.result.is_ok(), "{who}: {reply:?}"),
             Err(ProposeError::Forbidden(_)) => assert!(!is_allowed, "{who}"),
             Err(error) => panic!("{who}: {error}"),
@@ -219,29 +219,29 @@ async fn certificates_determine_identity_and_permissions() {
     assert_eq!(kind(&ask("node-2", sender(true)).await), Some(Kind::NotLeader), "it is not sent on twice");
 
     // Expired certificates and those not signed by the CA are refused.
-    let ca_key = || KeyPair::from_pem(&Pair::read(directory, "ca").key).expect("the authority's key");
+    let ca_key = || KeyPair::from_pem(&CertAndKey::read(directory, "ca").key).expect("the authority's key");
     let name = "Vestibule cluster authority";
-    let same = Pair::signed(name, ca_key(), 2, 2999);
-    let expired = Pair::signed(name, ca_key(), 2, 2020);
-    let foreign = Pair::signed(name, KeyPair::generate().expect("a key"), 2, 2999);
+    let same = CertAndKey::signed(name, ca_key(), 2, 2999);
+    let expired = CertAndKey::signed(name, ca_key(), 2, 2020);
+    let foreign = CertAndKey::signed(name, KeyPair::generate().expect("a key"), 2, 2999);
     let status = with(Some(same)).vote(2).await;
-    assert!(is_let_in(&status), "{status:?}");
+    assert!(is_authorised(&status), "{status:?}");
     for (what, pair) in [("no certificate", None), ("expired", Some(expired)), ("another authority", Some(foreign))] {
         let caller = with(pair);
         let status = caller.vote(2).await;
-        assert!(!is_let_in(&status), "{what}: {status:?}");
+        assert!(!is_authorised(&status), "{what}: {status:?}");
         assert!(caller.status().await.is_err(), "{what}");
     }
     let plain = Endpoint::from_shared(format!("http://{}", cluster.node_address(1))).expect("an address");
     assert!(AccessClient::new(plain.connect_lazy()).status(v1::StatusRequest {}).await.is_err());
 
     // The other way round: a caller checks that it has reached the right node.
-    let Pair { certificate, key } = Pair::read(directory, "node-2");
+    let CertAndKey { certificate, key } = CertAndKey::read(directory, "node-2");
     let tls = Tls::from_pem(authority.as_bytes(), certificate.as_bytes(), key.as_bytes()).expect("they fit");
     let connector = TlsConnector(tls);
     let at = |id| cluster.node_address(id);
     let status = vote(connector.channel_to_node(1, &at(1)).expect("a channel"), 2, &incarnation).await;
-    assert!(is_let_in(&status), "{status:?}");
+    assert!(is_authorised(&status), "{status:?}");
     let status = vote(connector.channel_to_node(1, &at(3)).expect("a channel"), 2, &incarnation).await;
     assert_eq!(status.code(), Code::Unavailable, "{status:?}");
     // This is node 3 as expected, but the request names node 1.
@@ -272,9 +272,9 @@ fn unusable_certificates_are_reported_at_startup() {
         std::os::unix::fs::PermissionsExt::mode(&std::fs::metadata(file("ca.key")).expect("a key").permissions());
     assert_eq!(mode & 0o777, 0o600);
 
-    let ca_key = KeyPair::from_pem(&Pair::read(root.path(), "ca").key).expect("the authority's key");
-    let expired = Pair::signed("Vestibule cluster authority", ca_key, 1, 2020);
-    let foreign = Pair::signed("Somebody", KeyPair::generate().expect("a key"), 1, 2999);
+    let ca_key = KeyPair::from_pem(&CertAndKey::read(root.path(), "ca").key).expect("the authority's key");
+    let expired = CertAndKey::signed("Vestibule cluster authority", ca_key, 1, 2020);
+    let foreign = CertAndKey::signed("Somebody", KeyPair::generate().expect("a key"), 1, 2999);
     for (who, pair) in [("expired", expired), ("foreign", foreign)] {
         std::fs::write(file(&format!("{who}.pem")), pair.certificate).expect("it can be written");
         std::fs::write(file(&format!("{who}.key")), pair.key).expect("it can be written");
@@ -335,24 +335,24 @@ fn certificate_reload_rejects_invalid_files() {
         assert!(made.status.success(), "{}", String::from_utf8_lossy(&made.stderr));
     };
     certs(&["--node", "2"]);
-    let ca = || Pair::read(directory, "ca").certificate;
+    let ca = || CertAndKey::read(directory, "ca").certificate;
     let (first_ca, now) = (ca(), SystemClock.now());
-    let Pair { certificate, key } = Pair::read(directory, "node-1");
+    let CertAndKey { certificate, key } = CertAndKey::read(directory, "node-1");
     let tls = Tls::from_pem(first_ca.as_bytes(), certificate.as_bytes(), key.as_bytes()).expect("they fit");
-    let renew = |authority: &str, pair: &Pair| {
+    let renew = |authority: &str, pair: &CertAndKey| {
         tls.renew(authority.as_bytes(), pair.certificate.as_bytes(), pair.key.as_bytes(), now)
     };
     let clone = tls.clone();
     let before = tls.terms();
-    assert_eq!(renew(&first_ca, &Pair::read(directory, "node-1")), Ok(false), "nothing is new");
-    let other = Pair::read(directory, "node-2");
-    let half = Pair { certificate: other.certificate.clone(), key: key.clone() };
+    assert_eq!(renew(&first_ca, &CertAndKey::read(directory, "node-1")), Ok(false), "nothing is new");
+    let other = CertAndKey::read(directory, "node-2");
+    let half = CertAndKey { certificate: other.certificate.clone(), key: key.clone() };
     assert!(matches!(renew(&first_ca, &half), Err(TlsError::Identity(_))), "one of two files was written yet");
-    let cut = Pair { certificate: certificate[..200].to_owned(), key: key.clone() };
+    let cut = CertAndKey { certificate: certificate[..200].to_owned(), key: key.clone() };
     assert!(matches!(renew(&first_ca, &cut), Err(TlsError::Certificate(_))));
     assert_eq!(renew(&first_ca, &other), Err(TlsError::OtherBearer(node_name(1))));
     let (name, ca_key) = authority(directory);
-    let expired = Pair::signed(name, ca_key, 1, 2020);
+    let expired = CertAndKey::signed(name, ca_key, 1, 2020);
     assert!(matches!(renew(&first_ca, &expired), Err(TlsError::Unacceptable(_))));
     assert_eq!(tls.terms(), before, "what was there stays");
 
@@ -361,7 +361,7 @@ fn certificate_reload_rejects_invalid_files() {
     assert_eq!(ca(), first_ca);
     certs(&["--renew", "--days", "3650"]);
     assert_ne!(ca(), first_ca);
-    assert_eq!(renew(&ca(), &Pair::read(directory, "node-1")), Ok(true));
+    assert_eq!(renew(&ca(), &CertAndKey::read(directory, "node-1")), Ok(true));
     // The CA's expiry is in whole seconds, and the CA was created a moment ago.
     assert!(clone.terms().own > before.own && clone.terms().authority >= before.authority, "clones share them");
     Tls::from_pem(ca().as_bytes(), other.certificate.as_bytes(), other.key.as_bytes())
@@ -389,7 +389,7 @@ async fn long_expired_certificate_is_reported_and_renewed_without_a_restart() {
             lines.find(|line| line["fields"]["message"].as_str().is_some_and(|message| message.contains(says)))
         })
     };
-    let figures = || ask(cluster.metrics_address(1), "GET /metrics HTTP/1.1", "");
+    let figures = || http_request(cluster.metrics_address(1), "GET /metrics HTTP/1.1", "");
     let seconds_left = || {
         let figures = figures();
         let own = "vestibule_node_certificate_left_seconds{certificate=\"own\"} ";
@@ -399,7 +399,7 @@ async fn long_expired_certificate_is_reported_and_renewed_without_a_restart() {
     let leads =
         || figures().lines().any(|line| line.starts_with("vestibule_node_group_leads{") && line.ends_with(" 1"));
     assert!(seconds_left() > 300 * 86_400);
-    let gateway = ask(cluster.http_address(), "GET /metrics HTTP/1.1", "");
+    let gateway = http_request(cluster.http_address(), "GET /metrics HTTP/1.1", "");
     assert!(gateway.contains("vestibule_gateway_certificate_left_seconds{certificate=\"own\"} 3"), "{gateway}");
     let status =
         || String::from_utf8(cluster.ctl(&["status"]).output().expect("the binary runs").stdout).expect("text");
@@ -411,7 +411,7 @@ async fn long_expired_certificate_is_reported_and_renewed_without_a_restart() {
     // Replace the certificate with one that is valid for 30 seconds.
     let directory = cluster.certificates().to_owned();
     let (name, ca_key) = authority(&directory);
-    let short = Pair::signed_until(name, ca_key, 1, OffsetDateTime::now_utc() + Duration::from_secs(30));
+    let short = CertAndKey::signed_until(name, ca_key, 1, OffsetDateTime::now_utc() + Duration::from_secs(30));
     let write = |ending: &str, text: &str| {
         std::fs::write(directory.join(format!("node-1.{ending}")), text).expect("it can be written");
     };
@@ -429,8 +429,8 @@ async fn long_expired_certificate_is_reported_and_renewed_without_a_restart() {
     // After expiry, existing connections stay open, and new ones are refused with the reason.
     assert_eq!(logged(1, "a certificate has expired")["level"], "ERROR");
     eventually("its last second is over", || (seconds_left() < -1).then_some(()));
-    let Pair { certificate, key } = Pair::read(&directory, "operator");
-    let ca = Pair::read(&directory, "ca").certificate;
+    let CertAndKey { certificate, key } = CertAndKey::read(&directory, "operator");
+    let ca = CertAndKey::read(&directory, "ca").certificate;
     let tls = Tls::from_pem(ca.as_bytes(), certificate.as_bytes(), key.as_bytes()).expect("they fit");
     let nodes = GrpcCluster::new(vec![cluster.node_address(2)], Arc::new(TlsConnector(tls)));
     let address = cluster.node_address(1);
@@ -444,7 +444,7 @@ async fn long_expired_certificate_is_reported_and_renewed_without_a_restart() {
     clean_report(cluster.start_rush(&showtime, "60", &["--seed", "37"]).finish());
 
     // Replacing only the key has no effect.
-    write("key", &Pair::read(&directory, "node-2").key);
+    write("key", &CertAndKey::read(&directory, "node-2").key);
     logged(1, "keeping the previous ones");
     write("key", &short.key);
 

@@ -19,7 +19,7 @@ fn files(directory: &Path) -> Vec<PathBuf> {
 }
 
 /// Runs `ctl verify-data`. Returns whether it succeeded, and its report.
-fn look(directory: &Path) -> (bool, Value) {
+fn run_verify_data(directory: &Path) -> (bool, Value) {
     let directory = directory.to_str().expect("plain names");
     let args = ["ctl", "verify-data", directory, "--read-timeout-seconds", "5", "--json"];
     let output = vestibule(&args).output().expect("the binary runs");
@@ -35,11 +35,11 @@ fn checkpoint_corruption_is_detected_or_repaired() {
     let showtime = cluster.sell(&token, &["--hold-seconds", "5"]);
     clean_report(cluster.start_rush(&showtime, "60", &["--seed", "41"]).finish());
     let data = cluster.node_data(1);
-    let (succeeded, refusal) = look(&data);
+    let (succeeded, refusal) = run_verify_data(&data);
     assert!(!succeeded && refusal.as_str().is_some_and(|text| text.contains("is in use")), "{refusal}");
     cluster.kill_node(1);
 
-    let (succeeded, whole) = look(&data);
+    let (succeeded, whole) = run_verify_data(&data);
     assert!(succeeded && whole["rows"].as_u64() > Some(20), "{whole}");
     let mut spots = Vec::new();
     for file in files(&data.join("checkpoint")) {
@@ -52,7 +52,7 @@ fn checkpoint_corruption_is_detected_or_repaired() {
         let mut bad = bytes.clone();
         bad[*at] ^= 0x20;
         std::fs::write(file, &bad).expect("it can be written");
-        let (succeeded, report) = look(&data);
+        let (succeeded, report) = run_verify_data(&data);
         let findings = report["findings"].as_array().unwrap_or_else(|| panic!("{report}"));
         if succeeded {
             assert!(findings.iter().all(|found| found["damage"] == false), "{report}");
@@ -64,7 +64,7 @@ fn checkpoint_corruption_is_detected_or_repaired() {
         std::fs::write(file, &bytes).expect("it can be written");
     }
     assert!(named > 0 && named + outlived >= FLIPS, "{named} named, {outlived} outlived");
-    assert_eq!(look(&data).1, whole);
+    assert_eq!(run_verify_data(&data).1, whole);
 }
 
 /// sled runs `sync`, which flushes every disk on the machine. However long that takes, intact checkpoints must not be

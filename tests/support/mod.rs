@@ -22,13 +22,13 @@ pub(crate) const TIMEOUT: Duration = Duration::from_secs(120);
 pub(crate) const GROUPS: u64 = 4;
 
 /// How many lines of each node's log are printed when a test fails.
-const LINES_OF_A_FAILURE: usize = 60;
+const LOG_LINES_ON_FAILURE: usize = 60;
 
-static TURN: Mutex<()> = Mutex::new(());
+static SERIAL_LOCK: Mutex<()> = Mutex::new(());
 
 /// Runs the tests of a file one at a time: for tests that start several processes and measure times.
-pub(crate) fn turn() -> MutexGuard<'static, ()> {
-    TURN.lock().unwrap_or_else(PoisonError::into_inner)
+pub(crate) fn run_serially() -> MutexGuard<'static, ()> {
+    SERIAL_LOCK.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// How often a test repeats its faults: `in_full` times under `just chaos`, otherwise `usually` times.
@@ -188,13 +188,13 @@ pub(crate) struct Cluster {
     certificates: Option<PathBuf>,
     name: String,
     /// See [`Self::ask_from`].
-    asked_from: Option<usize>,
+    first_seed: Option<usize>,
     /// The initial number of shard groups.
     groups: u64,
     /// Extra arguments for every node.
-    more: Vec<String>,
+    extra_node_args: Vec<String>,
     /// Extra arguments for every gateway.
-    more_of_gateways: &'static [&'static str],
+    extra_gateway_args: &'static [&'static str],
     /// The network namespace of each node, if nodes have their own.
     namespaces: Vec<String>,
     /// The program that nodes and gateways are started with.
@@ -212,7 +212,7 @@ impl Drop for Cluster {
             for id in 1..=self.nodes.len() {
                 let log = std::fs::read_to_string(self.node_log(id)).unwrap_or_default();
                 let lines: Vec<&str> = log.lines().collect();
-                let last = &lines[lines.len().saturating_sub(LINES_OF_A_FAILURE)..];
+                let last = &lines[lines.len().saturating_sub(LOG_LINES_ON_FAILURE)..];
                 eprintln!("the last of node {id}'s log:\n{}", last.join("\n"));
             }
         }
@@ -229,7 +229,7 @@ impl Cluster {
     pub(crate) fn start_version(program: &Path, nodes: usize, gateways: usize, more: &[&str]) -> Self {
         let mut cluster = Self::prepare(nodes, gateways);
         cluster.program = program.into();
-        cluster.more = more.iter().map(|&arg| arg.to_owned()).collect();
+        cluster.extra_node_args = more.iter().map(|&arg| arg.to_owned()).collect();
         cluster.start_all();
         cluster
     }
@@ -252,7 +252,7 @@ impl Cluster {
     pub(crate) fn start_at_localhost() -> (Self, String) {
         let mut cluster = Self::prepare(1, 1);
         let site = format!("http://localhost:{}", cluster.http_address().port());
-        cluster.more_of_gateways = vec!["--public-url", site.clone().leak()].leak();
+        cluster.extra_gateway_args = vec!["--public-url", site.clone().leak()].leak();
         cluster.start_all();
         (cluster, site)
     }
@@ -260,7 +260,7 @@ impl Cluster {
     /// Starts nodes and a gateway that allows webhook endpoints on loopback.
     pub(crate) fn start_for_webhooks(nodes: usize) -> Self {
         let mut cluster = Self::prepare(nodes, 1);
-        cluster.more_of_gateways = &["--webhook-hosts", "127.0.0.1"];
+        cluster.extra_gateway_args = &["--webhook-hosts", "127.0.0.1"];
         cluster.start_all();
         cluster
     }
@@ -290,14 +290,14 @@ impl Cluster {
         let mut cluster = Self::prepare(nodes, gateways);
         if is_secured {
             cluster.certificates = Some(cluster.root.path().join("certs"));
-            cluster.certify(1..=nodes);
+            cluster.issue_certificates(1..=nodes);
         }
         cluster.start_all();
         cluster
     }
 
     /// Issues certificates for these nodes, and for the gateway and the operator if missing.
-    fn certify(&self, nodes: std::ops::RangeInclusive<usize>) {
+    fn issue_certificates(&self, nodes: std::ops::RangeInclusive<usize>) {
         let ids: Vec<String> = nodes.flat_map(|id| ["--node".to_owned(), id.to_string()]).collect();
         let mut args = vec!["ctl", "certs", text(self.certificates()), "--gateway", "--operator"];
         args.extend(ids.iter().map(String::as_str));
@@ -335,7 +335,7 @@ impl Cluster {
     /// Starts only the gateways. Nodes started later get the extra arguments `more`.
     pub(crate) fn without_nodes(nodes: usize, gateways: usize, more: &[&str]) -> Self {
         let mut cluster = Self::prepare(nodes, gateways);
-        cluster.more = more.iter().map(|&arg| arg.to_owned()).collect();
+        cluster.extra_node_args = more.iter().map(|&arg| arg.to_owned()).collect();
         cluster.start_gateways();
         cluster
     }
@@ -380,10 +380,10 @@ impl Cluster {
             gateways: Vec::new(),
             certificates: None,
             name: "vestibule".to_owned(),
-            asked_from: None,
+            first_seed: None,
             groups: GROUPS,
-            more: Vec::new(),
-            more_of_gateways: &[],
+            extra_node_args: Vec::new(),
+            extra_gateway_args: &[],
             namespaces: Vec::new(),
             program: PROGRAM.into(),
             data_root: None,
@@ -400,9 +400,9 @@ impl Cluster {
     }
 
     fn gateway_at(&self, http: SocketAddr) -> Process {
-        let (http, nodes, security) = (http.to_string(), self.node_list(), self.security("gateway"));
+        let (http, nodes, security) = (http.to_string(), self.node_list(), self.tls_args("gateway"));
         let mut args = vec!["gateway", "--http", &http, "--nodes", &nodes];
-        args.extend(self.more_of_gateways);
+        args.extend(self.extra_gateway_args);
         args.extend(security.iter().map(String::as_str));
         Process::spawn("gateway", vestibule_of(&self.program, &args))
     }
@@ -432,7 +432,7 @@ impl Cluster {
     }
 
     /// The TLS options for authenticating as `who`.
-    pub(crate) fn security(&self, who: &str) -> Vec<String> {
+    pub(crate) fn tls_args(&self, who: &str) -> Vec<String> {
         let Some(directory) = &self.certificates else {
             // The addresses are not loopback ones, but still on this machine.
             let is_plain = !self.namespaces.is_empty();
@@ -452,14 +452,14 @@ impl Cluster {
     /// Like [`Self::ctl`], with another version's binary.
     pub(crate) fn ctl_of(&self, program: &Path, args: &[&str]) -> Command {
         let mut command = vestibule_of(program, &["ctl"]);
-        command.args(args).args(["--nodes", &self.node_list()]).args(self.security("operator"));
+        command.args(args).args(["--nodes", &self.node_list()]).args(self.tls_args("operator"));
         command
     }
 
     /// The initial nodes' addresses, formatted for `--nodes`. Clients discover later nodes through them.
     pub(crate) fn node_list(&self) -> String {
         let first = self.founders().map(|(_, address)| address);
-        let asked: Vec<_> = match self.asked_from {
+        let asked: Vec<_> = match self.first_seed {
             Some(id) => self.node_addresses[id - 1..].iter().collect(),
             None => first.collect(),
         };
@@ -467,8 +467,8 @@ impl Cluster {
     }
 
     /// Makes `ctl` and new gateways use only the nodes numbered `id` and higher as seeds.
-    pub(crate) fn ask_from(&mut self, id: usize) {
-        self.asked_from = Some(id);
+    pub(crate) fn use_seeds_from(&mut self, id: usize) {
+        self.first_seed = Some(id);
     }
 
     fn founders(&self) -> impl Iterator<Item = (usize, &SocketAddr)> {
@@ -485,7 +485,7 @@ impl Cluster {
         self.nodes.push(None);
         let id = self.nodes.len();
         if self.certificates.is_some() {
-            self.certify(id..=id);
+            self.issue_certificates(id..=id);
         }
         self.start_node(id);
         id
@@ -560,8 +560,8 @@ impl Cluster {
         }
         args.extend(["--cluster".to_owned(), self.name.clone()]);
         args.extend(["--metrics".to_owned(), self.metrics_addresses[id - 1].to_string()]);
-        args.extend(self.security(&format!("node-{id}")));
-        args.extend(self.more.iter().cloned());
+        args.extend(self.tls_args(&format!("node-{id}")));
+        args.extend(self.extra_node_args.iter().cloned());
         args
     }
 
@@ -584,7 +584,7 @@ impl Cluster {
     }
 
     /// Waits for a node to exit by itself, and returns its exit status.
-    pub(crate) fn node_ends(&mut self, id: usize) -> ExitStatus {
+    pub(crate) fn wait_for_node_exit(&mut self, id: usize) -> ExitStatus {
         self.nodes[id - 1].take().expect("it runs").wait()
     }
 
@@ -622,7 +622,7 @@ impl Cluster {
         );
         let body = if body.is_null() { String::new() } else { body.to_string() };
         let answer = eventually("the cluster answers", || {
-            Some(ask(self.http_address(), &head, &body)).filter(|answer| !answer.starts_with("HTTP/1.1 503"))
+            Some(http_request(self.http_address(), &head, &body)).filter(|answer| !answer.starts_with("HTTP/1.1 503"))
         });
         assert!(answer.starts_with("HTTP/1.1 20"), "{method} {path}: {answer}");
         let (_, body) = answer.split_once("\r\n\r\n").expect("a head");
@@ -644,7 +644,7 @@ impl Cluster {
              application/json"
         );
         eventually("any seat is for everybody", || {
-            let answer = ask(self.http_address(), &head, r#"{"accessibleOpensHours": null}"#);
+            let answer = http_request(self.http_address(), &head, r#"{"accessibleOpensHours": null}"#);
             // Older gateways and level 1 groups do not reserve wheelchair spaces.
             let is_so = ["HTTP/1.1 200", "unknown_field", "upgrading"].iter().any(|sign| answer.contains(sign));
             is_so.then_some(())
@@ -673,7 +673,7 @@ impl Cluster {
     }
 
     /// The highest applied index of each group, once every group has a leader.
-    pub(crate) fn targets(&self) -> Vec<u64> {
+    pub(crate) fn applied_indexes(&self) -> Vec<u64> {
         eventually("all groups are led", || {
             let status = self.status();
             let led = |group| status.iter().any(|node| group_on(node, group).is_some_and(|g| g["leader"] != 0));
@@ -698,7 +698,7 @@ impl Cluster {
 
     /// Waits until a node has reached the cluster's current applied index and has a leader in every group.
     pub(crate) fn wait_until_caught_up(&self, id: usize) {
-        let targets = self.targets();
+        let targets = self.applied_indexes();
         eventually("the node has caught up", || self.has_reached(id, &targets).then_some(()));
     }
 
@@ -740,7 +740,7 @@ pub(crate) fn files(directory: &Path) -> Vec<PathBuf> {
 }
 
 /// Sends one HTTP request, and returns the whole answer.
-pub(crate) fn ask(address: SocketAddr, head: &str, body: &str) -> String {
+pub(crate) fn http_request(address: SocketAddr, head: &str, body: &str) -> String {
     let mut stream = TcpStream::connect(address).expect("somebody listens");
     stream.set_read_timeout(Some(TIMEOUT)).expect("a time limit");
     let (len, host) = (body.len(), if head.contains("\r\nHost: ") { "" } else { "\r\nHost: test" });

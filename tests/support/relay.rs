@@ -1,6 +1,6 @@
 //! Runs a relay as a separate process.
 
-use super::{Cluster, Process, ask, eventually, free_addresses, text, vestibule_of};
+use super::{Cluster, Process, http_request, eventually, free_addresses, text, vestibule_of};
 use std::collections::BTreeMap;
 use std::net::{SocketAddr, TcpStream};
 
@@ -24,21 +24,21 @@ impl Relay {
         eventually("the relay is ready", || {
             assert!(relay.process.is_running(), "the relay has ended");
             TcpStream::connect(metrics).ok()?;
-            ask(metrics, "GET /health/ready HTTP/1.1", "").starts_with("HTTP/1.1 200").then_some(())
+            http_request(metrics, "GET /health/ready HTTP/1.1", "").starts_with("HTTP/1.1 200").then_some(())
         });
         relay
     }
 
     /// The relay's metric samples, without the `vestibule_relay_` prefix.
-    pub(crate) fn figures(&self) -> BTreeMap<String, u64> {
-        let answer = ask(self.metrics, "GET /metrics HTTP/1.1", "");
+    pub(crate) fn metric_samples(&self) -> BTreeMap<String, u64> {
+        let answer = http_request(self.metrics, "GET /metrics HTTP/1.1", "");
         let samples = answer.lines().filter_map(|line| line.strip_prefix("vestibule_relay_")?.rsplit_once(' '));
         samples.map(|(name, value)| (name.to_owned(), value.parse().expect("a count"))).collect()
     }
 
     /// The value of one metric sample.
-    pub(crate) fn figure(&self, sample: &str) -> u64 {
-        let all = self.figures();
+    pub(crate) fn metric_value(&self, sample: &str) -> u64 {
+        let all = self.metric_samples();
         *all.get(sample).unwrap_or_else(|| panic!("no {sample} among {all:?}"))
     }
 }

@@ -41,7 +41,7 @@ impl Release {
     }
 
     /// The content of a compressed file.
-    fn unpacked(self, name: &str) -> impl io::Read {
+    fn decompressed(self, name: &str) -> impl io::Read {
         let packed = File::open(self.file(name)).expect("it is part of the repository");
         zstd::stream::read::Decoder::new(packed).expect("it is packed with zstd")
     }
@@ -53,7 +53,7 @@ impl Release {
     }
 
     /// The recorded API responses to the organiser, by path.
-    pub(crate) fn answers(self) -> BTreeMap<String, Value> {
+    pub(crate) fn recorded_responses(self) -> BTreeMap<String, Value> {
         if let Some(mut answers) = self.recorded_response("answers") {
             return serde_json::from_value(answers["asOrganiser"].take()).expect("answers by path");
         }
@@ -67,7 +67,7 @@ impl Release {
 
     /// The release's OpenAPI document.
     pub(crate) fn openapi(self) -> Value {
-        serde_json::from_reader(io::BufReader::new(self.unpacked("openapi.json.zst"))).expect("JSON")
+        serde_json::from_reader(io::BufReader::new(self.decompressed("openapi.json.zst"))).expect("JSON")
     }
 
     /// The lines of the release's snapshot `NAME.txt`.
@@ -112,7 +112,7 @@ impl Release {
     pub(crate) fn backup(self, directory: &Path) -> PathBuf {
         let path = directory.join("backup");
         let mut file = File::create(&path).expect("a file");
-        io::copy(&mut self.unpacked("backup.zst"), &mut file).expect("it can be unpacked");
+        io::copy(&mut self.decompressed("backup.zst"), &mut file).expect("it can be unpacked");
         path
     }
 
@@ -121,7 +121,7 @@ impl Release {
         let mut command = Command::new("tar");
         let mut tar = command.arg("--extract").current_dir(directory).stdin(Stdio::piped()).spawn().expect("tar runs");
         let mut archive = tar.stdin.take().expect("it is piped");
-        io::copy(&mut self.unpacked("data.tar.zst"), &mut archive).expect("tar reads all of it");
+        io::copy(&mut self.decompressed("data.tar.zst"), &mut archive).expect("tar reads all of it");
         drop(archive);
         assert!(tar.wait().expect("it ends").success(), "tar cannot read the archive");
         directory.join("data")
@@ -132,7 +132,7 @@ fn program(release: Release, directory: &Path) -> Result<PathBuf, String> {
     if !cfg!(all(target_os = "linux", target_arch = "x86_64")) {
         return Err("the released program is for x86-64 Linux".to_owned());
     }
-    let (mut unpacking, program) = (unpacking(release)?, directory.join("vestibule"));
+    let (mut unpacking, program) = (decompress_command(release)?, directory.join("vestibule"));
     let status = unpacking.stdout(File::create(&program).expect("a file")).status();
     assert!(status.expect("it was there just now").success(), "{unpacking:?}");
     // A program that is still open for writing cannot be started.
@@ -143,7 +143,7 @@ fn program(release: Release, directory: &Path) -> Result<PathBuf, String> {
 }
 
 /// A command that decompresses a released binary from xz to standard output.
-fn unpacking(release: Release) -> Result<Command, String> {
+fn decompress_command(release: Release) -> Result<Command, String> {
     const PYTHON: &str = "import lzma, shutil, sys; shutil.copyfileobj(lzma.open(sys.argv[1]), sys.stdout.buffer)";
     let beside = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared");
     let shared = std::env::var_os("VESTIBULE_SHARED").map_or_else(beside, PathBuf::from);

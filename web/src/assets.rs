@@ -104,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_else_is_served() {
+    fn unknown_paths_are_not_served() {
         for path in
             ["", "js", "js/", "../Cargo.toml", "js/../style.css", "/style.css", "style.css/", "none.css", "js/tsconfig"]
         {

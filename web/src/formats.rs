@@ -63,23 +63,23 @@ fn symbol(currency: &str) -> Option<&'static str> {
 mod tests {
     use super::*;
 
-    fn both(amount: i64, currency: &str) -> String {
+    fn in_both_languages(amount: i64, currency: &str) -> String {
         let [english, german] = [Language::English, Language::German].map(|language| money(amount, currency, language));
         format!("{english} | {german}").replace('\u{a0}', "_")
     }
 
     #[test]
     fn money_has_the_digits_of_its_currency() {
-        assert_eq!(both(9_500, "EUR"), "€95 | 95_€");
-        assert_eq!(both(9_550, "EUR"), "€95.50 | 95,50_€");
-        assert_eq!(both(5, "GBP"), "£0.05 | 0,05_£");
-        assert_eq!(both(0, "EUR"), "€0 | 0_€");
-        assert_eq!(both(9_500, "JPY"), "¥9,500 | 9.500_¥");
-        assert_eq!(both(12_345, "KWD"), "KWD_12.345 | 12,345_KWD");
-        assert_eq!(both(12_000, "KWD"), "KWD_12 | 12_KWD");
-        assert_eq!(both(123_456_789, "CHF"), "CHF_1,234,567.89 | 1.234.567,89_CHF");
-        assert_eq!(both(-9_500, "EUR"), "−€95 | −95_€");
-        assert_eq!(both(i64::MIN, "USD"), "−$92,233,720,368,547,758.08 | −92.233.720.368.547.758,08_$");
+        assert_eq!(in_both_languages(9_500, "EUR"), "€95 | 95_€");
+        assert_eq!(in_both_languages(9_550, "EUR"), "€95.50 | 95,50_€");
+        assert_eq!(in_both_languages(5, "GBP"), "£0.05 | 0,05_£");
+        assert_eq!(in_both_languages(0, "EUR"), "€0 | 0_€");
+        assert_eq!(in_both_languages(9_500, "JPY"), "¥9,500 | 9.500_¥");
+        assert_eq!(in_both_languages(12_345, "KWD"), "KWD_12.345 | 12,345_KWD");
+        assert_eq!(in_both_languages(12_000, "KWD"), "KWD_12 | 12_KWD");
+        assert_eq!(in_both_languages(123_456_789, "CHF"), "CHF_1,234,567.89 | 1.234.567,89_CHF");
+        assert_eq!(in_both_languages(-9_500, "EUR"), "−€95 | −95_€");
+        assert_eq!(in_both_languages(i64::MIN, "USD"), "−$92,233,720,368,547,758.08 | −92.233.720.368.547.758,08_$");
     }
 
     #[test]

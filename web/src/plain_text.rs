@@ -20,13 +20,13 @@ impl Words {
         Self(Language::choose(Some(language.code()), None))
     }
 
-    fn with(self, write: impl FnOnce(&Texts) -> Option<String>) -> Option<String> {
+    fn with_texts(self, write: impl FnOnce(&Texts) -> Option<String>) -> Option<String> {
         TEXTS.iter().flatten().find(|texts| texts.language == self.0).and_then(write)
     }
 
     /// Formats a message with variables.
     pub fn say(self, id: &str, values: &[(&str, &str)]) -> String {
-        self.with(|texts| texts.with(id, &values.iter().copied().collect()).ok()).unwrap_or_else(|| id.to_owned())
+        self.with_texts(|texts| texts.format_with(id, &values.iter().copied().collect()).ok()).unwrap_or_else(|| id.to_owned())
     }
 
     /// Formats a message without variables.
@@ -46,16 +46,16 @@ impl Words {
 
     /// `Sat 13 March 2027, 19:30`
     pub fn date(self, at: &Moment) -> String {
-        self.with(|texts| Some(Local::new(at).date(texts))).unwrap_or_default()
+        self.with_texts(|texts| Some(Local::new(at).date(texts))).unwrap_or_default()
     }
 
     /// `Saturday 13 March`
     pub fn day(self, at: &Moment) -> String {
-        self.with(|texts| Some(Local::new(at).day(texts))).unwrap_or_default()
+        self.with_texts(|texts| Some(Local::new(at).day(texts))).unwrap_or_default()
     }
 
     /// `19:30`
     pub fn clock(self, at: &Moment) -> String {
-        self.with(|texts| Some(Local::new(at).clock(texts))).unwrap_or_default()
+        self.with_texts(|texts| Some(Local::new(at).clock(texts))).unwrap_or_default()
     }
 }

@@ -40,13 +40,13 @@ pub fn render(view: &View, frame: &Frame) -> Result<String, RenderError> {
 
 /// Like [`render`], with optional [`PageDetails`].
 pub fn render_page(view: &View, frame: &Frame, details: &PageDetails) -> Result<String, RenderError> {
-    let template = pages(language_of(view, frame))?.get_template(template(view, details)).map_err(RenderError::new)?;
+    let template = environment_for(language_of(view, frame))?.get_template(template(view, details)).map_err(RenderError::new)?;
     template.render(context(view, frame, details)).map_err(RenderError::new)
 }
 
 /// Looks up a message without variables, such as a column header of an export.
 pub fn word(id: &str, language: Language) -> Result<String, RenderError> {
-    pages(language)?.render_str("{{ t(id) }}", context! { id }).map_err(RenderError::new)
+    environment_for(language)?.render_str("{{ t(id) }}", context! { id }).map_err(RenderError::new)
 }
 
 impl RenderError {
@@ -60,7 +60,7 @@ impl RenderError {
 struct Files;
 
 /// Templates are parsed once for each language, together with its texts.
-static PAGES: LazyLock<[(Language, Result<Environment<'static>, RenderError>); 2]> =
+static ENVIRONMENTS: LazyLock<[(Language, Result<Environment<'static>, RenderError>); 2]> =
     LazyLock::new(|| Language::OFFERED.map(|language| (language, environment(language))));
 
 fn template(view: &View, details: &PageDetails) -> &'static str {
@@ -115,8 +115,8 @@ fn language_of(view: &View, frame: &Frame) -> Language {
     if matches!(view, View::Api(_)) { Language::English } else { frame.language }
 }
 
-fn pages(language: Language) -> Result<&'static Environment<'static>, RenderError> {
-    let (_, pages) = PAGES.iter().find(|(offered, _)| *offered == language).unwrap_or(&PAGES[0]);
+fn environment_for(language: Language) -> Result<&'static Environment<'static>, RenderError> {
+    let (_, pages) = ENVIRONMENTS.iter().find(|(offered, _)| *offered == language).unwrap_or(&ENVIRONMENTS[0]);
     pages.as_ref().map_err(Clone::clone)
 }
 
@@ -137,7 +137,7 @@ fn context(view: &View, frame: &Frame, details: &PageDetails) -> Value {
     let seller =
         details.about.seller.as_ref().map(|seller| Frame { house: Some(seller.name.clone()), ..frame.clone() });
     context! {
-        view => data(view),
+        view => serialise_view(view),
         frame => Serde(seller.as_ref().unwrap_or(frame)),
         details => Serde(details),
         page => organiser_page(view, &details.organiser),
@@ -166,7 +166,7 @@ fn organiser_page(view: &View, details: &OrganiserDetails) -> Value {
     }
 }
 
-fn data(view: &View) -> Value {
+fn serialise_view(view: &View) -> Value {
     match view {
         View::Home(view) => Serde(view).into(),
         View::Event(view) => Serde(view).into(),
@@ -276,7 +276,7 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
         for name in args.args() {
             filled.set(name.to_owned(), words.argument(&args.get::<Value>(name)?));
         }
-        Ok(Value::from_safe_string(words.with(id, &filled)?))
+        Ok(Value::from_safe_string(words.format_with(id, &filled)?))
     });
 
     let words = with(texts);
@@ -319,14 +319,14 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
             "queue-opens-later"
         };
         let parts = [("clock", at.clock(&words)), ("day", at.day(&words))].into_iter().collect();
-        Ok(Value::from_safe_string(words.with(id, &parts)?))
+        Ok(Value::from_safe_string(words.format_with(id, &parts)?))
     });
 
     let words = with(texts);
-    pages.add_function("wait", move |seconds: u64| times::wait(seconds, &words));
+    pages.add_function("wait", move |seconds: u64| times::format_wait(seconds, &words));
     let words = with(texts);
-    pages.add_function("span", move |seconds: u64| times::span(seconds, &words));
-    pages.add_function("digits", times::digits);
+    pages.add_function("span", move |seconds: u64| times::format_duration(seconds, &words));
+    pages.add_function("digits", times::format_countdown);
     pages.add_function("countdown", countdown);
 
     let words = with(texts);
@@ -363,7 +363,7 @@ fn countdown(seconds: u64, args: Kwargs) -> Result<Value, Error> {
         let _ = write!(html, r#" data-spread="{spread}""#);
     }
     args.assert_all_used()?;
-    let _ = write!(html, ">{}</strong>", times::digits(seconds));
+    let _ = write!(html, ">{}</strong>", times::format_countdown(seconds));
     Ok(Value::from_safe_string(html))
 }
 

@@ -479,7 +479,7 @@ fn queue_page_auto_refreshes_without_scripts_unless_disabled() {
 }
 
 #[test]
-fn a_path_never_leads_to_another_host() {
+fn page_path_cannot_link_to_another_host() {
     for path in ["//evil.example/", "/\\evil.example", "https://evil.example", "javascript:alert(1)", ""] {
         let mut frame = Frame::new(Language::English, path, "key-1");
         frame.renew_after = Some(5);

@@ -66,7 +66,7 @@ impl Texts {
     }
 
     /// A message with its variables.
-    pub(crate) fn with(&self, id: &str, args: &FluentArgs<'_>) -> Result<String, TextError> {
+    pub(crate) fn format_with(&self, id: &str, args: &FluentArgs<'_>) -> Result<String, TextError> {
         #[cfg(test)]
         used::record(id);
         self.format(id, Some(args))

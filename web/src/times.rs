@@ -27,19 +27,19 @@ impl Local {
     /// `19:30`
     pub(crate) fn clock(&self, texts: &Texts) -> String {
         let time = format!("{}:{:02}", self.at.hour(), self.at.minute());
-        fill(texts, if self.has_zone { "clock" } else { "clock-utc" }, [("time", time)])
+        format_message(texts, if self.has_zone { "clock" } else { "clock-utc" }, [("time", time)])
     }
 
     /// `19:30:05`
     pub(crate) fn seconds(&self, texts: &Texts) -> String {
         let time = format!("{}:{:02}:{:02}", self.at.hour(), self.at.minute(), self.at.second());
-        fill(texts, if self.has_zone { "clock" } else { "clock-utc" }, [("time", time)])
+        format_message(texts, if self.has_zone { "clock" } else { "clock-utc" }, [("time", time)])
     }
 
     /// `Saturday 13 March`
     pub(crate) fn day(&self, texts: &Texts) -> String {
         let weekday = texts.word(&format!("weekday-{}", self.at.weekday().to_monday_one_offset())).to_owned();
-        fill(texts, "day", [("weekday", weekday), ("day", self.at.day().to_string()), ("month", self.month(texts))])
+        format_message(texts, "day", [("weekday", weekday), ("day", self.at.day().to_string()), ("month", self.month(texts))])
     }
 
     /// `Sat 13 March 2027, 19:30`
@@ -52,7 +52,7 @@ impl Local {
             ("year", self.at.year().to_string()),
             ("clock", self.clock(texts)),
         ];
-        fill(texts, "date", parts)
+        format_message(texts, "date", parts)
     }
 
     /// Whether this time and `seconds_before` earlier fall on the same local date.
@@ -68,7 +68,7 @@ impl Local {
 }
 
 /// Formats a configured duration: `2 minutes`, `90 seconds`, `24 hours`.
-pub(crate) fn span(seconds: u64, texts: &Texts) -> String {
+pub(crate) fn format_duration(seconds: u64, texts: &Texts) -> String {
     let (id, count) = match seconds {
         0..120 if seconds != 60 => ("span-seconds", seconds),
         0..7_200 if seconds != 3_600 => ("span-minutes", seconds.div_ceil(60)),
@@ -76,12 +76,12 @@ pub(crate) fn span(seconds: u64, texts: &Texts) -> String {
     };
     let mut args = FluentArgs::new();
     args.set("count", count);
-    texts.with(id, &args).unwrap_or_default()
+    texts.format_with(id, &args).unwrap_or_default()
 }
 
 /// Formats an estimated wait as a range from 0.8 to 1.25 times the estimate. Rounds to minutes, to ten minutes above
 /// one hour, and to hours above three hours.
-pub(crate) fn wait(seconds: u64, texts: &Texts) -> String {
+pub(crate) fn format_wait(seconds: u64, texts: &Texts) -> String {
     let (low, high) = (seconds.saturating_mul(4) / 5 / 60, seconds.saturating_mul(5).div_ceil(4).div_ceil(60));
     let (id, from, to) = match high {
         0..=60 => ("wait-minutes", low.max(1), high.max(2)),
@@ -91,18 +91,18 @@ pub(crate) fn wait(seconds: u64, texts: &Texts) -> String {
     let mut args = FluentArgs::new();
     args.set("from", from);
     args.set("to", to);
-    texts.with(id, &args).unwrap_or_default().replace(' ', "\u{a0}")
+    texts.format_with(id, &args).unwrap_or_default().replace(' ', "\u{a0}")
 }
 
 /// The digits of a countdown: `24:18`, `1:04:09`.
-pub(crate) fn digits(seconds: u64) -> String {
+pub(crate) fn format_countdown(seconds: u64) -> String {
     let (hours, minutes, seconds) = (seconds / 3_600, seconds / 60 % 60, seconds % 60);
     if hours > 0 { format!("{hours}:{minutes:02}:{seconds:02}") } else { format!("{minutes}:{seconds:02}") }
 }
 
 /// Cannot fail: a test checks that every language has these messages.
-fn fill<const N: usize>(texts: &Texts, id: &str, parts: [(&'static str, String); N]) -> String {
-    texts.with(id, &parts.into_iter().collect()).unwrap_or_default()
+fn format_message<const N: usize>(texts: &Texts, id: &str, parts: [(&'static str, String); N]) -> String {
+    texts.format_with(id, &parts.into_iter().collect()).unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -162,7 +162,7 @@ mod tests {
     #[test]
     fn durations_use_natural_units() {
         let [english, german] = texts();
-        let say = |seconds| format!("{} | {}", span(seconds, &english), span(seconds, &german));
+        let say = |seconds| format!("{} | {}", format_duration(seconds, &english), format_duration(seconds, &german));
         assert_eq!(say(1), "1 second | 1 Sekunde");
         assert_eq!(say(60), "1 minute | 1 Minute");
         assert_eq!(say(90), "90 seconds | 90 Sekunden");
@@ -172,9 +172,9 @@ mod tests {
     }
 
     #[test]
-    fn a_wait_is_a_range() {
+    fn estimated_wait_is_shown_as_range() {
         let [english, _] = texts();
-        let say = |seconds| wait(seconds, &english).replace('\u{a0}', " ");
+        let say = |seconds| format_wait(seconds, &english).replace('\u{a0}', " ");
         assert_eq!(say(50), "1 to 2 minutes");
         assert_eq!(say(600), "8 to 13 minutes");
         assert_eq!(say(4_000), "50 to 90 minutes");
@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn digits_count_down() {
-        assert_eq!([0, 8, 107, 1_458, 3_849].map(digits), ["0:00", "0:08", "1:47", "24:18", "1:04:09"]);
+    fn countdown_is_formatted_as_clock_time() {
+        assert_eq!([0, 8, 107, 1_458, 3_849].map(format_countdown), ["0:00", "0:08", "1:47", "24:18", "1:04:09"]);
     }
 }

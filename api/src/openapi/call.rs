@@ -246,7 +246,7 @@ impl Call {
             Some(Required::False) => codes.extend([Code::InvalidIdempotencyKey, Code::IdempotencyKeyReused]),
             None => {}
         }
-        codes.extend(path_param_names(self.short_path).filter_map(|name| path_param(name, self.short_path).absent));
+        codes.extend(path_param_names(self.short_path).filter_map(|name| path_param(name, self.short_path).not_found_code));
         if who != Who::Anybody {
             codes.extend([Code::TokenRequired, Code::TokenExpired, Code::InvalidToken, Code::GuestsNotAllowed]);
             codes.extend([Code::SessionOver, Code::OrganisationClosed]);
@@ -296,7 +296,7 @@ struct PathParam {
     about: &'static str,
     example: Value,
     /// The error code for an unknown value.
-    absent: Option<Code>,
+    not_found_code: Option<Code>,
     is_number: bool,
 }
 
@@ -304,7 +304,7 @@ fn path_param(name: &str, path: &str) -> PathParam {
     let id = |about, example: &str, absent| PathParam {
         about,
         example: example.into(),
-        absent: Some(absent),
+        not_found_code: Some(absent),
         is_number: false,
     };
     match name {
@@ -333,15 +333,15 @@ fn path_param(name: &str, path: &str) -> PathParam {
             id("The last part of the `redirectUrl`.", "order_0008000000005-pay_0000000000001", Code::NotFound)
         }
         "channel" => {
-            PathParam { about: "The name of the channel.", example: json!("press"), absent: None, is_number: false }
+            PathParam { about: "The name of the channel.", example: json!("press"), not_found_code: None, is_number: false }
         }
         _ if path.contains("/groups/") => {
             let about = "The number of the group.";
-            PathParam { about, example: json!(3), absent: Some(Code::NoSuchGroup), is_number: true }
+            PathParam { about, example: json!(3), not_found_code: Some(Code::NoSuchGroup), is_number: true }
         }
         _ => {
             let about = "The number of the node.";
-            PathParam { about, example: json!(2), absent: Some(Code::NoSuchNode), is_number: true }
+            PathParam { about, example: json!(2), not_found_code: Some(Code::NoSuchNode), is_number: true }
         }
     }
 }

@@ -22,7 +22,7 @@ pub(super) const GROUPS: &[Group] = &[
     Group {
         name: "Fair places",
         about: "Entry rules for joining a queue or, without one, holding seats.",
-        calls: entry,
+        calls: entry_rules,
     },
     Group { name: "Organisations", about: "The tenants of a cluster.", calls: organisations },
 ];
@@ -36,7 +36,7 @@ const ORGANISATION_ERRORS: [Code; 4] =
     [Code::SecondFactorRequired, Code::SignInAgain, Code::WrongOrganisation, Code::SessionOver];
 
 /// A free-form object whose fields are defined by an external standard.
-fn object(_: &mut Schemas) -> RefOr<Schema> {
+fn free_form_object(_: &mut Schemas) -> RefOr<Schema> {
     Object::builder()
         .schema_type(Type::Object)
         .additional_properties(Some(utoipa::openapi::schema::AdditionalProperties::FreeForm(true)))
@@ -106,7 +106,7 @@ fn sessions() -> Vec<Call> {
 }
 
 fn accounts() -> Vec<Call> {
-    let fresh = [
+    let needs_recent_sign_in = [
         call("closeAccount", "DELETE /account", "Deletes the account. Organisations keep their records of its orders.")
             .returns_empty(204, "Deleted")
             .errors(&[Code::LastAdmin]),
@@ -130,7 +130,7 @@ fn accounts() -> Vec<Call> {
             .returns_empty(204, "The membership has ended")
             .errors(&[Code::LastAdmin]),
     ];
-    let any = [
+    let any_session = [
         call("getAccount", "GET /account", "Returns the account.").returns::<UserBody>(200, "The account"),
         call("changeAccount", "PATCH /account", "Updates name, language and email preferences.")
             .takes::<AccountPatch>(json!({"reminders": false}))
@@ -162,8 +162,8 @@ fn accounts() -> Vec<Call> {
             .returns::<MembershipBody>(201, "The membership")
             .errors(&[Code::NoSuchSignIn, Code::OtherAddress, Code::LastAdmin]),
     ];
-    let fresh = fresh.into_iter().map(|call| call.errors(&[Code::SignInAgain]));
-    any.into_iter().chain(fresh).map(|call| call.errors(&[Code::WrongRole])).collect()
+    let needs_recent_sign_in = needs_recent_sign_in.into_iter().map(|call| call.errors(&[Code::SignInAgain]));
+    any_session.into_iter().chain(needs_recent_sign_in).map(|call| call.errors(&[Code::WrongRole])).collect()
 }
 
 fn invitation(id: &'static str, route: &'static str, summary: &'static str) -> Call {
@@ -245,15 +245,15 @@ fn oauth() -> Vec<Call> {
             "Issues an access token for `client_credentials`, or an ID token for an `authorization_code`.",
         )
         .about("Send the client id and secret in the form or with HTTP Basic authentication.")
-        .takes_as(FORM, object, json!({"grant_type": "client_credentials"}))
-        .returns_as(200, "application/json", Some(object), "As RFC 6749 says")
+        .takes_as(FORM, free_form_object, json!({"grant_type": "client_credentials"}))
+        .returns_as(200, "application/json", Some(free_form_object), "As RFC 6749 says")
         .errors(&[Code::InvalidClient, Code::InvalidGrant, Code::InvalidScope, Code::UnsupportedGrantType]),
         call(
             "getUserInfo",
             "GET /auth/userinfo",
             "Returns the user of an `authorization_code` access token, which is valid only here.",
         )
-        .returns_as(200, "application/json", Some(object), "The OpenID Connect UserInfo response")
+        .returns_as(200, "application/json", Some(free_form_object), "The OpenID Connect UserInfo response")
         .errors(&[Code::InvalidToken]),
         call(
             "vouch",
@@ -266,7 +266,7 @@ fn oauth() -> Vec<Call> {
     ]
 }
 
-fn entry() -> Vec<Call> {
+fn entry_rules() -> Vec<Call> {
     vec![
         call("getEntry", "GET /showtimes/{showtime}/entry", "Returns a sale's entry rules.")
             .returns::<EntryBody>(200, "The entry rules"),
@@ -295,7 +295,7 @@ fn entry() -> Vec<Call> {
             "GET /showtimes/{showtime}/challenge",
             "Returns a proof-of-work challenge (ALTCHA version 2).",
         )
-        .returns_as(200, "application/json", Some(object), "The challenge, valid for 30 minutes"),
+        .returns_as(200, "application/json", Some(free_form_object), "The challenge, valid for 30 minutes"),
         call(
             "addInvitationCodes",
             "POST /showtimes/{showtime}/invitation-codes",

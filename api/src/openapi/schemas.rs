@@ -13,7 +13,7 @@ use utoipa::{PartialSchema, ToSchema};
 /// The schemas registered so far, by their names in the document.
 #[derive(Default)]
 pub(super) struct Schemas {
-    found: BTreeMap<String, RefOr<Schema>>,
+    by_name: BTreeMap<String, RefOr<Schema>>,
     request: BTreeSet<String>,
     response: BTreeSet<String>,
     /// Names shared by two different schemas.
@@ -62,10 +62,10 @@ impl Schemas {
                 }
             });
             let name = public_name(&name).to_owned();
-            if self.found.get(&name).is_some_and(|known| *known != schema) {
+            if self.by_name.get(&name).is_some_and(|known| *known != schema) {
                 self.clashes.insert(name.clone());
             }
-            self.found.insert(name, schema);
+            self.by_name.insert(name, schema);
         }
         public_ref(&T::name())
     }
@@ -74,10 +74,10 @@ impl Schemas {
     pub(super) fn finish(mut self) -> BTreeMap<String, RefOr<Schema>> {
         self.response::<ProblemBody>();
         // Problems have extra fields that depend on the code.
-        if let Some(RefOr::T(Schema::Object(problem))) = self.found.get_mut("Problem") {
+        if let Some(RefOr::T(Schema::Object(problem))) = self.by_name.get_mut("Problem") {
             problem.additional_properties = Some(Box::new(AdditionalProperties::FreeForm(true)));
         }
-        let Self { mut found, request: asked, response: answered, .. } = self;
+        let Self { by_name: mut found, request: asked, response: answered, .. } = self;
         let simple: BTreeMap<_, _> = found
             .iter()
             .filter(|(_, schema)| is_simple(schema))

@@ -89,7 +89,7 @@ impl Buyer {
             channel: None,
             choice: SeatChoice::Named(vec![SeatId(self.number)]),
         });
-        let (outcome, took) = self.ask(command).await?;
+        let (outcome, took) = self.propose_timed(command).await?;
         match outcome {
             Outcome::Held { hold } => Ok((hold.hold, took)),
             other => panic!("a hold was answered by {other:?}"),
@@ -99,10 +99,10 @@ impl Buyer {
     /// Gives the seat back. Returns how long that took.
     pub(crate) async fn release(&self, hold: HoldId) -> Result<Duration, ProposeError> {
         let release = ReleaseHold { hold, user: UserId(u128::from(self.number) + 1) };
-        Ok(self.ask(ShardCommand::ReleaseHold(release)).await?.1)
+        Ok(self.propose_timed(ShardCommand::ReleaseHold(release)).await?.1)
     }
 
-    async fn ask(&self, command: ShardCommand) -> Result<(Outcome, Duration), ProposeError> {
+    async fn propose_timed(&self, command: ShardCommand) -> Result<(Outcome, Duration), ProposeError> {
         let begun = Instant::now();
         let envelope = Envelope { request: Some(next_request()), command };
         let (reply, _) = self.cluster.propose::<Shard>(self.showtime.group(), &envelope, TIMEOUT).await?;

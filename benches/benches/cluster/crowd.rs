@@ -44,7 +44,7 @@ impl Crowd {
     }
 
     /// Sends a request that was `due`, and repeats it for as long as the gateway says to. `None` after [`TIMEOUT`].
-    pub(crate) async fn ask(
+    pub(crate) async fn send(
         &self,
         step: &'static str,
         by: usize,
@@ -52,12 +52,12 @@ impl Crowd {
         request: Request<'_>,
     ) -> Option<Answer> {
         loop {
-            let asked = self.proxies[by % self.proxies.len()].ask(request);
+            let asked = self.proxies[by % self.proxies.len()].send(request);
             let answer =
                 tokio::time::timeout_at(due + TIMEOUT, asked).await.ok().and_then(Result::ok).unwrap_or_default();
             let is_answered = !matches!(answer.status, 0 | 503);
             let is_last = is_answered || due.elapsed() >= TIMEOUT;
-            self.note(step, answer.status, is_last.then(|| due.elapsed()));
+            self.record(step, answer.status, is_last.then(|| due.elapsed()));
             if is_last {
                 return is_answered.then_some(answer);
             }
@@ -66,7 +66,7 @@ impl Crowd {
         }
     }
 
-    fn note(&self, step: &'static str, status: u16, took: Option<Duration>) {
+    fn record(&self, step: &'static str, status: u16, took: Option<Duration>) {
         let mut steps = self.steps.lock().expect("no holder of this lock panics");
         let step = steps.entry(step).or_default();
         *step.statuses.entry(status).or_default() += 1;
@@ -97,13 +97,13 @@ impl Crowd {
     async fn join(&self, path: &str, number: usize, due: Instant) -> Option<Person> {
         let headers = format!("{FROM_A_PAGE}content-type: application/x-www-form-urlencoded\r\n");
         let form = format!("key={:032x}", next_request().0);
-        let answer = self.ask("join", number, due, Request::post(path, &headers, &form)).await?;
+        let answer = self.send("join", number, due, Request::post(path, &headers, &form)).await?;
         let cookie = answer.headers("set-cookie").find(|cookie| cookie.starts_with("session="))?.split(';').next()?;
         (answer.status == 303).then(|| Person { number, headers: format!("{FROM_A_PAGE}cookie: {cookie}\r\n") })
     }
 
     /// The median, the 99th percentile and the longest time of a step, and its answers in words.
-    pub(crate) fn figures(&self, step: &str) -> ([Duration; 3], String) {
+    pub(crate) fn statistics(&self, step: &str) -> ([Duration; 3], String) {
         let mut steps = self.steps.lock().expect("no holder of this lock panics");
         let Some(step) = steps.get_mut(step) else { return Default::default() };
         step.times.sort_unstable();
@@ -121,8 +121,8 @@ impl Crowd {
     }
 
     /// The [`figures`](Self::figures) as a line under [`HEADING`].
-    pub(crate) fn line(&self, step: &str) -> String {
-        let (times, answers) = self.figures(step);
+    pub(crate) fn table_row(&self, step: &str) -> String {
+        let (times, answers) = self.statistics(step);
         let [p50, p99, max] = times.map(millis);
         format!("{p50:>9.1} {p99:>9.1} {max:>9.1}  {answers}")
     }

@@ -30,7 +30,7 @@ fn print(nodes: &Nodes, done: u64, begun: Instant) {
     let mib = |bytes: u64| bytes as f64 / f64::from(1 << 20);
     let of = |part: &str| (1..=NODES).map(|id| disk_use(&nodes.data(id).join(part))).max().unwrap_or(0);
     let (log, checkpoints, all) = (of("wal"), of("checkpoint"), of("."));
-    let segments = (1..=NODES).map(|id| nodes.figure(id, "vestibule_node_log_segments")).fold(0.0, f64::max);
+    let segments = (1..=NODES).map(|id| nodes.metric(id, "vestibule_node_log_segments")).fold(0.0, f64::max);
     println!(
         "{done:>10} {:>8.0} {segments:>9.0} {:>9.1} {:>15.1} {:>10.1} {:>16.0}",
         begun.elapsed().as_secs_f64(),

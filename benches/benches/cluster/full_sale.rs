@@ -44,7 +44,7 @@ pub(crate) async fn run(args: &Sizes) {
     let nodes = Nodes::start(1);
     nodes.settle(&nodes.client()).await;
     let gateways = [Gateway::start(&nodes).await, Gateway::start(&nodes).await];
-    let sale = Arc::new(OnSale::with_line(&nodes, &gateways[0], 3 * args.buyers, args.buyers).await);
+    let sale = Arc::new(OnSale::with_queue(&nodes, &gateways[0], 3 * args.buyers, args.buyers).await);
     let crowd = Crowd::new(&gateways);
     let buyers = crowd.arrive(&sale, args.buyers, ARRIVALS).await;
     let waiting = crowd.arrive(&sale, args.waiting, ARRIVALS).await;
@@ -58,12 +58,12 @@ pub(crate) async fn run(args: &Sizes) {
     polling.abort();
     println!("{} bought in {:.0?}, while {} waited", args.buyers, begun.elapsed(), args.waiting);
     println!("{:>7} {HEADING}", "step");
-    STEPS.iter().for_each(|step| println!("{step:>7} {}", crowd.line(step)));
+    STEPS.iter().for_each(|step| println!("{step:>7} {}", crowd.table_row(step)));
     assert!(crowd.is_always("status", 200), "somebody who waited got no status");
 
     let bought: Vec<Bought> = bought.into_iter().map(|bought| bought.expect("everybody has bought")).collect();
-    let (_, report) = gateways[1].ask("GET", &sale.path("report"), &sale.token, "").await.expect("an answer");
-    check_books(&serde_json::from_str(&report).expect("JSON"), &bought, args.buyers + args.waiting);
+    let (_, report) = gateways[1].send("GET", &sale.path("report"), &sale.token, "").await.expect("an answer");
+    check_sales_report(&serde_json::from_str(&report).expect("JSON"), &bought, args.buyers + args.waiting);
 }
 
 /// Those who wait ask one after the other, again and again.
@@ -75,7 +75,7 @@ async fn poll(crowd: Arc<Crowd>, path: String, waiting: Vec<Person>, every: Dura
         sleep_until(due).await;
         let (crowd, path, person) = (crowd.clone(), path.clone(), person.clone());
         tokio::spawn(async move {
-            crowd.ask("status", person.number, due, Request { headers: &person.headers, ..Request::get(&path) }).await
+            crowd.send("status", person.number, due, Request { headers: &person.headers, ..Request::get(&path) }).await
         });
     }
 }
@@ -113,7 +113,7 @@ impl Buyer {
         let accept = if step == "seats" { "accept: application/vnd.vestibule.seats.compact+json\r\n" } else { "" };
         let headers = format!("{}{accept}", self.person.headers);
         let request = Request { method, path: &path, headers: &headers, key: Some(self.steps), body };
-        let answer = self.crowd.ask(step, self.person.number, due, request).await.expect("an answer");
+        let answer = self.crowd.send(step, self.person.number, due, request).await.expect("an answer");
         assert!(answer.status < 300, "{step}: {} {}", answer.status, answer.body());
         answer
     }
@@ -125,7 +125,7 @@ fn share(seed: u64) -> f64 {
     (mixed ^ mixed >> 32).wrapping_mul(0xd6e8_feb8_6659_fd93) as f64 / 2_f64.powi(64)
 }
 
-fn check_books(report: &Value, bought: &[Bought], joined: usize) {
+fn check_sales_report(report: &Value, bought: &[Bought], joined: usize) {
     let seats: BTreeSet<&String> = bought.iter().flat_map(|bought| &bought.seats).collect();
     let amount: i64 = bought.iter().map(|bought| bought.amount).sum();
     let all =

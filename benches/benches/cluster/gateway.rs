@@ -43,7 +43,7 @@ impl Gateway {
         let process = command.stdout(Stdio::null()).spawn().expect("the binary starts");
         let gateway = Self { process, address };
         let deadline = Instant::now() + TIMEOUT;
-        while gateway.ask("GET", "/health/ready", "", "").await.is_none_or(|(status, _)| status != 200) {
+        while gateway.send("GET", "/health/ready", "", "").await.is_none_or(|(status, _)| status != 200) {
             assert!(Instant::now() < deadline, "the gateway is not ready");
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
@@ -51,7 +51,7 @@ impl Gateway {
     }
 
     /// One request on a connection of its own: the status and the body. `None` if there is no answer.
-    pub(crate) async fn ask(&self, method: &str, path: &str, token: &str, body: &str) -> Option<(u16, String)> {
+    pub(crate) async fn send(&self, method: &str, path: &str, token: &str, body: &str) -> Option<(u16, String)> {
         let mut stream = TcpStream::connect(self.address).await.ok()?;
         let head = format!(
             "{method} {path} HTTP/1.1\r\nhost: bench\r\nconnection: close\r\nauthorization: Bearer {token}\r\n\
@@ -77,7 +77,7 @@ impl Gateway {
 }
 
 /// Runs a program, and returns what it prints.
-pub(crate) fn printed(command: &mut Command) -> String {
+pub(crate) fn capture_output(command: &mut Command) -> String {
     let output = command.output().expect("it runs");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).expect("text").trim().to_owned()
@@ -94,25 +94,25 @@ pub(crate) struct OnSale {
 
 impl OnSale {
     /// Creates a sale without a queue.
-    pub(crate) async fn without_line(nodes: &Nodes, gateway: &Gateway, seats: usize) -> Self {
+    pub(crate) async fn without_queue(nodes: &Nodes, gateway: &Gateway, seats: usize) -> Self {
         Self::new(nodes, gateway, seats, &["--method", "passthrough"]).await
     }
 
     /// Creates a sale with an open queue that admits `inside` buyers at a time.
-    pub(crate) async fn with_line(nodes: &Nodes, gateway: &Gateway, seats: usize, inside: usize) -> Self {
+    pub(crate) async fn with_queue(nodes: &Nodes, gateway: &Gateway, seats: usize, inside: usize) -> Self {
         Self::new(nodes, gateway, seats, &["--rate-per-minute", "600000", "--max-active", &inside.to_string()]).await
     }
 
     async fn new(nodes: &Nodes, gateway: &Gateway, seats: usize, options: &[&str]) -> Self {
         let plan = nodes.beside().join("arena.json");
-        let text = printed(nodes.command().args(["plan", "arena", "--seats", &seats.to_string()]));
+        let text = capture_output(nodes.command().args(["plan", "arena", "--seats", &seats.to_string()]));
         fs::write(&plan, text).expect("a file");
-        let token = printed(nodes.command().args(["ctl", "token", "--nodes", &nodes.addresses()]));
+        let token = capture_output(nodes.command().args(["ctl", "token", "--nodes", &nodes.addresses()]));
         let url = format!("http://{}", gateway.address);
         let mut command = nodes.command();
         command.args(["ctl", "sell", "--url", &url, "--token", &token, "--json"]).args(options);
         command.args(["--hold-seconds", "3600", "--plan"]).arg(&plan);
-        let sold: Value = serde_json::from_str(&printed(&mut command)).expect("a line of JSON");
+        let sold: Value = serde_json::from_str(&capture_output(&mut command)).expect("a line of JSON");
         let showtime: ShowtimeId = sold["showtimeId"].as_str().and_then(|id| id.parse().ok()).expect("an id");
 
         let (cluster, query): (Arc<dyn Cluster>, _) = (nodes.client(), ShardQuery::SeatMap(showtime));

@@ -2,10 +2,10 @@
 //! the costs per item is 1.
 
 use crate::buyers::{create, layout_of, open_showtime};
-use crate::gateway::{Gateway, OnSale, printed};
-use crate::load::{Repeater, grpc_buyers, measure};
+use crate::gateway::{Gateway, OnSale, capture_output};
+use crate::load::{FixedRequestClient, grpc_buyers, measure};
 use crate::processes::{NODES, Nodes, cpu_time, memory};
-use crate::searches::announce;
+use crate::searches::fill_catalogue;
 use clap::{Args, ValueEnum};
 use futures::StreamExt;
 use http_body_util::{BodyExt, Empty};
@@ -74,7 +74,7 @@ pub(crate) async fn run(args: &Sizes) {
         let [usual, more] = part.sizes();
         let [[bytes, micros], [more_bytes, more_micros]] = [usual, more].map(|size| {
             let mut command = Command::new(std::env::current_exe().expect("a program knows where it is"));
-            let text = printed(command.args(["growth", &name, "--size", &size.to_string()]));
+            let text = capture_output(command.args(["growth", &name, "--size", &size.to_string()]));
             let figures = text.lines().last().and_then(|line| line.split_once(' ')).expect("two figures");
             [figures.0, figures.1].map(|figure| figure.parse::<f64>().expect("a number"))
         });
@@ -198,7 +198,7 @@ async fn streams(count: usize) -> Cost {
     for _ in 0..GATEWAYS {
         gateways.push(Gateway::with_options(&nodes, &["--streams", &count.to_string()]).await);
     }
-    let path = OnSale::with_line(&nodes, &gateways[0], 1_000, 500).await.path("queue/live");
+    let path = OnSale::with_queue(&nodes, &gateways[0], 1_000, 500).await.path("queue/live");
     let used = || gateways.iter().map(|gateway| cpu_time(gateway.id())).sum::<Duration>();
     let taken = || gateways.iter().map(Gateway::memory).sum::<f64>();
     let before = (taken(), used());
@@ -226,14 +226,14 @@ async fn events(count: usize) -> Cost {
     let nodes = Nodes::start(1);
     let cluster = nodes.client();
     nodes.settle(&cluster).await;
-    announce(&*cluster, count).await;
+    fill_catalogue(&*cluster, count).await;
     let gateway = Gateway::start(&nodes).await;
     let before = gateway.memory();
     // The first search loads the catalogue cache. Each query differs, because results are cached.
     let mut times = Vec::new();
     for number in 0..100 {
         let path = format!("/api/v1/events?q=evening+nowhere{number}");
-        times.push(measure(Repeater::many(gateway.address, &path, "", 1).await, Duration::ZERO).await.p50);
+        times.push(measure(FixedRequestClient::many(gateway.address, &path, "", 1).await, Duration::ZERO).await.p50);
     }
     times.sort_unstable();
     Cost { bytes: gateway.memory() - before, time: crate::quantile(&times, 0.5) }

@@ -37,15 +37,15 @@ struct Counts {
 
 fn counts(nodes: &Nodes) -> Vec<Counts> {
     let of = |id| Counts {
-        syncs: nodes.figure(id, "vestibule_node_log_sync_records_count"),
-        records: nodes.figure(id, "vestibule_node_log_sync_records_sum"),
-        entries: nodes.figure(id, "vestibule_node_batch_commands_count"),
-        commands: nodes.figure(id, "vestibule_node_batch_commands_sum"),
+        syncs: nodes.metric(id, "vestibule_node_log_sync_records_count"),
+        records: nodes.metric(id, "vestibule_node_log_sync_records_sum"),
+        entries: nodes.metric(id, "vestibule_node_batch_commands_count"),
+        commands: nodes.metric(id, "vestibule_node_batch_commands_sum"),
     };
     (1..=NODES).map(of).collect()
 }
 
-fn grown(before: &[Counts], after: &[Counts], what: impl Fn(&Counts) -> f64) -> f64 {
+fn counter_increase(before: &[Counts], after: &[Counts], what: impl Fn(&Counts) -> f64) -> f64 {
     after.iter().map(&what).sum::<f64>() - before.iter().map(&what).sum::<f64>()
 }
 
@@ -90,11 +90,11 @@ async fn measure(nodes: &Nodes, cluster: &Arc<GrpcCluster>, showtimes: &[Showtim
         millis(quantile(&times, 0.5)),
         millis(quantile(&times, 0.99)),
         millis(quantile(&times, 1.0)),
-        grown(&before, &after, |counts| counts.commands) / grown(&before, &after, |counts| counts.entries).max(1.0),
-        grown(&before, &after, |counts| counts.records) / grown(&before, &after, |counts| counts.syncs).max(1.0),
+        counter_increase(&before, &after, |counts| counts.commands) / counter_increase(&before, &after, |counts| counts.entries).max(1.0),
+        counter_increase(&before, &after, |counts| counts.records) / counter_increase(&before, &after, |counts| counts.syncs).max(1.0),
         // Every node writes every entry once. Records include commit points.
-        grown(&before, &after, |counts| counts.entries) * NODES as f64
-            / grown(&before, &after, |counts| counts.syncs).max(1.0),
+        counter_increase(&before, &after, |counts| counts.entries) * NODES as f64
+            / counter_increase(&before, &after, |counts| counts.syncs).max(1.0),
         cpu_used.as_micros() as f64 / times.len().max(1) as f64,
         refused,
     );

@@ -76,7 +76,7 @@ impl Connection {
     }
 
     /// Sends a request, and reads its answer, which has to say its length.
-    pub(crate) async fn ask(&mut self, request: Request<'_>) -> io::Result<&Answer> {
+    pub(crate) async fn send(&mut self, request: Request<'_>) -> io::Result<&Answer> {
         let Request { method, path, headers, key, body } = request;
         self.sent.clear();
         write!(self.sent, "{method} {path} HTTP/1.1\r\nhost: bench\r\n{headers}")?;
@@ -131,20 +131,20 @@ impl Proxy {
         Self { address, idle: Mutex::default(), free: Semaphore::new(count) }
     }
 
-    pub(crate) async fn ask(&self, request: Request<'_>) -> io::Result<Answer> {
+    pub(crate) async fn send(&self, request: Request<'_>) -> io::Result<Answer> {
         let _turn = self.free.acquire().await.map_err(io::Error::other)?;
         let idle = self.idle.lock().expect("no holder of this lock panics").pop();
         if let Some(connection) = idle
             // The gateway closes connections that are idle for long.
-            && let Ok(answer) = self.ask_on(connection, request).await
+            && let Ok(answer) = self.send_on(connection, request).await
         {
             return Ok(answer);
         }
-        self.ask_on(Connection::open(self.address).await?, request).await
+        self.send_on(Connection::open(self.address).await?, request).await
     }
 
-    async fn ask_on(&self, mut connection: Connection, request: Request<'_>) -> io::Result<Answer> {
-        let answer = connection.ask(request).await?.clone();
+    async fn send_on(&self, mut connection: Connection, request: Request<'_>) -> io::Result<Answer> {
+        let answer = connection.send(request).await?.clone();
         self.idle.lock().expect("no holder of this lock panics").push(connection);
         Ok(answer)
     }

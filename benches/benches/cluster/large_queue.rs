@@ -313,8 +313,8 @@ async fn measure(args: &Sizes, is_remembered: bool) {
         draw_secret: [7; 32],
     });
     let envelope = Envelope { request: Some(next_request()), command };
-    let ask: &dyn Cluster = &*cluster;
-    let created = ask.propose::<Shard>(GROUP, &envelope, TIMEOUT).await.expect("the group answers");
+    let request: &dyn Cluster = &*cluster;
+    let created = request.propose::<Shard>(GROUP, &envelope, TIMEOUT).await.expect("the group answers");
     created.0.result.expect("the showtime is new");
     drop(cluster);
     running.node.shutdown().await.expect("it stops cleanly");

@@ -88,7 +88,7 @@ impl HttpBuyer {
         let mut buyers = Vec::new();
         for seat in &sale.seats[..count as usize] {
             let mut connection = Connection::open(gateway.address).await.expect("the gateway takes it");
-            let guest = connection.ask(Request::post("/api/v1/auth/guest", "", "")).await.expect("an answer");
+            let guest = connection.send(Request::post("/api/v1/auth/guest", "", "")).await.expect("an answer");
             let authorization = format!("authorization: Bearer {}\r\n", guest.text("accessToken"));
             let (holds, wish) = (sale.path("holds"), serde_json::json!({"seats": [seat]}).to_string());
             buyers.push(Self { connection, authorization, holds, wish, key: next_request().0 as u64 >> 1 });
@@ -101,23 +101,23 @@ impl Client for HttpBuyer {
     async fn round(&mut self, times: &mut Vec<Duration>) {
         self.key += 1;
         let hold = Request { key: Some(self.key), ..Request::post(&self.holds, &self.authorization, &self.wish) };
-        let held = timed(times, self.connection.ask(hold)).await.expect("an answer");
+        let held = timed(times, self.connection.send(hold)).await.expect("an answer");
         assert_eq!(held.status, 201, "{}", held.body());
         let path = format!("/api/v1/holds/{}", held.text("holdId"));
         let release = Request { method: "DELETE", ..Request::post(&path, &self.authorization, "") };
-        let released = timed(times, self.connection.ask(release)).await.expect("an answer");
+        let released = timed(times, self.connection.send(release)).await.expect("an answer");
         assert_eq!(released.status, 204, "{}", released.body());
     }
 }
 
 /// Sends the same request again and again: a GET, or a POST if it has a body.
-pub(crate) struct Repeater {
+pub(crate) struct FixedRequestClient {
     connection: Connection,
     path: String,
     body: &'static str,
 }
 
-impl Repeater {
+impl FixedRequestClient {
     pub(crate) async fn many(address: SocketAddr, path: &str, body: &'static str, count: u32) -> Vec<Self> {
         let mut clients = Vec::new();
         for _ in 0..count {
@@ -128,11 +128,11 @@ impl Repeater {
     }
 }
 
-impl Client for Repeater {
+impl Client for FixedRequestClient {
     async fn round(&mut self, times: &mut Vec<Duration>) {
         let request =
             if self.body.is_empty() { Request::get(&self.path) } else { Request::post(&self.path, "", self.body) };
-        let answer = timed(times, self.connection.ask(request)).await.expect("an answer");
+        let answer = timed(times, self.connection.send(request)).await.expect("an answer");
         assert_eq!(answer.status, 200, "{}", answer.body());
     }
 }

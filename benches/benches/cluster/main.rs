@@ -34,14 +34,14 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 #[derive(Debug, Parser)]
 struct Args {
     #[command(subcommand)]
-    what: Option<What>,
+    what: Option<Benchmark>,
     /// Given by cargo.
     #[arg(long, hide = true, global = true)]
     bench: bool,
 }
 
 #[derive(Debug, Subcommand)]
-enum What {
+enum Benchmark {
     /// Durable holds, from one command in flight to many.
     Holds(holds::Sizes),
     /// Time from killing a leader to the next accepted hold.
@@ -101,22 +101,22 @@ async fn main() {
     for what in chosen {
         println!("\n# {what:?}");
         match what {
-            What::Holds(sizes) => holds::run(&sizes).await,
-            What::Failover(sizes) => failover::run(&sizes).await,
-            What::Idle(sizes) => idle::run(&sizes).await,
-            What::DiskUse(sizes) => disk_use::run(&sizes).await,
-            What::Places(sizes) => large_queue::run(&sizes).await,
-            What::Streams(sizes) => streams::run(&sizes).await,
-            What::Searches(sizes) => searches::run(&sizes).await,
-            What::Peers(sizes) => peers::run(&sizes).await,
-            What::Profile(sizes) => profile::run(&sizes).await,
-            What::Opening(sizes) => opening::run(&sizes).await,
-            What::SignIns(sizes) => sign_ins::run(&sizes).await,
-            What::Night(sizes) => full_sale::run(&sizes).await,
-            What::Growth(sizes) => growth::run(&sizes).await,
-            What::Scale(sizes) => scale::run(&sizes).await,
-            What::Relay(sizes) => relay::run(&sizes).await,
-            What::Bare { address } => peers::bare::serve(address).await,
+            Benchmark::Holds(sizes) => holds::run(&sizes).await,
+            Benchmark::Failover(sizes) => failover::run(&sizes).await,
+            Benchmark::Idle(sizes) => idle::run(&sizes).await,
+            Benchmark::DiskUse(sizes) => disk_use::run(&sizes).await,
+            Benchmark::Places(sizes) => large_queue::run(&sizes).await,
+            Benchmark::Streams(sizes) => streams::run(&sizes).await,
+            Benchmark::Searches(sizes) => searches::run(&sizes).await,
+            Benchmark::Peers(sizes) => peers::run(&sizes).await,
+            Benchmark::Profile(sizes) => profile::run(&sizes).await,
+            Benchmark::Opening(sizes) => opening::run(&sizes).await,
+            Benchmark::SignIns(sizes) => sign_ins::run(&sizes).await,
+            Benchmark::Night(sizes) => full_sale::run(&sizes).await,
+            Benchmark::Growth(sizes) => growth::run(&sizes).await,
+            Benchmark::Scale(sizes) => scale::run(&sizes).await,
+            Benchmark::Relay(sizes) => relay::run(&sizes).await,
+            Benchmark::Bare { address } => peers::bare::serve(address).await,
         }
     }
 }

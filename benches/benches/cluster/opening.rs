@@ -42,14 +42,14 @@ pub(crate) async fn run(args: &Sizes) {
     let (mut carried, mut too_many) = (0.0, None);
     let mut rate = args.people as f64 / args.seconds as f64;
     for tried in 0..=args.tries {
-        let sale = OnSale::with_line(&nodes, &gateways[0], 20_000, 500).await;
+        let sale = OnSale::with_queue(&nodes, &gateways[0], 20_000, 500).await;
         let (crowd, count) = (Crowd::new(&gateways), (rate * args.seconds as f64) as usize);
         let people = crowd.arrive(&sale, count, rate).await;
         let placed = places(&*cluster, &sale, &people).await;
-        println!("{rate:>9.0} {count:>9} {placed:>9} {}", crowd.line("join"));
+        println!("{rate:>9.0} {count:>9} {placed:>9} {}", crowd.table_row("join"));
         assert_eq!(placed, people.len(), "somebody was told of a place, and has none of their own");
         assert!(tried > 0 || placed == count, "somebody of the crowd that was named got no place");
-        let ([_, p99, _], _) = crowd.figures("join");
+        let ([_, p99, _], _) = crowd.statistics("join");
         if placed == count && p99 < P99_MAX {
             carried = rate;
         } else {

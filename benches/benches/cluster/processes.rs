@@ -215,7 +215,7 @@ impl Nodes {
     }
 
     /// A metric of a node, summed over its groups.
-    pub(crate) fn figure(&self, id: usize, name: &str) -> f64 {
+    pub(crate) fn metric(&self, id: usize, name: &str) -> f64 {
         let text = get(self.metrics[id - 1], "/metrics").expect("the node serves its figures");
         let is_it =
             |line: &&str| line.strip_prefix(name).is_some_and(|rest| rest.starts_with(' ') || rest.starts_with('{'));

@@ -3,7 +3,7 @@
 //! Relay, receivers and crowd run on this machine too. Where cores are few they take time from the sale, so the processor
 //! time of nodes and gateway says more about a cluster whose relay runs elsewhere.
 
-use crate::gateway::{Gateway, OnSale, printed};
+use crate::gateway::{Gateway, OnSale, capture_output};
 use crate::peers::servers::free_address;
 use crate::processes::{Nodes, TIMEOUT, cpu_time, get};
 use crate::{millis, quantile};
@@ -88,7 +88,7 @@ async fn sell(args: &Sizes, kind: Kind, seed: u32, turn: Duration, brokers: &mut
     let nodes = Nodes::built_with(1, if args.no_brokers { &[] } else { &["--features", "vestibule/brokers"] });
     nodes.settle(&nodes.client()).await;
     let gateway = Gateway::with_options(&nodes, &["--webhook-hosts", "127.0.0.1"]).await;
-    let sale = OnSale::with_line(&nodes, &gateway, 5 * args.buyers.max(200) as usize, 500).await;
+    let sale = OnSale::with_queue(&nodes, &gateway, 5 * args.buyers.max(200) as usize, 500).await;
     let (smtp, endpoint) = (FakeSmtp::start().await, FakeEndpoint::start().await);
     let mut relay = None;
     if kind != Kind::Without {
@@ -100,7 +100,7 @@ async fn sell(args: &Sizes, kind: Kind, seed: u32, turn: Duration, brokers: &mut
         }
         assert!(relay.is_some(), "the relay does not start");
         let added = json!({"url": endpoint.url(), "events": ["*"]}).to_string();
-        let answer = gateway.ask("POST", "/api/v1/webhook-endpoints", &sale.token, &added).await;
+        let answer = gateway.send("POST", "/api/v1/webhook-endpoints", &sale.token, &added).await;
         assert!(matches!(answer, Some((201, _))), "{answer:?}");
     }
     // A new endpoint gets events from a second later on.
@@ -116,7 +116,7 @@ async fn sell(args: &Sizes, kind: Kind, seed: u32, turn: Duration, brokers: &mut
     // Nobody keeps a place inside that others would have to wait for.
     rush.args(["--gone", "0%", "--abandon", "0%", "--wait-expiry", "0", "--json"]);
     let before = used();
-    let mut rush = tokio::task::spawn_blocking(move || printed(&mut rush));
+    let mut rush = tokio::task::spawn_blocking(move || capture_output(&mut rush));
     let mut trouble = async |step: Option<usize>| {
         let of = |receiver: usize| step.and_then(|step| TURNS[(step + receiver) % TURNS.len()]);
         smtp.trouble(of(0));
@@ -151,10 +151,10 @@ async fn sell(args: &Sizes, kind: Kind, seed: u32, turn: Duration, brokers: &mut
 
 /// Retries dead letters until nothing waits.
 async fn drain(nodes: &Nodes, gateway: &Gateway) {
-    let token = printed(nodes.command().args(["ctl", "token", "--admin", "--nodes", &nodes.addresses()]));
+    let token = capture_output(nodes.command().args(["ctl", "token", "--admin", "--nodes", &nodes.addresses()]));
     let deadline = Instant::now() + 5 * TIMEOUT;
     loop {
-        let (_, view) = gateway.ask("GET", "/api/v1/admin/sinks", &token, "").await.expect("an answer");
+        let (_, view) = gateway.send("GET", "/api/v1/admin/sinks", &token, "").await.expect("an answer");
         let view: Value = serde_json::from_str(&view).expect("JSON");
         let sinks = view["sinks"].as_array().expect("a list");
         if sinks.iter().all(|sink| sink["parked"] == 0 && sink["waitingSince"].is_null()) {
@@ -162,7 +162,7 @@ async fn drain(nodes: &Nodes, gateway: &Gateway) {
         }
         for name in sinks.iter().filter(|sink| sink["parked"] != 0).filter_map(|sink| sink["sink"].as_str()) {
             let path = format!("/api/v1/admin/sinks/{name}/dead-letters");
-            gateway.ask("POST", &path, &token, r#"{"action": "retry"}"#).await;
+            gateway.send("POST", &path, &token, r#"{"action": "retry"}"#).await;
         }
         assert!(Instant::now() < deadline, "not all is sent: {view}");
         sleep(Duration::from_millis(250)).await;

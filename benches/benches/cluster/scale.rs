@@ -6,7 +6,7 @@ use crate::buyers::next_request;
 use crate::crowd::FROM_A_PAGE;
 use crate::gateway::{Gateway, OnSale};
 use crate::http::{Connection, Request};
-use crate::load::{Client, HttpBuyer, Repeater, measure, timed};
+use crate::load::{Client, HttpBuyer, FixedRequestClient, measure, timed};
 use crate::processes::{Nodes, cpu_time, memory};
 use clap::Args;
 use std::time::{Duration, Instant};
@@ -40,17 +40,17 @@ impl Client for Joiner {
     async fn round(&mut self, times: &mut Vec<Duration>) {
         let headers = format!("{FROM_A_PAGE}content-type: application/x-www-form-urlencoded\r\n");
         let form = format!("key={:032x}", next_request().0);
-        let answer = timed(times, self.connection.ask(Request::post(&self.path, &headers, &form))).await;
+        let answer = timed(times, self.connection.send(Request::post(&self.path, &headers, &form))).await;
         assert_eq!(answer.expect("an answer").status, 303);
     }
 }
 
 /// What was used so far: seconds, processor seconds of all nodes and of the gateway, bytes over loopback, commands, and
 /// entries.
-type Used = [f64; 6];
+type ResourceUsage = [f64; 6];
 
-fn used(nodes: &Nodes, gateway: &Gateway, begun: Instant) -> Used {
-    let figure = |name| (1..=nodes.pids().len()).map(|id| nodes.figure(id, name)).sum();
+fn used(nodes: &Nodes, gateway: &Gateway, begun: Instant) -> ResourceUsage {
+    let figure = |name| (1..=nodes.pids().len()).map(|id| nodes.metric(id, name)).sum();
     let devices = std::fs::read_to_string("/proc/net/dev").expect("this is Linux");
     let loopback =
         devices.lines().find_map(|line| line.trim().strip_prefix("lo:")?.split_whitespace().next()?.parse().ok());
@@ -65,7 +65,7 @@ fn used(nodes: &Nodes, gateway: &Gateway, begun: Instant) -> Used {
 }
 
 /// What is used while `work` is done.
-async fn during<T>(nodes: &Nodes, gateway: &Gateway, work: impl Future<Output = T>) -> (Used, T) {
+async fn measure_usage<T>(nodes: &Nodes, gateway: &Gateway, work: impl Future<Output = T>) -> (ResourceUsage, T) {
     let begun = Instant::now();
     let before = used(nodes, gateway, begun);
     let done = work.await;
@@ -74,7 +74,7 @@ async fn during<T>(nodes: &Nodes, gateway: &Gateway, work: impl Future<Output = 
 }
 
 /// Prints what a request costs. Each list of clients has its turn.
-async fn line(what: &str, nodes: &Nodes, gateway: &Gateway, idle: Used, turns: Vec<Vec<impl Client>>, span: Duration) {
+async fn line(what: &str, nodes: &Nodes, gateway: &Gateway, idle: ResourceUsage, turns: Vec<Vec<impl Client>>, span: Duration) {
     let turn = span / turns.len() as u32;
     let work = async {
         let mut count = 0;
@@ -83,7 +83,7 @@ async fn line(what: &str, nodes: &Nodes, gateway: &Gateway, idle: Used, turns: V
         }
         count as f64
     };
-    let (all, count) = during(nodes, gateway, work).await;
+    let (all, count) = measure_usage(nodes, gateway, work).await;
     let each = |at: usize| (all[at] - idle[at] * all[0] / idle[0]).max(0.0) / count;
     let (size, batch) = (nodes.pids().len(), all[4] / all[5].max(1.0));
     println!(
@@ -105,12 +105,12 @@ pub(crate) async fn run(args: &Sizes) {
         let gateway = Gateway::start(&nodes).await;
         let (mut open, mut lines) = (Vec::new(), Vec::new());
         for _ in 0..args.shows {
-            open.push(OnSale::without_line(&nodes, &gateway, 2_000).await);
-            lines.push(OnSale::with_line(&nodes, &gateway, 2_000, 100).await);
+            open.push(OnSale::without_queue(&nodes, &gateway, 2_000).await);
+            lines.push(OnSale::with_queue(&nodes, &gateway, 2_000, 100).await);
         }
         // Checkpoints, and the spreading of leaders, do not belong to an idle cluster.
         tokio::time::sleep(Duration::from_secs(5)).await;
-        let (idle, ()) = during(&nodes, &gateway, tokio::time::sleep(span)).await;
+        let (idle, ()) = measure_usage(&nodes, &gateway, tokio::time::sleep(span)).await;
         let (share, mib) =
             (100.0 * idle[1] / idle[0], nodes.pids().into_iter().map(memory).sum::<f64>() / f64::from(1 << 20));
         println!(
@@ -137,7 +137,7 @@ pub(crate) async fn run(args: &Sizes) {
         line("join", &nodes, &gateway, idle, turns, span).await;
         let mut turns = Vec::new();
         for sale in &lines {
-            turns.push(Repeater::many(gateway.address, &sale.path("queue"), "", args.in_flight).await);
+            turns.push(FixedRequestClient::many(gateway.address, &sale.path("queue"), "", args.in_flight).await);
         }
         line("status", &nodes, &gateway, idle, turns, span).await;
     }

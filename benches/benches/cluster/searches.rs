@@ -37,17 +37,17 @@ const PAUSE: Duration = Duration::from_millis(10);
 /// A word that is in no event, so all of them have to be looked at.
 const NOWHERE: &str = "nowhere";
 
-async fn tell(cluster: &dyn Cluster, command: DirectoryCommand) -> Outcome {
+async fn propose_to_directory(cluster: &dyn Cluster, command: DirectoryCommand) -> Outcome {
     let envelope = Envelope { request: Some(next_request()), command };
     let reply = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await;
     reply.expect("the directory answers").0.result.expect("it is granted")
 }
 
 /// Fills the catalogue with events of some hundred words.
-pub(crate) async fn announce(cluster: &dyn Cluster, count: usize) {
+pub(crate) async fn fill_catalogue(cluster: &dyn Cluster, count: usize) {
     let by = UserId(1);
     let command = DirectoryCommand::CreateOrganisation(CreateOrganisation { by, name: "Bench".into() });
-    let Outcome::OrganisationCreated { organisation } = tell(cluster, command).await else {
+    let Outcome::OrganisationCreated { organisation } = propose_to_directory(cluster, command).await else {
         panic!("the organisation was not created")
     };
     let event = |number: usize| {
@@ -57,13 +57,13 @@ pub(crate) async fn announce(cluster: &dyn Cluster, count: usize) {
         DirectoryCommand::CreateEvent(CreateEvent { by, organisation, details })
     };
     for from in (0..count).step_by(AT_ONCE) {
-        join_all((from..count.min(from + AT_ONCE)).map(|number| tell(cluster, event(number)))).await;
+        join_all((from..count.min(from + AT_ONCE)).map(|number| propose_to_directory(cluster, event(number)))).await;
     }
 }
 
 /// Who answers the searches.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Searched {
+enum SearchTarget {
     Nobody,
     /// The gateway, as people search.
     Gateway,
@@ -71,16 +71,16 @@ enum Searched {
     Nodes,
 }
 
-async fn search(searched: Searched, gateway: &Gateway, cluster: &dyn Cluster) {
+async fn search(searched: SearchTarget, gateway: &Gateway, cluster: &dyn Cluster) {
     match searched {
-        Searched::Nobody => {}
-        Searched::Gateway => {
+        SearchTarget::Nobody => {}
+        SearchTarget::Gateway => {
             // Each query differs, because results are cached.
             let path = format!("/api/v1/events?q=evening+{NOWHERE}{:x}", next_request().0);
-            let (status, found) = gateway.ask("GET", &path, "", "").await.expect("an answer");
+            let (status, found) = gateway.send("GET", &path, "", "").await.expect("an answer");
             assert_eq!((status, found.contains(r#""items":[]"#)), (200, true), "{found}");
         }
-        Searched::Nodes => {
+        SearchTarget::Nodes => {
             let text = Some(format!("evening {NOWHERE}"));
             let query = DirectoryQuery::Events(EventFilter { text, ..EventFilter::default() });
             let asked = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::AppliedMin(0), TIMEOUT);
@@ -91,12 +91,12 @@ async fn search(searched: Searched, gateway: &Gateway, cluster: &dyn Cluster) {
 
 /// Holds a seat for a new guest, and returns how long that took.
 async fn hold(gateway: &Gateway, showtime: &str, number: usize) -> Duration {
-    let (_, guest) = gateway.ask("POST", "/api/v1/auth/guest", "", "").await.expect("an answer");
+    let (_, guest) = gateway.send("POST", "/api/v1/auth/guest", "", "").await.expect("an answer");
     let guest: Value = serde_json::from_str(&guest).expect("JSON");
     let token = guest["accessToken"].as_str().expect("a token");
     let body = json!({"best": {"quantity": 1}}).to_string();
     let begun = Instant::now();
-    let held = gateway.ask("POST", &format!("/api/v1/showtimes/{showtime}/holds"), token, &body).await;
+    let held = gateway.send("POST", &format!("/api/v1/showtimes/{showtime}/holds"), token, &body).await;
     let (status, answer) = held.expect("an answer");
     assert_eq!(status, 201, "hold {number}: {answer}");
     begun.elapsed()
@@ -108,10 +108,10 @@ pub(crate) async fn run(args: &Sizes) {
     let client = nodes.client();
     nodes.settle(&client).await;
     let cluster: &dyn Cluster = &*client;
-    announce(cluster, args.events).await;
+    fill_catalogue(cluster, args.events).await;
     let gateway = Gateway::start(&nodes).await;
-    let showtime = OnSale::without_line(&nodes, &gateway, 60_000).await.showtime.to_string();
-    let rounds = [Searched::Nobody, Searched::Gateway, Searched::Nodes];
+    let showtime = OnSale::without_queue(&nodes, &gateway, 60_000).await.showtime.to_string();
+    let rounds = [SearchTarget::Nobody, SearchTarget::Gateway, SearchTarget::Nodes];
     let mut times = [Vec::new(), Vec::new(), Vec::new()];
     for _ in 0..args.rounds {
         for (searched, times) in rounds.into_iter().zip(&mut times) {

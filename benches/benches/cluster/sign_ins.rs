@@ -40,7 +40,7 @@ pub(crate) async fn run(args: &Sizes) {
         let name = if path.ends_with("register") { r#", "name": "A. Buyer""# } else { "" };
         let body = format!(r#"{{"email": "{number}@example.org", "password": "{PASSWORD}"{name}}}"#);
         loop {
-            let answer = proxy.ask(Request::post(path, JSON, &body)).await.expect("an answer");
+            let answer = proxy.send(Request::post(path, JSON, &body)).await.expect("an answer");
             match answer.status {
                 200 | 201 => return signed_in.fetch_add(1, Ordering::Relaxed),
                 503 => tokio::time::sleep(Duration::from_secs(1)).await,
@@ -62,7 +62,7 @@ pub(crate) async fn run(args: &Sizes) {
 
     println!("{:>16} {HEADING}", "sign-ins a second");
     for storm in [0, args.storm] {
-        let (sale, crowd) = (OnSale::with_line(&nodes, &gateways[0], 20_000, 500).await, Crowd::new(&gateways));
+        let (sale, crowd) = (OnSale::with_queue(&nodes, &gateways[0], 20_000, 500).await, Crowd::new(&gateways));
         let (before, begun) = (signed_in.load(Ordering::Relaxed), Instant::now());
         let again_and_again = async |number| {
             loop {
@@ -79,6 +79,6 @@ pub(crate) async fn run(args: &Sizes) {
         };
         assert_eq!(people.len(), args.joins * args.seconds, "somebody got no place");
         let rate = (signed_in.load(Ordering::Relaxed) - before) as f64 / begun.elapsed().as_secs_f64();
-        println!("{rate:>17.0} {}", crowd.line("join"));
+        println!("{rate:>17.0} {}", crowd.table_row("join"));
     }
 }

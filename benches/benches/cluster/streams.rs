@@ -65,7 +65,7 @@ async fn open_all(address: SocketAddr, path: &str, is_seats: bool, count: usize)
 pub(crate) async fn run(args: &Sizes) {
     let nodes = Nodes::start(1);
     nodes.settle(&nodes.client()).await;
-    let showtime = OnSale::without_line(&nodes, &Gateway::start(&nodes).await, args.seats).await.showtime.to_string();
+    let showtime = OnSale::without_queue(&nodes, &Gateway::start(&nodes).await, args.seats).await.showtime.to_string();
     let path = |rest: &str| format!("/api/v1/showtimes/{showtime}/{rest}");
     println!("{:>28} {:>10} {:>12} {:>16}", "kept open", "count", "KiB each", "beside a waiting");
     let mut waiting = None;
@@ -83,40 +83,40 @@ pub(crate) async fn run(args: &Sizes) {
         let beside = each / *waiting.get_or_insert(each);
         println!("{what:>28} {:>10} {each:>12.1} {beside:>16.2}", args.count);
         if is_seats {
-            tell(&gateway, &showtime, open, args).await;
+            measure_fan_out(&gateway, &showtime, open, args).await;
         }
     }
 }
 
 /// Holds seats while everybody watches.
-async fn tell(gateway: &Gateway, showtime: &str, open: Vec<Open>, args: &Sizes) {
+async fn measure_fan_out(gateway: &Gateway, showtime: &str, open: Vec<Open>, args: &Sizes) {
     let readers = open.into_iter().filter_map(|it| if let Open::Seats(reader) = it { Some(reader) } else { None });
     let mut readers: Vec<_> = readers.collect();
     let holds = format!("/api/v1/showtimes/{showtime}/holds");
-    let (mut held, mut told, mut used) = (Vec::new(), Vec::new(), Duration::ZERO);
+    let (mut held, mut reported, mut used) = (Vec::new(), Vec::new(), Duration::ZERO);
     for row in 1..=args.changes {
-        let (_, guest) = gateway.ask("POST", "/api/v1/auth/guest", "", "").await.expect("an answer");
+        let (_, guest) = gateway.send("POST", "/api/v1/auth/guest", "", "").await.expect("an answer");
         let guest: Value = serde_json::from_str(&guest).expect("JSON");
         let token = guest["accessToken"].as_str().expect("a token");
         let seats = json!({"seats": [format!("101-{row}-1")]}).to_string();
         let (begun, cpu) = (Instant::now(), cpu_time(gateway.id()));
-        let (status, answer) = gateway.ask("POST", &holds, token, &seats).await.expect("an answer");
+        let (status, answer) = gateway.send("POST", &holds, token, &seats).await.expect("an answer");
         assert_eq!(status, 201, "{answer}");
         held.push(begun.elapsed());
-        let hearing: FuturesUnordered<_> = readers.iter_mut().map(|reader| hear_of_change(reader)).collect();
+        let hearing: FuturesUnordered<_> = readers.iter_mut().map(|reader| wait_for_change(reader)).collect();
         hearing.collect::<()>().await;
-        told.push(begun.elapsed());
+        reported.push(begun.elapsed());
         used += cpu_time(gateway.id()) - cpu;
     }
     held.sort_unstable();
-    told.sort_unstable();
-    let (held, told) = (millis(quantile(&held, 0.5)), millis(quantile(&told, 0.5)));
+    reported.sort_unstable();
+    let (held, reported) = (millis(quantile(&held, 0.5)), millis(quantile(&reported, 0.5)));
     let each = used.as_secs_f64() * 1e6 / (args.changes * readers.len()) as f64;
-    println!("a seat is held after {held:.1} ms, and all {} readers know after {told:.1} ms (p50)", readers.len());
+    println!("a seat is held after {held:.1} ms, and all {} readers know after {reported:.1} ms (p50)", readers.len());
     println!("{each:.1} µs of the gateway's CPU for each reader that is told");
 }
 
-async fn hear_of_change(reader: &mut WebSocketStream<TcpStream>) {
+async fn wait_for_change(reader: &mut WebSocketStream<TcpStream>) {
     loop {
         let message =
             tokio::time::timeout(TIMEOUT, reader.next()).await.expect("it is told").expect("the stream is open");

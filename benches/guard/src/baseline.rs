@@ -26,7 +26,7 @@ pub(crate) struct Build {
 
 impl Counts {
     /// Counts of this build.
-    pub(crate) fn here(instructions: Vec<u64>) -> Self {
+    pub(crate) fn for_current_build(instructions: Vec<u64>) -> Self {
         let build = Build { architecture: env!("GUARD_TARGET").to_owned(), rustc: env!("GUARD_RUSTC").to_owned() };
         Self { build, instructions }
     }
@@ -40,7 +40,7 @@ impl Counts {
 
     pub(crate) fn table(&self, baseline: &Self) -> String {
         let mut table = format!("{:<8}{:>14}{:>12}{:>11}\n", "request", "instructions", "baseline", "change");
-        for (name, count, base) in self.beside(baseline) {
+        for (name, count, base) in self.paired_with(baseline) {
             table += &format!("{name:<8}{count:>14}{base:>12}{:>+9.2} %\n", percent_above(count, base));
         }
         table
@@ -49,7 +49,7 @@ impl Counts {
     /// Fails if a count is too far from the baseline, and says what to do.
     pub(crate) fn check(&self, baseline: &Self) -> Result<()> {
         let (mut slower, mut faster) = (Vec::new(), Vec::new());
-        for (name, count, base) in self.beside(baseline) {
+        for (name, count, base) in self.paired_with(baseline) {
             match percent_above(count, base) {
                 percent if percent > ABOVE_PERCENT_MAX => slower.push(name),
                 percent if percent < -BELOW_PERCENT_MAX => faster.push(name),
@@ -86,7 +86,7 @@ impl Counts {
     }
 
     /// Each case with its count here and in the baseline.
-    fn beside(&self, baseline: &Self) -> impl Iterator<Item = (&'static str, u64, u64)> {
+    fn paired_with(&self, baseline: &Self) -> impl Iterator<Item = (&'static str, u64, u64)> {
         let counts = self.instructions.iter().zip(&baseline.instructions);
         CASES.into_iter().zip(counts).map(|(case, (&count, &base))| (case.name, count, base))
     }

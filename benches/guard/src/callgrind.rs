@@ -25,12 +25,12 @@ pub(crate) fn count() -> Result<Vec<u64>> {
     // The process id keeps runs apart that share the folder.
     let parts = folder.join(std::process::id().to_string());
     fs::create_dir_all(&parts).map_err(|error| format!("cannot make {}: {error}", parts.display()))?;
-    let counts = play(&program, &parts).and_then(|()| collect(&parts, &folder));
+    let counts = run_under_callgrind(&program, &parts).and_then(|()| collect(&parts, &folder));
     fs::remove_dir_all(&parts)?;
     counts
 }
 
-fn play(program: &Path, parts: &Path) -> Result<()> {
+fn run_under_callgrind(program: &Path, parts: &Path) -> Result<()> {
     let status = Command::new("valgrind")
         .args(["--tool=callgrind", "--quiet", "--callgrind-out-file=part", &format!("--dump-before={MARK}")])
         .arg(program)

@@ -29,7 +29,7 @@ const UNCOUNTED: usize = 20;
 const BUYERS: usize = 120;
 
 /// Plays all cases on one thread. Time stands still, so no cache expires and no timer fires, however slow the run is.
-pub(crate) fn play() -> Result<()> {
+pub(crate) fn run_cases() -> Result<()> {
     tokio::runtime::Builder::new_current_thread().enable_time().start_paused(true).build()?.block_on(async {
         let sale = Sale::new().await?;
         let mut buyers = Vec::new();

@@ -43,7 +43,7 @@ impl LocalCluster {
     }
 
     /// Moves the clock, and applies what is due then.
-    pub(crate) fn pass(&self, span: Duration) {
+    pub(crate) fn advance(&self, span: Duration) {
         self.now.fetch_add(span.as_millis() as u64, Ordering::Relaxed);
         self.shard.apply(self.now(), Envelope { request: None, command: Shard::tick() });
     }

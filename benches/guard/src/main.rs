@@ -40,7 +40,7 @@ fn main() -> ExitCode {
         [] => compare(false),
         ["--strict"] => compare(true),
         ["--write"] => write(),
-        ["--play"] => cases::play(),
+        ["--play"] => cases::run_cases(),
         _ => Err(format!("usage: {COMMAND} -- [OPTION]\n{OPTIONS}").into()),
     };
     match done {
@@ -60,10 +60,10 @@ fn compare(is_strict: bool) -> Result<()> {
         println!("SKIPPED: speed was NOT checked: {reason}");
         Ok(())
     };
-    if let Some(reason) = obstacle() {
+    if let Some(reason) = unsupported_reason() {
         return skip(reason);
     }
-    let counts = Counts::here(callgrind::count()?);
+    let counts = Counts::for_current_build(callgrind::count()?);
     let baseline = Counts::read(Path::new(BASELINE)).inspect_err(|_| print!("{counts}"))?;
     print!("{}", counts.table(&baseline));
     if counts.build != baseline.build {
@@ -77,16 +77,16 @@ fn compare(is_strict: bool) -> Result<()> {
 }
 
 fn write() -> Result<()> {
-    if let Some(reason) = obstacle() {
+    if let Some(reason) = unsupported_reason() {
         return Err(reason.into());
     }
-    let counts = Counts::here(callgrind::count()?);
+    let counts = Counts::for_current_build(callgrind::count()?);
     print!("{counts}");
     std::fs::write(BASELINE, counts.to_string()).map_err(|error| format!("cannot write {BASELINE}: {error}").into())
 }
 
 /// Why nothing can be counted here.
-fn obstacle() -> Option<&'static str> {
+fn unsupported_reason() -> Option<&'static str> {
     if cfg!(debug_assertions) {
         return Some("only a build with --release is counted");
     }

@@ -76,7 +76,7 @@ impl Sale {
     pub(crate) async fn admit(&self, showtime: &str, buyer: &Buyer) -> Result<String> {
         let entries = format!("/api/v1/showtimes/{showtime}/queue/entries");
         let ticket = text_of(&self.call(&entries, &buyer.token, StatusCode::CREATED).await?, "ticketId")?;
-        self.cluster.pass(Duration::from_secs(1));
+        self.cluster.advance(Duration::from_secs(1));
         let claim = format!("{entries}/{ticket}/claim");
         text_of(&self.call(&claim, &buyer.token, StatusCode::OK).await?, "admissionToken")
     }

@@ -32,13 +32,13 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<NewShowtimeAnswer, Error> {
         #[derive(Serialize)]
-        struct Among<'a> {
+        struct ShowtimeWithOverlaps<'a> {
             #[serde(flatten)]
             showtime: &'a NewShowtime,
             #[serde(flatten)]
             others: &'a OtherShowtimes,
         }
-        self.fetch_json(Call::post("/showtimes").token(token).key(key).json(&Among { showtime, others })).await
+        self.fetch_json(Call::post("/showtimes").token(token).key(key).json(&ShowtimeWithOverlaps { showtime, others })).await
     }
 
     /// Like [`create_showtime`](Self::create_showtime), with support for all sale settings.

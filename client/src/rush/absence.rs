@@ -41,7 +41,7 @@ impl AbsenceArgs {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Absence {
     /// Disconnects silently at this point.
-    Gone(DropoutPoint),
+    Disconnects(DropoutPoint),
     /// Explicitly leaves the queue at this point.
     Leaves(DropoutPoint),
     /// Lets the call expire, then rejoins.
@@ -59,12 +59,12 @@ pub(super) enum DropoutPoint {
 impl Absences {
     /// Picks a buyer's absence, if any, from a dedicated random stream. Without a queue, every buyer starts out
     /// admitted.
-    pub(super) fn draw(&self, mut rng: BuyerRng, has_queue: bool) -> Option<Absence> {
-        let roll = rng.roll();
+    pub(super) fn pick(&self, mut rng: BuyerRng, has_queue: bool) -> Option<Absence> {
+        let roll = rng.fraction();
         let point = [DropoutPoint::Queued, DropoutPoint::Called, DropoutPoint::Admitted]
             [if has_queue { rng.below(3) } else { 2 }];
         match roll {
-            roll if roll < self.gone => Some(Absence::Gone(point)),
+            roll if roll < self.gone => Some(Absence::Disconnects(point)),
             roll if roll < self.gone + self.leave => Some(Absence::Leaves(point)),
             roll if roll < self.gone + self.leave + self.late => Some(Absence::Late),
             _ => None,

@@ -96,7 +96,7 @@ impl RushArgs {
         let client = Client::new(&self.urls, options.client_settings(), options.seed)?;
         let progress = if self.json { ProgressBar::hidden() } else { progress_bar(self.buyers) };
         let settling = if redirects.is_enabled() { SETTLE_MAX } else { Duration::ZERO };
-        let limit = options.time_limit + settling + options.wait_expiry + RECONCILE_MAX;
+        let limit = options.time_limit + settling + options.wait_expiry + FINAL_CHECKS_TIMEOUT;
         match tokio::time::timeout(limit, run_with_redirects(client, options, absences, redirects, progress)).await {
             Ok(report) => Ok(report?),
             Err(_) => {
@@ -109,7 +109,7 @@ impl RushArgs {
 type RushResult = Result<RedirectReport, Box<dyn std::error::Error + Send + Sync>>;
 
 /// The timeout for the final checks after the last buyer finishes.
-const RECONCILE_MAX: Duration = Duration::from_secs(180);
+const FINAL_CHECKS_TIMEOUT: Duration = Duration::from_secs(180);
 
 /// A share in per cent, 0 to 100; the sign is optional.
 #[derive(Debug, Clone, Copy, PartialEq)]

@@ -1,6 +1,6 @@
 //! The state of one simulated buyer, and the steps that card and redirect payments share.
 
-use super::Rush;
+use super::LoadTest;
 use super::absence::Absence;
 use super::record::HoldEnd;
 use super::report::{Outcome, Step};
@@ -9,7 +9,7 @@ use crate::client::Connector;
 use crate::{Client, Error, Order, PaymentStatus, Ticket, Token};
 
 pub(super) struct Buyer<'a, C> {
-    pub(super) rush: &'a Rush<C>,
+    pub(super) rush: &'a LoadTest<C>,
     pub(super) client: Client<C>,
     pub(super) script: Script,
     pub(super) absence: Option<Absence>,

@@ -14,8 +14,8 @@ pub(super) struct CheckInput {
     pub(super) allow_other_buyers: bool,
     pub(super) staleness_max: Duration,
     pub(super) record: Record,
-    pub(super) last: FinalSnapshot,
-    pub(super) accounts: Option<LedgerSnapshot>,
+    pub(super) final_snapshot: FinalSnapshot,
+    pub(super) ledger_snapshot: Option<LedgerSnapshot>,
 }
 
 /// The state that the public API reports after the load test.

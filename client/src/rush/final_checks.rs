@@ -4,7 +4,7 @@ use super::check_input::{CheckInput, FinalSnapshot};
 use super::reconcile::reconcile;
 use super::record::{FoundOrder, HoldEnd, Record, Vanished};
 use super::report::{RushReport, Step};
-use super::{Rush, lock, settling, stock};
+use super::{LoadTest, lock, settling, stock};
 use crate::client::Connector;
 use crate::{Error, HoldId, OrderState};
 use futures::stream::{self, StreamExt};
@@ -19,7 +19,7 @@ const EXPIRY_MARGIN: Duration = Duration::from_secs(5);
 const RECHECK_PAUSE: Duration = Duration::from_millis(500);
 
 /// Waits for abandoned holds to expire, for at most `wait_expiry`.
-pub(super) async fn wait_for_expiry<C: Connector>(rush: &Rush<C>) {
+pub(super) async fn wait_for_expiry<C: Connector>(rush: &LoadTest<C>) {
     let give_up = Instant::now() + rush.options.wait_expiry;
     loop {
         poll_abandoned_holds(rush).await;
@@ -35,10 +35,10 @@ pub(super) async fn wait_for_expiry<C: Connector>(rush: &Rush<C>) {
 }
 
 /// Reads every abandoned hold that should have expired.
-async fn poll_abandoned_holds<C: Connector>(rush: &Rush<C>) {
+async fn poll_abandoned_holds<C: Connector>(rush: &LoadTest<C>) {
     let due: Vec<(usize, HoldId, Vanished)> = {
         let record = rush.record();
-        let due = vanished(&record).filter(|(_, vanished)| !vanished.gone && vanished.expires_at <= now());
+        let due = abandoned_holds(&record).filter(|(_, vanished)| !vanished.gone && vanished.expires_at <= now());
         due.filter_map(|(position, vanished)| Some((position, record.holds[position].hold.clone()?, vanished.clone())))
             .collect()
     };
@@ -67,12 +67,12 @@ async fn poll_abandoned_holds<C: Connector>(rush: &Rush<C>) {
 
 /// How many abandoned holds still exist, and when the next one expires.
 fn next_to_expire(record: &Record) -> (usize, Option<OffsetDateTime>) {
-    let open = vanished(record).filter(|(_, vanished)| !vanished.gone && !vanished.overdue);
+    let open = abandoned_holds(record).filter(|(_, vanished)| !vanished.gone && !vanished.overdue);
     let due: Vec<_> = open.map(|(_, vanished)| vanished.expires_at).collect();
     (due.len(), due.into_iter().min())
 }
 
-fn vanished(record: &Record) -> impl Iterator<Item = (usize, &Vanished)> {
+fn abandoned_holds(record: &Record) -> impl Iterator<Item = (usize, &Vanished)> {
     record.holds.iter().enumerate().filter_map(|(position, hold)| match &hold.end {
         HoldEnd::Vanished(vanished) => Some((position, vanished)),
         _ => None,
@@ -80,7 +80,7 @@ fn vanished(record: &Record) -> impl Iterator<Item = (usize, &Vanished)> {
 }
 
 /// Reads every paid order and every seat, and checks everything.
-pub(super) async fn run_final_checks<C: Connector>(rush: &Rush<C>, buying: Duration) -> RushReport {
+pub(super) async fn run_final_checks<C: Connector>(rush: &LoadTest<C>, buying: Duration) -> RushReport {
     let elapsed = rush.started.elapsed();
     rush.progress.set_message("checking the results");
     fetch_paid_orders(rush).await;
@@ -95,9 +95,9 @@ pub(super) async fn run_final_checks<C: Connector>(rush: &Rush<C>, buying: Durat
                 FinalSnapshot::default()
             }
         };
-        let accounts = settling::fetch_ledger_snapshot(rush).await;
-        let lacks_accounts = accounts.as_ref().is_err_and(Error::is_worth_repeating);
-        let accounts = accounts.unwrap_or_else(|error| {
+        let ledger_snapshot = settling::fetch_ledger_snapshot(rush).await;
+        let lacks_accounts = ledger_snapshot.as_ref().is_err_and(Error::is_worth_repeating);
+        let ledger_snapshot = ledger_snapshot.unwrap_or_else(|error| {
             record.unexpected(format!("the ledger: {error}"));
             None
         });
@@ -108,11 +108,11 @@ pub(super) async fn run_final_checks<C: Connector>(rush: &Rush<C>, buying: Durat
             allow_other_buyers: rush.options.not_alone,
             staleness_max: rush.options.staleness_max,
             record,
-            last,
-            accounts,
+            final_snapshot: last,
+            ledger_snapshot,
         };
         let (checks, violations) = reconcile(&input);
-        let may_pass = !input.last.complete || lacks_accounts || violations.iter().any(|violation| violation.may_pass);
+        let may_pass = !input.final_snapshot.complete || lacks_accounts || violations.iter().any(|violation| violation.may_pass);
         if !may_pass || last_time {
             let (outcomes, steps) = (lock(&rush.outcomes).clone(), lock(&rush.steps).stats());
             let http = rush.client.figures();
@@ -131,24 +131,24 @@ pub(super) async fn run_final_checks<C: Connector>(rush: &Rush<C>, buying: Durat
     }
 }
 
-async fn fetch_final_snapshot<C: Connector>(rush: &Rush<C>) -> Result<FinalSnapshot, Error> {
+async fn fetch_final_snapshot<C: Connector>(rush: &LoadTest<C>) -> Result<FinalSnapshot, Error> {
     let showtime = &rush.options.showtime;
-    let since = rush.stock().sequence();
+    let since = rush.seat_cache().sequence();
     let changes = rush.client.seats_bytes(showtime, Some(since)).await?;
-    rush.stock().apply(&changes)?;
+    rush.seat_cache().apply(&changes)?;
     let all = rush.client.seats_bytes(showtime, None).await?;
     let status = rush.client.queue_status(showtime).await?;
     let answer = stock::parse(&all)?;
     let (sequence, counts) = (answer.sequence, Some(answer.counts).filter(|_| !answer.has_areas()));
     let states = answer.states.into_iter().map(|(label, state)| (label.into_owned(), state)).collect();
     let followed = {
-        let stock = rush.stock();
+        let stock = rush.seat_cache();
         (stock.sequence() == sequence).then(|| stock.states())
     };
     Ok(FinalSnapshot { complete: true, states, counts, cursor: status.cursor, from_deltas: followed, now: now() })
 }
 
-async fn fetch_paid_orders<C: Connector>(rush: &Rush<C>) {
+async fn fetch_paid_orders<C: Connector>(rush: &LoadTest<C>) {
     let orders: Vec<_> = rush.record().orders.iter().map(|paid| (paid.order.clone(), paid.access.clone())).collect();
     let answers = stream::iter(orders.into_iter().enumerate()).map(|(position, (order, access))| async move {
         let (answer, ..) = rush.step_with_retry(Step::Check, || rush.client.get_order(&access, &order)).await;
@@ -168,7 +168,7 @@ async fn fetch_paid_orders<C: Connector>(rush: &Rush<C>) {
     });
     let mut answers = answers.buffer_unordered(rush.options.concurrency.max(1) as usize);
     while let Some((position, found)) = answers.next().await {
-        rush.record().orders[position].found = Some(found);
+        rush.record().orders[position].fetched = Some(found);
     }
 }
 

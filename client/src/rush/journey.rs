@@ -5,7 +5,7 @@ use super::buyer::{Buyer, Stop, ignore_gone, status_of};
 use super::record::{Claim, HoldEnd, HoldRecord, Join, OrderRecord, Probe, Rejoin, Vanished};
 use super::report::{Outcome, Step};
 use super::script::{BuyerRng, Ending, Script};
-use super::{Rush, final_checks, lock, payment_page};
+use super::{LoadTest, final_checks, lock, payment_page};
 use crate::client::Connector;
 use crate::{Error, Hold, HoldRequest, IdempotencyKey, Order, OrderState, PaymentStatus, Ticket, TicketState, Token};
 use std::sync::Arc;
@@ -29,11 +29,11 @@ const GOOD_CARD: &str = "tok_ok";
 const DECLINED_CARD: &str = "tok_declined";
 
 /// Runs the buyer with this number to completion.
-pub(super) async fn run<C: Connector>(rush: Arc<Rush<C>>, number: u32) -> Outcome {
+pub(super) async fn run<C: Connector>(rush: Arc<LoadTest<C>>, number: u32) -> Outcome {
     let options = &rush.options;
-    let mut script = Script::draw(options.seed, number, options.abandon, options.decline);
+    let mut script = Script::generate(options.seed, number, options.abandon, options.decline);
     let client = rush.client.reseeded(script.rng.seed());
-    let absence = rush.absences.draw(BuyerRng::for_absence(options.seed, number), rush.has_queue);
+    let absence = rush.absences.pick(BuyerRng::for_absence(options.seed, number), rush.has_queue);
     let mut buyer = Buyer { rush: &rush, client, script, absence, number, access: Token::new(""), ticket: None };
     match buyer.run_script().await {
         Ok(outcome) | Err(Stop::At(outcome)) => outcome,
@@ -57,7 +57,7 @@ impl<C: Connector> Buyer<'_, C> {
     /// Stops the buyer if this is their dropout point.
     async fn maybe_drop_out(&mut self, point: DropoutPoint) -> Result<(), Stop> {
         match self.absence {
-            Some(Absence::Gone(at)) if at == point => Err(Outcome::Gone.into()),
+            Some(Absence::Disconnects(at)) if at == point => Err(Outcome::Gone.into()),
             Some(Absence::Leaves(at)) if at == point => {
                 self.leave().await?;
                 Err(Outcome::Left.into())
@@ -82,7 +82,7 @@ impl<C: Connector> Buyer<'_, C> {
         let mut ticket = ticket;
         let mut jumped = false;
         // `back` is the index of the latest rejoin in the record.
-        let (mut returns, mut back) = (0, None);
+        let (mut rejoin_count, mut last_rejoin) = (0, None);
         loop {
             match ticket.state {
                 TicketState::Called if self.absence == Some(Absence::Late) => {
@@ -113,9 +113,9 @@ impl<C: Connector> Buyer<'_, C> {
                         Err(error) => return Err(Stop::Failed("claim", error)),
                     }
                 }
-                TicketState::Expired if returns < REJOINS_MAX => {
-                    returns += 1;
-                    (ticket, back) = self.rejoin(&ticket).await?;
+                TicketState::Expired if rejoin_count < REJOINS_MAX => {
+                    rejoin_count += 1;
+                    (ticket, last_rejoin) = self.rejoin(&ticket).await?;
                     if ticket.state == TicketState::Called {
                         continue;
                     }
@@ -132,12 +132,12 @@ impl<C: Connector> Buyer<'_, C> {
                 self.try_to_jump_the_queue(&ticket).await;
             }
             let interval = Duration::try_from_secs_f64(ticket.poll_after_seconds.unwrap_or(1.0)).unwrap_or(POLL_MAX);
-            let jitter = 0.9 + 0.2 * self.script.rng.roll();
+            let jitter = 0.9 + 0.2 * self.script.rng.fraction();
             if !self.rush.pause(interval.clamp(POLL_MIN, POLL_MAX).mul_f64(jitter)).await {
                 self.leave().await?;
                 return Err(Outcome::Unfinished.into());
             }
-            let (polled, asked, _) = self
+            let (polled, requested, _) = self
                 .rush
                 .step_with_retry(Step::Poll, || self.client.ticket(&self.access, showtime, &ticket.ticket_id))
                 .await;
@@ -150,14 +150,14 @@ impl<C: Connector> Buyer<'_, C> {
             {
                 let mut record = self.rush.record();
                 // Skip buyers who rejoined: the cursor has already passed their position.
-                if back.is_none() {
-                    record.check_implied_cursor(&now, asked, self.rush.options.staleness_max);
+                if last_rejoin.is_none() {
+                    record.check_implied_cursor(&now, requested, self.rush.options.staleness_max);
                 }
                 record.joins[join].place = now.place;
                 if now.state == TicketState::Waiting {
-                    match back {
-                        Some(back) => record.returns[back].waited_until = Some(asked),
-                        None => record.joins[join].waited_until = Some(asked),
+                    match last_rejoin {
+                        Some(last_rejoin) => record.completed_rejoins[last_rejoin].waited_until = Some(requested),
+                        None => record.joins[join].waited_until = Some(requested),
                     }
                 }
             }
@@ -168,15 +168,15 @@ impl<C: Connector> Buyer<'_, C> {
     /// Rejoins after a missed call. Returns the ticket, which must be unchanged, and the rejoin's index in the record.
     async fn rejoin(&mut self, ticket: &Ticket) -> Result<(Ticket, Option<usize>), Stop> {
         let showtime = &self.rush.options.showtime;
-        self.rush.record().rejoins += 1;
+        self.rush.record().rejoins_started += 1;
         let (now, _, acked) = self.rush.step_with_retry(Step::Join, || self.client.join(&self.access, showtime)).await;
         let now = now.map_err(|error| Stop::Failed("join again", error))?;
         self.record_if_moved(ticket, &now);
         self.ticket = Some(now.clone());
         let mut record = self.rush.record();
-        record.returns.push(Rejoin { number: now.number, acked, waited_until: None });
-        let back = record.returns.len() - 1;
-        Ok((now, Some(back)))
+        record.completed_rejoins.push(Rejoin { number: now.number, acked, waited_until: None });
+        let last_rejoin = record.completed_rejoins.len() - 1;
+        Ok((now, Some(last_rejoin)))
     }
 
     /// Records a violation if the ticket's number or position changed.
@@ -184,14 +184,14 @@ impl<C: Connector> Buyer<'_, C> {
         if now.number != ticket.number || (ticket.place.is_some() && now.place != ticket.place) {
             let before = format!("number {} place {:?}", ticket.number, ticket.place);
             let after = format!("number {} place {:?}", now.number, now.place);
-            self.rush.record().moved.push(format!("{}: {before}, then {after}", now.ticket_id));
+            self.rush.record().position_changes.push(format!("{}: {before}, then {after}", now.ticket_id));
         }
     }
 
     /// A waiting buyer tries to hold a seat with every token it has. All attempts must be refused.
     async fn try_to_jump_the_queue(&mut self, ticket: &Ticket) {
         let showtime = &self.rush.options.showtime;
-        let seats = self.rush.stock().pick(&mut self.script.rng, 1);
+        let seats = self.rush.seat_cache().pick(&mut self.script.rng, 1);
         if seats.is_empty() {
             return;
         }
@@ -203,37 +203,37 @@ impl<C: Connector> Buyer<'_, C> {
         for (with, token) in tries {
             let request = HoldRequest::Seats { seats: seats.clone() };
             let key = self.client.new_key();
-            let (answer, ..) =
+            let (response, ..) =
                 self.rush.step_with_retry(Step::Probe, || self.client.hold(&token, showtime, &request, &key)).await;
-            self.record_probe(with, answer);
+            self.record_probe(with, response);
         }
     }
 
-    fn record_probe(&self, with: &'static str, answer: Result<Hold, Error>) {
-        let refused = match answer {
+    fn record_probe(&self, with: &'static str, response: Result<Hold, Error>) {
+        let refused = match response {
             Ok(hold) => Err(hold.hold_id),
             Err(Error::Refused(problem)) if matches!(problem.status, 401 | 403) => Ok(problem.code),
             // A refusal because the seats are taken does not show whether the token was accepted; an error shows
             // nothing.
             Err(_) => return,
         };
-        self.rush.record().probes.push(Probe { with, refused });
+        self.rush.record().probes.push(Probe { token_kind: with, refused });
     }
 
     /// Fetches seat availability and retries until a hold succeeds.
     async fn find_seats(&mut self, token: &Token) -> Result<(Hold, usize), Stop> {
         let showtime = &self.rush.options.showtime;
-        let mut party = self.script.party;
+        let mut party = self.script.party_size;
         let mut conflicts = 0;
         loop {
-            let since = self.rush.stock().sequence();
-            let (answer, ..) =
+            let since = self.rush.seat_cache().sequence();
+            let (response, ..) =
                 self.rush.step_with_retry(Step::Look, || self.client.seats_bytes(showtime, Some(since))).await;
             self.rush.record().seat_reads += 1;
-            let answer = answer.map_err(|error| Stop::Failed("look", error))?;
+            let response = response.map_err(|error| Stop::Failed("look", error))?;
             let seats = {
-                let mut stock = self.rush.stock();
-                stock.apply(&answer).map_err(|error| Stop::Failed("look", error))?;
+                let mut stock = self.rush.seat_cache();
+                stock.apply(&response).map_err(|error| Stop::Failed("look", error))?;
                 stock.pick(&mut self.script.rng, party)
             };
             if seats.is_empty() {
@@ -241,7 +241,7 @@ impl<C: Connector> Buyer<'_, C> {
                     self.leave().await?;
                     return Err(Outcome::SoldOut.into());
                 }
-                if !self.rush.pause(NO_SEATS_PAUSE.mul_f64(0.5 + self.script.rng.roll())).await {
+                if !self.rush.pause(NO_SEATS_PAUSE.mul_f64(0.5 + self.script.rng.fraction())).await {
                     self.leave().await?;
                     return Err(Outcome::Unfinished.into());
                 }
@@ -249,14 +249,14 @@ impl<C: Connector> Buyer<'_, C> {
             }
             let key = self.client.new_key();
             let request = HoldRequest::Seats { seats: seats.clone() };
-            let (answer, sent, acked) =
+            let (response, sent, acked) =
                 self.rush.step_with_retry(Step::Hold, || self.client.hold(token, showtime, &request, &key)).await;
-            match answer {
+            match response {
                 Ok(hold) => {
                     let given = hold.seats.iter().map(|seat| seat.id.clone()).collect();
                     let held = HoldRecord {
                         hold: Some(hold.hold_id.clone()),
-                        asked: seats,
+                        requested: seats,
                         seats: given,
                         sent,
                         acked,
@@ -267,12 +267,12 @@ impl<C: Connector> Buyer<'_, C> {
                     return Ok((hold, record.holds.len() - 1));
                 }
                 Err(Error::Refused(problem)) if problem.code == "need_not_stated" => {
-                    self.rush.stock().skip_accessible(&problem.seats());
+                    self.rush.seat_cache().skip_accessible(&problem.seats());
                     conflicts += 1;
                 }
                 Err(Error::Refused(problem)) if problem.code == "seats_unavailable" => {
                     self.rush.record().conflicts += 1;
-                    self.rush.stock().skip_unavailable(&problem.seats());
+                    self.rush.seat_cache().skip_unavailable(&problem.seats());
                     conflicts += 1;
                 }
                 // The sale limits how many seats, or which: try fewer, or others.
@@ -286,7 +286,7 @@ impl<C: Connector> Buyer<'_, C> {
                 Err(error) => {
                     if error.is_outcome_unknown() {
                         let end = HoldEnd::Unknown;
-                        let held = HoldRecord { hold: None, asked: seats.clone(), seats, sent, acked, end };
+                        let held = HoldRecord { hold: None, requested: seats.clone(), seats, sent, acked, end };
                         self.rush.record().holds.push(held);
                     }
                     return Err(Stop::Failed("hold", error));
@@ -310,14 +310,14 @@ impl<C: Connector> Buyer<'_, C> {
                 return Ok(Outcome::Vanished);
             }
             Ending::Release => {
-                let (answer, asked, _) = self
+                let (response, requested, _) = self
                     .rush
                     .step_with_retry(Step::Release, || self.client.release_hold(&self.access, &hold.hold_id))
                     .await;
                 // If the hold is gone, it expired before, and others may have had the seats since.
-                let end = if answer.is_ok() { HoldEnd::Released { asked } } else { HoldEnd::Expired };
-                let answer = answer.or_else(|error| ignore_gone(error, "release"));
-                self.record_end(record, answer, end)?;
+                let end = if response.is_ok() { HoldEnd::Released { asked: requested } } else { HoldEnd::Expired };
+                let response = response.or_else(|error| ignore_gone(error, "release"));
+                self.record_end(record, response, end)?;
                 self.leave().await?;
                 return Ok(Outcome::Released);
             }
@@ -338,7 +338,7 @@ impl<C: Connector> Buyer<'_, C> {
             order => self.record_end(record, order.map_err(|error| Stop::Failed("order", error)), HoldEnd::Left)?,
         };
 
-        if let Some(behaviour) = self.rush.redirects.draw(BuyerRng::for_redirect(self.rush.options.seed, self.number)) {
+        if let Some(behaviour) = self.rush.redirects.pick(BuyerRng::for_redirect(self.rush.options.seed, self.number)) {
             return payment_page::visit(self, &order, behaviour, record).await;
         }
         match self.script.ending {
@@ -377,16 +377,16 @@ impl<C: Connector> Buyer<'_, C> {
             access: self.access.clone(),
             seats: hold.seats.iter().map(|seat| seat.id.clone()).collect(),
             paid: order.total,
-            found: None,
+            fetched: None,
         });
         Ok(())
     }
 
     async fn pay(&mut self, order: &Order, card: &str, record: usize) -> Result<PaymentStatus, Stop> {
         let key: IdempotencyKey = self.client.new_key();
-        let (answer, ..) =
+        let (response, ..) =
             self.rush.step_with_retry(Step::Pay, || self.client.pay(&self.access, &order.order_id, card, &key)).await;
-        match answer {
+        match response {
             Ok(payment) => Ok(payment.status),
             Err(error) => {
                 // The order shows whether it was paid in time.
@@ -408,16 +408,16 @@ impl<C: Connector> Buyer<'_, C> {
 }
 
 /// Before the buyers start, tries to hold seats with tokens that were never admitted. Every attempt must be refused.
-pub(super) async fn probe_admission_control<C: Connector>(rush: &Rush<C>) -> Result<(), Error> {
+pub(super) async fn probe_admission_control<C: Connector>(rush: &LoadTest<C>) -> Result<(), Error> {
     if !rush.has_queue {
         return Ok(());
     }
-    let mut script = Script::draw(rush.options.seed, u32::MAX, 0.0, 0.0);
+    let mut script = Script::generate(rush.options.seed, u32::MAX, 0.0, 0.0);
     let client = rush.client.reseeded(script.rng.seed());
     let access = client.guest().await?.access_token;
     let buyer = Buyer { rush, client, number: u32::MAX, access: access.clone(), ticket: None, script, absence: None };
-    let mut rng = Script::draw(rush.options.seed, u32::MAX, 0.0, 0.0).rng;
-    let seats = rush.stock().pick(&mut rng, 1);
+    let mut rng = Script::generate(rush.options.seed, u32::MAX, 0.0, 0.0).rng;
+    let seats = rush.seat_cache().pick(&mut rng, 1);
     if seats.is_empty() {
         return Ok(());
     }
@@ -428,9 +428,9 @@ pub(super) async fn probe_admission_control<C: Connector>(rush: &Rush<C>) -> Res
         let request = HoldRequest::Seats { seats: seats.clone() };
         let key = buyer.client.new_key();
         let showtime = &rush.options.showtime;
-        let (answer, ..) =
+        let (response, ..) =
             rush.step_with_retry(Step::Probe, || buyer.client.hold(&token, showtime, &request, &key)).await;
-        buyer.record_probe(with, answer);
+        buyer.record_probe(with, response);
     }
     Ok(())
 }

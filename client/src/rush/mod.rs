@@ -60,7 +60,7 @@ use std::collections::BTreeMap;
 use std::future::Future;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
-use stock::Stock;
+use stock::SeatCache;
 use tokio::sync::{Semaphore, watch};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep};
@@ -167,14 +167,14 @@ pub async fn run_with_redirects<C: Connector>(
     redirects: Redirects,
     progress: ProgressBar,
 ) -> Result<RedirectReport, Error> {
-    let rush = Rush::start(client, options, absences, redirects, progress).await?;
+    let rush = LoadTest::start(client, options, absences, redirects, progress).await?;
     // Fail on an invalid organiser token before anything is bought.
     settling::fetch_ledger_snapshot(&rush).await?;
     journey::probe_admission_control(&rush).await?;
     let monitor = tokio::spawn(monitor::watch(rush.clone()));
     rush.run_buyers().await;
     let buying = rush.started.elapsed();
-    settling::settle(&rush).await;
+    settling::wait_for_payments(&rush).await;
     final_checks::wait_for_expiry(&rush).await;
     rush.stop.send_replace(true);
     if let Err(panic) = monitor.await {
@@ -187,7 +187,7 @@ pub async fn run_with_redirects<C: Connector>(
 }
 
 /// State that all buyers share.
-struct Rush<C> {
+struct LoadTest<C> {
     client: Client<C>,
     options: RushOptions,
     absences: Absences,
@@ -199,17 +199,17 @@ struct Rush<C> {
     /// Whether queue positions follow join order.
     fifo: bool,
     request_slots: Semaphore,
-    stock: Mutex<Stock>,
+    seat_cache: Mutex<SeatCache>,
     record: Mutex<Record>,
     steps: Mutex<StepLatencies>,
     outcomes: Mutex<BTreeMap<Outcome, u64>>,
     /// True once the time limit is reached: waiting buyers stop.
-    closing: watch::Sender<bool>,
+    time_limit_reached: watch::Sender<bool>,
     /// True once the load test is over: the monitor stops.
     stop: watch::Sender<bool>,
 }
 
-impl<C: Connector> Rush<C> {
+impl<C: Connector> LoadTest<C> {
     /// Reads the seats before the first buyer comes.
     async fn start(
         client: Client<C>,
@@ -220,7 +220,7 @@ impl<C: Connector> Rush<C> {
     ) -> Result<Arc<Self>, Error> {
         let status = client.queue_status(&options.showtime).await?;
         let stock = Self::fetch_initial_seats(&client, &options).await?;
-        let record = Record { before: stock.states(), ..Record::default() };
+        let record = Record { initial_seats: stock.states(), ..Record::default() };
         Ok(Arc::new(Self {
             has_queue: status.method != "passthrough",
             fifo: status.method == "fifo",
@@ -231,22 +231,22 @@ impl<C: Connector> Rush<C> {
             redirects,
             progress,
             started: Instant::now(),
-            stock: Mutex::new(stock),
+            seat_cache: Mutex::new(stock),
             record: Mutex::new(record),
             steps: Mutex::new(StepLatencies::default()),
             outcomes: Mutex::new(BTreeMap::new()),
-            closing: watch::Sender::new(false),
+            time_limit_reached: watch::Sender::new(false),
             stop: watch::Sender::new(false),
         }))
     }
 
     /// Reads the seats until two responses are equal: a recent sale may not show yet.
-    async fn fetch_initial_seats(client: &Client<C>, options: &RushOptions) -> Result<Stock, Error> {
-        let mut stock = Stock::new(&client.seats_bytes(&options.showtime, None).await?)?;
+    async fn fetch_initial_seats(client: &Client<C>, options: &RushOptions) -> Result<SeatCache, Error> {
+        let mut stock = SeatCache::new(&client.seats_bytes(&options.showtime, None).await?)?;
         let deadline = Instant::now() + options.staleness_max;
         while Instant::now() < deadline {
             sleep(INITIAL_SNAPSHOT_PAUSE.min(options.staleness_max)).await;
-            let again = Stock::new(&client.seats_bytes(&options.showtime, None).await?)?;
+            let again = SeatCache::new(&client.seats_bytes(&options.showtime, None).await?)?;
             let same = again.states() == stock.states();
             stock = again;
             if same {
@@ -268,13 +268,13 @@ impl<C: Connector> Rush<C> {
             tokio::select! {
                 done = buyers.join_next() => match done {
                     None => break,
-                    Some(Ok(outcome)) => self.count(outcome),
-                    Some(Err(error)) if error.is_cancelled() => self.count(Outcome::Unfinished),
+                    Some(Ok(outcome)) => self.record_outcome(outcome),
+                    Some(Err(error)) if error.is_cancelled() => self.record_outcome(Outcome::Unfinished),
                     Some(Err(panic)) => self.record().unexpected(format!("a buyer failed: {panic}")),
                 },
                 () = &mut limit => {
                     // Buyers in the middle of a purchase may finish it.
-                    if self.closing.send_replace(true) {
+                    if self.time_limit_reached.send_replace(true) {
                         buyers.abort_all();
                     }
                     limit.as_mut().reset(Instant::now() + self.options.outage_max);
@@ -283,7 +283,7 @@ impl<C: Connector> Rush<C> {
         }
     }
 
-    fn count(&self, outcome: Outcome) {
+    fn record_outcome(&self, outcome: Outcome) {
         *lock(&self.outcomes).entry(outcome).or_default() += 1;
         self.progress.inc(1);
     }
@@ -333,16 +333,16 @@ impl<C: Connector> Rush<C> {
 
     /// Sleeps, but not past the time limit. Returns whether to continue.
     async fn pause(&self, span: Duration) -> bool {
-        let mut closing = self.closing.subscribe();
+        let mut closing = self.time_limit_reached.subscribe();
         tokio::select! {
             () = sleep(span) => {}
             _ = closing.wait_for(|closing| *closing) => {}
         }
-        !*self.closing.borrow()
+        !*self.time_limit_reached.borrow()
     }
 
-    fn stock(&self) -> MutexGuard<'_, Stock> {
-        lock(&self.stock)
+    fn seat_cache(&self) -> MutexGuard<'_, SeatCache> {
+        lock(&self.seat_cache)
     }
 
     fn record(&self) -> MutexGuard<'_, Record> {
@@ -351,7 +351,7 @@ impl<C: Connector> Rush<C> {
 
     /// Whether buyers should stop waiting: all seats are sold, or none has been available for `wait_expiry`.
     fn is_sold_out(&self) -> bool {
-        let stock = self.stock();
+        let stock = self.seat_cache();
         let counts = stock.counts();
         let none_for = stock.empty_since().map(|since| since.elapsed());
         !stock.has_any_left() && (counts.held == 0 || none_for.is_some_and(|span| span >= self.options.wait_expiry))

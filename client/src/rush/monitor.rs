@@ -1,6 +1,6 @@
 //! Samples the public queue status and the seats during a load test.
 
-use super::Rush;
+use super::LoadTest;
 use super::record::Sample;
 use super::report::Step;
 use crate::client::Connector;
@@ -12,7 +12,7 @@ use tokio::time::{Instant, sleep};
 const INTERVAL: Duration = Duration::from_millis(500);
 
 /// Takes samples until the load test is over, then one final sample.
-pub(super) async fn watch<C: Connector>(rush: Arc<Rush<C>>) {
+pub(super) async fn watch<C: Connector>(rush: Arc<LoadTest<C>>) {
     let mut stop = rush.stop.subscribe();
     loop {
         let last = *stop.borrow();
@@ -27,7 +27,7 @@ pub(super) async fn watch<C: Connector>(rush: Arc<Rush<C>>) {
     }
 }
 
-async fn sample<C: Connector>(rush: &Rush<C>) {
+async fn sample<C: Connector>(rush: &LoadTest<C>) {
     let showtime = &rush.options.showtime;
     // This does not wait for a free slot, so samples are on time even if buyers have to wait.
     let sent = Instant::now();
@@ -38,7 +38,7 @@ async fn sample<C: Connector>(rush: &Rush<C>) {
             record.record_cursor(Instant::now(), status.cursor);
             record.samples.push(Sample { sent, sequence: status.sequence, cursor: status.cursor });
         }
-        let counts = rush.stock().counts();
+        let counts = rush.seat_cache().counts();
         rush.progress.set_message(format!(
             "joined {} · called {} · active {} · held {} · sold {} of {}",
             status.joined,
@@ -49,9 +49,9 @@ async fn sample<C: Connector>(rush: &Rush<C>) {
             counts.available + counts.held + counts.sold
         ));
     }
-    let since = rush.stock().sequence();
+    let since = rush.seat_cache().sequence();
     if let Ok(answer) = rush.client.seats_bytes(showtime, Some(since)).await {
-        let read = rush.stock().apply(&answer);
+        let read = rush.seat_cache().apply(&answer);
         let mut record = rush.record();
         record.seat_reads += 1;
         if let Err(error) = read {

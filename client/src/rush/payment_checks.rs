@@ -6,24 +6,24 @@ use super::report::Findings;
 use crate::{LedgerLine, Money, Report};
 use std::collections::BTreeMap;
 
-const PAYMENTS: &[&str] = &["payment"];
-const REFUNDS: &[&str] = &["refund", "bounce"];
+const PAYMENT_KINDS: &[&str] = &["payment"];
+const REFUND_KINDS: &[&str] = &["refund", "bounce"];
 
 /// Runs all payment checks. Without `accounts`, the ledger checks have no data.
-pub(super) fn check_payments(visits: &[PaymentVisit], accounts: Option<&LedgerSnapshot>, findings: &mut Findings) {
+pub(super) fn check_payments(visits: &[PaymentVisit], snapshot: Option<&LedgerSnapshot>, findings: &mut Findings) {
     check_fulfilled_or_refunded(visits, findings);
     check_charged_once(visits, findings);
-    let (looked_at, found) =
-        accounts.map(|accounts| check_ledger_matches_charges(visits, accounts)).unwrap_or_default();
-    findings.add("the ledger has what was paid on the page", looked_at, true, found);
-    let (looked_at, found) = accounts.map(check_ledger_matches_report).unwrap_or_default();
-    findings.add("the ledger adds up to the report", looked_at, true, found);
+    let (observations, found) =
+        snapshot.map(|snapshot| check_ledger_matches_charges(visits, snapshot)).unwrap_or_default();
+    findings.add("the ledger has what was paid on the page", observations, true, found);
+    let (observations, found) = snapshot.map(check_ledger_matches_report).unwrap_or_default();
+    findings.add("the ledger adds up to the report", observations, true, found);
 }
 
 /// Every sandbox charge resulted in tickets or was refunded.
 fn check_fulfilled_or_refunded(visits: &[PaymentVisit], findings: &mut Findings) {
     let paid = || visits.iter().filter(|visit| !visit.paid.is_empty());
-    let found = paid().filter(|visit| !visit.is_settled()).map(|PaymentVisit { order, found, .. }| match found {
+    let found = paid().filter(|visit| !visit.is_settled()).map(|PaymentVisit { order, fetched: found, .. }| match found {
         Some(Ok(now)) => {
             format!("{order} is {:?} without tickets: {} taken, {} back", now.state, now.captured, now.refunded)
         }
@@ -37,13 +37,13 @@ fn check_fulfilled_or_refunded(visits: &[PaymentVisit], findings: &mut Findings)
 fn check_charged_once(visits: &[PaymentVisit], findings: &mut Findings) {
     let mut found = Vec::new();
     for visit in visits {
-        let (order, taken) = (&visit.order, charged_amount(visit));
+        let (order, charged) = (&visit.order, charged_amount(visit));
         if visit.paid.len() > 1 {
             found.push(format!("{order} was paid on {} pages", visit.paid.len()));
         }
-        match &visit.found {
-            Some(Ok(now)) if now.captured > taken => {
-                found.push(format!("{order} has booked {}, and the sandbox took {taken}", now.captured));
+        match &visit.fetched {
+            Some(Ok(now)) if now.captured > charged => {
+                found.push(format!("{order} has booked {}, and the sandbox took {charged}", now.captured));
             }
             Some(Err(error)) if visit.paid.is_empty() => found.push(format!("{order} cannot be read: {error}")),
             _ => {}
@@ -53,27 +53,27 @@ fn check_charged_once(visits: &[PaymentVisit], findings: &mut Findings) {
 }
 
 /// For every order, the ledger matches the sandbox's charges.
-fn check_ledger_matches_charges(visits: &[PaymentVisit], accounts: &LedgerSnapshot) -> (usize, Vec<String>) {
+fn check_ledger_matches_charges(visits: &[PaymentVisit], snapshot: &LedgerSnapshot) -> (usize, Vec<String>) {
     let mut booked = BTreeMap::new();
-    for line in accounts.ledger.items.iter().filter(|line| PAYMENTS.contains(&line.kind.as_str())) {
+    for line in snapshot.ledger.items.iter().filter(|line| PAYMENT_KINDS.contains(&line.kind.as_str())) {
         *booked.entry(&line.order_id).or_insert(0) += line.amount.amount;
     }
     let found = visits.iter().filter_map(|visit| {
-        let (booked, taken) = (booked.get(&visit.order).copied().unwrap_or(0), charged_amount(visit));
-        (booked != taken).then(|| format!("the sandbox took {taken} for {}, and the ledger has {booked}", visit.order))
+        let (booked, charged) = (booked.get(&visit.order).copied().unwrap_or(0), charged_amount(visit));
+        (booked != charged).then(|| format!("the sandbox took {charged} for {}, and the ledger has {booked}", visit.order))
     });
     (visits.len(), found.collect())
 }
 
 /// The showtime's ledger entries add up to its report, and all entries add up to the ledger's totals.
-fn check_ledger_matches_report(accounts: &LedgerSnapshot) -> (usize, Vec<String>) {
-    let LedgerSnapshot { ledger, reports } = accounts;
+fn check_ledger_matches_report(snapshot: &LedgerSnapshot) -> (usize, Vec<String>) {
+    let LedgerSnapshot { ledger, reports } = snapshot;
     let mut found = Vec::new();
-    let ours: Vec<_> = ledger.items.iter().filter(|line| line.showtime_id == reports[0].showtime_id).collect();
-    let [paid, refunded] = sums_of(&ours, &reports[0].captured);
-    let told = |of: fn(&Report) -> i64| reports.each_ref().map(of);
+    let showtime_entries: Vec<_> = ledger.items.iter().filter(|line| line.showtime_id == reports[0].showtime_id).collect();
+    let [paid, refunded] = paid_and_refunded(&showtime_entries, &reports[0].captured);
+    let reported = |of: fn(&Report) -> i64| reports.each_ref().map(of);
     for (what, sum, [before, after]) in
-        [("paid", paid, told(|it| it.captured.amount)), ("refunded", refunded, told(|it| it.refunded.amount))]
+        [("paid", paid, reported(|it| it.captured.amount)), ("refunded", refunded, reported(|it| it.refunded.amount))]
     {
         if !(before.min(after)..=before.max(after)).contains(&sum) {
             found.push(format!("{sum} is {what} in the ledger, and {after} in the report"));
@@ -81,21 +81,21 @@ fn check_ledger_matches_report(accounts: &LedgerSnapshot) -> (usize, Vec<String>
     }
     let all: Vec<_> = ledger.items.iter().collect();
     for sums in ledger.sums.iter().filter(|sums| sums.way.is_none()) {
-        let (counted, claimed) = (sums_of(&all, &sums.paid), [sums.paid.amount, sums.refunded.amount]);
+        let (counted, claimed) = (paid_and_refunded(&all, &sums.paid), [sums.paid.amount, sums.refunded.amount]);
         if counted != claimed {
             found.push(format!("paid and refunded are {counted:?} by the lines, and {claimed:?} by the sums"));
         }
     }
-    (ours.len(), found)
+    (showtime_entries.len(), found)
 }
 
 /// The paid and refunded totals of these entries, in the currency of `like`.
-fn sums_of(lines: &[&LedgerLine], like: &Money) -> [i64; 2] {
+fn paid_and_refunded(lines: &[&LedgerLine], currency_of: &Money) -> [i64; 2] {
     let sum = |kinds: &[&str]| -> i64 {
-        let lines = lines.iter().filter(|line| line.amount.currency == like.currency);
+        let lines = lines.iter().filter(|line| line.amount.currency == currency_of.currency);
         lines.filter(|line| kinds.contains(&line.kind.as_str())).map(|line| line.amount.amount).sum()
     };
-    [sum(PAYMENTS), -sum(REFUNDS)]
+    [sum(PAYMENT_KINDS), -sum(REFUND_KINDS)]
 }
 
 fn charged_amount(visit: &PaymentVisit) -> i64 {
@@ -112,7 +112,7 @@ mod tests {
 
     /// The checks that fail for an order of 10 that was charged `pages` times. Each pair is the paid and refunded
     /// amount according to the order, the ledger and the report.
-    fn failed_checks(pages: usize, has_tickets: bool, [order, ledger, report]: [[i64; 2]; 3]) -> Vec<&'static str> {
+    fn failed_checks(charges: usize, has_tickets: bool, [order, ledger, report]: [[i64; 2]; 3]) -> Vec<&'static str> {
         let euros = |amount: i64| Money { amount, currency: "EUR".to_owned() };
         let [captured, refunded] = order;
         let visit = PaymentVisit {
@@ -124,13 +124,13 @@ mod tests {
                 webhooks: SandboxNotices::AtOnce,
                 pays_later: false,
                 has_two_tabs: true,
-                walk: None,
+                departure: None,
             },
             declined: false,
-            walked: None,
-            paid: (0..pages).map(|page| page.to_string()).collect(),
+            departure: None,
+            paid: (0..charges).map(|page| page.to_string()).collect(),
             saw_completed: false,
-            found: Some(Ok(OrderPayments {
+            fetched: Some(Ok(OrderPayments {
                 state: OrderState::Unknown,
                 captured,
                 refunded,
@@ -157,14 +157,14 @@ mod tests {
 
     #[test]
     fn each_payment_check_can_fail() {
-        let (none, kept, back) = ([0, 0], [10, 0], [10, 10]);
+        let (none, kept, refunded) = ([0, 0], [10, 0], [10, 10]);
         assert_eq!(failed_checks(0, false, [none; 3]), [""; 0]);
         assert_eq!(failed_checks(1, true, [kept; 3]), [""; 0]);
-        assert_eq!(failed_checks(1, false, [back; 3]), [""; 0]);
+        assert_eq!(failed_checks(1, false, [refunded; 3]), [""; 0]);
         assert_eq!(failed_checks(1, false, [kept; 3]), ["a payment has its tickets or went back"]);
         assert_eq!(failed_checks(2, true, [[20, 0]; 3]), ["nobody pays twice, or without the page"]);
         assert_eq!(failed_checks(0, true, [kept, none, none]), ["nobody pays twice, or without the page"]);
         assert_eq!(failed_checks(1, true, [kept, none, none]), ["the ledger has what was paid on the page"]);
-        assert_eq!(failed_checks(1, false, [back, back, kept]), ["the ledger adds up to the report"]);
+        assert_eq!(failed_checks(1, false, [refunded, refunded, kept]), ["the ledger adds up to the report"]);
     }
 }

@@ -57,10 +57,10 @@ pub(super) async fn visit<C: Connector>(
             hold,
             behaviour,
             declined: false,
-            walked: None,
+            departure: None,
             paid: BTreeSet::new(),
             saw_completed: false,
-            found: None,
+            fetched: None,
         });
         record.visits.len() - 1
     };
@@ -68,7 +68,7 @@ pub(super) async fn visit<C: Connector>(
     if ending == Ending::Pay {
         return flow.pay(Outcome::Bought).await;
     }
-    flow.be_declined().await?;
+    flow.pay_with_declined_card().await?;
     if ending == Ending::DeclinedThenPay {
         return flow.pay(Outcome::BoughtAfterDecline).await;
     }
@@ -76,8 +76,8 @@ pub(super) async fn visit<C: Connector>(
 }
 
 impl<C: Connector> RedirectFlow<'_, C> {
-    async fn be_declined(&self) -> Result<(), Stop> {
-        let page = self.open().await?;
+    async fn pay_with_declined_card(&self) -> Result<(), Stop> {
+        let page = self.start_payment().await?;
         self.submit_action(&page, SandboxAction::Decline).await?;
         self.update_visit(|visit| visit.declined = true);
         match self.poll_outcome(&page).await? {
@@ -87,13 +87,13 @@ impl<C: Connector> RedirectFlow<'_, C> {
     }
 
     async fn pay(&self, bought: Outcome) -> Result<Outcome, Stop> {
-        let page = self.open().await?;
-        if self.behaviour.walk == Some(Departure::BeforePaying) {
-            self.update_visit(|visit| visit.walked = Some(Departure::BeforePaying));
+        let page = self.start_payment().await?;
+        if self.behaviour.departure == Some(Departure::BeforePaying) {
+            self.update_visit(|visit| visit.departure = Some(Departure::BeforePaying));
             self.abandon_order(&page);
             return Ok(Outcome::Vanished);
         }
-        let second = if self.behaviour.has_two_tabs { Some(self.open().await?) } else { None };
+        let second = if self.behaviour.has_two_tabs { Some(self.start_payment().await?) } else { None };
         let action = if self.behaviour.pays_later { SandboxAction::Later } else { SandboxAction::Pay };
         let mut has_paid = false;
         for tab in second.iter().chain([&page]) {
@@ -104,8 +104,8 @@ impl<C: Connector> RedirectFlow<'_, C> {
             self.abandon_order(&page);
             return Ok(Outcome::HoldRanOut);
         }
-        if self.behaviour.walk == Some(Departure::AfterPaying) {
-            self.update_visit(|visit| visit.walked = Some(Departure::AfterPaying));
+        if self.behaviour.departure == Some(Departure::AfterPaying) {
+            self.update_visit(|visit| visit.departure = Some(Departure::AfterPaying));
             return Ok(bought);
         }
         match self.poll_outcome(&page).await? {
@@ -119,7 +119,7 @@ impl<C: Connector> RedirectFlow<'_, C> {
     }
 
     /// Starts a payment. If the gateway aborts it immediately, retries with a new idempotency key.
-    async fn open(&self) -> Result<OpenPayment, Stop> {
+    async fn start_payment(&self) -> Result<OpenPayment, Stop> {
         for _ in 0..OPEN_ATTEMPTS_MAX {
             let key = self.buyer.client.new_key();
             let open = match self.request_payment(&key).await {
@@ -142,8 +142,8 @@ impl<C: Connector> RedirectFlow<'_, C> {
     async fn submit_action(&self, page: &OpenPayment, action: SandboxAction) -> Result<bool, Stop> {
         let Buyer { rush, client, .. } = self.buyer;
         let choice = SandboxChoice { notices: Some(self.behaviour.webhooks), ..SandboxChoice::new(action) };
-        let (answer, ..) = rush.step_with_retry(Step::Pay, || client.play_sandbox(&page.reference, &choice)).await;
-        let status = answer.or_else(|error| self.failed("the page", error))?.status;
+        let (response, ..) = rush.step_with_retry(Step::Pay, || client.play_sandbox(&page.reference, &choice)).await;
+        let status = response.or_else(|error| self.failed("the page", error))?.status;
         let is_paid = matches!(status.as_str(), "paid" | "pending");
         self.update_visit(|visit| visit.paid.extend(is_paid.then(|| page.reference.clone())));
         Ok(is_paid)

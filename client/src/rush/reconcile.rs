@@ -27,7 +27,7 @@ pub(super) fn reconcile(input: &CheckInput) -> (Vec<Check>, Vec<Violation>) {
     check_one_hold_per_seat(input, &mut findings);
     check_order_seats(input, &mut findings);
     check_one_order_per_seat(input, &mut findings);
-    if input.last.complete {
+    if input.final_snapshot.complete {
         check_sold_seats_are_paid(input, &mut findings);
         check_held_seats_are_known(input, &mut findings);
         check_seat_counts(input, &mut findings);
@@ -35,7 +35,7 @@ pub(super) fn reconcile(input: &CheckInput) -> (Vec<Check>, Vec<Violation>) {
     }
     check_holds_expire(input, &mut findings);
     if input.has_redirects {
-        check_payments(&input.record.visits, input.accounts.as_ref(), &mut findings);
+        check_payments(&input.record.visits, input.ledger_snapshot.as_ref(), &mut findings);
     }
     (findings.checks, findings.violations)
 }
@@ -50,11 +50,11 @@ fn check_responses(input: &CheckInput, findings: &mut Findings) {
     }
     for hold in &record.holds {
         if matches!(hold.end, HoldEnd::Unknown) {
-            found.push(format!("what became of a hold on {} is unknown", hold.asked.join(" ")));
+            found.push(format!("what became of a hold on {} is unknown", hold.requested.join(" ")));
         }
     }
-    let looked_at = record.joins.len() + record.claims.len() + record.holds.len() + record.orders.len();
-    findings.add("every call is answered as the contract says", looked_at, false, found);
+    let observations = record.joins.len() + record.claims.len() + record.holds.len() + record.orders.len();
+    findings.add("every call is answered as the contract says", observations, false, found);
 }
 
 /// Nobody is admitted without having been called.
@@ -63,7 +63,7 @@ fn check_admission(input: &CheckInput, findings: &mut Findings) {
     let mut found = Vec::new();
     for probe in &record.probes {
         if let Err(hold) = &probe.refused {
-            found.push(format!("{hold} was made with {}", probe.with));
+            found.push(format!("{hold} was made with {}", probe.token_kind));
         }
     }
     findings.add("seats open to admitted buyers only", record.probes.len(), false, found);
@@ -73,7 +73,7 @@ fn check_admission(input: &CheckInput, findings: &mut Findings) {
         // The first sample that must show the claim.
         let later = record.samples.partition_point(|sample| sample.sent < claim.acked + input.staleness_max);
         let cursor = record.samples.get(later).map(|sample| sample.cursor);
-        let cursor = cursor.or_else(|| input.last.complete.then_some(input.last.cursor));
+        let cursor = cursor.or_else(|| input.final_snapshot.complete.then_some(input.final_snapshot.cursor));
         if cursor.is_some_and(|cursor| claim.place > cursor) {
             found.push(format!(
                 "ticket {} was admitted at position {}, but the queue had only reached position {}",
@@ -92,12 +92,12 @@ fn check_admission(input: &CheckInput, findings: &mut Findings) {
     for index in 1..claims.len() {
         claims[index].1 = claims[index].1.max(claims[index - 1].1);
     }
-    let mut looked_at = 0;
+    let mut observations = 0;
     for join in &record.joins {
         let (Some(place), Some(waited_until)) = (join.place, join.waited_until) else { continue };
         let before = claims.partition_point(|(acked, _)| *acked + input.staleness_max < waited_until);
         let Some((_, largest)) = before.checked_sub(1).map(|last| claims[last]) else { continue };
-        looked_at += 1;
+        observations += 1;
         if largest > place {
             found.push(format!(
                 "ticket {} is still waiting at position {place}, but position {largest} was admitted",
@@ -105,7 +105,7 @@ fn check_admission(input: &CheckInput, findings: &mut Findings) {
             ));
         }
     }
-    findings.add("nobody is called before a smaller place", looked_at, false, found);
+    findings.add("nobody is called before a smaller place", observations, false, found);
 }
 
 /// Ticket numbers follow join order. In a FIFO queue, positions follow ticket numbers.
@@ -135,12 +135,12 @@ fn check_join_order(input: &CheckInput, findings: &mut Findings) {
         moments.push((join.acked, true, join.number));
     }
     moments.sort_unstable();
-    let mut largest_told = 0;
-    for (_, told, number) in moments {
-        if told {
-            largest_told = largest_told.max(number);
-        } else if number < largest_told {
-            found.push(format!("number {number} was asked for after number {largest_told} had been given"));
+    let mut largest_issued = 0;
+    for (_, is_response, number) in moments {
+        if is_response {
+            largest_issued = largest_issued.max(number);
+        } else if number < largest_issued {
+            found.push(format!("number {number} was asked for after number {largest_issued} had been given"));
         }
     }
     findings.add("numbers follow the order of joining", joins.len(), false, found);
@@ -157,22 +157,22 @@ fn check_join_order(input: &CheckInput, findings: &mut Findings) {
 }
 
 fn check_positions_are_stable(input: &CheckInput, findings: &mut Findings) {
-    let moved = input.record.moved.clone();
+    let moved = input.record.position_changes.clone();
     findings.add("a ticket keeps its number and place", input.record.joins.len(), false, moved);
 }
 
 /// A buyer who missed their call and rejoined is called before anyone new. Until then the cursor does not advance.
 fn check_rejoin_priority(input: &CheckInput, findings: &mut Findings) {
-    let Record { returns, samples, .. } = &input.record;
+    let Record { completed_rejoins: returns, samples, .. } = &input.record;
     if returns.is_empty() {
         return;
     }
     let mut found = Vec::new();
-    for back in returns {
-        let Some(waited_until) = back.waited_until else { continue };
+    for rejoin in returns {
+        let Some(waited_until) = rejoin.waited_until else { continue };
         // Find the first sample that certainly includes the rejoin, and the last that certainly predates the call. A
         // sample's data is no newer than the next sample's request.
-        let first = samples.partition_point(|sample| sample.sent < back.acked + input.staleness_max);
+        let first = samples.partition_point(|sample| sample.sent < rejoin.acked + input.staleness_max);
         let last = samples.partition_point(|sample| sample.sent + input.staleness_max < waited_until).saturating_sub(2);
         if let (Some(first), Some(last)) = (samples.get(first), samples.get(last))
             && first.sent < last.sent
@@ -181,7 +181,7 @@ fn check_rejoin_priority(input: &CheckInput, findings: &mut Findings) {
             let (from, to) = (first.cursor, last.cursor);
             found.push(format!(
                 "ticket {} rejoined and waited while the queue advanced from {from} to {to}",
-                back.number
+                rejoin.number
             ));
         }
     }
@@ -207,15 +207,15 @@ fn check_cursor_is_monotonic(input: &CheckInput, findings: &mut Findings) {
         }
     }
     found.extend(input.record.cursor_regressions.iter().cloned());
-    let looked_at = samples.len() + input.record.cursor_observations as usize;
-    findings.add("the cursor never goes back", looked_at, false, found);
+    let observations = samples.len() + input.record.cursor_observations as usize;
+    findings.add("the cursor never goes back", observations, false, found);
 }
 
 /// A hold has the seats that were asked for.
 fn check_holds_match_requests(input: &CheckInput, findings: &mut Findings) {
     let holds = input.record.holds.iter().filter(|hold| hold.hold.is_some());
-    let found = holds.filter(|hold| sorted(&hold.asked) != sorted(&hold.seats)).map(|hold| {
-        format!("{} was asked for {} and holds {}", name(hold), hold.asked.join(" "), hold.seats.join(" "))
+    let found = holds.filter(|hold| sorted(&hold.requested) != sorted(&hold.seats)).map(|hold| {
+        format!("{} was asked for {} and holds {}", hold_label(hold), hold.requested.join(" "), hold.seats.join(" "))
     });
     let found = found.collect();
     findings.add("a hold is on the seats asked for", input.record.holds.len(), false, found);
@@ -243,7 +243,7 @@ fn check_one_hold_per_seat(input: &CheckInput, findings: &mut Findings) {
                     HoldEnd::Left | HoldEnd::Vanished(_) | HoldEnd::Unknown | HoldEnd::Expired => false,
                 };
                 if still_held && second.sent > first.acked {
-                    found.push(format!("{seat} was given to {} while {} had it", name(second), name(first)));
+                    found.push(format!("{seat} was given to {} while {} had it", hold_label(second), hold_label(first)));
                 }
             }
         }
@@ -256,7 +256,7 @@ fn check_order_seats(input: &CheckInput, findings: &mut Findings) {
     let mut found = Vec::new();
     for paid in &input.record.orders {
         let order = &paid.order;
-        match &paid.found {
+        match &paid.fetched {
             None => found.push(format!("{order} was not looked at")),
             Some(Err(error)) => found.push(format!("{order} is paid, but: {error}")),
             Some(Ok(now)) if now.is_refunded && input.allow_other_buyers => {
@@ -283,18 +283,18 @@ fn check_order_seats(input: &CheckInput, findings: &mut Findings) {
 fn check_one_order_per_seat(input: &CheckInput, findings: &mut Findings) {
     let mut owners: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for paid in &input.record.orders {
-        let found = paid.found.iter().flatten().flat_map(|found| &found.seats);
-        for seat in paid.seats.iter().chain(found).filter(|seat| paid.keeps(seat)) {
+        let found = paid.fetched.iter().flatten().flat_map(|found| &found.seats);
+        for seat in paid.seats.iter().chain(found).filter(|seat| paid.has_seat(seat)) {
             owners.entry(seat).or_default().insert(&paid.order.0);
         }
     }
-    let looked_at = owners.len();
+    let observations = owners.len();
     let found = owners
         .into_iter()
         .filter(|(_, orders)| orders.len() > 1)
         .map(|(seat, orders)| format!("{seat} is in {}", orders.into_iter().collect::<Vec<_>>().join(" and ")));
     let found = found.collect();
-    findings.add("a seat is in one order", looked_at, false, found);
+    findings.add("a seat is in one order", observations, false, found);
 }
 
 /// The seats sold during the rush are those in paid orders.
@@ -303,12 +303,12 @@ fn check_sold_seats_are_paid(input: &CheckInput, findings: &mut Findings) {
     let paid: BTreeSet<&str> = record.orders.iter().flat_map(OrderRecord::kept_seats).collect();
     let unknown = seats_of(record, |end| matches!(end, HoldEnd::Unknown));
     let mut found = Vec::new();
-    let mut looked_at = 0;
-    for (seat, state) in &input.last.states {
-        let before = record.before.get(seat);
+    let mut observations = 0;
+    for (seat, state) in &input.final_snapshot.states {
+        let before = record.initial_seats.get(seat);
         let sold_before = before == Some(&SeatState::Sold);
         let (is_sold, is_paid) = (*state == SeatState::Sold, paid.contains(seat.as_str()));
-        looked_at += usize::from(is_sold || is_paid);
+        observations += usize::from(is_sold || is_paid);
         if before.is_none() {
             found.push(format!("{seat} was not there before"));
         }
@@ -330,10 +330,10 @@ fn check_sold_seats_are_paid(input: &CheckInput, findings: &mut Findings) {
     }
     found.extend(
         paid.iter()
-            .filter(|seat| !input.last.states.contains_key(**seat))
+            .filter(|seat| !input.final_snapshot.states.contains_key(**seat))
             .map(|seat| format!("{seat} is paid, but there is no such seat")),
     );
-    findings.add("sold is what was paid", looked_at, true, found);
+    findings.add("sold is what was paid", observations, true, found);
 }
 
 /// Every seat that is still held belongs to an abandoned hold.
@@ -341,24 +341,24 @@ fn check_held_seats_are_known(input: &CheckInput, findings: &mut Findings) {
     if input.allow_other_buyers {
         return;
     }
-    let now = input.last.now;
-    let known = seats_of(&input.record, |end| match end {
+    let now = input.final_snapshot.now;
+    let possibly_held = seats_of(&input.record, |end| match end {
         HoldEnd::Vanished(vanished) => !vanished.gone && !vanished.overdue && vanished.expires_at > now,
         HoldEnd::Unknown => true,
         _ => false,
     });
-    let surely = seats_of(&input.record, |end| match end {
+    let certainly_held = seats_of(&input.record, |end| match end {
         HoldEnd::Vanished(vanished) => !vanished.gone && vanished.expires_at > now + CLOCK_MARGIN,
         _ => false,
     });
     let mut found = Vec::new();
-    let mut looked_at = 0;
-    for (seat, state) in &input.last.states {
-        let before = input.record.before.get(seat);
+    let mut observations = 0;
+    for (seat, state) in &input.final_snapshot.states {
+        let before = input.record.initial_seats.get(seat);
         match state {
             SeatState::Held => {
-                looked_at += 1;
-                if !known.contains(seat.as_str()) && before != Some(&SeatState::Held) {
+                observations += 1;
+                if !possibly_held.contains(seat.as_str()) && before != Some(&SeatState::Held) {
                     found.push(format!("{seat} is held, but by nobody known"));
                 }
             }
@@ -366,19 +366,19 @@ fn check_held_seats_are_known(input: &CheckInput, findings: &mut Findings) {
                 found.push(format!("{seat} is blocked, and was not before"));
             }
             SeatState::Available | SeatState::Sold | SeatState::Blocked => {
-                if surely.contains(seat.as_str()) && *state == SeatState::Available {
+                if certainly_held.contains(seat.as_str()) && *state == SeatState::Available {
                     found.push(format!("{seat} is free, but in a hold that has time left"));
                 }
             }
         }
     }
-    findings.add("every seat is sold, free, or in a known hold", input.last.states.len().max(looked_at), true, found);
+    findings.add("every seat is sold, free, or in a known hold", input.final_snapshot.states.len().max(observations), true, found);
 }
 
 fn check_seat_counts(input: &CheckInput, findings: &mut Findings) {
-    let Some(claimed) = input.last.counts else { return };
+    let Some(claimed) = input.final_snapshot.counts else { return };
     let mut counted = crate::Counts::default();
-    for state in input.last.states.values() {
+    for state in input.final_snapshot.states.values() {
         match state {
             SeatState::Available => counted.available += 1,
             SeatState::Held => counted.held += 1,
@@ -390,36 +390,36 @@ fn check_seat_counts(input: &CheckInput, findings: &mut Findings) {
     if counted != claimed {
         found.push(format!("counted {counted:?}, claimed {claimed:?}"));
     }
-    if input.last.states.len() != input.record.before.len() {
-        found.push(format!("{} seats before, {} after", input.record.before.len(), input.last.states.len()));
+    if input.final_snapshot.states.len() != input.record.initial_seats.len() {
+        found.push(format!("{} seats before, {} after", input.record.initial_seats.len(), input.final_snapshot.states.len()));
     }
-    findings.add("counts are those of the states", input.last.states.len(), true, found);
+    findings.add("counts are those of the states", input.final_snapshot.states.len(), true, found);
 }
 
 /// Applying the deltas gives the same seat states as a full snapshot.
 fn check_deltas_match_snapshot(input: &CheckInput, findings: &mut Findings) {
-    let Some(followed) = &input.last.from_deltas else { return };
-    let differing = input.last.states.iter().filter(|(seat, state)| followed.get(*seat) != Some(state));
+    let Some(from_deltas) = &input.final_snapshot.from_deltas else { return };
+    let differing = input.final_snapshot.states.iter().filter(|(seat, state)| from_deltas.get(*seat) != Some(state));
     let found = differing.map(|(seat, state)| {
-        let followed = followed.get(seat).map_or("not there".to_owned(), |state| format!("{state:?}"));
-        format!("{seat} is {state:?}, but {followed} according to the deltas")
+        let from_deltas = from_deltas.get(seat).map_or("not there".to_owned(), |state| format!("{state:?}"));
+        format!("{seat} is {state:?}, but {from_deltas} according to the deltas")
     });
-    findings.add("changes add up to the whole", input.last.states.len(), true, found.collect());
+    findings.add("changes add up to the whole", input.final_snapshot.states.len(), true, found.collect());
 }
 
 /// Abandoned holds expire at their `expiresAt`.
 fn check_holds_expire(input: &CheckInput, findings: &mut Findings) {
-    let mut looked_at = 0;
+    let mut observations = 0;
     let mut found = Vec::new();
     for hold in &input.record.holds {
         if let HoldEnd::Vanished(vanished) = &hold.end {
-            looked_at += usize::from(vanished.gone || vanished.overdue);
+            observations += usize::from(vanished.gone || vanished.overdue);
             if vanished.overdue {
-                found.push(format!("{} still exists after its expiry at {}", name(hold), vanished.expires_at));
+                found.push(format!("{} still exists after its expiry at {}", hold_label(hold), vanished.expires_at));
             }
         }
     }
-    findings.add("holds expire when they should", looked_at, false, found);
+    findings.add("holds expire when they should", observations, false, found);
 }
 
 fn seats_of(record: &Record, wanted: impl Fn(&HoldEnd) -> bool) -> BTreeSet<&str> {
@@ -427,7 +427,7 @@ fn seats_of(record: &Record, wanted: impl Fn(&HoldEnd) -> bool) -> BTreeSet<&str
     holds.flat_map(|hold| &hold.seats).map(String::as_str).collect()
 }
 
-fn name(hold: &HoldRecord) -> &str {
+fn hold_label(hold: &HoldRecord) -> &str {
     hold.hold.as_ref().map_or("a hold", |hold| &hold.0)
 }
 
@@ -457,7 +457,7 @@ mod tests {
             access: Token::new("token"),
             seats: seats.clone(),
             paid: Money { amount: 2, currency: "EUR".to_owned() },
-            found: Some(Ok(found)),
+            fetched: Some(Ok(found)),
         };
         let before = seats.into_iter().map(|seat| (seat, SeatState::Available)).collect();
         let input = CheckInput {
@@ -466,9 +466,9 @@ mod tests {
             has_redirects: false,
             allow_other_buyers,
             staleness_max: Duration::ZERO,
-            record: Record { before, orders: vec![order], ..Record::default() },
-            last: FinalSnapshot { complete: true, states, ..FinalSnapshot::default() },
-            accounts: None,
+            record: Record { initial_seats: before, orders: vec![order], ..Record::default() },
+            final_snapshot: FinalSnapshot { complete: true, states, ..FinalSnapshot::default() },
+            ledger_snapshot: None,
         };
         reconcile(&input).1.into_iter().map(|violation| violation.check).collect()
     }

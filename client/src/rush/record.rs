@@ -11,12 +11,12 @@ use tokio::time::Instant;
 #[derive(Debug, Clone, Default)]
 pub(super) struct Record {
     /// Every seat before the first buyer came.
-    pub(super) before: BTreeMap<String, SeatState>,
+    pub(super) initial_seats: BTreeMap<String, SeatState>,
     pub(super) joins: Vec<Join>,
     pub(super) claims: Vec<Claim>,
-    pub(super) returns: Vec<Rejoin>,
+    pub(super) completed_rejoins: Vec<Rejoin>,
     /// The number of rejoins started after a missed call.
-    pub(super) rejoins: u64,
+    pub(super) rejoins_started: u64,
     pub(super) samples: Vec<Sample>,
     pub(super) probes: Vec<Probe>,
     pub(super) holds: Vec<HoldRecord>,
@@ -29,7 +29,7 @@ pub(super) struct Record {
     /// The number of ticket responses that implied a cursor.
     pub(super) cursor_observations: u64,
     /// Violations in which a ticket's number or assigned position changed.
-    pub(super) moved: Vec<String>,
+    pub(super) position_changes: Vec<String>,
     /// Undocumented responses, and calls that never got one.
     pub(super) unexpected: Vec<String>,
     pub(super) unexpected_count: u64,
@@ -48,7 +48,7 @@ impl Record {
     pub(super) fn check_implied_cursor(&mut self, ticket: &crate::Ticket, sent: Instant, staleness_max: Duration) {
         let (Some(place), Some(ahead)) = (ticket.place, ticket.ahead) else { return };
         self.cursor_observations += 1;
-        let cursor = (place + self.rejoins).saturating_sub(ahead);
+        let cursor = (place + self.rejoins_started).saturating_sub(ahead);
         // With nobody ahead, the cursor may be much further.
         if ahead > 0 {
             let known = self.cursor_marks.partition_point(|(known_at, _)| *known_at + staleness_max < sent);
@@ -122,7 +122,7 @@ pub(super) struct Sample {
 #[derive(Debug, Clone)]
 pub(super) struct Probe {
     /// The token that was used.
-    pub(super) with: &'static str,
+    pub(super) token_kind: &'static str,
     /// The code of the refusal, or the hold that was wrongly made.
     pub(super) refused: Result<String, HoldId>,
 }
@@ -133,7 +133,7 @@ pub(super) struct HoldRecord {
     /// `None` if no response ever came.
     pub(super) hold: Option<HoldId>,
     /// The seats in the request.
-    pub(super) asked: Vec<String>,
+    pub(super) requested: Vec<String>,
     /// The seats in the response.
     pub(super) seats: Vec<String>,
     pub(super) sent: Instant,
@@ -179,7 +179,7 @@ pub(super) struct OrderRecord {
     pub(super) seats: Vec<String>,
     pub(super) paid: Money,
     /// The order as fetched after the load test.
-    pub(super) found: Option<Result<FoundOrder, String>>,
+    pub(super) fetched: Option<Result<FoundOrder, String>>,
 }
 
 /// A paid order, as the server returned it afterwards.
@@ -193,8 +193,8 @@ pub(super) struct FoundOrder {
 
 impl OrderRecord {
     /// Whether the buyer still has this seat: nobody refunded it.
-    pub(super) fn keeps(&self, seat: &str) -> bool {
-        match &self.found {
+    pub(super) fn has_seat(&self, seat: &str) -> bool {
+        match &self.fetched {
             Some(Ok(FoundOrder { state, seats, is_refunded: true })) => {
                 *state == OrderState::Completed && seats.iter().any(|kept| kept == seat)
             }
@@ -204,12 +204,12 @@ impl OrderRecord {
 
     /// The seats that were paid for and not refunded.
     pub(super) fn kept_seats(&self) -> impl Iterator<Item = &str> {
-        self.seats.iter().map(String::as_str).filter(|seat| self.keeps(seat))
+        self.seats.iter().map(String::as_str).filter(|seat| self.has_seat(seat))
     }
 
     /// The seats that were refunded.
     pub(super) fn refunded_seats(&self) -> impl Iterator<Item = &str> {
-        self.seats.iter().map(String::as_str).filter(|seat| !self.keeps(seat))
+        self.seats.iter().map(String::as_str).filter(|seat| !self.has_seat(seat))
     }
 }
 
@@ -223,13 +223,13 @@ pub(super) struct PaymentVisit {
     pub(super) hold: usize,
     pub(super) behaviour: RedirectBehaviour,
     pub(super) declined: bool,
-    pub(super) walked: Option<Departure>,
+    pub(super) departure: Option<Departure>,
     /// The references of the payments that the sandbox charged.
     pub(super) paid: BTreeSet<String>,
     /// Whether the buyer returned and saw the order completed.
     pub(super) saw_completed: bool,
     /// The order's payment state as fetched after the load test.
-    pub(super) found: Option<Result<OrderPayments, String>>,
+    pub(super) fetched: Option<Result<OrderPayments, String>>,
 }
 
 /// The payment state of an order after the load test. Amounts are in minor units.
@@ -252,12 +252,12 @@ impl OrderPayments {
 }
 
 impl PaymentVisit {
-    pub(super) fn money(&self) -> Option<&OrderPayments> {
-        self.found.as_ref()?.as_ref().ok()
+    pub(super) fn payments(&self) -> Option<&OrderPayments> {
+        self.fetched.as_ref()?.as_ref().ok()
     }
 
     /// Whether the order has reached a final state: unpaid, fulfilled or refunded.
     pub(super) fn is_settled(&self) -> bool {
-        self.money().is_some_and(|found| self.paid.is_empty() || found.has_tickets || found.is_fully_refunded())
+        self.payments().is_some_and(|found| self.paid.is_empty() || found.has_tickets || found.is_fully_refunded())
     }
 }

@@ -112,7 +112,7 @@ pub(super) struct RedirectBehaviour {
     pub(super) webhooks: SandboxNotices,
     pub(super) pays_later: bool,
     pub(super) has_two_tabs: bool,
-    pub(super) walk: Option<Departure>,
+    pub(super) departure: Option<Departure>,
 }
 
 /// When a buyer walks away.
@@ -128,7 +128,7 @@ impl Redirects {
     }
 
     /// Picks a buyer's redirect behaviour, if any, from a dedicated random stream.
-    pub(super) fn draw(&self, mut rng: BuyerRng) -> Option<RedirectBehaviour> {
+    pub(super) fn pick(&self, mut rng: BuyerRng) -> Option<RedirectBehaviour> {
         let notices = [
             (self.notices_late, SandboxNotices::Late),
             (self.notices_twice, SandboxNotices::Twice),
@@ -136,11 +136,11 @@ impl Redirects {
             (self.notices_never, SandboxNotices::Never),
         ];
         let walks = [(self.walk_away, Departure::BeforePaying), (self.never_back, Departure::AfterPaying)];
-        (rng.roll() < self.share).then(|| RedirectBehaviour {
-            webhooks: pick_weighted(&notices, rng.roll()).unwrap_or(SandboxNotices::AtOnce),
-            pays_later: rng.roll() < self.pay_later,
-            has_two_tabs: rng.roll() < TWO_TABS_SHARE,
-            walk: pick_weighted(&walks, rng.roll()),
+        (rng.fraction() < self.share).then(|| RedirectBehaviour {
+            webhooks: pick_weighted(&notices, rng.fraction()).unwrap_or(SandboxNotices::AtOnce),
+            pays_later: rng.fraction() < self.pay_later,
+            has_two_tabs: rng.fraction() < TWO_TABS_SHARE,
+            departure: pick_weighted(&walks, rng.fraction()),
         })
     }
 }

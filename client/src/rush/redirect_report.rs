@@ -65,17 +65,17 @@ impl RedirectStats {
         Self {
             orders: visits.len() as u64,
             declined: count(&|visit| visit.declined),
-            walked_away: count(&|visit| visit.walked == Some(Departure::BeforePaying)),
+            walked_away: count(&|visit| visit.departure == Some(Departure::BeforePaying)),
             paid: paid(&|_| true),
             paid_later: paid(&|visit| visit.behaviour.pays_later),
             two_tabs: paid(&|visit| visit.behaviour.has_two_tabs),
-            never_back: paid(&|visit| visit.walked == Some(Departure::AfterPaying)),
+            never_back: paid(&|visit| visit.departure == Some(Departure::AfterPaying)),
             notices_late: notices(SandboxNotices::Late),
             notices_twice: notices(SandboxNotices::Twice),
             notices_out_of_order: notices(SandboxNotices::OutOfOrder),
             notices_never: notices(SandboxNotices::Never),
-            with_tickets: paid(&|visit| visit.money().is_some_and(|found| found.has_tickets)),
-            went_back: paid(&|visit| visit.money().is_some_and(OrderPayments::is_fully_refunded)),
+            with_tickets: paid(&|visit| visit.payments().is_some_and(|found| found.has_tickets)),
+            went_back: paid(&|visit| visit.payments().is_some_and(OrderPayments::is_fully_refunded)),
         }
     }
 }

@@ -103,9 +103,9 @@ pub(super) struct Findings {
 impl Findings {
     /// Adds a check over `looked_at` observations, with its violations. `may_pass` marks violations that stale reads
     /// can cause, which may disappear on a recheck.
-    pub(super) fn add(&mut self, check: &'static str, looked_at: usize, may_pass: bool, found: Vec<String>) {
-        self.checks.push(Check { check, looked_at: looked_at as u64, violations: found.len() as u64 });
-        let violations = found.into_iter().map(|detail| Violation { check, detail, may_pass });
+    pub(super) fn add(&mut self, check: &'static str, looked_at: usize, may_be_stale: bool, details: Vec<String>) {
+        self.checks.push(Check { check, looked_at: looked_at as u64, violations: details.len() as u64 });
+        let violations = details.into_iter().map(|detail| Violation { check, detail, may_pass: may_be_stale });
         self.violations.extend(violations);
     }
 }
@@ -271,8 +271,8 @@ impl RushReport {
             orders_paid: record.orders.len() as u64,
             paid,
             seats: SeatStats {
-                before: tally(&record.before),
-                after: tally(&input.last.states),
+                before: count_seats(&record.initial_seats),
+                after: count_seats(&input.final_snapshot.states),
                 paid: record.orders.iter().map(|order| order.seats.len() as u64).sum(),
                 holds_left_behind: vanished().count() as u64,
                 holds_still_running: vanished().filter(|vanished| !vanished.gone).count() as u64,
@@ -291,7 +291,7 @@ impl RushReport {
     }
 }
 
-fn tally(states: &BTreeMap<String, SeatState>) -> Counts {
+fn count_seats(states: &BTreeMap<String, SeatState>) -> Counts {
     let mut counts = Counts::default();
     for state in states.values() {
         match state {
@@ -318,7 +318,7 @@ impl RushReport {
         writeln!(f, "{buying_seconds:.1} s, {elapsed_seconds:.1} s until all holds were over")?;
         writeln!(f)?;
         for (outcome, count) in &self.outcomes {
-            writeln!(f, "  {:<22}{count:>9}", words(outcome))?;
+            writeln!(f, "  {:<22}{count:>9}", variant_label(outcome))?;
         }
         writeln!(f)?;
         let SeatStats { before, after, paid, holds_left_behind, holds_still_running } = self.seats;
@@ -339,7 +339,7 @@ impl RushReport {
         writeln!(f)?;
         writeln!(f, "  {:<22}{:>9}{:>12}{:>12}{:>12}", "step", "count", "p50 ms", "p99 ms", "max ms")?;
         for (step, StepStats { count, p50_ms, p99_ms, max_ms }) in &self.steps {
-            let step = words(step);
+            let step = variant_label(step);
             writeln!(f, "  {step:<22}{count:>9}{p50_ms:>12.2}{p99_ms:>12.2}{max_ms:>12.2}")?;
         }
         writeln!(f)
@@ -366,7 +366,7 @@ impl RushReport {
 }
 
 /// Formats a variant name as lower-case words: `BoughtAfterDecline` becomes "bought after decline".
-fn words(name: &impl fmt::Debug) -> String {
+fn variant_label(name: &impl fmt::Debug) -> String {
     let mut words = String::new();
     for (position, letter) in format!("{name:?}").char_indices() {
         if letter.is_uppercase() && position > 0 {

@@ -9,7 +9,7 @@ const PARTY_MAX: u32 = 4;
 /// A buyer's planned behaviour, and the random stream for later choices.
 pub(super) struct Script {
     /// The number of seats to buy.
-    pub(super) party: usize,
+    pub(super) party_size: usize,
     /// The action to take after holding the seats.
     pub(super) ending: Ending,
     /// For pauses and the choice of seats.
@@ -32,11 +32,11 @@ pub(super) enum Ending {
 
 impl Script {
     /// The script of the buyer with this number: always the same for the same seed and shares.
-    pub(super) fn draw(seed: u64, buyer: u32, abandon: f64, decline: f64) -> Self {
+    pub(super) fn generate(seed: u64, buyer: u32, abandon: f64, decline: f64) -> Self {
         let mut rng = BuyerRng::new(seed, u64::from(buyer));
         let party = 1 + rng.below(PARTY_MAX as usize);
-        let roll = rng.roll();
-        let first_half = rng.roll() < 0.5;
+        let roll = rng.fraction();
+        let first_half = rng.fraction() < 0.5;
         let ending = match roll {
             roll if roll < abandon && first_half => Ending::Release,
             roll if roll < abandon => Ending::Vanish,
@@ -44,7 +44,7 @@ impl Script {
             roll if roll < abandon + decline => Ending::DeclinedThenCancel,
             _ => Ending::Pay,
         };
-        Self { party, ending, rng }
+        Self { party_size: party, ending, rng }
     }
 }
 
@@ -69,13 +69,13 @@ impl BuyerRng {
     }
 
     /// A number from 0 up to, but not including, 1.
-    pub(super) fn roll(&mut self) -> f64 {
+    pub(super) fn fraction(&mut self) -> f64 {
         f64::from(self.0.next_u32()) / (f64::from(u32::MAX) + 1.0)
     }
 
     /// A number from 0 up to, but not including, `bound`.
     pub(super) fn below(&mut self, bound: usize) -> usize {
-        (self.roll() * bound as f64) as usize
+        (self.fraction() * bound as f64) as usize
     }
 
     pub(super) fn seed(&mut self) -> u64 {
@@ -91,8 +91,8 @@ mod tests {
     #[test]
     fn scripts_are_deterministic_and_match_shares() {
         let draw = |seed, buyer| {
-            let script = Script::draw(seed, buyer, 0.10, 0.06);
-            (script.party, script.ending)
+            let script = Script::generate(seed, buyer, 0.10, 0.06);
+            (script.party_size, script.ending)
         };
         let mut endings = BTreeMap::new();
         let mut parties = [0; 5];

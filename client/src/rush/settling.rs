@@ -3,7 +3,7 @@
 //! Nothing here triggers a provider status query. The gateway must reconcile the payments of buyers who never returned
 //! on its own.
 
-use super::Rush;
+use super::LoadTest;
 use super::check_input::LedgerSnapshot;
 use super::record::{HoldEnd, OrderPayments, OrderRecord};
 use super::report::Step;
@@ -20,7 +20,7 @@ const SETTLE_PAUSE: Duration = Duration::from_secs(1);
 const FIRST_DAY: &str = "2000-01-01";
 
 /// Reads the order of every visit until it is settled, and records those that were bought.
-pub(super) async fn settle<C: Connector>(rush: &Rush<C>) {
+pub(super) async fn wait_for_payments<C: Connector>(rush: &LoadTest<C>) {
     let give_up = Instant::now() + SETTLE_MAX;
     loop {
         poll_unsettled_orders(rush).await;
@@ -33,19 +33,19 @@ pub(super) async fn settle<C: Connector>(rush: &Rush<C>) {
     }
     let record = &mut *rush.record();
     for visit in record.visits.iter().filter(|visit| !visit.paid.is_empty()) {
-        let (hold, found) = (&mut record.holds[visit.hold], visit.money());
+        let (hold, found) = (&mut record.holds[visit.hold], visit.payments());
         let is_bought = visit.saw_completed || found.is_some_and(|found| found.state == OrderState::Completed);
         hold.end =
             if is_bought && !found.is_some_and(|found| found.is_late) { HoldEnd::Paid } else { HoldEnd::Expired };
         if is_bought {
             let (order, access, paid) = (visit.order.clone(), visit.access.clone(), visit.total.clone());
-            record.orders.push(OrderRecord { order, access, seats: hold.seats.clone(), paid, found: None });
+            record.orders.push(OrderRecord { order, access, seats: hold.seats.clone(), paid, fetched: None });
         }
     }
 }
 
 /// Fetches the ledger and reports, if redirects are enabled and there is an organiser's token.
-pub(super) async fn fetch_ledger_snapshot<C: Connector>(rush: &Rush<C>) -> Result<Option<LedgerSnapshot>, Error> {
+pub(super) async fn fetch_ledger_snapshot<C: Connector>(rush: &LoadTest<C>) -> Result<Option<LedgerSnapshot>, Error> {
     let Some(token) = rush.redirects.organiser.as_ref().filter(|_| rush.redirects.is_enabled()) else {
         return Ok(None);
     };
@@ -56,7 +56,7 @@ pub(super) async fn fetch_ledger_snapshot<C: Connector>(rush: &Rush<C>) -> Resul
     Ok(Some(LedgerSnapshot { ledger, reports: [before, after] }))
 }
 
-async fn poll_unsettled_orders<C: Connector>(rush: &Rush<C>) {
+async fn poll_unsettled_orders<C: Connector>(rush: &LoadTest<C>) {
     let open: Vec<_> = {
         let record = rush.record();
         let open = record.visits.iter().enumerate().filter(|(_, visit)| !visit.is_settled());
@@ -66,12 +66,12 @@ async fn poll_unsettled_orders<C: Connector>(rush: &Rush<C>) {
         .map(|(position, order, access)| async move { (position, fetch_order_payments(rush, &access, &order).await) });
     let mut answers = answers.buffer_unordered(rush.options.concurrency.max(1) as usize);
     while let Some((position, found)) = answers.next().await {
-        rush.record().visits[position].found = Some(found.map_err(|error| error.to_string()));
+        rush.record().visits[position].fetched = Some(found.map_err(|error| error.to_string()));
     }
 }
 
 async fn fetch_order_payments<C: Connector>(
-    rush: &Rush<C>,
+    rush: &LoadTest<C>,
     access: &Token,
     id: &OrderId,
 ) -> Result<OrderPayments, Error> {

@@ -14,7 +14,7 @@ use std::fmt;
 use tokio::time::Instant;
 
 /// The seats by popularity: the smaller the rank, the more buyers want the seat.
-pub(super) struct Stock {
+pub(super) struct SeatCache {
     sequence: u64,
     labels: Vec<Box<str>>,
     ranks: BTreeMap<Box<str>, u32>,
@@ -27,15 +27,15 @@ pub(super) struct Stock {
     empty_since: Option<Instant>,
 }
 
-impl Stock {
+impl SeatCache {
     /// Builds the cache from a full snapshot.
-    pub(super) fn new(answer: &[u8]) -> Result<Self, Error> {
-        let answer = parse(answer)?;
-        let mut seats = answer.states;
+    pub(super) fn new(body: &[u8]) -> Result<Self, Error> {
+        let body = parse(body)?;
+        let mut seats = body.states;
         // The most popular first: by section and row, then by number, in numerical order.
         seats.sort_by_cached_key(|(label, _)| natural_key(label));
         let mut stock = Self {
-            sequence: answer.sequence,
+            sequence: body.sequence,
             labels: Vec::with_capacity(seats.len()),
             ranks: BTreeMap::new(),
             states: Vec::with_capacity(seats.len()),
@@ -61,14 +61,14 @@ impl Stock {
     }
 
     /// Applies a delta. Stale deltas are ignored.
-    pub(super) fn apply(&mut self, answer: &[u8]) -> Result<(), Error> {
-        let answer = parse(answer)?;
-        if answer.sequence < self.sequence {
+    pub(super) fn apply(&mut self, body: &[u8]) -> Result<(), Error> {
+        let body = parse(body)?;
+        if body.sequence < self.sequence {
             return Ok(());
         }
-        self.sequence = answer.sequence;
-        self.refused.retain(|_, noted_at| *noted_at >= answer.sequence);
-        for (label, state) in answer.states {
+        self.sequence = body.sequence;
+        self.refused.retain(|_, noted_at| *noted_at >= body.sequence);
+        for (label, state) in body.states {
             let rank =
                 *self.ranks.get(&*label).ok_or_else(|| malformed(format!("seat {label} was not there before")))?;
             self.set(rank, state);
@@ -119,7 +119,7 @@ impl Stock {
 
     /// Chooses up to `party` seats. Popular ones are chosen far more often, so that buyers compete for them.
     pub(super) fn pick(&self, rng: &mut BuyerRng, party: usize) -> Vec<String> {
-        let preferred_rank = (self.labels.len() as f64 * rng.roll().powi(3)) as u32;
+        let preferred_rank = (self.labels.len() as f64 * rng.fraction().powi(3)) as u32;
         let around = self.available.range(preferred_rank..).chain(self.available.range(..preferred_rank));
         around
             .filter(|rank| !self.refused.contains_key(rank))
@@ -163,8 +163,8 @@ impl Stock {
 }
 
 /// Reads the sequence, counts and states of a response, and whether it has areas.
-pub(super) fn parse(answer: &[u8]) -> Result<SeatsResponse<'_>, Error> {
-    serde_json::from_slice(answer).map_err(|error| malformed(error.to_string()))
+pub(super) fn parse(body: &[u8]) -> Result<SeatsResponse<'_>, Error> {
+    serde_json::from_slice(body).map_err(|error| malformed(error.to_string()))
 }
 
 #[derive(Deserialize)]
@@ -238,7 +238,7 @@ mod tests {
     fn applies_deltas_and_ignores_stale_ones() {
         let full = br#"{"sequence": 5, "counts": {"available": 3, "sold": 1},
             "states": {"A-1-10": "available", "A-1-9": "available", "A-1-1": "sold", "B-1-1": "available"}}"#;
-        let mut stock = Stock::new(full).unwrap();
+        let mut stock = SeatCache::new(full).unwrap();
         assert_eq!(
             stock.labels.iter().map(|label| &**label).collect::<Vec<_>>(),
             ["A-1-1", "A-1-9", "A-1-10", "B-1-1"]
@@ -249,7 +249,7 @@ mod tests {
         assert_eq!((stock.counts().held, stock.sequence()), (1, 7));
         assert!(stock.apply(br#"{"sequence": 8, "counts": {}, "states": {"C-1-1": "held"}}"#).is_err());
 
-        let mut rng = Script::draw(1, 1, 0.0, 0.0).rng;
+        let mut rng = Script::generate(1, 1, 0.0, 0.0).rng;
         for _ in 0..100 {
             let picked = stock.pick(&mut rng, 5);
             assert_eq!(picked.len(), 2);

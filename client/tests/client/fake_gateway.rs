@@ -27,17 +27,17 @@ pub(crate) enum Fault {
     /// Any token allows holding seats.
     AcceptsAnyToken,
     /// The ticket token allows holding seats.
-    TakesTicketTokens,
+    AcceptsTicketTokens,
     /// Tickets far back in the queue are called.
     CallsOutOfTurn,
     /// The cursor sometimes goes back.
-    TurnsTheCursorBack,
+    RewindsCursor,
     /// A waiting ticket's position changes.
     MovesPositions,
     /// Some paid seats are on sale again.
-    ForgetsSales,
+    LosesSales,
     /// Some paid orders are not found.
-    ForgetsOrders,
+    LosesOrders,
     /// Some paid orders lose a seat.
     ShrinksOrders,
     /// An order is completed although the card was declined.
@@ -53,7 +53,7 @@ pub(crate) enum Fault {
     /// Some payments get status 500.
     FailsPayments,
     /// A change is missing from `?since=`.
-    SwallowsChanges,
+    DropsDeltas,
     /// The queue status has a number in `method`.
     SendsMalformedStatus,
     /// A buyer who missed their call rejoins at the back of the queue.
@@ -99,13 +99,13 @@ impl Default for Settings {
 /// A running server.
 pub(crate) struct FakeGateway {
     pub(crate) url: String,
-    world: Arc<Mutex<World>>,
+    world: Arc<Mutex<GatewayState>>,
     server: tokio::task::JoinHandle<()>,
 }
 
 impl FakeGateway {
     pub(crate) async fn start(settings: Settings) -> Self {
-        let world = Arc::new(Mutex::new(World::new(settings)));
+        let world = Arc::new(Mutex::new(GatewayState::new(settings)));
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let url = format!("http://{}", listener.local_addr().unwrap());
         let router = Router::new().fallback(handle).with_state(world.clone());
@@ -130,7 +130,7 @@ impl Drop for FakeGateway {
     }
 }
 
-struct World {
+struct GatewayState {
     settings: Settings,
     started: Instant,
     ticked: Instant,
@@ -159,7 +159,7 @@ struct Ticket {
     heard_at: Instant,
     called_at: Instant,
     /// When its owner joined again after missing the call.
-    back_since: Option<Instant>,
+    rejoined_at: Option<Instant>,
 }
 
 struct Seat {
@@ -181,7 +181,7 @@ struct Order {
     state: &'static str,
 }
 
-async fn handle(State(world): State<Arc<Mutex<World>>>, request: Request) -> Response {
+async fn handle(State(world): State<Arc<Mutex<GatewayState>>>, request: Request) -> Response {
     let (head, body) = request.into_parts();
     let body = to_bytes(body, 1 << 20).await.unwrap();
     let path = head.uri.path().to_owned();
@@ -194,7 +194,7 @@ async fn handle(State(world): State<Arc<Mutex<World>>>, request: Request) -> Res
         if trouble == 1 {
             (503, problem(503, "no_leader"), trouble)
         } else {
-            let (status, value) = world.answer(&head.method, &path, &query, &head.headers, &body);
+            let (status, value) = world.handle_request(&head.method, &path, &query, &head.headers, &body);
             (status, value, trouble)
         }
     };
@@ -234,7 +234,7 @@ fn price() -> Value {
     json!({"amount": 1_000, "currency": "EUR"})
 }
 
-impl World {
+impl GatewayState {
     fn new(settings: Settings) -> Self {
         let label = |seat: usize| format!("Stalls-{}-{}", seat / 20 + 1, seat % 20 + 1);
         let free = || Seat { state: "available", changed_at: 0, hold: None };
@@ -261,11 +261,11 @@ impl World {
         }
     }
 
-    fn is(&self, fault: Fault) -> bool {
+    fn has_fault(&self, fault: Fault) -> bool {
         self.settings.fault == fault
     }
 
-    fn set(&mut self, seat: &str, state: &'static str, hold: Option<usize>) {
+    fn set_seat(&mut self, seat: &str, state: &'static str, hold: Option<usize>) {
         self.sequence += 1;
         let changed_at = self.sequence;
         *self.seats.get_mut(seat).unwrap() = Seat { state, changed_at, hold };
@@ -279,8 +279,8 @@ impl World {
         self.ticked = Instant::now();
         for hold in 0..self.holds.len() {
             let due = self.holds[hold].state == "live" && self.holds[hold].expires_at <= Instant::now();
-            if due && !self.is(Fault::NeverExpires) {
-                self.end(hold, "expired");
+            if due && !self.has_fault(Fault::NeverExpires) {
+                self.end_hold(hold, "expired");
             }
         }
         let Settings { claim_ttl, idle_timeout: silence_max, .. } = self.settings;
@@ -304,12 +304,12 @@ impl World {
         if target > self.cursor {
             self.sequence += 1;
         }
-        let (cursor, out_of_turn) = (self.cursor, self.is(Fault::CallsOutOfTurn));
-        let passes_over = self.is(Fault::SkipsRejoinedBuyers);
+        let (cursor, out_of_turn) = (self.cursor, self.has_fault(Fault::CallsOutOfTurn));
+        let passes_over = self.has_fault(Fault::SkipsRejoinedBuyers);
         for ticket in &mut self.tickets {
             let far_behind = out_of_turn && ticket.number % 17 == 0 && ticket.place > cursor + 30;
             let is_passed_over =
-                passes_over && ticket.back_since.is_some_and(|since| since.elapsed() < Duration::from_secs(4));
+                passes_over && ticket.rejoined_at.is_some_and(|since| since.elapsed() < Duration::from_secs(4));
             if ticket.state == "waiting" && (ticket.place <= target || far_behind) && !is_passed_over {
                 (ticket.state, ticket.called_at) = ("called", Instant::now());
             }
@@ -318,16 +318,16 @@ impl World {
         self.peak_queue_len = self.peak_queue_len.max(joined - self.cursor);
     }
 
-    fn end(&mut self, hold: usize, state: &'static str) {
+    fn end_hold(&mut self, hold: usize, state: &'static str) {
         self.holds[hold].state = state;
         for seat in self.holds[hold].seats.clone() {
             if self.seats[&seat].hold == Some(hold) && self.seats[&seat].state == "held" {
-                self.set(&seat, "available", None);
+                self.set_seat(&seat, "available", None);
             }
         }
     }
 
-    fn answer(&mut self, method: &Method, path: &str, query: &str, headers: &HeaderMap, body: &[u8]) -> Answer {
+    fn handle_request(&mut self, method: &Method, path: &str, query: &str, headers: &HeaderMap, body: &[u8]) -> Answer {
         self.tick();
         let Some(path) = path.strip_prefix("/api/v1/") else { return refuse(404, "no_such_path") };
         let parts: Vec<&str> = path.split('/').collect();
@@ -370,7 +370,7 @@ impl World {
                 (201, json!({"accessToken": format!("access_{}", self.users), "expiresIn": 3600}))
             }
             ("GET", ["showtimes", _, "queue"]) => self.status(),
-            ("GET", ["showtimes", _, "seats"]) => self.show_seats(query),
+            ("GET", ["showtimes", _, "seats"]) => self.seats_response(query),
             ("POST", ["showtimes", _, "holds"]) => self.hold_seats(token, body),
             (_, _) => {
                 let admitted = token.strip_prefix("admission_").and_then(|ticket| ticket.parse::<usize>().ok());
@@ -381,7 +381,7 @@ impl World {
                     ("GET", ["showtimes", _, "queue", "entries", id]) => {
                         let ticket = index(id);
                         self.tickets[ticket].polls += 1;
-                        self.show_ticket(200, ticket)
+                        self.ticket_response(200, ticket)
                     }
                     ("POST", ["showtimes", _, "queue", "entries", id, "claim"]) => self.claim(index(id)),
                     ("DELETE", ["showtimes", _, "queue", "entries", id]) => {
@@ -404,11 +404,11 @@ impl World {
     fn status(&mut self) -> Answer {
         let active = self.tickets.iter().filter(|ticket| matches!(ticket.state, "called" | "shopping")).count();
         let mut cursor = self.cursor;
-        if self.is(Fault::TurnsTheCursorBack) && self.requests["GET showtimes queue"].is_multiple_of(2) {
+        if self.has_fault(Fault::RewindsCursor) && self.requests["GET showtimes queue"].is_multiple_of(2) {
             cursor = cursor.saturating_sub(20);
         }
         let available = self.seats.values().filter(|seat| seat.state == "available").count();
-        let method = if self.is(Fault::SendsMalformedStatus) { json!(7) } else { json!(self.settings.method) };
+        let method = if self.has_fault(Fault::SendsMalformedStatus) { json!(7) } else { json!(self.settings.method) };
         let status = json!({
             "showtimeId": "showtime_1", "state": "open", "method": method, "opensAt": null,
             "entrants": 0, "joined": self.tickets.len(), "cursor": cursor, "active": active, "ratePerMinute": 60_000,
@@ -420,13 +420,13 @@ impl World {
 
     fn join(&mut self, user: u64) -> Answer {
         if let Some(&ticket) = self.by_user.get(&user)
-            && !(self.tickets[ticket].state == "expired" && self.is(Fault::LosesPositions))
+            && !(self.tickets[ticket].state == "expired" && self.has_fault(Fault::LosesPositions))
         {
             let found = &mut self.tickets[ticket];
             if found.state == "expired" {
-                (found.state, found.back_since) = ("waiting", Some(Instant::now()));
+                (found.state, found.rejoined_at) = ("waiting", Some(Instant::now()));
             }
-            return self.show_ticket(200, ticket);
+            return self.ticket_response(200, ticket);
         }
         let ticket = self.tickets.len();
         let place = ticket as u64 + 1;
@@ -435,7 +435,7 @@ impl World {
             Fault::RepeatsNumbers if ticket % 50 == 49 => place - 1,
             _ => place,
         };
-        let place = if self.is(Fault::ShufflesPositions) { (ticket as u64 ^ 1) + 1 } else { place };
+        let place = if self.has_fault(Fault::ShufflesPositions) { (ticket as u64 ^ 1) + 1 } else { place };
         let now = Instant::now();
         let state = "waiting";
         self.tickets.push(Ticket {
@@ -446,19 +446,19 @@ impl World {
             polls: 0,
             heard_at: now,
             called_at: now,
-            back_since: None,
+            rejoined_at: None,
         });
         self.by_user.insert(user, ticket);
         self.sequence += 1;
         self.tick();
-        self.show_ticket(201, ticket)
+        self.ticket_response(201, ticket)
     }
 
-    fn show_ticket(&self, status: u16, ticket: usize) -> Answer {
+    fn ticket_response(&self, status: u16, ticket: usize) -> Answer {
         let Some(Ticket { number, place, state, polls, called_at, .. }) = self.tickets.get(ticket) else {
             return refuse(404, "no_such_ticket");
         };
-        let place = if self.is(Fault::MovesPositions) { place + polls % 2 } else { *place };
+        let place = if self.has_fault(Fault::MovesPositions) { place + polls % 2 } else { *place };
         let left = self.settings.claim_ttl.saturating_sub(called_at.elapsed());
         let claim_by = (*state == "called").then(|| time_text(SystemTime::now() + left));
         let ticket = json!({
@@ -482,18 +482,18 @@ impl World {
         }
     }
 
-    fn show_seats(&self, query: &str) -> Answer {
+    fn seats_response(&self, query: &str) -> Answer {
         let since: u64 = query.strip_prefix("since=").and_then(|since| since.parse().ok()).unwrap_or(0);
         let mut counts: BTreeMap<&str, u64> = ["available", "held", "sold", "blocked"].map(|state| (state, 0)).into();
         let mut states = Map::new();
         for (label, seat) in &self.seats {
             *counts.get_mut(seat.state).unwrap() += 1;
-            let swallowed = self.is(Fault::SwallowsChanges) && since > 0 && seat.changed_at % 13 == 0;
+            let swallowed = self.has_fault(Fault::DropsDeltas) && since > 0 && seat.changed_at % 13 == 0;
             if (query.is_empty() || seat.changed_at > since) && !swallowed {
                 states.insert(label.clone(), json!(seat.state));
             }
         }
-        if self.is(Fault::Miscounts) {
+        if self.has_fault(Fault::Miscounts) {
             *counts.get_mut("sold").unwrap() += 1;
         }
         (200, json!({"sequence": self.sequence, "counts": counts, "states": states, "areas": {}}))
@@ -506,20 +506,20 @@ impl World {
         let user = match (ticket("admission_"), ticket("line_"), access) {
             (Some(ticket), ..) if self.tickets[ticket].state == "shopping" => self.tickets[ticket].user,
             (Some(_), ..) => return refuse(403, "not_admitted"),
-            (_, _, Some(user)) if !line || self.is(Fault::AcceptsAnyToken) => user,
-            (_, Some(ticket), _) if self.is(Fault::TakesTicketTokens) => self.tickets[ticket].user,
+            (_, _, Some(user)) if !line || self.has_fault(Fault::AcceptsAnyToken) => user,
+            (_, Some(ticket), _) if self.has_fault(Fault::AcceptsTicketTokens) => self.tickets[ticket].user,
             (_, Some(_), _) | (_, _, Some(_)) => return refuse(403, "admission_token_required"),
             _ => return refuse(401, "token_invalid"),
         };
         let mut seats: Vec<String> = serde_json::from_value(body["seats"].clone()).unwrap();
         if let Some(other) = self.seats.iter().find(|(_, seat)| seat.state == "available").map(|(label, _)| label)
-            && self.is(Fault::GivesOtherSeats)
+            && self.has_fault(Fault::GivesOtherSeats)
             && self.holds.len().is_multiple_of(5)
         {
             seats = vec![other.clone()];
         }
         let taken: Vec<_> = seats.iter().filter(|seat| self.seats[*seat].state != "available").cloned().collect();
-        let blind = self.is(Fault::SellsTwice) && self.count.is_multiple_of(2);
+        let blind = self.has_fault(Fault::SellsTwice) && self.count.is_multiple_of(2);
         if !taken.is_empty() && !blind {
             let mut answer = problem(409, "seats_unavailable");
             answer["seats"] = json!(taken);
@@ -527,10 +527,10 @@ impl World {
         }
         let hold = self.holds.len();
         for seat in &seats {
-            self.set(seat, "held", Some(hold));
+            self.set_seat(seat, "held", Some(hold));
         }
         self.holds.push(Hold { user, seats, expires_at: Instant::now() + self.settings.hold_ttl, state: "live" });
-        self.show_hold(201, hold)
+        self.hold_response(201, hold)
     }
 
     fn priced(&self, seats: &[String]) -> Vec<Value> {
@@ -541,7 +541,7 @@ impl World {
         json!({"amount": 1_000 * seats.len(), "currency": "EUR"})
     }
 
-    fn show_hold(&self, status: u16, hold: usize) -> Answer {
+    fn hold_response(&self, status: u16, hold: usize) -> Answer {
         let Hold { seats, expires_at, .. } = &self.holds[hold];
         let left = expires_at.saturating_duration_since(Instant::now());
         let late = Instant::now().saturating_duration_since(*expires_at);
@@ -557,13 +557,13 @@ impl World {
             Some(found) if found.user != user => refuse(404, "no_such_hold"),
             None => refuse(404, "no_such_hold"),
             Some(found) if found.state != "live" => refuse(410, "hold_gone"),
-            Some(_) if *method == Method::GET => self.show_hold(200, hold),
-            Some(_) if self.is(Fault::KeepsReleased) => {
+            Some(_) if *method == Method::GET => self.hold_response(200, hold),
+            Some(_) if self.has_fault(Fault::KeepsReleased) => {
                 self.holds[hold].state = "released";
                 (204, Value::Null)
             }
             Some(_) => {
-                self.end(hold, "released");
+                self.end_hold(hold, "released");
                 (204, Value::Null)
             }
         }
@@ -575,17 +575,17 @@ impl World {
             Some(found) if found.user == user && found.state == "live" => {
                 self.holds[hold].state = "ordered";
                 self.orders.push(Order { user, hold, state: "pendingPayment" });
-                self.show_order(201, self.orders.len() - 1)
+                self.order_response(201, self.orders.len() - 1)
             }
             Some(found) if found.user == user => refuse(410, "hold_gone"),
             _ => refuse(404, "no_such_hold"),
         }
     }
 
-    fn show_order(&self, status: u16, order: usize) -> Answer {
+    fn order_response(&self, status: u16, order: usize) -> Answer {
         let Order { hold, state, .. } = self.orders[order];
         let mut seats = self.holds[hold].seats.clone();
-        if self.is(Fault::ShrinksOrders) && order % 10 == 3 && state == "completed" {
+        if self.has_fault(Fault::ShrinksOrders) && order % 10 == 3 && state == "completed" {
             seats.pop();
         }
         let order = json!({
@@ -596,29 +596,29 @@ impl World {
     }
 
     fn on_order(&mut self, user: u64, order: usize, rest: &[&str], body: &Value) -> Answer {
-        let forgotten = self.is(Fault::ForgetsOrders) && order % 10 == 5;
+        let forgotten = self.has_fault(Fault::LosesOrders) && order % 10 == 5;
         let found = self.orders.get(order).filter(|found| found.user == user);
         let Some(&Order { hold, state, .. }) = found.filter(|found| !forgotten || found.state == "pendingPayment")
         else {
             return refuse(404, "no_such_order");
         };
         match (rest, state) {
-            ([], _) => self.show_order(200, order),
+            ([], _) => self.order_response(200, order),
             (["cancel"], "pendingPayment") => {
                 self.orders[order].state = "canceled";
-                self.end(hold, "released");
-                self.show_order(200, order)
+                self.end_hold(hold, "released");
+                self.order_response(200, order)
             }
-            (["payments"], _) if self.is(Fault::FailsPayments) && order % 10 == 2 => refuse(500, "internal"),
+            (["payments"], _) if self.has_fault(Fault::FailsPayments) && order % 10 == 2 => refuse(500, "internal"),
             (["payments"], "pendingPayment") => {
                 let good = body["method"]["token"] == json!("tok_ok");
-                if good || self.is(Fault::SellsUnpaid) {
+                if good || self.has_fault(Fault::SellsUnpaid) {
                     let owner = good.then_some(hold);
                     for (position, seat) in self.holds[hold].seats.clone().iter().enumerate() {
-                        if self.is(Fault::ForgetsSales) && order % 10 == 4 && position == 0 {
-                            self.set(seat, "available", None);
+                        if self.has_fault(Fault::LosesSales) && order % 10 == 4 && position == 0 {
+                            self.set_seat(seat, "available", None);
                         } else {
-                            self.set(seat, "sold", owner);
+                            self.set_seat(seat, "sold", owner);
                         }
                     }
                 }

@@ -24,8 +24,8 @@ fn options(buyers: u32) -> RushOptions {
     }
 }
 
-async fn rush(seller: &FakeGateway, options: RushOptions) -> RushReport {
-    let client = Client::new([&seller.url], options.client_settings(), options.seed).unwrap();
+async fn rush(gateway: &FakeGateway, options: RushOptions) -> RushReport {
+    let client = Client::new([&gateway.url], options.client_settings(), options.seed).unwrap();
     run(client, options, ProgressBar::hidden()).await.unwrap()
 }
 
@@ -35,11 +35,11 @@ fn violated(report: &RushReport) -> BTreeSet<&'static str> {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn correct_server_passes_all_checks() {
-    let seller = FakeGateway::start(Settings { seats: 300, ..Settings::default() }).await;
-    let report = rush(&seller, options(400)).await;
+    let gateway = FakeGateway::start(Settings { seats: 300, ..Settings::default() }).await;
+    let report = rush(&gateway, options(400)).await;
     assert!(report.is_clean(), "{report}");
     // All buyers were queued at once, with only 32 requests in flight and 50 buyers admitted at a time.
-    assert!(seller.peak_queue_len() > 200, "{}", seller.peak_queue_len());
+    assert!(gateway.peak_queue_len() > 200, "{}", gateway.peak_queue_len());
     for check in &report.checks {
         assert!(check.looked_at > 0, "nothing to look at: {report}");
     }
@@ -57,7 +57,7 @@ async fn correct_server_passes_all_checks() {
     let after = report.seats.after;
     assert_eq!((after.sold, after.available, after.held, after.blocked), (301, 0, 0, 1), "{report}");
     assert!(report.conflicts > 0, "{report}");
-    assert_eq!(seller.requests()["POST showtimes queue entries"], 400);
+    assert_eq!(gateway.requests()["POST showtimes queue entries"], 400);
 }
 
 /// Runs a load test with many dropouts, against a server whose queue skips inactive buyers.
@@ -72,11 +72,11 @@ async fn rush_with_dropouts(fault: Fault) -> RushReport {
         fault,
         ..Settings::default()
     };
-    let seller = FakeGateway::start(settings).await;
+    let gateway = FakeGateway::start(settings).await;
     let options = options(250);
     let mut absences = Absences::default();
     (absences.gone, absences.leave, absences.late) = (0.2, 0.1, 0.1);
-    let client = Client::new([&seller.url], options.client_settings(), options.seed).unwrap();
+    let client = Client::new([&gateway.url], options.client_settings(), options.seed).unwrap();
     run_with(client, options, absences, ProgressBar::hidden()).await.unwrap()
 }
 
@@ -103,26 +103,26 @@ async fn long_lost_position_of_late_buyer_is_detected() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn transient_errors_cause_no_violations() {
     let settings = Settings { seats: 200, fail_every: 7, ..Settings::default() };
-    let seller = FakeGateway::start(settings).await;
-    let report = rush(&seller, options(300)).await;
+    let gateway = FakeGateway::start(settings).await;
+    let report = rush(&gateway, options(300)).await;
     assert!(report.is_clean(), "{report}");
     assert!(report.http.turned_away > 50 && report.http.unanswered > 50, "{report}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn sale_without_queue_passes_all_checks() {
-    let seller = FakeGateway::start(Settings { method: "passthrough", ..Settings::default() }).await;
-    let report = rush(&seller, options(100)).await;
+    let gateway = FakeGateway::start(Settings { method: "passthrough", ..Settings::default() }).await;
+    let report = rush(&gateway, options(100)).await;
     assert!(report.is_clean(), "{report}");
-    assert!(!seller.requests().contains_key("POST showtimes queue entries"));
+    assert!(!gateway.requests().contains_key("POST showtimes queue entries"));
     assert_eq!(report.seats.after.available + report.seats.after.sold, 101);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn buyers_fail_over_from_dead_gateway() {
-    let seller = FakeGateway::start(Settings::default()).await;
+    let gateway = FakeGateway::start(Settings::default()).await;
     let options = options(50);
-    let urls = ["http://127.0.0.1:1", &seller.url];
+    let urls = ["http://127.0.0.1:1", &gateway.url];
     let client = Client::new(urls, options.client_settings(), 1).unwrap();
     let report = run(client, options, ProgressBar::hidden()).await.unwrap();
     assert!(report.is_clean(), "{report}");
@@ -131,17 +131,17 @@ async fn buyers_fail_over_from_dead_gateway() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn unexpired_holds_are_reported_but_not_violations() {
-    let seller =
+    let gateway =
         FakeGateway::start(Settings { seats: 400, hold_ttl: Duration::from_secs(300), ..Settings::default() }).await;
-    let report = rush(&seller, RushOptions { wait_expiry: Duration::ZERO, ..options(100) }).await;
+    let report = rush(&gateway, RushOptions { wait_expiry: Duration::ZERO, ..options(100) }).await;
     assert!(report.is_clean(), "{report}");
     assert!(report.seats.holds_still_running > 0 && report.seats.after.held > 0, "{report}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn time_limit_stops_queued_buyers() {
-    let seller = FakeGateway::start(Settings { calls_per_ms: 0.02, ..Settings::default() }).await;
-    let report = rush(&seller, RushOptions { time_limit: Duration::from_secs(2), ..options(200) }).await;
+    let gateway = FakeGateway::start(Settings { calls_per_ms: 0.02, ..Settings::default() }).await;
+    let report = rush(&gateway, RushOptions { time_limit: Duration::from_secs(2), ..options(200) }).await;
     assert_eq!(violated(&report), ["every buyer comes to an end"].into(), "{report}");
     assert_eq!(report.outcomes.values().sum::<u64>(), 200);
 }
@@ -153,12 +153,12 @@ const FAULTS: &[(Fault, &[&str])] = &[
     (Fault::ShufflesNumbers, &["numbers follow the order of joining"]),
     (Fault::RepeatsNumbers, &["every number and place is given once"]),
     (Fault::AcceptsAnyToken, &["seats open to admitted buyers only"]),
-    (Fault::TakesTicketTokens, &["seats open to admitted buyers only"]),
+    (Fault::AcceptsTicketTokens, &["seats open to admitted buyers only"]),
     (Fault::CallsOutOfTurn, &["who shops was called", "nobody is called before a smaller place"]),
-    (Fault::TurnsTheCursorBack, &["the cursor never goes back"]),
+    (Fault::RewindsCursor, &["the cursor never goes back"]),
     (Fault::MovesPositions, &["a ticket keeps its number and place"]),
-    (Fault::ForgetsSales, &["sold is what was paid"]),
-    (Fault::ForgetsOrders, &["a paid order has its seats"]),
+    (Fault::LosesSales, &["sold is what was paid"]),
+    (Fault::LosesOrders, &["a paid order has its seats"]),
     (Fault::ShrinksOrders, &["a paid order has its seats"]),
     (Fault::SellsUnpaid, &["sold is what was paid"]),
     (Fault::NeverExpires, &["holds expire when they should"]),
@@ -166,7 +166,7 @@ const FAULTS: &[(Fault, &[&str])] = &[
     (Fault::GivesOtherSeats, &["a hold is on the seats asked for"]),
     (Fault::Miscounts, &["counts are those of the states"]),
     (Fault::FailsPayments, &["every call is answered as the contract says"]),
-    (Fault::SwallowsChanges, &["changes add up to the whole"]),
+    (Fault::DropsDeltas, &["changes add up to the whole"]),
 ];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -175,12 +175,12 @@ async fn long_every_injected_fault_is_detected() {
     let runs = stream::iter(FAULTS).map(|&(fault, checks)| async move {
         // With `ForgetsSales`, there must be enough seats that none is resold. With `SellsUnpaid`, enough buyers must
         // get seats that some are declined and cancel.
-        let seats = if matches!(fault, Fault::ForgetsSales | Fault::SellsUnpaid) { 1_000 } else { 150 };
+        let seats = if matches!(fault, Fault::LosesSales | Fault::SellsUnpaid) { 1_000 } else { 150 };
         let hold_ttl = Duration::from_secs(1);
         // On a busy machine, a brief violation may go unobserved, so the run is repeated.
         for last in [false, false, true] {
-            let seller = FakeGateway::start(Settings { fault, seats, hold_ttl, ..Settings::default() }).await;
-            let report = rush(&seller, options(250)).await;
+            let gateway = FakeGateway::start(Settings { fault, seats, hold_ttl, ..Settings::default() }).await;
+            let report = rush(&gateway, options(250)).await;
             let violated = violated(&report);
             let missed: Vec<_> = checks.iter().filter(|check| !violated.contains(**check)).collect();
             if missed.is_empty() {
@@ -194,9 +194,9 @@ async fn long_every_injected_fault_is_detected() {
 
 #[tokio::test]
 async fn malformed_response_fails_startup() {
-    let seller = FakeGateway::start(Settings { fault: Fault::SendsMalformedStatus, ..Settings::default() }).await;
+    let gateway = FakeGateway::start(Settings { fault: Fault::SendsMalformedStatus, ..Settings::default() }).await;
     let options = options(1);
-    let client = Client::new([&seller.url], options.client_settings(), 1).unwrap();
+    let client = Client::new([&gateway.url], options.client_settings(), 1).unwrap();
     let error = run(client, options, ProgressBar::hidden()).await.unwrap_err();
     assert!(error.to_string().contains("does not fit the contract"), "{error}");
 }
@@ -214,10 +214,10 @@ async fn unreachable_server_fails_startup() {
 #[ignore = "takes a minute: just nightly"]
 async fn nightly_ten_thousand_buyers_in_an_arena() {
     let settings = Settings { seats: 20_000, calls_per_ms: 2.0, active_max: 500, ..Settings::default() };
-    let seller = FakeGateway::start(settings).await;
+    let gateway = FakeGateway::start(settings).await;
     let options = RushOptions { concurrency: 200, abandon: 0.1, decline: 0.05, ..options(10_000) };
-    let report = rush(&seller, RushOptions { staleness_max: Duration::from_secs(3), ..options }).await;
+    let report = rush(&gateway, RushOptions { staleness_max: Duration::from_secs(3), ..options }).await;
     println!("{report}");
     assert!(report.is_clean());
-    assert!(seller.peak_queue_len() > 5_000, "{}", seller.peak_queue_len());
+    assert!(gateway.peak_queue_len() > 5_000, "{}", gateway.peak_queue_len());
 }

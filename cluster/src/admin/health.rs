@@ -445,8 +445,8 @@ mod tests {
         }
     }
 
-    fn texts(troubles: Vec<HealthIssue>) -> Vec<String> {
-        troubles.iter().map(ToString::to_string).collect()
+    fn texts(issues: Vec<HealthIssue>) -> Vec<String> {
+        issues.iter().map(ToString::to_string).collect()
     }
 
     #[test]
@@ -490,8 +490,8 @@ mod tests {
         assert_eq!(lacking.differences(), lacking.faults(), "it is waited for");
         let full = with(|report| report.disk_full = true);
         assert_eq!(texts(full.faults()), ["the disk of node 3 is full"]);
-        let wild = with(|report| (report.clock_is_wild, report.clock_ahead_ms) = (true, 1_500));
-        assert_eq!(texts(wild.faults()), ["the clock of node 3 is off, by +1500 ms"]);
+        let skewed = with(|report| (report.clock_is_wild, report.clock_ahead_ms) = (true, 1_500));
+        assert_eq!(texts(skewed.faults()), ["the clock of node 3 is off, by +1500 ms"]);
         let expired = with(|report| report.certificate_seconds_left = Some(-7));
         assert_eq!(texts(expired.faults()), ["the certificate of node 3 has expired"]);
         assert!(expired.ending().is_empty() && expired.differences().is_empty());
@@ -501,8 +501,8 @@ mod tests {
         assert!(ending.faults().is_empty(), "there is time");
         assert_eq!(texts(ending.ending()), ["the certificate of node 3 expires in 10 days"]);
         let authority = with(|report| report.authority_seconds_left = Some(1));
-        let says = "the CA certificate that node 3 trusts expires in 1 second";
-        assert_eq!(texts(authority.ending()), [says]);
+        let expected = "the CA certificate that node 3 trusts expires in 1 second";
+        assert_eq!(texts(authority.ending()), [expected]);
         let mut short = with(|report| {
             (report.memory_used_bytes, report.memory_limit_bytes) = (290 << 20, 400 << 20);
             report.set_memory(MemoryState::Scarce);
@@ -510,13 +510,13 @@ mod tests {
         assert!(short.faults().is_empty(), "nothing is refused yet");
         assert!(texts(short.filling())[0].starts_with("node 3 uses 290 of 400 MiB of memory: if usage keeps growing"));
         short.reports[2].1.as_mut().expect("it answers").set_memory(MemoryState::Short);
-        let says = "node 3 uses 290 of 400 MiB of memory: no new venues, drafts and shows are accepted until it \
+        let expected = "node 3 uses 290 of 400 MiB of memory: no new venues, drafts and shows are accepted until it \
          has more";
-        assert_eq!(texts(short.faults()), [says]);
+        assert_eq!(texts(short.faults()), [expected]);
         assert!(short.filling().is_empty() && short.differences().is_empty());
         let detour = with(|report| report.forwards_to = vec![1]);
-        let says = "a gateway or tool recently could not reach node 1: node 3 forwarded its requests";
-        assert!(detour.faults().is_empty() && detour.detours() == [says], "it is sold all the same");
+        let expected = "a gateway or tool recently could not reach node 1: node 3 forwarded its requests";
+        assert!(detour.faults().is_empty() && detour.detours() == [expected], "it is sold all the same");
         // Older versions are not an error.
         let mut mixed = with(|report| (report.level_max, report.clients_level) = (2, 1));
         assert!(mixed.faults().is_empty());
@@ -532,7 +532,7 @@ mod tests {
         answering(&mut mixed, |report| report.groups[0].level = 2);
         assert!(mixed.outdated().is_empty(), "it has been raised");
         // Such a node can still be drained.
-        assert!(full.differences().is_empty() && wild.differences().is_empty());
+        assert!(full.differences().is_empty() && skewed.differences().is_empty());
     }
 
     #[test]
@@ -549,11 +549,11 @@ mod tests {
         assert!(!leads(&overview));
         assert_eq!(texts(overview.faults()), ["g0 has no leader that is reachable"]);
         // The caller may be cut off from nodes that the leader still reaches.
-        let heard = |silent_ms| Follower { node: 2, matched_index: 0, silent_ms };
+        let received = |silent_ms| Follower { node: 2, matched_index: 0, silent_ms };
         let leader = overview.reports[0].1.as_mut().expect("it answers");
-        leader.groups[0].followers.push(heard(200));
+        leader.groups[0].followers.push(received(200));
         assert!(leads(&overview));
-        overview.reports[0].1.as_mut().expect("it answers").groups[0].followers = vec![heard(CONTACT_AGE_MAX_MS + 1)];
+        overview.reports[0].1.as_mut().expect("it answers").groups[0].followers = vec![received(CONTACT_AGE_MAX_MS + 1)];
         assert!(!leads(&overview));
     }
 }

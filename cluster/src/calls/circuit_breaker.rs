@@ -14,8 +14,8 @@ use tokio::time::Instant;
 use vestibule_engine::{Directory, DirectoryQuery, GroupId, Shard, ShardQuery};
 
 /// The backoff between probes, which doubles up to the maximum. Each probe has the normal query timeout.
-const PAUSE_MIN: Duration = Duration::from_millis(100);
-const PAUSE_MAX: Duration = Duration::from_secs(1);
+const PROBE_BACKOFF_MIN: Duration = Duration::from_millis(100);
+const PROBE_BACKOFF_MAX: Duration = Duration::from_secs(1);
 
 /// The kind of replica that must serve a request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -31,9 +31,9 @@ pub(super) type BreakerKey = (GroupId, Responder);
 
 /// The breaker state of all groups.
 pub(super) struct CircuitBreaker {
-    heard: Mutex<BTreeMap<BreakerKey, LastResponse>>,
+    last_responses: Mutex<BTreeMap<BreakerKey, LastResponse>>,
     /// The unresponsive targets, and since when.
-    silent: watch::Sender<BTreeMap<BreakerKey, Instant>>,
+    unresponsive: watch::Sender<BTreeMap<BreakerKey, Instant>>,
 }
 
 /// The last answer.
@@ -46,44 +46,44 @@ struct LastResponse {
 
 impl Default for CircuitBreaker {
     fn default() -> Self {
-        Self { heard: Mutex::default(), silent: watch::Sender::new(BTreeMap::new()) }
+        Self { last_responses: Mutex::default(), unresponsive: watch::Sender::new(BTreeMap::new()) }
     }
 }
 
 impl CircuitBreaker {
     /// How long the target has been unresponsive, if a request with this `timeout` should fail fast.
-    pub(super) fn overdue(&self, party: BreakerKey, timeout: Duration) -> Option<Duration> {
-        self.silent.borrow().get(&party).map(Instant::elapsed).filter(|silent| *silent >= timeout)
+    pub(super) fn open_for(&self, key: BreakerKey, timeout: Duration) -> Option<Duration> {
+        self.unresponsive.borrow().get(&key).map(Instant::elapsed).filter(|silent| *silent >= timeout)
     }
 
     /// Whether the outage that began at `since` is still ongoing.
-    pub(super) fn is_silent_since(&self, party: BreakerKey, since: Instant) -> bool {
-        self.silent.borrow().get(&party) == Some(&since)
+    pub(super) fn is_open_since(&self, key: BreakerKey, since: Instant) -> bool {
+        self.unresponsive.borrow().get(&key) == Some(&since)
     }
 
     /// Whether an answer has shown that the group has applied this index.
-    pub(super) fn has_reached(&self, party: BreakerKey, index: u64) -> bool {
-        index == 0 || self.heard.lock().get(&party).is_some_and(|heard| heard.index >= index)
+    pub(super) fn has_applied(&self, key: BreakerKey, index: u64) -> bool {
+        index == 0 || self.last_responses.lock().get(&key).is_some_and(|received| received.index >= index)
     }
 
     /// Records a response at this log index.
-    pub(super) fn record_response(&self, (group, asked): BreakerKey, index: u64) {
+    pub(super) fn record_response(&self, (group, responder): BreakerKey, index: u64) {
         // The leader is a replica, too.
-        let parties = [(group, Responder::Replica), (group, Responder::Leader)];
-        let parties = if asked == Responder::Leader { &parties[..] } else { &parties[..1] };
+        let keys = [(group, Responder::Replica), (group, Responder::Leader)];
+        let keys = if responder == Responder::Leader { &keys[..] } else { &keys[..1] };
         let at = Instant::now();
-        let mut heard = self.heard.lock();
-        for party in parties {
-            let last = heard.entry(*party).or_insert(LastResponse { at, index });
+        let mut received = self.last_responses.lock();
+        for key in keys {
+            let last = received.entry(*key).or_insert(LastResponse { at, index });
             *last = LastResponse { at, index: last.index.max(index) };
         }
-        drop(heard);
-        if self.silent.borrow().is_empty() {
+        drop(received);
+        if self.unresponsive.borrow().is_empty() {
             return;
         }
-        let is_back = self.silent.send_if_modified(|silent| {
+        let is_back = self.unresponsive.send_if_modified(|silent| {
             let before = silent.len();
-            silent.retain(|party, _| !parties.contains(party));
+            silent.retain(|key, _| !keys.contains(key));
             silent.len() < before
         });
         if is_back {
@@ -93,33 +93,33 @@ impl CircuitBreaker {
 
     /// Records that a request sent at `begun` with this `timeout` got no response. Returns whether this opened the
     /// breaker.
-    pub(super) fn record_timeout(&self, party: BreakerKey, begun: Instant, timeout: Duration) -> bool {
+    pub(super) fn record_timeout(&self, key: BreakerKey, begun: Instant, timeout: Duration) -> bool {
         // A request that failed early proves nothing: a node may have replied that there is no leader yet.
-        let is_whole = begun.elapsed() >= timeout.mul_f64(0.9);
-        let was_heard = self.heard.lock().get(&party).is_some_and(|heard| heard.at >= begun);
-        if !is_whole || was_heard {
+        let used_full_timeout = begun.elapsed() >= timeout.mul_f64(0.9);
+        let was_heard = self.last_responses.lock().get(&key).is_some_and(|received| received.at >= begun);
+        if !used_full_timeout || was_heard {
             return false;
         }
-        let is_news = self.silent.send_if_modified(|silent| {
-            let is_news = !silent.contains_key(&party);
-            silent.entry(party).or_insert(begun);
+        let is_news = self.unresponsive.send_if_modified(|silent| {
+            let is_news = !silent.contains_key(&key);
+            silent.entry(key).or_insert(begun);
             is_news
         });
         if is_news {
-            tracing::warn!(group = %party.0, "the group is not responding: requests for its showtimes fail fast");
+            tracing::warn!(group = %key.0, "the group is not responding: requests for its showtimes fail fast");
         }
         is_news
     }
 
     /// Waits until the breaker opens.
-    pub(super) async fn wait_until_open(&self, party: BreakerKey) {
+    pub(super) async fn wait_until_open(&self, key: BreakerKey) {
         // The sender lives as long as `self`.
-        let _ = self.silent.subscribe().wait_for(|silent| silent.contains_key(&party)).await;
+        let _ = self.unresponsive.subscribe().wait_for(|silent| silent.contains_key(&key)).await;
     }
 
     /// The number of unresponsive groups.
-    pub(super) fn groups(&self) -> usize {
-        let silent = self.silent.borrow();
+    pub(super) fn unresponsive_group_count(&self) -> usize {
+        let silent = self.unresponsive.borrow();
         silent.keys().map(|(group, _)| *group).collect::<BTreeSet<GroupId>>().len()
     }
 }
@@ -127,20 +127,20 @@ impl CircuitBreaker {
 /// Probes a group that has been unresponsive since `since` until it responds. Sends one query at a time, however many
 /// callers wait.
 pub(super) async fn probe_until_recovered(
-    party: BreakerKey,
+    key: BreakerKey,
     since: Instant,
     cluster: Weak<dyn Cluster>,
     breaker: Weak<CircuitBreaker>,
     timeout: Duration,
 ) {
-    let (group, asked) = party;
-    let consistency = if asked == Responder::Leader { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
-    let mut pause = PAUSE_MIN;
+    let (group, responder) = key;
+    let consistency = if responder == Responder::Leader { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
+    let mut pause = PROBE_BACKOFF_MIN;
     loop {
         tokio::time::sleep(pause).await;
-        pause = (pause * 2).min(PAUSE_MAX);
+        pause = (pause * 2).min(PROBE_BACKOFF_MAX);
         let (Some(cluster), Some(breaker)) = (cluster.upgrade(), breaker.upgrade()) else { return };
-        if !breaker.is_silent_since(party, since) {
+        if !breaker.is_open_since(key, since) {
             return;
         }
         let answer = if group == GroupId::DIRECTORY {
@@ -151,9 +151,9 @@ pub(super) async fn probe_until_recovered(
             cluster.query::<Shard>(group, &query, consistency, timeout).await.map(|(_, position)| position.index)
         };
         match answer {
-            Ok(index) => breaker.record_response(party, index),
+            Ok(index) => breaker.record_response(key, index),
             // An older node does not support the query, but its error is a response too.
-            Err(QueryError::Malformed(_)) => breaker.record_response(party, 0),
+            Err(QueryError::Malformed(_)) => breaker.record_response(key, 0),
             Err(QueryError::Unavailable(_)) => {}
         }
     }
@@ -180,11 +180,11 @@ mod tests {
         let begun = Instant::now();
         advance(TIMEOUT).await;
         assert!(breaker.record_timeout(LEADER, begun, TIMEOUT) && !breaker.record_timeout(LEADER, begun, TIMEOUT));
-        assert_eq!(breaker.overdue(LEADER, TIMEOUT), Some(TIMEOUT));
-        assert_eq!(breaker.overdue(LEADER, 2 * TIMEOUT), None, "a request with a longer timeout still waits");
-        assert_eq!((breaker.overdue(REPLICA, TIMEOUT), breaker.groups()), (None, 1));
+        assert_eq!(breaker.open_for(LEADER, TIMEOUT), Some(TIMEOUT));
+        assert_eq!(breaker.open_for(LEADER, 2 * TIMEOUT), None, "a request with a longer timeout still waits");
+        assert_eq!((breaker.open_for(REPLICA, TIMEOUT), breaker.unresponsive_group_count()), (None, 1));
         breaker.record_response(LEADER, 7);
-        assert_eq!((breaker.overdue(LEADER, TIMEOUT), breaker.groups()), (None, 0));
+        assert_eq!((breaker.open_for(LEADER, TIMEOUT), breaker.unresponsive_group_count()), (None, 0));
     }
 
     #[tokio::test(start_paused = true)]
@@ -194,9 +194,9 @@ mod tests {
         advance(TIMEOUT).await;
         assert!(breaker.record_timeout(REPLICA, begun, TIMEOUT));
         breaker.wait_until_open(REPLICA).await;
-        assert!(!breaker.has_reached(REPLICA, 1) && breaker.has_reached(REPLICA, 0));
+        assert!(!breaker.has_applied(REPLICA, 1) && breaker.has_applied(REPLICA, 0));
         breaker.record_response(LEADER, 7);
-        assert!(breaker.has_reached(REPLICA, 7) && !breaker.has_reached(REPLICA, 8));
-        assert_eq!(breaker.overdue(REPLICA, TIMEOUT), None);
+        assert!(breaker.has_applied(REPLICA, 7) && !breaker.has_applied(REPLICA, 8));
+        assert_eq!(breaker.open_for(REPLICA, TIMEOUT), None);
     }
 }

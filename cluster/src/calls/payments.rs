@@ -9,7 +9,7 @@ use vestibule_engine::{
 };
 
 /// The maximum number of orders per page from an older node.
-const OLDER_PAGE_LEN: u32 = 50;
+const LEGACY_PAGE_LEN: u32 = 50;
 
 impl ClusterCalls {
     /// An order with its transactions (linearizable read). Fails with [`CallError::Upgrading`] if the node is too old.
@@ -36,8 +36,8 @@ impl ClusterCalls {
         {
             return Ok(page);
         }
-        let found = self.money_under_way(group, filter.after, OLDER_PAGE_LEN, consistency).await?;
-        let next = found.last().filter(|_| found.len() == OLDER_PAGE_LEN as usize).map(|last| last.order.order);
+        let found = self.money_under_way(group, filter.after, LEGACY_PAGE_LEN, consistency).await?;
+        let next = found.last().filter(|_| found.len() == LEGACY_PAGE_LEN as usize).map(|last| last.order.order);
         let owing = found.iter().filter(|found| found.refund.is_some()).count() as u64;
         let view = |MoneyUnderWay { order, payment, refund }| MoneyView {
             order,

@@ -78,12 +78,12 @@ impl ClusterCalls {
 
     /// The number of unresponsive groups.
     pub fn groups_silent(&self) -> usize {
-        self.breaker.groups()
+        self.breaker.unresponsive_group_count()
     }
 
     /// Whether no replica of a group answers queries.
     pub fn is_silent(&self, group: GroupId) -> bool {
-        self.breaker.overdue((group, Responder::Replica), self.read_timeout).is_some()
+        self.breaker.open_for((group, Responder::Replica), self.read_timeout).is_some()
     }
 
     /// Waits until no replica of a group answers queries.
@@ -94,20 +94,20 @@ impl ClusterCalls {
     /// Fails fast if the group has already been unresponsive for as long as the request's timeout.
     fn check_breaker(
         &self,
-        party: BreakerKey,
+        key: BreakerKey,
         timeout: Duration,
         error: fn(Unanswered) -> CallError,
     ) -> Result<(), CallError> {
-        let Some(silent) = self.breaker.overdue(party, timeout) else { return Ok(()) };
-        let why = format!("group {} has given no answer for {} s", party.0, silent.as_secs());
+        let Some(silent) = self.breaker.open_for(key, timeout) else { return Ok(()) };
+        let why = format!("group {} has given no answer for {} s", key.0, silent.as_secs());
         Err(self.with_connection_errors(error(Unanswered { why, silent_for: Some(silent) })))
     }
 
     /// Records that a request sent at `begun` got no response.
-    fn record_timeout(&self, party: BreakerKey, begun: Instant, timeout: Duration) {
-        if self.breaker.record_timeout(party, begun, timeout) {
+    fn record_timeout(&self, key: BreakerKey, begun: Instant, timeout: Duration) {
+        if self.breaker.record_timeout(key, begun, timeout) {
             let (cluster, silences) = (Arc::downgrade(&self.cluster), Arc::downgrade(&self.breaker));
-            tokio::spawn(probe_until_recovered(party, begun, cluster, silences, self.read_timeout));
+            tokio::spawn(probe_until_recovered(key, begun, cluster, silences, self.read_timeout));
         }
     }
 
@@ -155,21 +155,21 @@ impl ClusterCalls {
         command: M::Command,
     ) -> Result<Applied, CallError> {
         let envelope = Envelope { request, command };
-        let party = (group, Responder::Leader);
-        self.check_breaker(party, self.write_timeout, CallError::NoLeader)
+        let key = (group, Responder::Leader);
+        self.check_breaker(key, self.write_timeout, CallError::NoLeader)
             .inspect_err(|error| self.counter.proposed(Err(error)))?;
         let begun = Instant::now();
         let result = match self.cluster.propose::<M>(group, &envelope, self.write_timeout).await {
             Ok((reply, position)) => {
-                self.breaker.record_response(party, position.index);
+                self.breaker.record_response(key, position.index);
                 Ok(Applied { result: reply.result, replayed: reply.replayed, position })
             }
             Err(error) => {
                 match error {
                     ProposeError::NoLeader(_) | ProposeError::UnknownOutcome(_) => {
-                        self.record_timeout(party, begun, self.write_timeout);
+                        self.record_timeout(key, begun, self.write_timeout);
                     }
-                    _ => self.breaker.record_response(party, 0),
+                    _ => self.breaker.record_response(key, 0),
                 }
                 Err(match error {
                     ProposeError::Malformed(_) if M::needs(&envelope.command).group > 1 => CallError::Upgrading,
@@ -188,7 +188,7 @@ impl ClusterCalls {
         query: &ShardQuery,
         consistency: Consistency,
     ) -> Result<(ShardAnswer, Position), CallError> {
-        self.ask::<Shard>(group, query, consistency).await
+        self.query_group::<Shard>(group, query, consistency).await
     }
 
     /// Queries the directory.
@@ -197,10 +197,10 @@ impl ClusterCalls {
         query: &DirectoryQuery,
         consistency: Consistency,
     ) -> Result<DirectoryAnswer, CallError> {
-        Ok(self.ask::<Directory>(GroupId::DIRECTORY, query, consistency).await?.0)
+        Ok(self.query_group::<Directory>(GroupId::DIRECTORY, query, consistency).await?.0)
     }
 
-    async fn ask<M: StateMachine>(
+    async fn query_group<M: StateMachine>(
         &self,
         group: GroupId,
         query: &M::Query,
@@ -220,17 +220,17 @@ impl ClusterCalls {
             Consistency::Linearizable => (Responder::Leader, 0),
             Consistency::AppliedMin(index) => (Responder::Replica, index),
         };
-        let (party, begun) = ((group, asked), Instant::now());
-        self.check_breaker(party, self.read_timeout, CallError::Unavailable)
+        let (key, begun) = ((group, asked), Instant::now());
+        self.check_breaker(key, self.read_timeout, CallError::Unavailable)
             .inspect_err(|_| self.counter.queried(false))?;
         let answer = self.cluster.query::<M>(group, query, consistency, self.read_timeout).await;
         self.counter.queried(answer.is_ok());
         match &answer {
-            Ok((_, position)) => self.breaker.record_response(party, position.index),
-            Err(QueryError::Malformed(_)) => self.breaker.record_response(party, 0),
+            Ok((_, position)) => self.breaker.record_response(key, position.index),
+            Err(QueryError::Malformed(_)) => self.breaker.record_response(key, 0),
             // A caller may have asked for an index that the group never reached.
-            Err(QueryError::Unavailable(_)) if self.breaker.has_reached(party, index) => {
-                self.record_timeout(party, begun, self.read_timeout);
+            Err(QueryError::Unavailable(_)) if self.breaker.has_applied(key, index) => {
+                self.record_timeout(key, begun, self.read_timeout);
             }
             Err(QueryError::Unavailable(_)) => {}
         }
@@ -292,7 +292,7 @@ impl ClusterCalls {
         pick: impl Fn(M::Answer) -> Option<T>,
     ) -> Result<Option<(T, Position)>, CallError> {
         for consistency in [Consistency::AppliedMin(index), Consistency::Linearizable] {
-            let (answer, position) = self.ask::<M>(group, query, consistency).await?;
+            let (answer, position) = self.query_group::<M>(group, query, consistency).await?;
             if let Some(found) = pick(answer) {
                 return Ok(Some((found, position)));
             }

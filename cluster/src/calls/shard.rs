@@ -163,8 +163,8 @@ impl ClusterCalls {
     }
 
     /// Previews a refund: its amount, or why it would be refused.
-    pub async fn refund_of(&self, ask: RefundPart) -> Result<Result<Money, Refusal>, CallError> {
-        match self.query_without_fallback(ask.order.group(), ShardQuery::RefundOf(ask)).await? {
+    pub async fn refund_of(&self, request: RefundPart) -> Result<Result<Money, Refusal>, CallError> {
+        match self.query_without_fallback(request.order.group(), ShardQuery::RefundOf(request)).await? {
             ShardAnswer::RefundOf(amount) => Ok(amount),
             other => Err(CallError::Bug(format!("unexpected response to the refund query: {other:?}"))),
         }

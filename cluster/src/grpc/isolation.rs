@@ -11,7 +11,7 @@ use tokio::time::Instant;
 /// How long all nodes must be unreachable before it is logged. They may all have been started just now.
 const LOG_DELAY: Duration = Duration::from_secs(3);
 /// How soon it is logged again when the reasons have changed.
-const REPEAT: Duration = Duration::from_secs(60);
+const LOG_REPEAT_INTERVAL: Duration = Duration::from_secs(60);
 
 /// Why none of the nodes can be reached. As text it contains their addresses, which only operators may see.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -37,7 +37,7 @@ impl fmt::Display for Isolation {
 #[derive(Debug, Default)]
 pub(crate) struct IsolationLog {
     since: Option<Instant>,
-    told: Option<(String, Instant)>,
+    last_logged: Option<(String, Instant)>,
 }
 
 impl GrpcCluster {
@@ -49,9 +49,9 @@ impl GrpcCluster {
     /// Logs when the whole cluster becomes unreachable or reachable again.
     pub(crate) fn log_isolation(&self) {
         let isolation = self.known_isolation();
-        let mut silence = lock(&self.silence);
+        let mut silence = lock(&self.isolation_log);
         let Some(isolation) = isolation else {
-            if std::mem::take(&mut *silence).told.is_some() {
+            if std::mem::take(&mut *silence).last_logged.is_some() {
                 tracing::warn!("the cluster can be reached again");
             }
             return;
@@ -62,10 +62,10 @@ impl GrpcCluster {
             return;
         }
         let text = isolation.to_string();
-        let is_news = silence.told.as_ref().is_none_or(|(told, at)| *told != text && now.duration_since(*at) >= REPEAT);
+        let is_news = silence.last_logged.as_ref().is_none_or(|(reported, at)| *reported != text && now.duration_since(*at) >= LOG_REPEAT_INTERVAL);
         if is_news {
             tracing::error!("{text}");
-            silence.told = Some((text, now));
+            silence.last_logged = Some((text, now));
         }
     }
 

@@ -53,12 +53,12 @@ impl GrpcCluster {
     /// Shuffles the node order, using the random number `draw`. Gateways start with the same list, so they would
     /// otherwise all read from its first node and all fail over to the second.
     pub fn shuffle(&self, draw: u64) {
-        self.order.store(draw, Ordering::Relaxed);
-        self.put_in_order(&mut lock(&self.seeds));
+        self.shuffle_seed.store(draw, Ordering::Relaxed);
+        self.sort_seeds(&mut lock(&self.seeds));
     }
 
-    fn put_in_order(&self, seeds: &mut [String]) {
-        let order = self.order.load(Ordering::Relaxed);
+    fn sort_seeds(&self, seeds: &mut [String]) {
+        let order = self.shuffle_seed.load(Ordering::Relaxed);
         if order != 0 {
             seeds.sort_by_cached_key(|address| {
                 let mut hasher = DefaultHasher::new();
@@ -76,7 +76,7 @@ impl GrpcCluster {
                 seeds.push(address);
             }
         }
-        self.put_in_order(&mut seeds);
+        self.sort_seeds(&mut seeds);
     }
 
     /// Updates the known addresses from a node's member list: adds new ones and drops stale ones. Configured addresses
@@ -88,7 +88,7 @@ impl GrpcCluster {
         // A node that has not read the directory reports the addresses it was started with, which may be old.
         let is_read = present.iter().any(|member| !member.state.is_empty());
         let (gone, present): (BTreeSet<String>, BTreeSet<String>) = (addresses(gone), addresses(present));
-        if is_read && self.is_latest(status) {
+        if is_read && self.has_latest_members(status) {
             let is_kept = |address: &String| {
                 present.contains(address) || self.configured_seeds.contains(address) && !gone.contains(address)
             };
@@ -100,7 +100,7 @@ impl GrpcCluster {
 
     /// Whether this node has applied as much of the directory as every node that reported before. One that is behind
     /// may not know the newest nodes.
-    fn is_latest(&self, status: &v1::StatusResponse) -> bool {
+    fn has_latest_members(&self, status: &v1::StatusResponse) -> bool {
         let directory = status.groups.iter().find(|group| group.group == GroupId::DIRECTORY.0);
         directory.is_some_and(|directory| {
             let applied = directory.applied_index;
@@ -110,7 +110,7 @@ impl GrpcCluster {
 
     /// The first address to try, chosen round-robin.
     pub(crate) fn next_seed(&self) -> String {
-        let turn = self.turn.fetch_add(1, Ordering::Relaxed);
+        let turn = self.round_robin_counter.fetch_add(1, Ordering::Relaxed);
         self.seed_from(|_| turn)
     }
 

@@ -24,8 +24,8 @@ use futures::stream::BoxStream;
 use group_backup::BACKUP_TIMEOUT;
 use isolation::IsolationLog;
 use members::poll_members;
-use reachability::Contact;
-use replica_reads::ReadPoint;
+use reachability::NodeConnectionState;
+use replica_reads::ReadReplica;
 use session::SESSION_TIMEOUT;
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
@@ -46,7 +46,7 @@ pub struct GrpcCluster {
     /// The known addresses of nodes: the given ones, and those that nodes have reported since.
     seeds: Mutex<Vec<String>>,
     /// The seed for shuffling the nodes; 0 keeps the order of discovery.
-    order: AtomicU64,
+    shuffle_seed: AtomicU64,
     /// The newest index of the directory from which a list of members was taken.
     members_as_of: AtomicU64,
     connector: Arc<dyn Connector>,
@@ -54,13 +54,13 @@ pub struct GrpcCluster {
     /// The last known leader of each group.
     leaders: Mutex<BTreeMap<GroupId, String>>,
     /// The last group whose leader was found after a search. Wakes other requests that search for it.
-    found: watch::Sender<GroupId>,
+    leader_found: watch::Sender<GroupId>,
     /// The replica that answers each group's queries.
-    read_points: Mutex<BTreeMap<GroupId, ReadPoint>>,
-    turn: AtomicUsize,
+    read_replicas: Mutex<BTreeMap<GroupId, ReadReplica>>,
+    round_robin_counter: AtomicUsize,
     /// The reachability of each contacted node, by address.
-    contacts: Mutex<BTreeMap<String, Contact>>,
-    silence: Mutex<IsolationLog>,
+    contacts: Mutex<BTreeMap<String, NodeConnectionState>>,
+    isolation_log: Mutex<IsolationLog>,
     /// Whether unreachable nodes are logged.
     logs_reachability: AtomicBool,
 }
@@ -68,15 +68,15 @@ pub struct GrpcCluster {
 /// The maximum number of sessions, and of known addresses.
 const SESSIONS_MAX: usize = 256;
 /// How long one attempt to apply a command may take before another node is tried.
-const ATTEMPT_MAX: Duration = Duration::from_millis(2_000);
+const COMMAND_ATTEMPT_TIMEOUT: Duration = Duration::from_millis(2_000);
 /// The timeout of one query attempt. Queries are safe to retry, so a caller with a 2 s timeout can try a second and a
 /// third node even if the first hangs.
-const QUERY_ATTEMPT_MAX: Duration = Duration::from_millis(500);
+const QUERY_ATTEMPT_TIMEOUT: Duration = Duration::from_millis(500);
 /// A node that responds to no request for this long counts as unreachable.
 const UNREACHABLE_AFTER: Duration = Duration::from_millis(400);
 /// The exponential backoff between attempts: its initial and maximum pause.
-const PAUSE_FIRST: Duration = Duration::from_millis(10);
-const PAUSE_LAST: Duration = Duration::from_millis(160);
+const BACKOFF_MIN: Duration = Duration::from_millis(10);
+const BACKOFF_MAX: Duration = Duration::from_millis(160);
 /// The number of distinct jitter values for the backoff.
 const JITTER_STEPS: usize = 8;
 /// How often a node is asked for its status if the connection breaks without a reason.
@@ -97,16 +97,16 @@ impl GrpcCluster {
         let cluster = Arc::new(Self {
             configured_seeds: seeds.clone(),
             seeds: Mutex::new(seeds),
-            order: AtomicU64::new(0),
+            shuffle_seed: AtomicU64::new(0),
             members_as_of: AtomicU64::new(0),
             connector,
             sessions: Mutex::default(),
             leaders: Mutex::default(),
-            found: watch::Sender::new(GroupId::DIRECTORY),
-            read_points: Mutex::default(),
-            turn: AtomicUsize::new(0),
+            leader_found: watch::Sender::new(GroupId::DIRECTORY),
+            read_replicas: Mutex::default(),
+            round_robin_counter: AtomicUsize::new(0),
             contacts: Mutex::default(),
-            silence: Mutex::default(),
+            isolation_log: Mutex::default(),
             logs_reachability: AtomicBool::new(false),
         });
         tokio::spawn(poll_members(Arc::downgrade(&cluster)));
@@ -273,22 +273,22 @@ impl GrpcCluster {
         group: GroupId,
         body: v1::request::Body,
         timeout: Duration,
-    ) -> Result<(Vec<u8>, Position), Unanswered> {
+    ) -> Result<(Vec<u8>, Position), SendError> {
         let deadline = Instant::now() + timeout;
         let attempt_max = match &body {
-            v1::request::Body::Query(_) => QUERY_ATTEMPT_MAX,
-            v1::request::Body::Propose(_) => ATTEMPT_MAX,
+            v1::request::Body::Query(_) => QUERY_ATTEMPT_TIMEOUT,
+            v1::request::Body::Propose(_) => COMMAND_ATTEMPT_TIMEOUT,
         };
-        let mut pause = PAUSE_FIRST;
+        let mut pause = BACKOFF_MIN;
         let (mut lost, mut full, mut has_waited) = (false, false, false);
         let mut seed = self.next_seed();
         loop {
             let left = deadline.saturating_duration_since(Instant::now());
             if left.is_zero() {
                 return Err(match (lost, full) {
-                    (true, _) => Unanswered::Lost,
-                    (false, true) => Unanswered::DiskFull,
-                    (false, false) => Unanswered::NoLeader,
+                    (true, _) => SendError::Lost,
+                    (false, true) => SendError::DiskFull,
+                    (false, false) => SendError::NoLeader,
                 });
             }
             let known = self.leader(group);
@@ -304,22 +304,22 @@ impl GrpcCluster {
                         self.record_leader(group, Some(leader.unwrap_or(address)));
                     }
                     if has_waited {
-                        self.found.send_replace(group);
+                        self.leader_found.send_replace(group);
                     }
                     return Ok((answer, position));
                 }
                 Attempt::Failed(failure) => match failure.kind() {
                     // After a lost attempt these are not final: the lost attempt may still take effect.
-                    Kind::Overloaded if !lost => return Err(Unanswered::Overloaded),
-                    Kind::Malformed if !lost => return Err(Unanswered::Malformed(failure.detail)),
-                    Kind::TooLarge if !lost => return Err(Unanswered::TooLarge(failure.detail)),
-                    Kind::Forbidden if !lost => return Err(Unanswered::Forbidden(failure.detail)),
-                    Kind::ShortOfMemory if !lost => return Err(Unanswered::ShortOfMemory(failure.detail)),
+                    Kind::Overloaded if !lost => return Err(SendError::Overloaded),
+                    Kind::Malformed if !lost => return Err(SendError::Malformed(failure.detail)),
+                    Kind::TooLarge if !lost => return Err(SendError::TooLarge(failure.detail)),
+                    Kind::Forbidden if !lost => return Err(SendError::Forbidden(failure.detail)),
+                    Kind::ShortOfMemory if !lost => return Err(SendError::ShortOfMemory(failure.detail)),
                     Kind::NotLeader if !failure.leader_address.is_empty() && failure.leader_address != address => {
                         self.add_seeds([failure.leader_address.clone()]);
                         self.record_leader(group, Some(failure.leader_address));
                         // Follow the redirect without backoff, but only once: redirects may form a loop.
-                        if pause == PAUSE_FIRST {
+                        if pause == BACKOFF_MIN {
                             pause *= 2;
                             continue;
                         }
@@ -339,17 +339,17 @@ impl GrpcCluster {
                     self.record_leader(group, None);
                 }
             }
-            self.pause(group, pause.min(deadline.saturating_duration_since(Instant::now()))).await;
-            pause = (pause * 2).min(PAUSE_LAST);
+            self.back_off(group, pause.min(deadline.saturating_duration_since(Instant::now()))).await;
+            pause = (pause * 2).min(BACKOFF_MAX);
             has_waited = true;
         }
     }
 
     /// Waits for about `pause`, or until another request has found the leader. Jitter keeps requests that lost their
     /// leader together from all retrying together.
-    async fn pause(&self, group: GroupId, pause: Duration) {
-        let mut found = self.found.subscribe();
-        let turn = self.turn.fetch_add(1, Ordering::Relaxed) % JITTER_STEPS;
+    async fn back_off(&self, group: GroupId, pause: Duration) {
+        let mut found = self.leader_found.subscribe();
+        let turn = self.round_robin_counter.fetch_add(1, Ordering::Relaxed) % JITTER_STEPS;
         let pause = pause / 2 + pause * (turn as u32) / (2 * JITTER_STEPS as u32);
         let elsewhere = async {
             while found.changed().await.is_ok() {
@@ -363,7 +363,7 @@ impl GrpcCluster {
     }
 }
 
-enum Unanswered {
+enum SendError {
     NoLeader,
     Overloaded,
     DiskFull,
@@ -392,14 +392,14 @@ impl Cluster for GrpcCluster {
             let (answer, position) =
                 answered.inspect(|(_, position)| self.record_position(group, *position)).map_err(|unanswered| {
                     match unanswered {
-                        Unanswered::NoLeader => ProposeError::NoLeader(group),
-                        Unanswered::Overloaded => ProposeError::Overloaded(group),
-                        Unanswered::DiskFull => ProposeError::DiskFull(group),
-                        Unanswered::ShortOfMemory(detail) => ProposeError::ShortOfMemory(detail),
-                        Unanswered::Lost => ProposeError::UnknownOutcome(group),
-                        Unanswered::TooLarge(detail) => ProposeError::TooLarge(detail),
-                        Unanswered::Forbidden(detail) => ProposeError::Forbidden(detail),
-                        Unanswered::Malformed(detail) => ProposeError::Malformed(detail),
+                        SendError::NoLeader => ProposeError::NoLeader(group),
+                        SendError::Overloaded => ProposeError::Overloaded(group),
+                        SendError::DiskFull => ProposeError::DiskFull(group),
+                        SendError::ShortOfMemory(detail) => ProposeError::ShortOfMemory(detail),
+                        SendError::Lost => ProposeError::UnknownOutcome(group),
+                        SendError::TooLarge(detail) => ProposeError::TooLarge(detail),
+                        SendError::Forbidden(detail) => ProposeError::Forbidden(detail),
+                        SendError::Malformed(detail) => ProposeError::Malformed(detail),
                     }
                 })?;
             let reply = codec::decode(&answer).map_err(|error| ProposeError::Malformed(error.to_string()))?;
@@ -416,7 +416,7 @@ impl Cluster for GrpcCluster {
     ) -> BoxFuture<'_, Result<(Vec<u8>, Position), QueryError>> {
         Box::pin(async move {
             let explain = |unanswered| match unanswered {
-                Unanswered::Malformed(detail) => QueryError::Malformed(detail),
+                SendError::Malformed(detail) => QueryError::Malformed(detail),
                 _ => QueryError::Unavailable(group),
             };
             let query = bytes::Bytes::from(query);
@@ -460,7 +460,7 @@ impl Cluster for GrpcCluster {
                             .into_inner()
                             .map(Some)
                             .chain(futures::stream::iter([None]))
-                            .flat_map(unpack)
+                            .flat_map(decode_watch_item)
                             .boxed();
                     }
                     Ok(Err(status)) => reason = status.message().to_owned(),
@@ -485,7 +485,7 @@ impl Cluster for GrpcCluster {
 }
 
 /// The events of one message of a watch; `None` stands for its end.
-fn unpack(item: Option<Result<v1::WatchItem, tonic::Status>>) -> BoxStream<'static, Result<EventRecord, WatchError>> {
+fn decode_watch_item(item: Option<Result<v1::WatchItem, tonic::Status>>) -> BoxStream<'static, Result<EventRecord, WatchError>> {
     let interrupted = |reason: &str| Err(WatchError::Interrupted(reason.to_owned()));
     let items = match item {
         Some(Ok(item)) => match item.body {

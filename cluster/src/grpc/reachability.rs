@@ -38,9 +38,9 @@ impl NodeReach {
 
 /// The connection state of one node address.
 #[derive(Debug, Default)]
-pub(crate) struct Contact {
+pub(crate) struct NodeConnectionState {
     node: NodeId,
-    heard: Option<Instant>,
+    last_response: Option<Instant>,
     /// Why calls fail, and since when; `None` after an answer.
     failing: Option<(Unreached, Instant)>,
     /// The last clock sample, and when it was taken.
@@ -54,10 +54,10 @@ impl GrpcCluster {
     pub(crate) fn record_response(&self, address: &str) {
         let mut contacts = lock(&self.contacts);
         if let Some(contact) = contacts.get_mut(address) {
-            (contact.heard, contact.failing) = (Some(Instant::now()), None);
+            (contact.last_response, contact.failing) = (Some(Instant::now()), None);
         } else {
-            let heard = Some(Instant::now());
-            contacts.insert(address.to_owned(), Contact { heard, ..Contact::default() });
+            let received = Some(Instant::now());
+            contacts.insert(address.to_owned(), NodeConnectionState { last_response: received, ..NodeConnectionState::default() });
         }
     }
 
@@ -81,7 +81,7 @@ impl GrpcCluster {
         let mut contacts = lock(&self.contacts);
         let contact = contacts.entry(address.to_owned()).or_default();
         // A later response shows that the node is reachable.
-        if contact.heard.is_none_or(|heard| heard < begun) {
+        if contact.last_response.is_none_or(|received| received < begun) {
             contact.failing = match contact.failing.take() {
                 // A connection often closes without a cause, so keep the earlier, more specific error.
                 Some(known) if why == Unreached::Closed => Some(known),
@@ -111,7 +111,7 @@ impl GrpcCluster {
         let seeds = self.seeds();
         let contacts = lock(&self.contacts);
         let known = seeds.into_iter().filter_map(|address| {
-            let Contact { node, failing, clock, .. } = contacts.get(&address)?;
+            let NodeConnectionState { node, failing, clock, .. } = contacts.get(&address)?;
             let unreached = failing.as_ref().map(|(why, since)| (why.clone(), since.elapsed()));
             let now = |(said, at): &(Timestamp, Instant)| {
                 Timestamp(said.0.saturating_add(u64::try_from(at.elapsed().as_millis()).unwrap_or(u64::MAX)))

@@ -1,7 +1,7 @@
 //! Monotonic reads from any replica.
 
 use crate::cluster::Position;
-use crate::grpc::{Attempt, GrpcCluster, PAUSE_LAST, QUERY_ATTEMPT_MAX, Unanswered, lock};
+use crate::grpc::{Attempt, GrpcCluster, BACKOFF_MAX, QUERY_ATTEMPT_TIMEOUT, SendError, lock};
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_engine::GroupId;
@@ -12,24 +12,24 @@ use vestibule_proto::v1::failure::Kind;
 /// answer or reply has had so far. Without that index, a replica that is still catching up could show an older state
 /// than the caller has already seen.
 #[derive(Debug, Clone)]
-pub(crate) struct ReadPoint {
+pub(crate) struct ReadReplica {
     pub(super) address: String,
     index: u64,
 }
 
 impl GrpcCluster {
-    pub(super) fn read_point(&self, group: GroupId) -> ReadPoint {
-        lock(&self.read_points).entry(group).or_insert_with(|| self.first_read_point()).clone()
+    pub(super) fn read_replica(&self, group: GroupId) -> ReadReplica {
+        lock(&self.read_replicas).entry(group).or_insert_with(|| self.initial_read_replica()).clone()
     }
 
-    fn first_read_point(&self) -> ReadPoint {
-        ReadPoint { address: self.next_seed(), index: 0 }
+    fn initial_read_replica(&self) -> ReadReplica {
+        ReadReplica { address: self.next_seed(), index: 0 }
     }
 
     /// Moves on to the next replica after the one at `point` failed, unless another request has done so already.
-    pub(super) fn leave_read_point(&self, group: GroupId, point: &ReadPoint) {
+    pub(super) fn fail_over_read_replica(&self, group: GroupId, point: &ReadReplica) {
         let next = self.seed_after(&point.address);
-        if let Some(current) = lock(&self.read_points).get_mut(&group)
+        if let Some(current) = lock(&self.read_replicas).get_mut(&group)
             && current.address == point.address
         {
             current.address = next;
@@ -38,8 +38,8 @@ impl GrpcCluster {
 
     /// Records that the group has applied `position`. Later queries are not answered from an older state.
     pub(crate) fn record_position(&self, group: GroupId, position: Position) {
-        let mut readings = lock(&self.read_points);
-        let current = readings.entry(group).or_insert_with(|| self.first_read_point());
+        let mut readings = lock(&self.read_replicas);
+        let current = readings.entry(group).or_insert_with(|| self.initial_read_replica());
         // Answered entries are committed, so the index alone orders them.
         current.index = current.index.max(position.index);
     }
@@ -52,32 +52,32 @@ impl GrpcCluster {
         query: bytes::Bytes,
         applied_min: u64,
         timeout: Duration,
-    ) -> Result<(Vec<u8>, Position), Unanswered> {
+    ) -> Result<(Vec<u8>, Position), SendError> {
         let deadline = Instant::now() + timeout;
         let mut tried = 0;
         loop {
             let left = deadline.saturating_duration_since(Instant::now());
             if left.is_zero() {
-                return Err(Unanswered::NoLeader);
+                return Err(SendError::NoLeader);
             }
-            let point = self.read_point(group);
+            let point = self.read_replica(group);
             let consistency = v1::query::Consistency::AppliedMin(applied_min.max(point.index));
             let body = v1::request::Body::Query(v1::Query { query: query.clone(), consistency: Some(consistency) });
             // Do not wait long for a lagging replica: another may be more up to date.
-            let share = left.min(QUERY_ATTEMPT_MAX);
+            let share = left.min(QUERY_ATTEMPT_TIMEOUT);
             match self.attempt(&point.address, group, body, share, false).await {
                 Attempt::Answered(answer, position, _) => {
                     self.record_position(group, position);
                     return Ok((answer, position));
                 }
                 Attempt::Failed(failure) if failure.kind() == Kind::Malformed => {
-                    return Err(Unanswered::Malformed(failure.detail));
+                    return Err(SendError::Malformed(failure.detail));
                 }
-                _ => self.leave_read_point(group, &point),
+                _ => self.fail_over_read_replica(group, &point),
             }
             tried += 1;
             if tried % lock(&self.seeds).len().max(1) == 0 {
-                tokio::time::sleep(PAUSE_LAST.min(deadline.saturating_duration_since(Instant::now()))).await;
+                tokio::time::sleep(BACKOFF_MAX.min(deadline.saturating_duration_since(Instant::now()))).await;
             }
         }
     }

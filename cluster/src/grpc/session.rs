@@ -70,7 +70,7 @@ async fn run_session(channel: Channel, mut queue: mpsc::Receiver<Outgoing>) {
             .max_encoding_message_size(MESSAGE_LEN_MAX);
         let opened = tokio::time::timeout(SESSION_TIMEOUT, client.session(with_level(ReceiverStream::new(sent)))).await;
         if let Ok(Ok(inbound)) = opened {
-            first = pump(outgoing, &mut queue, send, inbound.into_inner()).await;
+            first = drive_stream(outgoing, &mut queue, send, inbound.into_inner()).await;
             continue;
         }
         // Fail the queued requests so that they go to another node, and reconnect a little later.
@@ -91,7 +91,7 @@ async fn run_session(channel: Channel, mut queue: mpsc::Receiver<Outgoing>) {
 }
 
 /// Runs a session until it breaks. Returns the next request to send on a new one, or `None` when no handle is left.
-async fn pump(
+async fn drive_stream(
     first: Outgoing,
     queue: &mut mpsc::Receiver<Outgoing>,
     send: mpsc::Sender<v1::Request>,

@@ -22,9 +22,9 @@ pub(crate) struct FakeState {
     /// The leader's address, if another node leads.
     pub(crate) leader: Option<String>,
     /// Whether it accepts requests and never answers them.
-    pub(crate) is_silent: bool,
+    pub(crate) is_unresponsive: bool,
     /// The number of upcoming commands after which the session breaks instead of responding. They are still applied.
-    pub(crate) answers_lost: usize,
+    pub(crate) responses_to_drop: usize,
     pub(crate) status: v1::StatusResponse,
 }
 
@@ -35,8 +35,8 @@ impl FakeNode {
             directory: Directory::new(GroupId::DIRECTORY),
             index: 0,
             leader: None,
-            is_silent: false,
-            answers_lost: 0,
+            is_unresponsive: false,
+            responses_to_drop: 0,
             status: v1::StatusResponse::default(),
         })));
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
@@ -55,7 +55,7 @@ impl FakeNode {
 impl FakeState {
     /// Serves a request: no answer, an answer, or an error that ends the session.
     fn serve(&mut self, request: v1::Request) -> Option<Result<v1::Response, Status>> {
-        if self.is_silent {
+        if self.is_unresponsive {
             return None;
         }
         let failed = |kind: Kind, leader: &str| {
@@ -70,8 +70,8 @@ impl FakeState {
                     let envelope = codec::decode(&command).expect("a command of the directory");
                     let replies = self.directory.apply(Timestamp(self.index), &[envelope]);
                     self.index += 1;
-                    if self.answers_lost > 0 {
-                        self.answers_lost -= 1;
+                    if self.responses_to_drop > 0 {
+                        self.responses_to_drop -= 1;
                         return Some(Err(Status::unavailable("the answer is lost")));
                     }
                     v1::response::Body::Answer(codec::encode(&replies[0]).into())
@@ -156,8 +156,8 @@ async fn leader_search_tries_every_node() {
     for requests in 1..=4 {
         let connector = Arc::new(FailingConnector::default());
         let cluster = GrpcCluster::new(["a", "b", "c", "d"].map(str::to_owned).to_vec(), connector.clone());
-        let ask = || cluster.propose_bytes(GroupId(1), Vec::new(), Duration::from_secs(1));
-        futures::future::join_all((0..requests).map(|_| ask())).await;
+        let request = || cluster.propose_bytes(GroupId(1), Vec::new(), Duration::from_secs(1));
+        futures::future::join_all((0..requests).map(|_| request())).await;
         let asked = lock(&connector.0).clone();
         assert!(asked.len() == 4 && asked.values().all(|count| *count >= 2), "{requests}: {asked:?}");
     }
@@ -170,10 +170,10 @@ async fn gateways_with_same_seeds_read_from_different_nodes() {
     for draw in 1..=300 {
         let cluster = GrpcCluster::new(nodes.to_vec(), Arc::new(FailingConnector::default()));
         cluster.shuffle(draw);
-        let point = cluster.read_point(GroupId::DIRECTORY);
+        let point = cluster.read_replica(GroupId::DIRECTORY);
         // The first one fails, for all of them at the same moment.
-        cluster.leave_read_point(GroupId::DIRECTORY, &point);
-        let next = cluster.read_point(GroupId::DIRECTORY);
+        cluster.fail_over_read_replica(GroupId::DIRECTORY, &point);
+        let next = cluster.read_replica(GroupId::DIRECTORY);
         *first.entry(point.address.clone()).or_default() += 1;
         *second.entry((point.address.clone(), next.address.clone())).or_default() += 1;
         // Nodes that are added later take their place in the order.
@@ -253,6 +253,6 @@ async fn query_fails_over_from_unresponsive_leader() {
     cluster.record_leader(GroupId::DIRECTORY, Some(first_at));
     assert_eq!(organisations(&cluster, Consistency::Linearizable).await, Ok((0, 0)));
     // The query must reach the second node well within its 2 s timeout.
-    first.state().is_silent = true;
+    first.state().is_unresponsive = true;
     assert_eq!(organisations(&cluster, Consistency::Linearizable).await, Ok((0, 0)));
 }

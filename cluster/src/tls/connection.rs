@@ -80,9 +80,9 @@ async fn connect_tls(tls: &Tls, uri: Uri, address: &str, name: &str) -> io::Resu
     let stream = connector.oneshot(uri).await.map_err(io::Error::other)?.into_inner();
     let server = ServerName::try_from(name.to_owned()).map_err(io::Error::other)?;
     let connector = tokio_rustls::TlsConnector::from(tls.current().client.clone());
-    let shaken = timeout(HANDSHAKE_TIMEOUT, connector.connect(server, stream)).await;
-    let shaken = shaken.map_err(|_| io::Error::new(io::ErrorKind::TimedOut, "the handshake took too long"))?;
-    shaken.map_err(|error| {
+    let handshake = timeout(HANDSHAKE_TIMEOUT, connector.connect(server, stream)).await;
+    let handshake = handshake.map_err(|_| io::Error::new(io::ErrorKind::TimedOut, "the handshake took too long"))?;
+    handshake.map_err(|error| {
         let cause = error.get_ref().and_then(|cause| cause.downcast_ref::<Error>());
         if cause.and_then(expired_at).is_none() {
             return error;

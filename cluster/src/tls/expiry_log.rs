@@ -21,13 +21,13 @@ pub(crate) struct ExpiryLogThrottle(Mutex<BTreeMap<String, Instant>>);
 impl ExpiryLogThrottle {
     /// Whether to log this one now.
     pub(super) fn is_due(&self, whose: &str) -> bool {
-        let mut said = self.0.lock().expect("no holder of this lock panics");
+        let mut logged = self.0.lock().expect("no holder of this lock panics");
         let now = Instant::now();
-        said.retain(|_, at| now.duration_since(*at) < EXPIRY_LOG_INTERVAL);
-        if said.len() >= LOGGED_CERTIFICATES_MAX || said.contains_key(whose) {
+        logged.retain(|_, at| now.duration_since(*at) < EXPIRY_LOG_INTERVAL);
+        if logged.len() >= LOGGED_CERTIFICATES_MAX || logged.contains_key(whose) {
             return false;
         }
-        said.insert(whose.to_owned(), now);
+        logged.insert(whose.to_owned(), now);
         true
     }
 }

@@ -41,16 +41,16 @@ pub enum TlsError {
 /// [renewed](Self::renew).
 #[derive(Clone)]
 pub struct Tls {
-    current: Arc<RwLock<Arc<Material>>>,
+    current: Arc<RwLock<Arc<KeyMaterial>>>,
     pub(crate) log_throttle: Arc<ExpiryLogThrottle>,
 }
 
 /// Certificates and key that were read together and match.
-pub(crate) struct Material {
+pub(crate) struct KeyMaterial {
     pem: [Vec<u8>; 3],
     authorities: Vec<CertificateDer<'static>>,
     chain: Vec<CertificateDer<'static>>,
-    terms: CertificateExpiry,
+    expiry: CertificateExpiry,
     pub(crate) server: Arc<ServerConfig>,
     pub(crate) client: Arc<ClientConfig>,
 }
@@ -66,11 +66,11 @@ impl Tls {
     /// They must match.
     pub fn from_pem(authority: &[u8], certificate: &[u8], key: &[u8]) -> Result<Self, TlsError> {
         let log_throttle = Arc::default();
-        let material = Material::new([authority, certificate, key], &log_throttle)?;
+        let material = KeyMaterial::new([authority, certificate, key], &log_throttle)?;
         Ok(Self { current: Arc::new(RwLock::new(Arc::new(material))), log_throttle })
     }
 
-    pub(crate) fn current(&self) -> Arc<Material> {
+    pub(crate) fn current(&self) -> Arc<KeyMaterial> {
         self.current.read().expect("no holder of this lock panics").clone()
     }
 
@@ -91,7 +91,7 @@ impl Tls {
 
     /// When the certificates expire.
     pub fn terms(&self) -> CertificateExpiry {
-        self.current().terms
+        self.current().expiry
     }
 
     /// Uses the given PEM files for all new connections, and returns whether they changed. Keeps the current
@@ -102,7 +102,7 @@ impl Tls {
         if current.pem == [authority, certificate, key] {
             return Ok(false);
         }
-        let next = Material::new([authority, certificate, key], &self.log_throttle)?;
+        let next = KeyMaterial::new([authority, certificate, key], &self.log_throttle)?;
         next.check(now)?;
         let own = next.chain.first();
         let is_lost = |name: &String| name.ends_with(".vestibule") && !own.is_some_and(|own| bears(own, name));
@@ -114,10 +114,10 @@ impl Tls {
     }
 }
 
-impl Material {
+impl KeyMaterial {
     fn new(pem: [&[u8]; 3], log_throttle: &Arc<ExpiryLogThrottle>) -> Result<Self, TlsError> {
-        let authorities = read(pem[0]).map_err(TlsError::Authority)?;
-        let chain = read(pem[1]).map_err(TlsError::Certificate)?;
+        let authorities = parse_certificates(pem[0]).map_err(TlsError::Authority)?;
+        let chain = parse_certificates(pem[1]).map_err(TlsError::Certificate)?;
         let unfit = |error: &dyn fmt::Display| TlsError::Identity(error.to_string());
         let key = PrivateKeyDer::from_pem_slice(pem[2]).map_err(|error| unfit(&error))?;
         let ends = |certificates: &[CertificateDer<'_>]| {
@@ -154,7 +154,7 @@ impl Material {
         // accepted.
         client.resumption = Resumption::disabled();
         let pem = pem.map(<[u8]>::to_vec);
-        Ok(Self { pem, authorities, chain, terms, server: Arc::new(server), client: Arc::new(client) })
+        Ok(Self { pem, authorities, chain, expiry: terms, server: Arc::new(server), client: Arc::new(client) })
     }
 
     fn names(&self) -> Vec<String> {
@@ -166,26 +166,26 @@ impl Material {
         let bad = |error: webpki::Error| TlsError::Unacceptable(error.to_string());
         let anchors: Vec<_> =
             self.authorities.iter().map(webpki::anchor_from_trusted_cert).collect::<Result<_, _>>().map_err(bad)?;
-        let (own, between) = self.chain.split_first().expect("a chain has at least one certificate");
+        let (own, intermediates) = self.chain.split_first().expect("a chain has at least one certificate");
         let own = webpki::EndEntityCert::try_from(own).map_err(bad)?;
         let now = UnixTime::since_unix_epoch(Duration::from_millis(now.0));
-        verify(&own, &anchors, between, now).map_err(bad)
+        verify(&own, &anchors, intermediates, now).map_err(bad)
     }
 }
 
 fn verify(
     certificate: &webpki::EndEntityCert<'_>,
     anchors: &[rustls_pki_types::TrustAnchor<'_>],
-    between: &[CertificateDer<'_>],
+    intermediates: &[CertificateDer<'_>],
     now: UnixTime,
 ) -> Result<(), webpki::Error> {
     let usage = webpki::KeyUsage::client_auth();
-    certificate.verify_for_usage(webpki::ALL_VERIFICATION_ALGS, anchors, between, now, usage, None, None).map(drop)
+    certificate.verify_for_usage(webpki::ALL_VERIFICATION_ALGS, anchors, intermediates, now, usage, None, None).map(drop)
 }
 
 /// When the first certificate in a PEM text expires.
 pub fn certificate_expiry(pem: &[u8]) -> Result<Timestamp, TlsError> {
-    let certificates = read(pem).map_err(TlsError::Certificate)?;
+    let certificates = parse_certificates(pem).map_err(TlsError::Certificate)?;
     expiry_of_der(&certificates[0]).map_err(|error| TlsError::Certificate(error.to_string()))
 }
 
@@ -204,7 +204,7 @@ fn expiry_of_der(certificate: &CertificateDer<'_>) -> Result<Timestamp, webpki::
     }
 }
 
-fn read(pem: &[u8]) -> Result<Vec<CertificateDer<'static>>, String> {
+fn parse_certificates(pem: &[u8]) -> Result<Vec<CertificateDer<'static>>, String> {
     let found: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(pem).collect();
     match found {
         Ok(found) if found.is_empty() => Err("none was found".to_owned()),

@@ -13,7 +13,7 @@ use std::sync::{Arc, Mutex};
 #[derive(Clone)]
 pub struct CertificateMetrics {
     clock: Arc<dyn Clock>,
-    of: Arc<Mutex<Vec<TrackedCertificate>>>,
+    certificates: Arc<Mutex<Vec<TrackedCertificate>>>,
 }
 
 /// A certificate's name in the metrics, and the connector that uses it.
@@ -31,20 +31,20 @@ impl fmt::Debug for CertificateMetrics {
 impl CertificateMetrics {
     /// Creates a collector without certificates.
     pub fn new(clock: Arc<dyn Clock>) -> Self {
-        Self { clock, of: Arc::default() }
+        Self { clock, certificates: Arc::default() }
     }
 
     /// Adds the certificate that `connector` uses, under this name.
     pub fn add(&self, name: &'static str, connector: Arc<dyn Connector>) {
-        self.of.lock().expect("no holder of this lock panics").push(TrackedCertificate { name, connector });
+        self.certificates.lock().expect("no holder of this lock panics").push(TrackedCertificate { name, connector });
     }
 
     /// The seconds until each certificate expires, by name. All connectors trust the same CA.
-    fn seconds(&self) -> Vec<(&'static str, i64)> {
+    fn seconds_until_expiry(&self) -> Vec<(&'static str, i64)> {
         let now = self.clock.now();
-        let of = self.of.lock().expect("no holder of this lock panics");
+        let certificates = self.certificates.lock().expect("no holder of this lock panics");
         let terms: Vec<(&str, CertificateExpiry)> =
-            of.iter().filter_map(|shown| Some((shown.name, shown.connector.terms()?))).collect();
+            certificates.iter().filter_map(|shown| Some((shown.name, shown.connector.terms()?))).collect();
         let authority = terms.iter().map(|(_, terms)| ("authority", terms.authority)).take(1);
         let own = terms.iter().map(|(name, terms)| (*name, terms.own));
         own.chain(authority).map(|(name, until)| (name, seconds_left(until, now))).collect()
@@ -55,7 +55,7 @@ impl Collector for CertificateMetrics {
     fn encode(&self, mut encoder: DescriptorEncoder<'_>) -> fmt::Result {
         let help = "Seconds until a certificate expires";
         let mut metric = encoder.encode_descriptor("certificate_left_seconds", help, None, MetricType::Gauge)?;
-        self.seconds().into_iter().try_for_each(|(name, seconds)| {
+        self.seconds_until_expiry().into_iter().try_for_each(|(name, seconds)| {
             ConstGauge::new(seconds).encode(metric.encode_family(&[("certificate", name)])?)
         })
     }

@@ -54,11 +54,11 @@ impl Encoder<'_> {
         if value <= u64::from(SINGLE_MAX) {
             self.0.push(value as u8);
         } else {
-            self.put_long(value);
+            self.put_multi_byte(value);
         }
     }
 
-    fn put_long(&mut self, value: u64) {
+    fn put_multi_byte(&mut self, value: u64) {
         if value <= u64::from(u16::MAX) {
             self.put::<2, 3>(MARKER_U16, (value as u16).to_le_bytes());
         } else if value <= u64::from(u32::MAX) {

@@ -119,8 +119,8 @@ impl DirectoryCommand {
                 organisation.is_none()
             }
             // Gateways make the first key.
-            Self::PutPassKeys(ask) => ask.keys.iter().any(|key| key.number > 1),
-            Self::Staff(ask) => matches!(**ask, StaffCommand::PutOperatorKey(..) | StaffCommand::TurnKeys(_)),
+            Self::PutPassKeys(args) => args.keys.iter().any(|key| key.number > 1),
+            Self::Staff(args) => matches!(**args, StaffCommand::PutOperatorKey(..) | StaffCommand::TurnKeys(_)),
             Self::Tick
             | Self::PutTokenKeys(_)
             | Self::CreateOrganisation(_)
@@ -163,8 +163,8 @@ impl DirectoryCommand {
             | Self::ScheduleAccessible(_)
             | Self::ScheduleOverlapping(_) => true,
             // Earlier layouts of a venue are kept.
-            Self::UpdateVenue(ask) => ask.map.is_some(),
-            Self::PutDraft(ask) => ask.draft.is_none(),
+            Self::UpdateVenue(args) => args.map.is_some(),
+            Self::PutDraft(args) => args.draft.is_none(),
             _ => false,
         };
         adds.then_some(Growth::Catalogue)
@@ -173,7 +173,7 @@ impl DirectoryCommand {
     /// The level that the command needs.
     pub fn needs(&self) -> Needs {
         match self {
-            Self::RaiseLevel(ask) => ask.needs(),
+            Self::RaiseLevel(args) => args.needs(),
             Self::CreateVenue(CreateVenue { map, .. }) | Self::UpdateVenue(UpdateVenue { map: Some(map), .. }) => {
                 map.needs()
             }

@@ -247,7 +247,7 @@ impl ShardCommand {
         match self {
             Self::JoinQueue(_) | Self::PutContact(PutContact { contact: Some(_), .. }) => Some(Growth::Line),
             Self::PutPicture(PutPicture { picture: Some(_), .. }) => Some(Growth::Catalogue),
-            Self::People(ask) => ask.growth(),
+            Self::People(args) => args.growth(),
             _ => None,
         }
     }
@@ -255,8 +255,8 @@ impl ShardCommand {
     /// The level that the command needs.
     pub fn needs(&self) -> Needs {
         match self {
-            Self::RaiseLevel(ask) => ask.needs(),
-            Self::CreateShowtime(ask) => ask.seat_map.needs(),
+            Self::RaiseLevel(args) => args.needs(),
+            Self::CreateShowtime(args) => args.seat_map.needs(),
             Self::ChangeHold(_)
             | Self::BeginPayment(_)
             | Self::GiveUpPayment(_)

@@ -5,7 +5,7 @@ use super::rows::Dirty;
 use crate::{Outcome, ShowtimeId, ShowtimeRecord};
 
 /// The showtimes that a command has scheduled.
-pub(super) fn scheduled(outcome: &Outcome) -> &[ShowtimeRecord] {
+pub(super) fn scheduled_showtimes(outcome: &Outcome) -> &[ShowtimeRecord] {
     match outcome {
         Outcome::ShowtimeStored { showtime } => std::slice::from_ref(showtime),
         Outcome::DraftPublished { showtimes } => showtimes,
@@ -16,7 +16,7 @@ pub(super) fn scheduled(outcome: &Outcome) -> &[ShowtimeRecord] {
 impl Directory {
     /// Stores the reservation period of newly scheduled showtimes.
     pub(super) fn record_accessible_hours(&mut self, outcome: &Outcome, hours: u32) {
-        for record in scheduled(outcome) {
+        for record in scheduled_showtimes(outcome) {
             self.accessible_hours.insert(record.showtime, hours);
             self.dirty.insert(Dirty::AccessibleHours(record.showtime));
         }

@@ -9,47 +9,47 @@ use crate::{
 };
 
 impl Directory {
-    pub(super) fn move_showtime(&mut self, ask: &MoveShowtime, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_user_text(self.state.rules(), "reason", &ask.reason, 0, 200)?;
-        let mut record = self.showtimes.get(&ask.showtime).ok_or(Refusal::NoSuchShowtime)?.clone();
-        let is_new = record.starts_at != ask.starts_at;
-        let is_taken = || self.overlapping(record.venue, &[ask.starts_at]).any(|other| other.showtime != ask.showtime);
-        if is_new && !ask.may_overlap && is_taken() {
+    pub(super) fn move_showtime(&mut self, args: &MoveShowtime, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_user_text(self.state.rules(), "reason", &args.reason, 0, 200)?;
+        let mut record = self.showtimes.get(&args.showtime).ok_or(Refusal::NoSuchShowtime)?.clone();
+        let is_new = record.starts_at != args.starts_at;
+        let is_taken = || self.overlapping(record.venue, &[args.starts_at]).any(|other| other.showtime != args.showtime);
+        if is_new && !args.may_overlap && is_taken() {
             return Err(Refusal::VenueTaken);
         }
         // Tickets for a replaced showtime remain valid, so it is rescheduled along with its successor.
-        if record.state != ShowtimeState::Active && !self.successors.contains_key(&ask.showtime) {
+        if record.state != ShowtimeState::Active && !self.successors.contains_key(&args.showtime) {
             return Err(Refusal::InUse);
         }
 
         if is_new {
-            let (earlier, before) = (self.moves.get(&ask.showtime), record.starts_at);
-            let from = earlier.map(|moved| moved.from).filter(|from| *from != ask.starts_at).unwrap_or(before);
-            let reason = earlier.filter(|_| ask.reason.is_empty()).map_or(&ask.reason, |moved| &moved.reason).clone();
+            let (earlier, before) = (self.moves.get(&args.showtime), record.starts_at);
+            let from = earlier.map(|moved| moved.from).filter(|from| *from != args.starts_at).unwrap_or(before);
+            let reason = earlier.filter(|_| args.reason.is_empty()).map_or(&args.reason, |moved| &moved.reason).clone();
             let moved = Move { from, at: self.state.now, reason, before };
-            self.moves.insert(ask.showtime, moved);
-            self.dirty.insert(Dirty::Move(ask.showtime));
-            (record.starts_at, record.version) = (ask.starts_at, record.version + 1);
+            self.moves.insert(args.showtime, moved);
+            self.dirty.insert(Dirty::Move(args.showtime));
+            (record.starts_at, record.version) = (args.starts_at, record.version + 1);
             self.put_showtime(record.clone());
-            events.push_group(Event::ShowtimeMoved { showtime: ask.showtime, event: record.event });
+            events.push_group(Event::ShowtimeMoved { showtime: args.showtime, event: record.event });
         }
         Ok(Outcome::ShowtimeStored { showtime: Box::new(record) })
     }
 
-    pub(super) fn change_profile(&mut self, ask: &ChangeProfile) -> Result<Outcome, Refusal> {
-        for (name, text) in &ask.texts {
+    pub(super) fn change_profile(&mut self, args: &ChangeProfile) -> Result<Outcome, Refusal> {
+        for (name, text) in &args.texts {
             check_text("texts", name, 1, 40)?;
             check_user_text(self.state.rules(), name, text, 0, PROFILE_TEXT_LEN_MAX)?;
         }
-        self.require_profile_owner(ask.of)?;
-        let mut profile = self.profiles.get(&ask.of).cloned().unwrap_or_default();
-        profile.extend(ask.texts.clone());
+        self.require_profile_owner(args.of)?;
+        let mut profile = self.profiles.get(&args.of).cloned().unwrap_or_default();
+        profile.extend(args.texts.clone());
         profile.retain(|_, text| !text.is_empty());
         check_capacity("texts of a profile", profile.len(), PROFILE_TEXTS_MAX + 1)?;
 
-        self.profiles.remove(&ask.of);
-        self.profiles.extend((!profile.is_empty()).then_some((ask.of, profile)));
-        self.dirty.insert(Dirty::Profile(ask.of));
+        self.profiles.remove(&args.of);
+        self.profiles.extend((!profile.is_empty()).then_some((args.of, profile)));
+        self.dirty.insert(Dirty::Profile(args.of));
         Ok(Outcome::Done)
     }
 

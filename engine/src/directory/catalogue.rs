@@ -14,14 +14,14 @@ const PLANNED_MAX: usize = 10_000;
 impl Directory {
     /// Lists the catalogue events after `after`, up to the budget of one query step.
     pub(super) fn catalogue_after(&self, after: Option<EventId>) -> CataloguePart {
-        let mut part = self.empty_part(self.state.journal.last_sequence());
-        let mut effort = QueryBudget::new(&self.state.bounds);
+        let mut part = self.empty_catalogue_page(self.state.journal.last_sequence());
+        let mut budget = QueryBudget::new(&self.state.bounds);
         for entry in self.events.range((after.map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded)) {
-            if effort.is_spent() {
+            if budget.is_spent() {
                 part.has_more = true;
                 break;
             }
-            part.events.push(self.catalogue_event(entry.1, &mut effort));
+            part.events.push(self.catalogue_event(entry.1, &mut budget));
         }
         part
     }
@@ -33,18 +33,18 @@ impl Directory {
         if history != self.state.history() {
             return None;
         }
-        let mut part = self.empty_part(sequence);
-        let mut effort = QueryBudget::new(&self.state.bounds);
+        let mut part = self.empty_catalogue_page(sequence);
+        let mut budget = QueryBudget::new(&self.state.bounds);
         let mut changed = BTreeSet::new();
         for record in records {
-            if effort.is_spent() {
+            if budget.is_spent() {
                 break;
             }
             part.sequence = record.sequence;
-            effort.spend(cost::READ);
+            budget.spend(cost::READ);
             if let Event::VenueUpdated { venue, .. } = record.event {
                 // This is nearly always a new venue receiving its time zone.
-                effort.spend(self.showtimes.len() / 8);
+                budget.spend(self.showtimes.len() / 8);
                 if self.showtimes.values().any(|showtime| showtime.venue == venue) {
                     return None;
                 }
@@ -61,7 +61,7 @@ impl Directory {
                 continue;
             }
             match self.events.get(&event) {
-                Some(entry) => part.events.push(self.catalogue_event(entry, &mut effort)),
+                Some(entry) => part.events.push(self.catalogue_event(entry, &mut budget)),
                 None => part.deleted.push(event),
             }
         }
@@ -69,7 +69,7 @@ impl Directory {
         Some(part)
     }
 
-    fn empty_part(&self, sequence: Sequence) -> CataloguePart {
+    fn empty_catalogue_page(&self, sequence: Sequence) -> CataloguePart {
         CataloguePart {
             history: self.state.history(),
             sequence,
@@ -80,7 +80,7 @@ impl Directory {
         }
     }
 
-    fn catalogue_event(&self, entry: &EventEntry, effort: &mut QueryBudget) -> CatalogueEvent {
+    fn catalogue_event(&self, entry: &EventEntry, budget: &mut QueryBudget) -> CatalogueEvent {
         let showtimes = self.index.by_start(entry.event).filter_map(|id| self.showtimes.get(&id));
         let mut starts: Vec<(Timestamp, VenueId)> = showtimes.map(|record| (record.starts_at, record.venue)).collect();
         starts.sort_unstable();
@@ -88,7 +88,7 @@ impl Directory {
         let venues: Vec<_> = venues.into_iter().filter_map(|venue| self.venue_details(venue)).collect();
         let EventDetails { title, description, performers, .. } = &entry.details;
         let len = title.len() + description.len() + performers.iter().map(String::len).sum::<usize>();
-        effort.spend(cost::COPY + len / cost::COPY_BYTES_PER_UNIT + starts.len() + venues.len() * cost::READ);
+        budget.spend(cost::COPY + len / cost::COPY_BYTES_PER_UNIT + starts.len() + venues.len() * cost::READ);
         CatalogueEvent { entry: entry.clone(), starts, venues }
     }
 }

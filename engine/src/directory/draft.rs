@@ -25,30 +25,30 @@ const PLAN_LEN_MAX: usize = 64 << 10;
 const DATES_MAX: usize = 100;
 
 impl Directory {
-    pub(super) fn put_draft(&mut self, ask: &PutDraft) -> Result<Outcome, Refusal> {
-        check_text("plan", &ask.plan, 1, PLAN_LEN_MAX)?;
-        let known = match ask.draft {
+    pub(super) fn put_draft(&mut self, args: &PutDraft) -> Result<Outcome, Refusal> {
+        check_text("plan", &args.plan, 1, PLAN_LEN_MAX)?;
+        let known = match args.draft {
             Some(id) => {
-                let draft = self.drafts.get(&id).filter(|draft| draft.organisation == ask.organisation);
+                let draft = self.drafts.get(&id).filter(|draft| draft.organisation == args.organisation);
                 Some(draft.ok_or(Refusal::NoSuchShowtime)?)
             }
             None => None,
         };
-        if !self.organisations.contains_key(&ask.organisation) {
+        if !self.organisations.contains_key(&args.organisation) {
             return Err(Refusal::NoSuchOrganisation);
         }
-        let is_theirs = |event: &EventEntry| event.organisation == ask.organisation;
-        if ask.event.is_some_and(|event| !self.events.get(&event).is_some_and(is_theirs)) {
+        let is_theirs = |event: &EventEntry| event.organisation == args.organisation;
+        if args.event.is_some_and(|event| !self.events.get(&event).is_some_and(is_theirs)) {
             return Err(Refusal::NoSuchEvent);
         }
         let version = known.map_or(0, |draft| draft.version);
-        check_version(ask.expected_version, version)?;
+        check_version(args.expected_version, version)?;
         let is_new = known.is_none();
         let draft = match known {
             Some(draft) => draft.showtime,
             None => {
                 let group = self.choose_groups(None, 1, false)?[0].group;
-                check_capacity("drafts", self.index.draft_count(ask.organisation), self.state.bounds.drafts_max)?;
+                check_capacity("drafts", self.index.draft_count(args.organisation), self.state.bounds.drafts_max)?;
                 ShowtimeId::new(group, self.counters.showtime + 1)
             }
         };
@@ -59,9 +59,9 @@ impl Directory {
         }
         let record = DraftRecord {
             showtime: draft,
-            organisation: ask.organisation,
-            event: ask.event,
-            plan: ask.plan.clone(),
+            organisation: args.organisation,
+            event: args.event,
+            plan: args.plan.clone(),
             changed_at: self.state.now,
             version: version + 1,
         };
@@ -71,32 +71,32 @@ impl Directory {
 
     pub(super) fn publish_draft(
         &mut self,
-        ask: &PublishDraft,
+        args: &PublishDraft,
         named: ScheduleOptions<'_>,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        if !(1..=DATES_MAX).contains(&ask.dates.len()) {
-            let reason = format!("{} is not between 1 and {DATES_MAX}", ask.dates.len());
+        if !(1..=DATES_MAX).contains(&args.dates.len()) {
+            let reason = format!("{} is not between 1 and {DATES_MAX}", args.dates.len());
             return Err(Refusal::out_of_bounds("dates", reason));
         }
-        ask.dates.iter().try_for_each(|date| date.sale.validate())?;
-        check_each_price(&ask.prices)?;
-        ask.event.iter().try_for_each(|event| check_details(self.state.rules(), event))?;
-        let draft = self.drafts.get(&ask.draft).ok_or(Refusal::NoSuchShowtime)?;
+        args.dates.iter().try_for_each(|date| date.sale.validate())?;
+        check_each_price(&args.prices)?;
+        args.event.iter().try_for_each(|event| check_details(self.state.rules(), event))?;
+        let draft = self.drafts.get(&args.draft).ok_or(Refusal::NoSuchShowtime)?;
         let organisation = draft.organisation;
-        let venue = self.venues.get(&ask.venue).filter(|venue| venue.organisation == organisation);
+        let venue = self.venues.get(&args.venue).filter(|venue| venue.organisation == organisation);
         let venue = venue.ok_or(Refusal::NoSuchVenue)?;
         let new_event =
-            if draft.event.is_some() { None } else { Some(ask.event.as_ref().ok_or(Refusal::NoSuchEvent)?) };
-        check_prices(&venue.map, &ask.prices)?;
-        check_version(ask.expected_version, draft.version)?;
-        check_version(ask.seat_map_version.map(u64::from), u64::from(venue.seat_map_version))?;
-        let starts: Vec<Timestamp> = ask.dates.iter().map(|date| date.starts_at).collect();
+            if draft.event.is_some() { None } else { Some(args.event.as_ref().ok_or(Refusal::NoSuchEvent)?) };
+        check_prices(&venue.map, &args.prices)?;
+        check_version(args.expected_version, draft.version)?;
+        check_version(args.seat_map_version.map(u64::from), u64::from(venue.seat_map_version))?;
+        let starts: Vec<Timestamp> = args.dates.iter().map(|date| date.starts_at).collect();
         self.check_venue_is_free(venue, draft.event, &starts, named)?;
         if new_event.is_some() {
             check_capacity("events", self.events.len(), self.state.bounds.events_max)?;
         }
-        let groups = self.choose_groups(Some(ask.draft), ask.dates.len() - 1, named.is_hot)?;
+        let groups = self.choose_groups(Some(args.draft), args.dates.len() - 1, named.is_hot)?;
 
         let event = draft.event.unwrap_or(EventId(self.counters.event + 1));
         let seat_map_version = venue.seat_map_version;
@@ -105,25 +105,25 @@ impl Directory {
             self.put_event(EventEntry { event, organisation, version: 1, details: details.clone() });
             events.push_group(Event::EventCreated { event });
         }
-        self.remove_draft(ask.draft);
+        self.remove_draft(args.draft);
         self.dirty.insert(Dirty::Cluster);
-        let mut showtimes = Vec::with_capacity(ask.dates.len());
-        for (number, (chosen, date)) in groups.into_iter().zip(&ask.dates).enumerate() {
-            let keeps_id = number == 0 && chosen.group == ask.draft.group();
+        let mut showtimes = Vec::with_capacity(args.dates.len());
+        for (number, (chosen, date)) in groups.into_iter().zip(&args.dates).enumerate() {
+            let keeps_id = number == 0 && chosen.group == args.draft.group();
             self.counters.showtime += u64::from(!keeps_id);
-            let showtime = if keeps_id { ask.draft } else { ShowtimeId::new(chosen.group, self.counters.showtime) };
+            let showtime = if keeps_id { args.draft } else { ShowtimeId::new(chosen.group, self.counters.showtime) };
             if number == 0 && !keeps_id {
-                self.renamed.insert(ask.draft, showtime);
-                self.dirty.insert(Dirty::Renamed(ask.draft));
+                self.renamed.insert(args.draft, showtime);
+                self.dirty.insert(Dirty::Renamed(args.draft));
             }
             let record = ShowtimeRecord {
                 showtime,
                 organisation,
                 event,
-                venue: ask.venue,
+                venue: args.venue,
                 seat_map_version,
                 starts_at: date.starts_at,
-                prices: ask.prices.clone(),
+                prices: args.prices.clone(),
                 sale: date.sale.clone(),
                 draw_secret: date.draw_secret,
                 state: ShowtimeState::Provisioning,
@@ -137,12 +137,12 @@ impl Directory {
         Ok(Outcome::DraftPublished { showtimes })
     }
 
-    pub(super) fn drop_draft(&mut self, ask: &DropDraft) -> Result<Outcome, Refusal> {
-        if !self.drafts.contains_key(&ask.draft) {
+    pub(super) fn drop_draft(&mut self, args: &DropDraft) -> Result<Outcome, Refusal> {
+        if !self.drafts.contains_key(&args.draft) {
             return Err(Refusal::NoSuchShowtime);
         }
 
-        self.remove_draft(ask.draft);
+        self.remove_draft(args.draft);
         Ok(Outcome::Done)
     }
 }

@@ -19,65 +19,65 @@ pub(super) fn check_details(rules: crate::Rules, details: &EventDetails) -> Resu
 }
 
 impl Directory {
-    pub(super) fn create_event(&mut self, ask: &CreateEvent, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_details(self.state.rules(), &ask.details)?;
-        if !self.organisations.contains_key(&ask.organisation) {
+    pub(super) fn create_event(&mut self, args: &CreateEvent, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_details(self.state.rules(), &args.details)?;
+        if !self.organisations.contains_key(&args.organisation) {
             return Err(Refusal::NoSuchOrganisation);
         }
         check_capacity("events", self.events.len(), self.state.bounds.events_max)?;
 
         self.counters.event += 1;
         let event = EventId(self.counters.event);
-        let details = ask.details.clone();
-        self.put_event(EventEntry { event, organisation: ask.organisation, version: 1, details });
+        let details = args.details.clone();
+        self.put_event(EventEntry { event, organisation: args.organisation, version: 1, details });
         self.dirty.insert(Dirty::Cluster);
         events.push_group(Event::EventCreated { event });
         Ok(Outcome::EventStored { event, version: 1 })
     }
 
-    pub(super) fn update_event(&mut self, ask: &UpdateEvent, events: &mut Events) -> Result<Outcome, Refusal> {
+    pub(super) fn update_event(&mut self, args: &UpdateEvent, events: &mut Events) -> Result<Outcome, Refusal> {
         check_details(
             self.state.rules(),
             &EventDetails {
-                title: ask.title.clone().unwrap_or_else(|| "kept".into()),
-                description: ask.description.clone().unwrap_or_default(),
-                category: ask.category.clone().unwrap_or_default(),
-                city: ask.city.clone().unwrap_or_default(),
-                performers: ask.performers.clone().unwrap_or_default(),
+                title: args.title.clone().unwrap_or_else(|| "kept".into()),
+                description: args.description.clone().unwrap_or_default(),
+                category: args.category.clone().unwrap_or_default(),
+                city: args.city.clone().unwrap_or_default(),
+                performers: args.performers.clone().unwrap_or_default(),
             },
         )?;
-        let entry = self.events.get(&ask.event).ok_or(Refusal::NoSuchEvent)?;
+        let entry = self.events.get(&args.event).ok_or(Refusal::NoSuchEvent)?;
         let old = &entry.details;
         let details = EventDetails {
-            title: ask.title.clone().unwrap_or_else(|| old.title.clone()),
-            description: ask.description.clone().unwrap_or_else(|| old.description.clone()),
-            category: ask.category.clone().unwrap_or_else(|| old.category.clone()),
-            city: ask.city.clone().unwrap_or_else(|| old.city.clone()),
-            performers: ask.performers.clone().unwrap_or_else(|| old.performers.clone()),
+            title: args.title.clone().unwrap_or_else(|| old.title.clone()),
+            description: args.description.clone().unwrap_or_else(|| old.description.clone()),
+            category: args.category.clone().unwrap_or_else(|| old.category.clone()),
+            city: args.city.clone().unwrap_or_else(|| old.city.clone()),
+            performers: args.performers.clone().unwrap_or_else(|| old.performers.clone()),
         };
-        check_version(ask.expected_version, entry.version)?;
+        check_version(args.expected_version, entry.version)?;
 
         let (organisation, mut version) = (entry.organisation, entry.version);
         if entry.details != details {
             version += 1;
-            self.put_event(EventEntry { event: ask.event, organisation, version, details });
-            events.push_group(Event::EventUpdated { event: ask.event });
+            self.put_event(EventEntry { event: args.event, organisation, version, details });
+            events.push_group(Event::EventUpdated { event: args.event });
         }
-        Ok(Outcome::EventStored { event: ask.event, version })
+        Ok(Outcome::EventStored { event: args.event, version })
     }
 
-    pub(super) fn delete_event(&mut self, ask: &DeleteEvent, events: &mut Events) -> Result<Outcome, Refusal> {
-        let entry = self.events.get(&ask.event).ok_or(Refusal::NoSuchEvent)?;
-        check_version(ask.expected_version, entry.version)?;
-        if self.index.has_drafts(ask.event) || self.index.has_showtimes(ask.event) {
+    pub(super) fn delete_event(&mut self, args: &DeleteEvent, events: &mut Events) -> Result<Outcome, Refusal> {
+        let entry = self.events.get(&args.event).ok_or(Refusal::NoSuchEvent)?;
+        check_version(args.expected_version, entry.version)?;
+        if self.index.has_drafts(args.event) || self.index.has_showtimes(args.event) {
             return Err(Refusal::InUse);
         }
 
-        self.remove_event(ask.event);
-        if self.profiles.remove(&ProfileOf::Event(ask.event)).is_some() {
-            self.dirty.insert(Dirty::Profile(ProfileOf::Event(ask.event)));
+        self.remove_event(args.event);
+        if self.profiles.remove(&ProfileOf::Event(args.event)).is_some() {
+            self.dirty.insert(Dirty::Profile(ProfileOf::Event(args.event)));
         }
-        events.push_group(Event::EventDeleted { event: ask.event });
+        events.push_group(Event::EventDeleted { event: args.event });
         Ok(Outcome::Done)
     }
 }

@@ -45,36 +45,36 @@ fn check_count(count: u32, least: u32) -> Result<(), Refusal> {
 }
 
 impl Directory {
-    pub(super) fn set_groups(&mut self, ask: &SetGroups, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_count(ask.count, self.group_count)?;
-        check_version(ask.expected_version, u64::from(self.group_count))?;
+    pub(super) fn set_groups(&mut self, args: &SetGroups, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_count(args.count, self.group_count)?;
+        check_version(args.expected_version, u64::from(self.group_count))?;
 
-        if ask.count > self.group_count {
-            self.group_count = ask.count;
+        if args.count > self.group_count {
+            self.group_count = args.count;
             self.dirty.insert(Dirty::Cluster);
-            events.push_group(Event::GroupsChanged { count: ask.count });
+            events.push_group(Event::GroupsChanged { count: args.count });
         }
-        if self.groups_planned.take_if(|planned| *planned <= ask.count).is_some() {
+        if self.groups_planned.take_if(|planned| *planned <= args.count).is_some() {
             self.dirty.insert(Dirty::GroupsPlanned);
         }
         Ok(Outcome::Done)
     }
 
-    pub(super) fn plan_groups(&mut self, ask: &PlanGroups) -> Result<Outcome, Refusal> {
-        check_count(ask.count, self.last_group())?;
+    pub(super) fn plan_groups(&mut self, args: &PlanGroups) -> Result<Outcome, Refusal> {
+        check_count(args.count, self.last_group())?;
 
-        if ask.count > self.last_group() {
-            self.groups_planned = Some(ask.count);
+        if args.count > self.last_group() {
+            self.groups_planned = Some(args.count);
             self.dirty.insert(Dirty::GroupsPlanned);
         }
         Ok(Outcome::Done)
     }
 
-    pub(super) fn keep_group(&mut self, ask: &KeepGroup) -> Result<Outcome, Refusal> {
-        let (showtime, group) = (ask.showtime, ask.showtime.group());
+    pub(super) fn keep_group(&mut self, args: &KeepGroup) -> Result<Outcome, Refusal> {
+        let (showtime, group) = (args.showtime, args.showtime.group());
         self.showtimes.get(&showtime).ok_or(Refusal::NoSuchShowtime)?;
         let holder = self.group_reservation(group).map(|kept| kept.showtime);
-        match (ask.until, holder) {
+        match (args.until, holder) {
             (Some(_), Some(other)) if other != showtime => return Err(Refusal::InUse),
             (Some(_), None) if !self.can_reserve_another(&self.candidates()) => {
                 return Err(Refusal::AtCapacity { what: "groups for hot sales".into() });
@@ -113,7 +113,7 @@ impl Directory {
         let candidates = self.candidates();
         Some(GroupOccupancy {
             others: (self.upcoming_count(id.group()) - usize::from(is_to_come)) as u64,
-            elsewhere: self.emptiest(&candidates, None).map(|at| self.upcoming_count(candidates[at].group) as u64),
+            elsewhere: self.emptiest_group(&candidates, None).map(|at| self.upcoming_count(candidates[at].group) as u64),
             kept: self.group_reservation(id.group()),
         })
     }
@@ -139,8 +139,8 @@ impl Directory {
                 candidates[at].total -= 1;
                 candidates[at].load -= 1;
             }
-            let own = if is_hot { self.emptiest(&candidates, home) } else { None };
-            let at = own.or(at_home).or_else(|| self.least_loaded(&candidates));
+            let own = if is_hot { self.emptiest_group(&candidates, home) } else { None };
+            let at = own.or(at_home).or_else(|| self.least_loaded_group(&candidates));
             let chosen = &mut candidates[at.ok_or(Refusal::AtCapacity { what: "showtimes of all groups".into() })?];
             chosen.total += 1;
             chosen.load += 1;
@@ -201,7 +201,7 @@ impl Directory {
 
     /// The group for a high-demand showtime, if another group can be reserved. The showtime's own draft, in `home`, is
     /// not counted.
-    fn emptiest(&self, candidates: &[Candidate], home: Option<GroupId>) -> Option<usize> {
+    fn emptiest_group(&self, candidates: &[Candidate], home: Option<GroupId>) -> Option<usize> {
         let rank = |&(_, candidate): &(usize, &Candidate)| {
             let is_home = Some(candidate.group) == home;
             (self.upcoming_count(candidate.group) - usize::from(is_home), !is_home, Reverse(candidate.group))
@@ -211,7 +211,7 @@ impl Directory {
     }
 
     /// The group for an ordinary showtime.
-    fn least_loaded(&self, candidates: &[Candidate]) -> Option<usize> {
+    fn least_loaded_group(&self, candidates: &[Candidate]) -> Option<usize> {
         let free = self.group_count / self.state.bounds.groups_per_free;
         let last_usual = if self.state.rules().leaves_groups_free { self.group_count - free } else { self.group_count };
         let rank = |&(at, it): &(usize, &Candidate)| (it.is_reserved, it.group.0 > last_usual, it.load, at);

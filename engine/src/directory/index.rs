@@ -39,7 +39,7 @@ pub(super) struct Load {
 }
 
 /// The key range of [`Index::showtimes`] for an event's showtimes that start in this period.
-pub(super) fn between(
+pub(super) fn start_time_range(
     event: EventId,
     from: Timestamp,
     last: Timestamp,
@@ -78,7 +78,7 @@ impl Index {
     pub(super) fn starts_between(&self, event: EventId, from: Option<Timestamp>, to: Option<Timestamp>) -> bool {
         let last = to.map_or(Some(u64::MAX), |to| to.0.checked_sub(1)).map(Timestamp);
         let (from, Some(last)) = (from.unwrap_or_default(), last) else { return false };
-        from <= last && self.showtimes.range(between(event, from, last)).next().is_some()
+        from <= last && self.showtimes.range(start_time_range(event, from, last)).next().is_some()
     }
 
     pub(super) fn has_drafts(&self, event: EventId) -> bool {
@@ -87,7 +87,7 @@ impl Index {
 
     /// The showtimes of an event, ordered by start time.
     pub(super) fn by_start(&self, event: EventId) -> impl Iterator<Item = ShowtimeId> {
-        self.showtimes.range(between(event, Timestamp(0), Timestamp(u64::MAX))).map(|&(.., id)| id)
+        self.showtimes.range(start_time_range(event, Timestamp(0), Timestamp(u64::MAX))).map(|&(.., id)| id)
     }
 
     /// Whether an event has drafts and no showtime. Only its organisation may see it then.

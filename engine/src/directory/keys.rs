@@ -13,29 +13,29 @@ const KEYS_MAX: usize = 16;
 const KEY_LEN_MAX: usize = 8 << 10;
 
 impl Directory {
-    pub(super) fn put_token_keys(&mut self, ask: &PutTokenKeys, events: &mut Events) -> Result<Outcome, Refusal> {
+    pub(super) fn put_token_keys(&mut self, args: &PutTokenKeys, events: &mut Events) -> Result<Outcome, Refusal> {
         if self.keys.is_empty() {
-            if !(1..=KEYS_MAX).contains(&ask.keys.len()) {
+            if !(1..=KEYS_MAX).contains(&args.keys.len()) {
                 return Err(Refusal::out_of_bounds(
                     "keys",
-                    format!("{} is not between 1 and {KEYS_MAX}", ask.keys.len()),
+                    format!("{} is not between 1 and {KEYS_MAX}", args.keys.len()),
                 ));
             }
-            for (index, key) in ask.keys.iter().enumerate() {
+            for (index, key) in args.keys.iter().enumerate() {
                 check_key(key)?;
-                if ask.keys[..index].iter().any(|other| other.kid == key.kid) {
+                if args.keys[..index].iter().any(|other| other.kid == key.kid) {
                     return Err(Refusal::out_of_bounds("kid", "two keys of one name"));
                 }
             }
 
-            self.store_keys(ask.keys.clone(), events);
+            self.store_keys(args.keys.clone(), events);
         }
         Ok(self.token_keys())
     }
 
-    pub(super) fn rotate_token_key(&mut self, ask: &RotateTokenKey, events: &mut Events) -> Result<Outcome, Refusal> {
+    pub(super) fn rotate_token_key(&mut self, args: &RotateTokenKey, events: &mut Events) -> Result<Outcome, Refusal> {
         let mut keys = self.keys.clone();
-        if let Some(key) = &ask.add
+        if let Some(key) = &args.add
             && !keys.contains(key)
         {
             check_key(key)?;
@@ -44,8 +44,8 @@ impl Directory {
             }
             keys.push(key.clone());
         }
-        check_version(ask.expected_version, self.keys_version)?;
-        if let Some(kid) = &ask.retire
+        check_version(args.expected_version, self.keys_version)?;
+        if let Some(kid) = &args.retire
             && let Some(index) = keys.iter().position(|key| key.kid == *kid)
         {
             let retired = keys.remove(index);
@@ -63,16 +63,16 @@ impl Directory {
         Ok(self.token_keys())
     }
 
-    pub(super) fn put_pass_keys(&mut self, ask: &PutPassKeys) -> Result<Outcome, Refusal> {
-        if !(1..=KEYS_MAX).contains(&ask.keys.len()) {
-            return Err(Refusal::out_of_bounds("keys", format!("{} is not between 1 and {KEYS_MAX}", ask.keys.len())));
+    pub(super) fn put_pass_keys(&mut self, args: &PutPassKeys) -> Result<Outcome, Refusal> {
+        if !(1..=KEYS_MAX).contains(&args.keys.len()) {
+            return Err(Refusal::out_of_bounds("keys", format!("{} is not between 1 and {KEYS_MAX}", args.keys.len())));
         }
-        let numbers: BTreeSet<u8> = ask.keys.iter().map(|key| key.number).collect();
-        if numbers.contains(&0) || numbers.len() < ask.keys.len() {
+        let numbers: BTreeSet<u8> = args.keys.iter().map(|key| key.number).collect();
+        if numbers.contains(&0) || numbers.len() < args.keys.len() {
             return Err(Refusal::out_of_bounds("number", "keys are numbered from 1, each number once"));
         }
 
-        for key in &ask.keys {
+        for key in &args.keys {
             if let Entry::Vacant(free) = self.pass_keys.entry(key.number) {
                 free.insert(key.clone());
                 self.dirty.insert(Dirty::PassKey(key.number));

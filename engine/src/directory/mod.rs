@@ -116,45 +116,45 @@ struct Counters {
 
 /// Encodes the fields that the idempotency check compares: everything except random values and versions that a retry
 /// reads again.
-fn write_body(command: &DirectoryCommand, bytes: &mut Vec<u8>) {
+fn encode_request_body(command: &DirectoryCommand, bytes: &mut Vec<u8>) {
     match command {
-        DirectoryCommand::ScheduleShowtime(ask) => {
-            let ask = ScheduleShowtime { seat_map_version: None, draw_secret: [0; 32], ..ask.clone() };
-            codec::encode_into(&DirectoryCommand::ScheduleShowtime(ask), bytes);
+        DirectoryCommand::ScheduleShowtime(args) => {
+            let args = ScheduleShowtime { seat_map_version: None, draw_secret: [0; 32], ..args.clone() };
+            codec::encode_into(&DirectoryCommand::ScheduleShowtime(args), bytes);
         }
-        DirectoryCommand::CreateUser(ask) => {
+        DirectoryCommand::CreateUser(args) => {
             bytes.extend_from_slice(b"CreateUser");
-            codec::encode_into(&(&ask.email, &ask.name), bytes);
+            codec::encode_into(&(&args.email, &args.name), bytes);
         }
         // A retry carries new random keys; the first ones stay.
         DirectoryCommand::PutTokenKeys(_) => bytes.extend_from_slice(b"PutTokenKeys"),
         DirectoryCommand::PutPassKeys(_) => bytes.extend_from_slice(b"PutPassKeys"),
-        DirectoryCommand::PublishDraft(ask) => {
+        DirectoryCommand::PublishDraft(args) => {
             bytes.extend_from_slice(b"PublishDraft");
-            codec::encode_into(&ask.draft, bytes);
+            codec::encode_into(&args.draft, bytes);
         }
-        DirectoryCommand::PutDraft(ask) => {
-            let ask = PutDraft { expected_version: None, ..ask.clone() };
-            codec::encode_into(&DirectoryCommand::PutDraft(ask), bytes);
+        DirectoryCommand::PutDraft(args) => {
+            let args = PutDraft { expected_version: None, ..args.clone() };
+            codec::encode_into(&DirectoryCommand::PutDraft(args), bytes);
         }
         // A retry may be the planned command alone, without the hours.
-        DirectoryCommand::ScheduleAccessible(ask) => write_planned(&ask.planned, bytes),
+        DirectoryCommand::ScheduleAccessible(args) => encode_planned_body(&args.planned, bytes),
         // Listing the conflicting showtimes makes this a different request from the one that was refused.
-        DirectoryCommand::ScheduleOverlapping(ask) => {
+        DirectoryCommand::ScheduleOverlapping(args) => {
             bytes.extend_from_slice(b"ScheduleOverlapping");
-            codec::encode_into(&(&ask.beside, &ask.replaced), bytes);
-            write_planned(&ask.planned, bytes);
+            codec::encode_into(&(&args.beside, &args.replaced), bytes);
+            encode_planned_body(&args.planned, bytes);
         }
         command => codec::encode_into(command, bytes),
     }
 }
 
-fn write_planned(planned: &Planned, bytes: &mut Vec<u8>) {
+fn encode_planned_body(planned: &Planned, bytes: &mut Vec<u8>) {
     let planned = match planned {
-        Planned::Showtime(ask) => DirectoryCommand::ScheduleShowtime(ask.clone()),
-        Planned::Draft(ask) => DirectoryCommand::PublishDraft(ask.clone()),
+        Planned::Showtime(args) => DirectoryCommand::ScheduleShowtime(args.clone()),
+        Planned::Draft(args) => DirectoryCommand::PublishDraft(args.clone()),
     };
-    write_body(&planned, bytes);
+    encode_request_body(&planned, bytes);
 }
 
 impl Directory {
@@ -198,7 +198,7 @@ impl Directory {
 
     fn apply_one(&mut self, envelope: &Envelope<DirectoryCommand>) -> Reply {
         let command = &envelope.command;
-        let reply = match self.state.look_up_reply(envelope.request, |bytes| write_body(command, bytes)) {
+        let reply = match self.state.look_up_reply(envelope.request, |bytes| encode_request_body(command, bytes)) {
             ReplyLookup::Answered(reply) => reply,
             ReplyLookup::New(request) => {
                 let result = self.execute(command);
@@ -224,47 +224,47 @@ impl Directory {
     fn dispatch(&mut self, command: &DirectoryCommand, events: &mut Events) -> Result<Outcome, Refusal> {
         match command {
             DirectoryCommand::Tick => Ok(Outcome::Done),
-            DirectoryCommand::SetGroups(ask) => self.set_groups(ask, events),
-            DirectoryCommand::PutTokenKeys(ask) => self.put_token_keys(ask, events),
-            DirectoryCommand::CreateOrganisation(ask) => self.create_organisation(ask, events),
-            DirectoryCommand::CreateVenue(ask) => self.create_venue(ask, events),
-            DirectoryCommand::CreateEvent(ask) => self.create_event(ask, events),
-            DirectoryCommand::UpdateEvent(ask) => self.update_event(ask, events),
-            DirectoryCommand::DeleteEvent(ask) => self.delete_event(ask, events),
-            DirectoryCommand::ScheduleShowtime(ask) => self.schedule_showtime(ask, ScheduleOptions::default(), events),
-            DirectoryCommand::ActivateShowtime(ask) => self.activate_showtime(ask, events),
-            DirectoryCommand::ArchiveShowtime(ask) => self.archive_showtime(ask, events),
-            DirectoryCommand::UpdateOrganisation(ask) => self.update_organisation(ask, events),
-            DirectoryCommand::UpdateVenue(ask) => self.update_venue(ask, events),
-            DirectoryCommand::CreateUser(ask) => self.create_user(ask, events),
-            DirectoryCommand::UpdateUser(ask) => self.update_user(ask, events),
-            DirectoryCommand::GrantRole(ask) => self.grant_role(ask, events),
-            DirectoryCommand::RevokeRole(ask) => self.revoke_role(ask, events),
-            DirectoryCommand::RegisterNode(ask) => self.register_node(ask, events),
-            DirectoryCommand::SetNodeState(ask) => self.set_node_state(ask, events),
-            DirectoryCommand::SetPlacement(ask) => self.set_placement(ask, events),
-            DirectoryCommand::RotateTokenKey(ask) => self.rotate_token_key(ask, events),
-            DirectoryCommand::SetLimits(ask) => self.state.set_limits(ask, events),
-            DirectoryCommand::RegisterSink(ask) => self.state.register_sink(ask),
-            DirectoryCommand::AcknowledgeEvents(ask) => self.state.acknowledge_events(ask),
-            DirectoryCommand::RemoveSink(ask) => self.state.remove_sink(ask),
-            DirectoryCommand::RaiseLevel(ask) => self.state.raise_level(ask),
-            DirectoryCommand::RetireNode(ask) => self.retire_node(ask, events),
-            DirectoryCommand::DescribeVenue(ask) => self.describe_venue(ask, events),
-            DirectoryCommand::PutPassKeys(ask) => self.put_pass_keys(ask),
-            DirectoryCommand::PutSignIn(ask) => self.put_sign_in(ask),
-            DirectoryCommand::TakeSignIn(ask) => self.take_sign_in(ask),
-            DirectoryCommand::PutDraft(ask) => self.put_draft(ask),
-            DirectoryCommand::PublishDraft(ask) => self.publish_draft(ask, ScheduleOptions::default(), events),
-            DirectoryCommand::DropDraft(ask) => self.drop_draft(ask),
-            DirectoryCommand::ScheduleAccessible(ask) => self.schedule_accessible(ask, events),
-            DirectoryCommand::ScheduleOverlapping(ask) => self.schedule_overlapping(ask, events),
-            DirectoryCommand::MoveShowtime(ask) => self.move_showtime(ask, events),
-            DirectoryCommand::ChangeProfile(ask) => self.change_profile(ask),
-            DirectoryCommand::PutSetting(ask) => self.put_setting(ask),
-            DirectoryCommand::PlanGroups(ask) => self.plan_groups(ask),
-            DirectoryCommand::KeepGroup(ask) => self.keep_group(ask),
-            DirectoryCommand::Staff(ask) => self.change_staff(ask, events),
+            DirectoryCommand::SetGroups(args) => self.set_groups(args, events),
+            DirectoryCommand::PutTokenKeys(args) => self.put_token_keys(args, events),
+            DirectoryCommand::CreateOrganisation(args) => self.create_organisation(args, events),
+            DirectoryCommand::CreateVenue(args) => self.create_venue(args, events),
+            DirectoryCommand::CreateEvent(args) => self.create_event(args, events),
+            DirectoryCommand::UpdateEvent(args) => self.update_event(args, events),
+            DirectoryCommand::DeleteEvent(args) => self.delete_event(args, events),
+            DirectoryCommand::ScheduleShowtime(args) => self.schedule_showtime(args, ScheduleOptions::default(), events),
+            DirectoryCommand::ActivateShowtime(args) => self.activate_showtime(args, events),
+            DirectoryCommand::ArchiveShowtime(args) => self.archive_showtime(args, events),
+            DirectoryCommand::UpdateOrganisation(args) => self.update_organisation(args, events),
+            DirectoryCommand::UpdateVenue(args) => self.update_venue(args, events),
+            DirectoryCommand::CreateUser(args) => self.create_user(args, events),
+            DirectoryCommand::UpdateUser(args) => self.update_user(args, events),
+            DirectoryCommand::GrantRole(args) => self.grant_role(args, events),
+            DirectoryCommand::RevokeRole(args) => self.revoke_role(args, events),
+            DirectoryCommand::RegisterNode(args) => self.register_node(args, events),
+            DirectoryCommand::SetNodeState(args) => self.set_node_state(args, events),
+            DirectoryCommand::SetPlacement(args) => self.set_placement(args, events),
+            DirectoryCommand::RotateTokenKey(args) => self.rotate_token_key(args, events),
+            DirectoryCommand::SetLimits(args) => self.state.set_limits(args, events),
+            DirectoryCommand::RegisterSink(args) => self.state.register_sink(args),
+            DirectoryCommand::AcknowledgeEvents(args) => self.state.acknowledge_events(args),
+            DirectoryCommand::RemoveSink(args) => self.state.remove_sink(args),
+            DirectoryCommand::RaiseLevel(args) => self.state.raise_level(args),
+            DirectoryCommand::RetireNode(args) => self.retire_node(args, events),
+            DirectoryCommand::DescribeVenue(args) => self.describe_venue(args, events),
+            DirectoryCommand::PutPassKeys(args) => self.put_pass_keys(args),
+            DirectoryCommand::PutSignIn(args) => self.put_sign_in(args),
+            DirectoryCommand::TakeSignIn(args) => self.take_sign_in(args),
+            DirectoryCommand::PutDraft(args) => self.put_draft(args),
+            DirectoryCommand::PublishDraft(args) => self.publish_draft(args, ScheduleOptions::default(), events),
+            DirectoryCommand::DropDraft(args) => self.drop_draft(args),
+            DirectoryCommand::ScheduleAccessible(args) => self.schedule_accessible(args, events),
+            DirectoryCommand::ScheduleOverlapping(args) => self.schedule_overlapping(args, events),
+            DirectoryCommand::MoveShowtime(args) => self.move_showtime(args, events),
+            DirectoryCommand::ChangeProfile(args) => self.change_profile(args),
+            DirectoryCommand::PutSetting(args) => self.put_setting(args),
+            DirectoryCommand::PlanGroups(args) => self.plan_groups(args),
+            DirectoryCommand::KeepGroup(args) => self.keep_group(args),
+            DirectoryCommand::Staff(args) => self.change_staff(args, events),
         }
     }
 }
@@ -367,11 +367,11 @@ impl StateMachine for Directory {
         self.state.history()
     }
 
-    fn growth(&self, ask: &Envelope<DirectoryCommand>) -> Option<Growth> {
+    fn growth(&self, args: &Envelope<DirectoryCommand>) -> Option<Growth> {
         // A retry gets the cached reply and adds nothing. Letting it through allows its showtime to finish
         // provisioning.
-        let is_new = !ask.request.is_some_and(|request| self.state.has_cached_reply(request));
-        ask.command.growth().filter(|_| is_new)
+        let is_new = !args.request.is_some_and(|request| self.state.has_cached_reply(request));
+        args.command.growth().filter(|_| is_new)
     }
 
     fn needs(command: &DirectoryCommand) -> Needs {

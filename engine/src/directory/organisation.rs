@@ -8,15 +8,15 @@ use crate::{CreateOrganisation, Event, OrganisationId, OrganisationRecord, Outco
 impl Directory {
     pub(super) fn create_organisation(
         &mut self,
-        ask: &CreateOrganisation,
+        args: &CreateOrganisation,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        check_text("name", &ask.name, 1, 200)?;
+        check_text("name", &args.name, 1, 200)?;
         check_capacity("organisations", self.organisations.len(), self.state.bounds.organisations_max)?;
 
         self.counters.organisation += 1;
         let organisation = OrganisationId(self.counters.organisation);
-        let record = OrganisationRecord { organisation, name: ask.name.clone(), version: 1 };
+        let record = OrganisationRecord { organisation, name: args.name.clone(), version: 1 };
         self.organisations.insert(organisation, record);
         self.dirty.extend([Dirty::Cluster, Dirty::Organisation(organisation)]);
         events.push_group(Event::OrganisationCreated { organisation });
@@ -25,18 +25,18 @@ impl Directory {
 
     pub(super) fn update_organisation(
         &mut self,
-        ask: &UpdateOrganisation,
+        args: &UpdateOrganisation,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        check_text("name", &ask.name, 1, 200)?;
-        let record = self.organisations.get_mut(&ask.organisation).ok_or(Refusal::NoSuchOrganisation)?;
-        check_version(ask.expected_version, record.version)?;
+        check_text("name", &args.name, 1, 200)?;
+        let record = self.organisations.get_mut(&args.organisation).ok_or(Refusal::NoSuchOrganisation)?;
+        check_version(args.expected_version, record.version)?;
 
-        if record.name != ask.name {
-            record.name = ask.name.clone();
+        if record.name != args.name {
+            record.name = args.name.clone();
             record.version += 1;
-            self.dirty.insert(Dirty::Organisation(ask.organisation));
-            events.push_group(Event::OrganisationUpdated { organisation: ask.organisation });
+            self.dirty.insert(Dirty::Organisation(args.organisation));
+            events.push_group(Event::OrganisationUpdated { organisation: args.organisation });
         }
         Ok(Outcome::Stored { version: record.version })
     }

@@ -12,7 +12,7 @@
 //! ```
 
 use super::Directory;
-use super::accessible::scheduled;
+use super::accessible::scheduled_showtimes;
 use super::rows::Dirty;
 use crate::group_state::Events;
 use crate::shard::check_accessible_hours;
@@ -23,9 +23,9 @@ use crate::{
 
 /// Showtimes at one venue overlap if they start less than this apart. Few shows are shorter than an hour, and a matinee
 /// starts more than an hour before the evening performance.
-const APART_MIN: Millis = Millis(60 * 60 * 1_000);
+const START_GAP_MIN: Millis = Millis(60 * 60 * 1_000);
 /// The maximum number of showtimes in each list of a command.
-const NAMED_MAX: usize = 1_000;
+const LISTED_SHOWTIMES_MAX: usize = 1_000;
 
 /// The overlap and placement options of a scheduling command: see [`ScheduleOverlapping`].
 #[derive(Debug, Clone, Copy, Default)]
@@ -39,8 +39,8 @@ pub(super) struct ScheduleOptions<'a> {
 }
 
 /// How far apart two showtimes of a venue begin, if they overlap.
-fn apart(one: Timestamp, other: Timestamp) -> Option<u64> {
-    Some(one.0.abs_diff(other.0)).filter(|apart| *apart < APART_MIN.0)
+fn overlap_distance(one: Timestamp, other: Timestamp) -> Option<u64> {
+    Some(one.0.abs_diff(other.0)).filter(|apart| *apart < START_GAP_MIN.0)
 }
 
 /// Whether a showtime can be replaced: it must be active and have the same seat map as the new one.
@@ -58,7 +58,7 @@ impl Directory {
         self.showtimes.values().filter(move |record| {
             record.venue == venue
                 && record.state != ShowtimeState::Archived
-                && starts.iter().any(|start| apart(*start, record.starts_at).is_some())
+                && starts.iter().any(|start| overlap_distance(*start, record.starts_at).is_some())
         })
     }
 
@@ -85,47 +85,47 @@ impl Directory {
 
     pub(super) fn schedule_accessible(
         &mut self,
-        ask: &ScheduleAccessible,
+        args: &ScheduleAccessible,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        check_accessible_hours(ask.hours)?;
-        let outcome = self.schedule_planned(&ask.planned, ScheduleOptions::default(), events)?;
-        self.record_accessible_hours(&outcome, ask.hours);
+        check_accessible_hours(args.hours)?;
+        let outcome = self.schedule_planned(&args.planned, ScheduleOptions::default(), events)?;
+        self.record_accessible_hours(&outcome, args.hours);
         Ok(outcome)
     }
 
     pub(super) fn schedule_overlapping(
         &mut self,
-        ask: &ScheduleOverlapping,
+        args: &ScheduleOverlapping,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        ask.hours.map_or(Ok(()), check_accessible_hours)?;
-        for (field, named) in [("alongside", &ask.beside), ("replaces", &ask.replaced)] {
-            if named.len() > NAMED_MAX {
-                return Err(Refusal::out_of_bounds(field, format!("{} are more than {NAMED_MAX}", named.len())));
+        args.hours.map_or(Ok(()), check_accessible_hours)?;
+        for (field, named) in [("alongside", &args.beside), ("replaces", &args.replaced)] {
+            if named.len() > LISTED_SHOWTIMES_MAX {
+                return Err(Refusal::out_of_bounds(field, format!("{} are more than {LISTED_SHOWTIMES_MAX}", named.len())));
             }
         }
         let named = ScheduleOptions {
-            is_strict: ask.names_all,
-            is_hot: ask.is_hot,
-            beside: &ask.beside,
-            replaced: &ask.replaced,
+            is_strict: args.names_all,
+            is_hot: args.is_hot,
+            beside: &args.beside,
+            replaced: &args.replaced,
         };
         let layout = |record: &ShowtimeRecord| (record.venue, record.seat_map_version);
-        let original = ask.original.and_then(|id| Some((id, layout(self.showtimes.get(&id)?))));
-        let outcome = self.schedule_planned(&ask.planned, named, events)?;
+        let original = args.original.and_then(|id| Some((id, layout(self.showtimes.get(&id)?))));
+        let outcome = self.schedule_planned(&args.planned, named, events)?;
 
-        if let Some(hours) = ask.hours {
+        if let Some(hours) = args.hours {
             self.record_accessible_hours(&outcome, hours);
         }
-        for new in scheduled(&outcome) {
+        for new in scheduled_showtimes(&outcome) {
             if let Some((original, _)) = original.filter(|(_, same)| *same == layout(new)) {
                 self.originals.insert(new.showtime, original);
                 self.dirty.insert(Dirty::Original(new.showtime));
             }
         }
-        for &old in &ask.replaced {
-            self.replace(old, scheduled(&outcome), events);
+        for &old in &args.replaced {
+            self.replace(old, scheduled_showtimes(&outcome), events);
         }
         Ok(outcome)
     }
@@ -137,8 +137,8 @@ impl Directory {
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         match planned {
-            Planned::Showtime(ask) => self.schedule_showtime(ask, named, events),
-            Planned::Draft(ask) => self.publish_draft(ask, named, events),
+            Planned::Showtime(args) => self.schedule_showtime(args, named, events),
+            Planned::Draft(args) => self.publish_draft(args, named, events),
         }
     }
 
@@ -148,7 +148,7 @@ impl Directory {
         let Some(record) = self.showtimes.get(&old) else { return };
         let successors =
             new.iter().filter(|new| new.venue == record.venue && is_replaceable(record, new.seat_map_version));
-        let successors = successors.filter_map(|new| Some((apart(new.starts_at, record.starts_at)?, new.showtime)));
+        let successors = successors.filter_map(|new| Some((overlap_distance(new.starts_at, record.starts_at)?, new.showtime)));
         let Some((_, successor)) = successors.min() else { return };
         self.put_showtime(ShowtimeRecord {
             state: ShowtimeState::Archived,

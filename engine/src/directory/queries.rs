@@ -1,7 +1,7 @@
 //! Answers to queries. Nothing here changes the state.
 
 use super::Directory;
-use super::index::between;
+use super::index::start_time_range;
 use crate::incremental::{QueryBudget, cost};
 use crate::{
     DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, EventMatcher, EventText, OrganisationId,
@@ -80,7 +80,7 @@ impl Directory {
             DirectoryQuery::Settings(id) => {
                 DirectoryAnswer::Settings(self.settings.get(id).cloned().unwrap_or_default())
             }
-            &DirectoryQuery::Starts { from, after } => DirectoryAnswer::Starts(self.starts(from, after)),
+            &DirectoryQuery::Starts { from, after } => DirectoryAnswer::Starts(self.list_start_times(from, after)),
             DirectoryQuery::Staff(query) => DirectoryAnswer::Staff(self.answer_staff(query)),
             DirectoryQuery::GroupPlan => DirectoryAnswer::GroupPlan(self.group_plan()),
             DirectoryQuery::Company(id) => DirectoryAnswer::Company(self.group_occupancy(*id)),
@@ -116,12 +116,12 @@ impl Directory {
         T: Send + 'static,
         F: for<'a> Fn(&'a Self, Option<K>) -> Items<'a, K, T> + Send + 'static,
     {
-        let mut effort = QueryBudget::new(&self.state.bounds);
+        let mut budget = QueryBudget::new(&self.state.bounds);
         for (key, item) in items(self, after) {
             found.push(item);
             after = Some(key);
-            effort.spend(each);
-            if effort.is_spent() {
+            budget.spend(each);
+            if budget.is_spent() {
                 return QueryStep::More(Box::new(move |directory: &Self| {
                     directory.list(after, found, each, items, answer)
                 }));
@@ -137,7 +137,7 @@ impl Directory {
             cost::COPY,
             move |directory, after| {
                 let from = after.map_or(Timestamp(0), |(starts_at, _)| starts_at);
-                let ids = directory.index.showtimes.range(between(event, from, Timestamp(u64::MAX)));
+                let ids = directory.index.showtimes.range(start_time_range(event, from, Timestamp(u64::MAX)));
                 let ids = ids.map(|&(_, starts_at, id)| (starts_at, id)).filter(move |&key| Some(key) > after);
                 Box::new(ids.filter_map(|key| Some((key, directory.showtimes.get(&key.1)?.clone()))))
             },
@@ -218,7 +218,7 @@ impl Directory {
     }
 
     fn find_more_events(&self, mut search: EventSearch) -> QueryStep<Self> {
-        let mut effort = QueryBudget::new(&self.state.bounds);
+        let mut budget = QueryBudget::new(&self.state.bounds);
         let after = search.after;
         let events: Box<dyn Iterator<Item = EventId>> = match search.organisation {
             Some(organisation) => {
@@ -230,26 +230,26 @@ impl Directory {
             None => Box::new(self.events.range(range_after(after)).map(|(&id, _)| id)),
         };
         for id in events {
-            if effort.is_spent() {
+            if budget.is_spent() {
                 return QueryStep::More(Box::new(move |directory: &Self| directory.find_more_events(search)));
             }
             search.after = Some(id);
             let Some(entry) = self.events.get(&id) else { continue };
-            if !self.matches_search(entry, &search, &mut effort) {
+            if !self.matches_search(entry, &search, &mut budget) {
                 continue;
             }
             if search.found.len() == search.limit {
                 let next = search.found.last().map(|entry| entry.event);
                 return QueryStep::Answer(DirectoryAnswer::Events { events: search.found, next });
             }
-            effort.spend(cost::COPY + entry.details.description.len() / cost::COPY_BYTES_PER_UNIT);
+            budget.spend(cost::COPY + entry.details.description.len() / cost::COPY_BYTES_PER_UNIT);
             search.found.push(entry.clone());
         }
         QueryStep::Answer(DirectoryAnswer::Events { events: search.found, next: None })
     }
 
-    fn matches_search(&self, entry: &EventEntry, search: &EventSearch, effort: &mut QueryBudget) -> bool {
-        effort.spend(cost::READ);
+    fn matches_search(&self, entry: &EventEntry, search: &EventSearch, budget: &mut QueryBudget) -> bool {
+        budget.spend(cost::READ);
         let EventSearch { wanted, organisation, starts, .. } = search;
         // The gateway sets the organisation only for the organisation itself, which may see all its events.
         if organisation.is_none() && self.index.is_planned(entry.event) {
@@ -259,18 +259,18 @@ impl Directory {
             return false;
         }
         wanted.is_anything()
-            || self.search_text(entry, effort).is_some_and(|text| {
-                effort.spend(wanted.cost(text));
+            || self.search_text(entry, budget).is_some_and(|text| {
+                budget.spend(wanted.cost(text));
                 wanted.matches(text)
             })
     }
 
     /// The normalised search text of an event, computed on first use.
-    fn search_text(&self, entry: &EventEntry, effort: &mut QueryBudget) -> Option<&EventText> {
+    fn search_text(&self, entry: &EventEntry, budget: &mut QueryBudget) -> Option<&EventText> {
         let text = self.search_texts.get(&entry.event)?;
         Some(text.get_or_init(|| {
             let text = EventText::new(&entry.details);
-            effort.spend(entry.details.description.len() / cost::NORMALISE_BYTES_PER_UNIT + cost::COPY);
+            budget.spend(entry.details.description.len() / cost::NORMALISE_BYTES_PER_UNIT + cost::COPY);
             Box::new(text)
         }))
     }

@@ -250,13 +250,13 @@ impl Directory {
         }
     }
 
-    fn is_untouched(&self) -> bool {
+    fn is_cluster_row_empty(&self) -> bool {
         self.group_count == 0 && self.keys.is_empty() && self.counters == Counters::default()
     }
 
     pub(super) fn write_all(&self, rows: &mut RowWriter) {
         self.state.write_all(rows);
-        if !self.is_untouched() {
+        if !self.is_cluster_row_empty() {
             self.write_row(Dirty::Cluster, rows);
         }
         self.organisations.keys().for_each(|&id| self.write_row(Dirty::Organisation(id), rows));

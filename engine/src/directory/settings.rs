@@ -10,29 +10,29 @@ use crate::{
 use std::ops::Bound;
 
 /// The maximum total size of an organisation's settings, in bytes. They must fit in one row and one answer.
-const ALL_LEN_MAX: usize = 128 << 10;
+const SETTINGS_TOTAL_LEN_MAX: usize = 128 << 10;
 
 impl Directory {
-    pub(super) fn put_setting(&mut self, ask: &PutSetting) -> Result<Outcome, Refusal> {
-        check_text("name", &ask.name, 1, 40)?;
-        ask.value.as_ref().map(|value| check_text("value", &value.0, 1, SETTING_LEN_MAX)).transpose()?;
-        self.organisations.get(&ask.organisation).ok_or(Refusal::NoSuchOrganisation)?;
-        let mut all = self.settings.get(&ask.organisation).cloned().unwrap_or_default();
-        let before = all.remove(&ask.name).map_or(0, |setting| setting.version);
-        check_version(ask.expected_version, before)?;
-        let setting = ask.value.clone().map(|value| Setting { version: before + 1, value });
+    pub(super) fn put_setting(&mut self, args: &PutSetting) -> Result<Outcome, Refusal> {
+        check_text("name", &args.name, 1, 40)?;
+        args.value.as_ref().map(|value| check_text("value", &value.0, 1, SETTING_LEN_MAX)).transpose()?;
+        self.organisations.get(&args.organisation).ok_or(Refusal::NoSuchOrganisation)?;
+        let mut all = self.settings.get(&args.organisation).cloned().unwrap_or_default();
+        let before = all.remove(&args.name).map_or(0, |setting| setting.version);
+        check_version(args.expected_version, before)?;
+        let setting = args.value.clone().map(|value| Setting { version: before + 1, value });
         let version = setting.as_ref().map_or(0, |setting| setting.version);
-        all.extend(setting.map(|setting| (ask.name.clone(), setting)));
+        all.extend(setting.map(|setting| (args.name.clone(), setting)));
         check_capacity("settings of the organisation", all.len(), SETTINGS_MAX + 1)?;
-        check_capacity("settings of the organisation", all.values().map(|it| it.value.0.len()).sum(), ALL_LEN_MAX + 1)?;
+        check_capacity("settings of the organisation", all.values().map(|it| it.value.0.len()).sum(), SETTINGS_TOTAL_LEN_MAX + 1)?;
 
-        self.settings.remove(&ask.organisation);
-        self.settings.extend((!all.is_empty()).then_some((ask.organisation, all)));
-        self.dirty.insert(Dirty::Settings(ask.organisation));
+        self.settings.remove(&args.organisation);
+        self.settings.extend((!all.is_empty()).then_some((args.organisation, all)));
+        self.dirty.insert(Dirty::Settings(args.organisation));
         Ok(Outcome::Stored { version })
     }
 
-    pub(super) fn starts(&self, from: Timestamp, after: Option<ShowtimeId>) -> Starts {
+    pub(super) fn list_start_times(&self, from: Timestamp, after: Option<ShowtimeId>) -> Starts {
         let mut rest = self.showtimes.range((after.map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded));
         let page: Vec<_> = rest.by_ref().take(self.state.bounds.starts_scanned_max).map(|(_, record)| record).collect();
         let wanted = page.iter().filter(|it| it.state != ShowtimeState::Provisioning && it.starts_at >= from);

@@ -17,20 +17,20 @@ use crate::{
 impl Directory {
     pub(super) fn schedule_showtime(
         &mut self,
-        ask: &ScheduleShowtime,
+        args: &ScheduleShowtime,
         named: ScheduleOptions<'_>,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        ask.sale.validate()?;
-        check_each_price(&ask.prices)?;
-        let venue = self.venues.get(&ask.venue).ok_or(Refusal::NoSuchVenue)?;
-        let event = self.events.get(&ask.event).ok_or(Refusal::NoSuchEvent)?;
+        args.sale.validate()?;
+        check_each_price(&args.prices)?;
+        let venue = self.venues.get(&args.venue).ok_or(Refusal::NoSuchVenue)?;
+        let event = self.events.get(&args.event).ok_or(Refusal::NoSuchEvent)?;
         if venue.organisation != event.organisation {
             return Err(Refusal::NoSuchVenue);
         }
-        check_prices(&venue.map, &ask.prices)?;
-        check_version(ask.seat_map_version.map(u64::from), u64::from(venue.seat_map_version))?;
-        self.check_venue_is_free(venue, Some(ask.event), &[ask.starts_at], named)?;
+        check_prices(&venue.map, &args.prices)?;
+        check_version(args.seat_map_version.map(u64::from), u64::from(venue.seat_map_version))?;
+        self.check_venue_is_free(venue, Some(args.event), &[args.starts_at], named)?;
         let chosen = self.choose_groups(None, 1, named.is_hot)?[0];
 
         self.counters.showtime += 1;
@@ -38,47 +38,47 @@ impl Directory {
         let record = ShowtimeRecord {
             showtime,
             organisation: event.organisation,
-            event: ask.event,
-            venue: ask.venue,
+            event: args.event,
+            venue: args.venue,
             seat_map_version: venue.seat_map_version,
-            starts_at: ask.starts_at,
-            prices: ask.prices.clone(),
-            sale: ask.sale.clone(),
-            draw_secret: ask.draw_secret,
+            starts_at: args.starts_at,
+            prices: args.prices.clone(),
+            sale: args.sale.clone(),
+            draw_secret: args.draw_secret,
             state: ShowtimeState::Provisioning,
             version: 1,
         };
         self.put_showtime(record.clone());
         self.reserve_chosen_group(chosen, &record);
         self.dirty.insert(Dirty::Cluster);
-        events.push_group(Event::ShowtimeScheduled { showtime, event: ask.event });
+        events.push_group(Event::ShowtimeScheduled { showtime, event: args.event });
         Ok(Outcome::ShowtimeStored { showtime: Box::new(record) })
     }
 
     pub(super) fn activate_showtime(
         &mut self,
-        ask: &ActivateShowtime,
+        args: &ActivateShowtime,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        let mut record = self.showtimes.get(&ask.showtime).ok_or(Refusal::NoSuchShowtime)?.clone();
-        check_version(ask.expected_version, record.version)?;
+        let mut record = self.showtimes.get(&args.showtime).ok_or(Refusal::NoSuchShowtime)?.clone();
+        check_version(args.expected_version, record.version)?;
 
         if record.state == ShowtimeState::Provisioning {
             record.state = ShowtimeState::Active;
             record.version += 1;
             self.put_showtime(record.clone());
-            events.push_group(Event::ShowtimeActivated { showtime: ask.showtime });
+            events.push_group(Event::ShowtimeActivated { showtime: args.showtime });
         }
-        self.remove_accessible_hours(ask.showtime);
-        if self.originals.remove(&ask.showtime).is_some() {
-            self.dirty.insert(Dirty::Original(ask.showtime));
+        self.remove_accessible_hours(args.showtime);
+        if self.originals.remove(&args.showtime).is_some() {
+            self.dirty.insert(Dirty::Original(args.showtime));
         }
         Ok(Outcome::ShowtimeStored { showtime: Box::new(record) })
     }
 
-    pub(super) fn archive_showtime(&mut self, ask: &ArchiveShowtime, events: &mut Events) -> Result<Outcome, Refusal> {
-        let mut record = self.showtimes.get(&ask.showtime).ok_or(Refusal::NoSuchShowtime)?.clone();
-        check_version(ask.expected_version, record.version)?;
+    pub(super) fn archive_showtime(&mut self, args: &ArchiveShowtime, events: &mut Events) -> Result<Outcome, Refusal> {
+        let mut record = self.showtimes.get(&args.showtime).ok_or(Refusal::NoSuchShowtime)?.clone();
+        check_version(args.expected_version, record.version)?;
         if record.state == ShowtimeState::Provisioning {
             return Err(Refusal::InUse);
         }
@@ -87,7 +87,7 @@ impl Directory {
             record.state = ShowtimeState::Archived;
             record.version += 1;
             self.put_showtime(record.clone());
-            events.push_group(Event::ShowtimeArchived { showtime: ask.showtime });
+            events.push_group(Event::ShowtimeArchived { showtime: args.showtime });
         }
         Ok(Outcome::ShowtimeStored { showtime: Box::new(record) })
     }

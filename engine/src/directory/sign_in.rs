@@ -25,9 +25,9 @@ impl SignIn {
 }
 
 impl Directory {
-    pub(super) fn put_sign_in(&mut self, ask: &PutSignIn) -> Result<Outcome, Refusal> {
+    pub(super) fn put_sign_in(&mut self, args: &PutSignIn) -> Result<Outcome, Refusal> {
         let now = self.state.now;
-        match (ask.role, ask.organisation) {
+        match (args.role, args.organisation) {
             (Role::Guest | Role::Customer, _) => {
                 return Err(Refusal::out_of_bounds("role", "staff, organizer or admin"));
             }
@@ -36,13 +36,13 @@ impl Directory {
             }
             _ => {}
         }
-        if ask.ends_at <= now || ask.ends_at > now + SIGN_IN_TTL_MAX {
+        if args.ends_at <= now || args.ends_at > now + SIGN_IN_TTL_MAX {
             return Err(Refusal::out_of_bounds("endsAt", "it has to end within a week"));
         }
-        if ask.organisation.is_some_and(|organisation| !self.organisations.contains_key(&organisation)) {
+        if args.organisation.is_some_and(|organisation| !self.organisations.contains_key(&organisation)) {
             return Err(Refusal::NoSuchOrganisation);
         }
-        let &PutSignIn { secret_hash, user, role, organisation, ends_at } = ask;
+        let &PutSignIn { secret_hash, user, role, organisation, ends_at } = args;
         let sign_in = SignIn { user, role, organisation, ends_at };
         if self.sign_ins.get(&secret_hash).is_some_and(|other| *other != sign_in) {
             return Err(Refusal::AlreadyExists);
@@ -61,13 +61,13 @@ impl Directory {
         Ok(Outcome::Done)
     }
 
-    pub(super) fn take_sign_in(&mut self, ask: &TakeSignIn) -> Result<Outcome, Refusal> {
+    pub(super) fn take_sign_in(&mut self, args: &TakeSignIn) -> Result<Outcome, Refusal> {
         let now = self.state.now;
-        let sign_in = self.sign_ins.get(&ask.secret_hash).filter(|sign_in| sign_in.ends_at > now);
+        let sign_in = self.sign_ins.get(&args.secret_hash).filter(|sign_in| sign_in.ends_at > now);
         let &SignIn { user, role, organisation, .. } = sign_in.ok_or(Refusal::NoSuchSignIn)?;
 
-        self.sign_ins.remove(&ask.secret_hash);
-        self.dirty.insert(Dirty::SignIn(ask.secret_hash));
+        self.sign_ins.remove(&args.secret_hash);
+        self.dirty.insert(Dirty::SignIn(args.secret_hash));
         Ok(Outcome::SignedIn { user, role, organisation })
     }
 }

@@ -12,8 +12,8 @@ impl Directory {
         let outcome = self
             .roster
             .execute(command, &DirectoryContext { now, groups, keys: &self.keys, keys_version, has_organisation })?;
-        if let StaffCommand::TurnKeys(ask) = command {
-            self.store_keys(ask.keys.clone(), events);
+        if let StaffCommand::TurnKeys(args) = command {
+            self.store_keys(args.keys.clone(), events);
         }
         Ok(outcome)
     }

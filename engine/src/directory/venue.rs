@@ -9,12 +9,12 @@ use crate::{
 use std::sync::Arc;
 
 impl Directory {
-    pub(super) fn create_venue(&mut self, ask: &CreateVenue, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_user_text(self.state.rules(), "name", &ask.name, 1, 200)?;
-        check_user_text(self.state.rules(), "city", &ask.city, 0, 200)?;
-        check_user_text(self.state.rules(), "country", &ask.country, 0, 200)?;
-        ask.map.check_by(self.state.rules()).map_err(|error| Refusal::out_of_bounds("plan", error.to_string()))?;
-        if !self.organisations.contains_key(&ask.organisation) {
+    pub(super) fn create_venue(&mut self, args: &CreateVenue, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_user_text(self.state.rules(), "name", &args.name, 1, 200)?;
+        check_user_text(self.state.rules(), "city", &args.city, 0, 200)?;
+        check_user_text(self.state.rules(), "country", &args.country, 0, 200)?;
+        args.map.check_with_rules(self.state.rules()).map_err(|error| Refusal::out_of_bounds("plan", error.to_string()))?;
+        if !self.organisations.contains_key(&args.organisation) {
             return Err(Refusal::NoSuchOrganisation);
         }
         check_capacity("venues", self.venues.len(), self.state.bounds.venues_max)?;
@@ -23,40 +23,40 @@ impl Directory {
         let venue = VenueId(self.counters.venue);
         let record = VenueRecord {
             venue,
-            organisation: ask.organisation,
-            name: ask.name.clone(),
-            city: ask.city.clone(),
-            country: ask.country.clone(),
+            organisation: args.organisation,
+            name: args.name.clone(),
+            city: args.city.clone(),
+            country: args.country.clone(),
             version: 1,
             seat_map_version: 1,
-            map: ask.map.clone(),
+            map: args.map.clone(),
         };
         self.venues.insert(venue, record);
-        self.index.venues.insert((ask.organisation, venue));
+        self.index.venues.insert((args.organisation, venue));
         self.dirty.extend([Dirty::Cluster, Dirty::Venue(venue), Dirty::SeatMap(venue, 1)]);
         events.push_group(Event::VenueCreated { venue });
         Ok(Outcome::VenueCreated { venue, version: 1 })
     }
 
-    pub(super) fn update_venue(&mut self, ask: &UpdateVenue, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_user_text(self.state.rules(), "name", ask.name.as_deref().unwrap_or("kept"), 1, 200)?;
-        check_user_text(self.state.rules(), "city", ask.city.as_deref().unwrap_or_default(), 0, 200)?;
-        check_user_text(self.state.rules(), "country", ask.country.as_deref().unwrap_or_default(), 0, 200)?;
-        if let Some(map) = &ask.map {
-            map.check_by(self.state.rules()).map_err(|error| Refusal::out_of_bounds("plan", error.to_string()))?;
+    pub(super) fn update_venue(&mut self, args: &UpdateVenue, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_user_text(self.state.rules(), "name", args.name.as_deref().unwrap_or("kept"), 1, 200)?;
+        check_user_text(self.state.rules(), "city", args.city.as_deref().unwrap_or_default(), 0, 200)?;
+        check_user_text(self.state.rules(), "country", args.country.as_deref().unwrap_or_default(), 0, 200)?;
+        if let Some(map) = &args.map {
+            map.check_with_rules(self.state.rules()).map_err(|error| Refusal::out_of_bounds("plan", error.to_string()))?;
         }
-        let venue = self.venues.get(&ask.venue).ok_or(Refusal::NoSuchVenue)?;
+        let venue = self.venues.get(&args.venue).ok_or(Refusal::NoSuchVenue)?;
         let mut changed = venue.clone();
-        changed.name = ask.name.clone().unwrap_or(changed.name);
-        changed.city = ask.city.clone().unwrap_or(changed.city);
-        changed.country = ask.country.clone().unwrap_or(changed.country);
-        if let Some(map) = &ask.map
+        changed.name = args.name.clone().unwrap_or(changed.name);
+        changed.city = args.city.clone().unwrap_or(changed.city);
+        changed.country = args.country.clone().unwrap_or(changed.country);
+        if let Some(map) = &args.map
             && *map != changed.map
         {
             changed.map = map.clone();
             changed.seat_map_version += 1;
         }
-        check_version(ask.expected_version, venue.version)?;
+        check_version(args.expected_version, venue.version)?;
         if changed.seat_map_version > self.state.bounds.seat_map_versions_max {
             return Err(Refusal::AtCapacity { what: "versions of the seat map".into() });
         }
@@ -65,25 +65,25 @@ impl Directory {
             changed.version += 1;
             let version = changed.seat_map_version;
             if venue.seat_map_version != version {
-                self.seat_maps.insert((ask.venue, venue.seat_map_version), venue.map.clone());
-                self.dirty.insert(Dirty::SeatMap(ask.venue, version));
+                self.seat_maps.insert((args.venue, venue.seat_map_version), venue.map.clone());
+                self.dirty.insert(Dirty::SeatMap(args.venue, version));
             }
-            self.dirty.insert(Dirty::Venue(ask.venue));
-            events.push_group(Event::VenueUpdated { venue: ask.venue, version });
+            self.dirty.insert(Dirty::Venue(args.venue));
+            events.push_group(Event::VenueUpdated { venue: args.venue, version });
         }
         let version = changed.version;
-        self.venues.insert(ask.venue, changed);
+        self.venues.insert(args.venue, changed);
         Ok(Outcome::Stored { version })
     }
 
-    pub(super) fn describe_venue(&mut self, ask: &DescribeVenue, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_text("timeZone", &ask.time_zone, 1, 64)?;
-        let venue = self.venues.get(&ask.venue).ok_or(Refusal::NoSuchVenue)?;
+    pub(super) fn describe_venue(&mut self, args: &DescribeVenue, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_text("timeZone", &args.time_zone, 1, 64)?;
+        let venue = self.venues.get(&args.venue).ok_or(Refusal::NoSuchVenue)?;
 
-        let before = self.time_zones.insert(ask.venue, ask.time_zone.clone());
-        if before.as_ref() != Some(&ask.time_zone) {
-            self.dirty.insert(Dirty::TimeZone(ask.venue));
-            events.push_group(Event::VenueUpdated { venue: ask.venue, version: venue.seat_map_version });
+        let before = self.time_zones.insert(args.venue, args.time_zone.clone());
+        if before.as_ref() != Some(&args.time_zone) {
+            self.dirty.insert(Dirty::TimeZone(args.venue));
+            events.push_group(Event::VenueUpdated { venue: args.venue, version: venue.seat_map_version });
         }
         Ok(Outcome::Done)
     }

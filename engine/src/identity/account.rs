@@ -278,8 +278,8 @@ impl AttemptThrottle {
     /// Counts an attempt before its result is known, so that concurrent attempts count too. After 100 consecutive
     /// failures, every attempt is rejected until the owner signs in by another method.
     pub(super) fn record_attempt(&mut self, now: Timestamp) -> Result<(), Denial> {
-        let whole_at = consume_quota(self.whole_at, now, 10)?;
-        *self = Self { whole_at, in_row: self.in_row.saturating_add(1) };
+        let full_at = consume_quota(self.whole_at, now, 10)?;
+        *self = Self { whole_at: full_at, in_row: self.in_row.saturating_add(1) };
         Ok(())
     }
 
@@ -289,9 +289,9 @@ impl AttemptThrottle {
 }
 
 /// Takes one token from an hourly token bucket that is full again at `whole_at`. Returns the new value of `whole_at`.
-pub(super) fn consume_quota(whole_at: Timestamp, now: Timestamp, per_hour: u64) -> Result<Timestamp, Denial> {
+pub(super) fn consume_quota(full_at: Timestamp, now: Timestamp, per_hour: u64) -> Result<Timestamp, Denial> {
     const HOUR: u64 = 3_600_000;
-    let after = whole_at.max(now) + Millis(HOUR / per_hour);
+    let after = full_at.max(now) + Millis(HOUR / per_hour);
     if (after - now).0 > HOUR { Err(Denial::TooOften(Timestamp(after.0 - HOUR))) } else { Ok(after) }
 }
 

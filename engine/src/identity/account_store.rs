@@ -136,7 +136,7 @@ impl AccountStore {
         now: Timestamp,
     ) -> Option<Result<(Outcome, Mail), Refusal>> {
         let result = match command {
-            PeopleCommand::Register(ask) => self.register(ask, now).map(|mail| (Outcome::Done, mail)),
+            PeopleCommand::Register(args) => self.register(args, now).map(|mail| (Outcome::Done, mail)),
             PeopleCommand::Change(user, change) => self.change(*user, change, now),
             PeopleCommand::Address(key, step) => self.apply_address_step(*key, step, now),
             _ => return None,
@@ -148,10 +148,10 @@ impl AccountStore {
         Some(result)
     }
 
-    fn register(&mut self, ask: &Registration, now: Timestamp) -> Result<Mail, Refusal> {
-        check_preferences(&ask.wishes)?;
-        ask.user.home().ok_or_else(|| Refusal::out_of_bounds("user", "it is not the id of an account"))?;
-        let (key, email, password, logins) = match &ask.origin {
+    fn register(&mut self, args: &Registration, now: Timestamp) -> Result<Mail, Refusal> {
+        check_preferences(&args.wishes)?;
+        args.user.home().ok_or_else(|| Refusal::out_of_bounds("user", "it is not the id of an account"))?;
+        let (key, email, password, logins) = match &args.origin {
             Origin::Typed(email, password) | Origin::Invited(email, password) => {
                 check_email(email)?;
                 (AddressKey::of_mail(email), Some(email.clone()), Some(password.clone()), Vec::new())
@@ -160,9 +160,9 @@ impl AccountStore {
         };
         let mut account = Account {
             email,
-            is_confirmed: matches!(ask.origin, Origin::Invited(..)),
+            is_confirmed: matches!(args.origin, Origin::Invited(..)),
             new_email: None,
-            wishes: ask.wishes.clone(),
+            wishes: args.wishes.clone(),
             created_at: now,
             password,
             authenticator: None,
@@ -174,26 +174,26 @@ impl AccountStore {
             links: Vec::new(),
             formers: Vec::new(),
         };
-        begin_session(&mut account, &ask.session, AuthLevel::Single, now)?;
+        begin_session(&mut account, &args.session, AuthLevel::Single, now)?;
         // On success the caller gets tokens for the account, so only a genuine retry may succeed.
-        if let Some(known) = self.account(ask.user, now) {
-            let is_repeated = known.session(ask.session.id, now).is_some_and(|it| it.secret == ask.session.secret);
+        if let Some(known) = self.account(args.user, now) {
+            let is_repeated = known.session(args.session.id, now).is_some_and(|it| it.secret == args.session.secret);
             return if is_repeated { Ok(None) } else { Err(Refusal::AlreadyExists) };
         }
         let (mut address, mut mail) = (self.address(key, now), None);
         match account.ends_at() {
             Some(end) => {
-                address.newcomer = Some((ask.user, end));
+                address.newcomer = Some((args.user, end));
                 let wanted = address.owner.map(|(owner, _)| (owner, AccountMail::Known));
                 mail = address
                     .take_email_quota(now)
-                    .then(|| wanted.unwrap_or((ask.user, AccountMail::Link(Purpose::Confirm))));
+                    .then(|| wanted.unwrap_or((args.user, AccountMail::Link(Purpose::Confirm))));
             }
-            None => address.claim(ask.user, now)?,
+            None => address.claim(args.user, now)?,
         }
         check_capacity("accounts", self.accounts.rows.len(), ACCOUNTS_MAX)?;
 
-        self.accounts.put(ask.user.0, Some(&account));
+        self.accounts.put(args.user.0, Some(&account));
         self.addresses.put(key.0, Some(&address));
         Ok(mail)
     }

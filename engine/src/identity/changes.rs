@@ -10,9 +10,9 @@ const LOGINS_MAX: usize = 8;
 const MERGED_GUESTS_MAX: usize = 8;
 const RECOVERY_MAX: usize = 10;
 
-pub(super) fn check_preferences(wishes: &AccountPreferences) -> Result<(), Refusal> {
-    check_text("name", &wishes.name, 0, 400)?;
-    if wishes.language.is_valid() {
+pub(super) fn check_preferences(preferences: &AccountPreferences) -> Result<(), Refusal> {
+    check_text("name", &preferences.name, 0, 400)?;
+    if preferences.language.is_valid() {
         Ok(())
     } else {
         Err(Refusal::out_of_bounds("language", "it is not two small letters"))
@@ -72,7 +72,7 @@ impl Account {
             }
             AccountChange::SignOut(id) => self.sessions.retain(|session| session.id != *id),
             AccountChange::SignOutOthers(kept) => self.sessions.retain(|session| Some(session.id) == *kept),
-            AccountChange::Wish(wishes) => self.wishes = check_preferences(wishes).map(|()| wishes.clone())?,
+            AccountChange::Wish(preferences) => self.wishes = check_preferences(preferences).map(|()| preferences.clone())?,
             &AccountChange::PutLink(purpose, secret, to) => self.put_link(purpose, secret, to, now)?,
             &AccountChange::UseGrant(secret) => self.use_link(Purpose::Grant, secret)?,
             &AccountChange::Confirm(link) => {
@@ -275,9 +275,9 @@ impl Account {
     }
 
     /// `shown` is the session that added a factor, and thereby verified it.
-    fn factors_changed(&mut self, shown: Option<u64>, now: Timestamp) -> Result<Option<AccountMail>, Refusal> {
+    fn factors_changed(&mut self, verified_session: Option<u64>, now: Timestamp) -> Result<Option<AccountMail>, Refusal> {
         self.require_verified()?;
-        if let Some(id) = shown {
+        if let Some(id) = verified_session {
             let session = self.session_mut(id)?;
             (session.strength, session.proved_at, session.used_at) = (AuthLevel::Double, now, now);
         }

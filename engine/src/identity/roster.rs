@@ -113,32 +113,32 @@ impl Roster {
                 }
                 (common, 0)
             }
-            StaffCommand::TurnKeys(ask) => (self.with_rotated_keys(ask, context)?, context.keys_version + 1),
+            StaffCommand::TurnKeys(args) => (self.with_rotated_keys(args, context)?, context.keys_version + 1),
         };
         self.common.insert([], common);
         Ok(Outcome::Stored { version })
     }
 
-    fn with_rotated_keys(&self, ask: &TurnKeys, context: &DirectoryContext<'_>) -> Result<Common, Refusal> {
-        let (mut common, now, (private, public)) = (self.common(), context.now, &ask.operator);
-        ask.keys.iter().try_for_each(check_key).and(check_operator(private, public))?;
-        let kinds: BTreeSet<KeyAlgorithm> = ask.keys.iter().map(|key| key.algorithm).collect();
-        if kinds.len() != 2 || ask.keys.len() != 2 {
+    fn with_rotated_keys(&self, args: &TurnKeys, context: &DirectoryContext<'_>) -> Result<Common, Refusal> {
+        let (mut common, now, (private, public)) = (self.common(), context.now, &args.operator);
+        args.keys.iter().try_for_each(check_key).and(check_operator(private, public))?;
+        let kinds: BTreeSet<KeyAlgorithm> = args.keys.iter().map(|key| key.algorithm).collect();
+        if kinds.len() != 2 || args.keys.len() != 2 {
             return Err(Refusal::out_of_bounds("keys", "there has to be one of each algorithm"));
         }
-        if ask.expected_version != context.keys_version {
-            return Err(Refusal::VersionMismatch { expected: ask.expected_version, actual: context.keys_version });
+        if args.expected_version != context.keys_version {
+            return Err(Refusal::VersionMismatch { expected: args.expected_version, actual: context.keys_version });
         }
         // Tokens refer to their key by id, so key ids must be unique.
         let known = context.keys.iter().chain(common.former.iter().map(|former| &former.key)).map(|key| &key.kid);
         let mut kids: BTreeSet<&String> = known.chain(common.operators.iter().map(|key| &key.kid)).collect();
-        if !ask.keys.iter().map(|key| &key.kid).chain([&public.kid]).all(|kid| kids.insert(kid)) {
+        if !args.keys.iter().map(|key| &key.kid).chain([&public.kid]).all(|kid| kids.insert(kid)) {
             return Err(Refusal::InUse);
         }
-        let until = now + ask.overlap.unwrap_or_default();
+        let until = now + args.overlap.unwrap_or_default();
         common.former.extend(context.keys.iter().map(|key| FormerKey { key: key.clone(), trusted_until: until }));
         common.former.iter_mut().for_each(|former| former.trusted_until = former.trusted_until.min(until));
-        common.former.retain(|former| ask.overlap.is_some() && now < former.trusted_until + RETIRED_FOR);
+        common.former.retain(|former| args.overlap.is_some() && now < former.trusted_until + RETIRED_FOR);
         common.former.drain(..common.former.len().saturating_sub(RETAINED_MAX));
         common
             .operators

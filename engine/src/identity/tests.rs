@@ -33,7 +33,7 @@ pub(crate) fn api_key(ends_at: Timestamp) -> ApiKey {
 }
 
 /// A key rotation from `version`. The new keys' names are derived from that version.
-pub(crate) fn turn(version: u64, overlap: Option<Millis>) -> TurnKeys {
+pub(crate) fn key_rotation(version: u64, overlap: Option<Millis>) -> TurnKeys {
     let key = |name, algorithm| TokenKey {
         kid: format!("{name}{version}"),
         algorithm,
@@ -63,14 +63,14 @@ fn denied(denial: Denial) -> Result<Outcome, Refusal> {
 }
 
 /// A machine that is rebuilt from its drained rows after every command.
-struct Bench<M> {
+struct Harness<M> {
     machine: M,
     group: GroupId,
     stored: DirtyRows,
     now: u64,
 }
 
-impl<M: StateMachine> Bench<M> {
+impl<M: StateMachine> Harness<M> {
     fn of(group: GroupId) -> Self {
         Self { machine: M::new(group), group, stored: DirtyRows::default(), now: MINUTE }
     }
@@ -80,7 +80,7 @@ impl<M: StateMachine> Bench<M> {
         self.machine.apply(Timestamp(self.now), &[]);
     }
 
-    fn ask(&mut self, command: M::Command) -> Result<Outcome, Refusal> {
+    fn submit(&mut self, command: M::Command) -> Result<Outcome, Refusal> {
         self.wait(0);
         let before = self.machine.rows();
         let result = self.machine.apply(Timestamp(self.now), &[Envelope { request: None, command }]).remove(0).result;
@@ -99,14 +99,14 @@ impl<M: StateMachine> Bench<M> {
 #[test]
 fn global_keys_and_roles_are_operator_only() {
     let staff = |command| DirectoryCommand::Staff(Box::new(command));
-    let (by, user, expected_version, (private, public)) = (UserId(1), UserId(2), None, turn(0, None).operator);
+    let (by, user, expected_version, (private, public)) = (UserId(1), UserId(2), None, key_rotation(0, None).operator);
     let grant = |organisation| {
         DirectoryCommand::GrantRole(GrantRole { by, user, expected_version, organisation, role: Role::Admin })
     };
     let revoke = |organisation| DirectoryCommand::RevokeRole(RevokeRole { by, user, expected_version, organisation });
     let org = OrganisationId(1);
     for (command, is_for_operators) in [
-        (staff(StaffCommand::TurnKeys(turn(0, None))), true),
+        (staff(StaffCommand::TurnKeys(key_rotation(0, None))), true),
         (staff(StaffCommand::PutOperatorKey(private, public)), true),
         (DirectoryCommand::RotateTokenKey(RotateTokenKey { expected_version, add: None, retire: None }), true),
         (grant(None), true),

@@ -133,7 +133,7 @@ pub fn arena(seats: usize) -> Result<String, PlanError> {
     let mut zones = Vec::new();
 
     // The floor: two rows of four blocks that face the stage, which lies at the top.
-    let blocks = share(floor, 8);
+    let blocks = distribute_seats(floor, 8);
     let floor_side = block_depth(blocks[0]).max(block_width(blocks[0]) * SEAT_WIDTH) + 200;
     for (block, (&count, letter)) in blocks.iter().zip('A'..).enumerate() {
         let corner = Position::whole((block as i64 % 4 - 2) * floor_side, (block as i64 / 4) * floor_side);
@@ -146,7 +146,7 @@ pub fn arena(seats: usize) -> Result<String, PlanError> {
     // A small venue has few blocks, so that its rings lie close to the floor.
     let sides = (seats / 5_000).clamp(3, 8);
     for (first_name, count, per_side) in [(101, lower, sides), (201, upper, sides + 2)] {
-        let blocks = share(count, 3 * per_side);
+        let blocks = distribute_seats(count, 3 * per_side);
         let pitch = block_width(blocks[0]) * SEAT_WIDTH + 150;
         let reach = inner.max(pitch * per_side as i64 / 2 + 200);
         let back = behind.max(pitch * per_side as i64 + 200);
@@ -185,7 +185,7 @@ enum Facing {
 }
 
 /// Distributes `seats` evenly among `blocks`. The first blocks get the remainder.
-fn share(seats: usize, blocks: usize) -> Vec<usize> {
+fn distribute_seats(seats: usize, blocks: usize) -> Vec<usize> {
     (0..blocks).map(|block| seats / blocks + usize::from(block < seats % blocks)).collect()
 }
 

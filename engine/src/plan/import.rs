@@ -102,9 +102,9 @@ pub fn read_answered(json: &[u8], extra: &[ExtraArea], answers: &Answers) -> Res
     let mut draft = SeatMapBuilder::new(LocationFormatter { plan, prefix });
     let (foreign, questions) = ThirdPartyFlags::read(plan, answers, &mut draft.warnings);
     draft.foreign = foreign;
-    let name = draft.name(Location::Whole, "name", "the plan", &plan.name, NAME_LEN_MAX);
+    let name = draft.read_name(Location::Whole, "name", "the plan", &plan.name, NAME_LEN_MAX);
     draft.add_categories(&plan.categories);
-    draft.list(&plan.zones, Location::Whole, "zones", Location::Zone);
+    draft.check_list(&plan.zones, Location::Whole, "zones", Location::Zone);
     for (z, zone) in &plan.zones.items {
         draft.add_zone(*z, zone);
     }
@@ -204,7 +204,7 @@ impl<'a> SeatMapBuilder<'a> {
 
     fn finish(mut self, name: String, questions: Vec<Question>) -> Result<ReadPlan, PlanProblems> {
         if self.problems.is_empty() && self.seat_count == 0 && self.areas.is_empty() {
-            self.problem(Location::Whole, "zones", "has no seats and no areas on sale");
+            self.report_problem(Location::Whole, "zones", "has no seats and no areas on sale");
         }
         if !self.problems.is_empty() {
             return Err(self.problems);
@@ -216,52 +216,52 @@ impl<'a> SeatMapBuilder<'a> {
             .map_err(|error| plan_level_problem(error.to_string()))
     }
 
-    fn problem(&mut self, place: Location, field: &str, message: impl Into<String>) {
-        self.problems.push(self.namer.path(place, field), self.namer.name(place), message.into());
+    fn report_problem(&mut self, location: Location, field: &str, message: impl Into<String>) {
+        self.problems.push(self.namer.path(location, field), self.namer.name(location), message.into());
     }
 
-    fn warn(&mut self, place: Location, field: &str, message: impl Into<String>) {
-        self.warnings.push(self.namer.path(place, field), self.namer.name(place), message.into());
+    fn warn(&mut self, location: Location, field: &str, message: impl Into<String>) {
+        self.warnings.push(self.namer.path(location, field), self.namer.name(location), message.into());
     }
 
     /// Reports a value that should be a list, and items that should be objects.
-    fn list<T>(&mut self, list: &List<T>, place: Location, field: &str, item: impl Fn(usize) -> Location) {
+    fn check_list<T>(&mut self, list: &List<T>, location: Location, field: &str, item: impl Fn(usize) -> Location) {
         if let Some(kind) = list.not {
-            self.problem(place, field, format!("{field} is {kind}, and should be a list"));
+            self.report_problem(location, field, format!("{field} is {kind}, and should be a list"));
         }
         for &(at, kind) in &list.wrong {
-            self.problem(item(at), "", format!("is {kind}, and should be an object"));
+            self.report_problem(item(at), "", format!("is {kind}, and should be an object"));
         }
     }
 
     /// Returns the trimmed text if it is a valid name for `what`; otherwise reports a problem.
-    fn name(&mut self, place: Location, field: &str, what: &str, given: &Scalar, len_max: usize) -> Option<String> {
+    fn read_name(&mut self, location: Location, field: &str, what: &str, given: &Scalar, len_max: usize) -> Option<String> {
         let reason = match given.text().map(|text| check_text(&text, len_max).map(|()| text)) {
             Ok(Ok(text)) => return Some(text),
             Ok(Err(TextError::Empty)) => format!("{what} has no {field}"),
             Ok(Err(error)) => format!("{field} {error}"),
             Err(kind) => format!("{field} is {kind}, and should be a text"),
         };
-        self.problem(place, field, reason);
+        self.report_problem(location, field, reason);
         None
     }
 
     fn add_categories(&mut self, categories: &List<PlanCategory>) {
-        self.list(categories, Location::Whole, "categories", Location::Category);
+        self.check_list(categories, Location::Whole, "categories", Location::Category);
         if categories.is_absent {
-            self.problem(Location::Whole, "categories", "has no list of categories");
+            self.report_problem(Location::Whole, "categories", "has no list of categories");
         }
         if categories.items.len() > CATEGORIES_MAX {
-            self.problem(Location::Whole, "categories", format!("there are more than {CATEGORIES_MAX} categories"));
+            self.report_problem(Location::Whole, "categories", format!("there are more than {CATEGORIES_MAX} categories"));
             return;
         }
         for &(c, ref category) in &categories.items {
-            let place = Location::Category(c);
-            let Some(name) = self.name(place, "name", "the category", &category.name, NAME_LEN_MAX) else { continue };
+            let location = Location::Category(c);
+            let Some(name) = self.read_name(location, "name", "the category", &category.name, NAME_LEN_MAX) else { continue };
             match self.category_names.find(0, &name) {
                 NameMatch::No => self.category_names.insert(0, &name, self.categories.len()),
-                NameMatch::Yes(_) => self.problem(place, "name", format!("there is another category {name:?}")),
-                NameMatch::Confusable(_) => self.problem(place, "name", confusable_name_message("category", &name)),
+                NameMatch::Yes(_) => self.report_problem(location, "name", format!("there is another category {name:?}")),
+                NameMatch::Confusable(_) => self.report_problem(location, "name", confusable_name_message("category", &name)),
             }
             let color = category.color.text().ok().filter(|color| is_color(color)).unwrap_or_default();
             self.categories.push(Category { name, color });
@@ -270,12 +270,12 @@ impl<'a> SeatMapBuilder<'a> {
     }
 
     fn add_zone(&mut self, z: usize, zone: &Zone) {
-        let place = Location::Zone(z);
-        let corner = self.position(place, &zone.position);
+        let location = Location::Zone(z);
+        let corner = self.position(location, &zone.position);
         if matches!(zone.position, Part::Absent) {
-            self.problem(place, "position", "the zone has no position");
+            self.report_problem(location, "position", "the zone has no position");
         }
-        self.list(&zone.rows, place, "rows", |r| Location::Row([z, r]));
+        self.check_list(&zone.rows, location, "rows", |r| Location::Row([z, r]));
         // A row whose seats were deleted is ignored.
         let has_seats =
             |row: &Row| !row.seats.items.is_empty() || row.seats.not.is_some() || !row.seats.wrong.is_empty();
@@ -285,7 +285,7 @@ impl<'a> SeatMapBuilder<'a> {
                 self.add_row(section, [z, *r], corner, row);
             }
         }
-        self.list(&zone.areas, place, "areas", |a| Location::Area([z, a]));
+        self.check_list(&zone.areas, location, "areas", |a| Location::Area([z, a]));
         for (a, area) in &zone.areas.items {
             self.add_zone_area(Location::Area([z, *a]), area);
         }
@@ -293,25 +293,25 @@ impl<'a> SeatMapBuilder<'a> {
 
     /// Finds or creates the section with the zone's name. `None` if a problem was reported.
     fn section_of(&mut self, z: usize, zone: &Zone) -> Option<usize> {
-        let place = Location::Zone(z);
+        let location = Location::Zone(z);
         let is_given = |name: &Scalar| name.text().map_or(true, |text| !text.is_empty());
         let name = if is_given(&zone.name) {
-            self.name(place, "name", "the zone", &zone.name, NAME_LEN_MAX)?
+            self.read_name(location, "name", "the zone", &zone.name, NAME_LEN_MAX)?
         } else if is_given(&zone.zone_id) {
-            self.name(place, "zone_id", "the zone", &zone.zone_id, NAME_LEN_MAX)?
+            self.read_name(location, "zone_id", "the zone", &zone.zone_id, NAME_LEN_MAX)?
         } else {
             format!("Zone {}", z + 1)
         };
         match self.section_names.find(0, &name) {
             NameMatch::Yes(section) => return Some(section),
             NameMatch::Confusable(_) => {
-                self.problem(place, "name", confusable_name_message("section", &name));
+                self.report_problem(location, "name", confusable_name_message("section", &name));
                 return None;
             }
             NameMatch::No => {}
         }
         if self.sections.len() == SECTIONS_MAX {
-            self.problem(place, "", format!("there are more than {SECTIONS_MAX} sections up to here"));
+            self.report_problem(location, "", format!("there are more than {SECTIONS_MAX} sections up to here"));
             return None;
         }
         self.section_names.insert(0, &name, self.sections.len());
@@ -320,19 +320,19 @@ impl<'a> SeatMapBuilder<'a> {
     }
 
     fn add_row(&mut self, section: Option<usize>, [z, r]: [usize; 2], zone_corner: Point, row: &Row) {
-        let place = Location::Row([z, r]);
-        self.list(&row.seats, place, "seats", |s| Location::Seat([z, r, s]));
+        let location = Location::Row([z, r]);
+        self.check_list(&row.seats, location, "seats", |s| Location::Seat([z, r, s]));
         let name = match row.row_number.text() {
             // Seats in an unnamed row are labelled by section and number.
             Ok(text) if text.is_empty() => Some(text),
-            _ => self.name(place, "row_number", "the row", &row.row_number, NUMBER_LEN_MAX),
+            _ => self.read_name(location, "row_number", "the row", &row.row_number, NUMBER_LEN_MAX),
         };
-        let row_corner = self.position(place, &row.position);
+        let row_corner = self.position(location, &row.position);
         let before = self.seat_count;
         self.seat_count += row.seats.items.len();
         if self.seat_count > SEATS_MAX {
             if before <= SEATS_MAX {
-                self.problem(place, "seats", format!("there are more than {SEATS_MAX} seats up to here"));
+                self.report_problem(location, "seats", format!("there are more than {SEATS_MAX} seats up to here"));
             }
             return;
         }
@@ -358,53 +358,53 @@ impl<'a> SeatMapBuilder<'a> {
                 }
                 row.seats.append(&mut seats);
             }
-            NameMatch::Confusable(_) => self.problem(place, "row_number", confusable_name_message("row", &name)),
+            NameMatch::Confusable(_) => self.report_problem(location, "row_number", confusable_name_message("row", &name)),
         }
     }
 
     /// `names` holds the seat's section and row names, if known.
     fn read_seat(&mut self, names: Option<[&str; 2]>, at: [usize; 3], corner: Point, seat: &PlanSeat) -> Option<Seat> {
-        let place = Location::Seat(at);
-        let number = self.name(place, "seat_number", "the seat", &seat.seat_number, NUMBER_LEN_MAX);
+        let location = Location::Seat(at);
+        let number = self.read_name(location, "seat_number", "the seat", &seat.seat_number, NUMBER_LEN_MAX);
         let mut flags = self.foreign.flags(at);
         if let (Some([section, row]), Some(number)) = (names, &number) {
             let label = seat_label(section, row, number);
             if let Some(&first) = self.labels.get(&label) {
                 let reason = format!("{} is called {label:?} already", self.namer.name(Location::Seat(first)));
-                self.problem(place, "seat_number", reason);
+                self.report_problem(location, "seat_number", reason);
             } else {
                 self.labels.insert(label, at);
                 let first = *self.normalised_labels.entry(normalised_seat_key(section, row, number)).or_insert(at);
                 if first != at {
                     let first = self.namer.name(Location::Seat(first));
-                    self.warn(place, "seat_number", format!("{first} seems to be the same chair: this one is blocked"));
+                    self.warn(location, "seat_number", format!("{first} seems to be the same chair: this one is blocked"));
                     flags |= SEAT_BLOCKED;
                 }
             }
         }
         let guid = self.guid(at, &seat.seat_guid);
         if matches!(seat.position, Part::Absent) {
-            self.problem(place, "position", "the seat has no position");
+            self.report_problem(location, "position", "the seat has no position");
         }
-        let [x, y] = self.position(place, &seat.position);
+        let [x, y] = self.position(location, &seat.position);
         let sums = [("x", corner[0] + x), ("y", corner[1] + y)].map(|(axis, along)| {
             let scaled = thousandths(along);
             if scaled.is_none() {
-                self.problem(place, "position", format!("{axis} is too far out"));
+                self.report_problem(location, "position", format!("{axis} is too far out"));
             }
             scaled.unwrap_or_default()
         });
-        flags |= self.flags(place, &seat.ours);
-        if self.is_blocked(place, &seat.status) {
+        flags |= self.flags(location, &seat.ours);
+        if self.is_blocked(location, &seat.status) {
             flags |= SEAT_BLOCKED;
         }
         let category = match seat.category.text() {
             Ok(text) if text.is_empty() && !self.categories.is_empty() => {
-                self.warn(place, "category", "the seat has no category: it is not for sale");
+                self.warn(location, "category", "the seat has no category: it is not for sale");
                 flags |= SEAT_BLOCKED;
                 Some(CategoryId(0))
             }
-            _ => self.category(place, "category", &seat.category),
+            _ => self.category(location, "category", &seat.category),
         };
         Some(Seat { number: number?, guid: guid?, x: sums[0], y: sums[1], category: category?, flags })
     }
@@ -413,7 +413,7 @@ impl<'a> SeatMapBuilder<'a> {
     fn guid(&mut self, at: [usize; 3], given: &Scalar) -> Option<String> {
         let mut guid = match given.text() {
             Ok(text) if text.is_empty() => at.map(|position| position.to_string()).join("."),
-            _ => self.name(Location::Seat(at), "seat_guid", "the seat", given, GUID_LEN_MAX)?,
+            _ => self.read_name(Location::Seat(at), "seat_guid", "the seat", given, GUID_LEN_MAX)?,
         };
         if self.guids.contains(&guid) {
             guid = at.map(|position| position.to_string()).join(".");
@@ -425,18 +425,18 @@ impl<'a> SeatMapBuilder<'a> {
     }
 
     /// Whether a third-party `status` marks the seat as not for sale.
-    fn is_blocked(&mut self, place: Location, status: &Scalar) -> bool {
+    fn is_blocked(&mut self, location: Location, status: &Scalar) -> bool {
         let is_free = match status.text() {
             Ok(status) => matches!(status.to_lowercase().as_str(), "" | "available" | "free" | "open"),
             Err(_) => false,
         };
         if !is_free {
-            self.warn(place, "status", format!("the seat's status is {status}: it is blocked"));
+            self.warn(location, "status", format!("the seat's status is {status}: it is blocked"));
         }
         !is_free
     }
 
-    fn flags(&mut self, place: Location, ours: &Part<Members>) -> u8 {
+    fn flags(&mut self, location: Location, extension: &Part<Members>) -> u8 {
         let names = [
             ("wheelchair", SEAT_WHEELCHAIR),
             ("companion", SEAT_COMPANION),
@@ -445,7 +445,7 @@ impl<'a> SeatMapBuilder<'a> {
             ("gapAfter", SEAT_GAP_AFTER),
             ("keptBack", SEAT_BLOCKED),
         ];
-        let values = self.extension_fields(place, ours, names.map(|(name, _)| name));
+        let values = self.extension_fields(location, extension, names.map(|(name, _)| name));
         let mut flags = 0;
         for ((name, flag), value) in names.into_iter().zip(values.into_iter().flatten()) {
             match value {
@@ -453,7 +453,7 @@ impl<'a> SeatMapBuilder<'a> {
                 Scalar::Bool(false) | Scalar::Absent => {}
                 other => {
                     let reason = format!("{name} is {other}, and should be true or false");
-                    self.problem(place, &format!("x-vestibule.{name}"), reason);
+                    self.report_problem(location, &format!("x-vestibule.{name}"), reason);
                 }
             }
         }
@@ -463,14 +463,14 @@ impl<'a> SeatMapBuilder<'a> {
     /// Reads the `x-vestibule` fields. Unknown fields are rejected as likely typos.
     fn extension_fields<const N: usize>(
         &mut self,
-        place: Location,
-        ours: &Part<Members>,
+        location: Location,
+        extension: &Part<Members>,
         names: [&str; N],
     ) -> Option<[Scalar; N]> {
-        let members = match ours {
+        let members = match extension {
             Part::Absent => return None,
             Part::Not(kind) => {
-                self.problem(place, "x-vestibule", format!("x-vestibule is {kind}, and should be an object"));
+                self.report_problem(location, "x-vestibule", format!("x-vestibule is {kind}, and should be an object"));
                 return None;
             }
             Part::Is(Members(members)) => members,
@@ -480,62 +480,62 @@ impl<'a> SeatMapBuilder<'a> {
             let field = || format!("x-vestibule.{}", excerpt(name));
             match names.iter().position(|known| known == name) {
                 Some(known) if values[known] == Scalar::Absent => values[known] = value.clone(),
-                Some(_) => self.problem(place, &field(), format!("{name} is there twice")),
+                Some(_) => self.report_problem(location, &field(), format!("{name} is there twice")),
                 None => {
                     let reason = format!("unknown field {:?}, expected one of {}", excerpt(name), names.join(", "));
-                    self.problem(place, &field(), reason);
+                    self.report_problem(location, &field(), reason);
                 }
             }
         }
         Some(values)
     }
 
-    fn add_zone_area(&mut self, place: Location, area: &PlanArea) {
+    fn add_zone_area(&mut self, location: Location, area: &PlanArea) {
         if let Some([name, capacity, category]) =
-            self.extension_fields(place, &area.ours, ["name", "capacity", "category"])
+            self.extension_fields(location, &area.ours, ["name", "capacity", "category"])
         {
-            self.add_area(place, "x-vestibule.", [&name, &capacity, &category]);
+            self.add_area(location, "x-vestibule.", [&name, &capacity, &category]);
         }
     }
 
-    fn add_area(&mut self, place: Location, prefix: &str, [name, capacity, category]: [&Scalar; 3]) {
+    fn add_area(&mut self, location: Location, prefix: &str, [name, capacity, category]: [&Scalar; 3]) {
         if self.areas.len() == AREAS_MAX {
             if self.area_places.len() == AREAS_MAX {
-                self.problem(place, "", format!("there are more than {AREAS_MAX} areas on sale up to here"));
-                self.area_places.push(place);
+                self.report_problem(location, "", format!("there are more than {AREAS_MAX} areas on sale up to here"));
+                self.area_places.push(location);
             }
             return;
         }
         let field = |field: &str| format!("{prefix}{field}");
-        let name = self.name(place, &field("name"), "the area", name, NAME_LEN_MAX);
+        let name = self.read_name(location, &field("name"), "the area", name, NAME_LEN_MAX);
         if let Some(name) = &name {
             match self.area_names.find(0, name) {
                 NameMatch::No => {}
                 NameMatch::Yes(first) => {
                     let reason = format!("{} is called {name:?} already", self.namer.name(self.area_places[first]));
-                    self.problem(place, &field("name"), reason);
+                    self.report_problem(location, &field("name"), reason);
                 }
-                NameMatch::Confusable(_) => self.problem(place, &field("name"), confusable_name_message("area", name)),
+                NameMatch::Confusable(_) => self.report_problem(location, &field("name"), confusable_name_message("area", name)),
             }
             self.area_names.insert(0, name, self.area_places.len());
         }
-        self.area_places.push(place);
+        self.area_places.push(location);
         let places = capacity.number().filter(|places| places.fract() == 0.0);
         let places = places.filter(|places| (1.0..=f64::from(AREA_CAPACITY_MAX)).contains(places));
         if places.is_none() {
             let reason = format!("capacity is {capacity}, and should be 1 to {AREA_CAPACITY_MAX}");
-            self.problem(place, &field("capacity"), reason);
+            self.report_problem(location, &field("capacity"), reason);
         }
-        let category = self.category(place, &field("category"), category);
+        let category = self.category(location, &field("category"), category);
         let (name, capacity) = (name.unwrap_or_default(), places.unwrap_or_default() as u32);
         self.areas.push(Area { name, capacity, category: category.unwrap_or(CategoryId(0)) });
     }
 
-    fn category(&mut self, place: Location, field: &str, given: &Scalar) -> Option<CategoryId> {
+    fn category(&mut self, location: Location, field: &str, given: &Scalar) -> Option<CategoryId> {
         let name = match given.text() {
             Ok(name) => name,
             Err(kind) => {
-                self.problem(place, field, format!("the category is {kind}, and should be a text"));
+                self.report_problem(location, field, format!("the category is {kind}, and should be a text"));
                 return None;
             }
         };
@@ -544,7 +544,7 @@ impl<'a> SeatMapBuilder<'a> {
             NameMatch::No => {
                 if self.has_categories {
                     let reason = format!("the plan's list of categories has no {:?}", excerpt(&name));
-                    self.problem(place, field, reason);
+                    self.report_problem(location, field, reason);
                 }
                 None
             }
@@ -552,11 +552,11 @@ impl<'a> SeatMapBuilder<'a> {
     }
 
     /// The position, or the origin if there is none.
-    fn position(&mut self, place: Location, position: &Part<Position>) -> Point {
+    fn position(&mut self, location: Location, position: &Part<Position>) -> Point {
         let Position { x, y } = match position {
             Part::Absent => return [0.0; 2],
             Part::Not(kind) => {
-                self.problem(place, "position", format!("position is {kind}, and should be an object with x and y"));
+                self.report_problem(location, "position", format!("position is {kind}, and should be an object with x and y"));
                 return [0.0; 2];
             }
             Part::Is(position) => position,
@@ -566,7 +566,7 @@ impl<'a> SeatMapBuilder<'a> {
             number.unwrap_or_else(|| {
                 let far = POSITION_MAX / 1_000;
                 let reason = format!("{axis} is {along}, and should be a number between -{far} and {far}");
-                self.problem(place, &format!("position.{axis}"), reason);
+                self.report_problem(location, &format!("position.{axis}"), reason);
                 0.0
             })
         })

@@ -58,7 +58,7 @@ const FOR_SALE: &str = "available availability free active enabled bookable sell
 const LAYOUT_TITLES: &str = "x y z cx cy uuid guid index position radius rotation angle width height spacing direction label gate \
     entrance door eingang tur currency wahrung";
 
-static KNOWN: LazyLock<BTreeMap<&str, u8>> = LazyLock::new(|| {
+static FLAGS_BY_KEYWORD: LazyLock<BTreeMap<&str, u8>> = LazyLock::new(|| {
     FLAG_KEYWORDS.iter().flat_map(|(flag, words)| words.split_whitespace().map(|word| (word, *flag))).collect()
 });
 
@@ -75,7 +75,7 @@ pub fn words(text: &str) -> Vec<String> {
     plain.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_owned).collect()
 }
 
-fn is_in(word: &str, words: &str) -> bool {
+fn is_keyword_in(word: &str, words: &str) -> bool {
     words.split_whitespace().any(|known| known == word)
 }
 
@@ -96,14 +96,14 @@ pub(super) enum ColumnKind {
 impl ColumnKind {
     pub(super) fn of(title: &str) -> Self {
         let mut words = words(title);
-        words.retain(|word| !is_in(word, "is has ist seat platz sitz"));
+        words.retain(|word| !is_keyword_in(word, "is has ist seat platz sitz"));
         let title = words.concat();
-        match KNOWN.get(&*title) {
-            _ if is_in(&title, FOR_SALE) => Self::ForSale,
+        match FLAGS_BY_KEYWORD.get(&*title) {
+            _ if is_keyword_in(&title, FOR_SALE) => Self::ForSale,
             Some(&flag) if flag != 0 => Self::Mark(flag),
             Some(_) if title == "aisle" => Self::Names,
-            _ if words.last().is_some_and(|last| is_in(last, NOTES)) => Self::Notes,
-            _ if title == "id" || words.last().is_some_and(|last| is_in(last, LAYOUT_TITLES)) => Self::Names,
+            _ if words.last().is_some_and(|last| is_keyword_in(last, NOTES)) => Self::Notes,
+            _ if title == "id" || words.last().is_some_and(|last| is_keyword_in(last, LAYOUT_TITLES)) => Self::Names,
             _ => Self::Unknown,
         }
     }
@@ -120,16 +120,16 @@ pub fn is_mark(text: &str) -> bool {
 }
 
 pub(super) fn is_null_value(text: &str) -> bool {
-    text.chars().all(|letter| matches!(letter, '-' | '–' | '—' | ' ')) || is_in(&text.to_lowercase(), NULL)
+    text.chars().all(|letter| matches!(letter, '-' | '–' | '—' | ' ')) || is_keyword_in(&text.to_lowercase(), NULL)
 }
 
 /// Parses a yes or no value. `None` if it is neither.
 pub(super) fn parse_yes_no(text: &str) -> Option<bool> {
     let word = words(text).concat();
-    if matches!(text, "✓" | "✔" | "☑") || is_in(&word, YES) && !text.starts_with('-') {
+    if matches!(text, "✓" | "✔" | "☑") || is_keyword_in(&word, YES) && !text.starts_with('-') {
         Some(true)
     } else {
-        is_in(&word, NO).then_some(false)
+        is_keyword_in(&word, NO).then_some(false)
     }
 }
 
@@ -140,10 +140,10 @@ pub(super) fn parse_remark(text: &str) -> (u8, bool) {
     let mut has_known = text.contains('♿');
     flags |= if has_known { SEAT_WHEELCHAIR } else { 0 };
     while let Some(word) = rest.first() {
-        let longest = (1..=rest.len().min(3)).rev().find_map(|len| Some((len, *KNOWN.get(&*rest[..len].concat())?)));
+        let longest = (1..=rest.len().min(3)).rev().find_map(|len| Some((len, *FLAGS_BY_KEYWORD.get(&*rest[..len].concat())?)));
         match longest {
             Some((_, flag)) => (flags, has_known) = (flags | flag, true),
-            None if is_in(word, NEGATIONS) => return (0, false),
+            None if is_keyword_in(word, NEGATIONS) => return (0, false),
             // A short number next to a keyword just enumerates such seats: “Rollstuhlplatz (R1)”.
             None => is_understood &= word.len() <= 3 && word.ends_with(|letter: char| letter.is_ascii_digit()),
         }

@@ -65,7 +65,7 @@ pub fn lay_out_with_areas(name: &str, seats: &[ListedSeat], areas: &[ExtraArea])
     // Beyond about ten thousand rows, reduce the spacing to stay within `DEPTH_MAX`.
     let closer = (row_numbers.len() as i64 * ROW_DEPTH + sections.len() as i64 * AISLE) / DEPTH_MAX + 1;
     for (name, rows) in &mut sections {
-        let DrawnSection { name, rows, width } = DrawnSection::new(name, rows, ROW_DEPTH / closer, &mut guids);
+        let LaidOutSection { name, rows, width } = LaidOutSection::new(name, rows, ROW_DEPTH / closer, &mut guids);
         let position = Position { x: 0, y: top };
         (top, widest) = (top + (rows.len() as i64 * ROW_DEPTH + AISLE) / closer, widest.max(width));
         zones.push(Zone { name, position, rows });
@@ -79,13 +79,13 @@ pub fn lay_out_with_areas(name: &str, seats: &[ListedSeat], areas: &[ExtraArea])
     )
 }
 
-struct DrawnSection {
+struct LaidOutSection {
     name: String,
     rows: Vec<Row>,
     width: i64,
 }
 
-impl DrawnSection {
+impl LaidOutSection {
     /// Draws a section. Its rows are centred.
     fn new(name: &str, rows: &mut Vec<ListedRow<'_>>, row_depth: i64, guids: &mut impl Iterator<Item = u32>) -> Self {
         sort_rows_front_to_back(rows);
@@ -96,7 +96,7 @@ impl DrawnSection {
             width = width.max(row_width + SEAT_WIDTH);
             let seats = seats.iter().zip(places).zip(&mut *guids);
             let seats =
-                seats.map(|((seat, place), guid)| draw(seat, place * SEAT_WIDTH - row_width / 2, guid)).collect();
+                seats.map(|((seat, place), guid)| position_seat(seat, place * SEAT_WIDTH - row_width / 2, guid)).collect();
             Row { row_number: (*row).to_owned(), position: Position { x: 0, y: depth as i64 * row_depth }, seats }
         });
         let rows = rows.collect();
@@ -104,7 +104,7 @@ impl DrawnSection {
     }
 }
 
-fn draw(seat: &ListedSeat, x: i64, guid: u32) -> Seat {
+fn position_seat(seat: &ListedSeat, x: i64, guid: u32) -> Seat {
     let has = |flag| seat.flags & flag != 0;
     let extras = SeatExtras {
         wheelchair: has(SEAT_WHEELCHAIR),

@@ -27,8 +27,8 @@ pub(super) struct LocationFormatter<'a> {
 
 impl LocationFormatter<'_> {
     /// The path of a field, like `zones[2].rows[0].seats[14].category`.
-    pub(super) fn path(self, place: Location, field: &str) -> String {
-        let part = match place {
+    pub(super) fn path(self, location: Location, field: &str) -> String {
+        let part = match location {
             Location::Whole => String::new(),
             Location::Category(c) => format!("categories[{c}]"),
             Location::Zone(z) => format!("zones[{z}]"),
@@ -37,14 +37,14 @@ impl LocationFormatter<'_> {
             Location::Area([z, a]) => format!("zones[{z}].areas[{a}]"),
             Location::Extra(a) => format!("areas[{a}]"),
         };
-        let prefix = if matches!(place, Location::Extra(_)) { "" } else { self.prefix };
+        let prefix = if matches!(location, Location::Extra(_)) { "" } else { self.prefix };
         let dot = if part.is_empty() || field.is_empty() { "" } else { "." };
         format!("{prefix}{part}{dot}{field}")
     }
 
     /// The readable location, like `zone 3 (Balcony), row 1 (A), seat 15`.
-    pub(super) fn name(self, place: Location) -> String {
-        match place {
+    pub(super) fn name(self, location: Location) -> String {
+        match location {
             Location::Whole => "the plan".to_owned(),
             Location::Category(c) => {
                 numbered_label("category", c, self.plan.categories.get(c).map(|category| &category.name))

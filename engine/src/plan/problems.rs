@@ -5,7 +5,7 @@ use std::fmt;
 /// How many problems of a plan are listed; the others are counted.
 pub const PROBLEMS_MAX: usize = 100;
 /// How many equal problems are listed, so that there is room for others.
-const ALIKE_MAX: usize = 10;
+const SAME_MESSAGE_MAX: usize = 10;
 
 /// An error or warning about a plan.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -44,7 +44,7 @@ impl PlanProblems {
     /// Appends a problem, or only counts it if a limit is reached.
     pub fn push(&mut self, path: String, place: String, message: String) {
         let alike = self.named.iter().filter(|problem| problem.message == message).count();
-        if self.named.len() < PROBLEMS_MAX && alike < ALIKE_MAX {
+        if self.named.len() < PROBLEMS_MAX && alike < SAME_MESSAGE_MAX {
             self.named.push(PlanProblem { path, place, message });
         } else {
             self.more += 1;

@@ -11,7 +11,7 @@ use std::ops::Range;
 /// The maximum number of questions per file. The last one covers all remaining remarks.
 const QUESTIONS_MAX: usize = 40;
 /// A column with more distinct values than this has them grouped into one question.
-const KINDS_MAX: usize = 12;
+const DISTINCT_VALUES_MAX: usize = 12;
 /// The maximum number of columns or JSON fields tracked separately.
 const SOURCES_MAX: usize = 100;
 /// The placeholder for omitted values.
@@ -84,7 +84,7 @@ pub struct Question {
 /// Seats by their positions in the file.
 type Seats = Vec<Range<usize>>;
 
-struct Source {
+struct RemarkColumn {
     title: String,
     sense: ColumnKind,
     values: BTreeMap<String, Seats>,
@@ -101,7 +101,7 @@ struct UnresolvedRemark {
 /// Collects the seat remarks of a file.
 #[derive(Default)]
 pub struct Remarks {
-    sources: Vec<Source>,
+    sources: Vec<RemarkColumn>,
 }
 
 impl Remarks {
@@ -120,17 +120,17 @@ impl Remarks {
         self.add(title, |_| ColumnKind::Names, text, seats);
     }
 
-    fn add(&mut self, title: &str, sense: fn(&str) -> ColumnKind, text: &str, seats: Range<usize>) {
+    fn add(&mut self, title: &str, classify: fn(&str) -> ColumnKind, text: &str, seats: Range<usize>) {
         if is_null_value(text) || seats.is_empty() {
             return;
         }
         // Two columns may have one title.
-        let is_it = |source: &Source| source.title == title && source.last != seats;
+        let is_it = |source: &RemarkColumn| source.title == title && source.last != seats;
         let at = self.sources.iter().position(is_it).unwrap_or(self.sources.len()).min(SOURCES_MAX);
         let (title, text) = if at == SOURCES_MAX { (OTHERS, OTHERS) } else { (title, text) };
         if at == self.sources.len() {
-            let sense = if at == SOURCES_MAX { ColumnKind::Notes } else { sense(title) };
-            self.sources.push(Source { title: title.to_owned(), sense, values: BTreeMap::new(), last: 0..0 });
+            let classify = if at == SOURCES_MAX { ColumnKind::Notes } else { classify(title) };
+            self.sources.push(RemarkColumn { title: title.to_owned(), sense: classify, values: BTreeMap::new(), last: 0..0 });
         }
         let source = &mut self.sources[at];
         if std::mem::replace(&mut source.last, seats.clone()) != seats {
@@ -148,13 +148,13 @@ impl Remarks {
         warnings: &mut PlanProblems,
     ) -> (Vec<u8>, Vec<Question>) {
         let mut flags = vec![0; count];
-        let mut doubts: Vec<UnresolvedRemark> =
+        let mut unresolved: Vec<UnresolvedRemark> =
             self.sources.into_iter().flat_map(|source| source.read(&mut flags)).collect();
         // Skip questions about seats that are blocked anyway.
-        doubts.retain(|doubt| seat_indexes(&doubt.seats).any(|seat| flags[seat] & SEAT_BLOCKED == 0));
-        if doubts.len() > QUESTIONS_MAX {
-            let seats = doubts.drain(QUESTIONS_MAX - 1..).flat_map(|doubt| doubt.seats).collect();
-            doubts.push(UnresolvedRemark {
+        unresolved.retain(|doubt| seat_indexes(&doubt.seats).any(|seat| flags[seat] & SEAT_BLOCKED == 0));
+        if unresolved.len() > QUESTIONS_MAX {
+            let seats = unresolved.drain(QUESTIONS_MAX - 1..).flat_map(|doubt| doubt.seats).collect();
+            unresolved.push(UnresolvedRemark {
                 source: OTHERS.into(),
                 text: OTHERS.into(),
                 seats,
@@ -162,7 +162,7 @@ impl Remarks {
             });
         }
         let mut questions = Vec::new();
-        for (UnresolvedRemark { source, text, seats, default_answer: usual }, number) in doubts.into_iter().zip(1..) {
+        for (UnresolvedRemark { source, text, seats, default_answer: usual }, number) in unresolved.into_iter().zip(1..) {
             let answer = answers.get(&number).copied().unwrap_or(usual);
             let mut seats: Vec<usize> = seat_indexes(&seats).collect();
             seats.sort_unstable();
@@ -186,9 +186,9 @@ fn seat_indexes(seats: &Seats) -> impl Iterator<Item = usize> {
     seats.iter().cloned().flatten()
 }
 
-impl Source {
+impl RemarkColumn {
     /// The flags that a value stands for, and whether it is understood.
-    fn meaning(&self, text: &str) -> (u8, bool) {
+    fn interpret_value(&self, text: &str) -> (u8, bool) {
         match (self.sense, parse_yes_no(text)) {
             (ColumnKind::Mark(_), Some(false)) => (0, true),
             (ColumnKind::Mark(flag), is_yes) => {
@@ -212,7 +212,7 @@ impl Source {
         let mut is_silent = vec![true; flags.len()];
         let (mut kinds, mut has_ordinary, mut has_marks) = (BTreeMap::<_, (String, Seats)>::new(), false, false);
         for (text, seats) in std::mem::take(&mut self.values) {
-            let (flag, is_understood) = self.meaning(&text);
+            let (flag, is_understood) = self.interpret_value(&text);
             seat_indexes(&seats).for_each(|seat| (flags[seat], is_silent[seat]) = (flags[seat] | flag, false));
             has_ordinary |=
                 is_understood && flag == 0 || parse_yes_no(&text) == Some(true) && self.sense == ColumnKind::ForSale;
@@ -224,7 +224,7 @@ impl Source {
         }
         let mut kinds: Vec<(String, Seats)> = kinds.into_values().collect();
         kinds.sort_by_key(|(_, seats)| seats[0].start);
-        if kinds.len() > KINDS_MAX {
+        if kinds.len() > DISTINCT_VALUES_MAX {
             // In a column of ticket numbers, 0 may mean no ticket.
             let commonest = (0..kinds.len()).max_by_key(|&at| kinds[at].1.len()).filter(|&at| kinds[at].1.len() > 1);
             let is_blank =

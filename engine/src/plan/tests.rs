@@ -199,14 +199,14 @@ fn new_map_features_need_level_2() {
     blocked.sections[0].rows[0].seats[0].flags |= SEAT_BLOCKED;
     for map in [unnamed, blocked] {
         assert_eq!(map.needs(), Needs::level(2));
-        assert!(map.check_by(Rules::at(1)).is_err() && map.check_by(Rules::at(2)).is_ok());
+        assert!(map.check_with_rules(Rules::at(1)).is_err() && map.check_with_rules(Rules::at(2)).is_ok());
     }
 }
 
 #[test]
 fn errors_name_their_location() {
-    type Spoil = fn(&mut Value);
-    let table: &[(&str, Spoil)] = &[
+    type Corruption = fn(&mut Value);
+    let table: &[(&str, Corruption)] = &[
         ("category of a seat", |p| p["zones"][0]["rows"][0]["seats"][2]["category"] = json!("Stals")),
         ("category twice", |p| p["categories"][1]["name"] = json!("Stalls ")),
         ("number twice", |p| p["zones"][1]["rows"][0]["seats"][0]["seat_number"] = json!("3")),
@@ -631,8 +631,8 @@ fn an_index_agrees_with_its_map() {
 /// A map from the log, or one built by hand, is checked by the same rules as one from a plan.
 #[test]
 fn validation_rejects_invalid_seat_maps() {
-    type Spoil = fn(&mut SeatMap);
-    let table: &[Spoil] = &[
+    type Corruption = fn(&mut SeatMap);
+    let table: &[Corruption] = &[
         |map| map.sections[0].rows[0].seats[0].category.0 = 9,
         |map| map.sections[0].rows[0].seats[0].guid = "g2".to_owned(),
         |map| map.sections[0].rows[0].seats[0].number = "2".to_owned(),

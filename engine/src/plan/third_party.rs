@@ -31,7 +31,7 @@ impl ThirdPartyFlags {
             let (of_zone, section) = (seats.len(), name(&zone.name));
             for (r, row) in &zone.rows.items {
                 let of_row = seats.len();
-                for (s, seat) in row.seats.items.iter().filter(|(_, seat)| !is_decided(seat)) {
+                for (s, seat) in row.seats.items.iter().filter(|(_, seat)| !has_explicit_sale_flag(seat)) {
                     collect_remarks(&mut remarks, &seat.others, seats.len()..seats.len() + 1);
                     seats.push(([*z, *r, *s], rows.len(), name(&seat.seat_number)));
                 }
@@ -74,7 +74,7 @@ impl ThirdPartyFlags {
 }
 
 /// Whether `x-vestibule` states if the seat is for sale, in which case third-party fields are ignored.
-fn is_decided(seat: &Seat) -> bool {
+fn has_explicit_sale_flag(seat: &Seat) -> bool {
     matches!(&seat.ours, Part::Is(Members(ours)) if ours.iter().any(|(name, _)| name == "keptBack"))
 }
 

@@ -17,7 +17,7 @@ fn places_of(order: &OrderView) -> u32 {
 
 impl Shard {
     /// Counts a showtime's ordered places by mailbox. Empty if the sale has no per-address limit.
-    pub(super) fn addresses_of(&self, showtime: &Showtime) -> Addresses {
+    pub(super) fn count_places_by_address(&self, showtime: &Showtime) -> Addresses {
         let mut addresses = Addresses::new();
         if showtime.counts_addresses() {
             // The orders are only summed, so iteration order does not matter.
@@ -72,15 +72,15 @@ impl Shard {
     pub(super) fn load_addresses(&mut self) {
         let counted = self.showtimes.iter().filter(|(_, showtime)| showtime.counts_addresses());
         let addresses: BTreeMap<ShowtimeId, Addresses> =
-            counted.map(|(&id, showtime)| (id, self.addresses_of(showtime))).collect();
-        for (id, showtime) in self.showtimes.loading() {
+            counted.map(|(&id, showtime)| (id, self.count_places_by_address(showtime))).collect();
+        for (id, showtime) in self.showtimes.iter_mut_for_load() {
             showtime.addresses = addresses.get(&id).cloned().unwrap_or_default();
         }
     }
 
     /// Checks the counts of a showtime.
     pub(super) fn audit_addresses(&self, showtime: &Showtime) -> Result<(), String> {
-        match showtime.addresses == self.addresses_of(showtime) {
+        match showtime.addresses == self.count_places_by_address(showtime) {
             true => Ok(()),
             false => Err("the places of an address are counted wrong".into()),
         }

@@ -6,7 +6,7 @@
 
 use super::Shard;
 use super::hold::count;
-use super::order::{due_in, owes};
+use super::order::{due_in, has_refund_due};
 use super::payment_history::{FAILURES_MAX, check_listed, failures};
 use super::queue::TicketStanding;
 use super::showtime::Buyer;
@@ -130,11 +130,11 @@ impl Shard {
             self.audit_cancellation(showtime).map_err(|reason| format!("{id}: {reason}"))?;
         }
         for (counter, _) in self.past_holders.iter() {
-            if self.holds.get(counter).is_some() || !self.was_held(self.hold_id(counter)) {
+            if self.holds.get(counter).is_some() || !self.hold_ever_existed(self.hold_id(counter)) {
                 return Err(format!("hold {counter} has not ended"));
             }
         }
-        for (counter, places) in self.paid_back.iter() {
+        for (counter, places) in self.refunded_but_kept.iter() {
             let order =
                 self.orders.get(counter).ok_or_else(|| format!("order {counter} got money back and is missing"))?;
             let has = |&(area, count): &(_, u32)| order.places.areas.iter().any(|of| of.0 == area && of.1 >= count);
@@ -189,7 +189,7 @@ impl Shard {
             if order.refund_due.amount < 0 || order.refunded.amount < 0 {
                 return Err(format!("{id} has a negative refund amount"));
             }
-            let owes = owes(order);
+            let owes = has_refund_due(order);
             if self.state.rules().plans_refunds && owes != self.due_refunds.get(counter).is_some() {
                 return Err(format!("{id} owes money and no refund is planned, or the other way round"));
             }
@@ -231,7 +231,7 @@ impl Shard {
                 return Err(format!("the buyers of {id} do not match its holds and orders"));
             }
             let last =
-                showtime.updated_at.max(showtime.queue.last_moment()).max(showtime.still_since().unwrap_or_default());
+                showtime.updated_at.max(showtime.queue.latest_timestamp()).max(showtime.frozen_since().unwrap_or_default());
             if last > self.state.now {
                 return Err(format!("{id} has changed in the future"));
             }
@@ -240,12 +240,12 @@ impl Shard {
             }
             let holders = holders.remove(&id).unwrap_or_default();
             showtime.queue.audit_presence(&holders).map_err(|reason| format!("{id}: {reason}"))?;
-            if showtime.step_due != Self::wanted_step(showtime) {
+            if showtime.step_due != Self::compute_step_due(showtime) {
                 return Err(format!("the next step of {id} is due at the wrong time"));
             }
             for (ticket, until) in showtime.queue.sessions() {
                 let is_live = showtime.queue.standing(ticket) == TicketStanding::Shopping { until };
-                if !is_live || until <= self.state.now && showtime.still_since().is_none() {
+                if !is_live || until <= self.state.now && showtime.frozen_since().is_none() {
                     return Err(format!("the session of ticket {ticket} outlived its end"));
                 }
             }
@@ -253,7 +253,7 @@ impl Shard {
         if !owners.is_empty() || !areas.is_empty() {
             return Err("a hold or an order has seats that do not exist".into());
         }
-        if self.deadlines != self.wanted_deadlines() {
+        if self.deadlines != self.compute_deadlines() {
             return Err("the deadlines do not match the state".into());
         }
         if self.deadlines.first().is_some_and(|at| at <= self.state.now) {
@@ -318,11 +318,11 @@ fn audit_payments<'a>(
     }
     let own = ForeignMoney { captured: order.captured, refunded: order.refunded };
     for counted in std::iter::once(&own).chain(&order.foreign) {
-        let told = (i128::from(counted.captured.amount), i128::from(counted.refunded.amount));
-        if moved.remove(&counted.captured.currency.0).unwrap_or_default() != told {
-            return Err(format!("it captured and refunded {told:?}, which its payments do not come to"));
+        let reported = (i128::from(counted.captured.amount), i128::from(counted.refunded.amount));
+        if moved.remove(&counted.captured.currency.0).unwrap_or_default() != reported {
+            return Err(format!("it captured and refunded {reported:?}, which its payments do not come to"));
         }
-        if told.1 > told.0 || counted.refunded.currency != counted.captured.currency {
+        if reported.1 > reported.0 || counted.refunded.currency != counted.captured.currency {
             return Err("more was refunded than was captured".into());
         }
     }

@@ -25,7 +25,7 @@ use std::cmp::Reverse;
 
 /// The accessible seats that the result must include.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Need {
+enum AccessibleNeed {
     /// None: wheelchair spaces and companion seats are not chosen.
     Nothing,
     /// A wheelchair space.
@@ -39,7 +39,7 @@ struct ChannelBlocks(Vec<u64>);
 
 impl ChannelBlocks {
     /// Returns `None` if the channel has no blocks, in which case seats need no individual check.
-    fn by(showtime: &Showtime, channel: Option<&str>) -> Option<Self> {
+    fn for_channel(showtime: &Showtime, channel: Option<&str>) -> Option<Self> {
         let channel = channel?;
         let mut bits = Vec::new();
         for (&block, _) in showtime.blocks.iter().filter(|(_, block)| block.channel.as_deref() == Some(channel)) {
@@ -62,8 +62,8 @@ struct SeatSearch<'a> {
     quantity: u32,
     category: Option<u16>,
     section: Option<u16>,
-    need: Need,
-    opened: Option<ChannelBlocks>,
+    need: AccessibleNeed,
+    channel_blocks: Option<ChannelBlocks>,
     /// Taken seats that count as free because the buyer is releasing them. Sorted.
     given_back: &'a [SeatId],
     /// A bitset of eligible seats. Computed lazily, because the first two steps rarely scan far.
@@ -72,11 +72,11 @@ struct SeatSearch<'a> {
 
 /// The best runs of a row for the larger and the smaller part of a split.
 #[derive(Default)]
-struct Parts {
+struct SplitCandidates {
     large: Option<Run>,
     small: Option<Run>,
-    large_must: Option<Run>,
-    small_must: Option<Run>,
+    large_accessible: Option<Run>,
+    small_accessible: Option<Run>,
 }
 
 /// Two runs in neighbouring rows, ordered best first. Ties in distance are broken by comparing spots lexicographically.
@@ -97,8 +97,8 @@ impl<'a> SeatSearch<'a> {
             quantity,
             category,
             section: None,
-            need: Need::Nothing,
-            opened: None,
+            need: AccessibleNeed::Nothing,
+            channel_blocks: None,
             given_back: &[],
             fitting: OnceCell::new(),
         }
@@ -108,7 +108,7 @@ impl<'a> SeatSearch<'a> {
         let (seats, seat) = (&self.showtime.seats, self.layout.seat(spot));
         match seats.state(seat) {
             SeatState::Available => true,
-            SeatState::Blocked => self.opened.as_ref().is_some_and(|opened| opened.contains(seats.block(seat))),
+            SeatState::Blocked => self.channel_blocks.as_ref().is_some_and(|opened| opened.contains(seats.block(seat))),
             SeatState::Held | SeatState::Sold => self.given_back.binary_search(&seat).is_ok(),
         }
     }
@@ -118,7 +118,7 @@ impl<'a> SeatSearch<'a> {
         let index = spot as usize;
         self.is_free(spot)
             && self.category.is_none_or(|category| self.layout.categories[index] == category)
-            && (self.need != Need::Nothing || self.layout.flags[index] & RESERVED == 0)
+            && (self.need != AccessibleNeed::Nothing || self.layout.flags[index] & RESERVED == 0)
     }
 
     /// Word `number` of a stretch's bitset of eligible seats.
@@ -127,12 +127,12 @@ impl<'a> SeatSearch<'a> {
         if let Some(fitting) = self.fitting.get() {
             return fitting[word];
         }
-        let is_seat_by_seat = self.opened.is_some()
+        let is_seat_by_seat = self.channel_blocks.is_some()
             || self.given_back.iter().any(|&seat| stretch.spots().contains(&self.layout.spot(seat)))
             || self.category.is_some_and(|category| stretch.category.is_none_or(|all| all != category));
         if !is_seat_by_seat {
             let free = self.showtime.seats.free_word(word);
-            return if self.need == Need::Nothing { free & !self.layout.reserved[word] } else { free };
+            return if self.need == AccessibleNeed::Nothing { free & !self.layout.reserved[word] } else { free };
         }
         if self.category.is_some_and(|category| stretch.category.is_some_and(|all| all != category)) {
             return 0;
@@ -143,22 +143,22 @@ impl<'a> SeatSearch<'a> {
     }
 
     /// Whether these adjacent spots include the required accessible seats.
-    fn has_need(&self, from: u32, to: u32) -> bool {
+    fn includes_accessible(&self, from: u32, to: u32) -> bool {
         let flags = &self.layout.flags[from as usize..to as usize];
         match self.need {
-            Need::Nothing => true,
-            Need::Space => flags.iter().any(|flags| flags & SEAT_WHEELCHAIR != 0),
-            Need::SpaceAndCompanion => flags.windows(2).any(|pair| is_pair(pair[0], pair[1])),
+            AccessibleNeed::Nothing => true,
+            AccessibleNeed::Space => flags.iter().any(|flags| flags & SEAT_WHEELCHAIR != 0),
+            AccessibleNeed::SpaceAndCompanion => flags.windows(2).any(|pair| is_pair(pair[0], pair[1])),
         }
     }
 
     /// The stretches that still have the required accessible seats, nearest first. Empty if none are required, in which
     /// case every stretch qualifies.
-    fn with_need(&self) -> Vec<&Stretch> {
+    fn accessible_stretches(&self) -> Vec<&Stretch> {
         let (numbers, wanted) = match self.need {
-            Need::Nothing => return Vec::new(),
-            Need::Space => (&self.layout.with_space, &self.layout.spaces),
-            Need::SpaceAndCompanion => (&self.layout.with_pair, &self.layout.pairs),
+            AccessibleNeed::Nothing => return Vec::new(),
+            AccessibleNeed::Space => (&self.layout.with_space, &self.layout.spaces),
+            AccessibleNeed::SpaceAndCompanion => (&self.layout.with_pair, &self.layout.pairs),
         };
         let has_need = |stretch: &&Stretch| {
             let words = stretch.len.div_ceil(64);
@@ -168,7 +168,7 @@ impl<'a> SeatSearch<'a> {
                     return false;
                 }
                 let fitting = wanted & self.fitting_word(stretch, number);
-                if self.need == Need::Space || fitting == 0 {
+                if self.need == AccessibleNeed::Space || fitting == 0 {
                     return fitting != 0;
                 }
                 let next = if number + 1 < words { self.fitting_word(stretch, number + 1) } else { 0 };
@@ -189,7 +189,7 @@ impl<'a> SeatSearch<'a> {
     }
 
     /// The number of eligible seats in a stretch, and the length of their longest run.
-    fn room_in(&self, stretch: &Stretch) -> (u32, u32) {
+    fn count_eligible(&self, stretch: &Stretch) -> (u32, u32) {
         let (mut count, mut longest, mut run) = (0, 0, 0);
         for number in 0..stretch.len.div_ceil(64) {
             let (mut word, mut left) = (self.fitting_word(stretch, number), 64.min(stretch.len - 64 * number));
@@ -267,18 +267,18 @@ impl<'a> SeatSearch<'a> {
 
     /// The best run of `quantity` seats in a stretch. With `avoid_orphans` the run must create no orphan seat, and with
     /// `must` it must include the required accessible seats.
-    fn best_of(&self, stretch: &Stretch, quantity: u32, avoid_orphans: bool, must: bool) -> Option<Run> {
-        self.best_before(None, stretch, quantity, avoid_orphans, must)
+    fn best_run_in(&self, stretch: &Stretch, quantity: u32, avoid_orphans: bool, needs_accessible: bool) -> Option<Run> {
+        self.improve_best_run(None, stretch, quantity, avoid_orphans, needs_accessible)
     }
 
     /// The better of `best` and of the best run of a stretch.
-    fn best_before(
+    fn improve_best_run(
         &self,
         mut best: Option<Run>,
         stretch: &Stretch,
         quantity: u32,
         avoid_orphans: bool,
-        must: bool,
+        needs_accessible: bool,
     ) -> Option<Run> {
         if stretch.len < quantity {
             return best;
@@ -286,7 +286,7 @@ impl<'a> SeatSearch<'a> {
         let run_at = |first: u32| Run { distance: self.layout.distance(first, first + quantity), first };
         let is_right = |first: u32| {
             !(avoid_orphans && self.leaves_orphan(stretch, first, first + quantity))
-                && (!must || self.has_need(first, first + quantity))
+                && (!needs_accessible || self.includes_accessible(first, first + quantity))
         };
         let Some(valley) = stretch.valley.filter(|_| stretch.len <= 64) else {
             self.runs(stretch, quantity, |first| {
@@ -336,7 +336,7 @@ impl<'a> SeatSearch<'a> {
 
     /// Performs step 1 or 2 from the cached runs. Returns `None` if the cache does not cover this request.
     fn cached_run(&self, avoid_orphans: bool) -> Option<Option<Run>> {
-        let is_plain = self.need == Need::Nothing && self.opened.is_none() && self.given_back.is_empty();
+        let is_plain = self.need == AccessibleNeed::Nothing && self.channel_blocks.is_none() && self.given_back.is_empty();
         let runs = self.showtime.seats.best_runs(self.quantity, avoid_orphans).filter(|_| is_plain)?;
         let mut best: Option<Run> = None;
         for ((distances, stale), stretches) in runs.chunks().zip(self.layout.by_distance.chunks(64)) {
@@ -353,7 +353,7 @@ impl<'a> SeatSearch<'a> {
                     continue;
                 }
                 if is_stale || self.category.is_some() && stretch.category.is_none() {
-                    best = self.best_before(best, stretch, self.quantity, avoid_orphans, false);
+                    best = self.improve_best_run(best, stretch, self.quantity, avoid_orphans, false);
                 } else if self.category.is_none() || self.category == stretch.category {
                     let run = runs.run(stretch.rank as usize);
                     best = Some(best.map_or(run, |best| best.min(run)));
@@ -364,13 +364,13 @@ impl<'a> SeatSearch<'a> {
     }
 
     /// Steps 1 and 2: side by side.
-    fn together(&self, with_need: &[&Stretch], avoid_orphans: bool) -> Option<Vec<u32>> {
+    fn find_adjacent(&self, with_need: &[&Stretch], avoid_orphans: bool) -> Option<Vec<u32>> {
         let seats = |run: Run| (run.first..run.first + self.quantity).collect();
         if let Some(best) = self.cached_run(avoid_orphans) {
             return best.map(seats);
         }
         match self.need {
-            Need::Nothing => self.best_among(self.stretches(), avoid_orphans),
+            AccessibleNeed::Nothing => self.best_among(self.stretches(), avoid_orphans),
             _ => self.best_among(with_need.iter().copied(), avoid_orphans),
         }
         .map(seats)
@@ -384,13 +384,13 @@ impl<'a> SeatSearch<'a> {
             if best.is_some_and(|best| stretch.nearest.saturating_mul(u64::from(self.quantity)) > best.distance) {
                 break;
             }
-            best = self.best_before(best, stretch, self.quantity, avoid_orphans, true);
+            best = self.improve_best_run(best, stretch, self.quantity, avoid_orphans, true);
         }
         best
     }
 
     /// Step 3: two runs in neighbouring rows, with the larger as long as possible.
-    fn split(&self, with_need: &[&Stretch]) -> Option<Vec<u32>> {
+    fn find_split(&self, with_need: &[&Stretch]) -> Option<Vec<u32>> {
         let mut rows: Vec<(u16, u32, Vec<&Stretch>)> = Vec::new();
         for stretch in &self.layout.stretches {
             if self.section.is_some_and(|section| stretch.section != section) {
@@ -403,8 +403,8 @@ impl<'a> SeatSearch<'a> {
         }
         self.cache_fitting();
         // One of the two rows must have the needed special seats, so pairs of rows without them are skipped.
-        let mut has_need = vec![self.need == Need::Nothing; rows.len()];
-        if self.need != Need::Nothing {
+        let mut has_need = vec![self.need == AccessibleNeed::Nothing; rows.len()];
+        if self.need != AccessibleNeed::Nothing {
             for stretch in with_need {
                 let row = rows.binary_search_by_key(&stretch.row, |row| row.1);
                 has_need[row.expect("every stretch lies in a row")] = true;
@@ -414,28 +414,28 @@ impl<'a> SeatSearch<'a> {
             has_need[index] || index > 0 && has_need[index - 1] || has_need.get(index + 1) == Some(&true)
         };
         // Neither part can exceed the longest free run.
-        let longest = self.stretches().map(|stretch| self.room_in(stretch).1).max().unwrap_or(0);
+        let longest = self.stretches().map(|stretch| self.count_eligible(stretch).1).max().unwrap_or(0);
         for larger in (self.quantity.div_ceil(2)..self.quantity.min(longest + 1)).rev() {
             let smaller = self.quantity - larger;
-            let best_in = |row: &(u16, u32, Vec<&Stretch>), quantity: u32, must: bool| {
-                row.2.iter().filter_map(|stretch| self.best_of(stretch, quantity, false, must)).min()
+            let best_in = |row: &(u16, u32, Vec<&Stretch>), quantity: u32, needs_accessible: bool| {
+                row.2.iter().filter_map(|stretch| self.best_run_in(stretch, quantity, false, needs_accessible)).min()
             };
-            let parts: Vec<Parts> = rows
+            let parts: Vec<SplitCandidates> = rows
                 .iter()
                 .enumerate()
                 .map(|(index, row)| {
                     if !is_looked_at(index) {
-                        return Parts::default();
+                        return SplitCandidates::default();
                     }
                     let (large, small) = (best_in(row, larger, false), best_in(row, smaller, false));
                     // Only one of the two parts needs the special seats, and the best run with them may be worse than
                     // the best without.
-                    let (large_must, small_must) = match self.need {
-                        Need::Nothing => (large, small),
+                    let (large_accessible, small_accessible) = match self.need {
+                        AccessibleNeed::Nothing => (large, small),
                         _ if !has_need[index] => (None, None),
                         _ => (best_in(row, larger, true), best_in(row, smaller, true)),
                     };
-                    Parts { large, small, large_must, small_must }
+                    SplitCandidates { large, small, large_accessible, small_accessible }
                 })
                 .collect();
             let mut best: Option<Split> = None;
@@ -445,10 +445,10 @@ impl<'a> SeatSearch<'a> {
                 }
                 let (front, back) = (&parts[index], &parts[index + 1]);
                 for (front, back, front_len) in [
-                    (front.large_must, back.small, larger),
-                    (front.large, back.small_must, larger),
-                    (front.small_must, back.large, smaller),
-                    (front.small, back.large_must, smaller),
+                    (front.large_accessible, back.small, larger),
+                    (front.large, back.small_accessible, larger),
+                    (front.small_accessible, back.large, smaller),
+                    (front.small, back.large_accessible, smaller),
                 ] {
                     let (Some(front), Some(back)) = (front, back) else { continue };
                     let distance = front.distance + back.distance;
@@ -468,18 +468,18 @@ impl<'a> SeatSearch<'a> {
     }
 
     /// Step 4: anywhere. The needed special seats first, then whatever is nearest.
-    fn scattered(&self, with_need: &[&Stretch]) -> Option<Vec<u32>> {
-        let must = match self.need {
-            Need::Nothing => 0,
-            Need::Space => 1,
-            Need::SpaceAndCompanion => 2,
+    fn find_scattered(&self, with_need: &[&Stretch]) -> Option<Vec<u32>> {
+        let needs_accessible = match self.need {
+            AccessibleNeed::Nothing => 0,
+            AccessibleNeed::Space => 1,
+            AccessibleNeed::SpaceAndCompanion => 2,
         };
-        let first = if must > 0 {
-            with_need.iter().filter_map(|stretch| self.best_of(stretch, must, false, true)).min()?.first
+        let first = if needs_accessible > 0 {
+            with_need.iter().filter_map(|stretch| self.best_run_in(stretch, needs_accessible, false, true)).min()?.first
         } else {
             0
         };
-        let first = first..first + must;
+        let first = first..first + needs_accessible;
         let mut spots: Vec<(bool, u64, u32)> = Vec::new();
         for stretch in self.stretches() {
             for number in 0..stretch.len.div_ceil(64) {
@@ -516,7 +516,7 @@ impl Showtime {
     }
 
     /// Resolves the category and section names of a request. Refuses unknown names.
-    pub(crate) fn best_named(&self, best: &BestSeats) -> Result<(Option<u16>, Option<u16>), Refusal> {
+    pub(crate) fn resolve_best_filters(&self, best: &BestSeats) -> Result<(Option<u16>, Option<u16>), Refusal> {
         let category = self.category_named("best.category", best.category.as_deref())?;
         let sections = self.seat_map.sections.iter().map(|section| section.name.as_str());
         Ok((category, position_named("best.section", best.section.as_deref(), sections)?))
@@ -534,7 +534,7 @@ impl Showtime {
                 let mut runs = self.seats.take_best_runs(quantity, avoid_orphans);
                 let search = SeatSearch::new(self, quantity, None);
                 runs.refresh(|stretch| {
-                    search.best_of(&search.layout.by_distance[stretch], quantity, avoid_orphans, false)
+                    search.best_run_in(&search.layout.by_distance[stretch], quantity, avoid_orphans, false)
                 });
                 self.seats.put_best_runs(runs);
             }
@@ -548,7 +548,7 @@ impl Showtime {
                 let Some(runs) = self.seats.best_runs(quantity, avoid_orphans) else { continue };
                 let search = SeatSearch::new(self, quantity, None);
                 runs.check(|stretch| {
-                    search.best_of(&search.layout.by_distance[stretch], quantity, avoid_orphans, false)
+                    search.best_run_in(&search.layout.by_distance[stretch], quantity, avoid_orphans, false)
                 })?;
             }
         }
@@ -568,21 +568,21 @@ impl Showtime {
         channel: Option<&str>,
         given_back: &[SeatId],
     ) -> Result<Vec<SeatId>, Refusal> {
-        let (category, section) = self.best_named(best)?;
+        let (category, section) = self.resolve_best_filters(best)?;
         let need = match (best.accessible, best.companion) {
-            (_, true) => Need::SpaceAndCompanion,
-            (true, false) => Need::Space,
-            (false, false) => Need::Nothing,
+            (_, true) => AccessibleNeed::SpaceAndCompanion,
+            (true, false) => AccessibleNeed::Space,
+            (false, false) => AccessibleNeed::Nothing,
         };
-        let opened = ChannelBlocks::by(self, channel);
-        let search = SeatSearch { section, need, opened, given_back, ..SeatSearch::new(self, best.quantity, category) };
-        let with_need = search.with_need();
-        if need != Need::Nothing && with_need.is_empty() {
+        let opened = ChannelBlocks::for_channel(self, channel);
+        let search = SeatSearch { section, need, channel_blocks: opened, given_back, ..SeatSearch::new(self, best.quantity, category) };
+        let with_need = search.accessible_stretches();
+        if need != AccessibleNeed::Nothing && with_need.is_empty() {
             return Err(Refusal::NoSeatsFit);
         }
-        let found = search.together(&with_need, true).or_else(|| search.together(&with_need, false));
+        let found = search.find_adjacent(&with_need, true).or_else(|| search.find_adjacent(&with_need, false));
         let found = found.or_else(|| {
-            if best.together { None } else { search.split(&with_need).or_else(|| search.scattered(&with_need)) }
+            if best.together { None } else { search.find_split(&with_need).or_else(|| search.find_scattered(&with_need)) }
         });
         let mut seats: Vec<SeatId> =
             found.ok_or(Refusal::NoSeatsFit)?.into_iter().map(|spot| search.layout.seat(spot)).collect();
@@ -597,15 +597,15 @@ impl Showtime {
 
     /// Refreshes a category's cached free-seat counts for stretches that changed.
     pub(crate) fn refresh_free_room(&mut self, category: Option<u16>) {
-        let mut room = self.seats.take_free_room(category);
+        let mut room = self.seats.take_free_seat_cache(category);
         let search = SeatSearch::new(self, 1, category);
-        room.refresh(|stretch| search.room_in(&search.layout.by_distance[stretch]));
-        self.seats.put_free_room(category, room);
+        room.refresh(|stretch| search.count_eligible(&search.layout.by_distance[stretch]));
+        self.seats.put_free_seat_cache(category, room);
     }
 
     fn count_free_room(&self, category: Option<u16>) -> (u32, u32) {
         let search = SeatSearch::new(self, 1, category);
-        let rooms = search.stretches().map(|stretch| search.room_in(stretch));
+        let rooms = search.stretches().map(|stretch| search.count_eligible(stretch));
         rooms.fold((0, 0), |(count, longest), (more, run)| (count + more, longest.max(run)))
     }
 }

@@ -2,7 +2,7 @@
 //! venue can have a hundred thousand.
 
 use super::Shard;
-use super::order::{net_captured, owes};
+use super::order::{net_captured, has_refund_due};
 use super::seating::BlockId;
 use super::showtime::Showtime;
 use crate::incremental::{QueryBudget, cost};
@@ -87,7 +87,7 @@ impl Shard {
     }
 
     fn find_more_orders(&self, mut search: OrderSearch) -> QueryStep<Self> {
-        let mut effort = QueryBudget::new(&self.state.bounds);
+        let mut budget = QueryBudget::new(&self.state.bounds);
         let only = search.filter.showtime.and_then(|id| self.showtimes.get(&id));
         let orders: Box<dyn Iterator<Item = &OrderView>> = match only {
             Some(showtime) => {
@@ -103,17 +103,17 @@ impl Shard {
                 next = Some(OrderId::new(self.state.group, search.before));
                 break;
             }
-            if effort.is_spent() {
+            if budget.is_spent() {
                 return QueryStep::More(Box::new(move |shard: &Self| shard.find_more_orders(search)));
             }
             search.looked += 1;
             search.before = order.order.counter();
-            effort.spend(self.orders.read_cost(search.before) * if search.text.is_some() { 2 } else { 1 });
+            budget.spend(self.orders.read_cost(search.before) * if search.text.is_some() { 2 } else { 1 });
             let is_found = search.showtimes.contains(&order.showtime)
                 && search.filter.state.is_none_or(|state| state == order.state)
                 && search.matches(order, self.names.get(order.order.counter()));
             if is_found {
-                effort.spend(cost::COPY);
+                budget.spend(cost::COPY);
                 search.found.push(self.bought_view(order));
             }
         }
@@ -131,14 +131,14 @@ impl Shard {
         answer: fn(Option<&Showtime>, T) -> ShardAnswer,
     ) -> QueryStep<Self> {
         let Some(showtime) = self.showtimes.get(&id) else { return QueryStep::Answer(answer(None, sums)) };
-        let mut effort = QueryBudget::new(&self.state.bounds);
+        let mut budget = QueryBudget::new(&self.state.bounds);
         for (index, &counter) in showtime.orders.iter().enumerate().skip(from) {
-            if effort.is_spent() {
+            if budget.is_spent() {
                 return QueryStep::More(Box::new(move |shard: &Self| shard.fold_orders(id, index, sums, add, answer)));
             }
             if let Some(order) = self.orders.get(counter) {
                 add(&mut sums, showtime, order);
-                effort.spend(self.orders.read_cost(counter) + order.places.seats.len());
+                budget.spend(self.orders.read_cost(counter) + order.places.seats.len());
             }
         }
         QueryStep::Answer(answer(Some(showtime), sums))
@@ -149,7 +149,7 @@ impl Shard {
         let sums =
             OrderSums { orders: BTreeMap::new(), captured: 0, refund_due: 0, refunded: 0, revenue: BTreeMap::new() };
         let add = |sums: &mut OrderSums, showtime: &Showtime, order: &OrderView| {
-            for (category, _, worth) in showtime.sold_to(order) {
+            for (category, _, worth) in showtime.sold_places_of(order) {
                 let sum = sums.revenue.entry(category).or_default();
                 *sum = sum.saturating_add(worth);
             }
@@ -187,7 +187,7 @@ impl Shard {
     }
 
     /// A showtime's daily sales, including revenue.
-    pub(super) fn takings(&self, id: ShowtimeId, days: &[Timestamp]) -> QueryStep<Self> {
+    pub(super) fn sales_with_revenue(&self, id: ShowtimeId, days: &[Timestamp]) -> QueryStep<Self> {
         let sums = DaySums { days: days.to_vec(), sold: BTreeMap::new(), returned: BTreeMap::new() };
         self.fold_orders(id, 0, sums, DaySums::add, |showtime, sums| {
             ShardAnswer::Takings(showtime.map(|showtime| sums.view(showtime)))
@@ -195,7 +195,7 @@ impl Shard {
     }
 
     /// The progress of refunds to a showtime's buyers.
-    pub(super) fn repayment(&self, id: ShowtimeId) -> QueryStep<Self> {
+    pub(super) fn refund_progress(&self, id: ShowtimeId) -> QueryStep<Self> {
         let Some(nothing) = self.showtimes.get(&id).map(Showtime::zero_amount) else {
             return QueryStep::Answer(ShardAnswer::Repayment(None));
         };
@@ -209,7 +209,7 @@ impl Shard {
             match order.state {
                 OrderState::Completed => sums.waiting += 1,
                 OrderState::Refunded => sums.refunded += 1,
-                _ if !owes(order) => {}
+                _ if !has_refund_due(order) => {}
                 _ if last.is_none_or(|refund| refund.outcome == PaymentOutcome::Succeeded) => sums.under_way += 1,
                 _ => {
                     sums.failed += 1;
@@ -230,7 +230,7 @@ impl DaySums {
             let sum = self.returned.entry((day, order.channel.clone())).or_default();
             *sum = sum.saturating_add(back);
         }
-        for (category, quantity, worth) in showtime.sold_to(order) {
+        for (category, quantity, worth) in showtime.sold_places_of(order) {
             let sums = self.sold.entry((day, order.channel.clone(), category)).or_default();
             *sums = (sums.0 + u64::from(quantity), sums.1.saturating_add(worth));
         }
@@ -255,7 +255,7 @@ impl DaySums {
 
 impl Showtime {
     /// The sold places that an order still has, as category, quantity and total price.
-    fn sold_to(&self, order: &OrderView) -> impl Iterator<Item = (CategoryId, u32, i64)> {
+    fn sold_places_of(&self, order: &OrderView) -> impl Iterator<Item = (CategoryId, u32, i64)> {
         let prices = self.prices_of(order.hold);
         let sold = self.categories_of(&order.places).take_while(|_| order.state == OrderState::Completed);
         sold.map(|(category, count)| {

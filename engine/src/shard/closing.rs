@@ -15,7 +15,7 @@ pub(super) const FREEZE_MAX: Millis = Millis(30 * 60_000);
 
 impl Showtime {
     /// When the deadlines of called and admitted buyers were frozen.
-    pub(super) fn still_since(&self) -> Option<Timestamp> {
+    pub(super) fn frozen_since(&self) -> Option<Timestamp> {
         self.closing.get()?.still_since
     }
 
@@ -23,7 +23,7 @@ impl Showtime {
     pub(super) fn admission_deadlines(&self) -> Vec<(Timestamp, Due)> {
         let (id, queue) = (self.id, &self.queue);
         let claims = queue.live_segments().map(|(number, segment)| (segment.claim_by, Due::Claims(id, number)));
-        let again = queue.called_again().map(|(ticket, claim_by)| (claim_by, Due::ClaimAgain(id, ticket)));
+        let again = queue.called_again().map(|(ticket, claim_by)| (claim_by, Due::RecallClaim(id, ticket)));
         let sessions = queue.sessions().map(|(ticket, until)| (until, Due::Session(id, ticket)));
         claims.chain(again).chain(sessions).collect()
     }
@@ -40,7 +40,7 @@ impl Shard {
         let still_since = Some(now).filter(|_| showtime.queue.head.active > 0);
         if still_since.is_some() {
             showtime.admission_deadlines().into_iter().for_each(|(at, due)| self.deadlines.remove(at, due));
-            self.deadlines.insert(now + FREEZE_MAX, Due::Resumption(id));
+            self.deadlines.insert(now + FREEZE_MAX, Due::Unfreeze(id));
         }
         self.showtime_mut(id).closing.set(Some(Closing { was_ahead, still_since }));
     }
@@ -50,7 +50,7 @@ impl Shard {
         let Some(Closing { was_ahead, still_since }) = self.showtimes[&id].closing.get() else { return false };
         self.showtime_mut(id).closing.set(None);
         if let Some(since) = still_since {
-            self.deadlines.remove(since + FREEZE_MAX, Due::Resumption(id));
+            self.deadlines.remove(since + FREEZE_MAX, Due::Unfreeze(id));
             self.showtimes[&id].admission_deadlines().into_iter().for_each(|(at, due)| self.deadlines.insert(at, due));
             self.move_deadlines(Some(id), Shift::since(since, self.state.now), events);
         }
@@ -62,7 +62,7 @@ impl Shard {
     pub(super) fn extend_while_frozen(&mut self, due: Due, events: &mut Events) -> bool {
         let (Some(id), now) = (self.showtime_of(due), self.state.now) else { return false };
         let showtime = &self.showtimes[&id];
-        let is_still = showtime.still_since().is_some() && showtime.sale().closes_at.is_none_or(|at| at > now);
+        let is_still = showtime.frozen_since().is_some() && showtime.sale().closes_at.is_none_or(|at| at > now);
         if is_still {
             self.deadlines.insert(now, due);
             self.move_deadlines(Some(id), Shift::since(now, now), events);
@@ -85,7 +85,7 @@ impl Shard {
 
     /// Removes the deadline of a call or session. Frozen deadlines are not scheduled, so they need no removal.
     pub(crate) fn remove_admission_deadline(&mut self, id: ShowtimeId, at: Timestamp, due: Due) {
-        if self.showtimes[&id].still_since().is_none() {
+        if self.showtimes[&id].frozen_since().is_none() {
             self.deadlines.remove(at, due);
         }
     }

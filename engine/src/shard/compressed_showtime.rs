@@ -3,7 +3,7 @@
 use super::Shard;
 use super::layouts::{MapDigest, SharedLayout};
 use super::seating::layout::Layout;
-use super::showtime::rows::{Loading, write_seat_map};
+use super::showtime::rows::{ShowtimeLoader, write_seat_map};
 use super::showtime::{Addresses, Buyer, Showtime};
 use crate::bounds::Bounds;
 use crate::compression::{compress, decompress};
@@ -14,7 +14,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
 
 /// The bytes that are compressed in one step, which takes about half a millisecond.
-const PIECE_LEN: usize = 32 << 10;
+const CHUNK_LEN: usize = 32 << 10;
 /// A showtime with more tickets and orders than this is not compressed, because decompressing it would stall its group.
 const RECORDS_MAX: u64 = 200_000;
 
@@ -66,7 +66,7 @@ impl Showtime {
             && !matches!(self.queue.head.state, QueueState::Scheduled | QueueState::Prequeue)
             && self.live_holds == 0
             && self.waitlist.len() == 0
-            && self.lots_due.is_none()
+            && self.lottery_due.is_none()
             && self.queue.head.joined + self.orders.len() as u64 <= RECORDS_MAX
     }
 }
@@ -87,7 +87,7 @@ impl CompressedShowtime {
         showtime.write_own(&mut rows);
         rows.into_rows().iter().flat_map(|row| [&row.key, &row.value]).for_each(|part| put(part, &mut bytes));
         Self {
-            pieces: bytes.chunks(PIECE_LEN).map(Box::from).collect(),
+            pieces: bytes.chunks(CHUNK_LEN).map(Box::from).collect(),
             compressed: 0,
             user_hashes: user_hashes.as_slice().into(),
             seat_map: Arc::clone(&showtime.seat_map),
@@ -116,7 +116,7 @@ impl CompressedShowtime {
         self.user_hashes.binary_search(&user_hash(user)).is_ok()
     }
 
-    pub(super) fn has_copy(&self) -> bool {
+    pub(super) fn has_cached_copy(&self) -> bool {
         self.copy.get().is_some()
     }
 
@@ -124,13 +124,13 @@ impl CompressedShowtime {
     #[cold]
     pub(super) fn get(&self, bounds: &Bounds) -> &Showtime {
         self.is_read.store(true, Ordering::Relaxed);
-        self.copy.get_or_init(|| self.unpack(bounds))
+        self.copy.get_or_init(|| self.rebuild_showtime(bounds))
     }
 
     /// Returns an owned, decompressed showtime for modification.
     #[cold]
     pub(super) fn take_decompressed(&mut self, bounds: &Bounds) -> Box<Showtime> {
-        self.copy.take().unwrap_or_else(|| self.unpack(bounds))
+        self.copy.take().unwrap_or_else(|| self.rebuild_showtime(bounds))
     }
 
     pub(super) fn write_all(&self, id: ShowtimeId, rows: &mut RowWriter) {
@@ -149,12 +149,12 @@ impl CompressedShowtime {
         (derived, rows.collect())
     }
 
-    fn unpack(&self, bounds: &Bounds) -> Box<Showtime> {
+    fn rebuild_showtime(&self, bounds: &Bounds) -> Box<Showtime> {
         let (Derived { buyers, addresses }, rows) = self.content();
         let layout = Arc::new(Layout::new(&self.seat_map, self.rules.seats_by_place));
         let laid_out = SharedLayout { digest: self.map_digest, map: Arc::clone(&self.seat_map), layout };
         let mut showtime =
-            Box::new(Loading::from_rows(&rows, laid_out, bounds).expect("they are the rows of a showtime"));
+            Box::new(ShowtimeLoader::from_rows(&rows, laid_out, bounds).expect("they are the rows of a showtime"));
         showtime.queue.set_rules(self.rules);
         showtime.orders = buyers.iter().flat_map(|(.., orders)| orders).map(|order| order.counter()).collect();
         showtime.orders.sort_unstable();
@@ -162,7 +162,7 @@ impl CompressedShowtime {
             |(user, taken, orders): (_, _, Vec<_>)| (user, Buyer { taken, orders: orders.into(), ..Buyer::default() });
         showtime.buyers.extend(buyers.into_iter().map(buyer));
         showtime.addresses = addresses;
-        showtime.step_due = Shard::wanted_step(&showtime);
+        showtime.step_due = Shard::compute_step_due(&showtime);
         showtime
     }
 }

@@ -15,10 +15,10 @@ pub(super) struct Watermarks {
 }
 
 impl Shard {
-    pub(super) fn tidy_once(&mut self, before: Timestamp) -> bool {
+    pub(super) fn run_compression_step(&mut self, before: Timestamp) -> bool {
         if self.compress_next_page()
             || self.advance_watermarks(before)
-            || self.showtimes.tidy(before, self.state.rules())
+            || self.showtimes.compress_idle(before, self.state.rules())
         {
             return true;
         }
@@ -33,7 +33,7 @@ impl Shard {
             || self.transactions.compress_below(orders)
             || self.names.compress_below(orders)
             || self.refunded.compress_below(orders)
-            || self.paid_back.compress_below(orders)
+            || self.refunded_but_kept.compress_below(orders)
             || self.notes.compress_below(orders)
             || self.past_holders.compress_below(holds)
     }

@@ -9,7 +9,7 @@ pub(crate) enum Due {
     /// Joining begins.
     Prequeue(ShowtimeId),
     /// The earliest buyers in a FIFO queue get their random positions.
-    Lots(ShowtimeId),
+    Lottery(ShowtimeId),
     /// The queue opens.
     Opening(ShowtimeId),
     /// The sale closes.
@@ -23,15 +23,15 @@ pub(crate) enum Due {
     /// The claim window expires for all buyers called in one step.
     Claims(ShowtimeId, u64),
     /// The claim window expires for a buyer who was called again after a missed call.
-    ClaimAgain(ShowtimeId, TicketNumber),
+    RecallClaim(ShowtimeId, TicketNumber),
     /// The next buyers are called or, in a closed queue, the next waitlist entries end.
     Admission(ShowtimeId),
     /// More of the free seats can be offered to the waitlist.
     Offers(ShowtimeId),
     /// The deadline freeze of a closed queue ends.
-    Resumption(ShowtimeId),
+    Unfreeze(ShowtimeId),
     /// The next batch of a cancelled showtime's orders is refunded.
-    Repayment(ShowtimeId),
+    RefundBatch(ShowtimeId),
     /// The next batch of ticket holders is notified, or of contacts removed.
     Notifications(ShowtimeId),
 }

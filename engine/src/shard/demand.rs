@@ -55,7 +55,7 @@ impl Shard {
     /// Records that a queue ticket was used to hold seats.
     pub(super) fn record_choice(&mut self, id: ShowtimeId, ticket: TicketNumber) {
         if self.state.rules().counts_choices {
-            let chose = &mut self.showtime_mut(id).chose;
+            let chose = &mut self.showtime_mut(id).tickets_that_held;
             if chose.get(ticket.0).is_none() {
                 chose.insert(ticket.0, true);
             }
@@ -73,26 +73,26 @@ impl Shard {
 
     fn count_demand(&self, id: ShowtimeId, mut count: DemandScan) -> QueryStep<Self> {
         let Some(showtime) = self.showtimes.get(&id) else { return QueryStep::Answer(ShardAnswer::Demand(None)) };
-        let mut effort = QueryBudget::new(&self.state.bounds);
+        let mut budget = QueryBudget::new(&self.state.bounds);
         let has_queue = matches!(showtime.sale().method, Method::Draw | Method::Fifo);
         loop {
-            if effort.is_spent() {
+            if budget.is_spent() {
                 return QueryStep::More(Box::new(move |shard: &Self| shard.count_demand(id, count)));
             }
             let number = TicketNumber(count.tickets_counted + 1);
             if let Some(&counter) = showtime.orders.get(count.orders_counted) {
                 count.orders_counted += 1;
-                effort.spend(self.orders.read_cost(counter));
+                budget.spend(self.orders.read_cost(counter));
                 if let Some(order) = self.orders.get(counter) {
                     count.add_sale(showtime, order);
                     if !has_queue || order.ticket.is_none() {
-                        self.count_direct(showtime, order, has_queue, &mut count, &mut effort);
+                        self.count_buyer_without_ticket(showtime, order, has_queue, &mut count, &mut budget);
                     }
                 }
             } else if let Some(progress) = showtime.queue.progress(number).filter(|_| has_queue) {
                 count.tickets_counted += 1;
-                effort.spend(usize::from(number.0.is_multiple_of(FLAGS_PER_UNIT)));
-                self.count_ticket(showtime, number, progress, &mut count, &mut effort);
+                budget.spend(usize::from(number.0.is_multiple_of(FLAGS_PER_UNIT)));
+                self.count_ticket(showtime, number, progress, &mut count, &mut budget);
             } else {
                 break;
             }
@@ -114,22 +114,22 @@ impl Shard {
     }
 
     /// A buyer's orders, oldest first.
-    fn orders_by(&self, showtime: &Showtime, user: UserId, effort: &mut QueryBudget) -> Vec<&OrderView> {
+    fn orders_by(&self, showtime: &Showtime, user: UserId, budget: &mut QueryBudget) -> Vec<&OrderView> {
         let ids = showtime.buyers.get(&user).map(|buyer| &*buyer.orders).unwrap_or_default();
-        effort.spend(cost::READ * (1 + ids.len()));
+        budget.spend(cost::READ * (1 + ids.len()));
         ids.iter().filter_map(|id| self.orders.get(id.counter())).collect()
     }
 
     /// Counts a buyer without a ticket, if this is their first such order.
-    fn count_direct(
+    fn count_buyer_without_ticket(
         &self,
         showtime: &Showtime,
         order: &OrderView,
         has_queue: bool,
         count: &mut DemandScan,
-        effort: &mut QueryBudget,
+        budget: &mut QueryBudget,
     ) {
-        let mut orders = self.orders_by(showtime, order.user, effort);
+        let mut orders = self.orders_by(showtime, order.user, budget);
         orders.retain(|order| !has_queue || order.ticket.is_none());
         if orders.first().is_some_and(|first| first.order == order.order) {
             match orders.into_iter().map(OrderProgress::of).max() {
@@ -145,7 +145,7 @@ impl Shard {
         number: TicketNumber,
         progress: Progress,
         count: &mut DemandScan,
-        effort: &mut QueryBudget,
+        budget: &mut QueryBudget,
     ) {
         let funnel = &mut count.funnel;
         match progress {
@@ -153,10 +153,10 @@ impl Shard {
             Progress::LeftWaiting => funnel.queued.gave_up += 1,
             Progress::LeftCalled => funnel.called.gave_up += 1,
             Progress::Claimed { by, is_inside } => {
-                let orders = self.orders_by(showtime, by, effort).into_iter();
+                let orders = self.orders_by(showtime, by, budget).into_iter();
                 let furthest = orders.filter(|order| order.ticket == Some(number)).map(OrderProgress::of).max();
-                let has_chosen = showtime.chose.get(number.0).is_some();
-                effort.spend(cost::READ);
+                let has_chosen = showtime.tickets_that_held.get(number.0).is_some();
+                budget.spend(cost::READ);
                 count.lacks_choices |= furthest.is_some() && !has_chosen;
                 match furthest {
                     Some(OrderProgress::Paid) => funnel.paid += 1,

@@ -10,7 +10,7 @@
 //! ```
 
 use super::Shard;
-use super::order::{AMOUNT_MAX, due_in, owes};
+use super::order::{AMOUNT_MAX, due_in, has_refund_due};
 use crate::{DueRefund, Money, MoneyUnderWay, OrderId, OrderView, PaymentId, PaymentOutcome, TransactionKind};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
@@ -72,7 +72,7 @@ impl Shard {
     /// Plans refunds for amounts that became due before the group's level supported planned refunds.
     pub(super) fn plan_all_refunds(&mut self) {
         let owing: Vec<OrderId> =
-            self.orders.iter().filter(|(_, order)| owes(order)).map(|(_, order)| order.order).collect();
+            self.orders.iter().filter(|(_, order)| has_refund_due(order)).map(|(_, order)| order.order).collect();
         owing.into_iter().for_each(|order| self.plan_refund(order, None));
     }
 

@@ -54,7 +54,7 @@ pub(crate) fn count(places: &Places) -> u32 {
 }
 
 /// The sorted union of two seat lists.
-pub(super) fn sorted(one: &[SeatId], other: &[SeatId]) -> SeatList {
+pub(super) fn sorted_union(one: &[SeatId], other: &[SeatId]) -> SeatList {
     let mut seats: SeatList = one.iter().chain(other).copied().collect();
     seats.sort_unstable();
     seats.dedup();
@@ -62,8 +62,8 @@ pub(super) fn sorted(one: &[SeatId], other: &[SeatId]) -> SeatList {
 }
 
 /// Returns `places` plus `added` minus `removed`, sorted.
-pub(super) fn exchanged(places: &Places, added: &Places, removed: &Places) -> Places {
-    let mut seats = sorted(&places.seats, &added.seats);
+pub(super) fn apply_place_changes(places: &Places, added: &Places, removed: &Places) -> Places {
+    let mut seats = sorted_union(&places.seats, &added.seats);
     seats.retain(|seat| removed.seats.binary_search(seat).is_err());
     let mut areas = places.areas.clone();
     for &(area, more) in &added.areas {
@@ -86,7 +86,7 @@ impl Shard {
         match self.live_hold(id) {
             Some(hold) if hold.user == user => Ok(hold),
             Some(_) => Err(Refusal::NoSuchHold),
-            None if self.was_held(id) => Err(Refusal::HoldGone),
+            None if self.hold_ever_existed(id) => Err(Refusal::HoldGone),
             None => Err(Refusal::NoSuchHold),
         }
     }
@@ -96,7 +96,7 @@ impl Shard {
     }
 
     /// Whether there is or was such a hold.
-    pub(super) fn was_held(&self, id: HoldId) -> bool {
+    pub(super) fn hold_ever_existed(&self, id: HoldId) -> bool {
         id.group() == self.state.group && (1..=self.counters.hold).contains(&id.counter())
     }
 
@@ -145,7 +145,7 @@ impl Shard {
     }
 
     /// Whether a buyer holds something with this ticket.
-    pub(super) fn holds_with(&self, showtime: ShowtimeId, user: UserId, ticket: TicketNumber) -> bool {
+    pub(super) fn has_hold_for_ticket(&self, showtime: ShowtimeId, user: UserId, ticket: TicketNumber) -> bool {
         let is_of_ticket = |id: HoldId| self.live_hold(id).is_some_and(|other| other.ticket == Some(ticket));
         self.showtimes[&showtime].buyers.get(&user).is_some_and(|buyer| buyer.holds.iter().any(is_of_ticket))
     }
@@ -159,7 +159,7 @@ impl Shard {
         showtime.live_holds -= 1;
         showtime.buyers.get_mut(&hold.user).expect("a buyer with a hold is known").holds.remove(id);
         if let Some(ticket) = hold.ticket
-            && !self.holds_with(hold.showtime, hold.user, ticket)
+            && !self.has_hold_for_ticket(hold.showtime, hold.user, ticket)
         {
             self.showtime_mut(hold.showtime).queue.record_last_hold_ended(ticket);
         }
@@ -176,7 +176,7 @@ impl Shard {
         let showtime = self.showtime_mut(hold.showtime);
         showtime.release(&hold.places);
         showtime.change_taken(hold.user, |taken| taken - count(&hold.places));
-        showtime.tidy_buyer(hold.user);
+        showtime.remove_buyer_if_empty(hold.user);
         if let Some(order) = hold.order {
             self.update_address_count(order, |taken| taken - count(&hold.places));
         }
@@ -202,7 +202,7 @@ impl Shard {
     }
 
     /// Releases a hold without an order.
-    pub(super) fn give_back(&mut self, id: HoldId, events: &mut Events) {
+    pub(super) fn release_unordered_hold(&mut self, id: HoldId, events: &mut Events) {
         let hold = self.free_hold(id);
         events.push(hold.showtime, Event::HoldReleased { hold: id, places: hold.places.clone() });
         self.emit_blocked_again(hold.showtime, &hold.places.seats, events);

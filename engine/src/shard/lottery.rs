@@ -15,7 +15,7 @@ use crate::{Event, Method, QueueState, Rules, ShowtimeId, Timestamp};
 
 impl Showtime {
     /// Whether a buyer who joins this FIFO queue now enters the lottery.
-    pub(crate) fn joins_by_lot(&self, rules: Rules) -> bool {
+    pub(crate) fn accepts_lottery_entrants(&self, rules: Rules) -> bool {
         let (queue, sale) = (&self.queue, self.sale());
         rules.draws_first_joiners
             && sale.method == Method::Fifo
@@ -26,17 +26,17 @@ impl Showtime {
     }
 
     /// When the lottery is due, if it has entrants and has not run yet. Depends only on the state.
-    pub(super) fn wanted_lots(&self, rules: Rules) -> Option<Timestamp> {
-        let is_wanted = self.queue.head.joined > 0 && self.joins_by_lot(rules);
+    pub(super) fn compute_lottery_due(&self, rules: Rules) -> Option<Timestamp> {
+        let is_wanted = self.queue.head.joined > 0 && self.accepts_lottery_entrants(rules);
         self.sale().prequeue_at.filter(|_| is_wanted).map(|joins_at| joins_at + LOTTERY_WINDOW)
     }
 }
 
 impl Shard {
     /// Runs the lottery. The caller has already removed the deadline.
-    pub(super) fn draw_lots(&mut self, id: ShowtimeId, events: &mut Events) {
-        self.showtime_mut(id).lots_due = None;
-        self.draw_places(id, events);
+    pub(super) fn run_lottery(&mut self, id: ShowtimeId, events: &mut Events) {
+        self.showtime_mut(id).lottery_due = None;
+        self.draw_positions(id, events);
         self.schedule_step(id);
     }
 
@@ -56,7 +56,7 @@ impl Shard {
     }
 
     /// Draws the entrants' positions and publishes the data needed to verify the draw.
-    pub(super) fn draw_places(&mut self, id: ShowtimeId, events: &mut Events) {
+    pub(super) fn draw_positions(&mut self, id: ShowtimeId, events: &mut Events) {
         self.record_entrants_closed(id);
         let showtime = self.showtime_mut(id);
         let (secret, beacon) = (*showtime.draw_secret(), showtime.beacon().cloned());

@@ -93,7 +93,7 @@ pub struct Shard {
     /// The history of organisers' changes, by order counter.
     notes: Table<Vec<crate::OrderNote>>,
     /// Places of orders that were refunded although the buyer keeps them.
-    paid_back: Table<Places>,
+    refunded_but_kept: Table<Places>,
     /// The buyers of the most recent ended holds, by hold counter.
     past_holders: Table<Holder>,
     /// Pending payments, by order counter.
@@ -153,7 +153,7 @@ impl Shard {
             links: Table::default(),
             pictures: pictures::Pictures::default(),
             notes: Table::default(),
-            paid_back: Table::default(),
+            refunded_but_kept: Table::default(),
             past_holders: Table::default(),
             pending_payments: Table::default(),
             due_refunds: Table::default(),
@@ -201,9 +201,9 @@ impl Shard {
         result
     }
 
-    fn raise_level(&mut self, ask: &RaiseLevel) -> Result<Outcome, Refusal> {
+    fn raise_level(&mut self, args: &RaiseLevel) -> Result<Outcome, Refusal> {
         let (level_before, before) = (self.state.level(), self.state.rules());
-        let outcome = self.state.raise_level(ask)?;
+        let outcome = self.state.raise_level(args)?;
         let (rules, now) = (self.state.rules(), self.state.now);
         if rules.seats_by_place != before.seats_by_place {
             self.layouts.rebuild(rules);
@@ -215,12 +215,12 @@ impl Shard {
                 let layout = self.layouts.get_or_insert(*map_digest, seat_map, rules).layout;
                 let showtime = self.showtime_mut(id);
                 showtime.queue.set_rules(rules);
-                showtime.queue.measure_by_rules(now);
+                showtime.queue.restart_rate_measurement(now);
                 if showtime.has_free_seats() {
                     showtime.queue.record_public_sale();
                 }
                 if rules.seats_by_place != before.seats_by_place {
-                    showtime.seats.lay_out(layout);
+                    showtime.seats.set_layout(layout);
                     // Seat adjacency has changed, so some seats may now fit a waitlist entry.
                     self.freed.insert(id);
                 }
@@ -255,7 +255,7 @@ impl Shard {
             let mut events = std::mem::take(&mut self.events);
             match due {
                 Due::Prequeue(showtime) => self.start_prequeue(showtime, &mut events),
-                Due::Lots(showtime) => self.draw_lots(showtime, &mut events),
+                Due::Lottery(showtime) => self.run_lottery(showtime, &mut events),
                 Due::Opening(showtime) => self.open_on_time(showtime, &mut events),
                 Due::Closing(showtime) => self.close_on_time(showtime, &mut events),
                 Due::Order(_) | Due::Hold(_) if self.extend_while_frozen(due, &mut events) => {}
@@ -263,11 +263,11 @@ impl Shard {
                 Due::Hold(hold) => self.expire_hold(hold, &mut events),
                 Due::Session(showtime, ticket) => self.expire_session(showtime, ticket, &mut events),
                 Due::Claims(showtime, segment) => self.expire_claims(showtime, segment, &mut events),
-                Due::ClaimAgain(showtime, ticket) => self.expire_claim_again(showtime, ticket, &mut events),
+                Due::RecallClaim(showtime, ticket) => self.expire_recall(showtime, ticket, &mut events),
                 Due::Admission(showtime) => self.admit(showtime, &mut events),
                 Due::Offers(showtime) => self.resume_offers(showtime),
-                Due::Resumption(showtime) => self.end_freeze(showtime),
-                Due::Repayment(showtime) => self.refund_next_batch(showtime, &mut events),
+                Due::Unfreeze(showtime) => self.end_freeze(showtime),
+                Due::RefundBatch(showtime) => self.refund_next_batch(showtime, &mut events),
                 Due::Notifications(showtime) => self.process_notifications(showtime, &mut events),
             }
             self.make_offers(&mut events);
@@ -328,7 +328,7 @@ impl StateMachine for Shard {
 
     fn share_seat_maps(&mut self, share: ShareSeatMap) {
         self.layouts.share(share);
-        for showtime in self.showtimes.unchanged_mut() {
+        for showtime in self.showtimes.iter_mut_untracked() {
             showtime.seat_map =
                 self.layouts.get_or_insert(showtime.map_digest, &showtime.seat_map, self.state.rules()).map;
         }
@@ -359,7 +359,7 @@ impl StateMachine for Shard {
     }
 
     fn tidy(&mut self, before: Timestamp) -> bool {
-        self.tidy_once(before)
+        self.run_compression_step(before)
     }
 
     fn opening_near(&self, at: Timestamp) -> Option<Timestamp> {
@@ -410,13 +410,13 @@ impl StateMachine for Shard {
         self.state.history()
     }
 
-    fn growth(&self, ask: &Envelope<ShardCommand>) -> Option<Growth> {
-        let growth = ask.command.growth()?;
+    fn growth(&self, args: &Envelope<ShardCommand>) -> Option<Growth> {
+        let growth = args.command.growth()?;
         // Neither case grows the state: a buyer may always return to an existing ticket, and a retried request gets its
         // original reply.
-        let has_ticket = match &ask.command {
+        let has_ticket = match &args.command {
             ShardCommand::JoinQueue(join) => self.showtime(join.showtime).ok()?.queue.ticket_of(join.user).is_some(),
-            ShardCommand::People(ask) => match **ask {
+            ShardCommand::People(args) => match **args {
                 crate::PeopleCommand::Qualify { showtime, user, .. } => {
                     self.showtime(showtime).ok()?.queue.ticket_of(user).is_some()
                 }
@@ -424,7 +424,7 @@ impl StateMachine for Shard {
             },
             _ => false,
         };
-        let is_new = !ask.request.is_some_and(|request| self.state.has_cached_reply(request));
+        let is_new = !args.request.is_some_and(|request| self.state.has_cached_reply(request));
         (is_new && !has_ticket).then_some(growth)
     }
 

@@ -45,13 +45,13 @@ pub(super) fn net_captured(order: &OrderView) -> i64 {
 }
 
 /// Whether any money is due for refund.
-pub(super) fn owes(order: &OrderView) -> bool {
+pub(super) fn has_refund_due(order: &OrderView) -> bool {
     order.refund_due.amount > 0 || order.foreign.iter().any(|foreign| foreign.captured.amount > foreign.refunded.amount)
 }
 
 /// The state of an order that ends without its seats: `RefundDue` if it owes money, and `otherwise` if not.
 pub(super) fn closed_state(order: &OrderView, otherwise: OrderState) -> OrderState {
-    if owes(order) { OrderState::RefundDue } else { otherwise }
+    if has_refund_due(order) { OrderState::RefundDue } else { otherwise }
 }
 
 /// Records a captured amount, which is due for refund unless `is_kept`. Foreign currency is always due for refund.
@@ -120,7 +120,7 @@ impl Shard {
 
     /// Ends the admission of a ticket that has a purchase and no remaining hold.
     fn end_bought_admission(&mut self, id: ShowtimeId, user: UserId, ticket: TicketNumber, events: &mut Events) {
-        if !self.holds_with(id, user, ticket) && self.showtimes[&id].queue.has_bought(ticket) {
+        if !self.has_hold_for_ticket(id, user, ticket) && self.showtimes[&id].queue.has_bought(ticket) {
             self.finish_admission(id, ticket, events);
         }
     }

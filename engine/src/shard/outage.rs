@@ -12,7 +12,7 @@ use crate::{Event, HoldAnswer, HoldView, Millis, OrderView, ShardAnswer, Showtim
 /// A deadline overdue by this much indicates an outage. A leader election takes about a second.
 const OUTAGE_MIN: Millis = Millis(5_000);
 /// The minimum time that every buyer has left after an outage, to reconnect.
-const LEFT_MIN: Millis = Millis(30_000);
+const RECONNECT_GRACE: Millis = Millis(30_000);
 
 /// A postponement of buyers' deadlines.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -24,16 +24,16 @@ pub(crate) struct Shift {
 
 impl Shift {
     /// The shift for an outage, if `overdue`, the earliest missed deadline, is late enough to indicate one.
-    fn after(overdue: Option<Timestamp>, now: Timestamp) -> Option<Self> {
+    fn for_outage(overdue: Option<Timestamp>, now: Timestamp) -> Option<Self> {
         Some(Self::since(overdue?, now)).filter(|shift| shift.by >= OUTAGE_MIN)
     }
 
     /// The shift that compensates for the time from `since` to `now`.
     pub(super) fn since(since: Timestamp, now: Timestamp) -> Self {
-        Self { by: now - since, earliest: now + LEFT_MIN }
+        Self { by: now - since, earliest: now + RECONNECT_GRACE }
     }
 
-    fn of(self, at: Timestamp) -> Timestamp {
+    fn apply_to(self, at: Timestamp) -> Timestamp {
         (at + self.by).max(self.earliest)
     }
 }
@@ -41,7 +41,7 @@ impl Shift {
 impl Shard {
     /// Moves the deadlines of buyers if the group had no leader until now.
     pub(super) fn compensate_outage(&mut self) {
-        let shift = Shift::after(self.deadlines.first(), self.state.now);
+        let shift = Shift::for_outage(self.deadlines.first(), self.state.now);
         if let Some(shift) = shift.filter(|_| self.state.rules().outages_stop_time) {
             let mut events = std::mem::take(&mut self.events);
             self.move_deadlines(None, shift, &mut events);
@@ -55,7 +55,7 @@ impl Shard {
         let (mut moved, mut has_moved) = (Vec::new(), false);
         for (at, due) in std::mem::take(&mut self.deadlines).into_all() {
             let is_wanted = self.showtime_of(due).is_some_and(|showtime| only.is_none_or(|only| only == showtime));
-            let at = if is_wanted { shift.of(at) } else { at };
+            let at = if is_wanted { shift.apply_to(at) } else { at };
             if is_wanted {
                 self.set_expiry(due, at, shift.by);
                 has_moved = true;
@@ -77,9 +77,9 @@ impl Shard {
         match due {
             Due::Order(order) => self.order(order).ok().map(|order| order.showtime),
             Due::Hold(hold) => self.live_hold(hold).map(|hold| hold.showtime),
-            Due::Session(showtime, _) | Due::Claims(showtime, _) | Due::ClaimAgain(showtime, _) => Some(showtime),
-            Due::Prequeue(_) | Due::Lots(_) | Due::Opening(_) | Due::Closing(_) => None,
-            Due::Admission(_) | Due::Offers(_) | Due::Resumption(_) | Due::Repayment(_) | Due::Notifications(_) => None,
+            Due::Session(showtime, _) | Due::Claims(showtime, _) | Due::RecallClaim(showtime, _) => Some(showtime),
+            Due::Prequeue(_) | Due::Lottery(_) | Due::Opening(_) | Due::Closing(_) => None,
+            Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => None,
         }
     }
 
@@ -95,9 +95,9 @@ impl Shard {
             Due::Hold(id) => id,
             Due::Session(showtime, ticket) => return self.showtime_mut(showtime).queue.move_session(ticket, at),
             Due::Claims(showtime, segment) => return self.showtime_mut(showtime).queue.move_claims(segment, at),
-            Due::ClaimAgain(showtime, ticket) => return self.showtime_mut(showtime).queue.move_call_again(ticket, at),
-            Due::Prequeue(_) | Due::Lots(_) | Due::Opening(_) | Due::Closing(_) => return,
-            Due::Admission(_) | Due::Offers(_) | Due::Resumption(_) | Due::Repayment(_) | Due::Notifications(_) => {
+            Due::RecallClaim(showtime, ticket) => return self.showtime_mut(showtime).queue.move_recall_deadline(ticket, at),
+            Due::Prequeue(_) | Due::Lottery(_) | Due::Opening(_) | Due::Closing(_) => return,
+            Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => {
                 return;
             }
         };
@@ -110,14 +110,14 @@ impl Shard {
     /// Adjusts the deadlines in a query answer as of `at`. During an outage, overdue items have not expired: they will
     /// be extended by at least the elapsed time.
     pub(super) fn adjust_for_outage(&self, at: Timestamp, mut answer: ShardAnswer) -> ShardAnswer {
-        let shift = Shift::after(self.deadlines.first(), at).filter(|_| self.state.rules().outages_stop_time);
+        let shift = Shift::for_outage(self.deadlines.first(), at).filter(|_| self.state.rules().outages_stop_time);
         if let Some(shift) = shift {
             match &mut answer {
-                ShardAnswer::Hold(HoldAnswer::Live(hold)) => shift.hold(hold),
-                ShardAnswer::Ticket(Some(ticket)) => shift.ticket(ticket),
-                ShardAnswer::Order(Some(order)) => shift.order(order),
-                ShardAnswer::Bought(Some(bought)) => shift.order(&mut bought.order),
-                ShardAnswer::Belongings(found) => found.orders.iter_mut().for_each(|order| shift.order(order)),
+                ShardAnswer::Hold(HoldAnswer::Live(hold)) => shift.apply_to_hold(hold),
+                ShardAnswer::Ticket(Some(ticket)) => shift.apply_to_ticket(ticket),
+                ShardAnswer::Order(Some(order)) => shift.apply_to_order(order),
+                ShardAnswer::Bought(Some(bought)) => shift.apply_to_order(&mut bought.order),
+                ShardAnswer::Belongings(found) => found.orders.iter_mut().for_each(|order| shift.apply_to_order(order)),
                 _ => {}
             }
         }
@@ -126,19 +126,19 @@ impl Shard {
 }
 
 impl Shift {
-    fn hold(self, hold: &mut HoldView) {
-        hold.expires_at = self.of(hold.expires_at);
+    fn apply_to_hold(self, hold: &mut HoldView) {
+        hold.expires_at = self.apply_to(hold.expires_at);
     }
 
-    fn ticket(self, ticket: &mut TicketView) {
+    fn apply_to_ticket(self, ticket: &mut TicketView) {
         for at in [&mut ticket.claim_by, &mut ticket.session_expires_at] {
-            *at = at.map(|at| self.of(at));
+            *at = at.map(|at| self.apply_to(at));
         }
     }
 
-    fn order(self, order: &mut OrderView) {
+    fn apply_to_order(self, order: &mut OrderView) {
         if order.state == crate::OrderState::PendingPayment {
-            order.pay_by = self.of(order.pay_by);
+            order.pay_by = self.apply_to(order.pay_by);
         }
     }
 }

@@ -77,20 +77,20 @@ impl Shard {
     }
 
     fn read_ledger(&self, mut reading: LedgerScan) -> QueryStep<Self> {
-        let (mut effort, mut next) = (QueryBudget::new(&self.state.bounds), None);
+        let (mut budget, mut next) = (QueryBudget::new(&self.state.bounds), None);
         for (counter, order) in self.orders.iter_before(reading.before) {
             if reading.looked == self.state.bounds.orders_scanned_max || reading.lines.len() >= LINES_MAX {
                 next = Some(OrderId::new(self.state.group, reading.before));
                 break;
             }
-            if effort.is_spent() {
+            if budget.is_spent() {
                 return QueryStep::More(Box::new(move |shard: &Self| shard.read_ledger(reading)));
             }
             (reading.looked, reading.before) = (reading.looked + 1, counter);
-            effort.spend(self.orders.read_cost(counter));
+            budget.spend(self.orders.read_cost(counter));
             if reading.showtimes.contains(&order.showtime) {
                 let (lines, span) = (self.ledger_lines_of(order), reading.filter.from..reading.filter.until);
-                effort.spend(cost::COPY * lines.len());
+                budget.spend(cost::COPY * lines.len());
                 reading.lines.extend(lines.into_iter().filter(|line| span.contains(&line.at)));
             }
         }

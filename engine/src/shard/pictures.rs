@@ -18,7 +18,7 @@ type Key = (OrganisationId, EventId);
 pub(super) struct Pictures {
     all: BTreeMap<Key, Arc<Picture>>,
     /// The total quota used, in bytes. Derived.
-    taken: usize,
+    quota_used: usize,
     dirty: BTreeSet<Key>,
 }
 
@@ -31,7 +31,7 @@ impl Pictures {
         self.all.get(&(organisation, event))
     }
 
-    fn taken_by(&self, organisation: OrganisationId) -> usize {
+    fn quota_used_by(&self, organisation: OrganisationId) -> usize {
         self.all
             .range((organisation, EventId(0))..=(organisation, EventId(u64::MAX)))
             .map(|(_, picture)| quota_size(picture))
@@ -39,9 +39,9 @@ impl Pictures {
     }
 
     fn put(&mut self, key: Key, picture: Option<Picture>) {
-        self.taken -= self.all.remove(&key).map_or(0, |before| quota_size(&before));
+        self.quota_used -= self.all.remove(&key).map_or(0, |before| quota_size(&before));
         if let Some(picture) = picture {
-            self.taken += quota_size(&picture);
+            self.quota_used += quota_size(&picture);
             self.all.insert(key, Arc::new(picture));
         }
     }
@@ -70,22 +70,22 @@ impl Pictures {
 }
 
 impl Shard {
-    pub(super) fn put_picture(&mut self, ask: &PutPicture) -> Result<Outcome, Refusal> {
-        if let Some(size) = ask.picture.as_ref().map(Picture::size).filter(|size| *size > PICTURE_LEN_MAX) {
+    pub(super) fn put_picture(&mut self, args: &PutPicture) -> Result<Outcome, Refusal> {
+        if let Some(size) = args.picture.as_ref().map(Picture::size).filter(|size| *size > PICTURE_LEN_MAX) {
             return Err(Refusal::out_of_bounds("picture", format!("{size} bytes are more than {PICTURE_LEN_MAX}")));
         }
         let (pictures, bounds) = (&self.pictures, &self.state.bounds);
-        let before = pictures.get(ask.organisation, ask.event).map_or(0, |picture| quota_size(picture));
-        let more = ask.picture.as_ref().map_or(0, quota_size).saturating_sub(before);
-        if more > 0 && pictures.taken_by(ask.organisation) + more > bounds.organisation_pictures_len_max {
+        let before = pictures.get(args.organisation, args.event).map_or(0, |picture| quota_size(picture));
+        let more = args.picture.as_ref().map_or(0, quota_size).saturating_sub(before);
+        if more > 0 && pictures.quota_used_by(args.organisation) + more > bounds.organisation_pictures_len_max {
             return Err(Refusal::AtCapacity { what: "pictures of the organisation".into() });
         }
-        if more > 0 && pictures.taken + more > bounds.pictures_len_max {
+        if more > 0 && pictures.quota_used + more > bounds.pictures_len_max {
             return Err(Refusal::AtCapacity { what: "pictures".into() });
         }
 
-        let key = (ask.organisation, ask.event);
-        self.pictures.put(key, ask.picture.clone());
+        let key = (args.organisation, args.event);
+        self.pictures.put(key, args.picture.clone());
         self.pictures.dirty.insert(key);
         Ok(Outcome::Done)
     }

@@ -40,7 +40,7 @@ impl Showtime {
             earlier: self.earlier_prices().to_vec(),
             cancellation: self.cancellation.as_ref().map(|called_off| called_off.cancellation.clone()),
             is_sold_out: counts.all(|counts| counts.of(SeatState::Available) == 0 && counts.of(SeatState::Held) == 0),
-            lets_codes_pass: self.lets_codes_pass(),
+            lets_codes_pass: self.channel_codes_bypass_queue(),
             transfer: self.transfer.get(),
             updated_at: self.updated_at,
         }

@@ -34,8 +34,8 @@ impl Shard {
             ShardQuery::Beacons => return self.planned_beacons(None, Vec::new()),
             ShardQuery::Orders(filter) => return self.find_orders(filter),
             ShardQuery::Sales { showtime, days } => return self.sales(*showtime, days),
-            ShardQuery::Takings { showtime, days } => return self.takings(*showtime, days),
-            ShardQuery::Repayment(id) => return self.repayment(*id),
+            ShardQuery::Takings { showtime, days } => return self.sales_with_revenue(*showtime, days),
+            ShardQuery::Repayment(id) => return self.refund_progress(*id),
             ShardQuery::Particulars(id) => ShardAnswer::Particulars(of(id).map(|showtime| Box::new(showtime.terms()))),
             &ShardQuery::Link(order) => ShardAnswer::Link(self.link_generation(order).ok()),
             &ShardQuery::Picture(organisation, event) => {
@@ -123,7 +123,7 @@ impl Shard {
                 ShardAnswer::PaymentsUnderWay(self.payments_under_way(after, limit))
             }
             ShardQuery::Blocks(id) => ShardAnswer::Blocks(of(id).map(Showtime::block_views)),
-            ShardQuery::RefundOf(ask) => ShardAnswer::RefundOf(self.refund_of(ask).map(|refund| refund.amount)),
+            ShardQuery::RefundOf(args) => ShardAnswer::RefundOf(self.refund_of(args).map(|refund| refund.amount)),
             ShardQuery::DrawTimes(id) => {
                 ShardAnswer::DrawTimes(of(id).map(|showtime| showtime.draw_times()).unwrap_or_default())
             }
@@ -148,12 +148,12 @@ impl Shard {
     /// The current view of a queue ticket, which must exist.
     pub(super) fn ticket_view(&self, showtime: &Showtime, number: TicketNumber) -> TicketView {
         let standing = showtime.queue.standing(number);
-        let place = showtime.queue.public_place(number, showtime.sale().method);
+        let place = showtime.queue.public_position(number, showtime.sale().method);
         let is_closed = self.state.rules().may_reopen
             && showtime.queue.head.state == QueueState::Closed
             && matches!(standing, TicketStanding::Waiting | TicketStanding::Called { .. });
         let ahead = place.filter(|_| !is_closed).map(|place| showtime.queue.ahead(place));
-        let stands_still = showtime.free_to_call() == 0;
+        let stands_still = showtime.free_seats_for_admission() == 0;
         let eta = |ahead| match stands_still {
             true => None,
             false => showtime.queue.eta_secs(ahead, self.state.now, showtime.sale()),
@@ -177,7 +177,7 @@ impl Shard {
     /// Lists the beacon rounds that unopened queues need for their draws. `planned` holds the results for showtimes up
     /// to `after`.
     fn planned_beacons(&self, after: Option<ShowtimeId>, mut planned: Vec<PlannedBeacon>) -> QueryStep<Self> {
-        let mut effort = QueryBudget::new(&self.state.bounds);
+        let mut budget = QueryBudget::new(&self.state.bounds);
         // Compressed showtimes can be skipped: a showtime is never compressed before its opening.
         for (id, showtime, cost) in self.showtimes.after(after, None) {
             if let Some(showtime) = showtime
@@ -186,8 +186,8 @@ impl Shard {
             {
                 planned.push(PlannedBeacon { showtime: id, opens_at: showtime.sale().opens_at, plan: plan.clone() });
             }
-            effort.spend(cost);
-            if effort.is_spent() {
+            budget.spend(cost);
+            if budget.is_spent() {
                 return QueryStep::More(Box::new(move |shard: &Self| shard.planned_beacons(Some(id), planned)));
             }
         }
@@ -204,11 +204,11 @@ impl Shard {
         mut after: Option<ShowtimeId>,
         mut found: BuyerHoldings,
     ) -> QueryStep<Self> {
-        let mut effort = QueryBudget::new(&self.state.bounds);
+        let mut budget = QueryBudget::new(&self.state.bounds);
         while let Some(&user) = users.last() {
             for (id, showtime, cost) in self.showtimes.after(after.take(), Some(user)) {
-                effort.spend(cost + showtime.map_or(0, |showtime| self.add_holdings(showtime, user, &mut found)));
-                if effort.is_spent() {
+                budget.spend(cost + showtime.map_or(0, |showtime| self.add_holdings(showtime, user, &mut found)));
+                if budget.is_spent() {
                     return QueryStep::More(Box::new(move |shard: &Self| shard.holdings(users, Some(id), found)));
                 }
             }
@@ -243,7 +243,7 @@ impl Shard {
     fn hold_answer(&self, id: HoldId) -> HoldAnswer {
         match self.live_hold(id) {
             Some(hold) => HoldAnswer::Live(Box::new(hold.view(id))),
-            None if self.was_held(id) => HoldAnswer::Gone,
+            None if self.hold_ever_existed(id) => HoldAnswer::Gone,
             None => HoldAnswer::Unknown,
         }
     }

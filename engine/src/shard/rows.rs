@@ -4,7 +4,7 @@ use super::closing::FREEZE_MAX;
 use super::deadlines::Deadlines;
 use super::hold::count;
 use super::pictures::TABLE_PICTURES;
-use super::showtime::rows::{Loading, TABLE_SEAT_MAP, TABLE_SETTINGS, parse_key};
+use super::showtime::rows::{ShowtimeLoader, TABLE_SEAT_MAP, TABLE_SETTINGS, parse_key};
 use super::transactions::{TABLE_PAYMENT_HISTORY, TABLE_POLLS};
 use super::{Counters, Due, Shard, identity, notifications, relays};
 use crate::bounds::Bounds;
@@ -29,7 +29,7 @@ const TABLE_REFUNDED: u8 = 0x35;
 /// Pages of planned refunds.
 const TABLE_DUE_REFUNDS: u8 = 0x36;
 /// Pages of places that buyers keep although they were refunded.
-const TABLE_PAID_BACK: u8 = 0x37;
+const TABLE_REFUNDED_BUT_KEPT: u8 = 0x37;
 /// Pages of the buyers of holds that have ended.
 const TABLE_PAST_HOLDERS: u8 = 0x38;
 /// Pages of buyers' names.
@@ -47,7 +47,7 @@ fn corrupt_state(reason: impl Into<String>) -> CorruptRow {
 pub(super) struct ShardLoader {
     shard: Shard,
     /// Showtimes whose seat maps are not complete yet.
-    loading: BTreeMap<ShowtimeId, Loading>,
+    loading: BTreeMap<ShowtimeId, ShowtimeLoader>,
     last_key: Option<Vec<u8>>,
 }
 
@@ -91,7 +91,7 @@ impl Shard {
         self.pending_payments.write_all(TABLE_PENDING_PAYMENTS, &[], rows);
         self.refunded.write_all(TABLE_REFUNDED, &[], rows);
         self.due_refunds.write_all(TABLE_DUE_REFUNDS, &[], rows);
-        self.paid_back.write_all(TABLE_PAID_BACK, &[], rows);
+        self.refunded_but_kept.write_all(TABLE_REFUNDED_BUT_KEPT, &[], rows);
         self.past_holders.write_all(TABLE_PAST_HOLDERS, &[], rows);
         self.names.write_all(TABLE_NAMES, &[], rows);
         self.links.write_all(TABLE_LINKS, &[], rows);
@@ -116,7 +116,7 @@ impl Shard {
         self.pending_payments.write_dirty(TABLE_PENDING_PAYMENTS, &[], rows);
         self.refunded.write_dirty(TABLE_REFUNDED, &[], rows);
         self.due_refunds.write_dirty(TABLE_DUE_REFUNDS, &[], rows);
-        self.paid_back.write_dirty(TABLE_PAID_BACK, &[], rows);
+        self.refunded_but_kept.write_dirty(TABLE_REFUNDED_BUT_KEPT, &[], rows);
         self.past_holders.write_dirty(TABLE_PAST_HOLDERS, &[], rows);
         self.names.write_dirty(TABLE_NAMES, &[], rows);
         self.links.write_dirty(TABLE_LINKS, &[], rows);
@@ -128,7 +128,7 @@ impl Shard {
         self.identity.write_dirty(rows);
     }
 
-    fn finish_showtimes(&mut self, loading: &mut BTreeMap<ShowtimeId, Loading>) -> Result<(), CorruptRow> {
+    fn finish_showtimes(&mut self, loading: &mut BTreeMap<ShowtimeId, ShowtimeLoader>) -> Result<(), CorruptRow> {
         for (id, loading) in std::mem::take(loading) {
             let showtime = loading.finish(&mut self.layouts, self.state.rules(), &self.state.bounds);
             let showtime = showtime.map_err(|reason| corrupt_state(format!("{id}: {reason}")))?;
@@ -141,7 +141,7 @@ impl Shard {
         &mut self,
         table: u8,
         row: &Row,
-        loading: &mut BTreeMap<ShowtimeId, Loading>,
+        loading: &mut BTreeMap<ShowtimeId, ShowtimeLoader>,
     ) -> Result<(), CorruptRow> {
         match table {
             TABLE_COUNTERS => {
@@ -149,13 +149,13 @@ impl Shard {
                 self.counters = row.decode()?;
             }
             TABLE_SETTINGS => {
-                let (id, showtime) = Loading::begin(row)?;
+                let (id, showtime) = ShowtimeLoader::begin(row)?;
                 loading.insert(id, showtime);
             }
             TABLE_SEAT_MAP => {
                 let [id, piece] = row.key_parts()?;
                 let showtime = loading.get_mut(&ShowtimeId(id));
-                showtime.ok_or_else(|| row.corrupt("its showtime is missing"))?.add_piece(piece, row)?;
+                showtime.ok_or_else(|| row.corrupt("its showtime is missing"))?.add_seat_map_chunk(piece, row)?;
             }
             TABLE_HOLDS => {
                 let [page] = row.key_parts()?;
@@ -185,9 +185,9 @@ impl Shard {
                 let [page] = row.key_parts()?;
                 self.due_refunds.load_page(page, row)?;
             }
-            TABLE_PAID_BACK => {
+            TABLE_REFUNDED_BUT_KEPT => {
                 let [page] = row.key_parts()?;
-                self.paid_back.load_page(page, row)?;
+                self.refunded_but_kept.load_page(page, row)?;
             }
             TABLE_PAST_HOLDERS => {
                 let [page] = row.key_parts()?;
@@ -223,7 +223,7 @@ impl Shard {
     fn finish_load(&mut self) -> Result<(), CorruptRow> {
         self.state.finish_load()?;
         let rules = self.state.rules();
-        for (id, showtime) in self.showtimes.loading() {
+        for (id, showtime) in self.showtimes.iter_mut_for_load() {
             showtime.finish_load().map_err(|reason| corrupt_state(format!("{id}: {reason}")))?;
             showtime.queue.set_rules(rules);
         }
@@ -277,18 +277,18 @@ impl Shard {
         self.transactions.finish_load();
         self.relays.finish_load();
         self.audit_relays().and_then(|()| self.audit_notifications()).map_err(corrupt_state)?;
-        for (_, showtime) in self.showtimes.loading() {
-            showtime.step_due = Self::wanted_step(showtime);
-            showtime.lots_due = showtime.wanted_lots(rules);
+        for (_, showtime) in self.showtimes.iter_mut_for_load() {
+            showtime.step_due = Self::compute_step_due(showtime);
+            showtime.lottery_due = showtime.compute_lottery_due(rules);
         }
         self.load_addresses();
-        self.deadlines = self.wanted_deadlines();
+        self.deadlines = self.compute_deadlines();
         self.audit_holds().map_err(corrupt_state)?;
         self.audit_waitlists().map_err(corrupt_state)
     }
 
     /// Every deadline that follows from the state.
-    pub(super) fn wanted_deadlines(&self) -> Deadlines {
+    pub(super) fn compute_deadlines(&self) -> Deadlines {
         let mut deadlines = Deadlines::from_all(self.notifications.deadlines().collect());
         for (counter, hold) in self.holds.iter() {
             deadlines.insert(hold.expires_at, hold.order.map_or(Due::Hold(self.hold_id(counter)), Due::Order));
@@ -301,14 +301,14 @@ impl Shard {
                 (sale.opens_at.filter(|_| is_ahead && !showtime.queue.head.awaits_beacon), Due::Opening(id)),
                 (sale.closes_at.filter(|_| state != QueueState::Closed), Due::Closing(id)),
                 (showtime.step_due, Due::Admission(id)),
-                (showtime.lots_due, Due::Lots(id)),
+                (showtime.lottery_due, Due::Lottery(id)),
                 (showtime.offers_due(), Due::Offers(id)),
-                (showtime.repayment_due(), Due::Repayment(id)),
+                (showtime.refund_batch_due(), Due::RefundBatch(id)),
             ] {
                 deadlines.replace(None, at, due);
             }
-            match showtime.still_since() {
-                Some(since) => deadlines.insert(since + FREEZE_MAX, Due::Resumption(id)),
+            match showtime.frozen_since() {
+                Some(since) => deadlines.insert(since + FREEZE_MAX, Due::Unfreeze(id)),
                 None => showtime.admission_deadlines().into_iter().for_each(|(at, due)| deadlines.insert(at, due)),
             }
         }

@@ -29,7 +29,7 @@ pub(crate) struct Showtimes {
     /// The showtime last marked dirty. Consecutive changes usually touch the same one, so this saves a set look-up.
     last: Option<ShowtimeId>,
     /// Where the compression pass resumes.
-    tidy_from: ShowtimeId,
+    compress_from: ShowtimeId,
 }
 
 #[derive(Debug)]
@@ -70,7 +70,7 @@ impl Index<&ShowtimeId> for Showtimes {
 impl Showtimes {
     pub(crate) fn new(bounds: Bounds) -> Self {
         let (map, of_organisation, openings, dirty) = Default::default();
-        Self { map, bounds, of_organisation, openings, dirty, last: None, tidy_from: ShowtimeId(0) }
+        Self { map, bounds, of_organisation, openings, dirty, last: None, compress_from: ShowtimeId(0) }
     }
 
     pub(crate) fn len(&self) -> usize {
@@ -104,7 +104,7 @@ impl Showtimes {
         let rest = self.map.range((after.map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded));
         rest.map(move |(&id, slot)| match slot {
             Slot::Compressed(compressed) if user.is_some_and(|user| compressed.may_contain_user(user)) => {
-                let cost = if compressed.has_copy() { cost::READ } else { cost::DECOMPRESS_SHOWTIME };
+                let cost = if compressed.has_cached_copy() { cost::READ } else { cost::DECOMPRESS_SHOWTIME };
                 (id, Some(compressed.get(&self.bounds)), cost)
             }
             slot => (id, slot.as_active(), cost::READ),
@@ -178,9 +178,9 @@ impl Showtimes {
 
     /// Runs one step of a pass that compresses showtimes unchanged since `before`. Returns whether the pass has more
     /// steps.
-    pub(crate) fn tidy(&mut self, before: Timestamp, rules: Rules) -> bool {
-        for (looked, (&id, slot)) in self.map.range_mut(self.tidy_from..).enumerate() {
-            self.tidy_from = id;
+    pub(crate) fn compress_idle(&mut self, before: Timestamp, rules: Rules) -> bool {
+        for (looked, (&id, slot)) in self.map.range_mut(self.compress_from..).enumerate() {
+            self.compress_from = id;
             let has_worked = match slot {
                 _ if looked == SCANNED_PER_STEP_MAX => true,
                 Slot::Active(showtime) if showtime.can_compress(before) && !self.dirty.contains(&id) => {
@@ -194,25 +194,25 @@ impl Showtimes {
                 return true;
             }
         }
-        self.tidy_from = ShowtimeId(0);
+        self.compress_from = ShowtimeId(0);
         false
     }
 
     /// The number of showtimes held uncompressed in memory.
     #[cfg(test)]
-    pub(crate) fn unpacked(&self) -> usize {
-        self.map.values().filter(|slot| !matches!(slot, Slot::Compressed(compressed) if !compressed.has_copy())).count()
+    pub(crate) fn uncompressed_count(&self) -> usize {
+        self.map.values().filter(|slot| !matches!(slot, Slot::Compressed(compressed) if !compressed.has_cached_copy())).count()
     }
 
     /// Iterates mutably without marking showtimes dirty, for changes that affect no stored row.
-    pub(crate) fn unchanged_mut(&mut self) -> impl Iterator<Item = &mut Showtime> {
+    pub(crate) fn iter_mut_untracked(&mut self) -> impl Iterator<Item = &mut Showtime> {
         self.map.values_mut().map(|slot| slot.get_mut(&self.bounds))
     }
 
     /// Iterates mutably during loading, and marks all showtimes clean.
-    pub(crate) fn loading(&mut self) -> impl Iterator<Item = (ShowtimeId, &mut Showtime)> {
+    pub(crate) fn iter_mut_for_load(&mut self) -> impl Iterator<Item = (ShowtimeId, &mut Showtime)> {
         self.last = None;
         self.dirty.clear();
-        self.unchanged_mut().map(|showtime| (showtime.id, showtime))
+        self.iter_mut_untracked().map(|showtime| (showtime.id, showtime))
     }
 }

@@ -46,7 +46,7 @@ impl Entry {
 }
 
 /// The free capacity of one category, or of all.
-struct Room {
+struct FreeCapacity {
     /// Free seats.
     seats: u32,
     /// The longest run of adjacent free seats.
@@ -55,33 +55,33 @@ struct Room {
     places: u32,
 }
 
-impl Room {
-    fn has(&self, wish: SeatRequest) -> bool {
+impl FreeCapacity {
+    fn can_satisfy(&self, wish: SeatRequest) -> bool {
         let seats = if wish.together { self.together } else { self.seats };
         wish.quantity <= seats.max(self.places)
     }
 }
 
 impl Showtime {
-    fn room(&self, category: Option<u16>) -> Room {
+    fn free_capacity(&self, category: Option<u16>) -> FreeCapacity {
         let (seats, together) = self.free_room(category);
         let areas = self.areas.iter().zip(&self.seat_map.areas);
         let fitting = areas.filter(|(_, area)| category.is_none_or(|category| area.category.0 == category));
-        Room { seats, together, places: fitting.map(|(counts, _)| counts.available()).max().unwrap_or(0) }
+        FreeCapacity { seats, together, places: fitting.map(|(counts, _)| counts.available()).max().unwrap_or(0) }
     }
 
     /// Categories whose free seats are reserved for the waitlist, because one step could not offer them all. `None`
     /// stands for all categories.
-    pub(super) fn promised(&self) -> BTreeSet<Option<u16>> {
+    pub(super) fn waitlist_reserved_categories(&self) -> BTreeSet<Option<u16>> {
         let mut promised = BTreeSet::new();
-        if self.offers_due().is_none() || !self.offers() {
+        if self.offers_due().is_none() || !self.is_waitlist_active() {
             return promised;
         }
-        let mut rooms: BTreeMap<Option<u16>, Room> = BTreeMap::new();
+        let mut rooms: BTreeMap<Option<u16>, FreeCapacity> = BTreeMap::new();
         for &MatchKey { wish, taken } in self.waitlist.waiting.keys() {
             if !promised.contains(&wish.category)
-                && self.may_take_beside(taken, wish.quantity)
-                && rooms.entry(wish.category).or_insert_with(|| self.room(wish.category)).has(wish)
+                && self.is_within_buyer_limit(taken, wish.quantity)
+                && rooms.entry(wish.category).or_insert_with(|| self.free_capacity(wish.category)).can_satisfy(wish)
             {
                 promised.insert(wish.category);
             }
@@ -90,8 +90,8 @@ impl Showtime {
     }
 
     /// Whether a seat is reserved for the waitlist.
-    pub(super) fn is_promised(&self, promised: &BTreeSet<Option<u16>>, seat: SeatId) -> bool {
-        is_of(promised, self.seats.category(seat) as u16)
+    pub(super) fn is_reserved_for_waitlist(&self, promised: &BTreeSet<Option<u16>>, seat: SeatId) -> bool {
+        includes_category(promised, self.seats.category(seat) as u16)
             && self.seats.state(seat) == SeatState::Available
             && self.seats.flags(seat) & RESERVED == 0
     }
@@ -99,12 +99,12 @@ impl Showtime {
     /// Places of an area that are free and not reserved for the waitlist.
     pub(super) fn free_places(&self, area: AreaId) -> u32 {
         let area = usize::from(area.0);
-        let is_promised = is_of(&self.promised(), self.seat_map.areas[area].category.0);
+        let is_promised = includes_category(&self.waitlist_reserved_categories(), self.seat_map.areas[area].category.0);
         if is_promised { 0 } else { self.areas[area].available() }
     }
 
     /// Whether freed seats go to the waitlist now.
-    fn offers(&self) -> bool {
+    fn is_waitlist_active(&self) -> bool {
         self.sale().waitlist
             && self.sale().method != Method::Reject
             && matches!(self.queue.head.state, QueueState::Open | QueueState::Paused)
@@ -143,7 +143,7 @@ impl Showtime {
     }
 
     /// Whether a buyer who has `taken` places may have `quantity` more.
-    fn may_take_beside(&self, taken: u32, quantity: u32) -> bool {
+    fn is_within_buyer_limit(&self, taken: u32, quantity: u32) -> bool {
         quantity <= self.sale().seats_per_hold_max && taken.saturating_add(quantity) <= self.sale().seats_per_buyer_max
     }
 
@@ -154,22 +154,22 @@ impl Showtime {
 }
 
 /// Whether a category is among these, where `None` stands for all.
-fn is_of(categories: &BTreeSet<Option<u16>>, category: u16) -> bool {
+fn includes_category(categories: &BTreeSet<Option<u16>>, category: u16) -> bool {
     categories.contains(&None) || categories.contains(&Some(category))
 }
 
 impl Shard {
-    pub(super) fn join_waitlist(&mut self, ask: &JoinWaitlist, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_text("category", ask.category.as_deref().unwrap_or_default(), 0, 400)?;
-        let showtime = self.showtime(ask.showtime)?;
+    pub(super) fn join_waitlist(&mut self, args: &JoinWaitlist, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_text("category", args.category.as_deref().unwrap_or_default(), 0, 400)?;
+        let showtime = self.showtime(args.showtime)?;
         let sale = showtime.sale();
-        if !(1..=sale.seats_per_hold_max).contains(&ask.quantity) {
-            let reason = format!("{} is not between 1 and {}", ask.quantity, sale.seats_per_hold_max);
+        if !(1..=sale.seats_per_hold_max).contains(&args.quantity) {
+            let reason = format!("{} is not between 1 and {}", args.quantity, sale.seats_per_hold_max);
             return Err(Refusal::out_of_bounds("quantity", reason));
         }
-        let category = showtime.category_named("category", ask.category.as_deref())?;
-        let wish = SeatRequest { quantity: ask.quantity, category, together: ask.together };
-        if let Some(&BuyerEntry { counter, wish: before, .. }) = showtime.waitlist.by_user.get(&ask.user) {
+        let category = showtime.category_named("category", args.category.as_deref())?;
+        let wish = SeatRequest { quantity: args.quantity, category, together: args.together };
+        if let Some(&BuyerEntry { counter, wish: before, .. }) = showtime.waitlist.by_user.get(&args.user) {
             let is_same = before == wish;
             let ahead = showtime.waitlist.ahead(counter);
             let entry = OfferId::new(self.state.group, counter);
@@ -181,15 +181,15 @@ impl Shard {
         if !sale.waitlist {
             return Err(Refusal::NoWaitlist);
         }
-        if !showtime.offers() {
-            return Err(self.wrong_queue_state(ask.showtime));
+        if !showtime.is_waitlist_active() {
+            return Err(self.wrong_queue_state(args.showtime));
         }
-        if !showtime.has_active_ticket(ask.user) {
-            self.check_gate(ask.showtime, ask.user)?;
+        if !showtime.has_active_ticket(args.user) {
+            self.check_gate(args.showtime, args.user)?;
         }
-        self.check_one_place(ask.user, |other| showtime.waitlist.has(other))?;
-        let taken = self.taken_by_linked_ids(showtime, ask.user);
-        if !showtime.may_take_beside(taken, ask.quantity) {
+        self.require_single_position(args.user, |other| showtime.waitlist.has(other))?;
+        let taken = self.taken_by_linked_ids(showtime, args.user);
+        if !showtime.is_within_buyer_limit(taken, args.quantity) {
             return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
         }
         // While offers are due, free seats are for the waitlist and not for the queue.
@@ -203,26 +203,26 @@ impl Shard {
         self.counters.offer += 1;
         self.counters_dirty = true;
         let counter = self.counters.offer;
-        let entry = Entry { showtime: ask.showtime, user: ask.user, wish, hold: None };
-        let showtime = self.showtime_mut(ask.showtime);
-        showtime.waitlist.add(counter, &entry, showtime.taken_by(ask.user));
+        let entry = Entry { showtime: args.showtime, user: args.user, wish, hold: None };
+        let showtime = self.showtime_mut(args.showtime);
+        showtime.waitlist.add(counter, &entry, showtime.taken_by(args.user));
         let ahead = showtime.waitlist.ahead(counter);
         self.entries.insert(counter, entry);
         let entry = OfferId::new(self.state.group, counter);
-        events.push(ask.showtime, Event::WaitlistJoined { entry, user: ask.user });
+        events.push(args.showtime, Event::WaitlistJoined { entry, user: args.user });
         Ok(Outcome::Waitlisted { entry, ahead })
     }
 
-    pub(super) fn leave_waitlist(&mut self, ask: &LeaveWaitlist, events: &mut Events) -> Result<Outcome, Refusal> {
-        let entry = self.entries.get(ask.entry.counter()).filter(|_| ask.entry.group() == self.state.group);
-        let entry = entry.filter(|entry| entry.user == ask.user).ok_or(Refusal::NoSuchEntry)?;
+    pub(super) fn leave_waitlist(&mut self, args: &LeaveWaitlist, events: &mut Events) -> Result<Outcome, Refusal> {
+        let entry = self.entries.get(args.entry.counter()).filter(|_| args.entry.group() == self.state.group);
+        let entry = entry.filter(|entry| entry.user == args.user).ok_or(Refusal::NoSuchEntry)?;
 
         match entry.hold {
             // Releasing the hold removes the entry as well.
-            Some(hold) => self.give_back(hold, events),
+            Some(hold) => self.release_unordered_hold(hold, events),
             None => {
-                let entry = self.remove_entry(ask.entry.counter());
-                events.push(entry.showtime, Event::WaitlistLeft { entry: ask.entry, user: ask.user });
+                let entry = self.remove_entry(args.entry.counter());
+                events.push(entry.showtime, Event::WaitlistLeft { entry: args.entry, user: args.user });
                 // It may have been the last entry for which a step was due.
                 self.schedule_step(entry.showtime);
             }
@@ -237,7 +237,7 @@ impl Shard {
     }
 
     /// Ends one batch of waiting entries, because a closed queue makes no more offers. Later steps end the rest.
-    pub(super) fn end_waiting(&mut self, id: ShowtimeId, events: &mut Events) {
+    pub(super) fn expire_waiting_entries(&mut self, id: ShowtimeId, events: &mut Events) {
         let (now, count) = (self.state.now, self.state.bounds.ended_per_step);
         let showtime = self.showtime_mut(id);
         let ended = showtime.waitlist.first(count);
@@ -267,20 +267,20 @@ impl Shard {
 
     /// The first entry that free seats satisfy.
     fn next_offer(showtime: &Showtime) -> Option<(u64, SeatRequest)> {
-        if !showtime.offers() {
+        if !showtime.is_waitlist_active() {
             return None;
         }
         // Entries with the same key are equally satisfiable, so check only the first. There may be many keys, so do the
         // cheapest check first: the counts, then a scan of the seats. The expensive seat search runs only if both pass.
         let mut available: BTreeMap<Option<u16>, u32> = BTreeMap::new();
-        let mut rooms: BTreeMap<Option<u16>, Room> = BTreeMap::new();
+        let mut rooms: BTreeMap<Option<u16>, FreeCapacity> = BTreeMap::new();
         showtime.waitlist.heads.iter().find_map(|&(counter, MatchKey { wish, taken })| {
             let available = *available.entry(wish.category).or_insert_with(|| showtime.available(wish.category));
-            if available < wish.quantity || !showtime.may_take_beside(taken, wish.quantity) {
+            if available < wish.quantity || !showtime.is_within_buyer_limit(taken, wish.quantity) {
                 return None;
             }
-            let room = rooms.entry(wish.category).or_insert_with(|| showtime.room(wish.category));
-            if !room.has(wish) {
+            let room = rooms.entry(wish.category).or_insert_with(|| showtime.free_capacity(wish.category));
+            if !room.can_satisfy(wish) {
                 return None;
             }
             Some((counter, wish))
@@ -288,12 +288,12 @@ impl Shard {
     }
 
     /// Refreshes the free-seat cache of each category that could satisfy a waiting entry.
-    fn refresh_rooms(showtime: &mut Showtime) {
+    fn refresh_free_seat_caches(showtime: &mut Showtime) {
         let mut available: BTreeMap<Option<u16>, u32> = BTreeMap::new();
         let mut wanted = BTreeSet::new();
         for &(_, MatchKey { wish, taken }) in &showtime.waitlist.heads {
             let available = *available.entry(wish.category).or_insert_with(|| showtime.available(wish.category));
-            if available >= wish.quantity && showtime.may_take_beside(taken, wish.quantity) {
+            if available >= wish.quantity && showtime.is_within_buyer_limit(taken, wish.quantity) {
                 wanted.insert(wish.category);
             }
         }
@@ -315,14 +315,14 @@ impl Shard {
     /// Offers free seats to waiting entries, first come, first served, up to the per-step limit.
     pub(super) fn make_offers(&mut self, events: &mut Events) {
         while let Some(id) = self.freed.pop_first() {
-            let offers = |showtime: &Showtime| showtime.offers() && showtime.waitlist.len() > 0;
+            let offers = |showtime: &Showtime| showtime.is_waitlist_active() && showtime.waitlist.len() > 0;
             if !self.showtimes.get(&id).is_some_and(|showtime| offers(showtime) && showtime.offers_due().is_none()) {
                 continue;
             }
             loop {
                 let is_last = self.offers_left == 0;
                 let showtime = self.showtime_mut(id);
-                Self::refresh_rooms(showtime);
+                Self::refresh_free_seat_caches(showtime);
                 let Some((counter, wish)) = Self::next_offer(showtime) else { break };
                 if is_last {
                     self.set_offers_due(id, Some(self.state.now + OFFERS_STEP));
@@ -334,7 +334,7 @@ impl Shard {
                 // The waitlist index counts places per user id. End the entry if the buyer would exceed the limit
                 // across all of their ids.
                 let showtime = &self.showtimes[&id];
-                if !showtime.may_take_beside(self.taken_by_linked_ids(showtime, user), wish.quantity) {
+                if !showtime.is_within_buyer_limit(self.taken_by_linked_ids(showtime, user), wish.quantity) {
                     self.remove_entry(counter);
                     events.push(id, Event::WaitlistExpired { entry: offer, user });
                     continue;

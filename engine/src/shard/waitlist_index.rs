@@ -37,7 +37,7 @@ pub(super) struct BuyerEntry {
     pub(super) counter: u64,
     pub(super) wish: SeatRequest,
     /// The number of places that the buyer already has; `None` once the entry has an offer.
-    waits_with: Option<u32>,
+    taken_while_waiting: Option<u32>,
 }
 
 /// Indexes over a showtime's waitlist entries. Derived from the entries and their buyers' holdings.
@@ -57,7 +57,7 @@ impl Waitlist {
     /// Adds an entry. `taken` is how many places the buyer has already.
     pub(super) fn add(&mut self, counter: u64, entry: &Entry, taken: u32) {
         let waits_with = entry.hold.is_none().then_some(taken);
-        self.by_user.insert(entry.user, BuyerEntry { counter, wish: entry.wish, waits_with });
+        self.by_user.insert(entry.user, BuyerEntry { counter, wish: entry.wish, taken_while_waiting: waits_with });
         if waits_with.is_some() {
             self.enqueue(MatchKey { wish: entry.wish, taken }, counter);
             self.ranks.push(counter);
@@ -88,8 +88,8 @@ impl Waitlist {
     /// Called when a buyer has more or fewer places than before.
     pub(super) fn taken_changed(&mut self, user: UserId, taken: u32) {
         let Some(standing) = self.by_user.get_mut(&user) else { return };
-        let BuyerEntry { counter, wish, waits_with: Some(before) } = *standing else { return };
-        standing.waits_with = Some(taken);
+        let BuyerEntry { counter, wish, taken_while_waiting: Some(before) } = *standing else { return };
+        standing.taken_while_waiting = Some(taken);
         if before != taken {
             self.dequeue(MatchKey { wish, taken: before }, counter);
             self.enqueue(MatchKey { wish, taken }, counter);
@@ -98,9 +98,9 @@ impl Waitlist {
 
     pub(super) fn stop_waiting(&mut self, user: UserId) {
         let standing = self.by_user.get_mut(&user).expect("the buyer has an entry");
-        let BuyerEntry { counter, wish, waits_with } = *standing;
+        let BuyerEntry { counter, wish, taken_while_waiting: waits_with } = *standing;
         if let Some(taken) = waits_with {
-            standing.waits_with = None;
+            standing.taken_while_waiting = None;
             self.dequeue(MatchKey { wish, taken }, counter);
             self.ranks.remove(counter);
         }

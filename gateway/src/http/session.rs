@@ -88,7 +88,7 @@ impl Session {
     async fn place(&self, app: &AppState, showtime: ShowtimeId) -> Result<Option<Verified>, Problem> {
         let Some((_, token)) = self.places.iter().find(|(of, _)| *of == showtime) else { return Ok(None) };
         let verified = verify_cookie(app, token, false).await?;
-        Ok(verified.filter(|v| matches!(v.caller.grant, Grant::Place { showtime: of, .. } if of == showtime)))
+        Ok(verified.filter(|v| matches!(v.caller.grant, Grant::DeviceLink { showtime: of, .. } if of == showtime)))
     }
 
     /// The caller in a showtime that the path does not name.

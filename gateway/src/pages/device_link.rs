@@ -107,7 +107,7 @@ async fn verify_link(app: &AppState, secret: &str) -> Result<(ShowtimeId, Verifi
         _ => error.into(),
     })?;
     match verified.caller.grant {
-        Grant::Place { showtime, .. } => Ok((showtime, verified, token)),
+        Grant::DeviceLink { showtime, .. } => Ok((showtime, verified, token)),
         _ => Err(Problem::new(Code::NotFound, "invalid link")),
     }
 }

@@ -159,7 +159,7 @@ impl Visit {
         let cookie = session::guest_cookie(&self.app, user).await?;
         self.add_cookie(cookie);
         let grant = Grant::Access { role: Role::Guest, organisation: None };
-        let caller = Caller { by_cookie: true, ..Caller::plain(user, grant, true) };
+        let caller = Caller { by_cookie: true, ..Caller::without_staff_role(user, grant, true) };
         self.caller = Some(caller);
         Ok(caller)
     }

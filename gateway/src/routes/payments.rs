@@ -47,7 +47,7 @@ pub(super) async fn pay(
                 app.payments.start_hosted_payment(caller, id, &key).await?;
             let (status, redirect_url) = match stage {
                 PaymentStage::Finished(outcome) => {
-                    return paid_response(&CardPaymentResult { payment, outcome, loaded: here });
+                    return paid_response(&CardPaymentResult { payment, outcome, order_with_showtime: here });
                 }
                 PaymentStage::Redirect(path) if path.starts_with('/') => {
                     (PaymentProgress::RequiresAction, Some(app.ctx.site().url(&path)))
@@ -73,7 +73,7 @@ pub(super) async fn pay(
 }
 
 fn paid_response(
-    CardPaymentResult { payment, outcome, loaded: here }: &CardPaymentResult,
+    CardPaymentResult { payment, outcome, order_with_showtime: here }: &CardPaymentResult,
 ) -> Result<Response, Problem> {
     let body = PaidBody {
         payment_id: payment.to_string(),

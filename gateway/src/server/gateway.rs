@@ -167,7 +167,7 @@ impl Gateway {
 
     /// Allows these non-public hosts as webhook targets. Relays need the same setting.
     pub fn with_webhook_hosts(self, hosts: vestibule_notifications::PrivateHostAllowlist) -> Self {
-        self.app.notifications.own_hosts.get_or_init(|| hosts);
+        self.app.notifications.private_host_allowlist.get_or_init(|| hosts);
         self
     }
 

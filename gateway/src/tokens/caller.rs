@@ -43,12 +43,12 @@ pub(crate) enum Grant {
     /// The user's identity and role.
     Access { role: Role, organisation: Option<OrganisationId> },
     /// Ownership of a queue ticket. `position` is the log index of the join.
-    Ticket { showtime: ShowtimeId, number: TicketNumber, position: u64 },
+    Ticket { showtime: ShowtimeId, number: TicketNumber, log_index: u64 },
     /// This ticket was admitted.
     Admission { showtime: ShowtimeId, number: TicketNumber },
     /// Access from another device to the user's holdings in one showtime. `position` is a log index at which the user
     /// had joined.
-    Place { showtime: ShowtimeId, position: u64 },
+    DeviceLink { showtime: ShowtimeId, log_index: u64 },
 }
 
 /// The organisations that a staff member may act for.
@@ -57,12 +57,12 @@ pub(crate) enum Staff {
     /// One organisation.
     Of(OrganisationId),
     /// All organisations.
-    OfAll,
+    AllOrganisations,
 }
 
 impl Caller {
     /// A non-staff caller, authenticated only by a token signature.
-    pub(crate) fn plain(user: UserId, grant: Grant, is_guest: bool) -> Self {
+    pub(crate) fn without_staff_role(user: UserId, grant: Grant, is_guest: bool) -> Self {
         Self { user, grant, is_guest, staff: None, by_cookie: false, via: AuthSource::Token, scopes: Scopes::default() }
     }
 
@@ -97,7 +97,7 @@ impl Caller {
     }
 
     pub(crate) fn is_staff_of(&self, organisation: OrganisationId) -> bool {
-        self.staff.is_some_and(|staff| staff == Staff::OfAll || staff == Staff::Of(organisation))
+        self.staff.is_some_and(|staff| staff == Staff::AllOrganisations || staff == Staff::Of(organisation))
     }
 
     /// Requires an access, admission or place token; a ticket token is not enough. Also check
@@ -107,7 +107,7 @@ impl Caller {
             _ if matches!(self.via, AuthSource::Key(_)) => {
                 Err(ServiceError::WrongToken("an API key cannot buy: get a buyer token from POST /buyers"))
             }
-            Grant::Access { .. } | Grant::Admission { .. } | Grant::Place { .. } => Ok(self.user),
+            Grant::Access { .. } | Grant::Admission { .. } | Grant::DeviceLink { .. } => Ok(self.user),
             Grant::Ticket { .. } => Err(ServiceError::WrongToken("a ticket token is only valid for its queue ticket")),
         }
     }
@@ -116,7 +116,7 @@ impl Caller {
     pub(crate) fn restricted_to(&self) -> Option<ShowtimeId> {
         match self.grant {
             Grant::Access { .. } => None,
-            Grant::Ticket { showtime, .. } | Grant::Admission { showtime, .. } | Grant::Place { showtime, .. } => {
+            Grant::Ticket { showtime, .. } | Grant::Admission { showtime, .. } | Grant::DeviceLink { showtime, .. } => {
                 Some(showtime)
             }
         }
@@ -131,8 +131,8 @@ impl Caller {
     pub(crate) fn holder_of(&self, ticket: TicketId) -> Result<UserId, ServiceError> {
         match self.grant {
             Grant::Access { .. } => Ok(self.user),
-            Grant::Place { showtime, .. } if showtime == ticket.showtime => Ok(self.user),
-            Grant::Place { .. } => Err(no_such_ticket()),
+            Grant::DeviceLink { showtime, .. } if showtime == ticket.showtime => Ok(self.user),
+            Grant::DeviceLink { .. } => Err(no_such_ticket()),
             Grant::Ticket { showtime, number, .. } | Grant::Admission { showtime, number } => {
                 if (TicketId { showtime, number }) == ticket { Ok(self.user) } else { Err(no_such_ticket()) }
             }

@@ -67,7 +67,7 @@ pub(crate) struct Claims {
 pub(super) fn jti_prefix(caller: Caller) -> String {
     match caller.staff.filter(|_| caller.via == AuthSource::Token) {
         Some(Staff::Of(organisation)) => format!("{STAFF}{organisation}-"),
-        Some(Staff::OfAll) => format!("{STAFF}-"),
+        Some(Staff::AllOrganisations) => format!("{STAFF}-"),
         None => if caller.is_guest { GUEST } else { "" }.to_owned(),
     }
 }

@@ -233,7 +233,7 @@ impl Tokens {
         let Some(verified) = verified.ok().filter(|verified| self.config.guests || !verified.caller.is_guest) else {
             return Ok(None);
         };
-        let (Grant::Ticket { showtime, .. } | Grant::Place { showtime, .. }) = verified.caller.grant else {
+        let (Grant::Ticket { showtime, .. } | Grant::DeviceLink { showtime, .. }) = verified.caller.grant else {
             return Ok(None);
         };
         let schedule = self.cluster.showtime_schedule(showtime, Consistency::AppliedMin(0)).await?;

@@ -63,7 +63,7 @@ impl KeyRing {
         let number = TicketNumber(u32::from_be_bytes(take_bytes(&mut payload)?).into());
         let position = u64::from_be_bytes(take_bytes(&mut payload)?);
         let until = Timestamp(u64::from(u32::from_be_bytes(take_bytes(&mut payload)?)) * MINUTE);
-        let owner = Caller::plain(user, Grant::Place { showtime, position }, is_guest);
+        let owner = Caller::without_staff_role(user, Grant::DeviceLink { showtime, log_index: position }, is_guest);
         let ticket = TicketId { showtime, number };
         Some((PlaceGrant { owner, ticket, position, starts_at: Timestamp::default() }, until))
     }

@@ -82,7 +82,7 @@ mod tests {
 
     fn valid_from_1000_to_2000() -> Verified {
         let grant = Grant::Access { role: Role::Guest, organisation: None };
-        let caller = Caller::plain(UserId(7), grant, true);
+        let caller = Caller::without_staff_role(UserId(7), grant, true);
         Verified {
             caller,
             issued_at: 1_000,

@@ -178,11 +178,11 @@ fn caller_from_claims(claims: &Claims, algorithm: KeyAlgorithm) -> Result<Caller
         (TICKET, KeyAlgorithm::Ed25519) => {
             let (showtime, number) = ticket().ok_or(TokenError::Malformed)?;
             let position = claims.position.ok_or(TokenError::Malformed)?;
-            Grant::Ticket { showtime, number, position }
+            Grant::Ticket { showtime, number, log_index: position }
         }
         (PLACE, KeyAlgorithm::Ed25519) => {
             let (showtime, _) = ticket().ok_or(TokenError::Malformed)?;
-            Grant::Place { showtime, position: claims.position.ok_or(TokenError::Malformed)? }
+            Grant::DeviceLink { showtime, log_index: claims.position.ok_or(TokenError::Malformed)? }
         }
         (ADMISSION, KeyAlgorithm::Ed25519) => {
             let (showtime, number) = ticket().ok_or(TokenError::Malformed)?;
@@ -202,10 +202,10 @@ fn caller_from_claims(claims: &Claims, algorithm: KeyAlgorithm) -> Result<Caller
     let staff = match grant {
         // The membership is looked up in the directory later.
         Grant::Access { role: Role::Staff, .. } if via != AuthSource::Token => None,
-        Grant::Access { role: Role::Admin, .. } => Some(Staff::OfAll),
+        Grant::Access { role: Role::Admin, .. } => Some(Staff::AllOrganisations),
         Grant::Access { role: Role::Organizer | Role::Staff, organisation } => organisation.map(Staff::Of),
         Grant::Access { .. } => None,
-        Grant::Ticket { .. } | Grant::Admission { .. } | Grant::Place { .. } => parse_staff(&claims.jti),
+        Grant::Ticket { .. } | Grant::Admission { .. } | Grant::DeviceLink { .. } => parse_staff(&claims.jti),
     };
     Ok(Caller { user, grant, is_guest, staff, by_cookie: false, via, scopes })
 }
@@ -236,7 +236,7 @@ fn parse_role(name: &str) -> Option<Role> {
 /// Parses the staff organisation from a `jti`.
 fn parse_staff(jti: &str) -> Option<Staff> {
     let (organisation, _) = jti.strip_prefix(STAFF)?.split_once('-')?;
-    if organisation.is_empty() { Some(Staff::OfAll) } else { organisation.parse().ok().map(Staff::Of) }
+    if organisation.is_empty() { Some(Staff::AllOrganisations) } else { organisation.parse().ok().map(Staff::Of) }
 }
 
 fn decode_segment<T: serde::de::DeserializeOwned>(encoded: &str) -> Result<T, TokenError> {

@@ -144,7 +144,7 @@ async fn cors_allows_configured_origins() {
     let status = format!("/api/v1/showtimes/{}/queue", plain.showtime(json!({"opensAt": OPEN})).await);
     let world =
         plain.another_gateway_configured(|gateway| gateway.with_cors_origins(&["https://Shop.example:443/"]).unwrap());
-    let ask = async |world: &World, method: &str, path: &str, origin: &str| {
+    let request = async |world: &World, method: &str, path: &str, origin: &str| {
         let call = world.plain(method, path).header("origin", origin).header("access-control-request-method", "POST");
         let answer = call.send().await;
         assert_eq!(answer.header("access-control-allow-credentials"), "");
@@ -154,13 +154,13 @@ async fn cors_allows_configured_origins() {
     // The second status request takes the fast path, which bypasses the router.
     for path in [&*status, &status, "/api/v1/orders/order_1", "/api/v1/nothing", "/.well-known/jwks.json"] {
         let (ours, other) =
-            (ask(&world, "GET", path, SHOP).await, ask(&world, "GET", path, "https://evil.example").await);
+            (request(&world, "GET", path, SHOP).await, request(&world, "GET", path, "https://evil.example").await);
         assert_eq!((allowed(&ours), allowed(&other)), (SHOP.to_owned(), String::new()), "{path}");
         assert!(ours.header("access-control-expose-headers").contains("Retry-After"));
         assert!(ours.header("vary").ends_with("Origin") && other.header("vary").ends_with("Origin"), "{path}");
     }
-    assert_eq!(ask(&world, "GET", &status, SHOP).await.header("vary"), "Accept-Encoding, Origin");
-    let preflight = ask(&world, "OPTIONS", "/api/v1/orders", SHOP).await;
+    assert_eq!(request(&world, "GET", &status, SHOP).await.header("vary"), "Accept-Encoding, Origin");
+    let preflight = request(&world, "OPTIONS", "/api/v1/orders", SHOP).await;
     assert_eq!((preflight.status.as_u16(), &*allowed(&preflight)), (204, SHOP));
     assert!(preflight.header("access-control-allow-headers").contains("Idempotency-Key"));
     for (world, method, path, origin) in [
@@ -168,7 +168,7 @@ async fn cors_allows_configured_origins() {
         (&world, "GET", "/", SHOP),
         (&plain, "GET", &status, SHOP),
     ] {
-        assert_eq!(allowed(&ask(world, method, path, origin).await), "", "{path}");
+        assert_eq!(allowed(&request(world, method, path, origin).await), "", "{path}");
     }
     for wrong in ["*", "null", "https://*.example", "https://shop.example/app"] {
         assert_eq!(plain.gateway.clone().with_cors_origins(&[wrong]).err().unwrap().code, "invalid_cors_origin");

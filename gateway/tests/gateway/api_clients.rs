@@ -46,7 +46,7 @@ async fn client_discovers_token_endpoint_and_gets_key_scopes() {
     let (world, (id, key)) = (&fixture.world, fixture.api_key(json!({"scopes": ["reports", "orders"]})).await);
     let found = world.plain("GET", "/.well-known/openid-configuration").send().await.json();
     assert_eq!(found["issuer"], SITE);
-    let ask = async |secret: &str, form: &'static str| {
+    let request = async |secret: &str, form: &'static str| {
         let call = world.plain("POST", text(&found["token_endpoint"]).strip_prefix(SITE).unwrap());
         let call = call.header("authorization", &format!("Basic {}", BASE64_STANDARD.encode(format!("{id}:{secret}"))));
         call.header("content-type", "application/x-www-form-urlencoded").body(form).send().await.json()
@@ -60,9 +60,9 @@ async fn client_discovers_token_endpoint_and_gets_key_scopes() {
     for ((secret, form), error) in
         wrong.into_iter().zip(["invalid_client", "unsupported_grant_type", "invalid_scope", "invalid_grant"])
     {
-        assert_eq!(ask(secret, form).await["error"], error);
+        assert_eq!(request(secret, form).await["error"], error);
     }
-    let token = text(&ask(&key, "grant_type=client_credentials&scope=orders").await["access_token"]);
+    let token = text(&request(&key, "grant_type=client_credentials&scope=orders").await["access_token"]);
     assert_eq!(jsonwebtoken::dangerous::insecure_decode::<serde_json::Value>(&token).unwrap().claims["iss"], SITE);
     // The second gateway has no public URL configured.
     let other = world.another_gateway();

@@ -469,10 +469,10 @@ async fn free_order_needs_no_payment() {
     let body = json!({"holdId": hold["holdId"], "email": "ann@example.org"});
     // The gateway fails between placing the order and completing it. A retry completes it.
     *world.cluster.injected_fault.lock() = Some((1, InjectedFault::LostCommand));
-    let ask = async || world.post("/orders").token(&ann).key("b").json(body.clone()).send().await;
-    ask().await.expect_problem(503, "outcome_unknown");
+    let request = async || world.post("/orders").token(&ann).key("b").json(body.clone()).send().await;
+    request().await.expect_problem(503, "outcome_unknown");
     for _ in 0..2 {
-        let order = ask().await.expect(StatusCode::CREATED);
+        let order = request().await.expect(StatusCode::CREATED);
         assert_eq!((&order["state"], &order["total"]), (&json!("completed"), &support::eur(0)));
     }
     assert_eq!(world.actual_seats(&showtime)["counts"]["sold"], 1);

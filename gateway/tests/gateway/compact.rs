@@ -121,11 +121,11 @@ async fn venue_with_60_000_seats_encodes_compactly() {
     let plan: Value = serde_json::from_str(&plan::arena(60_000).unwrap()).unwrap();
     let (venue, showtime) = on_sale(&world, plan).await;
     let (map, seats) = (format!("/venues/{venue}/seatmap"), format!("/showtimes/{showtime}/seats"));
-    let ask = async |path: &str, accept: &str| {
+    let request = async |path: &str, accept: &str| {
         decompress(&world.get(path).header("accept", accept).header("accept-encoding", "gzip, br").send().await)
     };
 
-    let (compact_map, map_len) = ask(&map, MAP).await;
+    let (compact_map, map_len) = request(&map, MAP).await;
     let (full_map, labels) = full(&compact_map);
     assert_eq!(full_map, world.get(&map).send().await.expect(StatusCode::OK));
 
@@ -146,7 +146,7 @@ async fn venue_with_60_000_seats_encodes_compactly() {
     while world.get(&seats).send().await.json()["counts"]["blocked"] != taken.len() {
         tokio::task::yield_now().await;
     }
-    let (compact_seats, seats_len) = ask(&seats, SEATS).await;
+    let (compact_seats, seats_len) = request(&seats, SEATS).await;
     let full_seats = world.get(&seats).send().await.expect(StatusCode::OK);
     assert_eq!(states(&compact_seats, &labels), full_seats["states"]);
     for name in ["showtimeId", "history", "sequence", "since", "counts", "areas"] {
@@ -181,19 +181,19 @@ async fn representations_are_negotiated_and_have_distinct_etags() {
     let theatre: Value = serde_json::from_str(&plan::theatre()).unwrap();
     let (venue, showtime) = on_sale(&world, theatre).await;
     let path = format!("/venues/{venue}/seatmap");
-    let ask = async |accept: &str, encoding: &str, tag: &str| {
+    let request = async |accept: &str, encoding: &str, tag: &str| {
         let call = world.get(&path).header("accept", accept).header("accept-encoding", encoding);
         call.header("if-none-match", tag).send().await
     };
     let mut tags = Vec::new();
     for (accept, media) in [("*/*", "application/json"), (MAP, MAP)] {
         for (encoding, encoded) in [("identity", ""), ("gzip", "gzip")] {
-            let answer = ask(accept, encoding, "\"none\"").await;
+            let answer = request(accept, encoding, "\"none\"").await;
             assert_eq!((answer.status, answer.header("content-type")), (StatusCode::OK, media));
             assert_eq!(answer.header("content-encoding"), encoded);
             assert_eq!(answer.header("vary"), "Accept, Accept-Encoding");
             let tag = answer.header("etag").to_owned();
-            let again = ask(accept, encoding, &tag).await;
+            let again = request(accept, encoding, &tag).await;
             assert_eq!((again.status, again.body.len(), again.header("etag")), (StatusCode::NOT_MODIFIED, 0, &*tag));
             assert_eq!(again.header("content-encoding"), "");
             assert!(!tags.contains(&tag), "{tag} names two things");

@@ -41,14 +41,14 @@ async fn draft_is_private_to_its_organisation() {
     let path = format!("/showtimes/{id}");
 
     for stranger in [None, Some(&guest), Some(&other)] {
-        let ask = |path: &str| match stranger {
+        let request = |path: &str| match stranger {
             Some(token) => world.get(path).token(token),
             None => world.get(path),
         };
-        ask(&path).send().await.expect_problem(404, "no_such_showtime");
-        ask(&event).send().await.expect_problem(404, "no_such_event");
+        request(&path).send().await.expect_problem(404, "no_such_showtime");
+        request(&event).send().await.expect_problem(404, "no_such_event");
         for list in ["/events", "/events?q=hamlet"] {
-            assert_eq!(ask(list).send().await.expect(StatusCode::OK)["items"], json!([]));
+            assert_eq!(request(list).send().await.expect(StatusCode::OK)["items"], json!([]));
         }
     }
     let mut buyer = Browser::new(&world);

@@ -273,17 +273,17 @@ async fn api_key_is_shown_once_and_supports_handover_and_oauth() {
     send(&mut buyer, &[], "Hamlet").await;
 
     let (mut ann, challenge) = (registered(&fixture, "ann@example.org").await, provider::challenge_of("verifier"));
-    let ask = format!(
+    let request = format!(
         "/account/authorize?response_type=code&scope=openid&client_id={id}&redirect_uri={back}&code_challenge={challenge}&code_challenge_method=S256"
     );
     for (typed, answer) in [(&[("refuse", "1")][..], "?error=access_denied"), (&[], "?code=")] {
-        assert_page_contains(&mut ann, &ask, "The program “Shop” of Theatre Royal").await;
+        assert_page_contains(&mut ann, &request, "The program “Shop” of Theatre Royal").await;
         send(&mut ann, typed, "http-equiv=\"refresh\"").await;
         assert!(ann.page.link(back).contains(answer));
     }
     send(&mut organisation, &[("do", "remove"), ("id", &id)], "No keys yet").await;
     fixture.world.advance(5 * SECOND).await;
-    assert!((400..500).contains(&ann.open(&ask).await.status));
+    assert!((400..500).contains(&ann.open(&request).await.status));
 }
 
 #[tokio::test(start_paused = true)]

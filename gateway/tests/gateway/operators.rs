@@ -43,7 +43,7 @@ async fn cluster_routes_require_operator() {
     for right in rights().into_iter().filter(|right| right.who == Who::Admin) {
         let path = right.path.replace("{id}", "2").replace("{sink}", "sms").replace("{organisation}", &organisation);
         let name = format!("{} {}", right.method, right.path);
-        let ask = async |token: Option<&str>| {
+        let request = async |token: Option<&str>| {
             let call = world.plain(right.method, &path);
             let call = if let Some(token) = token { call.token(token) } else { call };
             let call = match (right.method, right.path) {
@@ -70,12 +70,12 @@ async fn cluster_routes_require_operator() {
             };
             call.send().await
         };
-        assert_eq!(ask(None).await.status, StatusCode::UNAUTHORIZED, "{name} without a token");
+        assert_eq!(request(None).await.status, StatusCode::UNAUTHORIZED, "{name} without a token");
         for other in [&guest, &organiser] {
-            let refused = ask(Some(other)).await;
+            let refused = request(Some(other)).await;
             assert_eq!((refused.status, refused.code().as_str()), (StatusCode::FORBIDDEN, "wrong_role"), "{name}");
         }
-        let answer = ask(Some(&admin)).await;
+        let answer = request(Some(&admin)).await;
         // This test has no accounts and no relay, so these errors also mean that access was granted.
         let is_let_in = answer.status.as_u16() < 400 || ["no_such_user", "not_relayed"].contains(&&*answer.code());
         assert!(is_let_in, "{name}: {}", answer.line());
@@ -183,7 +183,7 @@ async fn node_is_drained_and_reactivated() {
 async fn invalid_change_is_refused_with_reason() {
     let world = world(3, true);
     let token = world.gateway.admin_token().await.unwrap();
-    let ask = async |method, path: &str, body: Value| {
+    let request = async |method, path: &str, body: Value| {
         let call = world.call(method, path).token(&token);
         let answer = if body.is_null() { call } else { call.json(body) }.send().await;
         (answer.status.as_u16(), answer.code(), answer.json())
@@ -199,7 +199,7 @@ async fn invalid_change_is_refused_with_reason() {
         ("POST", "/admin/groups/x/transfer", json!({"to": 1}), 404, "no_such_group", ("", Value::Null)),
         ("POST", "/admin/groups/g1/transfer", json!({"to": 9}), 409, "not_done", ("", Value::Null)),
     ] {
-        let (found, name, answer) = ask(method, path, body).await;
+        let (found, name, answer) = request(method, path, body).await;
         assert_eq!((found, name.as_str()), (status, code), "{method} {path}: {answer}");
         assert!(member.0.is_empty() || answer[member.0] == member.1, "{method} {path}: {answer}");
     }

@@ -213,7 +213,7 @@ async fn organisations_are_isolated() {
             .replace("{delivery}", &text(&delivery["deliveryId"]));
         assert!(!path.contains('{'), "{path}: no value for this path parameter");
         let name = format!("{} {}", right.method, right.path);
-        let ask = async |token: Option<&str>| {
+        let request = async |token: Option<&str>| {
             let mut call = world.plain(right.method, &path);
             if let Some(token) = token {
                 call = call.token(token).key(&format!("{name} {}", &token[token.len() - 8..]));
@@ -228,17 +228,17 @@ async fn organisations_are_isolated() {
                 body => call.json(body).send().await.status,
             }
         };
-        assert_eq!(ask(None).await, StatusCode::UNAUTHORIZED, "{name} without a token");
-        assert_eq!(ask(Some(&guest)).await, StatusCode::FORBIDDEN, "{name} as a guest");
+        assert_eq!(request(None).await, StatusCode::UNAUTHORIZED, "{name} without a token");
+        assert_eq!(request(Some(&guest)).await, StatusCode::FORBIDDEN, "{name} as a guest");
         // Paths without an id create something new, or list the caller's own.
-        let status = ask(Some(&other)).await;
+        let status = request(Some(&other)).await;
         if right.path.replace("{kind}/{language}", "").contains('{') || path.ends_with("/showtimes") {
             assert!(
                 [StatusCode::FORBIDDEN, StatusCode::NOT_FOUND].contains(&status),
                 "{name} of another organisation: {status}"
             );
         }
-        let status = ask(Some(&own)).await;
+        let status = request(Some(&own)).await;
         assert!(
             ![StatusCode::UNAUTHORIZED, StatusCode::FORBIDDEN, StatusCode::NOT_FOUND].contains(&status),
             "{name}: {status}"

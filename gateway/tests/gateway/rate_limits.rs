@@ -65,24 +65,24 @@ async fn rate_limit_applies_per_ip() {
 #[tokio::test(start_paused = true)]
 async fn forwarded_ip_counts_only_from_trusted_proxies() {
     let world = World::new().with_rate_limit(20, &["10.0.0.0/8", "::1"]);
-    let ask = async |peer: &str, header: &str, name: &str| {
+    let request = async |peer: &str, header: &str, name: &str| {
         world.post("/auth/guest").header(header, name).from(peer).send().await.status.as_u16()
     };
     // The limit is shared across the trusted proxies.
     let mut asked = Vec::new();
     for proxy in ["10.0.0.1", "10.0.0.2", "::1"] {
-        asked.push(ask(proxy, "x-forwarded-for", "1.2.3.4, 203.0.113.7").await);
+        asked.push(request(proxy, "x-forwarded-for", "1.2.3.4, 203.0.113.7").await);
     }
     assert_eq!(asked, [201, 201, 429]);
-    assert_eq!(ask("10.0.0.1", "x-forwarded-for", "203.0.113.7, 203.0.113.8").await, 201);
-    assert_eq!(ask("10.0.0.1", "forwarded", "for=203.0.113.77;proto=https").await, 201);
+    assert_eq!(request("10.0.0.1", "x-forwarded-for", "203.0.113.7, 203.0.113.8").await, 201);
+    assert_eq!(request("10.0.0.1", "forwarded", "for=203.0.113.77;proto=https").await, 201);
     // Without a forwarding header, as in the proxy's own health check, clients cannot be distinguished.
     for _ in 0..10 {
         world.post("/auth/guest").from("10.0.0.1").send().await.expect(StatusCode::CREATED);
     }
     // Forwarding headers from untrusted peers can be spoofed.
-    let claims = [ask(OTHERS, "x-forwarded-for", "1.1.1.1").await, ask(OTHERS, "x-forwarded-for", "1.1.1.2").await];
-    assert_eq!((claims, ask(OTHERS, "x-forwarded-for", "1.1.1.3").await), ([201, 201], 429));
+    let claims = [request(OTHERS, "x-forwarded-for", "1.1.1.1").await, request(OTHERS, "x-forwarded-for", "1.1.1.2").await];
+    assert_eq!((claims, request(OTHERS, "x-forwarded-for", "1.1.1.3").await), ([201, 201], 429));
 }
 
 #[tokio::test]
@@ -143,8 +143,8 @@ async fn cookie_renewals_are_staggered() {
     let cookie = format!("__Host-session={}", ann.cookies["__Host-session"]);
     let day = Duration::from_secs(24 * 60 * 60);
     let renewed = async |count: usize| {
-        let ask = || world.plain("GET", "/").header("accept", "text/html").header("cookie", &cookie).send();
-        let answers = futures::future::join_all((0..count).map(|_| ask())).await;
+        let request = || world.plain("GET", "/").header("accept", "text/html").header("cookie", &cookie).send();
+        let answers = futures::future::join_all((0..count).map(|_| request())).await;
         answers.iter().filter(|answer| answer.header("set-cookie").starts_with("__Host-session=")).count()
     };
     world.jump(day * 201);

@@ -58,9 +58,9 @@ async fn shared_response_is_identical_until_data_changes() {
         world.get(&format!("/showtimes/{showtime}")).send().await.json()["eventId"].as_str().unwrap().to_owned();
     let (organiser, page) = (world.organizer().await, format!("/events/{event}"));
     for (path, title) in [("/", "First"), (&page, "Second"), ("/api/v1/events", "Third")] {
-        let ask = async |encoding| world.plain("GET", path).header("accept-encoding", encoding).send().await;
+        let request = async |encoding| world.plain("GET", path).header("accept-encoding", encoding).send().await;
         let change = json!({"title": title, "description": "Long enough to be compressed. ".repeat(30)});
-        let before = ask("identity").await;
+        let before = request("identity").await;
         world
             .call("PATCH", &format!("/events/{event}"))
             .token(&organiser)
@@ -68,7 +68,7 @@ async fn shared_response_is_identical_until_data_changes() {
             .send()
             .await
             .expect(StatusCode::OK);
-        let (plain, gzip, again) = (ask("identity").await, ask("gzip").await, ask("gzip").await);
+        let (plain, gzip, again) = (request("identity").await, request("gzip").await, request("gzip").await);
         let says = |body: &[u8]| String::from_utf8_lossy(body).contains(title);
         assert_eq!((says(&before.body), says(&plain.body)), (false, true), "{path}");
         assert_eq!((gzip.header("content-encoding"), gzip.body.as_ptr()), ("gzip", again.body.as_ptr()), "{path}");

@@ -167,7 +167,7 @@ async fn client_redeems_code_once_for_verifiable_identity() {
     let (id, key) = fixture.api_key(json!({"scopes": ["openid"], "redirectUris": [BACK]})).await;
     let found = world.plain("GET", "/.well-known/openid-configuration").send().await.json();
     let path = |name: &str| text(&found[name]).strip_prefix(SITE).unwrap().to_owned();
-    let ask = |back: &str| {
+    let request = |back: &str| {
         let (path, challenge) = (path("authorization_endpoint"), challenge_of("verifier"));
         format!(
             "{path}?response_type=code&scope=openid+email&client_id={id}&redirect_uri={back}&state=s&nonce=n\
@@ -175,8 +175,8 @@ async fn client_redeems_code_once_for_verifiable_identity() {
         )
     };
     let mut browser = by_password(world, "ann@example.org").await;
-    assert!((400..500).contains(&browser.open(&ask(&format!("{BACK}/"))).await.status));
-    browser.open(&ask(BACK)).await;
+    assert!((400..500).contains(&browser.open(&request(&format!("{BACK}/"))).await.status));
+    browser.open(&request(BACK)).await;
     send(&mut browser, &[]).await;
     let back = parameters(&browser.page.link(BACK));
     assert_eq!([&back["state"], &back["iss"]], ["s", SITE]);

@@ -352,9 +352,9 @@ async fn gateways_share_keys_and_publish_jwks() {
     assert!(list("id_token_signing_alg_values_supported").contains(&"RS256"));
     // Both endpoints exist. With no clients registered, neither redirects.
     let path = |name: &str| openid[name].as_str().unwrap().strip_prefix("http://localhost").unwrap().to_owned();
-    let ask =
+    let request =
         format!("{}?response_type=code&client_id=x&redirect_uri=https://x.example/", path("authorization_endpoint"));
-    world.get(&ask).send().await.expect_problem(400, "unauthorized_client");
+    world.get(&request).send().await.expect_problem(400, "unauthorized_client");
     let answer = world.post(&path("token_endpoint")).body("grant_type=authorization_code&code=1").send().await;
     assert_eq!(answer.expect_problem(401, "invalid_client")["error"], "invalid_client");
 

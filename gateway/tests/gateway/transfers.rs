@@ -78,11 +78,11 @@ async fn buyer_gets_instructions_and_staff_confirm_transfer() {
     let shop = shop().await;
     let order = shop.order("A-1").await;
     shop.pay(&order, "card").await.expect_problem(403, "no_payment_provider");
-    let told = shop.choose_transfer(&order).await;
-    let reference = text(&told["reference"]);
-    assert!(reference.starts_with("RF") && told["amount"] == eur(5_000), "{told}");
+    let reported = shop.choose_transfer(&order).await;
+    let reference = text(&reported["reference"]);
+    assert!(reference.starts_with("RF") && reported["amount"] == eur(5_000), "{reported}");
     let code = format!("BCD\n002\n1\nSCT\n\nTheatre Royal Ltd\nDE89370400440532013000\nEUR50.00\n\n{reference}");
-    assert_eq!(told["code"], code);
+    assert_eq!(reported["code"], code);
 
     shop.run(10 * DAY, DAY).await;
     shop.world.cluster.restore(shop.world.cluster.back_up(), 1);
@@ -108,7 +108,7 @@ async fn a_transfer_after_the_deadline_buys_free_seats_or_is_owed() {
     assert_eq!(shop.get_order(&late).await["state"], "pendingPayment");
     shop.until(&late, "state", "expired").await;
     shop.order("B-1").await;
-    let [first, second] = references.map(|told| text(&told["reference"]));
+    let [first, second] = references.map(|reported| text(&reported["reference"]));
     let loaded = load(&shop, &statements(&[(50, &first), (50, &second)])[2]).await;
     assert_eq!(lines(&loaded, &["/result"]), ["paid", "toReturn"]);
     assert_eq!(

@@ -65,8 +65,8 @@ async fn endpoint_gets_own_events_signed_and_in_order() {
 
     let deliveries = format!("{}/deliveries", endpoint.path);
     let log = fixture.read(&deliveries).await["items"].clone();
-    let told = ["orders.completed true it answered 200", "orders.created true it answered 200"];
-    assert_eq!(lines(&log, &["/type", "/delivered", "/result"]), told);
+    let reported = ["orders.completed true it answered 200", "orders.created true it answered 200"];
+    assert_eq!(lines(&log, &["/type", "/delivered", "/result"]), reported);
     assert_eq!(log[1]["eventId"], requests[0].header("webhook-id"));
     let replay = format!("{deliveries}/{}/replay", text(&log[1]["deliveryId"]));
     fixture.staff("POST", &replay, Value::Null).await.expect(StatusCode::ACCEPTED);

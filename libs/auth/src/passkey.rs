@@ -48,11 +48,11 @@ pub fn decode(text: &str) -> Option<Vec<u8>> {
     BASE64_URL_SAFE_NO_PAD.decode(Some(text).filter(|text| text.len() <= LEN_MAX)?).ok()
 }
 
-fn cbor(bytes: &mut &[u8]) -> Option<Vec<(Value, Value)>> {
+fn parse_cbor_map(bytes: &mut &[u8]) -> Option<Vec<(Value, Value)>> {
     ciborium::de::from_reader_with_recursion_limit::<Value, _>(bytes, 8).ok()?.into_map().ok()
 }
 
-fn member(map: &[(Value, Value)], name: impl Into<Value>) -> Option<&Value> {
+fn map_value(map: &[(Value, Value)], name: impl Into<Value>) -> Option<&Value> {
     let name = name.into();
     map.iter().find(|(other, _)| *other == name).map(|(_, value)| value)
 }
@@ -60,10 +60,10 @@ fn member(map: &[(Value, Value)], name: impl Into<Value>) -> Option<&Value> {
 impl Key {
     /// Parses a COSE key and advances `bytes` past it.
     fn read(bytes: &mut &[u8]) -> Option<Self> {
-        let map = cbor(bytes)?;
+        let map = parse_cbor_map(bytes)?;
         let (number, part) = (
-            |at: i8| i64::try_from(member(&map, at)?.as_integer()?).ok(),
-            |at: i8| member(&map, at)?.as_bytes().cloned(),
+            |at: i8| i64::try_from(map_value(&map, at)?.as_integer()?).ok(),
+            |at: i8| map_value(&map, at)?.as_bytes().cloned(),
         );
         Some(match (number(1)?, number(3)?, number(-1)) {
             (2, -7, Some(1)) => Self::Raw(&signature::ECDSA_P256_SHA256_ASN1, [vec![4], part(-2)?, part(-3)?].concat()),
@@ -77,8 +77,8 @@ impl Key {
 impl Ceremony<'_> {
     /// Verifies a registration response from `navigator.credentials.create`. The arguments are in base64url.
     pub fn verify_registration(self, client_data: &str, attestation: &str) -> Option<RegisteredCredential> {
-        let attestation = cbor(&mut &*decode(attestation)?)?;
-        let data = member(&attestation, "authData")?.as_bytes()?;
+        let attestation = parse_cbor_map(&mut &*decode(attestation)?)?;
+        let data = map_value(&attestation, "authData")?.as_bytes()?;
         let count = self.check("webauthn.create", &decode(client_data)?, data).filter(|_| data[32] & 0x40 != 0)?;
         // Skip the header and the AAGUID.
         let (id_len, rest) = data.get(37 + 16..)?.split_first_chunk()?;

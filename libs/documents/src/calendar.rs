@@ -114,7 +114,7 @@ fn push_folded(file: &mut String, line: &str) {
 mod tests {
     use super::*;
 
-    fn tempest() -> Appointment {
+    fn sample_appointment() -> Appointment {
         Appointment {
             uid: "1-0001@example.org".into(),
             sequence: 2,
@@ -135,28 +135,28 @@ mod tests {
             UID:1-0001@example.org\nDTSTAMP:20270101T000000Z\nDTSTART:20270313T193000Z\nDTEND:20270313T220000Z\n\
             SEQUENCE:2\nSTATUS:CONFIRMED\nSUMMARY:The Tempest\nLOCATION:Theatre Royal\\, Cork\n\
             URL:https://example.org/t?a=1,2\nEND:VEVENT\nEND:VCALENDAR\n";
-        assert_eq!(calendar(&tempest()), expected.replace('\n', "\r\n"));
+        assert_eq!(calendar(&sample_appointment()), expected.replace('\n', "\r\n"));
     }
 
     #[test]
     fn renders_cancellation_missing_end_and_clamped_year() {
-        let file = calendar(&Appointment { is_canceled: true, minutes: None, starts_millis: u64::MAX, ..tempest() });
+        let file = calendar(&Appointment { is_canceled: true, minutes: None, starts_millis: u64::MAX, ..sample_appointment() });
         assert!(file.contains("STATUS:CANCELLED") && file.contains("DTSTART:9999") && !file.contains("DTEND"));
     }
 
     #[test]
     fn values_cannot_inject_lines() {
         let bad = || "a\r\nX:1\rb\nc\0\u{b};\\\u{2028}".to_owned();
-        let file = calendar(&Appointment { uid: bad(), title: bad(), location: bad(), url: bad(), ..tempest() });
+        let file = calendar(&Appointment { uid: bad(), title: bad(), location: bad(), url: bad(), ..sample_appointment() });
         assert!(file.contains("SUMMARY:a\\nX:1\\nb\\nc\\;\\\\\\n\r\n"));
-        assert_eq!(file.lines().count(), calendar(&tempest()).lines().count());
+        assert_eq!(file.lines().count(), calendar(&sample_appointment()).lines().count());
         assert!(!file.replace("\r\n", "").contains(char::is_control));
     }
 
     #[test]
     fn long_lines_fold_between_characters() {
         let description = "Zoë 李🎭".repeat(50);
-        let file = calendar(&Appointment { description: description.clone(), ..tempest() });
+        let file = calendar(&Appointment { description: description.clone(), ..sample_appointment() });
         assert!(file.lines().all(|line| line.len() <= 75));
         assert!(file.replace("\r\n ", "").contains(&description));
     }

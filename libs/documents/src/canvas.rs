@@ -50,7 +50,7 @@ impl<'a> Canvas<'a> {
     /// Draws the code as one shape, since separate squares show hairlines between them.
     pub(crate) fn code(&mut self, code: &Code, (x, y): (f32, f32), module: f32, alternative: String) {
         let mut path = PathBuilder::new();
-        for (column, row, len) in code.bars() {
+        for (column, row, len) in code.dark_runs() {
             if let Some(bar) = Rect::from_xywh(column as f32, row as f32, len as f32, 1.0) {
                 path.push_rect(bar);
             }

@@ -127,7 +127,7 @@ impl Run {
     }
 
     /// Merges the next run into this one, if the two can be shaped together.
-    fn absorb(&mut self, next: &Self) -> bool {
+    fn try_merge(&mut self, next: &Self) -> bool {
         let is_same_typeface =
             self.typeface.zip(next.typeface).is_some_and(|(ours, theirs)| std::ptr::eq(ours, theirs));
         let is_same =
@@ -155,7 +155,7 @@ fn runs(text: &str, levels: &[Level], weight: Weight, fonts: Fonts) -> Vec<Run> 
             runs.push(Run { range, typeface, script, level });
         }
     }
-    runs.dedup_by(|next, run| run.absorb(next));
+    runs.dedup_by(|next, run| run.try_merge(next));
     runs
 }
 
@@ -166,7 +166,7 @@ fn typeface_for(text: &str, weight: Weight, fonts: Fonts) -> Option<&'static Typ
         return None;
     }
     let built_in = [weight, Weight::Regular].map(Typeface::built_in);
-    let found = built_in.into_iter().find(|typeface| letters.iter().all(|&letter| typeface.has(letter)));
+    let found = built_in.into_iter().find(|typeface| letters.iter().all(|&letter| typeface.covers(letter)));
     found.or_else(|| (fonts == Fonts::All).then(|| system_fonts::typeface_with(&letters, weight))?)
 }
 

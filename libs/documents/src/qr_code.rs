@@ -31,7 +31,7 @@ impl Code {
     }
 
     /// Returns each horizontal run of dark modules as column, row and length.
-    pub(crate) fn bars(&self) -> Vec<(usize, usize, usize)> {
+    pub(crate) fn dark_runs(&self) -> Vec<(usize, usize, usize)> {
         let mut bars = Vec::new();
         for (row, colours) in self.0.to_colors().chunks(self.modules()).enumerate() {
             let mut column = 0;
@@ -57,7 +57,7 @@ pub fn code_png(code: &str) -> Result<Vec<u8>, DocumentError> {
     let pixel = |module: usize| (module + QUIET_MODULES) * scale;
 
     let mut bits = vec![0xff_u8; row_len * side];
-    for (column, row, len) in code.bars() {
+    for (column, row, len) in code.dark_runs() {
         for y in pixel(row)..pixel(row + 1) {
             for x in pixel(column)..pixel(column + len) {
                 bits[y * row_len + x / 8] &= !(0x80 >> (x % 8));

@@ -38,7 +38,7 @@ struct SystemFont {
 pub(crate) fn typeface_with(letters: &[char], weight: Weight) -> Option<&'static Typeface> {
     let same = FONTS.iter().filter(|font| font.weight == weight);
     let other = FONTS.iter().filter(|font| font.weight != weight);
-    same.chain(other).filter(|font| letters.iter().all(|&letter| font.has(letter))).find_map(SystemFont::typeface)
+    same.chain(other).filter(|font| letters.iter().all(|&letter| font.covers(letter))).find_map(SystemFont::typeface)
 }
 
 impl SystemFont {
@@ -51,7 +51,7 @@ impl SystemFont {
         Some(Self { path: path.clone(), index: info.index, weight, coverage: letters, typeface: OnceLock::new() })
     }
 
-    fn has(&self, letter: char) -> bool {
+    fn covers(&self, letter: char) -> bool {
         let letter = u32::from(letter);
         let at = self.coverage.partition_point(|range| *range.end() < letter);
         self.coverage.get(at).is_some_and(|range| range.contains(&letter))

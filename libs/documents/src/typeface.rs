@@ -40,7 +40,7 @@ impl Typeface {
         }
     }
 
-    pub(crate) fn has(&self, letter: char) -> bool {
+    pub(crate) fn covers(&self, letter: char) -> bool {
         self.face.glyph_index(letter).is_some_and(|glyph| glyph.0 != 0)
     }
 

@@ -53,7 +53,7 @@ pub(crate) struct Show {
 pub(crate) struct Ticket {
     pub(crate) place: String,
     /// The label of a wheelchair space or companion seat.
-    pub(crate) mark: Option<String>,
+    pub(crate) accessibility_label: Option<String>,
     pub(crate) price: Option<String>,
     pub(crate) code: String,
 }
@@ -84,7 +84,7 @@ impl Show {
 }
 
 /// Formats an amount for a language.
-pub(crate) fn money(amount: Money, language: Language) -> String {
+pub(crate) fn format_money(amount: Money, language: Language) -> String {
     Words::of(language).money(&views::Money { amount: amount.amount, currency: amount.currency.to_string() })
 }
 
@@ -108,7 +108,7 @@ pub(crate) fn tickets(
         let mark = kind
             .map(|kind| words.word(if kind == SeatKind::Wheelchair { "pass-wheelchair" } else { "pass-companion" }));
         let price = info.terms.prices_of(bought.order.hold).get(usize::from(category.0));
-        Some(Ticket { place, mark, price: price.map(|price| money(*price, language)), code: pass.code? })
+        Some(Ticket { place, accessibility_label: mark, price: price.map(|price| format_money(*price, language)), code: pass.code? })
     };
     passes.into_iter().filter_map(ticket).collect()
 }
@@ -127,7 +127,7 @@ impl BookingDetails {
             };
             Ticket {
                 place: words.seat(&name),
-                mark: None,
+                accessibility_label: None,
                 price: Some(euros(4_500)),
                 code: format!("SAMPLE TICKET {seat}"),
             }
@@ -168,19 +168,19 @@ impl BookingDetails {
     }
 
     /// Converts a timestamp to the venue's time zone.
-    pub(crate) fn moment(&self, at: Timestamp) -> Moment {
+    pub(crate) fn local_time(&self, at: Timestamp) -> Moment {
         Moment { millis: i64::try_from(at.0).unwrap_or(i64::MAX), zone: self.show.zone.clone() }
     }
 
     /// The formatted start time.
     pub(crate) fn date(&self) -> String {
-        self.words().date(&self.moment(self.show.starts_at))
+        self.words().date(&self.local_time(self.show.starts_at))
     }
 
     /// When the doors open, as a sentence.
     pub(crate) fn doors_sentence(&self) -> Option<String> {
         let at = Timestamp(self.show.starts_at.0.saturating_sub(u64::from(self.show.doors?) * 60_000));
-        Some(self.words().say("email-doors", &[("clock", &self.words().clock(&self.moment(at)))]))
+        Some(self.words().say("email-doors", &[("clock", &self.words().clock(&self.local_time(at)))]))
     }
 
     /// The organisation's contact details, as a sentence.

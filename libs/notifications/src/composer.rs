@@ -3,7 +3,7 @@
 //! Events contain no names or addresses. A delayed email therefore goes to the order's current address, and an outdated
 //! one is not sent at all.
 
-use crate::booking_details::{self, BookingDetails, Show, money};
+use crate::booking_details::{self, BookingDetails, Show, format_money};
 use crate::email::{Email, EmailReason, PendingTransfer};
 use crate::email_template::{EmailKind, EmailTemplate};
 use crate::error::ComposeError;
@@ -119,7 +119,7 @@ impl Composer {
             show,
             name: bought.name.clone(),
             number: Some(order_number(order.order)),
-            paid: had_tickets.then(|| money(order.total, language)),
+            paid: had_tickets.then(|| format_money(order.total, language)),
             tickets: booking_details::tickets(passes, bought, &seating, &info, language),
             link: self.url(&format!("/t/{}?lang={}", keys.1.code(order.order, link), language.code())),
         })
@@ -168,7 +168,7 @@ impl Composer {
     ) -> Result<Option<EmailReason>, ComposeError> {
         let (show, is_unpaid) = (&booking.show, order.state == OrderState::PendingPayment);
         let back = |like| Some(refund_total(order, like)).filter(|it| it.amount > 0);
-        let written = |amount| money(amount, booking.language);
+        let written = |amount| format_money(amount, booking.language);
         let owed = || {
             let amount =
                 written(Money { amount: (order.total.amount - order.refund_due.amount).max(0), ..order.total });
@@ -254,7 +254,7 @@ impl Composer {
         let (words, short) = (booking.words(), booking.show.title.chars().take(40).collect::<String>());
         let text = words.say(
             "email-turn-short",
-            &[("show", &short), ("clock", &words.clock(&booking.moment(claim_by))), ("link", &link)],
+            &[("show", &short), ("clock", &words.clock(&booking.local_time(claim_by))), ("link", &link)],
         );
         let email = contact
             .email

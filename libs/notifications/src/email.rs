@@ -100,7 +100,7 @@ impl EmailReason {
     /// Returns the sentences that an organisation cannot customise, and the Fluent key of the button label.
     fn fixed_text(&self, booking: &BookingDetails) -> (Vec<String>, Option<&'static str>) {
         let (words, show) = (booking.words(), &booking.show);
-        let date = |at| words.date(&booking.moment(at));
+        let date = |at| words.date(&booking.local_time(at));
         let reason = (!show.reason.is_empty()).then(|| words.say("email-reason", &[("reason", &show.reason)]));
         let tickets = booking.has_tickets().then_some("email-open-tickets");
         let transfer = self.pending_transfer().map(|PendingTransfer { amount, pay_by, .. }| {
@@ -112,7 +112,7 @@ impl EmailReason {
             Self::Transfer(_) => (vec![transfer], None),
             Self::Lapsed => (vec![do_not_pay], None),
             Self::Turn { claim_by } => {
-                let clock = words.clock(&booking.moment(*claim_by));
+                let clock = words.clock(&booking.local_time(*claim_by));
                 (vec![Some(words.say("email-turn-by", &[("clock", &clock)]))], Some("email-open-place"))
             }
             Self::Moved(_) => {
@@ -160,7 +160,7 @@ impl Email {
             (EmailReason::Message(own), _) => (own.clone(), None),
             (_, kind) => {
                 let kind = kind.unwrap_or(EmailKind::Tickets);
-                let day = words.day(&booking.moment(show.starts_at));
+                let day = words.day(&booking.local_time(show.starts_at));
                 let head = words.say(&format!("email-{}-head", kind.name()), &[("day", &day)]);
                 (template.cloned().unwrap_or_else(|| organisation.wording(kind, booking.language)), Some(head))
             }
@@ -188,7 +188,7 @@ impl Email {
             && matches!(occasion, EmailReason::Tickets | EmailReason::Moved(_) | EmailReason::Canceled { .. });
         let ticket = |(index, ticket): (usize, &crate::booking_details::Ticket)| EmailTicketView {
             place: ticket.place.clone(),
-            mark: ticket.mark.clone(),
+            mark: ticket.accessibility_label.clone(),
             picture: (index < pictures)
                 .then(|| (qr_image_name(index), words.say("email-code", &[("seat", &ticket.place)]))),
         };

@@ -85,7 +85,7 @@ mod tests {
     use futures::future::join_all;
 
     /// Returns the send times, in milliseconds, of requests that all arrive at once. Rejected requests are omitted.
-    async fn turns(gateways: u32, calls: impl Iterator<Item = &'static str>) -> Vec<u128> {
+    async fn send_times(gateways: u32, calls: impl Iterator<Item = &'static str>) -> Vec<u128> {
         let (limiter, start) = (RateLimiter::new(Limits { total: 100, per_endpoint: 25, gateways }), Instant::now());
         let call = async |endpoint| limiter.wait(endpoint).await.ok().map(|()| start.elapsed().as_millis());
         join_all(calls.map(call)).await.into_iter().flatten().collect()
@@ -97,16 +97,16 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn burst_is_rate_limited_and_excess_is_rejected() {
-        let one = turns(1, std::iter::repeat_n("begin", 10_000)).await;
+        let one = send_times(1, std::iter::repeat_n("begin", 10_000)).await;
         assert_eq!((busiest_second(&one), one.len()), (23, 113));
-        let all = turns(1, ["a", "b", "c", "d", "e", "f"].into_iter().cycle().take(600)).await;
+        let all = send_times(1, ["a", "b", "c", "d", "e", "f"].into_iter().cycle().take(600)).await;
         assert!((85..=100).contains(&busiest_second(&all)), "{}", busiest_second(&all));
-        assert_eq!(busiest_second(&turns(4, std::iter::repeat_n("begin", 100)).await), 6);
+        assert_eq!(busiest_second(&send_times(4, std::iter::repeat_n("begin", 100)).await), 6);
     }
 
     #[tokio::test(start_paused = true)]
     async fn bulk_refunds_do_not_delay_payments() {
-        let turns = turns(1, std::iter::repeat_n("refund", 100).chain(["begin"])).await;
+        let turns = send_times(1, std::iter::repeat_n("refund", 100).chain(["begin"])).await;
         assert!(turns[100] < 50, "{}", turns[100]);
     }
 }

@@ -26,7 +26,7 @@ const PENDING_DURATION: Duration = Duration::from_secs(20);
 /// The delay of a late webhook.
 const WEBHOOK_DELAY: Duration = Duration::from_secs(8);
 /// How long a refund hangs.
-const HANGS_FOR: Duration = Duration::from_secs(120);
+const REFUND_PENDING_DURATION: Duration = Duration::from_secs(120);
 /// After how long a refund bounces.
 const BOUNCES_AFTER: Duration = Duration::from_secs(20);
 
@@ -208,7 +208,7 @@ impl Sandbox {
     fn return_of(&self, order: OrderId, (id, amount): (PaymentId, Money), memo: &str) -> Option<Return> {
         let (memo, now) = (Memo::<Refunds>::of(memo)?, self.store.now());
         let state = match memo.what {
-            Refunds::Hang if !memo.is_older(HANGS_FOR, now) => ReturnState::Pending,
+            Refunds::Hang if !memo.is_older(REFUND_PENDING_DURATION, now) => ReturnState::Pending,
             Refunds::Bounce if memo.is_older(BOUNCES_AFTER, now) => ReturnState::Failed,
             Refunds::Fail => ReturnState::Failed,
             Refunds::Arrive | Refunds::Hang | Refunds::Bounce => ReturnState::Done,
@@ -258,7 +258,7 @@ impl Provider for Sandbox {
             let outcome = choice.filter(|_| is_first).map_or(Refunds::Arrive, |choice| choice.refunds);
             let memo = self.write_memo(order, repay.id, outcome).await?;
             if let (Some(choice), Refunds::Hang | Refunds::Bounce) = (choice, outcome) {
-                let wait = if outcome == Refunds::Hang { HANGS_FOR } else { BOUNCES_AFTER };
+                let wait = if outcome == Refunds::Hang { REFUND_PENDING_DURATION } else { BOUNCES_AFTER };
                 self.notify(payment.reference.clone(), true, choice.notices, wait);
             }
             self.return_of(order, (repay.id, repay.amount), &memo).ok_or(ProviderError::ByHand)

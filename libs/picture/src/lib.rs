@@ -56,7 +56,7 @@ pub enum ImageError {
 /// Produces both sizes from a file. The largest images take up to a second and 300 MB of memory.
 pub fn prepare(file: &[u8]) -> Result<Prepared, ImageError> {
     let picture = decode(file)?;
-    let large = on_white(shrink_to_fit(picture, LARGE.0));
+    let large = flatten_onto_white(shrink_to_fit(picture, LARGE.0));
     Ok(Prepared { small: encode_jpeg(large.clone(), SMALL)?, large: encode_jpeg(large, LARGE)? })
 }
 
@@ -94,7 +94,7 @@ fn shrink_to_fit(picture: DynamicImage, side: u32) -> DynamicImage {
 }
 
 /// Flattens the image onto white. JPEG has no transparency, and transparent pixels are usually black underneath.
-fn on_white(picture: DynamicImage) -> DynamicImage {
+fn flatten_onto_white(picture: DynamicImage) -> DynamicImage {
     let picture = picture.into_rgba8();
     let flat = RgbImage::from_fn(picture.width(), picture.height(), |x, y| {
         let [red, green, blue, alpha] = picture.get_pixel(x, y).0.map(u32::from);

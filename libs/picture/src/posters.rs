@@ -48,7 +48,7 @@ fn in_circle(x: f32, y: f32, (centre_x, centre_y): (f32, f32), radius: f32) -> f
 }
 
 /// A deterministic pseudo-random number from 0 to 1.
-fn scatter(seed: f32) -> f32 {
+fn pseudo_random(seed: f32) -> f32 {
     let mixed = (seed as u32).wrapping_add(7).wrapping_mul(0x9e37_79b1).rotate_left(13).wrapping_mul(0x85eb_ca6b);
     (mixed >> 16) as f32 / 65_536.0
 }
@@ -74,7 +74,7 @@ fn beams(x: f32, y: f32) -> Colour {
         colour = mix(colour, tint, inside.clamp(0.0, 1.0) * (0.85 - y / 1_300.0));
     }
     for person in [-1.0, 0.0, 1.0].map(|beside| (x / 58.0).floor() + 1.0 + beside) {
-        let (centre, top) = (person * 58.0 - 29.0, 590.0 + 40.0 * scatter(person));
+        let (centre, top) = (person * 58.0 - 29.0, 590.0 + 40.0 * pseudo_random(person));
         colour = mix(
             colour,
             INK,
@@ -87,11 +87,11 @@ fn beams(x: f32, y: f32) -> Colour {
 fn moon(x: f32, y: f32) -> Colour {
     let sickle = in_circle(x, y, (900.0, 220.0), 130.0).min(-in_circle(x, y, (850.0, 190.0), 118.0));
     let sky = mix(mix([16.0, 34.0, 62.0], [44.0, 104.0, 128.0], y / 720.0), CREAM, sickle);
-    let roof = 400.0 + 40.0 * (scatter(x / 128.0) * 5.0).floor();
+    let roof = 400.0 + 40.0 * (pseudo_random(x / 128.0) * 5.0).floor();
     let (column, floor) = ((x / 32.0).floor(), (y / 40.0).floor());
     let is_window = (10.0..22.0).contains(&(x % 32.0)) && y % 40.0 >= 20.0;
     match y >= roof {
-        true if is_window && scatter(column * 31.0 + floor) > 0.86 => LIGHT,
+        true if is_window && pseudo_random(column * 31.0 + floor) > 0.86 => LIGHT,
         true => INK,
         false => sky,
     }

@@ -29,7 +29,7 @@ pub(crate) fn read(file: &[u8], mut parser: SeatListParser) -> Result<SeatList, 
     let foreign = text.split(|letter: char| !letter.is_alphanumeric()).find(|word| !word.is_ascii());
     if let Some(word) = foreign.filter(|_| encoding == WINDOWS_1252) {
         let word: String = word.chars().take(40).collect();
-        parser.warn_of_file(&format!(
+        parser.warn_about_file(&format!(
             "is not UTF-8, and was read as a Western European file: “{word}” is one of its words. If that is wrong, save it as UTF-8"
         ));
     }

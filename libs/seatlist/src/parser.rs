@@ -16,7 +16,7 @@ pub const SEATS_MAX: usize = 100_000;
 /// The number of lines searched for the header.
 pub(crate) const HEADER_SEARCH_LINES: usize = 50;
 /// Words that start a totals line.
-const SUMS: &str = "total totals sum subtotal summe gesamt gesamtsumme zwischensumme insgesamt anzahl totale suma";
+const TOTALS_WORDS: &str = "total totals sum subtotal summe gesamt gesamtsumme zwischensumme insgesamt anzahl totale suma";
 
 const WITH_I_AND_O: &str = "the span includes I or O: if the house has no such letter, write it like “A-H, J-N”";
 
@@ -91,7 +91,7 @@ impl SeatListParser {
         listing.finish()
     }
 
-    pub(crate) fn warn_of_file(&mut self, message: &str) {
+    pub(crate) fn warn_about_file(&mut self, message: &str) {
         self.warnings.push("file".into(), "the file".into(), message.to_owned());
     }
 
@@ -113,10 +113,10 @@ impl SeatListParser {
         }
         let others: Vec<String> = self.columns.superseded().map(|column| format!("“{}”", column.title)).collect();
         if !others.is_empty() {
-            self.warn_of_file(&format!("these columns are not read: {}", others.join(", ")));
+            self.warn_about_file(&format!("these columns are not read: {}", others.join(", ")));
         }
         for title in self.columns.reduced_price_columns().map(|column| column.title.clone()).collect::<Vec<_>>() {
-            self.warn_of_file(&format!(
+            self.warn_about_file(&format!(
                 "the prices under “{title}” are not used: every seat is sold at its full price"
             ));
         }
@@ -129,7 +129,7 @@ impl SeatListParser {
         for line in lines {
             let line = line?;
             if let Some((at, _)) = line.filled().find(|(_, cell)| **cell == Cell::Formula) {
-                if !is_sum(&line) {
+                if !is_totals_line(&line) {
                     let message = "the formula has no result: open the file in a spreadsheet, and save it again";
                     let place = format!("line {}, column {}", line.number, self.title_of(at));
                     self.problems.push(format!("lines[{}]", line.number), place, message.to_owned());
@@ -170,7 +170,7 @@ impl SeatListParser {
             match self.areas.get(&at) {
                 None => seats.push(seat),
                 Some(_) if seat.flags & SEAT_BLOCKED != 0 => {
-                    self.warn_of_file(&format!("the area “{}” is not for sale, and is left out: to sell it later, take it in and keep its places back in the sale", seat.section))
+                    self.warn_about_file(&format!("the area “{}” is not for sale, and is left out: to sell it later, take it in and keep its places back in the sale", seat.section))
                 }
                 Some(&capacity) => areas.push(ExtraArea { name: seat.section, capacity, category: seat.category }),
             }
@@ -239,7 +239,7 @@ impl SeatListParser {
         let Some((at, first)) = filled.next() else { return true };
         let is_alone = filled.next().is_none();
         let has_gap = [Field::Row, Field::Seat, Field::Category].iter().any(|&field| self.text(line, field).is_empty());
-        if has_gap && is_sum(line) {
+        if has_gap && is_totals_line(line) {
             return true;
         }
         if self.columns.at(Field::Seat).is_some_and(|seat| line.cell(seat.at).text() == seat.title) {
@@ -539,9 +539,9 @@ impl SeatListParser {
 }
 
 /// Whether the line is a totals line.
-fn is_sum(line: &Line) -> bool {
+fn is_totals_line(line: &Line) -> bool {
     let first = line.filled().next().map(|(_, cell)| normalise(&cell.text())).unwrap_or_default();
-    first.split_whitespace().next().is_some_and(|word| SUMS.split(' ').any(|sum| sum == word))
+    first.split_whitespace().next().is_some_and(|word| TOTALS_WORDS.split(' ').any(|sum| sum == word))
 }
 
 /// Infers rows from seat names such as A1, A2 and B1, for lists without a row column.

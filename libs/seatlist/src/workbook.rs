@@ -64,7 +64,7 @@ fn read_sheets(file: &[u8], mut parser: SeatListParser) -> Result<SeatList, Stri
         && !others.is_empty()
     {
         let others = others.iter().map(|name| format!("“{name}”")).collect::<Vec<_>>().join(", ");
-        parser.warn_of_file(&format!("only the sheet “{first}” is read, and not {others}"));
+        parser.warn_about_file(&format!("only the sheet “{first}” is read, and not {others}"));
     }
     let Some(name) = with_header.first().copied().or(names.first()) else {
         return Err("the workbook has no sheet".to_owned());

@@ -1,6 +1,6 @@
 //! Buffers changes between a group's state and its checkpoint.
 
-use crate::state::{Drained, GroupState};
+use crate::state::{DrainedChanges, GroupState};
 use crate::wal::WalGroup;
 use std::sync::Arc;
 
@@ -10,35 +10,35 @@ use std::sync::Arc;
 /// state ──drain──▶ gathered ──▶ waiting ──▶ store
 ///         always   if none wait  once the last entry is on disk in the log, and nobody reads the checkpoint
 /// ```
-pub(super) struct Attached {
+pub(super) struct AttachedGroup {
     pub(super) state: Arc<GroupState>,
     pub(super) log: WalGroup,
     /// The index after the last entry whose changes were taken from the state.
-    pub(super) taken: u64,
+    pub(super) drained_next_index: u64,
     /// Changes newer than `waiting`. They accumulate here so that each drain of the state stays small.
-    gathered: Option<Drained>,
+    gathered: Option<DrainedChanges>,
     /// Changes that wait until their entries are on disk. A checkpoint must not be ahead of the log, or after a restart
     /// the log could contradict it. Nothing is added here: under load the newest entry is never on disk yet.
-    pub(super) waiting: Option<Drained>,
+    pub(super) waiting: Option<DrainedChanges>,
 }
 
-impl Attached {
+impl AttachedGroup {
     pub(super) fn new(state: Arc<GroupState>, log: WalGroup, taken: u64) -> Self {
-        Self { state, log, taken, gathered: None, waiting: None }
+        Self { state, log, drained_next_index: taken, gathered: None, waiting: None }
     }
 
     /// Whether all changes were handed out for writing.
     pub(super) fn is_up_to_date(&self) -> bool {
-        self.gathered.is_none() && self.waiting.is_none() && self.state.progress().next_index == self.taken
+        self.gathered.is_none() && self.waiting.is_none() && self.state.progress().next_index == self.drained_next_index
     }
 
     /// Takes the changes from the state.
     pub(super) fn gather(&mut self) {
-        if self.state.progress().next_index == self.taken {
+        if self.state.progress().next_index == self.drained_next_index {
             return;
         }
         let drained = self.state.drain();
-        self.taken = drained.last.map_or(0, |last| last.index + 1);
+        self.drained_next_index = drained.last.map_or(0, |last| last.index + 1);
         match &mut self.gathered {
             Some(gathered) => gathered.merge(drained),
             None => self.gathered = Some(drained),
@@ -46,7 +46,7 @@ impl Attached {
     }
 
     /// The next changes to write, if the log has their entries on disk.
-    pub(super) fn next_to_write(&mut self) -> Option<Drained> {
+    pub(super) fn next_to_write(&mut self) -> Option<DrainedChanges> {
         if self.waiting.is_none() {
             self.waiting = self.gathered.take();
         }
@@ -55,7 +55,7 @@ impl Attached {
     }
 
     /// Drops all changes, because the store has the whole state up to `next_index`.
-    pub(super) fn begin_at(&mut self, next_index: u64) {
-        (self.taken, self.gathered, self.waiting) = (next_index, None, None);
+    pub(super) fn reset_to(&mut self, next_index: u64) {
+        (self.drained_next_index, self.gathered, self.waiting) = (next_index, None, None);
     }
 }

@@ -1,13 +1,13 @@
 //! The task that owns the store: it writes changes, and handles one request after another.
 
-use super::attached::Attached;
-use super::meta::{IDENTITY_KEY, META_KEY, check_identity, damaged, identity, row_key, seal, unseal, unseal_row};
-use super::progress::{CheckpointerProgress, Condition};
+use super::attached::AttachedGroup;
+use super::meta::{IDENTITY_KEY, META_KEY, check_identity, damaged, identity, row_key, seal, verify_checksum, decode_row};
+use super::progress::{CheckpointerProgress, CheckpointerStatus};
 use super::slot::Slot;
 use super::{CATALOG, CheckpointMeta, Saved, namespace, next_index};
 use crate::seams::{CheckpointStore, StoredChanges};
 use crate::state::machine;
-use crate::state::{Applied, DirtyBytes, Drained, GroupState};
+use crate::state::{Applied, DirtyBytes, DrainedChanges, GroupState};
 use crate::wal::{Owner, WalGroup};
 use futures::future::BoxFuture;
 use std::collections::BTreeMap;
@@ -37,26 +37,26 @@ pub(super) enum Request {
 pub(super) struct Outage {
     pub(super) not_before: Instant,
     /// How many bytes the last attempt is known to need. With less free space there is no new attempt.
-    pub(super) needed: u64,
+    pub(super) bytes_needed: u64,
 }
 
 pub(super) struct Checkpointer {
     pub(super) store: Arc<dyn CheckpointStore>,
     pub(super) owner: Owner,
     /// Whether the store was found to belong to this owner.
-    pub(super) is_claimed: bool,
+    pub(super) is_owner_verified: bool,
     pub(super) interval: Duration,
     pub(super) slots: BTreeMap<GroupId, Slot>,
-    pub(super) attached: BTreeMap<GroupId, Attached>,
+    pub(super) attached: BTreeMap<GroupId, AttachedGroup>,
     /// Set while the store cannot be used, because the disk was full or the store is damaged.
     pub(super) outage: Option<Outage>,
     /// The times at which corruption forced a rebuild of the store.
     pub(super) repairs: Vec<Instant>,
     pub(super) all_attached: Arc<AtomicBool>,
-    pub(super) dirt: Arc<DirtyBytes>,
+    pub(super) dirty_bytes: Arc<DirtyBytes>,
     pub(super) page_bytes: Arc<AtomicUsize>,
-    pub(super) pulse: Arc<CheckpointerProgress>,
-    pub(super) fail: watch::Sender<Condition>,
+    pub(super) progress: Arc<CheckpointerProgress>,
+    pub(super) fail: watch::Sender<CheckpointerStatus>,
     pub(super) save: watch::Sender<BTreeMap<GroupId, CheckpointMeta>>,
 }
 
@@ -67,29 +67,29 @@ impl Checkpointer {
             tokio::select! {
                 request = requests.recv() => {
                     let Some((made_at, request)) = request else { return };
-                    self.pulse.note_wait(made_at.elapsed());
+                    self.progress.record_wait(made_at.elapsed());
                     match request {
                         Request::Work(job) => job(&mut self).await,
                         Request::Close(answer) => {
-                            let saved = self.save_last().await;
+                            let saved = self.save_on_close().await;
                             // Drop the store before answering: sled writes to its files until then.
                             drop(self);
                             let _ = answer.send(saved);
                             return;
                         }
                     }
-                    self.pulse.note_step();
+                    self.progress.record_step();
                 }
                 () = async { tokio::select! {
                     () = tokio::time::sleep_until(due) => {}
-                    () = self.dirt.due() => {}
+                    () = self.dirty_bytes.due() => {}
                 } } => {
                     let begun = Instant::now();
                     if let Err(error) = self.write_changes().await {
-                        self.fail.send_replace(Condition::Failed(error.to_string()));
+                        self.fail.send_replace(CheckpointerStatus::Failed(error.to_string()));
                         return;
                     }
-                    self.pulse.note_step();
+                    self.progress.record_step();
                     due = Instant::now() + pause_after(begun.elapsed(), self.interval);
                 }
             }
@@ -101,7 +101,7 @@ impl Checkpointer {
         if self.outage.is_some() {
             return self.try_rebuild().await;
         }
-        self.save_all().await.or_else(|error| self.survive(error))
+        self.save_all().await.or_else(|error| self.handle_store_error(error))
     }
 
     pub(super) fn page_bytes(&self) -> usize {
@@ -110,7 +110,7 @@ impl Checkpointer {
 
     /// Checks that the store belongs to this owner. A store without an identity gets this one; the groups' own meta
     /// rows have the owner too.
-    async fn claim(&mut self) -> io::Result<()> {
+    async fn verify_owner(&mut self) -> io::Result<()> {
         match self.store.get(CATALOG, IDENTITY_KEY).await? {
             None => {
                 self.store.write(CATALOG, vec![(IDENTITY_KEY.to_vec(), Some(identity(self.owner)))]).await?;
@@ -118,7 +118,7 @@ impl Checkpointer {
             }
             Some(identity) => check_identity(&identity, self.owner)?,
         }
-        self.is_claimed = true;
+        self.is_owner_verified = true;
         Ok(())
     }
 
@@ -126,7 +126,7 @@ impl Checkpointer {
     pub(super) async fn slot_in_catalog(&self, group: GroupId) -> io::Result<u8> {
         let key = group.to_string().into_bytes();
         let Some(sealed) = self.store.get(CATALOG, &key).await? else { return Ok(0) };
-        match unseal(group, &key, &sealed)? {
+        match verify_checksum(group, &key, &sealed)? {
             [number @ (0 | 1)] => Ok(*number),
             _ => Err(damaged(group, "its catalog row is invalid")),
         }
@@ -135,50 +135,50 @@ impl Checkpointer {
     /// The slot with the group's checkpoint. Reads the catalog only once.
     pub(super) async fn slot(&mut self, group: GroupId) -> io::Result<&mut Slot> {
         if !self.slots.contains_key(&group) {
-            if !self.is_claimed {
-                self.claim().await?;
+            if !self.is_owner_verified {
+                self.verify_owner().await?;
             }
             let number = self.slot_in_catalog(group).await?;
             let meta = match self.store.get(&namespace(group, number), &META_KEY).await? {
                 None => CheckpointMeta::default(),
                 Some(sealed) => CheckpointMeta::decode(group, &sealed, self.owner)?,
             };
-            self.note_saved(group, &meta);
+            self.publish_saved(group, &meta);
             self.slots.insert(group, Slot::new(number, meta));
         }
         Ok(self.slots.get_mut(&group).expect("it was just put there"))
     }
 
     /// Notes that everything written for the group was flushed.
-    pub(super) fn note_durable(&mut self, group: GroupId) {
+    pub(super) fn mark_durable(&mut self, group: GroupId) {
         if let Some(slot) = self.slots.get_mut(&group) {
             slot.durable = slot.meta.clone();
             let durable = slot.durable.clone();
-            self.note_saved(group, &durable);
+            self.publish_saved(group, &durable);
         }
     }
 
-    pub(super) fn note_saved(&self, group: GroupId, meta: &CheckpointMeta) {
+    pub(super) fn publish_saved(&self, group: GroupId, meta: &CheckpointMeta) {
         self.save.send_modify(|saved| {
             saved.insert(group, meta.clone());
         });
     }
 
     pub(super) async fn attach(&mut self, state: Arc<GroupState>, log: WalGroup) -> io::Result<()> {
-        self.check_store()?;
+        self.require_store()?;
         let group = state.group();
         let stored = self.slot(group).await?.durable.clone();
         if stored.last != state.applied().0 {
             // The store was replaced meanwhile, without this group.
             return Err(damaged(group, "it is not the checkpoint that the state was loaded from"));
         }
-        state.count_dirt(self.dirt.clone());
-        self.attached.insert(group, Attached::new(state, log, next_index(&stored)));
+        state.track_dirty_bytes(self.dirty_bytes.clone());
+        self.attached.insert(group, AttachedGroup::new(state, log, next_index(&stored)));
         Ok(())
     }
 
     pub(super) async fn load(&mut self, group: GroupId) -> io::Result<Applied> {
-        self.check_store()?;
+        self.require_store()?;
         let slot = self.slot(group).await?;
         let (number, expected) = (slot.number, slot.meta.clone());
         self.load_slot(group, number, expected).await
@@ -198,7 +198,7 @@ impl Checkpointer {
             after = Some(last.clone());
             for (key, sealed) in page {
                 found.add(&key, &sealed);
-                let row = unseal_row(group, key, sealed)?;
+                let row = decode_row(group, key, sealed)?;
                 if let Some(level) = level_in(&row).filter(|level| *level > LEVEL_MAX) {
                     // The checkpoint is intact, so it must not be quarantined.
                     return Err(io::Error::other(format!(
@@ -211,10 +211,10 @@ impl Checkpointer {
                 // Keep reading after a loader error: only the digest of all rows shows whether they are corrupt.
                 loader = loader.and_then(|mut loader| catch_loader_panic(|| loader.take(row)).map(|()| loader));
             }
-            self.pulse.note_step();
+            self.progress.record_step();
         }
         if found != expected {
-            return Err(damaged(group, &found.other_rows_than(&expected)));
+            return Err(damaged(group, &found.describe_row_mismatch(&expected)));
         }
         // The rows are intact. Every node has the same rows, so quarantining them and fetching a peer's would not help.
         let mut machine = loader.and_then(|loader| catch_loader_panic(|| loader.finish())).map_err(|reason| {
@@ -224,9 +224,9 @@ impl Checkpointer {
             ))
         })?;
         // Groups are loaded and compressed one by one, so only one at a time has its whole sales history uncompressed.
-        let before = crate::state::earlier(machine.now(), crate::state::PACK_AFTER);
+        let before = crate::state::earlier(machine.now(), crate::state::COMPRESS_AFTER);
         while machine.tidy(before) {
-            self.pulse.note_step();
+            self.progress.record_step();
         }
         Ok(Applied::new(machine, expected.last, expected.membership))
     }
@@ -245,7 +245,7 @@ impl Checkpointer {
         attached.gather();
         let mut has_written = false;
         // First the changes that waited, then those collected behind them.
-        while !is_pinned && let Some(drained) = self.attached.get_mut(&group).and_then(Attached::next_to_write) {
+        while !is_pinned && let Some(drained) = self.attached.get_mut(&group).and_then(AttachedGroup::next_to_write) {
             has_written |= self.write_drained(group, drained).await?;
         }
         Ok(has_written)
@@ -253,7 +253,7 @@ impl Checkpointer {
 
     /// Writes changes in one batch, together with the new log position.
     #[tracing::instrument(level = "debug", skip_all, fields(%group, rows = drained.rows.0.len()))]
-    async fn write_drained(&mut self, group: GroupId, drained: Drained) -> io::Result<bool> {
+    async fn write_drained(&mut self, group: GroupId, drained: DrainedChanges) -> io::Result<bool> {
         let (store, owner) = (self.store.clone(), self.owner);
         let slot = self.slot(group).await?;
         if drained.last == slot.meta.last && drained.rows.is_empty() {
@@ -292,19 +292,19 @@ impl Checkpointer {
     /// Raft does not fail.
     pub(super) async fn save(&mut self, group: GroupId) -> io::Result<Saved> {
         let mut saved = match self.outage {
-            Some(_) => return self.saved_before(group),
+            Some(_) => return self.last_saved(group),
             None => self.save_one(group).await,
         };
         if let Err(error) = saved {
-            saved = self.survive(error).and_then(|()| self.saved_before(group));
+            saved = self.handle_store_error(error).and_then(|()| self.last_saved(group));
         }
         if let Err(error) = &saved {
-            self.fail.send_replace(Condition::Failed(error.to_string()));
+            self.fail.send_replace(CheckpointerStatus::Failed(error.to_string()));
         }
         saved
     }
 
-    fn saved_before(&self, group: GroupId) -> io::Result<Saved> {
+    fn last_saved(&self, group: GroupId) -> io::Result<Saved> {
         Ok(Saved { meta: self.durable(group)?, awaited: None })
     }
 
@@ -316,13 +316,13 @@ impl Checkpointer {
         if slot.meta != slot.durable {
             self.store.flush().await?;
         }
-        self.note_durable(group);
+        self.mark_durable(group);
         let attached = self.attached.get(&group).filter(|attached| attached.waiting.is_some() && !is_pinned);
-        Ok(Saved { meta: self.durable(group)?, awaited: attached.map(|attached| attached.taken) })
+        Ok(Saved { meta: self.durable(group)?, awaited: attached.map(|attached| attached.drained_next_index) })
     }
 
     pub(super) async fn save_all(&mut self) -> io::Result<()> {
-        self.dirt.begin();
+        self.dirty_bytes.reset();
         let groups: Vec<GroupId> = self.attached.keys().copied().collect();
         let mut written = Vec::new();
         for group in groups {
@@ -335,7 +335,7 @@ impl Checkpointer {
         }
         self.store.flush().await?;
         for group in written {
-            self.note_durable(group);
+            self.mark_durable(group);
         }
         Ok(())
     }

@@ -1,7 +1,7 @@
 //! A fail-stop wrapper for the checkpoint store: the first error is permanent.
 
 use super::outage::is_recoverable;
-use super::progress::Condition;
+use super::progress::CheckpointerStatus;
 use crate::seams::{CheckpointStore, StoredChanges, StoredRows};
 use futures::future::BoxFuture;
 use std::io;
@@ -12,38 +12,38 @@ use vestibule_engine::Level;
 /// Stops the node after the first change that the store could not make. A failed flush may have included rows of every
 /// group, and the next flush would succeed without them. A full disk and damage are exceptions: then the store is
 /// replaced.
-pub(super) struct FinalError {
+pub(super) struct FailStopStore {
     store: Arc<dyn CheckpointStore>,
-    fail: watch::Sender<Condition>,
-    first: OnceLock<String>,
+    fail: watch::Sender<CheckpointerStatus>,
+    first_error: OnceLock<String>,
 }
 
-impl FinalError {
-    pub(super) fn new(store: Arc<dyn CheckpointStore>, fail: watch::Sender<Condition>) -> Self {
-        Self { store, fail, first: OnceLock::new() }
+impl FailStopStore {
+    pub(super) fn new(store: Arc<dyn CheckpointStore>, fail: watch::Sender<CheckpointerStatus>) -> Self {
+        Self { store, fail, first_error: OnceLock::new() }
     }
 
-    async fn change(&self, change: BoxFuture<'_, io::Result<()>>) -> io::Result<()> {
-        self.check()?;
+    async fn run_write(&self, change: BoxFuture<'_, io::Result<()>>) -> io::Result<()> {
+        self.require_healthy()?;
         change.await.inspect_err(|error| {
             if !is_recoverable(error) {
-                let reason = self.first.get_or_init(|| error.to_string()).clone();
-                self.fail.send_replace(Condition::Failed(reason));
+                let reason = self.first_error.get_or_init(|| error.to_string()).clone();
+                self.fail.send_replace(CheckpointerStatus::Failed(reason));
             }
         })
     }
 
-    fn check(&self) -> io::Result<()> {
-        match self.first.get() {
+    fn require_healthy(&self) -> io::Result<()> {
+        match self.first_error.get() {
             Some(reason) => Err(io::Error::other(format!("the checkpoints failed before: {reason}"))),
             None => Ok(()),
         }
     }
 }
 
-impl CheckpointStore for FinalError {
+impl CheckpointStore for FailStopStore {
     fn write<'a>(&'a self, namespace: &'a str, changes: StoredChanges) -> BoxFuture<'a, io::Result<()>> {
-        Box::pin(self.change(self.store.write(namespace, changes)))
+        Box::pin(self.run_write(self.store.write(namespace, changes)))
     }
 
     fn get<'a>(&'a self, namespace: &'a str, key: &'a [u8]) -> BoxFuture<'a, io::Result<Option<Vec<u8>>>> {
@@ -60,23 +60,23 @@ impl CheckpointStore for FinalError {
     }
 
     fn flush(&self) -> BoxFuture<'_, io::Result<()>> {
-        Box::pin(self.change(self.store.flush()))
+        Box::pin(self.run_write(self.store.flush()))
     }
 
     fn clear<'a>(&'a self, namespace: &'a str) -> BoxFuture<'a, io::Result<()>> {
-        Box::pin(self.change(self.store.clear(namespace)))
+        Box::pin(self.run_write(self.store.clear(namespace)))
     }
 
     fn begin_anew(&self) -> BoxFuture<'_, io::Result<()>> {
-        Box::pin(self.change(self.store.begin_anew()))
+        Box::pin(self.run_write(self.store.begin_anew()))
     }
 
     fn abandon_anew(&self) -> BoxFuture<'_, io::Result<()>> {
-        Box::pin(self.change(self.store.abandon_anew()))
+        Box::pin(self.run_write(self.store.abandon_anew()))
     }
 
     fn commit_anew(&self) -> BoxFuture<'_, io::Result<()>> {
-        Box::pin(self.change(self.store.commit_anew()))
+        Box::pin(self.run_write(self.store.commit_anew()))
     }
 
     fn shut_out_below(&self, level: Level) -> io::Result<()> {

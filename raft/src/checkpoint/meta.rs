@@ -22,7 +22,7 @@ pub(super) fn identity(owner: Owner) -> Vec<u8> {
 
 pub(super) fn check_identity(identity: &[u8], owner: Owner) -> io::Result<()> {
     decode_stamp::<0>(IDENTITY_MAGIC, owner, identity).map(drop).map_err(|bad| match bad {
-        BadStamp::Foreign(found) => foreign(found, owner),
+        BadStamp::Foreign(found) => foreign_owner_error(found, owner),
         BadStamp::OtherFormat(_) | BadStamp::Blank | BadStamp::Damaged => {
             let reason = format!("the checkpoints have no valid owner record: {bad:?}");
             io::Error::new(io::ErrorKind::InvalidData, reason)
@@ -58,12 +58,12 @@ struct StoredMeta {
     digest: u128,
 }
 
-fn pack(id: &LogId) -> (u64, u64, u64) {
+fn encode_log_id(id: &LogId) -> (u64, u64, u64) {
     let position = to_position(id);
     (position.term, position.node, position.index)
 }
 
-fn unpack((term, node, index): (u64, u64, u64)) -> LogId {
+fn decode_log_id((term, node, index): (u64, u64, u64)) -> LogId {
     to_log_id(LogPosition { term, node, index })
 }
 
@@ -71,8 +71,8 @@ impl CheckpointMeta {
     pub(super) fn encode(&self, owner: Owner) -> Vec<u8> {
         let stored = StoredMeta {
             owner: (owner.cluster, owner.node, owner.incarnation),
-            last: self.last.as_ref().map(pack),
-            membership_at: self.membership.log_id().as_ref().map(pack),
+            last: self.last.as_ref().map(encode_log_id),
+            membership_at: self.membership.log_id().as_ref().map(encode_log_id),
             membership: encode_membership(self.membership.membership()).to_vec(),
             is_received: self.is_received,
             row_count: self.row_count,
@@ -84,7 +84,7 @@ impl CheckpointMeta {
     }
 
     pub(super) fn decode(group: GroupId, sealed: &[u8], owner: Owner) -> io::Result<Self> {
-        let bytes = unseal(group, &META_KEY, sealed)?;
+        let bytes = verify_checksum(group, &META_KEY, sealed)?;
         let (version, bytes) = bytes.split_first().ok_or_else(|| damaged(group, "the meta row is empty"))?;
         if *version != META_VERSION {
             return Err(damaged(group, &format!("the meta row has the unknown version {version}")));
@@ -93,12 +93,12 @@ impl CheckpointMeta {
         let (cluster, node, incarnation) = stored.owner;
         let found = Owner { cluster, node, incarnation };
         if found != owner {
-            return Err(foreign(found, owner));
+            return Err(foreign_owner_error(found, owner));
         }
         let membership = decode_membership(&stored.membership)?;
         Ok(Self {
-            last: stored.last.map(unpack),
-            membership: StoredMembership::new(stored.membership_at.map(unpack), membership),
+            last: stored.last.map(decode_log_id),
+            membership: StoredMembership::new(stored.membership_at.map(decode_log_id), membership),
             is_received: stored.is_received,
             row_count: stored.row_count,
             digest: stored.digest,
@@ -111,7 +111,7 @@ impl CheckpointMeta {
     }
 
     /// How the rows that were found differ from the expected ones.
-    pub(super) fn other_rows_than(&self, expected: &Self) -> String {
+    pub(super) fn describe_row_mismatch(&self, expected: &Self) -> String {
         match (self.row_count, expected.row_count) {
             (found, written) if found != written => format!("found {found} rows where {written} were written"),
             (found, _) => format!("digest mismatch in its {found} rows"),
@@ -150,7 +150,7 @@ pub struct ForeignCheckpoints {
     pub expected: Owner,
 }
 
-pub(super) fn foreign(found: Owner, expected: Owner) -> io::Error {
+pub(super) fn foreign_owner_error(found: Owner, expected: Owner) -> io::Error {
     io::Error::new(io::ErrorKind::PermissionDenied, ForeignCheckpoints { found, expected })
 }
 
@@ -167,11 +167,11 @@ pub(super) fn damaged(group: GroupId, reason: &str) -> io::Error {
 }
 
 /// Whether only one group's checkpoint is damaged, and not the whole store.
-pub(crate) fn is_damage_of_group(error: &io::Error) -> bool {
+pub(crate) fn is_group_corruption(error: &io::Error) -> bool {
     error.get_ref().is_some_and(|inner| inner.is::<GroupDamaged>())
 }
 
-pub(super) fn unseal<'a>(group: GroupId, key: &[u8], sealed: &'a [u8]) -> io::Result<&'a [u8]> {
+pub(super) fn verify_checksum<'a>(group: GroupId, key: &[u8], sealed: &'a [u8]) -> io::Result<&'a [u8]> {
     let (crc, value) = sealed.split_first_chunk::<4>().ok_or_else(|| damaged(group, "a row is cut short"))?;
     let is_right = u32::from_le_bytes(*crc) == crc32c::crc32c_append(crc32c::crc32c(key), value);
     if !is_right {
@@ -181,8 +181,8 @@ pub(super) fn unseal<'a>(group: GroupId, key: &[u8], sealed: &'a [u8]) -> io::Re
 }
 
 /// Checks a stored row and returns it. Reuses the memory, because a checkpoint has millions of rows.
-pub(super) fn unseal_row(group: GroupId, mut key: Vec<u8>, mut sealed: Vec<u8>) -> io::Result<Row> {
-    let value_len = unseal(group, &key, &sealed)?.len();
+pub(super) fn decode_row(group: GroupId, mut key: Vec<u8>, mut sealed: Vec<u8>) -> io::Result<Row> {
+    let value_len = verify_checksum(group, &key, &sealed)?.len();
     sealed.drain(..sealed.len() - value_len);
     key.drain(..1);
     Ok(Row { key, value: sealed })

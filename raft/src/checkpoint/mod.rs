@@ -30,7 +30,7 @@ mod throttle;
 mod transfer;
 mod verify;
 
-pub(crate) use meta::is_damage_of_group;
+pub(crate) use meta::is_group_corruption;
 pub use meta::{CheckpointMeta, ForeignCheckpoints};
 pub use progress::NoAnswer;
 pub use reading::Reading;
@@ -42,10 +42,10 @@ use crate::state::{Applied, DirtyBytes, GroupState};
 use crate::types::{LogId, StoredMembership};
 use crate::wal::{Owner, WalGroup};
 use checkpointer::{Checkpointer, Job, Request};
-use final_error::FinalError;
+use final_error::FailStopStore;
 use futures::FutureExt;
 use futures::future::{BoxFuture, ready};
-use progress::{CheckpointerProgress, Condition};
+use progress::{CheckpointerProgress, CheckpointerStatus};
 use std::collections::BTreeMap;
 use std::io;
 use std::sync::Arc;
@@ -62,7 +62,7 @@ const PAGE_BYTES: usize = 256 << 10;
 /// older one.
 const LOG_TIMEOUT: Duration = Duration::from_secs(30);
 /// How often that is checked.
-const LOG_PAUSE: Duration = Duration::from_millis(5);
+const LOG_POLL_INTERVAL: Duration = Duration::from_millis(5);
 /// How long one job, such as a page, may take before the checkpointer counts as hung: sled blocks forever after a
 /// failed flush. A hang does not imply corruption, as a slow disk looks the same. The limit is generous because
 /// deleting a large checkpoint is a single job.
@@ -74,7 +74,7 @@ const REQUESTS_MAX: usize = 256;
 const CATALOG: &str = "catalog";
 
 /// Not a `StorageFull` error: no write to the store has failed, so it is still usable.
-fn no_room(group: GroupId) -> io::Error {
+fn no_space_error(group: GroupId) -> io::Error {
     io::Error::other(format!("no disk space for a snapshot of {group}; it was discarded"))
 }
 
@@ -99,7 +99,7 @@ pub struct Receiving {
     slot: u8,
     meta: CheckpointMeta,
     /// While this exists, no other checkpoint can be received into the slot.
-    turn: Arc<()>,
+    reservation: Arc<()>,
 }
 
 /// A handle to the node's checkpointer. Clones share it.
@@ -108,10 +108,10 @@ pub struct Checkpoints {
     /// Requests, with the time at which each was queued.
     requests: mpsc::Sender<(Instant, Request)>,
     progress: Arc<CheckpointerProgress>,
-    condition: watch::Receiver<Condition>,
+    condition: watch::Receiver<CheckpointerStatus>,
     saved: watch::Receiver<BTreeMap<GroupId, CheckpointMeta>>,
-    pace: Arc<Throttle>,
-    dirt: Arc<DirtyBytes>,
+    throttle: Arc<Throttle>,
+    dirty_bytes: Arc<DirtyBytes>,
     page_bytes: Arc<AtomicUsize>,
     all_attached: Arc<AtomicBool>,
     interval: Duration,
@@ -133,8 +133,8 @@ impl Checkpoints {
         interval: Duration,
     ) -> (Self, impl Future<Output = ()> + Send + 'static) {
         let (requests, received) = mpsc::channel(REQUESTS_MAX);
-        let (fail, condition) = watch::channel(Condition::Running);
-        let store = Arc::new(FinalError::new(store, fail.clone()));
+        let (fail, condition) = watch::channel(CheckpointerStatus::Running);
+        let store = Arc::new(FailStopStore::new(store, fail.clone()));
         let (save, saved) = watch::channel(BTreeMap::new());
         let (slots, attached) = (BTreeMap::new(), BTreeMap::new());
         let (dirt, pulse): (Arc<DirtyBytes>, Arc<CheckpointerProgress>) = Default::default();
@@ -143,16 +143,16 @@ impl Checkpoints {
         let task = Checkpointer {
             store,
             owner,
-            is_claimed: false,
+            is_owner_verified: false,
             interval,
             slots,
             attached,
             outage: None,
             repairs: Vec::new(),
             all_attached: all_attached.clone(),
-            dirt: dirt.clone(),
+            dirty_bytes: dirt.clone(),
             page_bytes: page_bytes.clone(),
-            pulse: pulse.clone(),
+            progress: pulse.clone(),
             fail,
             save,
         };
@@ -162,8 +162,8 @@ impl Checkpoints {
                 progress: pulse,
                 condition,
                 saved,
-                pace: Arc::default(),
-                dirt,
+                throttle: Arc::default(),
+                dirty_bytes: dirt,
                 page_bytes,
                 all_attached,
                 interval,
@@ -201,9 +201,9 @@ impl Checkpoints {
     {
         self.run_job(move |checkpointer| {
             async move {
-                checkpointer.check_store()?;
+                checkpointer.require_store()?;
                 let done = work(checkpointer).await;
-                checkpointer.note_lost(done)
+                checkpointer.begin_outage_on_error(done)
             }
             .boxed()
         })
@@ -226,7 +226,7 @@ impl Checkpoints {
             match tokio::time::timeout(HUNG_AFTER, &mut asked).await {
                 Ok(answer) => return answer,
                 Err(_) if self.progress.steps() == steps => {
-                    self.progress.note_stalled();
+                    self.progress.mark_stalled();
                     return Err(io::Error::new(io::ErrorKind::TimedOut, NoAnswer::Stalled(HUNG_AFTER)));
                 }
                 Err(_) => steps = self.progress.steps(),
@@ -236,12 +236,12 @@ impl Checkpoints {
 
     /// Sets the rate limit for sending checkpoints, shared by all receivers.
     pub fn limit_sending(&self, bytes_per_second: u64) {
-        self.pace.set(bytes_per_second);
+        self.throttle.set_rate(bytes_per_second);
     }
 
     /// Sets how many bytes of applied log, summed over all groups, trigger an early checkpoint.
     pub fn limit_dirt(&self, bytes: u64) {
-        self.dirt.set_max(bytes);
+        self.dirty_bytes.set_max(bytes);
     }
 
     /// Sets how many bytes of rows are read from the store at a time.
@@ -274,7 +274,7 @@ impl Checkpoints {
                 return Ok(meta);
             }
             // Wait here, not in the checkpointer, so that it can continue with other groups.
-            tokio::time::sleep(LOG_PAUSE).await;
+            tokio::time::sleep(LOG_POLL_INTERVAL).await;
         }
     }
 
@@ -320,13 +320,13 @@ impl Checkpoints {
 
     /// Deletes the checkpoint of a group that no longer has a replica here, and stops writing its changes.
     pub async fn forget(&self, group: GroupId) -> io::Result<()> {
-        self.run_job(move |checkpointer| checkpointer.forget(group).boxed()).await
+        self.run_job(move |checkpointer| checkpointer.delete_checkpoint(group).boxed()).await
     }
 
     /// Replaces a group's damaged checkpoint by an empty one. Those of other groups stay. With `is_kept` the damaged
     /// data is kept until it must make room, because it may be the only copy here.
-    pub(crate) async fn set_aside(&self, group: GroupId, is_kept: bool) -> io::Result<()> {
-        self.run_job(move |checkpointer| checkpointer.set_aside(group, is_kept).boxed()).await
+    pub(crate) async fn quarantine(&self, group: GroupId, is_kept: bool) -> io::Result<()> {
+        self.run_job(move |checkpointer| checkpointer.quarantine(group, is_kept).boxed()).await
     }
 
     /// Writes all changes and stops the checkpointer. Does not wait for one that was found hung.
@@ -343,7 +343,7 @@ impl Checkpoints {
         };
         let closed = tokio::time::timeout(CLOSE_TIMEOUT, closed).await.map_err(|_| late())?;
         closed.map_err(|error| match &*self.condition.borrow() {
-            Condition::Failed(reason) => io::Error::other(format!("the checkpoints failed before: {reason}")),
+            CheckpointerStatus::Failed(reason) => io::Error::other(format!("the checkpoints failed before: {reason}")),
             _ => error,
         })
     }
@@ -351,12 +351,12 @@ impl Checkpoints {
     /// Waits until the store fails or hangs, and returns the reason. The node must then stop.
     pub async fn failed(&self) -> String {
         let mut condition = self.condition.clone();
-        let mut ended = std::pin::pin!(condition.wait_for(|now| !matches!(now, Condition::Running)));
+        let mut ended = std::pin::pin!(condition.wait_for(|now| !matches!(now, CheckpointerStatus::Running)));
         let mut steps = self.progress.steps();
         loop {
             match tokio::time::timeout(self.interval.saturating_add(HUNG_AFTER), &mut ended).await {
                 Ok(Ok(now)) => match &*now {
-                    Condition::Failed(reason) => return reason.clone(),
+                    CheckpointerStatus::Failed(reason) => return reason.clone(),
                     _ => break,
                 },
                 Ok(Err(_)) => return "the checkpointer died".to_owned(),

@@ -7,7 +7,7 @@
 
 use super::checkpointer::{Checkpointer, Outage};
 use super::meta::{IDENTITY_KEY, META_KEY, damaged, identity, row_key, seal};
-use super::progress::Condition;
+use super::progress::CheckpointerStatus;
 use super::reading::Pinned;
 use super::slot::Slot;
 use super::{CATALOG, CheckpointMeta, namespace};
@@ -22,7 +22,7 @@ use vestibule_engine::GroupId;
 
 /// The delay before rebuilding the store after a full disk. Without it, a nearly full disk could cause constant
 /// rebuilds.
-const PAUSE: Duration = Duration::from_secs(5);
+const REBUILD_DELAY: Duration = Duration::from_secs(5);
 
 /// How many times within [`REPAIRS_WINDOW`] the store may be found damaged. Beyond that the disk is not reliable.
 const REPAIRS_MAX: usize = 3;
@@ -36,7 +36,7 @@ pub(super) fn is_recoverable(error: &io::Error) -> bool {
     error.kind() == io::ErrorKind::StorageFull || is_damage(error)
 }
 
-fn without_store() -> io::Error {
+fn outage_error() -> io::Error {
     let reason = "the checkpoints cannot be used until they are rebuilt: the disk was full, or they are damaged";
     io::Error::new(io::ErrorKind::StorageFull, reason)
 }
@@ -44,18 +44,18 @@ fn without_store() -> io::Error {
 impl Checkpointer {
     /// Starts an outage if the disk is full, or if the store is corrupt and all groups are in memory. Any other error
     /// is fatal, as is corruption that recurs too often or appears during a rebuild.
-    pub(super) fn survive(&mut self, error: io::Error) -> io::Result<()> {
+    pub(super) fn handle_store_error(&mut self, error: io::Error) -> io::Result<()> {
         let now = Instant::now();
         if is_damage(&error) {
             self.repairs.retain(|repaired| now < *repaired + REPAIRS_WINDOW);
             let is_whole = self.all_attached.load(Ordering::Relaxed);
             if self.outage.is_some() || !is_whole || self.repairs.len() >= REPAIRS_MAX {
-                self.fail.send_replace(Condition::Failed(error.to_string()));
+                self.fail.send_replace(CheckpointerStatus::Failed(error.to_string()));
                 return Err(error);
             }
             tracing::error!(%error, "a checkpoint is damaged: rebuilding all checkpoints from memory");
             self.repairs.push(now);
-            self.begin_outage(Outage { not_before: now, needed: 0 });
+            self.begin_outage(Outage { not_before: now, bytes_needed: 0 });
             return Ok(());
         }
         if error.kind() != io::ErrorKind::StorageFull {
@@ -64,54 +64,54 @@ impl Checkpointer {
         if self.outage.is_none() {
             tracing::error!(%error, "the disk is full: checkpoints and log purging are suspended until space is freed");
         }
-        let needed = self.outage.as_ref().map_or(0, |outage| outage.needed);
-        self.begin_outage(Outage { not_before: now + PAUSE, needed });
+        let needed = self.outage.as_ref().map_or(0, |outage| outage.bytes_needed);
+        self.begin_outage(Outage { not_before: now + REBUILD_DELAY, bytes_needed: needed });
         Ok(())
     }
 
     fn begin_outage(&mut self, outage: Outage) {
         self.outage = Some(outage);
-        self.pulse.set_without_store(true);
+        self.progress.set_outage(true);
         // Unflushed writes do not count, and current readers and receivers must start again.
         for slot in self.slots.values_mut() {
             *slot = Slot::new(slot.number, slot.durable.clone());
         }
         for attached in self.attached.values_mut() {
-            attached.begin_at(attached.taken);
+            attached.reset_to(attached.drained_next_index);
         }
     }
 
     /// Returns a result unchanged. If it is an error of the store, starts an outage first.
-    pub(super) fn note_lost<T>(&mut self, done: io::Result<T>) -> io::Result<T> {
+    pub(super) fn begin_outage_on_error<T>(&mut self, done: io::Result<T>) -> io::Result<T> {
         if let Err(error) = &done
             && is_recoverable(error)
         {
-            self.survive(io::Error::new(error.kind(), error.to_string()))?;
+            self.handle_store_error(io::Error::new(error.kind(), error.to_string()))?;
         }
         done
     }
 
     /// The group's durable checkpoint.
     pub(super) fn durable(&self, group: GroupId) -> io::Result<CheckpointMeta> {
-        self.slots.get(&group).map(|slot| slot.durable.clone()).ok_or_else(without_store)
+        self.slots.get(&group).map(|slot| slot.durable.clone()).ok_or_else(outage_error)
     }
 
     /// Pins the group's durable checkpoint.
     pub(super) fn pin(&self, group: GroupId) -> io::Result<Pinned> {
-        let slot = self.slots.get(&group).ok_or_else(without_store)?;
+        let slot = self.slots.get(&group).ok_or_else(outage_error)?;
         Ok(Pinned { meta: slot.durable.clone(), pin: slot.pin.clone() })
     }
 
     /// Fails during an outage.
-    pub(super) fn check_store(&self) -> io::Result<()> {
-        if self.outage.is_some() { Err(without_store()) } else { Ok(()) }
+    pub(super) fn require_store(&self) -> io::Result<()> {
+        if self.outage.is_some() { Err(outage_error()) } else { Ok(()) }
     }
 
     /// Notes that a group no longer has a replica here. The new store will not contain it.
-    pub(super) fn forget_without_store(&mut self, group: GroupId) -> io::Result<()> {
+    pub(super) fn detach_during_outage(&mut self, group: GroupId) -> io::Result<()> {
         self.attached.remove(&group);
-        self.outage.iter_mut().for_each(|outage| outage.needed = 0);
-        Err(without_store())
+        self.outage.iter_mut().for_each(|outage| outage.bytes_needed = 0);
+        Err(outage_error())
     }
 
     /// Makes a new store if there is room, and ends the outage.
@@ -125,7 +125,7 @@ impl Checkpointer {
         if !self.all_attached.load(Ordering::Relaxed) {
             return Ok(());
         }
-        let Some(Outage { needed, .. }) = self.outage.as_ref().filter(|outage| now >= outage.not_before) else {
+        let Some(Outage { bytes_needed: needed, .. }) = self.outage.as_ref().filter(|outage| now >= outage.not_before) else {
             return Ok(());
         };
         // All groups are on the same disk.
@@ -137,12 +137,12 @@ impl Checkpointer {
         match self.rebuild_store().await {
             Ok(()) => {
                 self.outage = None;
-                self.pulse.set_without_store(false);
+                self.progress.set_outage(false);
                 tracing::warn!("the checkpoints were rebuilt");
                 Ok(())
             }
             Err(error) => {
-                self.survive(error)?;
+                self.handle_store_error(error)?;
                 self.store.abandon_anew().await
             }
         }
@@ -155,34 +155,34 @@ impl Checkpointer {
         let mut slots = BTreeMap::new();
         let mut copied = 0;
         for group in self.attached.keys().copied().collect::<Vec<_>>() {
-            let meta = self.write_whole(group, &mut copied).await?;
+            let meta = self.write_full_state(group, &mut copied).await?;
             slots.insert(group, Slot::new(0, meta));
         }
         store.flush().await?;
         store.commit_anew().await?;
         self.slots = slots;
         for (group, slot) in &self.slots {
-            self.note_saved(*group, &slot.durable);
+            self.publish_saved(*group, &slot.durable);
         }
         Ok(())
     }
 
     /// Writes the whole state of a group into slot 0 of an empty store. Only one group's rows are copied at a time, and
     /// nothing is applied to the group meanwhile. `copied` counts the bytes that all groups need.
-    async fn write_whole(&mut self, group: GroupId, copied: &mut u64) -> io::Result<CheckpointMeta> {
+    async fn write_full_state(&mut self, group: GroupId, copied: &mut u64) -> io::Result<CheckpointMeta> {
         let store = self.store.clone();
         let attached = self.attached.get_mut(&group).ok_or_else(|| damaged(group, "it is not attached"))?;
-        let whole = attached.state.drain_whole();
-        attached.begin_at(whole.last.map_or(0, |last| last.index + 1));
+        let whole = attached.state.drain_all_rows();
+        attached.reset_to(whole.last.map_or(0, |last| last.index + 1));
         let bytes: usize = whole.rows.0.iter().map(|(key, value)| key.len() + value.as_ref().map_or(0, Vec::len)).sum();
         // A database needs more space than the rows themselves.
         let needed = 2 * bytes as u64;
         *copied += needed;
         if !attached.log.has_room_for_checkpoint(needed).await? {
             if let Some(outage) = &mut self.outage {
-                outage.needed = *copied;
+                outage.bytes_needed = *copied;
             }
-            return Err(without_store());
+            return Err(outage_error());
         }
         let deadline = Instant::now() + LOG_TIMEOUT;
         while whole.last.is_some_and(|last| attached.log.is_pending(last.index)) {
@@ -209,7 +209,7 @@ impl Checkpointer {
             page.push((key, Some(sealed)));
             if page_bytes >= self.page_bytes() {
                 store.write(&name, std::mem::take(&mut page)).await?;
-                self.pulse.note_step();
+                self.progress.record_step();
                 page_bytes = 0;
             }
         }
@@ -220,15 +220,15 @@ impl Checkpointer {
     }
 
     /// Writes all changes, unless there is an outage.
-    pub(super) async fn save_last(&mut self) -> io::Result<()> {
+    pub(super) async fn save_on_close(&mut self) -> io::Result<()> {
         let saved = match self.outage {
-            None => self.save_all().await.or_else(|error| self.survive(error)),
+            None => self.save_all().await.or_else(|error| self.handle_store_error(error)),
             Some(_) => Ok(()),
         };
         if self.outage.is_some() {
             tracing::warn!("the last changes are in the log only: the checkpoints could not be used");
         }
-        self.fail.send_replace(Condition::Closed);
+        self.fail.send_replace(CheckpointerStatus::Closed);
         saved
     }
 }

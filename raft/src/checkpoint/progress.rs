@@ -13,12 +13,12 @@ pub(crate) struct CheckpointerProgress {
     /// Whether it was found to make no progress.
     is_stalled: AtomicBool,
     /// Whether the store cannot be used until it is replaced.
-    is_without_store: AtomicBool,
+    is_in_outage: AtomicBool,
 }
 
 impl CheckpointerProgress {
     /// Notes progress: a page was read or written, or a request is done.
-    pub(super) fn note_step(&self) {
+    pub(super) fn record_step(&self) {
         self.steps.fetch_add(1, Ordering::Relaxed);
     }
 
@@ -28,7 +28,7 @@ impl CheckpointerProgress {
     }
 
     /// Notes that there is no progress, so that nobody waits for it again.
-    pub(super) fn note_stalled(&self) {
+    pub(super) fn mark_stalled(&self) {
         self.is_stalled.store(true, Ordering::Relaxed);
     }
 
@@ -37,16 +37,16 @@ impl CheckpointerProgress {
     }
 
     /// Notes whether the store can be used.
-    pub(super) fn set_without_store(&self, is_without_store: bool) {
-        self.is_without_store.store(is_without_store, Ordering::Relaxed);
+    pub(super) fn set_outage(&self, is_without_store: bool) {
+        self.is_in_outage.store(is_without_store, Ordering::Relaxed);
     }
 
-    pub(crate) fn is_without_store(&self) -> bool {
-        self.is_without_store.load(Ordering::Relaxed)
+    pub(crate) fn is_in_outage(&self) -> bool {
+        self.is_in_outage.load(Ordering::Relaxed)
     }
 
     /// Notes how long a request has waited when it is started.
-    pub(super) fn note_wait(&self, wait: Duration) {
+    pub(super) fn record_wait(&self, wait: Duration) {
         self.waits.observe_duration(wait);
         let micros = u64::try_from(wait.as_micros()).unwrap_or(u64::MAX);
         self.longest_wait_micros.fetch_max(micros, Ordering::Relaxed);
@@ -71,7 +71,7 @@ pub enum NoAnswer {
 
 /// The state of the checkpointer.
 #[derive(Debug, Clone)]
-pub(super) enum Condition {
+pub(super) enum CheckpointerStatus {
     Running,
     /// It was closed.
     Closed,

@@ -42,8 +42,8 @@ impl Reading {
     }
 
     /// Waits until the node may send `bytes` more.
-    pub(crate) async fn pace(&self, bytes: usize) {
-        self.checkpoints.pace.acquire(bytes).await;
+    pub(crate) async fn throttle(&self, bytes: usize) {
+        self.checkpoints.throttle.acquire(bytes).await;
     }
 
     /// The next rows; empty at the end. `InvalidData` means that the checkpoint is damaged: a row is wrong or, which

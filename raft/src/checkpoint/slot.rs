@@ -11,12 +11,12 @@ pub(super) struct Slot {
     /// After the last flush.
     pub(super) durable: CheckpointMeta,
     pub(super) pin: Arc<()>,
-    pub(super) turn: Arc<()>,
+    pub(super) reservation: Arc<()>,
 }
 
 impl Slot {
     pub(super) fn new(number: u8, durable: CheckpointMeta) -> Self {
-        Self { number, meta: durable.clone(), durable, pin: Arc::default(), turn: Arc::default() }
+        Self { number, meta: durable.clone(), durable, pin: Arc::default(), reservation: Arc::default() }
     }
 
     /// Whether anybody is reading the checkpoint.

@@ -1,6 +1,6 @@
 //! Slow readers, snapshots without rows, interrupted removals, full disks and damage.
 
-use super::attached::Attached;
+use super::attached::AttachedGroup;
 use super::meta::{META_KEY, row_key};
 use super::*;
 use crate::peers::snapshot;
@@ -26,13 +26,13 @@ type Rows = BTreeMap<Vec<u8>, Vec<u8>>;
 struct MemoryStore {
     rows: Mutex<BTreeMap<String, Rows>>,
     /// Whether clearing a namespace fails.
-    keeps: AtomicBool,
+    fail_clear: AtomicBool,
     /// Whether the disk is full.
     is_full: AtomicBool,
     /// Whether flushes fail.
-    is_broken: AtomicBool,
+    fail_flush: AtomicBool,
     /// Whether the next look-up finds damage.
-    rots: AtomicBool,
+    corrupt_next_get: AtomicBool,
 }
 
 impl CheckpointStore for MemoryStore {
@@ -52,7 +52,7 @@ impl CheckpointStore for MemoryStore {
         std::future::ready(Ok(())).boxed()
     }
     fn get<'a>(&'a self, namespace: &'a str, key: &'a [u8]) -> BoxFuture<'a, io::Result<Option<Vec<u8>>>> {
-        if self.rots.swap(false, Ordering::Relaxed) {
+        if self.corrupt_next_get.swap(false, Ordering::Relaxed) {
             return std::future::ready(Err(io::ErrorKind::InvalidData.into())).boxed();
         }
         let all = self.rows.lock().expect("no holder of this lock panics");
@@ -76,11 +76,11 @@ impl CheckpointStore for MemoryStore {
         std::future::ready(Ok(page.map(|(key, value)| (key.clone(), value.clone())).collect())).boxed()
     }
     fn flush(&self) -> BoxFuture<'_, io::Result<()>> {
-        let is_broken = self.is_broken.load(Ordering::Relaxed);
+        let is_broken = self.fail_flush.load(Ordering::Relaxed);
         std::future::ready(if is_broken { Err(io::Error::other("the device failed")) } else { Ok(()) }).boxed()
     }
     fn clear<'a>(&'a self, namespace: &'a str) -> BoxFuture<'a, io::Result<()>> {
-        if self.keeps.load(Ordering::Relaxed) {
+        if self.fail_clear.load(Ordering::Relaxed) {
             return std::future::ready(Err(io::Error::other("nothing is cleared"))).boxed();
         }
         self.rows.lock().expect("no holder of this lock panics").remove(namespace);
@@ -103,14 +103,14 @@ fn position(index: u64) -> LogPosition {
 
 /// An entry that creates an organisation.
 fn entry(index: u64) -> Entry {
-    let ask = CreateOrganisation { by: UserId(7), name: format!("House {index} {}", "x".repeat(100)) };
+    let request = CreateOrganisation { by: UserId(7), name: format!("House {index} {}", "x".repeat(100)) };
     let envelope =
-        Envelope { request: Some(RequestId(index.into())), command: DirectoryCommand::CreateOrganisation(ask) };
+        Envelope { request: Some(RequestId(index.into())), command: DirectoryCommand::CreateOrganisation(request) };
     let batch = Batch::new(Timestamp(1_000 + index), &[codec::encode(&envelope).into()]);
     to_entry(position(index), EntryBody::Batch(batch.bytes().clone())).expect("a batch makes an entry")
 }
 
-struct World {
+struct Fixture {
     store: Arc<MemoryStore>,
     checkpoints: Checkpoints,
     state: Arc<GroupState>,
@@ -119,12 +119,12 @@ struct World {
     _dir: tempfile::TempDir,
 }
 
-impl World {
+impl Fixture {
     async fn new() -> Self {
-        Self::writing_every(INTERVAL, true).await
+        Self::with_interval(INTERVAL, true).await
     }
 
-    async fn writing_every(interval: Duration, is_whole: bool) -> Self {
+    async fn with_interval(interval: Duration, is_whole: bool) -> Self {
         let dir = tempfile::tempdir().expect("a temporary directory");
         let config = WalConfig { segment_len: 256 << 10, ballast_len: 0, ..WalConfig::default() };
         let disk = Arc::new(StdDisk::open(dir.path()).expect("it can be opened"));
@@ -144,7 +144,7 @@ impl World {
     /// A world with twenty applied entries, which are on disk in the log but not in the checkpoint.
     async fn with_twenty_entries() -> Self {
         // The interval is so long that no periodic checkpoint runs.
-        let world = Self::writing_every(Duration::from_secs(3_600), true).await;
+        let world = Self::with_interval(Duration::from_secs(3_600), true).await;
         let entries = (0..20).map(|index| (position(index), EntryBody::Blank)).collect();
         let (flushed, is_flushed) = oneshot::channel();
         let tell = Box::new(move |result| drop(flushed.send(result)));
@@ -155,9 +155,9 @@ impl World {
     }
 
     /// Waits until an outage has started, or has ended.
-    async fn until_out(&self, is_out: bool) {
+    async fn wait_for_outage(&self, is_out: bool) {
         let turned = async {
-            while self.checkpoints.progress().is_without_store() != is_out {
+            while self.checkpoints.progress().is_in_outage() != is_out {
                 tokio::time::sleep(INTERVAL).await;
             }
         };
@@ -165,7 +165,7 @@ impl World {
     }
 
     /// Checks that the checkpoint contains the current state.
-    async fn loads_as_it_is(&self) {
+    async fn assert_checkpoint_matches_state(&self) {
         let loaded = GroupState::open(GROUP, &self.checkpoints).await.expect("it loads");
         assert_eq!(loaded.digest(), self.state.digest());
     }
@@ -177,7 +177,7 @@ impl World {
 
 #[tokio::test(start_paused = true)]
 async fn snapshot_sending_is_rate_limited() {
-    let world = World::new().await;
+    let world = Fixture::new().await;
     world.apply(0..500);
     world.checkpoints.save(GROUP).await.expect("it is saved");
     world.checkpoints.limit_sending(1_000);
@@ -211,7 +211,7 @@ async fn snapshot_sending_is_rate_limited() {
 
 #[tokio::test(start_paused = true)]
 async fn a_reader_that_is_too_slow_is_disconnected() {
-    let world = World::new().await;
+    let world = Fixture::new().await;
     world.apply(0..5_000);
     world.checkpoints.save(GROUP).await.expect("it is saved");
     let reading = world.checkpoints.begin_read(GROUP).await.expect("it can be read");
@@ -243,7 +243,7 @@ async fn a_reader_that_is_too_slow_is_disconnected() {
 
 #[tokio::test]
 async fn unpinned_checkpoint_resumes_writing() {
-    let world = World::new().await;
+    let world = Fixture::new().await;
     world.apply(0..50);
     world.checkpoints.save(GROUP).await.expect("it is saved");
     let mut reading = world.checkpoints.begin_read(GROUP).await.expect("it can be read");
@@ -256,7 +256,7 @@ async fn unpinned_checkpoint_resumes_writing() {
     assert_eq!(next_index(&saved), 100);
     assert!(!world.checkpoints.unpin(GROUP).await.expect("it is an answer"), "nobody reads it");
     // The changes collected meanwhile are complete.
-    world.loads_as_it_is().await;
+    world.assert_checkpoint_matches_state().await;
 }
 
 #[tokio::test]
@@ -277,25 +277,25 @@ async fn corruption_in_inactive_slot_is_only_a_note() {
 
 #[tokio::test]
 async fn group_is_up_to_date_once_changes_are_taken() {
-    let world = World::new().await;
+    let world = Fixture::new().await;
     let state = Arc::new(GroupState::open(GROUP, &world.checkpoints).await.expect("it is empty"));
-    let mut attached = Attached::new(state.clone(), world.log.clone(), 0);
+    let mut attached = AttachedGroup::new(state.clone(), world.log.clone(), 0);
     assert!(attached.is_up_to_date(), "nothing was applied");
-    state.count_dirt(Arc::default());
+    state.track_dirty_bytes(Arc::default());
     for (index, taken) in [(0, 1), (1, 2)] {
         drop(state.apply(&entry(index)).expect("it applies"));
         assert!(!attached.is_up_to_date(), "entry {index} was applied");
         attached.gather();
         assert!(!attached.is_up_to_date(), "entry {index} was taken, but not handed out");
         let given = attached.next_to_write().expect("the log does not wait for it");
-        assert_eq!((given.last.map(|last| last.index), attached.taken), (Some(index), taken));
+        assert_eq!((given.last.map(|last| last.index), attached.drained_next_index), (Some(index), taken));
         assert!(attached.is_up_to_date(), "entry {index} was given out");
     }
 }
 
 #[tokio::test]
-async fn a_snapshot_without_rows_arrives() {
-    let (here, there) = (World::new().await, World::new().await);
+async fn empty_snapshot_is_received() {
+    let (here, there) = (Fixture::new().await, Fixture::new().await);
     let reading = here.checkpoints.begin_read(GROUP).await.expect("it can be read");
     let header = snapshot::header(GROUP, None, &CheckpointMeta::default());
     let (chunks, taken) = mpsc::channel(1);
@@ -315,8 +315,8 @@ async fn a_snapshot_without_rows_arrives() {
 /// A node may die between purging the log and deleting the checkpoint. It must not lose both.
 #[tokio::test]
 async fn an_interrupted_removal_leaves_no_gap() {
-    let world = World::with_twenty_entries().await;
-    world.store.keeps.store(true, Ordering::Relaxed);
+    let world = Fixture::with_twenty_entries().await;
+    world.store.fail_clear.store(true, Ordering::Relaxed);
     let broken_off = delete_group_data(&world.log, &world.checkpoints, Some(position(19))).await;
     assert!(broken_off.is_err(), "the checkpoint could not be cleared");
     assert_eq!(world.log.purged(), Some(position(19)));
@@ -329,12 +329,12 @@ async fn an_interrupted_removal_leaves_no_gap() {
 
 /// A failed flush during the receipt of a snapshot may have included rows of other groups.
 #[tokio::test]
-async fn the_first_error_of_the_store_is_final_for_all_groups() {
-    let world = World::new().await;
+async fn first_store_error_fails_all_groups() {
+    let world = Fixture::new().await;
     let receiving = world.checkpoints.begin_receive(GROUP).await.expect("there is room");
-    world.store.is_broken.store(true, Ordering::Relaxed);
+    world.store.fail_flush.store(true, Ordering::Relaxed);
     assert!(world.checkpoints.finish_receive(receiving).await.is_err());
-    world.store.is_broken.store(false, Ordering::Relaxed);
+    world.store.fail_flush.store(false, Ordering::Relaxed);
     let reason = tokio::time::timeout(Duration::from_secs(60), world.checkpoints.failed()).await;
     assert_eq!(reason.expect("the node hears of it"), "the device failed");
     world.apply(0..5);
@@ -344,7 +344,7 @@ async fn the_first_error_of_the_store_is_final_for_all_groups() {
 /// Seed 594 of the simulator: the log was purged although the checkpoint could not be written.
 #[tokio::test]
 async fn a_replica_is_not_removed_while_its_checkpoint_cannot_be_written() {
-    let world = World::with_twenty_entries().await;
+    let world = Fixture::with_twenty_entries().await;
     world.store.is_full.store(true, Ordering::Relaxed);
     let is_forgotten = delete_group_data(&world.log, &world.checkpoints, Some(position(19))).await;
     assert!(!is_forgotten.expect("a full disk is no error"));
@@ -353,18 +353,18 @@ async fn a_replica_is_not_removed_while_its_checkpoint_cannot_be_written() {
 
 #[tokio::test(start_paused = true)]
 async fn store_outage_is_observable() {
-    let world = World::new().await;
-    world.until_out(false).await;
+    let world = Fixture::new().await;
+    world.wait_for_outage(false).await;
     world.store.is_full.store(true, Ordering::Relaxed);
     world.apply(0..20);
-    world.until_out(true).await;
+    world.wait_for_outage(true).await;
     world.store.is_full.store(false, Ordering::Relaxed);
-    world.until_out(false).await;
+    world.wait_for_outage(false).await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn corrupt_row_is_rebuilt_from_memory() {
-    let world = World::new().await;
+    let world = Fixture::new().await;
     world.apply(0..50);
     world.checkpoints.save(GROUP).await.expect("it is saved");
     let mut reading = world.checkpoints.begin_read(GROUP).await.expect("it can be read");
@@ -376,16 +376,16 @@ async fn corrupt_row_is_rebuilt_from_memory() {
     }
     let error = reading.next_page().await.expect_err("a row is damaged");
     assert!(crate::seams::is_damage(&error), "{error}");
-    assert!(world.checkpoints.progress().is_without_store(), "operators are told");
-    world.until_out(false).await;
+    assert!(world.checkpoints.progress().is_in_outage(), "operators are told");
+    world.wait_for_outage(false).await;
     let mut reading = world.checkpoints.begin_read(GROUP).await.expect("it can be read");
     assert!(!reading.next_page().await.expect("it is good").is_empty());
-    world.loads_as_it_is().await;
+    world.assert_checkpoint_matches_state().await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn missing_row_is_detected_on_read_and_rebuilt() {
-    let world = World::new().await;
+    let world = Fixture::new().await;
     world.apply(0..50);
     world.checkpoints.save(GROUP).await.expect("it is saved");
     let mut reading = world.checkpoints.begin_read(GROUP).await.expect("it can be read");
@@ -397,52 +397,52 @@ async fn missing_row_is_detected_on_read_and_rebuilt() {
     assert!(!reading.next_page().await.expect("what is there is good").is_empty());
     let error = reading.next_page().await.expect_err("it is not all");
     assert!(crate::seams::is_damage(&error) && error.to_string().contains("where"), "{error}");
-    world.until_out(false).await;
-    world.loads_as_it_is().await;
+    world.wait_for_outage(false).await;
+    world.assert_checkpoint_matches_state().await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn corruption_found_on_write_triggers_rebuild() {
-    let world = World::new().await;
+    let world = Fixture::new().await;
     world.apply(0..20);
     world.checkpoints.save(GROUP).await.expect("it is saved");
-    world.store.rots.store(true, Ordering::Relaxed);
+    world.store.corrupt_next_get.store(true, Ordering::Relaxed);
     world.apply(20..30);
-    world.until_out(true).await;
-    world.until_out(false).await;
+    world.wait_for_outage(true).await;
+    world.wait_for_outage(false).await;
     assert_eq!(world.checkpoints.save(GROUP).await.expect("it goes on").last.map(|last| last.index), Some(29));
-    world.loads_as_it_is().await;
+    world.assert_checkpoint_matches_state().await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn rebuild_waits_until_all_groups_are_attached() {
-    let damaged = World::writing_every(INTERVAL, false).await;
-    damaged.store.rots.store(true, Ordering::Relaxed);
+    let damaged = Fixture::with_interval(INTERVAL, false).await;
+    damaged.store.corrupt_next_get.store(true, Ordering::Relaxed);
     damaged.apply(0..20);
     let failed = tokio::time::timeout(Duration::from_secs(60), damaged.checkpoints.failed()).await;
     assert!(failed.is_ok(), "the old store has the only copy of what is not loaded yet");
 
-    let full = World::writing_every(INTERVAL, false).await;
+    let full = Fixture::with_interval(INTERVAL, false).await;
     full.store.is_full.store(true, Ordering::Relaxed);
     full.apply(0..20);
-    full.until_out(true).await;
+    full.wait_for_outage(true).await;
     full.store.is_full.store(false, Ordering::Relaxed);
     tokio::time::sleep(Duration::from_secs(60)).await;
-    assert!(full.checkpoints.progress().is_without_store());
+    assert!(full.checkpoints.progress().is_in_outage());
     full.checkpoints.note_all_attached();
-    full.until_out(false).await;
+    full.wait_for_outage(false).await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn repeated_corruption_stops_the_node() {
-    let world = World::new().await;
+    let world = Fixture::new().await;
     for round in 0..3 {
-        world.store.rots.store(true, Ordering::Relaxed);
+        world.store.corrupt_next_get.store(true, Ordering::Relaxed);
         world.apply(10 * round..10 * round + 10);
-        world.until_out(true).await;
-        world.until_out(false).await;
+        world.wait_for_outage(true).await;
+        world.wait_for_outage(false).await;
     }
-    world.store.rots.store(true, Ordering::Relaxed);
+    world.store.corrupt_next_get.store(true, Ordering::Relaxed);
     world.apply(30..40);
     let failed = tokio::time::timeout(Duration::from_secs(60), world.checkpoints.failed()).await;
     assert!(failed.is_ok(), "a disk that rots what is written to it is of no use");
@@ -450,7 +450,7 @@ async fn repeated_corruption_stops_the_node() {
 
 #[tokio::test]
 async fn a_replica_is_removed_even_while_its_checkpoint_is_read() {
-    let world = World::with_twenty_entries().await;
+    let world = Fixture::with_twenty_entries().await;
     let mut reading = world.checkpoints.begin_read(GROUP).await.expect("it can be read");
     let is_forgotten = delete_group_data(&world.log, &world.checkpoints, Some(position(19))).await;
     assert!(is_forgotten.expect("the disk is good"));
@@ -467,7 +467,7 @@ async fn loader_error_on_intact_rows_is_not_corruption() {
     for (table, value, says) in
         [(0x6e, vec![1], "6e"), (0x03, level_0, "follows level 0, but this binary supports only level 1 and above")]
     {
-        let world = World::with_twenty_entries().await;
+        let world = Fixture::with_twenty_entries().await;
         world.checkpoints.save(GROUP).await.expect("it is saved");
         let refusal = async || {
             let (checkpoints, task) = Checkpoints::new(world.store.clone(), OWNER, INTERVAL);
@@ -477,14 +477,14 @@ async fn loader_error_on_intact_rows_is_not_corruption() {
         let key = row_key(&[table]);
         let sealed = meta::seal(&key, &value);
         world.store.write("g0.0", vec![(key.clone(), Some(sealed.clone()))]).await.expect("there is room");
-        assert!(table == 0x03 || is_damage_of_group(&refusal().await), "nobody wrote this row");
+        assert!(table == 0x03 || is_group_corruption(&refusal().await), "nobody wrote this row");
 
         let stored = world.store.get("g0.0", &META_KEY).await.expect("it is read").expect("it is there");
         let mut meta = CheckpointMeta::decode(GROUP, &stored, OWNER).expect("it is whole");
         meta.add(&key, &sealed);
         world.store.write("g0.0", vec![(META_KEY.to_vec(), Some(meta.encode(OWNER)))]).await.expect("there is room");
         let error = refusal().await;
-        assert!(!is_damage_of_group(&error) && !crate::seams::is_damage(&error), "{error}");
+        assert!(!is_group_corruption(&error) && !crate::seams::is_damage(&error), "{error}");
         assert!(error.to_string().contains(says), "{error}");
     }
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 /// Bytes a second, for all transfers together.
-const DEFAULT: u64 = 64 << 20;
+const DEFAULT_BYTES_PER_SECOND: u64 = 64 << 20;
 
 #[derive(Debug)]
 pub(super) struct Throttle {
@@ -17,12 +17,12 @@ pub(super) struct Throttle {
 
 impl Default for Throttle {
     fn default() -> Self {
-        Self { bytes_per_second: AtomicU64::new(DEFAULT), free_at: Mutex::default() }
+        Self { bytes_per_second: AtomicU64::new(DEFAULT_BYTES_PER_SECOND), free_at: Mutex::default() }
     }
 }
 
 impl Throttle {
-    pub(super) fn set(&self, bytes_per_second: u64) {
+    pub(super) fn set_rate(&self, bytes_per_second: u64) {
         self.bytes_per_second.store(bytes_per_second.max(1), Ordering::Relaxed);
     }
 
@@ -47,7 +47,7 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn rate_limit_is_shared_by_all_senders() {
         let pace = Throttle::default();
-        pace.set(1_000);
+        pace.set_rate(1_000);
         let begun = Instant::now();
         let sender = async || {
             for _ in 0..10 {

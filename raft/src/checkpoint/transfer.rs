@@ -1,11 +1,11 @@
 //! Reading a checkpoint for another node, receiving one into the unused slot, and exchanging the slots.
 
 use super::checkpointer::Checkpointer;
-use super::meta::{META_KEY, damaged, is_damage_of_group, row_key, seal, unseal_row};
-use super::progress::Condition;
+use super::meta::{META_KEY, damaged, is_group_corruption, row_key, seal, decode_row};
+use super::progress::CheckpointerStatus;
 use super::reading::{Cursor, Pinned};
 use super::slot::Slot;
-use super::{CATALOG, CheckpointMeta, Receiving, namespace, no_room};
+use super::{CATALOG, CheckpointMeta, Receiving, namespace, no_space_error};
 use crate::seams::{StoredChanges, is_damage};
 use std::io;
 use std::sync::Arc;
@@ -17,7 +17,7 @@ impl Checkpointer {
         if self.outage.is_none()
             && let Err(error) = self.flush_for_reader(group).await
         {
-            self.survive(error)?;
+            self.handle_store_error(error)?;
         }
         self.pin(group)
     }
@@ -27,7 +27,7 @@ impl Checkpointer {
         let slot = self.slot(group).await?;
         if slot.meta != slot.durable {
             self.store.flush().await?;
-            self.note_durable(group);
+            self.mark_durable(group);
         }
         Ok(())
     }
@@ -50,46 +50,46 @@ impl Checkpointer {
         match page.last() {
             Some((last, _)) => cursor.after = last.clone(),
             None if cursor.found == written => {}
-            None => return Err(damaged(group, &cursor.found.other_rows_than(&written))),
+            None => return Err(damaged(group, &cursor.found.describe_row_mismatch(&written))),
         }
         let mut rows = Vec::with_capacity(page.len());
         for (key, sealed) in page {
             cursor.found.add(&key, &sealed);
-            rows.push(unseal_row(group, key, sealed)?);
+            rows.push(decode_row(group, key, sealed)?);
         }
         Ok((rows, cursor))
     }
 
     pub(super) async fn begin_receive(&mut self, group: GroupId) -> io::Result<Receiving> {
         let slot = self.slot(group).await?;
-        if Arc::strong_count(&slot.turn) > 1 {
+        if Arc::strong_count(&slot.reservation) > 1 {
             return Err(io::Error::other(format!("another snapshot of {group} is being received")));
         }
-        let (number, turn) = (1 - slot.number, slot.turn.clone());
+        let (number, turn) = (1 - slot.number, slot.reservation.clone());
         self.store.clear(&namespace(group, number)).await?;
         if !self.has_room(group, 0).await? {
-            return Err(no_room(group));
+            return Err(no_space_error(group));
         }
-        Ok(Receiving { group, slot: number, meta: CheckpointMeta::default(), turn })
+        Ok(Receiving { group, slot: number, meta: CheckpointMeta::default(), reservation: turn })
     }
 
     /// Fails if the slot for a received snapshot is now used for something else.
-    async fn check_turn(&mut self, receiving: &Receiving) -> io::Result<()> {
+    async fn check_reservation(&mut self, receiving: &Receiving) -> io::Result<()> {
         let group = receiving.group;
-        if Arc::ptr_eq(&self.slot(group).await?.turn, &receiving.turn) {
+        if Arc::ptr_eq(&self.slot(group).await?.reservation, &receiving.reservation) {
             return Ok(());
         }
         Err(io::Error::other(format!("the checkpoint of {group} was replaced while a snapshot was received")))
     }
 
     pub(super) async fn put_page(&mut self, mut receiving: Receiving, rows: Vec<Row>) -> io::Result<Receiving> {
-        self.check_turn(&receiving).await?;
+        self.check_reservation(&receiving).await?;
         // The store may still have unwritten data in memory, so ask for more room than this page needs.
         let bytes: usize = rows.iter().map(|row| row.key.len() + row.value.len()).sum();
         if !self.has_room(receiving.group, 2 * bytes as u64).await? {
             self.store.clear(&namespace(receiving.group, receiving.slot)).await?;
             self.store.flush().await?;
-            return Err(no_room(receiving.group));
+            return Err(no_space_error(receiving.group));
         }
         let mut changes: StoredChanges = Vec::with_capacity(rows.len());
         for row in rows {
@@ -109,7 +109,7 @@ impl Checkpointer {
     }
 
     pub(super) async fn finish_receive(&mut self, receiving: Receiving) -> io::Result<Receiving> {
-        self.check_turn(&receiving).await?;
+        self.check_reservation(&receiving).await?;
         self.store.flush().await?;
         Ok(receiving)
     }
@@ -123,38 +123,38 @@ impl Checkpointer {
 
     #[tracing::instrument(level = "debug", skip_all, fields(group = %receiving.group))]
     pub(super) async fn install(&mut self, receiving: Receiving, meta: CheckpointMeta) -> io::Result<()> {
-        self.check_turn(&receiving).await?;
+        self.check_reservation(&receiving).await?;
         let Receiving { group, slot: number, .. } = receiving;
         let before = self.slot(group).await?.number;
         // A snapshot that does not load must not replace anything. The sender's data is wrong, not ours.
         let applied = self
             .load_slot(group, number, meta.clone())
             .await
-            .map_err(|error| if is_damage_of_group(&error) { io::Error::other(error.to_string()) } else { error })?;
+            .map_err(|error| if is_group_corruption(&error) { io::Error::other(error.to_string()) } else { error })?;
         self.store.write(&namespace(group, number), vec![(META_KEY.to_vec(), Some(meta.encode(self.owner)))]).await?;
         self.store.flush().await?;
         let key = group.to_string().into_bytes();
         let sealed = seal(&key, &[number]);
         self.store.write(CATALOG, vec![(key, Some(sealed))]).await?;
         self.store.flush().await?;
-        self.note_saved(group, &meta);
+        self.publish_saved(group, &meta);
         self.slots.insert(group, Slot::new(number, meta));
         // Do this here, not in the caller: otherwise changes of the old state could be written into the new slot.
         if let Some(attached) = self.attached.get_mut(&group) {
-            attached.begin_at(applied.next_index());
+            attached.reset_to(applied.next_index());
             attached.state.replace(applied);
         }
         self.store.clear(&namespace(group, before)).await
     }
 
-    pub(super) async fn forget(&mut self, group: GroupId) -> io::Result<()> {
+    pub(super) async fn delete_checkpoint(&mut self, group: GroupId) -> io::Result<()> {
         if self.outage.is_some() {
-            return self.forget_without_store(group);
+            return self.detach_during_outage(group);
         }
         let forgotten = self.clear(group).await;
-        let forgotten = self.note_lost(forgotten);
+        let forgotten = self.begin_outage_on_error(forgotten);
         if forgotten.is_err() && self.outage.is_none() {
-            self.fail.send_replace(Condition::Failed(format!("{forgotten:?}")));
+            self.fail.send_replace(CheckpointerStatus::Failed(format!("{forgotten:?}")));
         }
         forgotten
     }
@@ -179,18 +179,18 @@ impl Checkpointer {
         self.store.flush().await
     }
 
-    pub(super) async fn set_aside(&mut self, group: GroupId, is_kept: bool) -> io::Result<()> {
-        self.check_store()?;
-        match self.exchange(group, is_kept).await {
+    pub(super) async fn quarantine(&mut self, group: GroupId, is_kept: bool) -> io::Result<()> {
+        self.require_store()?;
+        match self.switch_to_empty_slot(group, is_kept).await {
             // With a corrupt catalog the set of checkpoints is unknown, so the caller quarantines the whole store.
             Err(error) if is_damage(&error) => Err(error),
-            exchanged => self.note_lost(exchanged),
+            exchanged => self.begin_outage_on_error(exchanged),
         }
     }
 
     /// Makes the other slot the current one, as an empty checkpoint. With `is_kept` the damaged rows stay in the old
     /// slot, until a checkpoint of the group from another node is received there.
-    async fn exchange(&mut self, group: GroupId, is_kept: bool) -> io::Result<()> {
+    async fn switch_to_empty_slot(&mut self, group: GroupId, is_kept: bool) -> io::Result<()> {
         let damaged = self.slot_in_catalog(group).await?;
         self.store.clear(&namespace(group, 1 - damaged)).await?;
         self.store.flush().await?;

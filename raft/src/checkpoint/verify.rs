@@ -1,6 +1,6 @@
 //! Finds all damage in the checkpoints of a store.
 
-use super::meta::{self, CheckpointMeta, IDENTITY_KEY, META_KEY, check_identity, unseal};
+use super::meta::{self, CheckpointMeta, IDENTITY_KEY, META_KEY, check_identity, verify_checksum};
 use super::{CATALOG, PAGE_BYTES};
 use crate::findings::{Finding, Report};
 use crate::seams::CheckpointStore;
@@ -11,11 +11,11 @@ use std::io;
 use vestibule_engine::{GroupId, Row};
 
 /// The location reported in findings. A row cannot be mapped to one of sled's files.
-const PLACE: &str = "checkpoint";
+const LOCATION: &str = "checkpoint";
 
 fn finding(group: Option<GroupId>, key: Option<&[u8]>, reason: impl Into<String>) -> Finding {
     let key = key.map(|key| key.iter().map(|byte| format!("{byte:02x}")).collect());
-    Finding { group, key, ..Finding::damage(PLACE, reason) }
+    Finding { group, key, ..Finding::damage(LOCATION, reason) }
 }
 
 /// Checks every row in `namespaces`, and reports all damage.
@@ -38,7 +38,7 @@ pub(crate) async fn verify(
                 report.add_error(checked, |reason| finding(None, Some(&key), reason));
                 continue;
             }
-            match (parse_group(&key), unseal(GroupId(0), &key, &value)) {
+            match (parse_group(&key), verify_checksum(GroupId(0), &key, &value)) {
                 (Some(group), Ok(&[slot @ (0 | 1)])) => drop(active.insert(group, slot)),
                 (group, Ok(_)) => report.add(finding(group, Some(&key), "a catalog row is invalid")),
                 (group, Err(error)) => report.add(finding(group, Some(&key), error.to_string())),
@@ -90,7 +90,7 @@ async fn verify_slot(
         for (key, sealed) in page {
             report.rows += 1;
             found.add(&key, &sealed);
-            match unseal(group, &key, &sealed) {
+            match verify_checksum(group, &key, &sealed) {
                 Ok(value) => rows.push(Row { key: key[1..].to_vec(), value: value.to_vec() }),
                 Err(error) => {
                     are_good = false;

@@ -8,7 +8,7 @@
 //! At most [`MOVES_MAX`] groups change their members at a time, one step each. Around the opening of a sale they wait.
 
 use super::leaders::next_transfer;
-use super::view::{LeaderView, SeenGroup, View};
+use super::view::{LeaderView, ObservedGroup, View};
 use crate::types::NodeId;
 use std::collections::BTreeSet;
 use vestibule_cluster::placement::{self, Voters};
@@ -40,7 +40,7 @@ pub(crate) enum Step {
     /// Raise a group to a newer level.
     Raise { group: GroupId, to: Level },
     /// Let more groups get showtimes.
-    CountIn { from: u32, to: u32 },
+    ActivateGroups { from: u32, to: u32 },
 }
 
 impl std::fmt::Display for Step {
@@ -59,7 +59,7 @@ impl std::fmt::Display for Step {
             Self::Drop { group, on, .. } => write!(out, "drop the replica of {group} on node {on}"),
             Self::Remove { node, .. } => write!(out, "remove node {node}"),
             Self::Raise { group, to } => write!(out, "raise {group} to level {to}"),
-            Self::CountIn { to, .. } => write!(out, "give showtimes to {to} groups"),
+            Self::ActivateGroups { to, .. } => write!(out, "give showtimes to {to} groups"),
         }
     }
 }
@@ -74,41 +74,41 @@ pub(crate) struct Decision {
 /// Decides on the next steps. `may_place` says whether groups without a placement may get one now.
 pub(crate) fn decide(view: &View, may_place: bool) -> Decision {
     let mut decision = Decision::default();
-    place(view, may_place, &mut decision);
+    plan_placements(view, may_place, &mut decision);
     let (mut moving, mut is_held_back) = (0, false);
     for (id, group) in &view.groups {
-        if group.wanted.is_empty() {
+        if group.desired_voters.is_empty() {
             continue;
         }
-        let Some(led) = &group.led else {
-            form(view, *id, group, &mut decision);
+        let Some(led) = &group.leader_view else {
+            plan_formation(view, *id, group, &mut decision);
             continue;
         };
         if moving < MOVES_MAX || *id == GroupId::DIRECTORY {
             match next_move(view, *id, group, led) {
-                Next::Settled => {}
-                Next::Step(step) if is_frozen(view, *id, group, led, &step) => {
+                NextMove::Settled => {}
+                NextMove::Step(step) if is_frozen(view, *id, group, led, &step) => {
                     is_held_back = true;
                     continue;
                 }
-                Next::Step(step) => {
+                NextMove::Step(step) => {
                     moving += 1;
                     decision.steps.push(step);
                     continue;
                 }
-                Next::Waits(reason) => {
+                NextMove::InProgress(reason) => {
                     moving += 1;
                     decision.obstacles.push(reason);
                     continue;
                 }
                 // A blocked group does not count as moving, so other groups can move meanwhile.
-                Next::Blocked(reason) => {
+                NextMove::Blocked(reason) => {
                     decision.obstacles.push(reason);
                     continue;
                 }
             }
         }
-        remove_strays(view, *id, group, led, &mut decision);
+        drop_orphaned_replicas(view, *id, group, led, &mut decision);
     }
     // Removing a replica does not involve the leader, and can keep failing for a long time.
     if decision.steps.iter().all(|step| matches!(step, Step::Drop { .. })) {
@@ -120,28 +120,28 @@ pub(crate) fn decide(view: &View, may_place: bool) -> Decision {
             .obstacles
             .push(format!("rebalancing is frozen for {minutes} min more, around the opening of a sale in {group}"));
     }
-    decision.steps.extend(count_in(view));
-    remove(view, &mut decision);
-    raise(view, &mut decision);
+    decision.steps.extend(plan_group_activation(view));
+    plan_node_removals(view, &mut decision);
+    plan_level_upgrades(view, &mut decision);
     decision
 }
 
-fn wanted(view: &View) -> Voters {
-    let placed = view.groups.iter().filter(|(_, group)| !group.wanted.is_empty());
-    placed.map(|(id, group)| (*id, group.wanted.clone())).collect()
+fn desired_voters(view: &View) -> Voters {
+    let placed = view.groups.iter().filter(|(_, group)| !group.desired_voters.is_empty());
+    placed.map(|(id, group)| (*id, group.desired_voters.clone())).collect()
 }
 
-fn place(view: &View, may_place: bool, decision: &mut Decision) {
+fn plan_placements(view: &View, may_place: bool, decision: &mut Decision) {
     let active = view.active();
     if active.is_empty() {
         return;
     }
-    let (mut wanted, open) = (wanted(view), view.open());
+    let (mut wanted, open) = (desired_voters(view), view.placement_candidates());
     let mut changes = Voters::new();
     if may_place {
-        for (id, group) in view.groups.iter().filter(|(_, group)| group.wanted.is_empty()) {
+        for (id, group) in view.groups.iter().filter(|(_, group)| group.desired_voters.is_empty()) {
             // An existing group, such as the new directory, stays on those of its nodes that are registered.
-            let there = group.led.as_ref().map(|led| led.voters.clone());
+            let there = group.leader_view.as_ref().map(|led| led.voters.clone());
             if there.is_none() && open.len() < placement::replicas(active.len()) {
                 decision.obstacles.push(format!("{id} is waiting for reachable nodes with free disk space"));
                 continue;
@@ -164,7 +164,7 @@ fn place(view: &View, may_place: bool, decision: &mut Decision) {
     moved.retain(|id, _| !view.is_planned(*id));
     changes.extend(moved);
     for (id, group) in &view.groups {
-        let next = changes.get(id).unwrap_or(&group.wanted);
+        let next = changes.get(id).unwrap_or(&group.desired_voters);
         for node in next.difference(&active) {
             decision.obstacles.push(format!("no other node can take {id} over from node {node}"));
         }
@@ -180,12 +180,12 @@ fn place(view: &View, may_place: bool, decision: &mut Decision) {
 
 /// Forms a new group once all its voters are ready. A planned group tolerates an unreachable minority, because forming
 /// it twice with the same voters is harmless.
-fn form(view: &View, id: GroupId, group: &SeenGroup, decision: &mut Decision) {
+fn plan_formation(view: &View, id: GroupId, group: &ObservedGroup, decision: &mut Decision) {
     let is_pristine = group.hosts.values().all(|formed| !formed);
     let awaited: Vec<NodeId> =
-        group.wanted.iter().copied().filter(|node| view.answers(*node) || !view.is_planned(id)).collect();
-    let are_ready = 2 * awaited.len() > group.wanted.len()
-        && awaited.iter().all(|node| view.answers(*node) && group.hosts.contains_key(node));
+        group.desired_voters.iter().copied().filter(|node| view.is_reachable(*node) || !view.is_planned(id)).collect();
+    let are_ready = 2 * awaited.len() > group.desired_voters.len()
+        && awaited.iter().all(|node| view.is_reachable(*node) && group.hosts.contains_key(node));
     if id == GroupId::DIRECTORY || !is_pristine {
         decision.obstacles.push(format!("{id} has no leader that is reachable"));
     } else if !are_ready {
@@ -196,40 +196,40 @@ fn form(view: &View, id: GroupId, group: &SeenGroup, decision: &mut Decision) {
             .push(format!("{id} was placed on other nodes before: it waits until node {node} knows the new placement"));
     } else {
         let on = awaited[id.0 as usize % awaited.len()];
-        let (voters, placement) = (group.wanted.clone(), group.version);
+        let (voters, placement) = (group.desired_voters.clone(), group.version);
         decision.steps.push(Step::Form { group: id, on, voters, placement });
     }
 }
 
 /// A node that may have formed the group for an earlier placement, or may still do so: one that does not answer, or
 /// does not know the current placement.
-fn may_have_formed(view: &View, group: &SeenGroup) -> Option<NodeId> {
+fn may_have_formed(view: &View, group: &ObservedGroup) -> Option<NodeId> {
     let is_first = group.version <= 1;
-    view.present().into_iter().find(|node| !is_first && !view.nodes[node].is_current)
+    view.members().into_iter().find(|node| !is_first && !view.nodes[node].is_current)
 }
 
-enum Next {
+enum NextMove {
     Settled,
     Step(Step),
     /// A change is in progress.
-    Waits(String),
+    InProgress(String),
     /// No step can help now. Something else must change first.
     Blocked(String),
 }
 
-fn next_move(view: &View, id: GroupId, group: &SeenGroup, led: &LeaderView) -> Next {
-    let mut members: BTreeSet<NodeId> = group.wanted.clone();
+fn next_move(view: &View, id: GroupId, group: &ObservedGroup, led: &LeaderView) -> NextMove {
+    let mut members: BTreeSet<NodeId> = group.desired_voters.clone();
     if id == GroupId::DIRECTORY {
         // Every node has a replica of the directory.
-        members.extend(view.present());
+        members.extend(view.members());
     }
     let missing = members.iter().copied().filter(|node| !led.voters.contains(node) && !led.learners.contains(node));
-    let (full, missing): (BTreeSet<NodeId>, BTreeSet<NodeId>) = missing.partition(|node| view.is_full(*node));
+    let (full, missing): (BTreeSet<NodeId>, BTreeSet<NodeId>) = missing.partition(|node| view.is_disk_full(*node));
     let next = change_members(view, id, group, led, &members, missing.first().copied());
     match (&next, full.first()) {
         // Take all other steps first.
-        (Next::Settled | Next::Blocked(_), Some(node)) => {
-            Next::Blocked(format!("{id} waits for room on the disk of node {node}"))
+        (NextMove::Settled | NextMove::Blocked(_), Some(node)) => {
+            NextMove::Blocked(format!("{id} waits for room on the disk of node {node}"))
         }
         _ => next,
     }
@@ -239,45 +239,45 @@ fn next_move(view: &View, id: GroupId, group: &SeenGroup, led: &LeaderView) -> N
 fn change_members(
     view: &View,
     id: GroupId,
-    group: &SeenGroup,
+    group: &ObservedGroup,
     led: &LeaderView,
     members: &BTreeSet<NodeId>,
     missing: Option<NodeId>,
-) -> Next {
+) -> NextMove {
     let (leader, seen) = (led.leader, led.membership);
-    let step = |voters: BTreeSet<NodeId>| Next::Step(Step::SetVoters { group: id, leader, voters, seen });
+    let step = |voters: BTreeSet<NodeId>| NextMove::Step(Step::SetVoters { group: id, leader, voters, seen });
     if led.is_joint {
         // Only finish the current change, and do not start another.
         return step(BTreeSet::new());
     }
-    if !led.is_agreed {
-        return Next::Waits(format!("{id} waits until its new members are committed"));
+    if !led.is_committed {
+        return NextMove::InProgress(format!("{id} waits until its new members are committed"));
     }
     // Without a quorum of working voters the group could never change its voters again. A node that lost its data still
     // responds until it detects the loss, but has no replica.
-    let can_vote = |node: &&NodeId| view.answers(**node) && group.hosts.get(node) == Some(&true);
+    let can_vote = |node: &&NodeId| view.is_reachable(**node) && group.hosts.get(node) == Some(&true);
     let set = |voters: BTreeSet<NodeId>| match voters.iter().filter(can_vote).count() {
         answering if answering > voters.len() / 2 => step(voters),
-        _ => Next::Blocked(format!("{id} would have too few reachable voters for a quorum")),
+        _ => NextMove::Blocked(format!("{id} would have too few reachable voters for a quorum")),
     };
     if let Some(node) = missing.filter(|node| view.nodes.contains_key(node)) {
-        return Next::Step(Step::AddLearner { group: id, leader, node, seen });
+        return NextMove::Step(Step::AddLearner { group: id, leader, node, seen });
     }
     if let Some(node) = led.learners.iter().find(|node| !members.contains(node)) {
-        return Next::Step(Step::RemoveLearner { group: id, leader, node: *node, seen });
+        return NextMove::Step(Step::RemoveLearner { group: id, leader, node: *node, seen });
     }
-    let arriving: Vec<NodeId> = group.wanted.difference(&led.voters).copied().collect();
+    let arriving: Vec<NodeId> = group.desired_voters.difference(&led.voters).copied().collect();
     // Remove unreachable voters first, and the leader last.
-    let mut leaving: Vec<NodeId> = led.voters.difference(&group.wanted).copied().collect();
-    leaving.sort_by_key(|node| (*node == leader, view.answers(*node), *node));
+    let mut leaving: Vec<NodeId> = led.voters.difference(&group.desired_voters).copied().collect();
+    leaving.sort_by_key(|node| (*node == leader, view.is_reachable(*node), *node));
     if arriving.is_empty() && leaving.is_empty() {
-        return Next::Settled;
+        return NextMove::Settled;
     }
     let ready = arriving.iter().find(|node| can_vote(node) && led.has_caught_up(**node));
     if !arriving.is_empty() && ready.is_none() {
-        let reason = format!("{id} waits for {} to catch up", names(&arriving));
-        let is_under_way = arriving.iter().any(|node| view.answers(*node) && led.learners.contains(node));
-        return if is_under_way { Next::Waits(reason) } else { Next::Blocked(reason) };
+        let reason = format!("{id} waits for {} to catch up", format_nodes(&arriving));
+        let is_under_way = arriving.iter().any(|node| view.is_reachable(*node) && led.learners.contains(node));
+        return if is_under_way { NextMove::InProgress(reason) } else { NextMove::Blocked(reason) };
     }
     let mut voters = led.voters.clone();
     if let Some(node) = ready {
@@ -285,12 +285,12 @@ fn change_members(
     }
     if let Some(node) = leaving.first() {
         if *node == leader {
-            let heir = led.voters.intersection(&group.wanted).find(|heir| can_vote(heir) && led.has_caught_up(**heir));
+            let heir = led.voters.intersection(&group.desired_voters).find(|heir| can_vote(heir) && led.has_caught_up(**heir));
             return match heir {
-                Some(heir) => Next::Step(Step::Transfer { group: id, leader, to: *heir }),
+                Some(heir) => NextMove::Step(Step::Transfer { group: id, leader, to: *heir }),
                 // The leader is the only voter that is wanted, so first add the new one.
                 None if ready.is_some() => set(voters),
-                None => Next::Blocked(format!("{id} waits for a voter that can take over from node {leader}")),
+                None => NextMove::Blocked(format!("{id} waits for a voter that can take over from node {leader}")),
             };
         }
         voters.remove(node);
@@ -298,23 +298,23 @@ fn change_members(
     set(voters)
 }
 
-fn names(nodes: &[NodeId]) -> String {
+fn format_nodes(nodes: &[NodeId]) -> String {
     let names: Vec<String> = nodes.iter().map(|node| format!("node {node}")).collect();
     names.join(", ")
 }
 
 /// Removes the replicas on nodes that are no longer members.
-fn remove_strays(view: &View, id: GroupId, group: &SeenGroup, led: &LeaderView, decision: &mut Decision) {
-    let is_settled = led.is_agreed && !led.is_joint && led.voters == group.wanted;
+fn drop_orphaned_replicas(view: &View, id: GroupId, group: &ObservedGroup, led: &LeaderView, decision: &mut Decision) {
+    let is_settled = led.is_committed && !led.is_joint && led.voters == group.desired_voters;
     if id == GroupId::DIRECTORY || !is_settled {
         return;
     }
     let strangers = group
         .hosts
         .keys()
-        .filter(|node| view.answers(**node) && !led.voters.contains(node) && !led.learners.contains(node));
+        .filter(|node| view.is_reachable(**node) && !led.voters.contains(node) && !led.learners.contains(node));
     for node in strangers {
-        if view.is_full(*node) {
+        if view.is_disk_full(*node) {
             // Removing a replica writes a last checkpoint, which a full disk cannot take.
             decision
                 .obstacles
@@ -326,31 +326,31 @@ fn remove_strays(view: &View, id: GroupId, group: &SeenGroup, led: &LeaderView, 
 }
 
 /// Whether the rebalancing freeze around a sale's opening delays this step. Steps that keep a group safe are exempt.
-fn is_frozen(view: &View, id: GroupId, group: &SeenGroup, led: &LeaderView, step: &Step) -> bool {
+fn is_frozen(view: &View, id: GroupId, group: &ObservedGroup, led: &LeaderView, step: &Step) -> bool {
     let is_lost = |node: &NodeId| view.is_unhealthy(*node) || group.hosts.get(node) != Some(&true);
-    let is_needed = led.is_joint || led.voters.len() < group.wanted.len() || led.voters.iter().any(is_lost);
+    let is_needed = led.is_joint || led.voters.len() < group.desired_voters.len() || led.voters.iter().any(is_lost);
     // A joining node gains a replica of the directory, and a leaving node loses it.
     let is_joining = id == GroupId::DIRECTORY && matches!(step, Step::AddLearner { .. } | Step::RemoveLearner { .. });
     view.freeze.is_some() && !is_needed && !is_joining
 }
 
 /// Activates planned groups in order, stopping at the first that is not formed or not at the directory's level.
-fn count_in(view: &View) -> Option<Step> {
-    let level = view.groups.get(&GroupId::DIRECTORY)?.led.as_ref()?.level;
-    let is_formed = |group: &SeenGroup| group.led.as_ref().is_some_and(|led| led.level >= level && led.has_history);
+fn plan_group_activation(view: &View) -> Option<Step> {
+    let level = view.groups.get(&GroupId::DIRECTORY)?.leader_view.as_ref()?.level;
+    let is_formed = |group: &ObservedGroup| group.leader_view.as_ref().is_some_and(|led| led.level >= level && led.has_history);
     let planned = view.groups.iter().filter(|(id, _)| view.is_planned(**id));
     let (last, _) = planned.take_while(|(_, group)| is_formed(group)).last()?;
-    Some(Step::CountIn { from: view.group_count, to: last.0 })
+    Some(Step::ActivateGroups { from: view.group_count, to: last.0 })
 }
 
 /// Marks leaving nodes as removed once no group needs them.
-fn remove(view: &View, decision: &mut Decision) {
+fn plan_node_removals(view: &View, decision: &mut Decision) {
     for (id, node) in view.nodes.iter().filter(|(_, node)| node.state == NodeState::Leaving) {
         let is_needed = view.groups.values().any(|group| {
-            group.wanted.contains(id)
+            group.desired_voters.contains(id)
                 // Without a leader, the members of the group are not known.
-                || (!group.wanted.is_empty()
-                    && group.led.as_ref().is_none_or(|led| led.voters.contains(id) || led.is_joint || !led.is_agreed))
+                || (!group.desired_voters.is_empty()
+                    && group.leader_view.as_ref().is_none_or(|led| led.voters.contains(id) || led.is_joint || !led.is_committed))
         });
         if !is_needed {
             decision.steps.push(Step::Remove { node: *id, expected: node.version });
@@ -360,8 +360,8 @@ fn remove(view: &View, decision: &mut Decision) {
 
 /// Raises groups to the newest level that all nodes and clients support. The directory goes first, because nodes that
 /// join later must support its level.
-fn raise(view: &View, decision: &mut Decision) {
-    let led = |group: GroupId| view.groups.get(&group).and_then(|group| group.led.as_ref());
+fn plan_level_upgrades(view: &View, decision: &mut Decision) {
+    let led = |group: GroupId| view.groups.get(&group).and_then(|group| group.leader_view.as_ref());
     let directory = led(GroupId::DIRECTORY).map_or(1, |directory| directory.level);
     for &group in view.groups.keys() {
         let to = match view.level_max() {

@@ -3,26 +3,26 @@
 //! Busy groups are balanced by CPU cost. The others are balanced by count, since any of them may become busy next.
 //! Neither rule undoes the other's transfers.
 
-use super::view::{SeenGroup, View};
+use super::view::{ObservedGroup, View};
 use crate::types::NodeId;
 use std::collections::BTreeMap;
 use vestibule_engine::GroupId;
 
 /// The CPU cost at which a group counts as busy, in microseconds per second: 5 % of a core.
-const BUSY: u64 = 50_000;
+const BUSY_COST_MIN: u64 = 50_000;
 /// The assumed cost of a group reserved for a high-demand sale, so that two such groups get different leaders before
 /// they open.
-const HOT: u64 = 1_000_000;
+const RESERVED_GROUP_COST: u64 = 1_000_000;
 
 /// The benefit of a leadership transfer. Greater values are more urgent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Gain {
     /// The target node leads this many fewer groups.
-    Number(usize),
+    GroupCount(usize),
     /// The other busy groups cost this much less on the target node.
     Cost(u64),
     /// The current leader is not eligible to lead.
-    Relief(std::cmp::Reverse<LeaderLoad>),
+    IneligibleLeader(std::cmp::Reverse<LeaderLoad>),
 }
 
 /// The load of the groups that a node leads.
@@ -34,16 +34,16 @@ pub(super) struct LeaderLoad {
 }
 
 /// A group's measured or assumed cost, if the group counts as busy.
-pub(super) fn busy_cost(group: &SeenGroup) -> Option<u64> {
-    let cost = group.led.as_ref()?.cost.max(if group.is_reserved { HOT } else { 0 });
-    (cost >= BUSY).then_some(cost)
+pub(super) fn busy_cost(group: &ObservedGroup) -> Option<u64> {
+    let cost = group.leader_view.as_ref()?.cost.max(if group.is_reserved { RESERVED_GROUP_COST } else { 0 });
+    (cost >= BUSY_COST_MIN).then_some(cost)
 }
 
 pub(super) fn leader_loads(view: &View) -> BTreeMap<NodeId, LeaderLoad> {
     let mut burdens: BTreeMap<NodeId, LeaderLoad> =
         view.nodes.keys().map(|node| (*node, LeaderLoad::default())).collect();
     for group in view.groups.values() {
-        if let Some(burden) = group.led.as_ref().and_then(|led| burdens.get_mut(&led.leader)) {
+        if let Some(burden) = group.leader_view.as_ref().and_then(|led| burdens.get_mut(&led.leader)) {
             burden.cost += busy_cost(group).unwrap_or(0);
             burden.groups += 1;
         }
@@ -55,16 +55,16 @@ pub(super) fn leader_loads(view: &View) -> BTreeMap<NodeId, LeaderLoad> {
 pub(super) fn next_transfer(view: &View) -> Option<(GroupId, NodeId, NodeId)> {
     let burdens = &leader_loads(view);
     let settled = view.groups.iter().filter_map(|(id, group)| {
-        let led = group.led.as_ref()?;
+        let led = group.leader_view.as_ref()?;
         let may_move = view.freeze.is_none() || view.is_unhealthy(led.leader);
-        (!led.is_joint && led.voters == group.wanted && may_move).then_some((*id, group, led))
+        (!led.is_joint && led.voters == group.desired_voters && may_move).then_some((*id, group, led))
     });
     let transfers = settled.flat_map(|(id, group, led)| {
         let heirs = led.voters.iter().filter(|to| **to != led.leader && view.may_lead(**to) && led.has_caught_up(**to));
         heirs.filter_map(move |to| {
             let gain = match burdens.get(&led.leader).filter(|_| view.may_lead(led.leader)) {
                 Some(from) => gain(group, *from, burdens[to])?,
-                None => Gain::Relief(std::cmp::Reverse(burdens[to])),
+                None => Gain::IneligibleLeader(std::cmp::Reverse(burdens[to])),
             };
             Some((gain, (id, led.leader, *to)))
         })
@@ -75,14 +75,14 @@ pub(super) fn next_transfer(view: &View) -> Option<(GroupId, NodeId, NodeId)> {
 
 /// The benefit of moving a leadership between two nodes. Small gains are ignored: costs fluctuate, and an operator's
 /// transfer should not be undone.
-fn gain(group: &SeenGroup, from: LeaderLoad, to: LeaderLoad) -> Option<Gain> {
+fn gain(group: &ObservedGroup, from: LeaderLoad, to: LeaderLoad) -> Option<Gain> {
     match busy_cost(group) {
         Some(cost) => {
-            (from.cost - cost).checked_sub(to.cost).filter(|gain| *gain >= BUSY.max(to.cost / 2)).map(Gain::Cost)
+            (from.cost - cost).checked_sub(to.cost).filter(|gain| *gain >= BUSY_COST_MIN.max(to.cost / 2)).map(Gain::Cost)
         }
         None => {
             let gain_min = if to.groups == 0 { 2 } else { 3 };
-            from.groups.checked_sub(to.groups).filter(|gain| *gain >= gain_min).map(Gain::Number)
+            from.groups.checked_sub(to.groups).filter(|gain| *gain >= gain_min).map(Gain::GroupCount)
         }
     }
 }

@@ -15,8 +15,8 @@ pub use crate::compat::controller::*;
 
 use crate::group::Group;
 use crate::group::Groups;
-use crate::host::access_service::ControllerNotes;
-use crate::host::desired_placement::{ask_directory, read_desired_placement, read_group_plan};
+use crate::host::access_service::ControllerStatus;
+use crate::host::desired_placement::{query_local_directory, read_desired_placement, read_group_plan};
 use crate::peers::Peers;
 use crate::seams::Clock;
 use crate::types::NodeId;
@@ -29,7 +29,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::Instant;
-use unfinished::Unfinished;
+use unfinished::UnfinishedShowtimes;
 use vestibule_cluster::succession::inherit;
 use vestibule_cluster::{Cluster, GrpcCluster, Position, ProposeError};
 use vestibule_engine::{
@@ -68,7 +68,7 @@ pub(crate) struct Settings {
     /// How long a showtime may stay unfinished before the controller finishes it.
     pub(crate) showtime_timeout: Duration,
     /// The rebalancing freeze before and after a sale's opening.
-    pub(crate) calm: Duration,
+    pub(crate) freeze_window: Duration,
 }
 
 /// The controller of one node.
@@ -78,18 +78,18 @@ pub(crate) struct Controller {
     peers: Arc<Peers>,
     clock: Arc<dyn Clock>,
     cluster: Arc<GrpcCluster>,
-    notes: watch::Sender<ControllerNotes>,
+    notes: watch::Sender<ControllerStatus>,
     /// Since when this node has led the directory.
     leading_since: Option<Instant>,
-    unfinished: Unfinished,
+    unfinished: UnfinishedShowtimes,
     /// How many rounds in a row had nothing to do.
     idle_rounds: u32,
 }
 
 /// The most new obstacles that are logged at a time. There may be one for each group.
-const OBSTACLES_NAMED: usize = 8;
+const OBSTACLES_LOGGED_MAX: usize = 8;
 /// How many moves are remembered for operators. The log has all.
-const MOVES_KEPT: usize = 20;
+const MOVE_HISTORY_LEN: usize = 20;
 
 impl Controller {
     /// Returns a controller that calls groups through `cluster`, and the channel with its status for operators.
@@ -99,8 +99,8 @@ impl Controller {
         peers: Arc<Peers>,
         clock: Arc<dyn Clock>,
         cluster: Arc<GrpcCluster>,
-    ) -> (Self, watch::Receiver<ControllerNotes>) {
-        let (notes, seen) = watch::channel(ControllerNotes::default());
+    ) -> (Self, watch::Receiver<ControllerStatus>) {
+        let (notes, seen) = watch::channel(ControllerStatus::default());
         (
             Self {
                 settings,
@@ -110,7 +110,7 @@ impl Controller {
                 cluster,
                 notes,
                 leading_since: None,
-                unfinished: Unfinished::default(),
+                unfinished: UnfinishedShowtimes::default(),
                 idle_rounds: 0,
             },
             seen,
@@ -120,13 +120,13 @@ impl Controller {
     /// Runs rounds for ever. They do something only while this node leads the directory.
     pub(crate) async fn run(mut self) {
         loop {
-            let pause = self.round().await;
-            self.pause(pause).await;
+            let pause = self.run_round().await;
+            self.wait_for_next_round(pause).await;
         }
     }
 
     /// Waits for the next round. If there was nothing to do for a while, waits longer, or until the directory changes.
-    async fn pause(&mut self, pause: Duration) {
+    async fn wait_for_next_round(&mut self, pause: Duration) {
         let directory = self.groups.get(GroupId::DIRECTORY).ok();
         let Some(directory) = directory else { return tokio::time::sleep(pause).await };
         if self.leading_since.is_none() {
@@ -149,7 +149,7 @@ impl Controller {
     }
 
     /// Runs one round. Returns how long to wait before the next.
-    async fn round(&mut self) -> Duration {
+    async fn run_round(&mut self) -> Duration {
         let directory = self.groups.get(GroupId::DIRECTORY).ok().filter(|directory| directory.is_leader());
         let Some(directory) = directory else {
             self.leading_since = None;
@@ -166,28 +166,28 @@ impl Controller {
             return BUSY_INTERVAL / 5;
         }
         let everyone_is_here = self.settings.founders.iter().all(|peer| view.nodes.contains_key(peer));
-        let everyone_answers = self.settings.founders.iter().all(|peer| view.answers(*peer));
+        let everyone_answers = self.settings.founders.iter().all(|peer| view.is_reachable(*peer));
         let may_place = everyone_answers || leading_since.elapsed() > FIRST_PLACEMENT_TIMEOUT;
         let Decision { steps, obstacles } = decide::decide(&view, may_place);
         // Poll less often around a sale's opening, when the nodes are busy.
         let is_idle = steps.is_empty() && (obstacles.is_empty() || view.freeze.is_some());
-        self.notes.send_if_modified(|ControllerNotes { obstacles: known, .. }| {
+        self.notes.send_if_modified(|ControllerStatus { obstacles: known, .. }| {
             let is_news = *known != obstacles;
             let new: Vec<&String> = obstacles.iter().filter(|obstacle| !known.contains(obstacle)).collect();
-            for obstacle in new.iter().take(OBSTACLES_NAMED) {
+            for obstacle in new.iter().take(OBSTACLES_LOGGED_MAX) {
                 tracing::info!(obstacle, "the controller is waiting");
             }
-            if new.len() > OBSTACLES_NAMED {
+            if new.len() > OBSTACLES_LOGGED_MAX {
                 tracing::info!(
-                    count = new.len() - OBSTACLES_NAMED,
+                    count = new.len() - OBSTACLES_LOGGED_MAX,
                     "the controller is waiting for further reasons, not logged"
                 );
             }
             *known = obstacles;
             is_news
         });
-        join_all(steps.into_iter().map(|step| self.take(&view, step))).await;
-        let tried = self.finish_a_showtime(&directory, &view).await;
+        join_all(steps.into_iter().map(|step| self.execute_step(&view, step))).await;
+        let tried = self.finish_next_showtime(&directory, &view).await;
         if is_idle && everyone_is_here && !tried { IDLE_INTERVAL } else { BUSY_INTERVAL }
     }
 
@@ -201,10 +201,10 @@ impl Controller {
             Some((id, self.peers.status(id).await?))
         });
         let reports: BTreeMap<NodeId, v1::StatusResponse> = join_all(asked).await.into_iter().flatten().collect();
-        View::new(desired, &reports, &plan, directory_applied, (self.clock.now(), self.settings.calm))
+        View::new(desired, &reports, &plan, directory_applied, (self.clock.now(), self.settings.freeze_window))
     }
 
-    async fn take(&self, view: &View, step: Step) {
+    async fn execute_step(&self, view: &View, step: Step) {
         use v1::change_group_request::Step as Wire;
         let address = |node: NodeId| view.nodes.get(&node).map(|node| node.address.clone()).unwrap_or_default();
         let moved = reasons::explain(view, &step);
@@ -212,21 +212,21 @@ impl Controller {
         let (group, on, wire) = match step {
             Step::Place { group, voters, expected } => {
                 let voters = voters.into_iter().map(NodeNumber).collect();
-                let ask = SetPlacement { group, voters, expected_version: Some(expected) };
-                return self.propose_to_directory("place a group", DirectoryCommand::SetPlacement(ask)).await;
+                let request = SetPlacement { group, voters, expected_version: Some(expected) };
+                return self.propose_to_directory("place a group", DirectoryCommand::SetPlacement(request)).await;
             }
             Step::Remove { node, expected } => {
-                let ask = SetNodeState {
+                let request = SetNodeState {
                     node: NodeNumber(node),
                     state: NodeState::Removed,
                     expected_version: Some(expected),
                 };
-                return self.propose_to_directory("remove a node", DirectoryCommand::SetNodeState(ask)).await;
+                return self.propose_to_directory("remove a node", DirectoryCommand::SetNodeState(request)).await;
             }
-            Step::Raise { group, to } => return self.raise(group, to).await,
-            Step::CountIn { from, to } => {
-                let ask = SetGroups { expected_version: Some(from.into()), count: to };
-                return self.propose_to_directory("activate planned groups", DirectoryCommand::SetGroups(ask)).await;
+            Step::Raise { group, to } => return self.raise_level(group, to).await,
+            Step::ActivateGroups { from, to } => {
+                let request = SetGroups { expected_version: Some(from.into()), count: to };
+                return self.propose_to_directory("activate planned groups", DirectoryCommand::SetGroups(request)).await;
             }
             Step::Form { group, on, voters, placement } => {
                 let voters = voters.into_iter().map(|node| (node, address(node))).collect();
@@ -253,21 +253,21 @@ impl Controller {
             // If the step is still needed, the next round tries it again.
             tracing::info!(%group, node = on, error, "a controller step failed");
         } else if let Some((what, why)) = moved {
-            self.notes.send_modify(|ControllerNotes { moves, .. }| {
+            self.notes.send_modify(|ControllerStatus { moves, .. }| {
                 moves.push(v1::Move { at: self.clock.now().0, group: group.0, what, why });
-                moves.drain(..moves.len().saturating_sub(MOVES_KEPT));
+                moves.drain(..moves.len().saturating_sub(MOVE_HISTORY_LEN));
             });
         }
     }
 
-    async fn raise(&self, group: GroupId, to: Level) {
+    async fn raise_level(&self, group: GroupId, to: Level) {
         let command = RaiseLevel { to, history: self.new_history_id(group) };
         if group == GroupId::DIRECTORY {
             return self.propose_to_directory("raise its level", DirectoryCommand::RaiseLevel(command)).await;
         }
         let envelope = Envelope { request: None, command: ShardCommand::RaiseLevel(command) };
-        let told = (&*self.cluster as &dyn Cluster).propose::<Shard>(group, &envelope, FINISH_TIMEOUT).await;
-        log_failure("raise the level of a group", told);
+        let result = (&*self.cluster as &dyn Cluster).propose::<Shard>(group, &envelope, FINISH_TIMEOUT).await;
+        log_failure("raise the level of a group", result);
     }
 
     /// An id that no other history has. It is made from the incarnation of this node's data, the time and the group.
@@ -279,32 +279,32 @@ impl Controller {
 
     async fn propose_to_directory(&self, what: &str, command: DirectoryCommand) {
         let envelope = Envelope { request: None, command };
-        let told = (&*self.cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await;
-        log_failure(what, told);
+        let result = (&*self.cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await;
+        log_failure(what, result);
     }
 
     /// Finishes a showtime that was scheduled but not completed: the group creates it, then the directory activates it.
     /// One per round, because a group may take long to answer. Returns whether there was one.
-    async fn finish_a_showtime(&mut self, directory: &Group, view: &View) -> bool {
-        let Some(DirectoryAnswer::Showtimes(records)) = ask_directory(&directory.state, &DirectoryQuery::Provisioning)
+    async fn finish_next_showtime(&mut self, directory: &Group, view: &View) -> bool {
+        let Some(DirectoryAnswer::Showtimes(records)) = query_local_directory(&directory.state, &DirectoryQuery::Provisioning)
         else {
             return false;
         };
         let now = Instant::now();
-        self.unfinished.note(now, &records.iter().map(|record| record.showtime).collect());
-        let is_led = |id: GroupId| view.groups.get(&id).is_some_and(|group| group.led.is_some());
-        let due = self.unfinished.due(now, self.settings.showtime_timeout, |showtime| is_led(showtime.group()));
+        self.unfinished.update(now, &records.iter().map(|record| record.showtime).collect());
+        let is_led = |id: GroupId| view.groups.get(&id).is_some_and(|group| group.leader_view.is_some());
+        let due = self.unfinished.next_due(now, self.settings.showtime_timeout, |showtime| is_led(showtime.group()));
         let Some(record) = records.into_iter().find(|record| Some(record.showtime) == due) else { return false };
         let showtime = record.showtime;
         self.finish_showtime(directory, record).await;
-        self.unfinished.tried(Instant::now(), showtime);
+        self.unfinished.record_attempt(Instant::now(), showtime);
         true
     }
 
     async fn finish_showtime(&self, directory: &Group, record: ShowtimeRecord) {
         let (showtime, group) = (record.showtime, record.showtime.group());
         let query = DirectoryQuery::SeatMap { venue: record.venue, version: record.seat_map_version };
-        let Some(DirectoryAnswer::SeatMap(Some(seat_map))) = ask_directory(&directory.state, &query) else {
+        let Some(DirectoryAnswer::SeatMap(Some(seat_map))) = query_local_directory(&directory.state, &query) else {
             tracing::error!(%showtime, "an unfinished showtime has no seat map");
             return;
         };
@@ -339,7 +339,7 @@ impl Controller {
         // Set the accessible hours before the showtime is activated and anybody can buy.
         if matches!(&made, Ok((Reply { result: Ok(_), .. }, _)))
             && let Some(DirectoryAnswer::AccessibleHours(Some(hours))) =
-                ask_directory(&directory.state, &DirectoryQuery::AccessibleHours(showtime))
+                query_local_directory(&directory.state, &DirectoryQuery::AccessibleHours(showtime))
         {
             let command = ShardCommand::KeepAccessible(KeepAccessible { showtime, hours: Some(hours) });
             made = propose(Envelope { request: None, command }).await;
@@ -359,8 +359,8 @@ impl Controller {
 }
 
 /// Logs the failure of a command. If it is still needed, the next round tries it again.
-fn log_failure(what: &str, told: Result<(Reply, Position), ProposeError>) {
-    match told {
+fn log_failure(what: &str, result: Result<(Reply, Position), ProposeError>) {
+    match result {
         Ok((Reply { result: Err(refusal), .. }, _)) => tracing::info!(what, %refusal, "the group refused the command"),
         Ok(_) => {}
         Err(error) => tracing::info!(what, %error, "the group gave no answer"),

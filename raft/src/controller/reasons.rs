@@ -12,15 +12,15 @@ pub(super) fn explain(view: &View, step: &Step) -> Option<(String, String)> {
     match step {
         &Step::Transfer { group, leader, to } => Some((
             format!("node {to} takes the lead of {group} from node {leader}"),
-            of_transfer(view, group, leader, to)?,
+            explain_transfer(view, group, leader, to)?,
         )),
-        Step::SetVoters { group, voters, .. } if !voters.is_empty() => of_voters(view, *group, voters),
+        Step::SetVoters { group, voters, .. } if !voters.is_empty() => explain_voter_change(view, *group, voters),
         _ => None,
     }
 }
 
 /// The reason for a move, if the node is being drained or removed.
-fn of_node(view: &View, id: NodeId) -> Option<String> {
+fn explain_node_state(view: &View, id: NodeId) -> Option<String> {
     let node = view.nodes.get(&id)?;
     match node.state {
         NodeState::Active => None,
@@ -29,14 +29,14 @@ fn of_node(view: &View, id: NodeId) -> Option<String> {
     }
 }
 
-fn of_transfer(view: &View, id: GroupId, from: NodeId, to: NodeId) -> Option<String> {
+fn explain_transfer(view: &View, id: GroupId, from: NodeId, to: NodeId) -> Option<String> {
     let (group, burdens) = (view.groups.get(&id)?, leader_loads(view));
     let (had, has) = (burdens.get(&from)?, burdens.get(&to)?);
     let leads_kept =
-        || view.groups.values().any(|it| it.is_reserved && it.led.as_ref().is_some_and(|led| led.leader == from));
-    Some(of_node(view, from).unwrap_or_else(|| match busy_cost(group) {
+        || view.groups.values().any(|it| it.is_reserved && it.leader_view.as_ref().is_some_and(|led| led.leader == from));
+    Some(explain_node_state(view, from).unwrap_or_else(|| match busy_cost(group) {
         _ if view.is_unhealthy(from) => format!("node {from} has trouble with its disk, its clock or its certificate"),
-        _ if !group.wanted.contains(&from) => format!("node {from} leaves the group"),
+        _ if !group.desired_voters.contains(&from) => format!("node {from} leaves the group"),
         Some(_) if leads_kept() => {
             format!("node {from} leads a group reserved for a high-demand sale, and another busy or reserved group")
         }
@@ -49,16 +49,16 @@ fn of_transfer(view: &View, id: GroupId, from: NodeId, to: NodeId) -> Option<Str
     }))
 }
 
-fn of_voters(view: &View, id: GroupId, voters: &BTreeSet<NodeId>) -> Option<(String, String)> {
-    let before = &view.groups.get(&id)?.led.as_ref()?.voters;
-    let (goes, comes) = (before.difference(voters).next().copied(), voters.difference(before).next().copied());
-    let what = match (goes, comes) {
-        (Some(goes), Some(comes)) => format!("{id} moves from node {goes} to node {comes}"),
-        (Some(goes), None) => format!("{id} leaves node {goes}"),
-        (None, comes) => format!("{id} gets a replica on node {}", comes?),
+fn explain_voter_change(view: &View, id: GroupId, voters: &BTreeSet<NodeId>) -> Option<(String, String)> {
+    let before = &view.groups.get(&id)?.leader_view.as_ref()?.voters;
+    let (removed, added) = (before.difference(voters).next().copied(), voters.difference(before).next().copied());
+    let what = match (removed, added) {
+        (Some(removed), Some(added)) => format!("{id} moves from node {removed} to node {added}"),
+        (Some(removed), None) => format!("{id} leaves node {removed}"),
+        (None, added) => format!("{id} gets a replica on node {}", added?),
     };
-    let wanted = &view.groups[&id].wanted;
-    let why = before.difference(wanted).find_map(|node| of_node(view, *node)).unwrap_or_else(|| match () {
+    let wanted = &view.groups[&id].desired_voters;
+    let why = before.difference(wanted).find_map(|node| explain_node_state(view, *node)).unwrap_or_else(|| match () {
         () if before.len() < wanted.len() => "it had too few replicas".to_owned(),
         () if view.zones.count(wanted) > view.zones.count(before) => "it had two replicas in one zone".to_owned(),
         () => "an operator rebalanced the groups".to_owned(),

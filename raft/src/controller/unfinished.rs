@@ -7,13 +7,13 @@ use vestibule_engine::ShowtimeId;
 
 /// The unfinished showtimes, and since when each has been waiting.
 #[derive(Debug, Default)]
-pub(super) struct Unfinished {
+pub(super) struct UnfinishedShowtimes {
     since: BTreeMap<ShowtimeId, Instant>,
 }
 
-impl Unfinished {
+impl UnfinishedShowtimes {
     /// Notes that exactly these showtimes are unfinished now.
-    pub(super) fn note(&mut self, now: Instant, showtimes: &BTreeSet<ShowtimeId>) {
+    pub(super) fn update(&mut self, now: Instant, showtimes: &BTreeSet<ShowtimeId>) {
         self.since.retain(|showtime, _| showtimes.contains(showtime));
         for showtime in showtimes {
             self.since.entry(*showtime).or_insert(now);
@@ -21,18 +21,18 @@ impl Unfinished {
     }
 
     /// The showtime that has waited longest, among those that `can_be` finished and have waited for `timeout`.
-    pub(super) fn due(
+    pub(super) fn next_due(
         &self,
         now: Instant,
         timeout: Duration,
-        can_be: impl Fn(ShowtimeId) -> bool,
+        can_finish: impl Fn(ShowtimeId) -> bool,
     ) -> Option<ShowtimeId> {
-        let due = self.since.iter().filter(|(id, since)| now.duration_since(**since) >= timeout && can_be(**id));
+        let due = self.since.iter().filter(|(id, since)| now.duration_since(**since) >= timeout && can_finish(**id));
         due.min_by_key(|(id, since)| (**since, **id)).map(|(id, _)| *id)
     }
 
     /// Notes that finishing a showtime was tried at `now`. It then waits again from the start, whatever the result.
-    pub(super) fn tried(&mut self, now: Instant, showtime: ShowtimeId) {
+    pub(super) fn record_attempt(&mut self, now: Instant, showtime: ShowtimeId) {
         self.since.insert(showtime, now);
     }
 
@@ -56,22 +56,22 @@ mod tests {
         let begun = Instant::now();
         let at = |seconds| begun + Duration::from_secs(seconds);
         let [a, b, c] = [(1, 1), (1, 2), (2, 3)].map(|(group, counter)| ShowtimeId::new(GroupId(group), counter));
-        let mut unfinished = Unfinished::default();
-        unfinished.note(begun, &BTreeSet::from([a, b]));
-        unfinished.note(at(3), &BTreeSet::from([a, b, c]));
-        assert_eq!(unfinished.due(at(9), timeout, |_| true), None, "a gateway may still be completing them");
-        assert_eq!(unfinished.due(at(10), timeout, |_| true), Some(a));
+        let mut unfinished = UnfinishedShowtimes::default();
+        unfinished.update(begun, &BTreeSet::from([a, b]));
+        unfinished.update(at(3), &BTreeSet::from([a, b, c]));
+        assert_eq!(unfinished.next_due(at(9), timeout, |_| true), None, "a gateway may still be completing them");
+        assert_eq!(unfinished.next_due(at(10), timeout, |_| true), Some(a));
         // An attempt may take long. After it the others come first.
-        unfinished.tried(at(15), a);
-        assert_eq!(unfinished.due(at(15), timeout, |_| true), Some(b));
-        unfinished.tried(at(20), b);
-        assert_eq!(unfinished.due(at(20), timeout, |_| true), Some(c));
-        unfinished.tried(at(25), c);
-        assert_eq!(unfinished.due(at(24), timeout, |_| true), None);
-        unfinished.tried(at(30), a);
-        assert_eq!(unfinished.due(at(40), timeout, |_| true), Some(b));
-        assert_eq!(unfinished.due(at(40), timeout, |showtime| showtime.group() == GroupId(2)), Some(c));
-        unfinished.note(at(40), &BTreeSet::from([b]));
-        assert_eq!(unfinished.due(at(40), timeout, |_| true), Some(b));
+        unfinished.record_attempt(at(15), a);
+        assert_eq!(unfinished.next_due(at(15), timeout, |_| true), Some(b));
+        unfinished.record_attempt(at(20), b);
+        assert_eq!(unfinished.next_due(at(20), timeout, |_| true), Some(c));
+        unfinished.record_attempt(at(25), c);
+        assert_eq!(unfinished.next_due(at(24), timeout, |_| true), None);
+        unfinished.record_attempt(at(30), a);
+        assert_eq!(unfinished.next_due(at(40), timeout, |_| true), Some(b));
+        assert_eq!(unfinished.next_due(at(40), timeout, |showtime| showtime.group() == GroupId(2)), Some(c));
+        unfinished.update(at(40), &BTreeSet::from([b]));
+        assert_eq!(unfinished.next_due(at(40), timeout, |_| true), Some(b));
     }
 }

@@ -1,7 +1,7 @@
 //! The controller's view of the cluster: the directory's placements and the nodes' reports.
 
 use crate::host::desired_placement::DesiredPlacement;
-use crate::host::step_down::is_fit;
+use crate::host::step_down::can_lead;
 use crate::host::steps::LAG_MAX;
 use crate::types::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,18 +12,18 @@ use vestibule_proto::v1;
 
 /// A node as the controller sees it.
 #[derive(Debug, Clone)]
-pub(crate) struct SeenNode {
+pub(crate) struct ObservedNode {
     pub(crate) state: NodeState,
     pub(crate) version: u64,
     pub(crate) address: String,
     /// Whether it answered in this round.
-    pub(crate) answers: bool,
+    pub(crate) is_reachable: bool,
     /// Whether it has applied as much of the directory as this node.
     pub(crate) is_current: bool,
     /// Whether it may lead: its clock is right, its certificate valid, and its disk neither full nor slow.
-    pub(crate) is_fit: bool,
+    pub(crate) is_healthy: bool,
     /// Whether its disk is full, so that it must not get more replicas.
-    pub(crate) is_full: bool,
+    pub(crate) is_disk_full: bool,
     /// The newest level that its program and all its clients support.
     pub(crate) level_max: Level,
 }
@@ -37,7 +37,7 @@ pub(crate) struct LeaderView {
     pub(crate) learners: BTreeSet<NodeId>,
     pub(crate) is_joint: bool,
     /// Whether the membership is committed. Until then it may still be undone.
-    pub(crate) is_agreed: bool,
+    pub(crate) is_committed: bool,
     /// The position of the membership's entry.
     pub(crate) membership: v1::LogId,
     pub(crate) last_log_index: u64,
@@ -75,11 +75,11 @@ impl LeaderView {
 
 /// A group as the controller sees it.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct SeenGroup {
-    pub(crate) wanted: BTreeSet<NodeId>,
+pub(crate) struct ObservedGroup {
+    pub(crate) desired_voters: BTreeSet<NodeId>,
     pub(crate) version: u64,
     /// `None` while it has no leader that answers.
-    pub(crate) led: Option<LeaderView>,
+    pub(crate) leader_view: Option<LeaderView>,
     /// The nodes with a replica, and whether the group is formed there.
     pub(crate) hosts: BTreeMap<NodeId, bool>,
     /// Whether it is reserved for a high-demand sale.
@@ -89,8 +89,8 @@ pub(crate) struct SeenGroup {
 /// Everything that the controller bases its decisions on.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct View {
-    pub(crate) nodes: BTreeMap<NodeId, SeenNode>,
-    pub(crate) groups: BTreeMap<GroupId, SeenGroup>,
+    pub(crate) nodes: BTreeMap<NodeId, ObservedNode>,
+    pub(crate) groups: BTreeMap<GroupId, ObservedGroup>,
     /// The number of shard groups that get showtimes. Groups with higher ids are only planned.
     pub(crate) group_count: u32,
     pub(crate) zones: Zones,
@@ -112,49 +112,49 @@ impl View {
         let slow = slow_nodes(reports);
         let seen_node = |record: vestibule_engine::NodeRecord| {
             let report = reports.get(&record.node.0);
-            let seen = SeenNode {
+            let seen = ObservedNode {
                 state: record.state,
                 version: record.version,
                 address: record.address,
-                answers: report.is_some(),
-                is_current: report.is_some_and(|report| directory_of(report) >= Some(directory_applied)),
-                is_full: report.is_some_and(|report| report.disk_full),
+                is_reachable: report.is_some(),
+                is_current: report.is_some_and(|report| directory_applied_index(report) >= Some(directory_applied)),
+                is_disk_full: report.is_some_and(|report| report.disk_full),
                 level_max: report.map_or(1, level_max),
-                is_fit: report.is_some_and(is_fit) && !slow.contains(&record.node.0),
+                is_healthy: report.is_some_and(can_lead) && !slow.contains(&record.node.0),
             };
             (record.node.0, seen)
         };
         let nodes = desired.nodes.into_iter().map(seen_node).collect();
         let seen_group = |id| {
             let is_kept = plan.kept.get(&id).is_some_and(|kept| kept.until > now);
-            (id, SeenGroup { is_reserved: is_kept, ..SeenGroup::default() })
+            (id, ObservedGroup { is_reserved: is_kept, ..ObservedGroup::default() })
         };
-        let mut groups: BTreeMap<GroupId, SeenGroup> = (0..=plan.planned).map(GroupId).map(seen_group).collect();
+        let mut groups: BTreeMap<GroupId, ObservedGroup> = (0..=plan.planned).map(GroupId).map(seen_group).collect();
         for (id, placement) in desired.placements {
             let group = groups.entry(id).or_default();
-            group.wanted = placement.voters.iter().map(|voter| voter.0).collect();
+            group.desired_voters = placement.voters.iter().map(|voter| voter.0).collect();
             group.version = placement.version;
         }
         for (node, report) in reports {
             for status in &report.groups {
                 let group = groups.entry(GroupId(status.group)).or_default();
                 group.hosts.insert(*node, status.is_formed);
-                if status.leader == *node && group.led.as_ref().is_none_or(|led| led.term < status.term) {
-                    group.led = led(*node, status);
+                if status.leader == *node && group.leader_view.as_ref().is_none_or(|led| led.term < status.term) {
+                    group.leader_view = parse_leader_view(*node, status);
                 }
             }
         }
         for (node, report) in reports {
             for status in &report.groups {
-                let led = groups.get_mut(&GroupId(status.group)).and_then(|group| group.led.as_mut());
+                let led = groups.get_mut(&GroupId(status.group)).and_then(|group| group.leader_view.as_mut());
                 // A restarted node has its whole log at once, but needs time to replay it.
                 if let Some(matched) = led.and_then(|led| led.matched.get_mut(node)) {
                     *matched = status.applied_index.min(*matched);
                 }
             }
         }
-        let calm_left = |(id, group): (&GroupId, &SeenGroup)| {
-            let opening = group.led.as_ref()?.opening?;
+        let calm_left = |(id, group): (&GroupId, &ObservedGroup)| {
+            let opening = group.leader_view.as_ref()?.opening?;
             let apart = Duration::from_millis(opening.0.abs_diff(now.0));
             (apart < calm).then(|| (*id, if opening > now { calm + apart } else { calm - apart }))
         };
@@ -170,7 +170,7 @@ impl View {
 
     /// Whether a node is unreachable or unfit to serve.
     pub(crate) fn is_unhealthy(&self, node: NodeId) -> bool {
-        !self.nodes.get(&node).is_some_and(|node| node.answers && node.is_fit)
+        !self.nodes.get(&node).is_some_and(|node| node.is_reachable && node.is_healthy)
     }
 
     /// Nodes that may keep their replicas.
@@ -181,34 +181,34 @@ impl View {
 
     /// Nodes that may get new replicas: active ones that answer and whose disk has room. A group that cannot be placed
     /// now is placed later. If it were placed on a node that never answers, it would stay there.
-    pub(crate) fn open(&self) -> BTreeSet<NodeId> {
-        self.active().into_iter().filter(|node| self.answers(*node) && !self.is_full(*node)).collect()
+    pub(crate) fn placement_candidates(&self) -> BTreeSet<NodeId> {
+        self.active().into_iter().filter(|node| self.is_reachable(*node) && !self.is_disk_full(*node)).collect()
     }
 
     /// The newest level that all nodes and clients support. `None` while a node does not answer.
     pub(crate) fn level_max(&self) -> Option<Level> {
-        let present = self.present();
+        let present = self.members();
         let levels = present.iter().map(|node| self.nodes[node].level_max);
-        levels.min().filter(|_| present.iter().all(|node| self.answers(*node)))
+        levels.min().filter(|_| present.iter().all(|node| self.is_reachable(*node)))
     }
 
-    pub(crate) fn is_full(&self, node: NodeId) -> bool {
-        self.nodes.get(&node).is_some_and(|node| node.is_full)
+    pub(crate) fn is_disk_full(&self, node: NodeId) -> bool {
+        self.nodes.get(&node).is_some_and(|node| node.is_disk_full)
     }
 
     /// Nodes that belong to the cluster.
-    pub(crate) fn present(&self) -> BTreeSet<NodeId> {
+    pub(crate) fn members(&self) -> BTreeSet<NodeId> {
         let present = self.nodes.iter().filter(|(_, node)| node.state != NodeState::Removed);
         present.map(|(id, _)| *id).collect()
     }
 
-    pub(crate) fn answers(&self, node: NodeId) -> bool {
-        self.nodes.get(&node).is_some_and(|node| node.answers)
+    pub(crate) fn is_reachable(&self, node: NodeId) -> bool {
+        self.nodes.get(&node).is_some_and(|node| node.is_reachable)
     }
 
     /// Whether a node may get leaderships.
     pub(crate) fn may_lead(&self, node: NodeId) -> bool {
-        self.nodes.get(&node).is_some_and(|node| node.answers && node.is_fit && node.state == NodeState::Active)
+        self.nodes.get(&node).is_some_and(|node| node.is_reachable && node.is_healthy && node.state == NodeState::Active)
     }
 }
 
@@ -219,12 +219,12 @@ fn level_max(report: &v1::StatusResponse) -> Level {
 }
 
 /// The last entry of the directory that a node has applied, if it has a replica.
-fn directory_of(report: &v1::StatusResponse) -> Option<u64> {
+fn directory_applied_index(report: &v1::StatusResponse) -> Option<u64> {
     let status = report.groups.iter().find(|status| status.group == GroupId::DIRECTORY.0);
     status.map(|status| status.applied_index)
 }
 
-fn led(leader: NodeId, status: &v1::GroupStatus) -> Option<LeaderView> {
+fn parse_leader_view(leader: NodeId, status: &v1::GroupStatus) -> Option<LeaderView> {
     let matched = status.followers.iter().map(|follower| (follower.node, follower.matched_index)).collect();
     Some(LeaderView {
         leader,
@@ -232,7 +232,7 @@ fn led(leader: NodeId, status: &v1::GroupStatus) -> Option<LeaderView> {
         voters: status.voters.iter().copied().collect(),
         learners: status.learners.iter().copied().collect(),
         is_joint: status.is_joint,
-        is_agreed: status.membership.is_some_and(|membership| status.applied_index >= membership.index),
+        is_committed: status.membership.is_some_and(|membership| status.applied_index >= membership.index),
         membership: status.membership?,
         last_log_index: status.last_log_index,
         level: status.level.max(1),
@@ -266,7 +266,7 @@ mod tests {
         };
         let reports = [report(1, 5_000), report(2, 4_990), report(3, 1_200)].into();
         let view = View::new(DesiredPlacement::default(), &reports, &GroupPlan::default(), 0, Default::default());
-        let led = view.groups[&GroupId(1)].led.as_ref().expect("it is led");
+        let led = view.groups[&GroupId(1)].leader_view.as_ref().expect("it is led");
         assert_eq!([1, 2, 3].map(|node| led.has_caught_up(node)), [true, true, false]);
     }
 

@@ -19,7 +19,7 @@ pub mod backup;
 pub mod verify;
 
 use crate::seams::sled_store::{SledOpenError, SledStore};
-use crate::seams::std_disk::{PRIVATE_FILE, StdDisk, create_directory_durably, make_private};
+use crate::seams::std_disk::{PRIVATE_FILE, StdDisk, create_directory_durably, restrict_to_owner};
 use crate::seams::{CheckpointStore, Disk, IdSource};
 use crate::types::NodeId;
 use crate::wal::{self, MANIFEST_NAME, Owner, Wal};
@@ -43,9 +43,9 @@ const FORMAT_MAX: u32 = format_of_level(LEVEL_MAX);
 /// write to its disks.
 pub(crate) const SLED_TIMEOUT: Duration = Duration::from_secs(3_600);
 /// The most damaged checkpoint stores that are kept. Each is as large as the node's state was.
-const ASIDE_MAX: usize = 3;
+const QUARANTINED_MAX: usize = 3;
 /// The name of their directories, before the number.
-const ASIDE_PREFIX: &str = "checkpoint.broken";
+const QUARANTINE_PREFIX: &str = "checkpoint.broken";
 
 /// Why a data directory cannot be used.
 #[derive(Debug, thiserror::Error)]
@@ -100,7 +100,7 @@ pub enum DataDirError {
     Checkpoints(#[from] SledOpenError),
     /// Too many corrupt checkpoint stores were quarantined without a successful rebuild in between.
     #[error(
-        "{ASIDE_MAX} damaged checkpoint stores are already quarantined as {0}.*, and none has been rebuilt \
+        "{QUARANTINED_MAX} damaged checkpoint stores are already quarantined as {0}.*, and none has been rebuilt \
          since: restore an intact copy as `checkpoint`, or remove the damaged ones"
     )]
     TooManyAside(PathBuf),
@@ -134,7 +134,7 @@ impl DataDir {
                 incarnation
             }
             Err(error) if error.kind() == io::ErrorKind::NotFound => {
-                refuse_data(path)?;
+                require_no_data(path)?;
                 let incarnation = ids.draw();
                 // A manifest without an identity comes from a first start that did not finish.
                 match std::fs::remove_dir_all(&wal_path) {
@@ -144,7 +144,7 @@ impl DataDir {
                 let disk = StdDisk::open(&wal_path).map_err(io(wal_path.clone()))?;
                 let created = Wal::create(&disk, owner(cluster, node, incarnation)).now_or_never();
                 created.expect("a StdDisk blocks and never waits").map_err(io(wal_path))?;
-                write_identity(path, &identity(FORMAT, cluster, node, incarnation)).map_err(io(identity_path))?;
+                write_identity(path, &render_identity(FORMAT, cluster, node, incarnation)).map_err(io(identity_path))?;
                 incarnation
             }
             Err(error) if error.kind() == io::ErrorKind::InvalidData => {
@@ -174,7 +174,7 @@ impl DataDir {
     pub fn checkpoint_store(&self) -> Result<Arc<dyn CheckpointStore>, SledOpenError> {
         let store = SledStore::open(&self.checkpoint_path(), SLED_TIMEOUT)?;
         let path = self.path.clone();
-        let store = store.with_shut_out(Box::new(move |level| shut_out_below(&path, level)));
+        let store = store.with_downgrade_guard(Box::new(move |level| block_downgrade_below(&path, level)));
         // sled syncs its files, but not the entry of the directory that it made for them.
         File::open(&self.path)?.sync_all()?;
         Ok(Arc::new(store))
@@ -186,8 +186,8 @@ impl DataDir {
         let io = |source| DataDirError::Io { path: self.checkpoint_path(), source };
         let aside = self.aside();
         let there = aside.list().map_err(io)?;
-        if there.len() >= ASIDE_MAX {
-            return Err(DataDirError::TooManyAside(self.path.join(ASIDE_PREFIX)));
+        if there.len() >= QUARANTINED_MAX {
+            return Err(DataDirError::TooManyAside(self.path.join(QUARANTINE_PREFIX)));
         }
         let number = there.keys().last().map_or(1, |last| last + 1);
         std::fs::rename(self.checkpoint_path(), aside.path(number)).map_err(io)?;
@@ -213,7 +213,7 @@ pub struct Aside {
 
 impl Aside {
     fn path(&self, number: u32) -> PathBuf {
-        self.directory.join(format!("{ASIDE_PREFIX}.{number}"))
+        self.directory.join(format!("{QUARANTINE_PREFIX}.{number}"))
     }
 
     /// Their paths, by number.
@@ -223,7 +223,7 @@ impl Aside {
             let entry = entry?;
             let name = entry.file_name();
             let number =
-                name.to_str().and_then(|name| name.strip_prefix(ASIDE_PREFIX)?.strip_prefix('.')?.parse().ok());
+                name.to_str().and_then(|name| name.strip_prefix(QUARANTINE_PREFIX)?.strip_prefix('.')?.parse().ok());
             if let Some(number) = number {
                 found.insert(number, entry.path());
             }
@@ -240,7 +240,7 @@ impl Aside {
 /// Removes other users' access. The log and the checkpoints contain the keys that sign tokens. Older programs left both
 /// readable for all users, and the directory may have been made by hand.
 fn restrict_permissions(path: &Path) {
-    match make_private(path) {
+    match restrict_to_owner(path) {
         // An empty directory had nothing to protect yet.
         Ok(was_open) if !was_open || !path.join("identity").exists() => {}
         Ok(_) => tracing::warn!(
@@ -270,7 +270,7 @@ fn lock(path: &Path) -> Result<File, DataDirError> {
 }
 
 /// The text of an identity file: format, owner and a checksum.
-fn identity(format: u32, cluster: &str, node: NodeId, incarnation: u128) -> String {
+fn render_identity(format: u32, cluster: &str, node: NodeId, incarnation: u128) -> String {
     let text = format!("vestibule-data {format}\ncluster {cluster}\nnode {node}\nincarnation {incarnation:032x}\n");
     let crc = crc32c::crc32c(text.as_bytes());
     format!("{text}checksum {crc:08x}\n")
@@ -280,10 +280,10 @@ fn identity(format: u32, cluster: &str, node: NodeId, incarnation: u128) -> Stri
 fn check_identity(path: &Path, text: &str, cluster: &str, node: NodeId) -> Result<u128, DataDirError> {
     let describe = |text: &str| text.lines().take(3).collect::<Vec<_>>().join(", ");
     let foreign = || {
-        let (found, expected) = (describe(text), describe(&identity(FORMAT, cluster, node, 0)));
+        let (found, expected) = (describe(text), describe(&render_identity(FORMAT, cluster, node, 0)));
         DataDirError::Foreign { path: path.into(), found, expected }
     };
-    match format_of(text) {
+    match parse_format(text) {
         Some(found) if found > FORMAT_MAX && parse_identity(text).is_some() => {
             return Err(DataDirError::Newer { path: path.into(), found });
         }
@@ -296,7 +296,7 @@ fn check_identity(path: &Path, text: &str, cluster: &str, node: NodeId) -> Resul
 }
 
 /// The format named in an identity file.
-fn format_of(text: &str) -> Option<u32> {
+fn parse_format(text: &str) -> Option<u32> {
     text.lines().next()?.strip_prefix("vestibule-data ")?.parse().ok()
 }
 
@@ -306,15 +306,15 @@ const fn format_of_level(level: Level) -> u32 {
 }
 
 /// Marks a data directory so that versions without support for `level` reject it (downgrade protection).
-pub(crate) fn shut_out_below(path: &Path, level: Level) -> io::Result<()> {
+pub(crate) fn block_downgrade_below(path: &Path, level: Level) -> io::Result<()> {
     let text = std::fs::read_to_string(path.join("identity"))?;
     let format = format_of_level(level);
-    if format_of(&text).is_some_and(|marked| marked >= format) {
+    if parse_format(&text).is_some_and(|marked| marked >= format) {
         return Ok(());
     }
     let (cluster, node, incarnation) =
         parse_identity(&text).ok_or_else(|| io::Error::other(DataDirError::BadIdentity(path.join("identity"))))?;
-    write_identity(path, &identity(format, cluster, node, incarnation))
+    write_identity(path, &render_identity(format, cluster, node, incarnation))
 }
 
 /// Force-accepts a stopped node's data: removes the torn-tail marker and the record of the peers' log positions. Both
@@ -340,7 +340,7 @@ fn parse_identity(text: &str) -> Option<(&str, NodeId, u128)> {
     let node = lines.next()?.strip_prefix("node ")?.parse().ok()?;
     let incarnation = u128::from_str_radix(lines.next()?.strip_prefix("incarnation ")?, 16).ok()?;
     // This compares the checksum too.
-    (text == identity(format_of(text)?, cluster, node, incarnation)).then_some((cluster, node, incarnation))
+    (text == render_identity(parse_format(text)?, cluster, node, incarnation)).then_some((cluster, node, incarnation))
 }
 
 /// The owner of a directory according to its identity file. `Err` says what is wrong with that file.
@@ -362,7 +362,7 @@ fn write_identity(directory: &Path, text: &str) -> io::Result<()> {
 
 /// Fails if a directory without an identity contains more than an interrupted first start leaves behind, or if that
 /// cannot be checked.
-fn refuse_data(path: &Path) -> Result<(), DataDirError> {
+fn require_no_data(path: &Path) -> Result<(), DataDirError> {
     let (wal_path, checkpoint_path) = (path.join("wal"), path.join("checkpoint"));
     let has_segments = has_segments(&wal_path).map_err(|source| DataDirError::Io { path: wal_path, source })?;
     let has_checkpoint = checkpoint_path.try_exists();
@@ -431,7 +431,7 @@ mod tests {
     fn quarantined_stores_are_limited() {
         let dir = tempfile::tempdir().expect("a temporary directory");
         let data = open(dir.path(), "north", 1).expect("a new directory opens");
-        for round in 0..ASIDE_MAX {
+        for round in 0..QUARANTINED_MAX {
             drop(data.checkpoint_store().expect("sled opens"));
             std::fs::write(data.checkpoint_path().join("mark"), round.to_string()).expect("files can be written");
             drop(data.replace_checkpoint_store().expect("there is room for another"));
@@ -443,7 +443,7 @@ mod tests {
         assert_eq!(marks(), ["0", "1", "2"]);
         let refused = data.replace_checkpoint_store().err().map(|error| error.to_string()).unwrap_or_default();
         assert!(refused.contains("checkpoint.broken.*"), "{refused}");
-        assert!(data.checkpoint_path().exists() && marks().len() == ASIDE_MAX, "nothing was touched");
+        assert!(data.checkpoint_path().exists() && marks().len() == QUARANTINED_MAX, "nothing was touched");
         data.aside().remove().expect("they can be removed");
         assert!(marks().is_empty());
         drop(data.replace_checkpoint_store().expect("there is room again"));
@@ -482,12 +482,12 @@ mod tests {
         assert_eq!(first_line().as_deref(), Some("vestibule-data 2"));
         // Groups are raised one after the other, and a group at a lower level changes nothing.
         for (level, marked) in [(2, "vestibule-data 3"), (3, "vestibule-data 4"), (2, "vestibule-data 4")] {
-            shut_out_below(dir.path(), level).expect("it can be marked");
+            block_downgrade_below(dir.path(), level).expect("it can be marked");
             assert_eq!(first_line().as_deref(), Some(marked));
             assert_eq!(open(dir.path(), "north", 1).expect("the same node opens it").incarnation(), incarnation);
         }
         assert!(matches!(open(dir.path(), "north", 2), Err(DataDirError::Foreign { .. })));
-        shut_out_below(dir.path(), LEVEL_MAX + 1).expect("it can be marked");
+        block_downgrade_below(dir.path(), LEVEL_MAX + 1).expect("it can be marked");
         let refused = open(dir.path(), "north", 1).err();
         assert!(matches!(refused, Some(DataDirError::Newer { .. })), "{refused:?}");
     }

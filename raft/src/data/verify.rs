@@ -76,7 +76,7 @@ pub fn verify(path: &Path, scratch: &Path, timeout: Duration) -> Result<Report, 
             "the checkpoints are missing, and the log is too short to rebuild them",
         ));
     }
-    compare(&mut report);
+    check_log_matches_checkpoints(&mut report);
     Ok(report)
 }
 
@@ -90,12 +90,12 @@ pub async fn verify_parts(
     let mut report = Report::default();
     wal::verify(wal_path, Some(owner), &mut report)?;
     checkpoint::verify(store, namespaces, Some(owner), &mut report).await?;
-    compare(&mut report);
+    check_log_matches_checkpoints(&mut report);
     Ok(report)
 }
 
 /// Checks that the log and the checkpoints belong together.
-fn compare(report: &mut Report) {
+fn check_log_matches_checkpoints(report: &mut Report) {
     // sled treats some corruption as a torn write and reverts to an older state. That checkpoint is still valid if the
     // log has all later entries.
     for (group, purged) in report.purged.clone() {
@@ -171,26 +171,26 @@ enum ReaderMessage {
 }
 
 /// A store that reports every read.
-struct Watched {
+struct ProgressReportingStore {
     store: SledStore,
-    tell: Sender<ReaderMessage>,
+    sender: Sender<ReaderMessage>,
 }
 
-impl Watched {
-    fn note<T>(&self, read: io::Result<T>) -> io::Result<T> {
+impl ProgressReportingStore {
+    fn report_progress<T>(&self, read: io::Result<T>) -> io::Result<T> {
         // After the timeout nobody receives this.
-        let _ = self.tell.send(ReaderMessage::Progress);
+        let _ = self.sender.send(ReaderMessage::Progress);
         read
     }
 }
 
-impl CheckpointStore for Watched {
+impl CheckpointStore for ProgressReportingStore {
     fn write<'a>(&'a self, namespace: &'a str, changes: StoredChanges) -> BoxFuture<'a, io::Result<()>> {
         self.store.write(namespace, changes)
     }
 
     fn get<'a>(&'a self, namespace: &'a str, key: &'a [u8]) -> BoxFuture<'a, io::Result<Option<Vec<u8>>>> {
-        Box::pin(async move { self.note(self.store.get(namespace, key).await) })
+        Box::pin(async move { self.report_progress(self.store.get(namespace, key).await) })
     }
 
     fn scan<'a>(
@@ -205,7 +205,7 @@ impl CheckpointStore for Watched {
             if rows.last().is_some_and(|(last, _)| after.is_some_and(|after| last.as_slice() <= after)) {
                 return Err(io::Error::new(io::ErrorKind::InvalidData, "its rows are not in order"));
             }
-            self.note(Ok(rows))
+            self.report_progress(Ok(rows))
         })
     }
 
@@ -244,8 +244,8 @@ fn verify_checkpoints(
         }
         Err(error) => return Err(VerifyError::Unread(error.to_string())),
     };
-    read_watched(timeout, report, move |report, tell| {
-        let store = Watched { store, tell };
+    read_with_watchdog(timeout, report, move |report, sender| {
+        let store = ProgressReportingStore { store, sender };
         let names = store.store.namespaces();
         futures::FutureExt::now_or_never(checkpoint::verify(&store, &names, owner, report))
             .expect("a SledStore blocks and never waits")
@@ -255,18 +255,18 @@ fn verify_checkpoints(
 
 /// Runs `read` on a separate thread, because sled may panic on a damaged database. Gives up when it reports nothing for
 /// `timeout`.
-fn read_watched<F>(timeout: Duration, report: Report, read: F) -> Result<Report, VerifyError>
+fn read_with_watchdog<F>(timeout: Duration, report: Report, read: F) -> Result<Report, VerifyError>
 where
     F: FnOnce(&mut Report, Sender<ReaderMessage>) -> Result<(), String> + Send + 'static,
 {
-    let (tell, told) = std::sync::mpsc::channel();
+    let (sender, reported) = std::sync::mpsc::channel();
     let so_far = report.clone();
     let work = move || {
         let mut report = report;
-        if let Err(reason) = read(&mut report, tell.clone()) {
+        if let Err(reason) = read(&mut report, sender.clone()) {
             report.add(Finding::damage("checkpoint", reason));
         }
-        let _ = tell.send(ReaderMessage::Done(report));
+        let _ = sender.send(ReaderMessage::Done(report));
     };
     let failed = |reason: String| {
         let mut report = so_far.clone();
@@ -276,7 +276,7 @@ where
     let spawned = std::thread::Builder::new().name("verify-checkpoints".to_owned()).spawn(work);
     spawned.map_err(|error| VerifyError::Unread(error.to_string()))?;
     loop {
-        match told.recv_timeout(timeout) {
+        match reported.recv_timeout(timeout) {
             Ok(ReaderMessage::Progress) => {}
             Ok(ReaderMessage::Done(report)) => return Ok(report),
             Err(RecvTimeoutError::Disconnected) => return Ok(failed("sled panicked while it was read".to_owned())),
@@ -291,53 +291,53 @@ where
 mod tests {
     use super::*;
 
-    fn compared(checkpoint: Option<u64>, purged: u64, log_end: u64) -> bool {
+    fn is_consistent(checkpoint: Option<u64>, purged: u64, log_end: u64) -> bool {
         let group = GroupId(1);
         let mut report = Report { purged: [(group, purged)].into(), ..Report::default() };
         report.checkpoints.extend(checkpoint.map(|next| (group, next)));
         report.log_ends.insert(group, log_end);
-        compare(&mut report);
+        check_log_matches_checkpoints(&mut report);
         report.is_clean()
     }
 
     #[test]
-    fn the_remains_of_a_removed_replica_are_no_damage() {
-        assert!(compared(None, 455, 456), "a group that lives elsewhere now");
-        assert!(!compared(None, 455, 457), "an entry is left that nothing comes before");
-        assert!(!compared(Some(100), 455, 456), "its checkpoint is behind");
-        assert!(compared(Some(0), 455, 456), "it is wanted again, and waits for a peer's checkpoint");
-        assert!(!compared(Some(0), 455, 457), "an entry is left that nothing comes before");
-        assert!(compared(Some(456), 455, 456));
+    fn removed_replica_leftovers_are_not_corruption() {
+        assert!(is_consistent(None, 455, 456), "a group that lives elsewhere now");
+        assert!(!is_consistent(None, 455, 457), "an entry is left that nothing comes before");
+        assert!(!is_consistent(Some(100), 455, 456), "its checkpoint is behind");
+        assert!(is_consistent(Some(0), 455, 456), "it is wanted again, and waits for a peer's checkpoint");
+        assert!(!is_consistent(Some(0), 455, 457), "an entry is left that nothing comes before");
+        assert!(is_consistent(Some(456), 455, 456));
     }
 
     #[test]
     fn a_missing_directory_is_damage() {
         let mut report = Report { purged: [(GroupId::DIRECTORY, 455)].into(), ..Report::default() };
         report.log_ends.insert(GroupId::DIRECTORY, 456);
-        compare(&mut report);
+        check_log_matches_checkpoints(&mut report);
         assert!(!report.is_clean(), "it is lost");
     }
 
     #[test]
     fn verification_times_out_only_without_progress() {
         const TIMEOUT: Duration = Duration::from_secs(1);
-        let slow = read_watched(TIMEOUT, Report::default(), |report, tell| {
+        let slow = read_with_watchdog(TIMEOUT, Report::default(), |report, sender| {
             for _ in 0..15 {
                 std::thread::sleep(TIMEOUT / 10);
-                tell.send(ReaderMessage::Progress).map_err(|error| error.to_string())?;
+                sender.send(ReaderMessage::Progress).map_err(|error| error.to_string())?;
             }
             report.rows = 15;
             Ok(())
         })
         .expect("it gets on");
         assert!(slow.is_clean() && slow.rows == 15, "{slow:?}");
-        let hung = read_watched(TIMEOUT / 10, Report::default(), |_, _tell| {
+        let hung = read_with_watchdog(TIMEOUT / 10, Report::default(), |_, _tell| {
             std::thread::sleep(TIMEOUT);
             Ok(())
         });
         assert!(matches!(&hung, Err(VerifyError::Unread(reason)) if reason.contains("made no progress")), "{hung:?}");
         let broken =
-            read_watched(TIMEOUT * 600, Report::default(), |_, _tell| panic!("planted")).expect("it is judged");
+            read_with_watchdog(TIMEOUT * 600, Report::default(), |_, _tell| panic!("planted")).expect("it is judged");
         assert!(broken.findings.iter().any(|found| found.reason.contains("panicked")), "{broken:?}");
     }
 
@@ -350,7 +350,7 @@ mod tests {
         report.checkpoints.insert(group, 33);
         report.log_ends.insert(group, 3);
         let is_clean = |mut report: Report| {
-            compare(&mut report);
+            check_log_matches_checkpoints(&mut report);
             report.is_clean()
         };
         assert!(!is_clean(report.clone()), "the log has lost what was in it");

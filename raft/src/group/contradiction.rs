@@ -14,7 +14,7 @@ use openraft::raft::AppendEntriesRequest;
 
 /// Describes the conflict, if the entries `theirs` of the leader with this vote contradict locally committed entries.
 /// Stale leaders are ignored: openraft rejects them, and their entries may differ.
-pub(crate) fn find(
+pub(crate) fn find_conflict(
     log: &WalGroup,
     applied: Progress,
     leader: &Vote,
@@ -47,13 +47,13 @@ pub(crate) fn find(
 }
 
 /// Like [`find`], for an append request.
-pub(crate) fn find_in(
+pub(crate) fn find_conflict_in_append(
     log: &WalGroup,
     applied: Progress,
     request: &AppendEntriesRequest<crate::types::TypeConfig>,
 ) -> Option<String> {
     let entries = request.entries.iter().map(|entry| entry.log_id);
-    find(log, applied, &request.vote, request.prev_log_id.into_iter().chain(entries))
+    find_conflict(log, applied, &request.vote, request.prev_log_id.into_iter().chain(entries))
 }
 
 #[cfg(test)]
@@ -78,12 +78,12 @@ mod tests {
         log.append(entries, Box::new(|_| {})).await.expect("the log takes entries");
         log.save_vote(Ballot { term: 6, node: 1, committed: true }).await.expect("the disk is good");
         let found = |term, theirs: &[LogPosition]| {
-            find(&log, Progress::default(), &Vote::new_committed(term, 2), theirs.iter().copied().map(to_log_id))
+            find_conflict(&log, Progress::default(), &Vote::new_committed(term, 2), theirs.iter().copied().map(to_log_id))
         };
         assert_eq!(found(7, &[at(7, 2)]), None, "nothing is committed");
         let applied = Progress { next_index: 4, term: 6, ..Progress::default() };
         let other = [to_log_id(at(7, 2))].into_iter();
-        assert!(find(&log, applied, &Vote::new_committed(7, 2), other).is_some(), "applied entries are committed");
+        assert!(find_conflict(&log, applied, &Vote::new_committed(7, 2), other).is_some(), "applied entries are committed");
         log.save_committed(Some(at(6, 3))).expect("the log is open");
         assert_eq!(found(7, &[at(6, 3), at(7, 4)]), None, "what follows may be replaced");
         assert_eq!(found(5, &[at(5, 2)]), None, "it leads no longer");

@@ -18,7 +18,7 @@ impl LeaderContact {
         Self { begun: Instant::now(), millis: AtomicU64::new(Self::NEVER) }
     }
 
-    pub(super) fn note(&self) {
+    pub(super) fn record(&self) {
         let millis = u64::try_from(self.begun.elapsed().as_millis()).unwrap_or(Self::NEVER);
         self.millis.store(millis, Ordering::Relaxed);
     }
@@ -32,15 +32,15 @@ impl LeaderContact {
 
 /// When this replica last had everything that its leader had reported as committed.
 #[derive(Debug, Default)]
-pub(super) struct CaughtUp {
+pub(super) struct CatchUpTracker {
     /// The number of committed entries that a leader reported and that are not applied yet, and when it reported them.
     pub(super) awaited: Option<(u64, Instant)>,
     reached: Option<Instant>,
 }
 
-impl CaughtUp {
+impl CatchUpTracker {
     /// Notes how many entries are applied now.
-    pub(super) fn note_applied(&mut self, next_index: u64) {
+    pub(super) fn record_applied(&mut self, next_index: u64) {
         if let Some((_, said)) = self.awaited.take_if(|(len, _)| *len <= next_index) {
             self.reached = Some(said);
         }
@@ -48,10 +48,10 @@ impl CaughtUp {
 
     /// Notes that a leader reports `len` entries as committed now. An earlier report that is still awaited stays the
     /// target: under load there are always a few newer entries.
-    pub(super) fn note_agreed(&mut self, now: Instant, len: u64, next_index: u64) {
-        self.note_applied(next_index);
+    pub(super) fn record_committed(&mut self, now: Instant, len: u64, next_index: u64) {
+        self.record_applied(next_index);
         self.awaited.get_or_insert((len, now));
-        self.note_applied(next_index);
+        self.record_applied(next_index);
     }
 
     pub(super) fn is_within(&self, now: Instant, span: Duration) -> bool {
@@ -65,36 +65,36 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_leader_that_never_called_does_not_count_as_recent() {
-        let (heard, span) = (LeaderContact::new(), Duration::from_secs(1));
-        assert!(!heard.is_within(span));
-        heard.note();
-        assert!(heard.is_within(span));
+        let (received, span) = (LeaderContact::new(), Duration::from_secs(1));
+        assert!(!received.is_within(span));
+        received.record();
+        assert!(received.is_within(span));
         tokio::time::advance(span).await;
-        assert!(!heard.is_within(span));
+        assert!(!received.is_within(span));
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_replica_is_current_when_a_little_behind_and_not_while_it_catches_up() {
         let span = Duration::from_secs(5);
-        let mut level = CaughtUp::default();
+        let mut tracker = CatchUpTracker::default();
         let now = Instant::now();
-        assert!(!level.is_within(now, span), "no leader has called yet");
+        assert!(!tracker.is_within(now, span), "no leader has called yet");
         // The replica was offline and catches up slowly.
         for second in 0..60 {
-            level.note_agreed(now + Duration::from_secs(second), 5_000 + second, 80 * second);
-            assert!(!level.is_within(now + Duration::from_secs(second), span), "after {second} s");
+            tracker.record_committed(now + Duration::from_secs(second), 5_000 + second, 80 * second);
+            assert!(!tracker.is_within(now + Duration::from_secs(second), span), "after {second} s");
         }
         let later = now + Duration::from_secs(60);
-        level.note_agreed(later, 5_060, 5_000);
-        assert!(!level.is_within(later, span), "it has only what was committed a minute ago");
+        tracker.record_committed(later, 5_060, 5_000);
+        assert!(!tracker.is_within(later, span), "it has only what was committed a minute ago");
         // Under load it always lacks the entries of the last second.
         for second in 61..100 {
             let now = now + Duration::from_secs(second);
-            level.note_agreed(now, 5_000 + 100 * second, 5_000 + 100 * (second - 1));
-            assert!(second < 64 || level.is_within(now, span), "after {second} s");
+            tracker.record_committed(now, 5_000 + 100 * second, 5_000 + 100 * (second - 1));
+            assert!(second < 64 || tracker.is_within(now, span), "after {second} s");
         }
         let silent = now + Duration::from_secs(99) + span;
-        level.note_applied(u64::MAX);
-        assert!(!level.is_within(silent, span), "no leader has called since");
+        tracker.record_applied(u64::MAX);
+        assert!(!tracker.is_within(silent, span), "no leader has called since");
     }
 }

@@ -28,7 +28,7 @@ impl LogStore {
     }
 
     /// Records how long appends take.
-    pub(crate) fn measured(self, instruments: Arc<Instruments>) -> Self {
+    pub(crate) fn with_instruments(self, instruments: Arc<Instruments>) -> Self {
         Self { instruments, ..self }
     }
 

@@ -9,7 +9,7 @@ pub(crate) mod quiescence;
 pub mod state_machine;
 
 use crate::config::{Bounds, Timing};
-pub(crate) use proposer::Unproposed;
+pub(crate) use proposer::ProposalError;
 
 use crate::group::quiescence::{Quiescence, RaftView};
 use crate::group::state_machine::MachineStore;
@@ -22,11 +22,11 @@ use crate::stop::{self, Stop};
 use crate::types::{NodeId, TypeConfig};
 use crate::wal::WalGroup;
 use bytes::Bytes;
-use freshness::{CaughtUp, LeaderContact};
+use freshness::{CatchUpTracker, LeaderContact};
 use openraft::async_runtime::WatchReceiver;
 use openraft::raft::AppendEntriesRequest;
 use openraft::{Instant as _, Raft, ReadPolicy, ServerState};
-use proposer::{BusyGroups, Proposal, Proposed, ProposerContext, propose, tick};
+use proposer::{BusyGroups, Proposal, ProposalResult, ProposerContext, run_proposer, run_ticker};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, RwLock};
@@ -52,7 +52,7 @@ pub(crate) struct Shared {
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) clock_watch: Arc<ClockWatch>,
     pub(crate) instruments: Arc<Instruments>,
-    pub(crate) crowds: BusyGroups,
+    pub(crate) busy_groups: BusyGroups,
 }
 
 /// A group with a replica on this node.
@@ -66,10 +66,10 @@ pub(crate) struct Group {
     proposals: Arc<ProposalQueue<Proposal>>,
     pub(crate) quiescence: Quiescence,
     is_timer_running: AtomicBool,
-    heard: LeaderContact,
-    caught_up: Mutex<CaughtUp>,
+    leader_contact: LeaderContact,
+    caught_up: Mutex<CatchUpTracker>,
     /// How many attempts of this node to form the group have started and were not refused.
-    forming: AtomicUsize,
+    formation_attempts: AtomicUsize,
     removed: (watch::Sender<bool>, Stop),
 }
 
@@ -116,7 +116,7 @@ impl Group {
         let proposals = Arc::new(ProposalQueue::new(shared.proposals));
         let queue = proposals.clone();
         let (node, roster) = (shared.node, shared.roster.clone());
-        let (quiescence, heard, removed) = (Quiescence::new(shared.timing), LeaderContact::new(), stop::switch());
+        let (quiescence, received, removed) = (Quiescence::new(shared.timing), LeaderContact::new(), stop::channel());
         let forming = AtomicUsize::new(0);
         let caught_up = Mutex::default();
         let group = Arc::new(Self {
@@ -129,9 +129,9 @@ impl Group {
             proposals,
             quiescence,
             is_timer_running: AtomicBool::new(true),
-            heard,
+            leader_contact: received,
             caught_up,
-            forming,
+            formation_attempts: forming,
             removed,
         });
         let weak = Arc::downgrade(&group);
@@ -139,44 +139,44 @@ impl Group {
             clock: shared.clock.clone(),
             clock_watch: shared.clock_watch.clone(),
             instruments: shared.instruments.clone(),
-            crowds: shared.crowds.clone(),
+            busy_groups: shared.busy_groups.clone(),
         };
-        tokio::spawn(propose(weak.clone(), queue, stamps));
-        tokio::spawn(tick(weak, shared.clock.clone()));
+        tokio::spawn(run_proposer(weak.clone(), queue, stamps));
+        tokio::spawn(run_ticker(weak, shared.clock.clone()));
         group
     }
 
     /// Queues a command from this node itself.
-    pub(crate) fn propose(&self, command: Bytes) -> Result<oneshot::Receiver<Proposed>, Unproposed> {
+    pub(crate) fn propose(&self, command: Bytes) -> Result<oneshot::Receiver<ProposalResult>, ProposalError> {
         self.propose_for(Asker::NODE, command)
     }
 
     /// Queues a command. If there is no room, the caller with the most waiting commands is refused, now or a little
     /// later.
-    pub(crate) fn propose_for(&self, asker: Asker, command: Bytes) -> Result<oneshot::Receiver<Proposed>, Unproposed> {
+    pub(crate) fn propose_for(&self, asker: Asker, command: Bytes) -> Result<oneshot::Receiver<ProposalResult>, ProposalError> {
         if self.log.is_disk_full() {
-            return Err(Unproposed::DiskFull);
+            return Err(ProposalError::DiskFull);
         }
         let (answer, answered) = oneshot::channel();
-        for refused in self.proposals.push(asker, Proposal { command, answer }) {
-            let _ = refused.answer.send(Err(Unproposed::Overloaded));
+        for refused in self.proposals.push(asker, Proposal { command, reply_to: answer }) {
+            let _ = refused.reply_to.send(Err(ProposalError::Overloaded));
         }
         Ok(answered)
     }
 
     /// Notes that this node is about to form the group. The log shows it only once it is on disk.
     pub(crate) fn begin_forming(&self) {
-        self.forming.fetch_add(1, Ordering::SeqCst);
+        self.formation_attempts.fetch_add(1, Ordering::SeqCst);
     }
 
     /// Notes that forming the group was refused.
-    pub(crate) fn end_forming(&self) {
-        self.forming.fetch_sub(1, Ordering::SeqCst);
+    pub(crate) fn abort_forming(&self) {
+        self.formation_attempts.fetch_sub(1, Ordering::SeqCst);
     }
 
     /// Whether this node is forming the group, or has formed it since the replica started.
     pub(crate) fn is_forming(&self) -> bool {
-        self.forming.load(Ordering::SeqCst) > 0
+        self.formation_attempts.load(Ordering::SeqCst) > 0
     }
 
     /// Whether the group was formed, according to its log here.
@@ -188,14 +188,14 @@ impl Group {
 
     /// Records contact with the group's leader. `agreed` is the last committed entry, which the leader reports once an
     /// entry of its own term is committed.
-    pub(crate) fn note_heard(&self, agreed: Option<u64>) {
-        self.heard.note();
-        if let Some(agreed) = agreed {
-            self.caught_up().note_agreed(Instant::now(), agreed + 1, self.state.progress().next_index);
+    pub(crate) fn record_leader_contact(&self, committed: Option<u64>) {
+        self.leader_contact.record();
+        if let Some(committed) = committed {
+            self.caught_up().record_committed(Instant::now(), committed + 1, self.state.progress().next_index);
         }
     }
 
-    fn caught_up(&self) -> MutexGuard<'_, CaughtUp> {
+    fn caught_up(&self) -> MutexGuard<'_, CatchUpTracker> {
         self.caught_up.lock().expect("no holder of this lock panics")
     }
 
@@ -211,9 +211,9 @@ impl Group {
         let is_there = if leader == self.node {
             is_alone
                 || acked.is_some_and(|acked| acked.elapsed() < span)
-                || self.quiescence.agreed_ago(Instant::now()).is_some_and(|agreed| agreed < span)
+                || self.quiescence.oldest_agreement_age(Instant::now()).is_some_and(|committed| committed < span)
         } else {
-            self.heard.is_within(span)
+            self.leader_contact.is_within(span)
         };
         is_there.then_some(leader)
     }
@@ -229,7 +229,7 @@ impl Group {
         let progress = self.state.progress();
         let was_caught_up = {
             let mut caught_up = self.caught_up();
-            caught_up.note_applied(progress.next_index);
+            caught_up.record_applied(progress.next_index);
             caught_up.is_within(Instant::now(), span)
         };
         // A leader has everything once it has applied an entry of its own term.
@@ -243,8 +243,8 @@ impl Group {
         if self.is_current(span) {
             return None;
         }
-        let agreed = self.caught_up().awaited.map_or(0, |(len, _)| len);
-        Some(match agreed.saturating_sub(self.state.progress().next_index) {
+        let committed = self.caught_up().awaited.map_or(0, |(len, _)| len);
+        Some(match committed.saturating_sub(self.state.progress().next_index) {
             0 => format!("no leader of {} has reported within {span:?} what is committed", self.id),
             lag => format!("{} is catching up here: at least {lag} entries are not applied yet", self.id),
         })
@@ -297,7 +297,7 @@ impl Group {
 
     /// The order in which the voters stand for election. It differs between groups, so that one voter does not win all
     /// of them.
-    fn rank(&self) -> u32 {
+    fn election_rank(&self) -> u32 {
         let metrics = self.raft.metrics();
         let metrics = metrics.borrow_watched();
         let voters = metrics.membership_config.membership().voter_ids();
@@ -309,14 +309,14 @@ impl Group {
     /// The heartbeat and its recipients, if this node leads the group and the group is idle. Records that their
     /// acknowledgements are pending.
     pub(crate) fn heartbeat(&self, now: Instant) -> Option<(v1::Beat, BTreeSet<NodeId>)> {
-        let sight = self.raft_state();
-        let last_index = self.quiescence.heartbeat(now, &sight)?;
+        let view = self.raft_state();
+        let last_index = self.quiescence.heartbeat(now, &view)?;
         let metrics = self.raft.metrics();
         let metrics = metrics.borrow_watched();
         let members = metrics.membership_config.membership().nodes().map(|(node, _)| *node);
         let others = members.filter(|node| *node != self.node).collect();
-        self.quiescence.ask(now, &others);
-        Some((v1::Beat { group: self.id.0, term: sight.term, last_index }, others))
+        self.quiescence.record_heartbeat_sent(now, &others);
+        Some((v1::Beat { group: self.id.0, term: view.term, last_index }, others))
     }
 
     /// Handles the heartbeat of node `from`, which leads the group in `term` with a log that ends at `last_index`.
@@ -324,14 +324,14 @@ impl Group {
     pub(crate) fn receive_heartbeat(&self, now: Instant, from: NodeId, term: u64, last_index: u64) -> bool {
         let agrees = self.quiescence.receive(now, from, term, last_index, &self.raft_state());
         if agrees {
-            self.note_heard(Some(last_index));
+            self.record_leader_contact(Some(last_index));
         }
         agrees
     }
 
     /// Whether the group is quiescent on this node.
     pub(crate) fn is_quiescent(&self, now: Instant) -> bool {
-        self.quiescence.may_stop_clock(now, &self.raft_state(), || self.rank())
+        self.quiescence.may_stop_timer(now, &self.raft_state(), || self.election_rank())
     }
 
     /// Stops the group's own timer while the group is quiescent, and starts it again after that.
@@ -346,17 +346,17 @@ impl Group {
     /// Renews openraft's leader lease, which got no heartbeats while the group was quiescent. Call this before openraft
     /// handles another node's vote request.
     pub(crate) async fn renew_lease(&self) {
-        let sight = self.raft_state();
-        if self.quiescence.recently_heard(Instant::now(), &sight) {
+        let view = self.raft_state();
+        if self.quiescence.has_recent_heartbeat(Instant::now(), &view) {
             let heartbeat = AppendEntriesRequest {
-                vote: sight.vote,
-                prev_log_id: sight.applied,
+                vote: view.vote,
+                prev_log_id: view.applied,
                 entries: Vec::new(),
                 leader_commit: None,
             };
             // If this fails, the vote may be granted, which is safe.
             let _ = tokio::time::timeout(LEASE_TIMEOUT, self.raft.append_entries(heartbeat)).await;
-        } else if self.quiescence.agreed_ago(Instant::now()).is_some() {
+        } else if self.quiescence.oldest_agreement_age(Instant::now()).is_some() {
             let _ = tokio::time::timeout(LEASE_TIMEOUT, self.raft.ensure_linearizable(ReadPolicy::ReadIndex)).await;
         }
     }

@@ -1,7 +1,7 @@
 //! The network of one group, for openraft: appends, votes, snapshots and transfers of leadership.
 
 use crate::group::state_machine::{Snapshot, SnapshotHandle};
-use crate::peers::{Call, Lane, Peers, Rpc, convert, failed, snapshot, unreachable};
+use crate::peers::{Call, ConnectionKind, Peers, Rpc, convert, to_rpc_error, snapshot, unreachable};
 use crate::types::{LogId, NodeId, TypeConfig, Vote};
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
@@ -26,7 +26,7 @@ use vestibule_proto::v1;
 
 /// How many deadlines the answer to an append may take. A slow disk is normal, and closing the stream would only mean
 /// sending everything again.
-const APPEND_DEADLINES: u32 = 8;
+const APPEND_TIMEOUT_FACTOR: u32 = 8;
 /// Pauses between attempts to reach a node.
 const BACKOFF: [Duration; 4] =
     [Duration::from_millis(20), Duration::from_millis(50), Duration::from_millis(100), Duration::from_millis(200)];
@@ -47,7 +47,7 @@ impl RaftNetworkFactory<TypeConfig> for GroupNetwork {
     type Network = Peer;
 
     async fn new_client(&mut self, target: NodeId, node: &BasicNode) -> Peer {
-        Peer { call: self.peers.call(target, node.addr.clone()), group: self.group, unopened: 0 }
+        Peer { call: self.peers.call(target, node.addr.clone()), group: self.group, open_failures: 0 }
     }
 }
 
@@ -56,7 +56,7 @@ pub struct Peer {
     call: Call,
     group: GroupId,
     /// How many append streams in a row could not be opened.
-    unopened: usize,
+    open_failures: usize,
 }
 
 impl Peer {
@@ -64,24 +64,24 @@ impl Peer {
     where
         S: Stream<Item = AppendEntriesRequest<TypeConfig>> + OptionalSend + Unpin + 'static,
     {
-        let sent = Arc::new(Sent::default());
+        let sent = Arc::new(SendState::default());
         let (group, to, peers) = (self.group, self.call.to, self.call.peers.clone());
         // Forget a request to close an earlier stream.
-        peers.is_broken_off(group, to);
+        peers.take_abort_request(group, to);
         let noted = sent.clone();
         let outbound = input.scan(LastSent::default(), move |last, request| {
-            let is_over = last.is_stuck_with(&request) || peers.is_broken_off(group, to);
+            let is_over = last.is_stuck_with(&request) || peers.take_abort_request(group, to);
             match is_over {
-                true => noted.is_broken_off.store(true, Ordering::Relaxed),
+                true => noted.is_aborted.store(true, Ordering::Relaxed),
                 false => drop(noted.count.fetch_add(1, Ordering::Relaxed)),
             }
-            std::future::ready((!is_over).then(|| convert::append_out(group, &request)))
+            std::future::ready((!is_over).then(|| convert::append_to_proto(group, &request)))
         });
-        let mut client = self.call.client(Lane::Appends)?;
-        let answers = self.call.within(client.append(self.call.request(outbound))).await?;
-        let deadline = self.call.peers.deadline * APPEND_DEADLINES;
-        let watched = Answers { inbound: answers, sent, received: 0, to: self.call.to, deadline, done: false };
-        Ok(futures::stream::unfold(watched, Answers::next).boxed())
+        let mut client = self.call.client(ConnectionKind::Appends)?;
+        let answers = self.call.with_deadline(client.append(self.call.request(outbound))).await?;
+        let deadline = self.call.peers.deadline * APPEND_TIMEOUT_FACTOR;
+        let watched = AppendResponses { inbound: answers, sent, received: 0, to: self.call.to, deadline, done: false };
+        Ok(futures::stream::unfold(watched, AppendResponses::next).boxed())
     }
 
     async fn stream_snapshot(&self, vote: Vote, snapshot: Snapshot) -> Result<SnapshotResponse<TypeConfig>, Status> {
@@ -93,22 +93,22 @@ impl Peer {
         let header = snapshot::header(self.group, Some(&vote), reading.meta());
         let (chunks, outbound) = tokio::sync::mpsc::channel(2);
         let feed = async move { snapshot::send(reading, header, &chunks).await };
-        let mut client = self.call.client(Lane::Bulk).map_err(|error| Status::unavailable(error.to_string()))?;
+        let mut client = self.call.client(ConnectionKind::Bulk).map_err(|error| Status::unavailable(error.to_string()))?;
         let outbound = tokio_stream::wrappers::ReceiverStream::new(outbound);
         let (fed, answer) = tokio::join!(feed, client.install_snapshot(self.call.request(outbound)));
         // The receiver's response is more informative than the disconnection error.
         let answer = answer?.into_inner();
         fed?;
-        Ok(SnapshotResponse::new(convert::vote_in(answer.vote)?))
+        Ok(SnapshotResponse::new(convert::vote_from_proto(answer.vote)?))
     }
 }
 
 /// The sending state of an append stream.
 #[derive(Default)]
-struct Sent {
+struct SendState {
     count: AtomicU64,
     /// Whether the stream was closed from this side: it kept sending the same request, or the log grew meanwhile.
-    is_broken_off: AtomicBool,
+    is_aborted: AtomicBool,
 }
 
 /// The last request on an append stream, to notice when it makes no progress.
@@ -127,25 +127,25 @@ impl LastSent {
 }
 
 /// The answers on an append stream. Notices when one is overdue.
-struct Answers {
+struct AppendResponses {
     inbound: tonic::Streaming<v1::AppendResponse>,
-    sent: Arc<Sent>,
+    sent: Arc<SendState>,
     received: u64,
     to: NodeId,
     deadline: Duration,
     done: bool,
 }
 
-impl Answers {
+impl AppendResponses {
     async fn next(mut self) -> Option<(Rpc<StreamAppendResult<TypeConfig>>, Self)> {
         if self.done {
             return None;
         }
-        let mut owed_before = false;
+        let mut was_pending = false;
         loop {
             let answer = tokio::time::timeout(self.deadline, self.inbound.next()).await;
             // Check this first: a slow member also answers slowly.
-            if self.sent.is_broken_off.load(Ordering::Relaxed) {
+            if self.sent.is_aborted.load(Ordering::Relaxed) {
                 self.done = true;
                 let reason = format!("node {} needs entries that the log no longer has, or should not keep", self.to);
                 return Some((Err(unreachable(reason)), self));
@@ -154,22 +154,22 @@ impl Answers {
                 Ok(None) => return None,
                 Ok(Some(Ok(response))) => {
                     self.received += 1;
-                    let result = convert::append_result_in(response).map_err(|status| failed(&status));
+                    let result = convert::append_result_from_proto(response).map_err(|status| to_rpc_error(&status));
                     self.done = result.is_err();
                     return Some((result, self));
                 }
                 Ok(Some(Err(status))) => {
                     self.done = true;
-                    return Some((Err(failed(&status)), self));
+                    return Some((Err(to_rpc_error(&status)), self));
                 }
                 Err(_) => {
                     // An answer that was missing for a whole deadline is overdue.
-                    if owed_before {
+                    if was_pending {
                         self.done = true;
                         let reason = format!("node {} has not answered for {:?}", self.to, self.deadline);
                         return Some((Err(unreachable(reason)), self));
                     }
-                    owed_before = self.sent.count.load(Ordering::Relaxed) > self.received;
+                    was_pending = self.sent.count.load(Ordering::Relaxed) > self.received;
                 }
             }
         }
@@ -188,12 +188,12 @@ impl NetStreamAppend<TypeConfig> for Peer {
         Box::pin(async move {
             let opened = self.open_append(input).await;
             if opened.is_ok() {
-                self.unopened = 0;
+                self.open_failures = 0;
             } else {
                 // openraft pauses between requests, but not after a stream that could not be opened. If connections are
                 // refused at once, it would try again as fast as it can.
-                let pause = BACKOFF[self.unopened.min(BACKOFF.len() - 1)];
-                self.unopened += 1;
+                let pause = BACKOFF[self.open_failures.min(BACKOFF.len() - 1)];
+                self.open_failures += 1;
                 tokio::time::sleep(pause).await;
             }
             let answers = opened?;
@@ -204,17 +204,17 @@ impl NetStreamAppend<TypeConfig> for Peer {
 
 impl NetVote<TypeConfig> for Peer {
     async fn vote(&mut self, rpc: VoteRequest<TypeConfig>, _option: RPCOption) -> Rpc<VoteResponse<TypeConfig>> {
-        let mut client = self.call.client(Lane::Appends)?;
-        let request = self.call.request(convert::vote_request_out(self.group, &rpc));
-        let response = self.call.within(client.vote(request)).await?;
-        convert::vote_response_in(response).map_err(|status| failed(&status))
+        let mut client = self.call.client(ConnectionKind::Appends)?;
+        let request = self.call.request(convert::vote_request_to_proto(self.group, &rpc));
+        let response = self.call.with_deadline(client.vote(request)).await?;
+        convert::vote_response_from_proto(response).map_err(|status| to_rpc_error(&status))
     }
 
     async fn pre_vote(&mut self, rpc: VoteRequest<TypeConfig>, _option: RPCOption) -> Rpc<VoteResponse<TypeConfig>> {
-        let mut client = self.call.client(Lane::Appends)?;
-        let request = self.call.request(convert::vote_request_out(self.group, &rpc));
-        let response = self.call.within(client.pre_vote(request)).await?;
-        convert::vote_response_in(response).map_err(|status| failed(&status))
+        let mut client = self.call.client(ConnectionKind::Appends)?;
+        let request = self.call.request(convert::vote_request_to_proto(self.group, &rpc));
+        let response = self.call.with_deadline(client.pre_vote(request)).await?;
+        convert::vote_response_from_proto(response).map_err(|status| to_rpc_error(&status))
     }
 }
 
@@ -237,8 +237,8 @@ impl NetSnapshot<TypeConfig> for Peer {
             result = streamed => {
                 let result = result.unwrap_or_else(|_| Err(late()));
                 let instruments = &self.call.peers.instruments;
-                instruments.transferred(&instruments.snapshot_send, begun, &result);
-                result.map_err(|status| StreamingError::from(failed(&status)))
+                instruments.record_transfer(&instruments.snapshot_send, begun, &result);
+                result.map_err(|status| StreamingError::from(to_rpc_error(&status)))
             }
         }
     }
@@ -250,9 +250,9 @@ impl NetTransferLeader<TypeConfig> for Peer {
         request: TransferLeaderRequest<TypeConfig>,
         _option: RPCOption,
     ) -> Rpc<TransferLeaderResponse<TypeConfig>> {
-        let mut client = self.call.client(Lane::Appends)?;
-        let request = self.call.request(convert::transfer_out(self.group, &request));
-        let response = self.call.within(client.transfer_leader(request)).await?;
+        let mut client = self.call.client(ConnectionKind::Appends)?;
+        let request = self.call.request(convert::transfer_to_proto(self.group, &request));
+        let response = self.call.with_deadline(client.transfer_leader(request)).await?;
         if response.refusal.is_empty() { Ok(Ok(())) } else { Err(unreachable(response.refusal)) }
     }
 }

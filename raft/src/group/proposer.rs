@@ -2,7 +2,7 @@
 
 use crate::group::{Group, MachineStore};
 use crate::instruments::Instruments;
-use crate::peers::clock_watch::{ClockWatch, Distrust};
+use crate::peers::clock_watch::{ClockWatch, ClockError};
 use crate::peers::roster::Roster;
 use crate::seams::Clock;
 use crate::state::machine;
@@ -40,7 +40,7 @@ const TICK_REFUSED_PAUSE: Duration = Duration::from_millis(250);
 
 /// Why a proposal had no effect, or may have had none.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Unproposed {
+pub(crate) enum ProposalError {
     /// Nothing was done: this node does not lead. Holds the leader, if known.
     NotLeader(Option<(NodeId, String)>),
     /// Nothing was done: the queue is full.
@@ -48,17 +48,17 @@ pub(crate) enum Unproposed {
     /// Nothing was done: the disk of this node is full.
     DiskFull,
     /// Nothing was done: this node cannot trust its clock, so it must not set log time.
-    NoTime(Distrust),
+    UntrustedClock(ClockError),
     /// It may still take effect.
     Unknown(String),
 }
 
 /// The result of a proposal: its reply, and the entry that contained it.
-pub(crate) type Proposed = Result<(Reply, LogId), Unproposed>;
+pub(crate) type ProposalResult = Result<(Reply, LogId), ProposalError>;
 
 pub(super) struct Proposal {
     pub(super) command: Bytes,
-    pub(super) answer: oneshot::Sender<Proposed>,
+    pub(super) reply_to: oneshot::Sender<ProposalResult>,
 }
 
 impl Waiting for Proposal {
@@ -67,7 +67,7 @@ impl Waiting for Proposal {
     }
 
     fn is_abandoned(&self) -> bool {
-        self.answer.is_closed()
+        self.reply_to.is_closed()
     }
 }
 
@@ -76,7 +76,7 @@ pub(super) struct ProposerContext {
     pub(super) clock: Arc<dyn Clock>,
     pub(super) clock_watch: Arc<ClockWatch>,
     pub(super) instruments: Arc<Instruments>,
-    pub(super) crowds: BusyGroups,
+    pub(super) busy_groups: BusyGroups,
 }
 
 /// Counts and paces a node's busy groups. An entry costs as much as about fifty commands, so fewer, larger entries are
@@ -87,7 +87,7 @@ pub(crate) struct BusyGroups(Arc<AtomicU32>);
 impl BusyGroups {
     /// Waits for a busy group's entry, then pauses equally long for each other busy group unless `is_urgent`. No group
     /// waits for another group's entry, which may never complete.
-    async fn serve(&self, entry: impl Future<Output = ()>, is_urgent: impl FnOnce() -> bool) {
+    async fn pace_entry(&self, entry: impl Future<Output = ()>, is_urgent: impl FnOnce() -> bool) {
         let begun = Instant::now();
         self.0.fetch_add(1, Ordering::Relaxed);
         let has_ended = tokio::time::timeout(BUSY_WAIT_MAX, entry).await.is_ok();
@@ -101,7 +101,7 @@ impl BusyGroups {
 
 /// Proposes one entry after another, with all commands that have arrived since the last. All of it happens in this task, so
 /// entries reach Raft in the order in which they were taken.
-pub(super) async fn propose(
+pub(super) async fn run_proposer(
     group: std::sync::Weak<Group>,
     queue: Arc<ProposalQueue<Proposal>>,
     stamps: ProposerContext,
@@ -109,7 +109,7 @@ pub(super) async fn propose(
     let (group, queue, stamps) = (&group, &queue, &stamps);
     let entries = futures::stream::unfold(None, move |crowd: Option<oneshot::Receiver<()>>| async move {
         if let Some(ended) = crowd {
-            stamps.crowds.serve(ended.map(drop), || queue.has_full_batch()).await;
+            stamps.busy_groups.pace_entry(ended.map(drop), || queue.has_full_batch()).await;
         }
         let proposals = queue.next_batch().await?;
         let (raft, roster) = group.upgrade().map(|group| (group.raft.clone(), group.roster.clone()))?;
@@ -130,23 +130,23 @@ async fn propose_entry(
     proposals: Vec<Proposal>,
     stamps: &ProposerContext,
 ) {
-    let now = match stamps.clock_watch.stamp(&*stamps.clock) {
+    let now = match stamps.clock_watch.log_timestamp(&*stamps.clock) {
         Ok(now) => now,
-        Err(why) => return refuse(proposals, &Unproposed::NoTime(why)),
+        Err(why) => return reject_proposals(proposals, &ProposalError::UntrustedClock(why)),
     };
     let commands: Vec<Bytes> = proposals.iter().map(|proposal| proposal.command.clone()).collect();
     stamps.instruments.batch_commands.observe(commands.len() as u64);
     match tokio::time::timeout(WRITE_TIMEOUT, write(raft, Batch::new(now, &commands))).await {
-        Ok(written) => answer(proposals, written, roster),
-        Err(_) => refuse(proposals, &Unproposed::Unknown("the entry was not applied in time".to_owned())),
+        Ok(written) => send_replies(proposals, written, roster),
+        Err(_) => reject_proposals(proposals, &ProposalError::Unknown("the entry was not applied in time".to_owned())),
     }
 }
 
-type Written =
+type WriteResult =
     Result<openraft::raft::ClientWriteResponse<TypeConfig>, RaftError<TypeConfig, ClientWriteError<TypeConfig>>>;
 
 /// Writes an entry. If the leader's lease has expired, as in a quiescent group, confirms its leadership first.
-async fn write(raft: &Raft<TypeConfig, MachineStore>, batch: Batch) -> Written {
+async fn write(raft: &Raft<TypeConfig, MachineStore>, batch: Batch) -> WriteResult {
     let written = raft.client_write(batch.clone()).await;
     match &written {
         Err(RaftError::APIError(ClientWriteError::ForwardToLeader(forward)))
@@ -161,12 +161,12 @@ async fn write(raft: &Raft<TypeConfig, MachineStore>, batch: Batch) -> Written {
     }
 }
 
-fn answer(proposals: Vec<Proposal>, written: Written, roster: &Roster) {
+fn send_replies(proposals: Vec<Proposal>, written: WriteResult, roster: &Roster) {
     match written {
         Ok(response) => {
             for (proposal, reply) in proposals.into_iter().zip(response.data.0) {
                 // The caller may have stopped waiting.
-                let _ = proposal.answer.send(Ok((reply, response.log_id)));
+                let _ = proposal.reply_to.send(Ok((reply, response.log_id)));
             }
         }
         Err(error) => {
@@ -175,24 +175,24 @@ fn answer(proposals: Vec<Proposal>, written: Written, roster: &Roster) {
                     let leader = forward.leader_id;
                     let address = leader.and_then(|leader| roster.address(leader));
                     let address = address.or_else(|| forward.leader_node.map(|node| node.addr));
-                    Unproposed::NotLeader(leader.zip(address))
+                    ProposalError::NotLeader(leader.zip(address))
                 }
-                other => Unproposed::Unknown(other.to_string()),
+                other => ProposalError::Unknown(other.to_string()),
             };
-            refuse(proposals, &why);
+            reject_proposals(proposals, &why);
         }
     }
 }
 
-fn refuse(proposals: Vec<Proposal>, why: &Unproposed) {
+fn reject_proposals(proposals: Vec<Proposal>, why: &ProposalError) {
     for proposal in proposals {
         // The caller may have stopped waiting.
-        let _ = proposal.answer.send(Err(why.clone()));
+        let _ = proposal.reply_to.send(Err(why.clone()));
     }
 }
 
 /// Proposes a tick whenever something expires in a group that this node leads.
-pub(super) async fn tick(group: std::sync::Weak<Group>, clock: Arc<dyn Clock>) {
+pub(super) async fn run_ticker(group: std::sync::Weak<Group>, clock: Arc<dyn Clock>) {
     let Some(strong) = group.upgrade() else { return };
     let mut progress = strong.state.watch();
     let mut leadership = strong.raft.server_metrics();
@@ -217,14 +217,14 @@ pub(super) async fn tick(group: std::sync::Weak<Group>, clock: Arc<dyn Clock>) {
                 let Some(strong) = group.upgrade() else { return };
                 let proposed = strong.propose(machine::tick(id));
                 drop(strong);
-                settle_tick(proposed).await;
+                wait_after_tick(proposed).await;
             }
         }
     }
 }
 
 /// Waits until another tick may be proposed. The result does not matter: whatever is still due shows in the next round.
-async fn settle_tick(proposed: Result<oneshot::Receiver<Proposed>, Unproposed>) {
+async fn wait_after_tick(proposed: Result<oneshot::Receiver<ProposalResult>, ProposalError>) {
     let pause = match proposed {
         Ok(answered) => match tokio::time::timeout(TICK_TIMEOUT, answered).await {
             Ok(Ok(Ok(_))) | Err(_) => TICK_INTERVAL_MIN,
@@ -238,17 +238,17 @@ async fn settle_tick(proposed: Result<oneshot::Receiver<Proposed>, Unproposed>) 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::node::tests::lone_node_with;
+    use crate::node::tests::start_single_node_with;
     use crate::types::to_log_id;
     use crate::wal::LogPosition;
     use vestibule_engine::GroupId;
     use vestibule_engine::Outcome;
 
-    async fn wait_after(proposed: Result<Proposed, Unproposed>) -> Duration {
+    async fn wait_after(proposed: Result<ProposalResult, ProposalError>) -> Duration {
         let begun = Instant::now();
-        settle_tick(proposed.map(|answer| {
-            let (tell, answered) = oneshot::channel();
-            tell.send(answer).expect("it is received");
+        wait_after_tick(proposed.map(|answer| {
+            let (sender, answered) = oneshot::channel();
+            sender.send(answer).expect("it is received");
             answered
         }))
         .await;
@@ -257,10 +257,10 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn busy_group_yields_to_others_without_blocking_on_them() {
-        let crowds = BusyGroups::default();
+        let busy_groups = BusyGroups::default();
         let millis = async |entry: u64, is_urgent: bool| {
             let begun = Instant::now();
-            crowds.serve(tokio::time::sleep(Duration::from_millis(entry)), || is_urgent).await;
+            busy_groups.pace_entry(tokio::time::sleep(Duration::from_millis(entry)), || is_urgent).await;
             begun.elapsed().as_millis()
         };
         assert_eq!(millis(3, false).await, 3);
@@ -279,10 +279,10 @@ mod tests {
             "what is due next is not kept waiting"
         );
         let refusals = [
-            Unproposed::NoTime(Distrust::Skewed),
-            Unproposed::DiskFull,
-            Unproposed::Overloaded,
-            Unproposed::NotLeader(None),
+            ProposalError::UntrustedClock(ClockError::Skewed),
+            ProposalError::DiskFull,
+            ProposalError::Overloaded,
+            ProposalError::NotLeader(None),
         ];
         for why in refusals {
             assert!(wait_after(Ok(Err(why.clone()))).await >= TICK_REFUSED_PAUSE, "{why:?}");
@@ -293,12 +293,12 @@ mod tests {
     async fn a_leader_whose_disk_is_full_proposes_no_ticks() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         // No disk has this much space, so it counts as full.
-        let (node, _data) = lone_node_with(directory.path(), |config| config.wal.ballast_len = 1 << 60).await;
+        let (node, _data) = start_single_node_with(directory.path(), |config| config.wal.ballast_len = 1 << 60).await;
         let mut full = node.replicas.wal.watch_full();
         let is_full = full.wait_for(|is_full| *is_full);
         tokio::time::timeout(Duration::from_secs(60), is_full).await.expect("it is seen").expect("the log is open");
         let group = node.replicas.groups.get(GroupId::DIRECTORY).expect("every node has it");
-        assert_eq!(group.propose(machine::tick(group.id)).err(), Some(Unproposed::DiskFull));
+        assert_eq!(group.propose(machine::tick(group.id)).err(), Some(ProposalError::DiskFull));
         drop(group);
         assert!(node.shutdown().await.is_ok());
     }

@@ -24,7 +24,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 /// How long a group must be idle before it can be quiescent.
-const QUIET: Duration = Duration::from_secs(1);
+const IDLE_MIN: Duration = Duration::from_secs(1);
 
 /// The part of a group's Raft state that quiescence depends on.
 #[derive(Debug, Clone)]
@@ -39,7 +39,7 @@ pub(crate) struct RaftView {
 
 impl RaftView {
     /// The end of the log, if all of it is applied.
-    fn end(&self) -> Option<u64> {
+    fn fully_applied_index(&self) -> Option<u64> {
         let applied = self.applied.as_ref().map(|applied| applied.index);
         applied.filter(|applied| Some(*applied) == self.last_index)
     }
@@ -49,122 +49,122 @@ impl RaftView {
 #[derive(Debug)]
 pub(crate) struct Quiescence {
     timing: Timing,
-    known: Mutex<Known>,
+    state: Mutex<QuiescenceState>,
 }
 
 #[derive(Debug, Default)]
-struct Known {
+struct QuiescenceState {
     /// The term and last index at the last check, and since when both are unchanged.
-    still: Option<(u64, u64, Instant)>,
+    unchanged_since: Option<(u64, u64, Instant)>,
     /// When this node, as leader, last found the group idle, and the other members at that time. `None` after any
     /// activity.
-    asked: Option<(Instant, BTreeSet<NodeId>)>,
+    last_sent: Option<(Instant, BTreeSet<NodeId>)>,
     /// For each member that agreed last time: when the heartbeat that it agreed to was sent.
-    agreed: BTreeMap<NodeId, Instant>,
+    acknowledged: BTreeMap<NodeId, Instant>,
     /// The last term in which this node offered its leadership to another. After that openraft sends no heartbeats, so
     /// that there is an election if the offer fails. Node heartbeats must not prevent it.
-    offered: Option<u64>,
+    transfer_term: Option<u64>,
     /// The leader that this member last agreed with, and when.
-    heard: Option<(Vote, Instant)>,
+    last_received: Option<(Vote, Instant)>,
 }
 
 impl Quiescence {
     pub(crate) fn new(timing: Timing) -> Self {
-        Self { timing, known: Mutex::default() }
+        Self { timing, state: Mutex::default() }
     }
 
-    fn known(&self) -> MutexGuard<'_, Known> {
-        self.known.lock().expect("no holder of this lock panics")
+    fn state(&self) -> MutexGuard<'_, QuiescenceState> {
+        self.state.lock().expect("no holder of this lock panics")
     }
 
     /// The end of the log, if this node leads the group and it has been quiet. Then the other members are asked to
     /// agree.
-    pub(crate) fn heartbeat(&self, now: Instant, sight: &RaftView) -> Option<u64> {
-        let mut known = self.known();
-        let own_term = sight.applied.as_ref().is_some_and(|applied| applied.leader_id.term == sight.term);
-        let end = sight.end().filter(|_| sight.leads && own_term && known.offered != Some(sight.term));
-        let since = match (known.still, end) {
-            (Some((term, index, since)), Some(end)) if (term, index) == (sight.term, end) => since,
+    pub(crate) fn heartbeat(&self, now: Instant, view: &RaftView) -> Option<u64> {
+        let mut state = self.state();
+        let own_term = view.applied.as_ref().is_some_and(|applied| applied.leader_id.term == view.term);
+        let end = view.fully_applied_index().filter(|_| view.leads && own_term && state.transfer_term != Some(view.term));
+        let since = match (state.unchanged_since, end) {
+            (Some((term, index, since)), Some(end)) if (term, index) == (view.term, end) => since,
             _ => now,
         };
-        known.still = end.map(|end| (sight.term, end, since));
-        let end = end.filter(|_| now.duration_since(since) >= QUIET);
+        state.unchanged_since = end.map(|end| (view.term, end, since));
+        let end = end.filter(|_| now.duration_since(since) >= IDLE_MIN);
         if end.is_none() {
-            known.disturb();
+            state.record_activity();
         }
         end
     }
 
     /// Records that a heartbeat is being sent to all other members.
-    pub(crate) fn ask(&self, now: Instant, others: &BTreeSet<NodeId>) {
-        let mut known = self.known();
-        known.agreed.retain(|member, _| others.contains(member));
-        match &mut known.asked {
-            Some((at, known)) if known == others => *at = now,
+    pub(crate) fn record_heartbeat_sent(&self, now: Instant, others: &BTreeSet<NodeId>) {
+        let mut state = self.state();
+        state.acknowledged.retain(|member, _| others.contains(member));
+        match &mut state.last_sent {
+            Some((at, state)) if state == others => *at = now,
             asked => *asked = Some((now, others.clone())),
         }
     }
 
     /// Notes a member's answer to a heartbeat. `said` is when that was sent, or `None` if the member did not agree.
-    pub(crate) fn note_agreement(&self, member: NodeId, said: Option<Instant>) {
-        let mut known = self.known();
-        match said {
-            Some(said) if known.asked.is_some() => drop(known.agreed.insert(member, said)),
-            _ => drop(known.agreed.remove(&member)),
+    pub(crate) fn record_agreement(&self, member: NodeId, sent_at: Option<Instant>) {
+        let mut state = self.state();
+        match sent_at {
+            Some(sent_at) if state.last_sent.is_some() => drop(state.acknowledged.insert(member, sent_at)),
+            _ => drop(state.acknowledged.remove(&member)),
         }
     }
 
     /// Notes that this node offers its leadership to another. In this term the group is no longer quiescent.
-    pub(crate) fn offer(&self, term: u64) {
-        let mut known = self.known();
-        known.offered = Some(term);
-        known.disturb();
+    pub(crate) fn record_transfer(&self, term: u64) {
+        let mut state = self.state();
+        state.transfer_term = Some(term);
+        state.record_activity();
     }
 
     /// Whether this member agrees with a heartbeat: node `from` leads the group in `term`, and its log ends at `end`.
-    pub(crate) fn receive(&self, now: Instant, from: NodeId, term: u64, end: u64, sight: &RaftView) -> bool {
+    pub(crate) fn receive(&self, now: Instant, from: NodeId, term: u64, end: u64, view: &RaftView) -> bool {
         let leader = to_vote(Ballot { term, node: from, committed: true });
-        let agrees = !sight.leads && sight.vote == leader && sight.end() == Some(end);
+        let agrees = !view.leads && view.vote == leader && view.fully_applied_index() == Some(end);
         if agrees {
-            self.known().heard = Some((leader, now));
+            self.state().last_received = Some((leader, now));
         }
         agrees
     }
 
     /// Whether the group's own timer may stop. `rank` is this voter's turn to stand for election among those that do
     /// not lead. It is computed only when it matters.
-    pub(crate) fn may_stop_clock(&self, now: Instant, sight: &RaftView, rank: impl FnOnce() -> u32) -> bool {
-        let known = self.known();
-        if sight.leads {
+    pub(crate) fn may_stop_timer(&self, now: Instant, view: &RaftView, rank: impl FnOnce() -> u32) -> bool {
+        let state = self.state();
+        if view.leads {
             // An agreement can be three heartbeats old on arrival. One older than an election timeout no longer counts.
-            return known.agreed_ago(now).is_some_and(|ago| ago < self.timing.election_max);
+            return state.oldest_agreement_age(now).is_some_and(|ago| ago < self.timing.election_max);
         }
-        let Some((_, heard)) = known.heard.filter(|(leader, _)| *leader == sight.vote) else { return false };
-        let silence = now.duration_since(heard);
+        let Some((_, received)) = state.last_received.filter(|(leader, _)| *leader == view.vote) else { return false };
+        let silence = now.duration_since(received);
         silence < heartbeat_timeout(&self.timing, 0) || silence < heartbeat_timeout(&self.timing, rank())
     }
 
     /// Whether a leader's lease is still valid because of node heartbeats.
-    pub(crate) fn recently_heard(&self, now: Instant, sight: &RaftView) -> bool {
-        let heard = self.known().heard.filter(|(leader, _)| *leader == sight.vote && !sight.leads);
-        heard.is_some_and(|(_, heard)| now.duration_since(heard) < self.timing.election_max)
+    pub(crate) fn has_recent_heartbeat(&self, now: Instant, view: &RaftView) -> bool {
+        let received = self.state().last_received.filter(|(leader, _)| *leader == view.vote && !view.leads);
+        received.is_some_and(|(_, received)| now.duration_since(received) < self.timing.election_max)
     }
 
     /// The age of the oldest heartbeat among the other members' latest agreements. `None` if a member has not agreed.
-    pub(crate) fn agreed_ago(&self, now: Instant) -> Option<Duration> {
-        self.known().agreed_ago(now)
+    pub(crate) fn oldest_agreement_age(&self, now: Instant) -> Option<Duration> {
+        self.state().oldest_agreement_age(now)
     }
 }
 
-impl Known {
-    fn disturb(&mut self) {
-        self.asked = None;
-        self.agreed.clear();
+impl QuiescenceState {
+    fn record_activity(&mut self) {
+        self.last_sent = None;
+        self.acknowledged.clear();
     }
 
-    fn agreed_ago(&self, now: Instant) -> Option<Duration> {
-        let (asked, others) = self.asked.as_ref()?;
-        let oldest = others.iter().try_fold(*asked, |oldest, member| Some(oldest.min(*self.agreed.get(member)?)))?;
+    fn oldest_agreement_age(&self, now: Instant) -> Option<Duration> {
+        let (asked, others) = self.last_sent.as_ref()?;
+        let oldest = others.iter().try_fold(*asked, |oldest, member| Some(oldest.min(*self.acknowledged.get(member)?)))?;
         Some(now.duration_since(oldest))
     }
 }
@@ -184,7 +184,7 @@ mod tests {
     const LEADER: NodeId = 1;
     const TERM: u64 = 4;
 
-    fn sight(leads: bool) -> RaftView {
+    fn raft_view(leads: bool) -> RaftView {
         RaftView {
             vote: to_vote(Ballot { term: TERM, node: LEADER, committed: true }),
             term: TERM,
@@ -201,141 +201,141 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_leader_sends_heartbeats_for_a_group_that_is_applied_and_quiet() {
         let (quiescence, now) = start();
-        let later = now + QUIET;
-        assert_eq!(quiescence.heartbeat(now, &sight(true)), None, "it was not quiet for long");
-        assert_eq!(quiescence.heartbeat(later, &sight(true)), Some(10));
+        let later = now + IDLE_MIN;
+        assert_eq!(quiescence.heartbeat(now, &raft_view(true)), None, "it was not quiet for long");
+        assert_eq!(quiescence.heartbeat(later, &raft_view(true)), Some(10));
         // A new entry is written.
-        assert_eq!(quiescence.heartbeat(later, &RaftView { last_index: Some(11), ..sight(true) }), None);
-        assert_eq!(quiescence.heartbeat(later, &sight(true)), None);
-        assert_eq!(quiescence.heartbeat(later + QUIET, &sight(true)), Some(10));
+        assert_eq!(quiescence.heartbeat(later, &RaftView { last_index: Some(11), ..raft_view(true) }), None);
+        assert_eq!(quiescence.heartbeat(later, &raft_view(true)), None);
+        assert_eq!(quiescence.heartbeat(later + IDLE_MIN, &raft_view(true)), Some(10));
 
         for not_yet in [
-            sight(false),
+            raft_view(false),
             // No entry of the leader's own term is committed, so its commit point is unknown.
-            RaftView { term: TERM + 1, ..sight(true) },
-            RaftView { applied: None, ..sight(true) },
-            RaftView { last_index: None, applied: None, ..sight(true) },
+            RaftView { term: TERM + 1, ..raft_view(true) },
+            RaftView { applied: None, ..raft_view(true) },
+            RaftView { last_index: None, applied: None, ..raft_view(true) },
         ] {
             let (quiescence, now) = start();
             assert_eq!(quiescence.heartbeat(now, &not_yet), None);
-            assert_eq!(quiescence.heartbeat(now + QUIET, &not_yet), None, "{not_yet:?}");
+            assert_eq!(quiescence.heartbeat(now + IDLE_MIN, &not_yet), None, "{not_yet:?}");
         }
     }
 
     #[tokio::test(start_paused = true)]
     async fn leadership_transfer_ends_quiescence() {
         let (quiescence, now) = start();
-        quiescence.heartbeat(now, &sight(true));
+        quiescence.heartbeat(now, &raft_view(true));
         agree(&quiescence, now);
-        assert!(quiescence.may_stop_clock(now, &sight(true), || 0));
-        quiescence.offer(TERM);
-        assert!(!quiescence.may_stop_clock(now, &sight(true), || 0));
-        assert_eq!(quiescence.heartbeat(now + QUIET, &sight(true)), None);
+        assert!(quiescence.may_stop_timer(now, &raft_view(true), || 0));
+        quiescence.record_transfer(TERM);
+        assert!(!quiescence.may_stop_timer(now, &raft_view(true), || 0));
+        assert_eq!(quiescence.heartbeat(now + IDLE_MIN, &raft_view(true)), None);
         // In another term it can be quiescent again.
-        let mut next = sight(true);
+        let mut next = raft_view(true);
         next.term = TERM + 1;
         next.applied = Some(to_log_id(LogPosition { term: TERM + 1, node: LEADER, index: 10 }));
         assert_eq!(quiescence.heartbeat(now, &next), None);
-        assert_eq!(quiescence.heartbeat(now + QUIET, &next), Some(10));
+        assert_eq!(quiescence.heartbeat(now + IDLE_MIN, &next), Some(10));
     }
 
     /// Both other members agree to the current heartbeat.
     fn agree(quiescence: &Quiescence, now: Instant) {
-        quiescence.ask(now, &BTreeSet::from([2, 3]));
-        [2, 3].into_iter().for_each(|member| quiescence.note_agreement(member, Some(now)));
+        quiescence.record_heartbeat_sent(now, &BTreeSet::from([2, 3]));
+        [2, 3].into_iter().for_each(|member| quiescence.record_agreement(member, Some(now)));
     }
 
     #[tokio::test(start_paused = true)]
     async fn leader_timer_stops_only_while_all_agree() {
         let (quiescence, now) = start();
-        let may_stop = |at: Instant| quiescence.may_stop_clock(at, &sight(true), || 0);
-        quiescence.note_agreement(2, Some(now));
+        let may_stop = |at: Instant| quiescence.may_stop_timer(at, &raft_view(true), || 0);
+        quiescence.record_agreement(2, Some(now));
         assert!(!may_stop(now), "nobody was asked");
         agree(&quiescence, now);
         assert!(may_stop(now));
-        assert_eq!(quiescence.agreed_ago(now), Some(Duration::ZERO));
-        assert!(!quiescence.may_stop_clock(now, &sight(false), || 0), "it no longer leads, and has no leader");
+        assert_eq!(quiescence.oldest_agreement_age(now), Some(Duration::ZERO));
+        assert!(!quiescence.may_stop_timer(now, &raft_view(false), || 0), "it no longer leads, and has no leader");
 
         // One member gives no more answers.
         let late = now + Timing::default().election_max;
-        quiescence.ask(late, &BTreeSet::from([2, 3]));
-        quiescence.note_agreement(2, Some(late));
+        quiescence.record_heartbeat_sent(late, &BTreeSet::from([2, 3]));
+        quiescence.record_agreement(2, Some(late));
         assert!(may_stop(late - Duration::from_millis(1)));
         assert!(!may_stop(late));
-        quiescence.note_agreement(3, Some(late));
+        quiescence.record_agreement(3, Some(late));
         assert!(may_stop(late));
 
         // One member does not agree; then there is one that was not asked; then a new entry is written.
-        quiescence.note_agreement(3, None);
+        quiescence.record_agreement(3, None);
         assert!(!may_stop(late));
-        assert_eq!(quiescence.agreed_ago(late), None);
+        assert_eq!(quiescence.oldest_agreement_age(late), None);
         agree(&quiescence, late);
-        quiescence.ask(late, &BTreeSet::from([2, 3, 4]));
+        quiescence.record_heartbeat_sent(late, &BTreeSet::from([2, 3, 4]));
         assert!(!may_stop(late));
         agree(&quiescence, late);
         assert!(may_stop(late));
-        quiescence.heartbeat(late, &RaftView { last_index: Some(11), ..sight(true) });
+        quiescence.heartbeat(late, &RaftView { last_index: Some(11), ..raft_view(true) });
         assert!(!may_stop(late));
-        quiescence.ask(late, &BTreeSet::from([2, 3]));
+        quiescence.record_heartbeat_sent(late, &BTreeSet::from([2, 3]));
         assert!(!may_stop(late), "earlier agreements no longer count");
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_group_with_one_member_can_be_quiescent() {
         let (quiescence, now) = start();
-        quiescence.ask(now, &BTreeSet::new());
-        assert!(quiescence.may_stop_clock(now, &sight(true), || 0));
+        quiescence.record_heartbeat_sent(now, &BTreeSet::new());
+        assert!(quiescence.may_stop_timer(now, &raft_view(true), || 0));
         let late = now + Timing::default().election_max;
-        assert!(!quiescence.may_stop_clock(late, &sight(true), || 0), "nobody has looked since");
+        assert!(!quiescence.may_stop_timer(late, &raft_view(true), || 0), "nobody has looked since");
     }
 
     #[tokio::test(start_paused = true)]
     async fn member_agrees_only_with_matching_heartbeat() {
         let (quiescence, now) = start();
-        let candidate = RaftView { vote: Vote::new(TERM, LEADER), ..sight(false) };
-        let behind = RaftView { applied: Some(to_log_id(LogPosition { term: 3, node: 2, index: 9 })), ..sight(false) };
-        let longer = RaftView { last_index: Some(11), ..sight(false) };
-        for (from, term, end, sight) in [
-            (2, TERM, 10, sight(false)),
-            (LEADER, TERM - 1, 10, sight(false)),
-            (LEADER, TERM + 1, 10, sight(false)),
-            (LEADER, TERM, 9, sight(false)),
-            (LEADER, TERM, 11, sight(false)),
-            (LEADER, TERM, 10, sight(true)),
+        let candidate = RaftView { vote: Vote::new(TERM, LEADER), ..raft_view(false) };
+        let behind = RaftView { applied: Some(to_log_id(LogPosition { term: 3, node: 2, index: 9 })), ..raft_view(false) };
+        let longer = RaftView { last_index: Some(11), ..raft_view(false) };
+        for (from, term, end, view) in [
+            (2, TERM, 10, raft_view(false)),
+            (LEADER, TERM - 1, 10, raft_view(false)),
+            (LEADER, TERM + 1, 10, raft_view(false)),
+            (LEADER, TERM, 9, raft_view(false)),
+            (LEADER, TERM, 11, raft_view(false)),
+            (LEADER, TERM, 10, raft_view(true)),
             (LEADER, TERM, 10, candidate),
             (LEADER, TERM, 10, behind),
             (LEADER, TERM, 10, longer),
         ] {
-            assert!(!quiescence.receive(now, from, term, end, &sight), "{from} in {term} at {end}: {sight:?}");
-            assert!(!quiescence.may_stop_clock(now, &sight, || 0));
-            assert!(!quiescence.recently_heard(now, &sight));
+            assert!(!quiescence.receive(now, from, term, end, &view), "{from} in {term} at {end}: {view:?}");
+            assert!(!quiescence.may_stop_timer(now, &view, || 0));
+            assert!(!quiescence.has_recent_heartbeat(now, &view));
         }
-        assert!(quiescence.receive(now, LEADER, TERM, 10, &sight(false)));
-        assert!(quiescence.may_stop_clock(now, &sight(false), || 0));
-        assert!(quiescence.recently_heard(now, &sight(false)));
+        assert!(quiescence.receive(now, LEADER, TERM, 10, &raft_view(false)));
+        assert!(quiescence.may_stop_timer(now, &raft_view(false), || 0));
+        assert!(quiescence.has_recent_heartbeat(now, &raft_view(false)));
         // It has voted for another node since.
-        let elsewhere = RaftView { vote: Vote::new(TERM + 1, 2), ..sight(false) };
-        assert!(!quiescence.may_stop_clock(now, &elsewhere, || 0));
-        assert!(!quiescence.recently_heard(now, &elsewhere));
+        let elsewhere = RaftView { vote: Vote::new(TERM + 1, 2), ..raft_view(false) };
+        assert!(!quiescence.may_stop_timer(now, &elsewhere, || 0));
+        assert!(!quiescence.has_recent_heartbeat(now, &elsewhere));
     }
 
     #[tokio::test(start_paused = true)]
     async fn timeouts_are_staggered_and_outlast_the_lease() {
         let timing = Timing::default();
         let (quiescence, now) = start();
-        assert!(quiescence.receive(now, LEADER, TERM, 10, &sight(false)));
+        assert!(quiescence.receive(now, LEADER, TERM, 10, &raft_view(false)));
         for rank in 0..3 {
-            let sight = sight(false);
+            let view = raft_view(false);
             let end = now + heartbeat_timeout(&timing, rank);
-            assert!(quiescence.may_stop_clock(end - Duration::from_millis(1), &sight, || rank));
-            assert!(!quiescence.may_stop_clock(end, &sight, || rank));
-            assert!(!quiescence.recently_heard(end, &sight), "the others may vote for this candidate");
+            assert!(quiescence.may_stop_timer(end - Duration::from_millis(1), &view, || rank));
+            assert!(!quiescence.may_stop_timer(end, &view, || rank));
+            assert!(!quiescence.has_recent_heartbeat(end, &view), "the others may vote for this candidate");
             let turn = heartbeat_timeout(&timing, rank + 1) - heartbeat_timeout(&timing, rank);
             assert!(turn > timing.heartbeat, "beats come to all, but not at the same time");
         }
         // Its lease has expired even if it received a heartbeat later than others.
         let later = now + timing.heartbeat;
-        assert!(quiescence.receive(later, LEADER, TERM, 10, &sight(false)));
-        assert!(!quiescence.recently_heard(now + heartbeat_timeout(&timing, 0), &sight(false)));
+        assert!(quiescence.receive(later, LEADER, TERM, 10, &raft_view(false)));
+        assert!(!quiescence.has_recent_heartbeat(now + heartbeat_timeout(&timing, 0), &raft_view(false)));
     }
 }

@@ -52,7 +52,7 @@ impl MachineStore {
     }
 
     /// Records how long applying takes.
-    pub(crate) fn measured(self, instruments: Arc<Instruments>) -> Self {
+    pub(crate) fn with_instruments(self, instruments: Arc<Instruments>) -> Self {
         Self { instruments, ..self }
     }
 
@@ -74,7 +74,7 @@ pub struct CheckpointBuilder {
     checkpoints: Checkpoints,
 }
 
-fn current(state: &GroupState, checkpoints: &Checkpoints) -> Snapshot {
+fn current_snapshot(state: &GroupState, checkpoints: &Checkpoints) -> Snapshot {
     let saved = checkpoints.saved(state.group());
     let meta = SnapshotMeta { last_log_id: saved.last, last_membership: saved.membership };
     let own = OwnCheckpoint { checkpoints: checkpoints.clone(), group: state.group() };
@@ -86,7 +86,7 @@ impl RaftSnapshotBuilder<TypeConfig> for CheckpointBuilder {
 
     async fn build_snapshot(&mut self) -> io::Result<Snapshot> {
         self.checkpoints.save(self.state.group()).await?;
-        Ok(current(&self.state, &self.checkpoints))
+        Ok(current_snapshot(&self.state, &self.checkpoints))
     }
 }
 
@@ -131,7 +131,7 @@ impl RaftStateMachine<TypeConfig> for MachineStore {
     }
 
     async fn get_current_snapshot(&mut self) -> io::Result<Option<Snapshot>> {
-        let snapshot = current(&self.state, &self.checkpoints);
+        let snapshot = current_snapshot(&self.state, &self.checkpoints);
         Ok(snapshot.meta.last_log_id.is_some().then_some(snapshot))
     }
 }

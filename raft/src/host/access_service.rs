@@ -2,7 +2,7 @@
 
 use crate::checkpoint::Checkpoints;
 use crate::checkpoint::Reading;
-use crate::group::{Group, Groups, Unproposed};
+use crate::group::{Group, Groups, ProposalError};
 use crate::host::clients::Clients;
 use crate::host::forwarding::Forwarding;
 use crate::host::memory_watch::MemoryWatch;
@@ -10,10 +10,10 @@ use crate::host::steps;
 use crate::instruments::Instruments;
 use crate::peers::Peers;
 use crate::peers::clock_watch::ClockWatch;
-use crate::peers::clock_watch::Distrust;
+use crate::peers::clock_watch::ClockError;
 use crate::peers::convert;
-use crate::peers::guard::Guard;
-use crate::peers::roster::Known;
+use crate::peers::guard::CertificateGuard;
+use crate::peers::roster::RosterEntry;
 use crate::peers::snapshot;
 use crate::seams::Clock;
 use crate::state::Progress;
@@ -47,7 +47,7 @@ const SESSION_LEN_MAX: usize = 16_384;
 /// With this many bytes of requests under way, a session's next request is refused.
 const SESSION_BYTES_MAX: usize = 256 << 20;
 /// The most answers of a session that may wait for the network.
-const ANSWERS_MAX: usize = 1_024;
+const QUEUED_RESPONSES_MAX: usize = 1_024;
 /// The longest time that a request may take, whatever its sender allows.
 const TIMEOUT_MAX: Duration = Duration::from_secs(30);
 /// The longest request id that is logged.
@@ -69,7 +69,7 @@ const PINNED_PAUSE: Duration = Duration::from_millis(50);
 
 /// The local controller's status, for operators.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct ControllerNotes {
+pub(crate) struct ControllerStatus {
     /// The reasons why the controller is blocked.
     pub(crate) obstacles: Vec<String>,
     /// Its latest moves, oldest first.
@@ -90,10 +90,10 @@ pub(crate) struct AccessService {
     pub(crate) instruments: Arc<Instruments>,
     pub(crate) memory: Arc<MemoryWatch>,
     pub(crate) stop: Stop,
-    pub(crate) guard: Guard,
+    pub(crate) guard: CertificateGuard,
     /// The number of sessions so far.
     pub(crate) sessions: AtomicU64,
-    pub(crate) notes: watch::Receiver<ControllerNotes>,
+    pub(crate) controller_status: watch::Receiver<ControllerStatus>,
     /// The node's zone; empty if it has none.
     pub(crate) zone: String,
     pub(crate) clients: Arc<Clients>,
@@ -109,18 +109,18 @@ fn not_leader(leader: Option<(NodeId, String)>) -> v1::Failure {
     v1::Failure { leader, leader_address, ..failure(Kind::NotLeader, "this node does not lead the group") }
 }
 
-type Answered = Result<(Vec<u8>, v1::Position), v1::Failure>;
+type RequestResult = Result<(Vec<u8>, v1::Position), v1::Failure>;
 
 fn position(id: &LogId) -> v1::Position {
     v1::Position { term: id.leader_id.term, index: id.index }
 }
 
 /// Has the group apply a command, and counts and logs the result.
-async fn propose(group: &Group, command: bytes::Bytes, asked: &RequestInfo, limits: &Limits) -> Answered {
-    let proposed = try_propose(group, command, asked.timeout, limits).await;
+async fn propose(group: &Group, command: bytes::Bytes, info: &RequestInfo, limits: &SessionContext) -> RequestResult {
+    let proposed = try_propose(group, command, info.timeout, limits).await;
     let outcome = proposed.as_ref().map(|(reply, _)| &reply.result).map_err(v1::Failure::kind);
-    let result = limits.instruments.proposed(outcome);
-    let (request, group) = (&*asked.request_id, group.id);
+    let result = limits.instruments.record_proposal(outcome);
+    let (request, group) = (&*info.request_id, group.id);
     match &proposed {
         Ok((reply, at)) => {
             let (term, index, replayed) = (at.leader_id.term, at.index, reply.replayed);
@@ -132,7 +132,7 @@ async fn propose(group: &Group, command: bytes::Bytes, asked: &RequestInfo, limi
 }
 
 /// The error message, if the client's level is too old for the group's.
-fn outdated(client: Level, group: Level) -> Option<String> {
+fn outdated_client_error(client: Level, group: Level) -> Option<String> {
     let reason = || {
         format!(
             "the cluster is at level {group}, but this client supports only up to {client}: upgrade to a newer \
@@ -143,7 +143,7 @@ fn outdated(client: Level, group: Level) -> Option<String> {
 }
 
 /// A refusal generated locally, without proposing the command.
-fn refused_by(group: &Group, refusal: Refusal) -> (Reply, LogId) {
+fn local_refusal(group: &Group, refusal: Refusal) -> (Reply, LogId) {
     let Progress { term, next_index, .. } = group.state.progress();
     let position = LogPosition { term, node: group.node, index: next_index.saturating_sub(1) };
     (Reply { result: Err(refusal), replayed: false }, to_log_id(position))
@@ -153,7 +153,7 @@ async fn try_propose(
     group: &Group,
     command: bytes::Bytes,
     timeout: Duration,
-    limits: &Limits,
+    limits: &SessionContext,
 ) -> Result<(Reply, LogId), v1::Failure> {
     if command.len() > limits.command_len_max {
         let (len, len_max) = (command.len(), limits.command_len_max);
@@ -166,13 +166,13 @@ async fn try_propose(
         return Err(failure(Kind::Forbidden, "only nodes and operators may change the cluster itself"));
     }
     let level = group.state.progress().level;
-    if let Some(reason) = outdated(limits.asker_level, level) {
+    if let Some(reason) = outdated_client_error(limits.client_level, level) {
         // Of the errors possible here, an older node reports only this kind of refusal to its operator.
         if checked.registers_node {
             if !group.is_leader() {
                 return Err(not_leader(group.leader()));
             }
-            return Ok(refused_by(group, Refusal::out_of_bounds("level", reason)));
+            return Ok(local_refusal(group, Refusal::out_of_bounds("level", reason)));
         }
         // An older gateway does not retry after an overload, and reports that it is not available.
         let kind = if checked.is_for_operators { Kind::Forbidden } else { Kind::Overloaded };
@@ -186,16 +186,16 @@ async fn try_propose(
         return Err(not_leader(group.leader()));
     }
     if let Some(growth) = checked.growth
-        && let Some(node) = limits.memory.refuses(group, &command, growth)
+        && let Some(node) = limits.memory.blocking_node(group, &command, growth)
     {
         let what = match growth {
             Growth::Catalogue => "venues, drafts and shows",
             Growth::Line => "places in line",
         };
-        if limits.asker_level >= SHORT_OF_MEMORY_LEVEL {
+        if limits.client_level >= SHORT_OF_MEMORY_LEVEL {
             return Err(failure(Kind::ShortOfMemory, format!("node {node} has too little memory for new {what}")));
         }
-        return Ok(refused_by(
+        return Ok(local_refusal(
             group,
             match growth {
                 Growth::Catalogue => Refusal::AtCapacity { what: format!("the {what} that fit into memory") },
@@ -203,17 +203,17 @@ async fn try_propose(
             },
         ));
     }
-    let explain = |why: Unproposed| match why {
-        Unproposed::NotLeader(leader) => not_leader(leader),
-        Unproposed::NoTime(Distrust::Skewed) => failure(Kind::Unavailable, "the clock of this node is off"),
-        Unproposed::NoTime(Distrust::Unchecked) => {
+    let explain = |why: ProposalError| match why {
+        ProposalError::NotLeader(leader) => not_leader(leader),
+        ProposalError::UntrustedClock(ClockError::Skewed) => failure(Kind::Unavailable, "the clock of this node is off"),
+        ProposalError::UntrustedClock(ClockError::Unchecked) => {
             failure(Kind::Unavailable, "the clock of this node has not been compared with those of the other nodes yet")
         }
-        Unproposed::DiskFull => failure(Kind::DiskFull, format!("the disk of node {} is full", group.node)),
-        Unproposed::Overloaded => failure(Kind::Overloaded, "the group's queue is full"),
-        Unproposed::Unknown(detail) => failure(Kind::UnknownOutcome, detail),
+        ProposalError::DiskFull => failure(Kind::DiskFull, format!("the disk of node {} is full", group.node)),
+        ProposalError::Overloaded => failure(Kind::Overloaded, "the group's queue is full"),
+        ProposalError::Unknown(detail) => failure(Kind::UnknownOutcome, detail),
     };
-    let answered = group.propose_for(limits.asker, command).map_err(explain)?;
+    let answered = group.propose_for(limits.session, command).map_err(explain)?;
     match tokio::time::timeout(timeout, answered).await {
         Ok(Ok(Ok(applied))) => Ok(applied),
         Ok(Ok(Err(why))) => Err(explain(why)),
@@ -222,10 +222,10 @@ async fn try_propose(
     }
 }
 
-async fn query(group: &Group, query: v1::Query, timeout: Duration, limits: &Limits) -> Answered {
+async fn query(group: &Group, query: v1::Query, timeout: Duration, limits: &SessionContext) -> RequestResult {
     // An older gateway would keep showing the seats as they were before the group was raised. This error tells it that
     // it is not ready.
-    if let Some(reason) = outdated(limits.asker_level, group.state.progress().level) {
+    if let Some(reason) = outdated_client_error(limits.client_level, group.state.progress().level) {
         return Err(failure(Kind::Overloaded, reason));
     }
     if !limits.may_change_cluster && machine::is_for_operators(group.id, &query.query) {
@@ -264,8 +264,8 @@ async fn query(group: &Group, query: v1::Query, timeout: Duration, limits: &Limi
         None => return Err(failure(Kind::Malformed, "the query has no consistency level")),
     }
     // A skewed clock would treat deadlines as overdue, and promise buyers time that they do not have.
-    let now = limits.clock_watch.trusted(&*limits.clock).unwrap_or_default();
-    let answered = group.state.query_now(now, &query.query);
+    let now = limits.clock_watch.trusted_time(&*limits.clock).unwrap_or_default();
+    let answered = group.state.query_at(now, &query.query);
     let answered = tokio::time::timeout(timeout, answered).await;
     let answered = answered.map_err(|_| unavailable("the query timed out".to_owned()))?;
     let (answer, at) = answered.map_err(|error| failure(Kind::Malformed, error))?;
@@ -281,11 +281,11 @@ struct RequestInfo {
 
 /// The limits of a session's requests, the counters for their results, and the clock of the node.
 #[derive(Clone)]
-struct Limits {
+struct SessionContext {
     /// The session. All its commands share one lane at the proposers.
-    asker: Asker,
+    session: Asker,
     /// The highest level that the caller's program supports, and that of this program.
-    asker_level: Level,
+    client_level: Level,
     program_level: Level,
     /// Whether the session's commands may change the cluster itself.
     may_change_cluster: bool,
@@ -296,24 +296,24 @@ struct Limits {
     memory: Arc<MemoryWatch>,
 }
 
-impl Limits {
+impl SessionContext {
     /// The limits for a forwarded request. Forwarding never increases the original sender's permissions.
-    fn of_sender(mut self, sender: Option<&v1::Sender>) -> Self {
+    fn for_forwarded_sender(mut self, sender: Option<&v1::Sender>) -> Self {
         if let Some(sender) = sender {
             self.may_change_cluster &= sender.may_change_cluster;
-            self.asker_level = self.asker_level.min(sender.level_max);
+            self.client_level = self.client_level.min(sender.level_max);
         }
         self
     }
 
     /// The session details that the leader needs with a forwarded request.
     fn sender(&self) -> v1::Sender {
-        v1::Sender { may_change_cluster: self.may_change_cluster, level_max: self.asker_level }
+        v1::Sender { may_change_cluster: self.may_change_cluster, level_max: self.client_level }
     }
 }
 
 impl RequestInfo {
-    fn of(request: &mut v1::Request) -> Self {
+    fn from_request(request: &mut v1::Request) -> Self {
         let mut request_id = std::mem::take(&mut request.request_id);
         // Do not let callers write arbitrary text to the log.
         if request_id.len() > REQUEST_ID_LEN_MAX || !request_id.chars().all(|c| c.is_ascii_graphic()) {
@@ -323,22 +323,22 @@ impl RequestInfo {
     }
 }
 
-async fn serve(groups: &Groups, forwarding: &Forwarding, mut request: v1::Request, limits: Limits) -> v1::Response {
-    let asked = RequestInfo::of(&mut request);
-    let limits = &limits.of_sender(request.sender.as_ref());
+async fn serve(groups: &Groups, forwarding: &Forwarding, mut request: v1::Request, limits: SessionContext) -> v1::Response {
+    let info = RequestInfo::from_request(&mut request);
+    let limits = &limits.for_forwarded_sender(request.sender.as_ref());
     let answered = match groups.get(GroupId(request.group)) {
         Err(status) => Err(failure(Kind::NoSuchGroup, status.message())),
         Ok(group) => {
             let answered = match request.body.clone() {
-                Some(v1::request::Body::Propose(command)) => propose(&group, command, &asked, limits).await,
-                Some(v1::request::Body::Query(body)) => query(&group, body, asked.timeout, limits).await,
+                Some(v1::request::Body::Propose(command)) => propose(&group, command, &info, limits).await,
+                Some(v1::request::Body::Query(body)) => query(&group, body, info.timeout, limits).await,
                 None => Err(failure(Kind::Malformed, "the request is empty")),
             };
             let is_elsewhere = answered.as_ref().is_err_and(|failure| failure.kind() == Kind::NotLeader);
             if is_elsewhere && request.forward && request.sender.is_none() {
                 let id = request.id;
-                let request = v1::Request { request_id: asked.request_id.clone(), ..request.clone() };
-                if let Some(response) = forwarding.forward(&group, request, asked.timeout, limits.sender()).await {
+                let request = v1::Request { request_id: info.request_id.clone(), ..request.clone() };
+                if let Some(response) = forwarding.forward(&group, request, info.timeout, limits.sender()).await {
                     return v1::Response { id, ..response };
                 }
             }
@@ -347,7 +347,7 @@ async fn serve(groups: &Groups, forwarding: &Forwarding, mut request: v1::Reques
     };
     if let Err(failure) = &answered {
         let (kind, reason) = (failure.kind().as_str_name(), &failure.detail);
-        tracing::debug!(request = asked.request_id, group = request.group, kind, reason, "a request failed");
+        tracing::debug!(request = info.request_id, group = request.group, kind, reason, "a request failed");
     }
     match answered {
         Ok((answer, position)) => v1::Response {
@@ -373,16 +373,16 @@ impl Access for AccessService {
         let asker_level = level_of(&request);
         let connected = self.clients.connect(asker_level);
         let mut inbound = request.into_inner();
-        let (answers, outbound) = mpsc::channel(ANSWERS_MAX);
+        let (answers, outbound) = mpsc::channel(QUEUED_RESPONSES_MAX);
         let (groups, forwarding) = (self.groups.clone(), self.forwarding.clone());
         let asker = Asker(self.sessions.fetch_add(1, Ordering::Relaxed) + 1);
         let command_len_max = self.wal.entry_len_max() - 64;
         let instruments = self.instruments.clone();
         let program_level = self.program_level;
         let (clock, memory) = (self.clock.clone(), self.memory.clone());
-        let limits = Limits {
-            asker,
-            asker_level,
+        let limits = SessionContext {
+            session: asker,
+            client_level: asker_level,
             program_level,
             may_change_cluster,
             command_len_max,
@@ -394,32 +394,32 @@ impl Access for AccessService {
         let mut stop = self.stop.clone();
         tokio::spawn(async move {
             let _connected = connected;
-            let mut under_way = FuturesUnordered::new();
+            let mut in_flight = FuturesUnordered::new();
             let (mut open, mut bytes) = (true, 0);
-            while open || !under_way.is_empty() {
+            while open || !in_flight.is_empty() {
                 tokio::select! {
                     // Refusals wait for the network too. When there are too many, stop reading.
-                    message = inbound.message(), if open && under_way.len() < SESSION_LEN_MAX + ANSWERS_MAX => match message {
-                        Ok(Some(request)) if under_way.len() < SESSION_LEN_MAX && bytes < SESSION_BYTES_MAX => {
+                    message = inbound.message(), if open && in_flight.len() < SESSION_LEN_MAX + QUEUED_RESPONSES_MAX => match message {
+                        Ok(Some(request)) if in_flight.len() < SESSION_LEN_MAX && bytes < SESSION_BYTES_MAX => {
                             let (groups, forwarding) = (groups.clone(), forwarding.clone());
                             let limits = limits.clone();
                             let len = request.encoded_len();
                             bytes += len;
                             let served = async move { (len, serve(&groups, &forwarding, request, limits).await) };
-                            under_way.push(served.boxed());
+                            in_flight.push(served.boxed());
                         }
                         Ok(Some(request)) => {
                             let refused = failure(Kind::Overloaded, "too many requests in flight on this session");
                             let body = Some(v1::response::Body::Failure(refused));
                             let response = v1::Response { id: request.id, body, ..v1::Response::default() };
-                            under_way.push(async move { (0, response) }.boxed());
+                            in_flight.push(async move { (0, response) }.boxed());
                         }
                         _ => open = false,
                     },
                     () = stop.stopped() => return,
                     // The caller has disconnected, so commands that were not proposed yet are dropped.
                     () = answers.closed() => return,
-                    Some((len, response)) = under_way.next() => {
+                    Some((len, response)) = in_flight.next() => {
                         bytes -= len;
                         if answers.send(Ok(response)).await.is_err() {
                             return;
@@ -451,7 +451,7 @@ impl Access for AccessService {
             let mut next = request.from.max(1);
             loop {
                 let Progress { last_sequence, level, .. } = *progress.borrow_and_update();
-                if let Some(reason) = outdated(reader_level, level) {
+                if let Some(reason) = outdated_client_error(reader_level, level) {
                     let _ = end.send(Status::failed_precondition(reason));
                     return;
                 }
@@ -499,10 +499,10 @@ impl Access for AccessService {
     }
 
     async fn backup(&self, request: Request<v1::BackupRequest>) -> Result<Response<Self::BackupStream>, Status> {
-        self.guard.check_operator(&request)?;
+        self.guard.require_operator(&request)?;
         let reader_level = level_of(&request);
         let group = self.groups.get(GroupId(request.into_inner().group))?;
-        if let Some(reason) = outdated(reader_level, group.state.progress().level) {
+        if let Some(reason) = outdated_client_error(reader_level, group.state.progress().level) {
             return Err(Status::failed_precondition(reason));
         }
         let confirmed =
@@ -512,14 +512,14 @@ impl Access for AccessService {
             Ok(Err(error)) => return Err(Status::failed_precondition(error.to_string())),
             Err(_) => return Err(Status::unavailable("leadership was not confirmed in time")),
         }
-        let reading = self.checkpoint_from(&group).await?;
+        let reading = self.open_fresh_checkpoint(&group).await?;
         let header = snapshot::header(group.id, None, reading.meta());
         let (chunks, outbound) = mpsc::channel(2);
         let (id, instruments) = (group.id, self.instruments.clone());
         tokio::spawn(async move {
             let begun = Instant::now();
             let sent = snapshot::send(reading, header, &chunks).await;
-            instruments.transferred(&instruments.snapshot_send, begun, &sent);
+            instruments.record_transfer(&instruments.snapshot_send, begun, &sent);
             if let Err(status) = sent {
                 tracing::info!(group = %id, %status, "a backup was interrupted");
             }
@@ -531,18 +531,18 @@ impl Access for AccessService {
         // A gateway without requests may make no other call than this one, so count it here too.
         drop(self.clients.connect(level_of(&request)));
         let groups = self.groups.all().iter().map(|group| self.group_status(group)).collect();
-        let member = |(node, known): (NodeId, Known)| v1::Member {
+        let member = |(node, known): (NodeId, RosterEntry)| v1::Member {
             node,
             address: known.address,
             state: known.state.map(|state| state.as_str().to_owned()).unwrap_or_default(),
         };
-        let clock = self.clock_watch.verdict();
-        let (disk_free_bytes, disk_size_bytes) = self.wal.room();
+        let clock = self.clock_watch.skew_status();
+        let (disk_free_bytes, disk_size_bytes) = self.wal.disk_space();
         let (measured, memory) = self.memory.own();
         let (terms, now) = (self.peers.connector().terms(), self.clock_watch.reported_time(&*self.clock));
-        let ControllerNotes { obstacles, moves } = self.notes.borrow().clone();
+        let ControllerStatus { obstacles, moves } = self.controller_status.borrow().clone();
         Ok(Response::new(v1::StatusResponse {
-            node: self.peers.roster().own(),
+            node: self.peers.roster().own_id(),
             cluster: self.cluster.clone(),
             groups,
             members: self.peers.roster().all().into_iter().map(member).collect(),
@@ -566,7 +566,7 @@ impl Access for AccessService {
             memory: memory.into(),
             now: now.0,
             forwards_to: self.forwarding.recent_targets(),
-            clock_leap_ms: self.clock_watch.leap(&*self.clock),
+            clock_leap_ms: self.clock_watch.jump_ms(&*self.clock),
             caller_certificates: self.caller_certificates(&request, now),
         }))
     }
@@ -575,7 +575,7 @@ impl Access for AccessService {
         &self,
         request: Request<v1::HandOverRequest>,
     ) -> Result<Response<v1::HandOverResponse>, Status> {
-        self.guard.check_operator(&request)?;
+        self.guard.require_operator(&request)?;
         let request = request.into_inner();
         let group = self.groups.get(GroupId(request.group))?;
         steps::transfer_if_ready(&self.peers, &group, request.to).await.map_err(Status::failed_precondition)?;
@@ -586,7 +586,7 @@ impl Access for AccessService {
 impl AccessService {
     /// A checkpoint of the group with everything that it has applied by now. A checkpoint does not change while it is
     /// being read, so an earlier reader may have to finish first.
-    async fn checkpoint_from(&self, group: &Group) -> Result<Reading, Status> {
+    async fn open_fresh_checkpoint(&self, group: &Group) -> Result<Reading, Status> {
         let failed = |error: std::io::Error| Status::internal(error.to_string());
         let wanted = group.state.progress().next_index;
         let deadline = Instant::now() + BACKUP_TIMEOUT;
@@ -607,7 +607,7 @@ impl AccessService {
     fn caller_certificates<T>(&self, request: &Request<T>, now: Timestamp) -> Vec<v1::CallerCertificate> {
         let end = request.metadata().get(vestibule_cluster::wire::CERTIFICATE_END_KEY);
         let end = end.and_then(|end| end.to_str().ok()?.parse().ok()).map(Timestamp);
-        let in_use = self.clients.certificates(end.zip(self.guard.bearer(request))).into_iter();
+        let in_use = self.clients.certificates(end.zip(self.guard.describe_caller(request))).into_iter();
         in_use.map(|(end, bearer)| v1::CallerCertificate { bearer, seconds_left: seconds_left(end, now) }).collect()
     }
 
@@ -617,16 +617,16 @@ impl AccessService {
         let membership = stored.membership();
         let progress = group.state.progress();
         let (now, leads) = (self.clock_watch.reported_time(&*self.clock), metrics.current_leader == Some(group.node));
-        let heard = metrics.heartbeat.unwrap_or_default();
-        let agreed_ago = group.quiescence.agreed_ago(Instant::now());
+        let received = metrics.heartbeat.unwrap_or_default();
+        let agreed_ago = group.quiescence.oldest_agreement_age(Instant::now());
         let follower = |(node, matched): (u64, Option<LogId>)| v1::Follower {
             node,
             matched_index: matched.map_or(0, |matched| matched.index),
-            silent_ms: heard
+            silent_ms: received
                 .get(&node)
                 .copied()
                 .flatten()
-                .map(|heard| heard.elapsed())
+                .map(|received| received.elapsed())
                 .into_iter()
                 .chain(agreed_ago)
                 .min()
@@ -644,7 +644,7 @@ impl AccessService {
             purged_index: metrics.purged.map_or(0, |purged| purged.index),
             checkpointed_index: self.checkpoints.saved_next_index(group.id).saturating_sub(1),
             is_formed: group.is_forming() || group.is_formed(),
-            membership: stored.log_id().as_ref().map(convert::log_id_out),
+            membership: stored.log_id().as_ref().map(convert::log_id_to_proto),
             is_joint: membership.get_joint_config().len() > 1,
             followers: metrics.replication.unwrap_or_default().into_iter().map(follower).collect(),
             level: progress.level,

@@ -14,21 +14,21 @@ const STEP_PAUSE: Duration = Duration::from_millis(1);
 /// The maximum steps per group and round, so that a large backlog does not starve other groups.
 const STEPS_MAX: usize = 200;
 /// How long expired replies and events may remain. Without this slack, each would need its own tick.
-const OVERDUE_MAX: Duration = Duration::from_secs(60 * 60);
+const EVICTION_DELAY_MAX: Duration = Duration::from_secs(60 * 60);
 
 /// Runs forever, compressing data that is unchanged for `pack_after`.
-pub(crate) async fn run_compaction(groups: Arc<Groups>, clock: Arc<dyn Clock>, pack_after: Duration) {
+pub(crate) async fn run_memory_compaction(groups: Arc<Groups>, clock: Arc<dyn Clock>, compress_after: Duration) {
     loop {
         sleep(ROUND_PAUSE).await;
         for group in groups.all() {
             let (now, state) = (clock.now(), Arc::clone(&group.state));
-            if group.is_leader() && state.has_expired(earlier(now, OVERDUE_MAX)) {
+            if group.is_leader() && state.has_expired(earlier(now, EVICTION_DELAY_MAX)) {
                 // If it is refused or lost, the next round proposes another.
                 let _ = group.propose(machine::tick(group.id));
             }
             drop(group);
             for _ in 0..STEPS_MAX {
-                if !state.tidy(earlier(now, pack_after)) {
+                if !state.compress_step(earlier(now, compress_after)) {
                     break;
                 }
                 sleep(STEP_PAUSE).await;

@@ -32,7 +32,7 @@ pub(crate) struct ConsensusService {
     pub(crate) heartbeats: Arc<Heartbeats>,
 }
 
-fn stopped(error: impl ToString) -> Status {
+fn stopped_status(error: impl ToString) -> Status {
     Status::unavailable(error.to_string())
 }
 
@@ -52,18 +52,18 @@ impl ConsensusService {
         }
         let incarnation = |key: &str| u128::from_str_radix(value(key), 16).ok();
         if let Some(meant) = incarnation(TO_INCARNATION_KEY) {
-            self.replicas.peers.roster().check_meant(meant)?;
+            self.replicas.peers.roster().check_target_incarnation(meant)?;
         }
         match (from.parse(), incarnation(FROM_INCARNATION_KEY)) {
             (Ok(from), Some(incarnation)) => {
                 self.replicas.peers.roster().check_caller(from, incarnation)?;
-                self.replicas.peers.ages().check_metadata(from, incarnation, metadata).map_err(|gone| match gone {
-                    RolledBack::Here(reason) => Status::unavailable(reason),
-                    RolledBack::There(reason) => permanent_rejection(reason),
+                self.replicas.peers.rollback_detector().check_metadata(from, incarnation, metadata).map_err(|gone| match gone {
+                    RolledBack::Callee(reason) => Status::unavailable(reason),
+                    RolledBack::Caller(reason) => permanent_rejection(reason),
                 })?;
                 self.check_level_support(from, level_of(request))?;
                 self.replicas.peers.roster().record_address(from, value(FROM_ADDRESS_KEY));
-                self.replicas.peers.contacts.note_heard(from);
+                self.replicas.peers.contacts.record_contact(from);
                 Ok(from)
             }
             _ => Err(Status::invalid_argument("the call does not name the calling node")),
@@ -85,36 +85,36 @@ impl ConsensusService {
         )))
     }
 
-    async fn receive(&self, inbound: Streaming<v1::SnapshotChunk>) -> Result<Response<v1::SnapshotResponse>, Status> {
+    async fn receive_snapshot(&self, inbound: Streaming<v1::SnapshotChunk>) -> Result<Response<v1::SnapshotResponse>, Status> {
         let is_wanted = |group, _| self.replicas.groups.get(group).map(drop);
         let received = snapshot::receive(&self.replicas.checkpoints, inbound, is_wanted).await?;
         let group = self.replicas.groups.get(received.group)?;
         let vote = received.vote.ok_or_else(|| Status::invalid_argument("the snapshot has no vote"))?;
         if let Some(what) =
-            contradiction::find(&group.log, group.state.progress(), &vote, received.meta.last_log_id.into_iter())
+            contradiction::find_conflict(&group.log, group.state.progress(), &vote, received.meta.last_log_id.into_iter())
         {
             self.replicas.fail.send_replace(Some(what.clone()));
             return Err(Status::unavailable(what));
         }
         let snapshot = Snapshot { meta: received.meta, snapshot: SnapshotHandle::Received(received.receiving) };
-        let response = group.raft.install_full_snapshot(vote, snapshot).await.map_err(stopped)?;
-        Ok(Response::new(v1::SnapshotResponse { vote: Some(convert::vote_out(&response.vote)) }))
+        let response = group.raft.install_full_snapshot(vote, snapshot).await.map_err(stopped_status)?;
+        Ok(Response::new(v1::SnapshotResponse { vote: Some(convert::vote_to_proto(&response.vote)) }))
     }
 }
 
 /// The last entry that the group's leader reports as committed. The leader knows this once an entry of its own term is
 /// committed.
-fn agreed(request: &v1::AppendRequest) -> Option<u64> {
+fn leader_commit_index(request: &v1::AppendRequest) -> Option<u64> {
     let term = request.vote.as_ref()?.leader.as_ref()?.term;
     let last = request.leader_commit.as_ref()?;
     (last.leader.as_ref()?.term == term).then_some(last.index)
 }
 
-type AppendAnswers = Pin<Box<dyn Stream<Item = Result<v1::AppendResponse, Status>> + Send>>;
+type AppendResponseStream = Pin<Box<dyn Stream<Item = Result<v1::AppendResponse, Status>> + Send>>;
 
 #[tonic::async_trait]
 impl Consensus for ConsensusService {
-    type AppendStream = AppendAnswers;
+    type AppendStream = AppendResponseStream;
     type FetchSnapshotStream = BoxStream<'static, Result<v1::SnapshotChunk, Status>>;
 
     async fn append(
@@ -123,7 +123,7 @@ impl Consensus for ConsensusService {
     ) -> Result<Response<Self::AppendStream>, Status> {
         self.check_caller_and_target(&request)?;
         let (groups, fail) = (self.replicas.groups.clone(), self.replicas.fail.clone());
-        let unsettled = self.replicas.unsettled.clone();
+        let unsettled = self.replicas.vote_recovery.clone();
         let mut inbound = request.into_inner();
         // The group is named only in the first request. Do not wait for it before answering the call.
         let answers = async move {
@@ -137,24 +137,24 @@ impl Consensus for ConsensusService {
                 Err(status) => return futures::stream::iter([Err(status)]).boxed(),
             };
             let id = first.group;
-            let heard = group.clone();
+            let replica = group.clone();
             let requests = futures::stream::iter([Ok(first)])
                 .chain(inbound)
                 // An invalid request ends the stream. The sender notices and starts a new one.
                 .map(move |request: Result<v1::AppendRequest, Status>| {
                     let request = request.ok().filter(|request| request.group == id)?;
-                    heard.note_heard(agreed(&request));
+                    replica.record_leader_contact(leader_commit_index(&request));
                     // Reject this here: openraft would treat an entry that cannot be written as a fatal storage
                     // failure.
-                    if heard.log.is_out_of_room() && !request.entries.is_empty() {
+                    if replica.log.is_out_of_room() && !request.entries.is_empty() {
                         return None;
                     }
-                    let request = convert::append_in(request).ok()?;
-                    if let Some(what) = contradiction::find_in(&heard.log, heard.state.progress(), &request) {
+                    let request = convert::append_from_proto(request).ok()?;
+                    if let Some(what) = contradiction::find_conflict_in_append(&replica.log, replica.state.progress(), &request) {
                         fail.send_replace(Some(what));
                         return None;
                     }
-                    unsettled.hear(&heard, &request);
+                    unsettled.record_append(&replica, &request);
                     Some(request)
                 })
                 .take_while(|request| std::future::ready(request.is_some()))
@@ -162,8 +162,8 @@ impl Consensus for ConsensusService {
             let results = group.raft.stream_append(requests);
             let answers: BoxStream<'static, Result<v1::AppendResponse, Status>> = results
                 .map(|result| match result {
-                    Ok(result) => Ok(convert::append_result_out(&result)),
-                    Err(fatal) => Err(stopped(fatal)),
+                    Ok(result) => Ok(convert::append_result_to_proto(&result)),
+                    Err(fatal) => Err(stopped_status(fatal)),
                 })
                 .boxed();
             answers
@@ -175,7 +175,7 @@ impl Consensus for ConsensusService {
 
     async fn beat(&self, request: Request<v1::BeatRequest>) -> Result<Response<v1::BeatResponse>, Status> {
         let from = self.check_caller_and_target(&request)?;
-        Ok(Response::new(self.heartbeats.answer(from, request.into_inner())))
+        Ok(Response::new(self.heartbeats.handle_request(from, request.into_inner())))
     }
 
     async fn vote(&self, request: Request<v1::VoteRequest>) -> Result<Response<v1::VoteResponse>, Status> {
@@ -185,12 +185,12 @@ impl Consensus for ConsensusService {
         if !request.leadership_transfer {
             group.renew_lease().await;
         }
-        let request = convert::vote_request_in(request)?;
-        let response = match self.replicas.unsettled.may_vote(group.id, request.last_log_id) {
-            true => group.raft.vote(request).await.map_err(stopped)?,
-            false => vote_recovery::refusal(&group),
+        let request = convert::vote_request_from_proto(request)?;
+        let response = match self.replicas.vote_recovery.may_vote(group.id, request.last_log_id) {
+            true => group.raft.vote(request).await.map_err(stopped_status)?,
+            false => vote_recovery::deny_vote(&group),
         };
-        Ok(Response::new(convert::vote_response_out(&response)))
+        Ok(Response::new(convert::vote_response_to_proto(&response)))
     }
 
     async fn pre_vote(&self, request: Request<v1::VoteRequest>) -> Result<Response<v1::VoteResponse>, Status> {
@@ -198,12 +198,12 @@ impl Consensus for ConsensusService {
         let request = request.into_inner();
         let group = self.replicas.groups.get(GroupId(request.group))?;
         group.renew_lease().await;
-        let request = convert::vote_request_in(request)?;
-        let response = match self.replicas.unsettled.may_vote(group.id, request.last_log_id) {
-            true => group.raft.pre_vote(request).await.map_err(stopped)?,
-            false => vote_recovery::refusal(&group),
+        let request = convert::vote_request_from_proto(request)?;
+        let response = match self.replicas.vote_recovery.may_vote(group.id, request.last_log_id) {
+            true => group.raft.pre_vote(request).await.map_err(stopped_status)?,
+            false => vote_recovery::deny_vote(&group),
         };
-        Ok(Response::new(convert::vote_response_out(&response)))
+        Ok(Response::new(convert::vote_response_to_proto(&response)))
     }
 
     async fn install_snapshot(
@@ -212,8 +212,8 @@ impl Consensus for ConsensusService {
     ) -> Result<Response<v1::SnapshotResponse>, Status> {
         self.check_caller_and_target(&request)?;
         let begun = Instant::now();
-        let received = self.receive(request.into_inner()).await;
-        self.replicas.shared.instruments.transferred(
+        let received = self.receive_snapshot(request.into_inner()).await;
+        self.replicas.shared.instruments.record_transfer(
             &self.replicas.shared.instruments.snapshot_receive,
             begun,
             &received,
@@ -228,11 +228,11 @@ impl Consensus for ConsensusService {
         self.check_caller_and_target(&request)?;
         let request = request.into_inner();
         let group = self.replicas.groups.get(GroupId(request.group))?;
-        if !self.replicas.unsettled.may_stand(&group) {
+        if !self.replicas.vote_recovery.may_stand(&group) {
             let refusal = "this node's log tail was truncated, and it has not caught up yet".to_owned();
             return Ok(Response::new(v1::TransferLeaderResponse { refusal }));
         }
-        let answer = group.raft.handle_transfer_leader(convert::transfer_in(request)?).await.map_err(stopped)?;
+        let answer = group.raft.handle_transfer_leader(convert::transfer_from_proto(request)?).await.map_err(stopped_status)?;
         let refusal = answer.err().map(|error| error.to_string()).unwrap_or_default();
         Ok(Response::new(v1::TransferLeaderResponse { refusal }))
     }
@@ -253,7 +253,7 @@ impl Consensus for ConsensusService {
         tokio::spawn(async move {
             let begun = Instant::now();
             let sent = snapshot::send(reading, header, &chunks).await;
-            instruments.transferred(&instruments.snapshot_send, begun, &sent);
+            instruments.record_transfer(&instruments.snapshot_send, begun, &sent);
             if let Err(status) = sent {
                 tracing::info!(group = %group.id, %status, "a snapshot fetch was interrupted");
             }
@@ -273,7 +273,7 @@ impl Consensus for ConsensusService {
         self.check_caller_and_target(&request)?;
         let request = request.into_inner();
         let step = request.step.ok_or_else(|| Status::invalid_argument("the step is missing"))?;
-        steps::take(&self.replicas, GroupId(request.group), step).await.map_err(Status::failed_precondition)?;
+        steps::execute(&self.replicas, GroupId(request.group), step).await.map_err(Status::failed_precondition)?;
         Ok(Response::new(v1::ChangeGroupResponse {}))
     }
 }

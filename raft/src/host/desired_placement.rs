@@ -16,7 +16,7 @@ pub(crate) struct DesiredPlacement {
 }
 
 /// Queries the directory, as applied on this node.
-pub(crate) fn ask_directory(state: &GroupState, query: &DirectoryQuery) -> Option<DirectoryAnswer> {
+pub(crate) fn query_local_directory(state: &GroupState, query: &DirectoryQuery) -> Option<DirectoryAnswer> {
     let (answer, _) = state.query(&codec::encode(query)).ok()?;
     codec::decode::<<Directory as StateMachine>::Answer>(&answer).ok()
 }
@@ -24,10 +24,10 @@ pub(crate) fn ask_directory(state: &GroupState, query: &DirectoryQuery) -> Optio
 /// Reads nodes and placements from the directory, as applied on this node.
 pub(crate) fn read_desired_placement(state: &GroupState) -> DesiredPlacement {
     let mut desired = DesiredPlacement::default();
-    if let Some(DirectoryAnswer::Nodes(nodes)) = ask_directory(state, &DirectoryQuery::Nodes) {
+    if let Some(DirectoryAnswer::Nodes(nodes)) = query_local_directory(state, &DirectoryQuery::Nodes) {
         desired.nodes = nodes;
     }
-    if let Some(DirectoryAnswer::Placements(placements)) = ask_directory(state, &DirectoryQuery::Placements) {
+    if let Some(DirectoryAnswer::Placements(placements)) = query_local_directory(state, &DirectoryQuery::Placements) {
         desired.placements = placements.into_iter().map(|placement| (placement.group, placement)).collect();
     }
     desired
@@ -35,7 +35,7 @@ pub(crate) fn read_desired_placement(state: &GroupState) -> DesiredPlacement {
 
 /// Reads the group plan from the local replica of the directory.
 pub(crate) fn read_group_plan(state: &GroupState) -> GroupPlan {
-    match ask_directory(state, &DirectoryQuery::GroupPlan) {
+    match query_local_directory(state, &DirectoryQuery::GroupPlan) {
         Some(DirectoryAnswer::GroupPlan(plan)) => plan,
         _ => GroupPlan::default(),
     }
@@ -43,7 +43,7 @@ pub(crate) fn read_group_plan(state: &GroupState) -> GroupPlan {
 
 impl DesiredPlacement {
     /// Whether the directory places a group on a node.
-    pub(crate) fn wants(&self, group: GroupId, node: NodeId) -> bool {
+    pub(crate) fn is_placed_on(&self, group: GroupId, node: NodeId) -> bool {
         group == GroupId::DIRECTORY
             || self.placements.get(&group).is_some_and(|placement| placement.voters.contains(&NodeNumber(node)))
     }

@@ -20,11 +20,11 @@ use vestibule_proto::v1;
 use vestibule_proto::v1::failure::Kind;
 
 /// The first level that supports forwarding.
-const SINCE: Level = 3;
+const FORWARDING_LEVEL: Level = 3;
 /// The maximum number of concurrently forwarded requests. Further callers try another node.
 const IN_FLIGHT_MAX: usize = 4_096;
 /// The leader gives up this much earlier than this node, so that its answer arrives in time.
-const HEAD_START: Duration = Duration::from_millis(50);
+const TIMEOUT_MARGIN: Duration = Duration::from_millis(50);
 /// How often to check whether the leader has changed.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 /// How long after the last forwarded request a node is still reported as unreachable for callers.
@@ -35,20 +35,20 @@ pub(crate) struct Forwarding {
     program_level: Level,
     peers: Arc<Peers>,
     instruments: Arc<Instruments>,
-    under_way: Semaphore,
+    in_flight: Semaphore,
     links: Mutex<BTreeMap<NodeId, Link>>,
 }
 
 struct Link {
     address: String,
     session: Session,
-    used: Instant,
+    last_used: Instant,
 }
 
 impl Forwarding {
     pub(crate) fn new(program_level: Level, peers: Arc<Peers>, instruments: Arc<Instruments>) -> Self {
         let under_way = Semaphore::new(IN_FLIGHT_MAX);
-        Self { program_level, peers, instruments, under_way, links: Mutex::default() }
+        Self { program_level, peers, instruments, in_flight: under_way, links: Mutex::default() }
     }
 
     fn links(&self) -> MutexGuard<'_, BTreeMap<NodeId, Link>> {
@@ -57,7 +57,7 @@ impl Forwarding {
 
     /// The nodes to which requests were recently forwarded.
     pub(crate) fn recent_targets(&self) -> Vec<NodeId> {
-        self.links().iter().filter(|(_, link)| link.used.elapsed() < RECENT_WINDOW).map(|(node, _)| *node).collect()
+        self.links().iter().filter(|(_, link)| link.last_used.elapsed() < RECENT_WINDOW).map(|(node, _)| *node).collect()
     }
 
     /// Forwards a request to its group's leader and returns the response. `None` if no other leader is known, or too
@@ -70,19 +70,19 @@ impl Forwarding {
         sender: v1::Sender,
     ) -> Option<v1::Response> {
         let (leader, address) = group.leader()?;
-        if self.program_level < SINCE || leader == group.node || address.is_empty() {
+        if self.program_level < FORWARDING_LEVEL || leader == group.node || address.is_empty() {
             return None;
         }
-        let _place = self.under_way.try_acquire().ok()?;
+        let _place = self.in_flight.try_acquire().ok()?;
         let session = self.session(leader, &address)?;
         self.instruments.requests_forwarded.fetch_add(1, Ordering::Relaxed);
         let is_command = matches!(request.body, Some(v1::request::Body::Propose(_)));
-        let timeout_ms = u32::try_from(timeout.saturating_sub(HEAD_START).as_millis()).unwrap_or(u32::MAX);
+        let timeout_ms = u32::try_from(timeout.saturating_sub(TIMEOUT_MARGIN).as_millis()).unwrap_or(u32::MAX);
         let request = v1::Request { patience_ms: timeout_ms, forward: false, sender: Some(sender), ..request };
         let answered = tokio::select! {
             answered = session.ask(request, timeout) => answered,
             // The old leader may never answer. The caller finds the new one.
-            () = has_another_leader(group, leader) => Err(SessionError::Lost),
+            () = wait_for_leader_change(group, leader) => Err(SessionError::Lost),
         };
         let failed = |kind: Kind, detail: String| {
             let failure = v1::Failure { kind: kind.into(), detail, ..v1::Failure::default() };
@@ -100,18 +100,18 @@ impl Forwarding {
     fn session(&self, node: NodeId, address: &str) -> Option<Session> {
         let mut links = self.links();
         if let Some(link) = links.get_mut(&node).filter(|link| link.address == address) {
-            link.used = Instant::now();
+            link.last_used = Instant::now();
             return Some(link.session.clone());
         }
         let session = Session::start(self.peers.channel_for_clients(node, address).ok()?);
-        let link = Link { address: address.to_owned(), session: session.clone(), used: Instant::now() };
+        let link = Link { address: address.to_owned(), session: session.clone(), last_used: Instant::now() };
         links.insert(node, link);
         Some(session)
     }
 }
 
 /// Waits until this node knows that `leader` does not lead the group any more.
-async fn has_another_leader(group: &Group, leader: NodeId) {
+async fn wait_for_leader_change(group: &Group, leader: NodeId) {
     while group.leader().is_some_and(|(now, _)| now == leader) {
         tokio::time::sleep(POLL_INTERVAL).await;
     }

@@ -15,10 +15,10 @@
 
 use crate::group::Groups;
 use crate::host::memory_watch::MemoryWatch;
-use crate::host::vote_recovery::Unsettled;
+use crate::host::vote_recovery::VoteRecovery;
 use crate::peers::Peers;
 use crate::peers::clock_watch::ClockWatch;
-use crate::peers::clock_watch::Reading;
+use crate::peers::clock_watch::OffsetProbe;
 use crate::seams::Clock;
 use crate::types::NodeId;
 use futures::future::join_all;
@@ -30,7 +30,7 @@ use vestibule_engine::GroupId;
 use vestibule_proto::v1;
 
 /// Once in this many rounds, a node is called even if neither side has a heartbeat for the other.
-const SPARE_ROUNDS: u64 = 5;
+const KEEP_ALIVE_ROUNDS: u64 = 5;
 
 /// Sends and answers the coalesced heartbeats of a node's quiescent groups.
 pub(crate) struct Heartbeats {
@@ -40,21 +40,21 @@ pub(crate) struct Heartbeats {
     pub(crate) peers: Arc<Peers>,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) clock_watch: Arc<ClockWatch>,
-    pub(crate) unsettled: Arc<Unsettled>,
+    pub(crate) vote_recovery: Arc<VoteRecovery>,
     pub(crate) memory: Arc<MemoryWatch>,
     /// The last answer to each node that calls this one, until that node says which groups it agrees to.
-    pub(crate) answers: Mutex<Answers>,
+    pub(crate) sent_responses: Mutex<SentResponses>,
 }
 
 /// The last answers.
 #[derive(Debug, Default)]
-pub(crate) struct Answers {
+pub(crate) struct SentResponses {
     count: u64,
-    last: BTreeMap<NodeId, Answer>,
+    last: BTreeMap<NodeId, SentResponse>,
 }
 
 #[derive(Debug)]
-struct Answer {
+struct SentResponse {
     number: u64,
     at: Instant,
     groups: Vec<u32>,
@@ -74,17 +74,17 @@ impl Heartbeats {
     pub(crate) async fn run(&self) {
         let mut clock = interval(self.interval);
         clock.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        let mut heard = BTreeMap::new();
+        let mut received = BTreeMap::new();
         for round in 0_u64.. {
             clock.tick().await;
             let now = Instant::now();
             self.groups.all().iter().for_each(|group| group.update_timer(now));
-            heard = self.call_all(heard, round.is_multiple_of(SPARE_ROUNDS)).await;
+            received = self.call_all(received, round.is_multiple_of(KEEP_ALIVE_ROUNDS)).await;
         }
     }
 
     /// The heartbeats for each node. This also asks all quiet groups here for agreement.
-    fn beats(&self, now: Instant) -> BTreeMap<NodeId, Vec<v1::Beat>> {
+    fn collect_heartbeats(&self, now: Instant) -> BTreeMap<NodeId, Vec<v1::Beat>> {
         let mut beats: BTreeMap<NodeId, Vec<v1::Beat>> = BTreeMap::new();
         for (beat, others) in self.groups.all().into_iter().filter_map(|group| group.heartbeat(now)) {
             others.into_iter().for_each(|other| beats.entry(other).or_default().push(beat));
@@ -93,13 +93,13 @@ impl Heartbeats {
     }
 
     /// The groups led by `from` for which this node has the same leader and last log index.
-    fn agree(&self, from: NodeId, beats: &[v1::Beat]) -> Vec<u32> {
+    fn accept_heartbeats(&self, from: NodeId, beats: &[v1::Beat]) -> Vec<u32> {
         let now = Instant::now();
         let agrees = |beat: &&v1::Beat| {
             let group = self.groups.get(GroupId(beat.group));
             let agrees = group.is_ok_and(|group| group.receive_heartbeat(now, from, beat.term, beat.last_index));
             if agrees {
-                self.unsettled.note_caught_up(GroupId(beat.group));
+                self.vote_recovery.mark_caught_up(GroupId(beat.group));
             }
             agrees
         };
@@ -107,25 +107,25 @@ impl Heartbeats {
     }
 
     /// Notes whether `member` agreed to the heartbeats for `groups` that were sent at `said`.
-    fn note_agreement(&self, member: NodeId, said: Instant, groups: &[u32], agreed: &[u32]) {
+    fn record_agreement(&self, member: NodeId, sent_at: Instant, groups: &[u32], agreed: &[u32]) {
         let agreed: BTreeSet<u32> = agreed.iter().copied().collect();
         for id in groups {
             if let Ok(group) = self.groups.get(GroupId(*id)) {
-                group.quiescence.note_agreement(member, agreed.contains(id).then_some(said));
+                group.quiescence.record_agreement(member, agreed.contains(id).then_some(sent_at));
             }
         }
     }
 
     /// Calls every node with a higher number, and returns the answers. Unless `all` is set, leaves out nodes where
     /// neither side has a heartbeat to send.
-    async fn call_all(&self, mut heard: BTreeMap<NodeId, PeerResponse>, all: bool) -> BTreeMap<NodeId, PeerResponse> {
+    async fn call_all(&self, mut received: BTreeMap<NodeId, PeerResponse>, all: bool) -> BTreeMap<NodeId, PeerResponse> {
         let now = Instant::now();
-        let mut beats = self.beats(now);
-        let higher = self.peers.roster().present().into_keys().filter(|node| *node > self.node);
+        let mut beats = self.collect_heartbeats(now);
+        let higher = self.peers.roster().members().into_keys().filter(|node| *node > self.node);
         let mut next = BTreeMap::new();
         let mut calls = Vec::new();
         for node in higher {
-            let (beats, last) = (beats.remove(&node).unwrap_or_default(), heard.remove(&node));
+            let (beats, last) = (beats.remove(&node).unwrap_or_default(), received.remove(&node));
             if all || !beats.is_empty() || last.as_ref().is_some_and(|last| last.leads) {
                 calls.push(async move { Some((node, self.call(node, now, beats, last.unwrap_or_default()).await?)) });
             } else if let Some(last) = last {
@@ -140,48 +140,48 @@ impl Heartbeats {
     async fn call(&self, node: NodeId, now: Instant, beats: Vec<v1::Beat>, last: PeerResponse) -> Option<PeerResponse> {
         let groups: Vec<u32> = beats.iter().map(|beat| beat.group).collect();
         let PeerResponse { answer, agreed, ahead_ms, .. } = last;
-        let reading = Reading::begin(&*self.clock);
+        let reading = OffsetProbe::begin(&*self.clock);
         let time_limit = self.interval * 9 / 10;
         let memory = self.memory.own().1.into();
         let asked = self.peers.send_heartbeats(node, v1::BeatRequest { beats, agreed, answer, ahead_ms, memory });
         // No answer in time means no agreement.
         let answer = timeout(time_limit, asked).await.ok().flatten();
-        self.note_agreement(node, now, &groups, answer.as_ref().map_or(&[], |answer| &answer.agreed));
+        self.record_agreement(node, now, &groups, answer.as_ref().map_or(&[], |answer| &answer.agreed));
         let answer = answer?;
-        self.memory.note(node, answer.memory());
+        self.memory.record_peer_state(node, answer.memory());
         let ahead_ms = if answer.now > 0 { reading.end(&*self.clock, answer.now) } else { None };
-        self.clock_watch.note(node, ahead_ms);
-        if let (Some(incarnation), Some(age)) = (self.peers.roster().registered(node), answer.age) {
+        self.clock_watch.record_sample(node, ahead_ms);
+        if let (Some(incarnation), Some(age)) = (self.peers.roster().registered_incarnation(node), answer.age) {
             // If the peer's data was rolled back, this call has informed it, and it stops itself.
-            let _ = self.peers.ages().note(node, incarnation, age.into());
+            let _ = self.peers.rollback_detector().record_peer_age(node, incarnation, age.into());
         }
         if let Some(known) = answer.known {
-            self.peers.ages().check_known(known);
+            self.peers.rollback_detector().check_known(known);
         }
-        let agreed = self.agree(node, &answer.beats);
-        let ahead_ms = self.without_leap(ahead_ms);
+        let agreed = self.accept_heartbeats(node, &answer.beats);
+        let ahead_ms = self.offset_unless_jumped(ahead_ms);
         Some(PeerResponse { answer: answer.answer, leads: !answer.beats.is_empty(), agreed, ahead_ms })
     }
 
     /// The clock offset, or `None` if our clock has jumped: the two nodes would then measure it against different
     /// times.
-    fn without_leap(&self, ahead_ms: Option<i64>) -> Option<i64> {
-        ahead_ms.filter(|_| self.clock_watch.leap(&*self.clock).is_none())
+    fn offset_unless_jumped(&self, ahead_ms: Option<i64>) -> Option<i64> {
+        ahead_ms.filter(|_| self.clock_watch.jump_ms(&*self.clock).is_none())
     }
 
     /// Answers another node's call.
-    pub(crate) fn answer(&self, from: NodeId, request: v1::BeatRequest) -> v1::BeatResponse {
-        self.clock_watch.record_peer_sample(from, self.without_leap(request.ahead_ms).map(i64::saturating_neg));
-        self.memory.note(from, request.memory());
-        let agreed = self.agree(from, &request.beats);
-        if let Some(last) = self.answers.lock().expect("no holder of this lock panics").last.remove(&from) {
+    pub(crate) fn handle_request(&self, from: NodeId, request: v1::BeatRequest) -> v1::BeatResponse {
+        self.clock_watch.record_peer_sample(from, self.offset_unless_jumped(request.ahead_ms).map(i64::saturating_neg));
+        self.memory.record_peer_state(from, request.memory());
+        let agreed = self.accept_heartbeats(from, &request.beats);
+        if let Some(last) = self.sent_responses.lock().expect("no holder of this lock panics").last.remove(&from) {
             let agreed: &[u32] = if last.number == request.answer { &request.agreed } else { &[] };
-            self.note_agreement(from, last.at, &last.groups, agreed);
+            self.record_agreement(from, last.at, &last.groups, agreed);
         }
         let (now, age, known) = (
             self.clock_watch.reported_time(&*self.clock).0,
-            Some(self.peers.ages().own().into()),
-            self.peers.ages().known_of(from),
+            Some(self.peers.rollback_detector().own().into()),
+            self.peers.rollback_detector().recorded_age(from),
         );
         let memory = self.memory.own().1.into();
         if from > self.node {
@@ -189,12 +189,12 @@ impl Heartbeats {
             return v1::BeatResponse { agreed, now, beats: Vec::new(), answer: 0, age, known, memory };
         }
         let at = Instant::now();
-        let beats = self.beats(at).remove(&from).unwrap_or_default();
+        let beats = self.collect_heartbeats(at).remove(&from).unwrap_or_default();
         let groups = beats.iter().map(|beat| beat.group).collect();
-        let mut answers = self.answers.lock().expect("no holder of this lock panics");
+        let mut answers = self.sent_responses.lock().expect("no holder of this lock panics");
         answers.count += 1;
         let number = answers.count;
-        answers.last.insert(from, Answer { number, at, groups });
+        answers.last.insert(from, SentResponse { number, at, groups });
         v1::BeatResponse { agreed, now, beats, answer: number, age, known, memory }
     }
 }

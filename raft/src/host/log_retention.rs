@@ -20,7 +20,7 @@ const PURGE_INTERVAL: Duration = Duration::from_secs(2);
 const SEGMENTS_READ_FACTOR: usize = 16;
 
 /// Makes groups with little traffic purge when their old entries keep the log long.
-pub(crate) async fn keep_log_short(
+pub(crate) async fn run_log_retention(
     segments_max: usize,
     wal: Wal,
     groups: Arc<Groups>,
@@ -28,7 +28,7 @@ pub(crate) async fn keep_log_short(
     peers: Arc<Peers>,
     mut stop: Stop,
 ) {
-    let (mut held, mut told) = (Vec::new(), BTreeSet::new());
+    let (mut held, mut warned) = (Vec::new(), BTreeSet::new());
     loop {
         tokio::select! {
             () = tokio::time::sleep(PURGE_INTERVAL) => {}
@@ -43,7 +43,7 @@ pub(crate) async fn keep_log_short(
         let held_before = std::mem::replace(&mut held, if is_far_too_long { holders.clone() } else { Vec::new() });
         for id in holders {
             if is_far_too_long && held_before.contains(&id) && wal.is_mostly_purged() {
-                move_up(&wal, id, segments, &mut told).await;
+                relocate_entries(&wal, id, segments, &mut warned).await;
             }
             let Ok(group) = groups.get(id) else { continue };
             if is_far_too_long && matches!(checkpoints.unpin(id).await, Ok(true)) {
@@ -66,7 +66,7 @@ pub(crate) async fn keep_log_short(
                 let laggards = metrics.replication.iter().flatten().filter(|(_, matched)| is_behind(matched));
                 for (node, _) in laggards {
                     tracing::warn!(group = %id, node, segments, "a member is too far behind to be sent the log: it gets a snapshot");
-                    peers.break_off(id, *node);
+                    peers.abort_append_stream(id, *node);
                 }
             }
             let triggered = group.raft.trigger().snapshot().await;
@@ -78,14 +78,14 @@ pub(crate) async fn keep_log_short(
 }
 
 /// Copies the entries of a group that cannot purge to the end of the log, so that older segments can be dropped.
-async fn move_up(wal: &Wal, group: GroupId, segments: usize, told: &mut BTreeSet<GroupId>) {
+async fn relocate_entries(wal: &Wal, group: GroupId, segments: usize, warned: &mut BTreeSet<GroupId>) {
     match wal.group(group).move_up().await {
-        Ok(MovedUp::TooLong) if told.insert(group) => {
+        Ok(MovedUp::TooLong) if warned.insert(group) => {
             tracing::warn!(%group, segments, "the group cannot purge, and has too many entries to relocate: the node's log is growing");
         }
         Ok(MovedUp::TooLong | MovedUp::NotNow) => {}
         Ok(MovedUp::Done) => {
-            told.remove(&group);
+            warned.remove(&group);
             tracing::info!(%group, segments, "the group cannot purge: its entries were relocated to the end of the log");
         }
         Err(error) => tracing::warn!(%group, %error, "cannot relocate the group's entries to the end of the log"),
@@ -94,7 +94,7 @@ async fn move_up(wal: &Wal, group: GroupId, segments: usize, told: &mut BTreeSet
 
 /// Runs beside a group: purges its log behind openraft's snapshots, and reports to the node when its Raft has failed. A
 /// Raft that was stopped on purpose has not failed.
-pub(crate) async fn watch_group(group: Arc<Group>, entries: u64, mut stop: Stop, fail: watch::Sender<Option<String>>) {
+pub(crate) async fn supervise_group(group: Arc<Group>, entries: u64, mut stop: Stop, fail: watch::Sender<Option<String>>) {
     let mut metrics = group.raft.metrics();
     let mut asked = None;
     let mut is_gone = false;
@@ -110,7 +110,7 @@ pub(crate) async fn watch_group(group: Arc<Group>, entries: u64, mut stop: Stop,
             }
             (metrics.snapshot.map(|last| last.index), metrics.purged.map(|last| last.index))
         };
-        let due = purge_due(snapshot, purged, entries).filter(|due| asked < Some(*due));
+        let due = purge_target(snapshot, purged, entries).filter(|due| asked < Some(*due));
         // A Raft that accepts no requests any more shows that in its metrics, or has dropped them.
         if let Some(upto) = due
             && group.raft.trigger().purge_log(upto).await.is_ok()
@@ -127,7 +127,7 @@ pub(crate) async fn watch_group(group: Arc<Group>, entries: u64, mut stop: Stop,
 
 /// The index up to which a log can be purged, given a snapshot at entry `snapshot`. `entries` is the distance between
 /// snapshots. A fifth of that is kept for slightly lagging members, and less than a twentieth is not worth a purge.
-fn purge_due(snapshot: Option<u64>, purged: Option<u64>, entries: u64) -> Option<u64> {
+fn purge_target(snapshot: Option<u64>, purged: Option<u64>, entries: u64) -> Option<u64> {
     let upto = snapshot?.checked_sub(entries / 5)?;
     let left = purged.map_or(0, |purged| purged + 1);
     (upto + 1 >= left + (entries / 20).max(1)).then_some(upto)
@@ -139,14 +139,14 @@ mod tests {
 
     #[test]
     fn a_log_is_purged_behind_a_snapshot_once_it_is_worth_it() {
-        assert_eq!(purge_due(None, None, 5_000), None);
-        assert_eq!(purge_due(Some(1_248), None, 5_000), None);
-        assert_eq!(purge_due(Some(1_249), None, 5_000), Some(249));
-        assert_eq!(purge_due(Some(999), None, 5_000), None);
-        assert_eq!(purge_due(Some(1_249), Some(0), 5_000), None);
-        assert_eq!(purge_due(Some(5_000), Some(3_750), 5_000), Some(4_000));
-        assert_eq!(purge_due(Some(5_000), Some(3_751), 5_000), None);
-        assert_eq!(purge_due(Some(5_000), Some(4_500), 5_000), None);
-        assert_eq!(purge_due(Some(20), Some(15), 20), Some(16));
+        assert_eq!(purge_target(None, None, 5_000), None);
+        assert_eq!(purge_target(Some(1_248), None, 5_000), None);
+        assert_eq!(purge_target(Some(1_249), None, 5_000), Some(249));
+        assert_eq!(purge_target(Some(999), None, 5_000), None);
+        assert_eq!(purge_target(Some(1_249), Some(0), 5_000), None);
+        assert_eq!(purge_target(Some(5_000), Some(3_750), 5_000), Some(4_000));
+        assert_eq!(purge_target(Some(5_000), Some(3_751), 5_000), None);
+        assert_eq!(purge_target(Some(5_000), Some(4_500), 5_000), None);
+        assert_eq!(purge_target(Some(20), Some(15), 20), Some(16));
     }
 }

@@ -55,7 +55,7 @@ impl MemoryWatch {
     pub(crate) fn measure(&self) -> (MemoryUse, MemoryState) {
         let measured = self.meter.read();
         let mut own = lock(&self.own);
-        *own = (measured, judge(measured, own.1));
+        *own = (measured, classify_usage(measured, own.1));
         *own
     }
 
@@ -65,30 +65,30 @@ impl MemoryWatch {
     }
 
     /// Records the state that a peer reports.
-    pub(crate) fn note(&self, node: NodeId, state: MemoryState) {
+    pub(crate) fn record_peer_state(&self, node: NodeId, state: MemoryState) {
         lock(&self.others).insert(node, (state, Instant::now()));
     }
 
     /// The nodes with too little memory for such growth.
-    fn lacking(&self, growth: Growth) -> Vec<NodeId> {
+    fn low_memory_nodes(&self, growth: Growth) -> Vec<NodeId> {
         let limit = match growth {
             Growth::Catalogue => MemoryState::Short,
             Growth::Line => MemoryState::Spent,
         };
         let others = lock(&self.others);
-        let told = others.iter().filter(|(_, (_, at))| at.elapsed() < REPORT_TTL);
-        let told = told.map(|(node, (state, _))| (*node, *state));
-        told.chain([(self.node, self.own().1)]).filter(|(_, state)| *state >= limit).map(|(node, _)| node).collect()
+        let reported = others.iter().filter(|(_, (_, at))| at.elapsed() < REPORT_TTL);
+        let reported = reported.map(|(node, (state, _))| (*node, *state));
+        reported.chain([(self.node, self.own().1)]).filter(|(_, state)| *state >= limit).map(|(node, _)| node).collect()
     }
 
     /// A node that has too little memory for what a command adds to the group, if there is one. `growth` is what such
     /// commands usually add.
-    pub(crate) fn refuses(&self, group: &Group, command: &[u8], growth: Growth) -> Option<NodeId> {
+    pub(crate) fn blocking_node(&self, group: &Group, command: &[u8], growth: Growth) -> Option<NodeId> {
         if growth == Growth::Catalogue {
             // Venues are large, and many may arrive in the second between two measurements.
             self.measure();
         }
-        let lacking = self.lacking(growth);
+        let lacking = self.low_memory_nodes(growth);
         if lacking.is_empty() {
             return None;
         }
@@ -108,7 +108,7 @@ pub(crate) fn threshold_bytes(state: MemoryState, limit_bytes: u64) -> u64 {
 }
 
 /// The state for the measured usage.
-fn judge(measured: MemoryUse, before: MemoryState) -> MemoryState {
+fn classify_usage(measured: MemoryUse, before: MemoryState) -> MemoryState {
     let MemoryUse { used_bytes, limit_bytes } = measured;
     let reaches = |(state, percent): &&(MemoryState, u64)| {
         let percent = if before >= *state { percent - HYSTERESIS } else { *percent };
@@ -123,9 +123,9 @@ mod tests {
     use std::sync::atomic::{AtomicU64, Ordering};
 
     #[derive(Default)]
-    struct Percent(AtomicU64);
+    struct FakeMeter(AtomicU64);
 
-    impl MemoryMeter for Percent {
+    impl MemoryMeter for FakeMeter {
         fn read(&self) -> MemoryUse {
             MemoryUse { used_bytes: self.0.load(Ordering::Relaxed), limit_bytes: 100 }
         }
@@ -134,7 +134,7 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn memory_states_have_hysteresis() {
         use MemoryState::{Enough, Scarce, Short, Spent};
-        let meter = Arc::new(Percent::default());
+        let meter = Arc::new(FakeMeter::default());
         let watch = MemoryWatch::new(1, meter.clone());
         for (percent, state) in [
             (69, Enough),
@@ -154,23 +154,23 @@ mod tests {
             meter.0.store(percent, Ordering::Relaxed);
             assert_eq!(watch.measure().1, state, "{percent} %");
         }
-        assert_eq!(judge(MemoryUse { used_bytes: 1 << 40, limit_bytes: 0 }, Enough), Enough, "no limit is known");
+        assert_eq!(classify_usage(MemoryUse { used_bytes: 1 << 40, limit_bytes: 0 }, Enough), Enough, "no limit is known");
     }
 
     #[tokio::test(start_paused = true)]
     async fn one_low_memory_node_blocks_growth() {
-        let watch = MemoryWatch::new(1, Arc::new(Percent::default()));
-        watch.note(2, MemoryState::Scarce);
-        assert!(watch.lacking(Growth::Catalogue).is_empty());
-        watch.note(3, MemoryState::Short);
-        assert_eq!(watch.lacking(Growth::Catalogue), [3]);
-        assert!(watch.lacking(Growth::Line).is_empty(), "lines are last");
-        watch.note(3, MemoryState::Spent);
-        assert_eq!(watch.lacking(Growth::Line), [3]);
+        let watch = MemoryWatch::new(1, Arc::new(FakeMeter::default()));
+        watch.record_peer_state(2, MemoryState::Scarce);
+        assert!(watch.low_memory_nodes(Growth::Catalogue).is_empty());
+        watch.record_peer_state(3, MemoryState::Short);
+        assert_eq!(watch.low_memory_nodes(Growth::Catalogue), [3]);
+        assert!(watch.low_memory_nodes(Growth::Line).is_empty(), "lines are last");
+        watch.record_peer_state(3, MemoryState::Spent);
+        assert_eq!(watch.low_memory_nodes(Growth::Line), [3]);
         // The node was killed, and will be just as low on memory after its restart.
         tokio::time::advance(REPORT_TTL / 2).await;
-        assert_eq!(watch.lacking(Growth::Catalogue), [3]);
+        assert_eq!(watch.low_memory_nodes(Growth::Catalogue), [3]);
         tokio::time::advance(REPORT_TTL).await;
-        assert!(watch.lacking(Growth::Catalogue).is_empty());
+        assert!(watch.low_memory_nodes(Growth::Catalogue).is_empty());
     }
 }

@@ -11,7 +11,7 @@
 //! Every node has a replica of the directory. A removed replica leaves its vote and its purge point behind, because the
 //! node must not forget its vote if the group comes back.
 
-use crate::checkpoint::{Checkpoints, is_damage_of_group};
+use crate::checkpoint::{Checkpoints, is_group_corruption};
 use crate::checkpoint::{delete_group_data, drop_superseded};
 use crate::config::StartError;
 use crate::group::Shared;
@@ -20,10 +20,10 @@ use crate::group::network::GroupNetwork;
 use crate::group::state_machine::MachineStore;
 use crate::group::{Group, Groups};
 use crate::host::desired_placement::read_desired_placement;
-use crate::host::log_retention::watch_group;
+use crate::host::log_retention::supervise_group;
 use crate::host::memory_watch::MemoryWatch;
 use crate::host::transitions::Transitions;
-use crate::host::vote_recovery::Unsettled;
+use crate::host::vote_recovery::VoteRecovery;
 use crate::peers::Peers;
 use crate::state::GroupState;
 use crate::stop::Stop;
@@ -57,7 +57,7 @@ pub(crate) struct Replicas {
     pub(crate) wal: Wal,
     pub(crate) checkpoints: Checkpoints,
     pub(crate) peers: Arc<Peers>,
-    pub(crate) unsettled: Arc<Unsettled>,
+    pub(crate) vote_recovery: Arc<VoteRecovery>,
     pub(crate) groups: Arc<Groups>,
     /// Groups that wait for a checkpoint from another node, or are being removed.
     pub(crate) transitions: Arc<Transitions>,
@@ -76,13 +76,13 @@ impl Replicas {
         let desired = read_desired_placement(&directory);
         self.shared.roster.update(&desired.nodes);
         self.start_with(directory).await?;
-        let here = desired.placements.keys().copied().filter(|group| desired.wants(*group, self.shared.node));
+        let here = desired.placements.keys().copied().filter(|group| desired.is_placed_on(*group, self.shared.node));
         let groups: BTreeSet<GroupId> = here.chain(self.wal.groups()).collect();
         for group in groups.into_iter().filter(|group| *group != GroupId::DIRECTORY) {
             let state = self.open_state(group).await?;
             // Otherwise these are the remains of a removed replica, or the directory here does not know yet that the
             // group is placed here.
-            if !self.has_gap(&state) || desired.wants(group, self.shared.node) || self.has_entries(group) {
+            if !self.has_gap(&state) || desired.is_placed_on(group, self.shared.node) || self.has_entries(group) {
                 self.start_with(state).await?;
             }
         }
@@ -107,29 +107,29 @@ impl Replicas {
     /// only copy here.
     async fn open_state(&self, group: GroupId) -> Result<Arc<GroupState>, StartError> {
         let opened = match GroupState::open(group, &self.checkpoints).await {
-            Err(error) if is_damage_of_group(&error) => {
+            Err(error) if is_group_corruption(&error) => {
                 let is_only_copy = self.wal.group(group).purged().is_some();
-                self.checkpoints.set_aside(group, is_only_copy).await.map_err(StartError::of_checkpoint)?;
+                self.checkpoints.quarantine(group, is_only_copy).await.map_err(StartError::from_checkpoint_error)?;
                 tracing::error!(node = self.shared.node, %group, %error, is_only_copy, "rebuilding a damaged checkpoint");
                 self.shared.instruments.checkpoints_remade.fetch_add(1, Ordering::Relaxed);
                 GroupState::open(group, &self.checkpoints).await
             }
             opened => opened,
         };
-        let state = opened.map_err(StartError::of_checkpoint)?;
-        state.follow_up_to(self.program_level);
+        let state = opened.map_err(StartError::from_checkpoint_error)?;
+        state.limit_level(self.program_level);
         Ok(Arc::new(state))
     }
 
     async fn start_with(&self, state: Arc<GroupState>) -> Result<(), StartError> {
         let id = state.group();
-        self.checkpoints.attach(state.clone(), self.wal.group(id)).await.map_err(StartError::of_checkpoint)?;
+        self.checkpoints.attach(state.clone(), self.wal.group(id)).await.map_err(StartError::from_checkpoint_error)?;
         if !self.has_gap(&state) {
             return self.start_group(state).await;
         }
         self.transitions.begin(id);
         self.shared.instruments.groups_waiting.fetch_add(1, Ordering::Relaxed);
-        tokio::spawn(self.clone().close_gap(state));
+        tokio::spawn(self.clone().recover_from_peer(state));
         Ok(())
     }
 
@@ -150,9 +150,9 @@ impl Replicas {
         let id = state.group();
         let applied = state.applied().0.as_ref().map(to_position);
         drop_superseded(&self.wal.group(id), applied).await?;
-        let log = LogStore::new(self.wal.group(id)).measured(self.shared.instruments.clone());
+        let log = LogStore::new(self.wal.group(id)).with_instruments(self.shared.instruments.clone());
         let store =
-            MachineStore::new(state.clone(), self.checkpoints.clone()).measured(self.shared.instruments.clone());
+            MachineStore::new(state.clone(), self.checkpoints.clone()).with_instruments(self.shared.instruments.clone());
         let raft = Raft::new(
             self.shared.node,
             self.raft_config.clone(),
@@ -162,18 +162,18 @@ impl Replicas {
         )
         .await
         .map_err(|error| StartError::Raft(error.to_string()))?;
-        if self.unsettled.is_any() {
+        if self.vote_recovery.is_recovering() {
             raft.runtime_config().elect(false);
         }
         let group = Group::start(id, raft, state, self.wal.group(id), &self.shared);
         self.groups.insert(group.clone());
-        tokio::spawn(watch_group(group, self.snapshot_entries, self.stop.clone(), self.fail.clone()));
+        tokio::spawn(supervise_group(group, self.snapshot_entries, self.stop.clone(), self.fail.clone()));
         Ok(())
     }
 
     /// Fetches checkpoints of a group from other nodes until one reaches the start of the log, and starts the group on
     /// it. The vote and the log stay this node's own, so it forgets nothing that it has acknowledged.
-    async fn close_gap(self, state: Arc<GroupState>) {
+    async fn recover_from_peer(self, state: Arc<GroupState>) {
         let id = state.group();
         tracing::warn!(node = self.shared.node, group = %id, "the checkpoint is behind the log; asking the peers for theirs");
         let mut stop = self.stop.clone();
@@ -195,18 +195,18 @@ impl Replicas {
     async fn fetch_from_any(&self, state: &GroupState) {
         let id = state.group();
         loop {
-            for (peer, known) in self.shared.roster.present() {
+            for (peer, known) in self.shared.roster.members() {
                 if peer == self.shared.node || !self.has_gap(state) {
                     continue;
                 }
-                if let Err(error) = self.fetch(id, peer, &known.address).await {
+                if let Err(error) = self.fetch_checkpoint(id, peer, &known.address).await {
                     tracing::info!(group = %id, peer, error, "no checkpoint from this peer");
                 }
             }
             // The placement may have changed since the node started.
             let is_wanted = || {
                 let directory = self.groups.get(GroupId::DIRECTORY);
-                directory.map_or(true, |directory| read_desired_placement(&directory.state).wants(id, self.shared.node))
+                directory.map_or(true, |directory| read_desired_placement(&directory.state).is_placed_on(id, self.shared.node))
             };
             if !self.has_gap(state) || !self.has_entries(id) && !is_wanted() {
                 return;
@@ -215,7 +215,7 @@ impl Replicas {
         }
     }
 
-    async fn fetch(&self, id: GroupId, peer: NodeId, address: &str) -> Result<(), String> {
+    async fn fetch_checkpoint(&self, id: GroupId, peer: NodeId, address: &str) -> Result<(), String> {
         let purged = self.wal.group(id).purged().map(|purged| purged.index);
         let fetched = self.peers.fetch_snapshot(id, peer, address, purged, &self.checkpoints).await;
         let received = fetched.map_err(|status| status.message().to_owned())?;
@@ -244,18 +244,18 @@ impl Replicas {
         }
 
         self.transitions.begin_if(id, || {
-            match read_desired_placement(&directory.state).wants(id, self.shared.node) {
+            match read_desired_placement(&directory.state).is_placed_on(id, self.shared.node) {
                 true => Err("the group is still placed on this node".to_owned()),
                 false => Ok(()),
             }
         })?;
         tracing::info!(node = self.shared.node, group = %id, "the group was moved to other nodes; its replica here is removed");
-        let forgotten = self.forget(&group).await;
+        let forgotten = self.delete_replica_data(&group).await;
         self.transitions.end(id);
         forgotten
     }
 
-    async fn forget(&self, group: &Group) -> Result<(), String> {
+    async fn delete_replica_data(&self, group: &Group) -> Result<(), String> {
         self.groups.remove(group.id);
         group.announce_removal();
         group.raft.shutdown().await.map_err(|error| error.to_string())?;
@@ -269,10 +269,10 @@ impl Replicas {
     }
 
     /// Follows the directory: updates the list of nodes, and starts the groups that are placed here.
-    pub(crate) async fn follow_directory(mut self) {
+    pub(crate) async fn watch_directory(mut self) {
         let mut last_sequence = None;
         let mut again = false;
-        let mut moved = self.transitions.follow();
+        let mut moved = self.transitions.subscribe();
         loop {
             let Ok(directory) = self.groups.get(GroupId::DIRECTORY) else {
                 // The directory's replica waits for a checkpoint from another node.
@@ -286,7 +286,7 @@ impl Replicas {
             if last_sequence.replace(sequence) != Some(sequence) || std::mem::take(&mut again) {
                 let desired = read_desired_placement(&directory.state);
                 self.shared.roster.update(&desired.nodes);
-                for group in desired.placements.keys().filter(|group| desired.wants(**group, self.shared.node)) {
+                for group in desired.placements.keys().filter(|group| desired.is_placed_on(**group, self.shared.node)) {
                     match self.start_replica(*group).await {
                         Ok(is_in_transition) => again |= is_in_transition,
                         // Checkpoints cannot be used until the disk has room or is faster.
@@ -333,7 +333,7 @@ impl Replicas {
 mod tests {
     use super::*;
     use crate::host::steps;
-    use crate::node::tests::lone_node;
+    use crate::node::tests::start_single_node;
     use crate::peers::convert;
     use crate::types::to_log_id;
     use crate::wal::{EntryBody, LogPosition};
@@ -344,7 +344,7 @@ mod tests {
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     async fn a_removal_is_finished_after_its_caller_has_gone() {
         let directory = tempfile::tempdir().expect("a temporary directory");
-        let (node, _data) = lone_node(directory.path()).await;
+        let (node, _data) = start_single_node(directory.path()).await;
         let group = GroupId(7);
         // The directory does not place it here.
         node.replicas.start_replica(group).await.expect("it is empty");
@@ -358,9 +358,9 @@ mod tests {
         };
         let directory = node.state(GroupId::DIRECTORY).expect("every node has it");
         assert!(eventually(&|| directory.progress().next_index > 0).await, "the directory is formed");
-        let seen = convert::log_id_out(&to_log_id(LogPosition { term: 1, node: 1, index: 0 }));
+        let seen = convert::log_id_to_proto(&to_log_id(LogPosition { term: 1, node: 1, index: 0 }));
         let drop_it = Step::Drop(v1::Drop { seen: Some(seen), directory_applied: 0 });
-        let mut asked = Box::pin(steps::take(&node.replicas, group, drop_it));
+        let mut asked = Box::pin(steps::execute(&node.replicas, group, drop_it));
         while !node.replicas.transitions.contains(group) {
             assert!(futures::poll!(&mut asked).is_pending(), "it takes a while");
             tokio::task::yield_now().await;
@@ -377,7 +377,7 @@ mod tests {
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     async fn a_lost_checkpoint_is_fetched_for_a_moved_group_while_the_log_has_entries() {
         let directory = tempfile::tempdir().expect("a temporary directory");
-        let (node, _data) = lone_node(directory.path()).await;
+        let (node, _data) = start_single_node(directory.path()).await;
         let (host, group) = (&node.replicas, GroupId(7));
         let log = host.wal.group(group);
         let at = |index| LogPosition { term: 6, node: 1, index };

@@ -21,21 +21,21 @@ use vestibule_proto::v1::MemoryState;
 /// How often to look for changes.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// How long a node must be silent before it counts as unreachable.
-pub(crate) const LOST_AFTER: Duration = Duration::from_secs(3);
+pub(crate) const UNREACHABLE_AFTER: Duration = Duration::from_secs(3);
 /// How long a node that has just started waits for the others and for leaders before it logs its first summary.
 const START_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long groups may be without a leader before it is logged. Elections take about a second.
 const LEADERLESS_MAX: Duration = Duration::from_secs(5);
 /// How long leader changes are batched into one log line while elections continue.
-const GATHER_MAX: Duration = Duration::from_secs(5);
+const ELECTION_BATCH_WINDOW: Duration = Duration::from_secs(5);
 /// A disk is slow if a sync takes this long. Buyers wait for two of them.
 const SLOW_SYNC: Duration = Duration::from_millis(50);
 /// The number of consecutive checks after which a disk is logged as slow, or as recovered.
 const SLOW_CHECKS: u32 = 5;
 /// The minimum interval between memory messages, unless the state gets worse.
-const MEMORY_PAUSE: Duration = Duration::from_secs(3_600);
+const MEMORY_LOG_INTERVAL: Duration = Duration::from_secs(3_600);
 /// With more groups than this, only their number is logged.
-const NAMED_MAX: usize = 8;
+const GROUPS_LISTED_MAX: usize = 8;
 
 /// How a node enters a cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -52,9 +52,9 @@ pub(crate) enum JoinMode {
 /// The sources of peer and group state.
 pub(crate) struct ReporterContext {
     pub(crate) node: NodeId,
-    pub(crate) way_in: JoinMode,
+    pub(crate) join_mode: JoinMode,
     /// How long a leader may be silent before it counts as gone.
-    pub(crate) silence_max: Duration,
+    pub(crate) leader_timeout: Duration,
     pub(crate) groups: Arc<Groups>,
     pub(crate) peers: Arc<Peers>,
     pub(crate) instruments: Arc<Instruments>,
@@ -63,17 +63,17 @@ pub(crate) struct ReporterContext {
 }
 
 /// Looks for changes regularly, and logs them.
-pub(crate) async fn run(outlook: ReporterContext) {
-    let node = outlook.node;
-    let mut reporter = Reporter::new(Instant::now(), outlook.way_in.clone());
+pub(crate) async fn run(context: ReporterContext) {
+    let node = context.node;
+    let mut reporter = Reporter::new(Instant::now(), context.join_mode.clone());
     let mut clock = interval(POLL_INTERVAL);
     clock.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
         clock.tick().await;
-        let news = reporter.note(Instant::now(), &ClusterView::new(&outlook));
-        outlook.instruments.disk_slow.store(reporter.disk.1, Ordering::Relaxed);
-        for news in news {
-            match news {
+        let lines = reporter.detect_changes(Instant::now(), &ClusterView::new(&context));
+        context.instruments.disk_slow.store(reporter.disk.1, Ordering::Relaxed);
+        for lines in lines {
+            match lines {
                 LogLine::Good(text) => tracing::info!(node, "{text}"),
                 LogLine::Notable(text) => tracing::warn!(node, "{text}"),
                 LogLine::Bad(text) => tracing::error!(node, "{text}"),
@@ -101,46 +101,46 @@ struct Disk {
     /// Syncs since the log was opened, and how long they took together.
     syncs: (u64, Duration),
     /// How long the sync under way has taken.
-    under_way: Duration,
+    current_sync_time: Duration,
 }
 
 #[derive(Debug, Clone)]
 struct Peer {
     address: String,
     /// Why the node is unreachable, if it is.
-    silence: Option<Unreached>,
+    connection_error: Option<Unreached>,
 }
 
 impl ClusterView {
-    fn new(outlook: &ReporterContext) -> Self {
-        let others = outlook.peers.roster().present().into_iter().filter(|(node, _)| *node != outlook.node);
-        let silence = |node| outlook.peers.contacts.silence(node, LOST_AFTER);
-        let mut groups = outlook.groups.all();
+    fn new(context: &ReporterContext) -> Self {
+        let others = context.peers.roster().members().into_iter().filter(|(node, _)| *node != context.node);
+        let silence = |node| context.peers.contacts.unreachable_reason(node, UNREACHABLE_AFTER);
+        let mut groups = context.groups.all();
         groups.retain(|group| group.is_formed());
-        let stats = outlook.wal.stats();
+        let stats = context.wal.stats();
         Self {
             peers: others
-                .map(|(node, known)| (node, Peer { address: known.address, silence: silence(node) }))
+                .map(|(node, known)| (node, Peer { address: known.address, connection_error: silence(node) }))
                 .collect(),
-            leaders: groups.iter().map(|group| (group.id, group.confirmed_leader(outlook.silence_max))).collect(),
-            waiting: outlook.instruments.groups_waiting.load(Ordering::Relaxed),
-            memory: outlook.memory.measure(),
+            leaders: groups.iter().map(|group| (group.id, group.confirmed_leader(context.leader_timeout))).collect(),
+            waiting: context.instruments.groups_waiting.load(Ordering::Relaxed),
+            memory: context.memory.measure(),
             disk: Disk {
-                name: outlook.wal.disk_name(),
+                name: context.wal.disk_name(),
                 syncs: (stats.frames, Duration::from_nanos(stats.sync_nanos)),
-                under_way: outlook.wal.instruments().under_way(),
+                current_sync_time: context.wal.instruments().current_sync(),
             },
         }
     }
 
     /// The number of nodes that are present, including this one, and of all nodes.
-    fn nodes(&self) -> (usize, usize) {
-        let heard = self.peers.values().filter(|peer| peer.silence.is_none()).count();
-        (heard + 1, self.peers.len() + 1)
+    fn node_counts(&self) -> (usize, usize) {
+        let received = self.peers.values().filter(|peer| peer.connection_error.is_none()).count();
+        (received + 1, self.peers.len() + 1)
     }
 
     fn has_majority(&self) -> bool {
-        let (there, all) = self.nodes();
+        let (there, all) = self.node_counts();
         there * 2 > all
     }
 
@@ -149,16 +149,16 @@ impl ClusterView {
     }
 
     /// The silent nodes, with their addresses and the reasons.
-    fn silent(&self) -> String {
+    fn describe_unreachable(&self) -> String {
         let silent = self.peers.iter().filter_map(|(node, peer)| {
-            let why = peer.silence.as_ref()?;
+            let why = peer.connection_error.as_ref()?;
             Some(format!("node {node} at {}: {why}", peer.address))
         });
         silent.collect::<Vec<_>>().join("; ")
     }
 
     /// How many groups have a leader, as text.
-    fn led(&self) -> String {
+    fn describe_leaders(&self) -> String {
         let groups = self.leaders.len();
         let led = format!("{} of {groups} groups here have a leader", groups - self.leaderless().len());
         match self.waiting {
@@ -179,9 +179,9 @@ enum LogLine {
 /// The state that has been logged so far.
 struct Reporter {
     begun: Instant,
-    way_in: JoinMode,
+    join_mode: JoinMode,
     /// Whether the first summary was logged.
-    has_begun: bool,
+    logged_startup: bool,
     /// Whether each other node was present.
     peers: BTreeMap<NodeId, bool>,
     had_majority: bool,
@@ -199,11 +199,11 @@ struct Reporter {
 }
 
 impl Reporter {
-    fn new(begun: Instant, way_in: JoinMode) -> Self {
+    fn new(begun: Instant, join_mode: JoinMode) -> Self {
         Self {
             begun,
-            way_in,
-            has_begun: false,
+            join_mode,
+            logged_startup: false,
             peers: BTreeMap::new(),
             had_majority: true,
             leaders: BTreeMap::new(),
@@ -216,23 +216,23 @@ impl Reporter {
     }
 
     /// The messages for all changes since the last check.
-    fn note(&mut self, now: Instant, sight: &ClusterView) -> Vec<LogLine> {
-        let own = self.note_memory(now, sight).into_iter().chain(self.note_disk(sight));
+    fn detect_changes(&mut self, now: Instant, view: &ClusterView) -> Vec<LogLine> {
+        let own = self.check_memory(now, view).into_iter().chain(self.check_disk(view));
         let own: Vec<LogLine> = own.collect();
-        if !self.has_begun {
-            return own.into_iter().chain(self.begin(now, sight)).collect();
+        if !self.logged_startup {
+            return own.into_iter().chain(self.startup_summary(now, view)).collect();
         }
-        let mut news = self.note_peers(sight);
-        news.extend(own);
-        news.extend(self.note_majority(sight));
-        news.extend(self.note_elected(now, sight));
-        news.extend(self.note_leaderless(now, sight));
-        news
+        let mut lines = self.check_peers(view);
+        lines.extend(own);
+        lines.extend(self.check_quorum(view));
+        lines.extend(self.check_new_leaders(now, view));
+        lines.extend(self.check_leaderless(now, view));
+        lines
     }
 
     /// Whether the disk has become slow, or fast again.
-    fn note_disk(&mut self, sight: &ClusterView) -> Option<LogLine> {
-        let Disk { name, syncs: (count, total), under_way } = &sight.disk;
+    fn check_disk(&mut self, view: &ClusterView) -> Option<LogLine> {
+        let Disk { name, syncs: (count, total), current_sync_time: under_way } = &view.disk;
         let ((last_count, last_total), was_slow, doubts) = &mut self.disk;
         let new = u32::try_from(*count - *last_count).unwrap_or(u32::MAX);
         let mean = (*total - *last_total).checked_div(new).unwrap_or_default();
@@ -260,10 +260,10 @@ impl Reporter {
     }
 
     /// Reports memory pressure: at once if it got worse, and otherwise rarely.
-    fn note_memory(&mut self, now: Instant, sight: &ClusterView) -> Option<LogLine> {
-        let (MemoryUse { used_bytes, limit_bytes }, state) = sight.memory;
-        let (told, at) = self.logged_memory;
-        if state == told && state == MemoryState::Enough || state <= told && now.duration_since(at) < MEMORY_PAUSE {
+    fn check_memory(&mut self, now: Instant, view: &ClusterView) -> Option<LogLine> {
+        let (MemoryUse { used_bytes, limit_bytes }, state) = view.memory;
+        let (reported, at) = self.logged_memory;
+        if state == reported && state == MemoryState::Enough || state <= reported && now.duration_since(at) < MEMORY_LOG_INTERVAL {
             return None;
         }
         self.logged_memory = (state, now);
@@ -291,25 +291,25 @@ impl Reporter {
     }
 
     /// The first summary: as soon as everything is present, or after waiting long enough.
-    fn begin(&mut self, now: Instant, sight: &ClusterView) -> Option<LogLine> {
-        let leaderless = sight.leaderless();
-        let (there, all) = sight.nodes();
+    fn startup_summary(&mut self, now: Instant, view: &ClusterView) -> Option<LogLine> {
+        let leaderless = view.leaderless();
+        let (there, all) = view.node_counts();
         // A node that forms a cluster or joins one has groups a moment later. Only one that is to be added waits long.
-        let is_outside = all == 1 && sight.leaders.is_empty();
-        let is_settled = !is_outside || self.way_in == JoinMode::Waits;
-        let is_whole = there == all && leaderless.is_empty() && sight.waiting == 0 && is_settled;
+        let is_outside = all == 1 && view.leaders.is_empty();
+        let is_settled = !is_outside || self.join_mode == JoinMode::Waits;
+        let is_whole = there == all && leaderless.is_empty() && view.waiting == 0 && is_settled;
         if !is_whole && now.duration_since(self.begun) < START_TIMEOUT {
             return None;
         }
-        self.has_begun = true;
-        self.peers = sight.peers.iter().map(|(node, peer)| (*node, peer.silence.is_none())).collect();
-        self.had_majority = sight.has_majority();
-        self.leaders = sight.leaders.iter().filter_map(|(group, leader)| Some((*group, (*leader)?))).collect();
+        self.logged_startup = true;
+        self.peers = view.peers.iter().map(|(node, peer)| (*node, peer.connection_error.is_none())).collect();
+        self.had_majority = view.has_majority();
+        self.leaders = view.leaders.iter().filter_map(|(group, leader)| Some((*group, (*leader)?))).collect();
         self.logged_leaderless = !leaderless.is_empty();
 
-        let (heard, others, led) = (there - 1, all - 1, sight.led());
-        let counts = format!("the node is up: it reaches {heard} of {others} other nodes, and {led}");
-        let outside = match &self.way_in {
+        let (received, others, led) = (there - 1, all - 1, view.describe_leaders());
+        let counts = format!("the node is up: it reaches {received} of {others} other nodes, and {led}");
+        let outside = match &self.join_mode {
             _ if !is_outside => None,
             JoinMode::Waits => Some(
                 "the node is up: it knows of no other node, and waits until `vestibule ctl add-node` makes it part of a cluster"
@@ -323,49 +323,49 @@ impl Reporter {
         if let Some(outside) = outside {
             return Some(LogLine::Notable(outside));
         }
-        Some(match (heard, others) {
+        Some(match (received, others) {
             _ if is_whole => LogLine::Good(counts),
             (0, 1..) => {
-                LogLine::Bad(format!("the node is up, and reaches none of the others: {}; {led}", sight.silent()))
+                LogLine::Bad(format!("the node is up, and reaches none of the others: {}; {led}", view.describe_unreachable()))
             }
-            _ if heard == others => LogLine::Notable(counts),
-            _ => LogLine::Notable(format!("{counts}; {}", sight.silent())),
+            _ if received == others => LogLine::Notable(counts),
+            _ => LogLine::Notable(format!("{counts}; {}", view.describe_unreachable())),
         })
     }
 
-    fn note_peers(&mut self, sight: &ClusterView) -> Vec<LogLine> {
+    fn check_peers(&mut self, view: &ClusterView) -> Vec<LogLine> {
         // Removed nodes are dropped silently, because that was intended.
-        self.peers.retain(|node, _| sight.peers.contains_key(node));
-        let mut news = Vec::new();
-        for (&node, Peer { address, silence }) in &sight.peers {
+        self.peers.retain(|node, _| view.peers.contains_key(node));
+        let mut lines = Vec::new();
+        for (&node, Peer { address, connection_error: silence }) in &view.peers {
             let was_there = self.peers.get(&node).copied();
             match (was_there, silence) {
                 (Some(true), Some(why)) => {
-                    news.push(LogLine::Notable(format!("node {node} at {address} is unreachable: {why}")))
+                    lines.push(LogLine::Notable(format!("node {node} at {address} is unreachable: {why}")))
                 }
                 (Some(false), None) => {
-                    news.push(LogLine::Notable(format!("node {node} at {address} is reachable again")))
+                    lines.push(LogLine::Notable(format!("node {node} at {address} is reachable again")))
                 }
-                (None, None) => news.push(LogLine::Good(format!("node {node} at {address} has joined"))),
+                (None, None) => lines.push(LogLine::Good(format!("node {node} at {address} has joined"))),
                 // A node that was just added is about to call.
                 (None, Some(_)) => continue,
                 _ => {}
             }
             self.peers.insert(node, silence.is_none());
         }
-        news
+        lines
     }
 
-    fn note_majority(&mut self, sight: &ClusterView) -> Option<LogLine> {
-        let has_majority = sight.has_majority();
+    fn check_quorum(&mut self, view: &ClusterView) -> Option<LogLine> {
+        let has_majority = view.has_majority();
         if std::mem::replace(&mut self.had_majority, has_majority) == has_majority {
             return None;
         }
-        let (there, all) = sight.nodes();
+        let (there, all) = view.node_counts();
         Some(if has_majority {
             LogLine::Notable(format!("quorum restored: {there} of {all} nodes are reachable"))
         } else {
-            let led = sight.led();
+            let led = view.describe_leaders();
             LogLine::Bad(format!(
                 "quorum lost: {there} of {all} nodes are reachable, and {led}. Requests that need a leader \
                  fail until more nodes are back"
@@ -374,9 +374,9 @@ impl Reporter {
     }
 
     /// New leaders, once no more are being elected.
-    fn note_elected(&mut self, now: Instant, sight: &ClusterView) -> Option<LogLine> {
-        self.leaders.retain(|group, _| sight.leaders.contains_key(group));
-        let leaders = sight.leaders.iter().filter_map(|(group, leader)| Some((*group, (*leader)?)));
+    fn check_new_leaders(&mut self, now: Instant, view: &ClusterView) -> Option<LogLine> {
+        self.leaders.retain(|group, _| view.leaders.contains_key(group));
+        let leaders = view.leaders.iter().filter_map(|(group, leader)| Some((*group, (*leader)?)));
         let elected: BTreeMap<GroupId, NodeId> =
             leaders.filter(|(group, leader)| self.leaders.get(group) != Some(leader)).collect();
         if elected.is_empty() {
@@ -384,7 +384,7 @@ impl Reporter {
             return None;
         }
         let (before, since) = self.elected.take().unwrap_or((BTreeMap::new(), now));
-        if before != elected && now.duration_since(since) < GATHER_MAX {
+        if before != elected && now.duration_since(since) < ELECTION_BATCH_WINDOW {
             self.elected = Some((elected, since));
             return None;
         }
@@ -393,19 +393,19 @@ impl Reporter {
             of_leader.entry(leader).or_default().push(group);
             self.leaders.insert(group, leader);
         }
-        let parts = of_leader.iter().map(|(leader, groups)| format!("node {leader} leads {}", named(groups)));
+        let parts = of_leader.iter().map(|(leader, groups)| format!("node {leader} leads {}", format_groups(groups)));
         Some(LogLine::Good(format!("new leaders: {}", parts.collect::<Vec<_>>().join("; "))))
     }
 
     /// Groups without a leader, unless the lack of a majority already explains it.
-    fn note_leaderless(&mut self, now: Instant, sight: &ClusterView) -> Option<LogLine> {
-        let leaderless = sight.leaderless();
+    fn check_leaderless(&mut self, now: Instant, view: &ClusterView) -> Option<LogLine> {
+        let leaderless = view.leaderless();
         if leaderless.is_empty() {
             self.leaderless = None;
             return std::mem::take(&mut self.logged_leaderless)
                 .then(|| LogLine::Notable("all groups here have a leader again".to_owned()));
         }
-        if !sight.has_majority() {
+        if !view.has_majority() {
             // The missing majority was logged.
             (self.leaderless, self.logged_leaderless) = (None, true);
             return None;
@@ -415,7 +415,7 @@ impl Reporter {
             return None;
         }
         self.logged_leaderless = true;
-        let (groups, seconds) = (named(&leaderless), LEADERLESS_MAX.as_secs());
+        let (groups, seconds) = (format_groups(&leaderless), LEADERLESS_MAX.as_secs());
         Some(LogLine::Bad(format!(
             "no leader for {seconds} s: {groups}. Most of their replicas are down, or cannot reach each other"
         )))
@@ -423,8 +423,8 @@ impl Reporter {
 }
 
 /// The names of the groups, or only their number if there are many.
-fn named(groups: &[impl Display]) -> String {
-    if groups.len() > NAMED_MAX {
+fn format_groups(groups: &[impl Display]) -> String {
+    if groups.len() > GROUPS_LISTED_MAX {
         return format!("{} groups", groups.len());
     }
     groups.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
@@ -435,65 +435,65 @@ mod tests {
     use super::*;
 
     /// A node that sees two others, and this many groups with leaders in turn.
-    fn sight(groups: u32) -> ClusterView {
-        let peer = |node: u64| (node, Peer { address: format!("host-{node}:1"), silence: None });
+    fn cluster_view(groups: u32) -> ClusterView {
+        let peer = |node: u64| (node, Peer { address: format!("host-{node}:1"), connection_error: None });
         let leaders = (0..groups).map(|group| (GroupId(group), Some(u64::from(group % 3) + 1)));
         ClusterView { peers: [peer(2), peer(3)].into(), leaders: leaders.collect(), ..ClusterView::default() }
     }
 
-    fn without(mut sight: ClusterView, nodes: &[NodeId]) -> ClusterView {
+    fn without(mut view: ClusterView, nodes: &[NodeId]) -> ClusterView {
         for node in nodes {
-            sight.peers.get_mut(node).expect("it is known").silence = Some(Unreached::Refused);
+            view.peers.get_mut(node).expect("it is known").connection_error = Some(Unreached::Refused);
         }
-        sight
+        view
     }
 
-    fn leaderless(mut sight: ClusterView) -> ClusterView {
-        sight.leaders.values_mut().for_each(|leader| *leader = None);
-        sight
+    fn leaderless(mut view: ClusterView) -> ClusterView {
+        view.leaders.values_mut().for_each(|leader| *leader = None);
+        view
     }
 
     /// Everything that is logged while nothing changes for `span`.
-    fn told(reporter: &mut Reporter, now: &mut Instant, sight: &ClusterView, span: Duration) -> Vec<LogLine> {
+    fn collect_logs(reporter: &mut Reporter, now: &mut Instant, view: &ClusterView, span: Duration) -> Vec<LogLine> {
         let end = *now + span;
-        let mut news = Vec::new();
+        let mut lines = Vec::new();
         while *now < end {
             *now += POLL_INTERVAL;
-            news.extend(reporter.note(*now, sight));
+            lines.extend(reporter.detect_changes(*now, view));
         }
-        news
+        lines
     }
 
     const MINUTE: Duration = Duration::from_secs(60);
 
-    fn begun(sight: &ClusterView) -> (Reporter, Instant, Vec<LogLine>) {
+    fn begun(view: &ClusterView) -> (Reporter, Instant, Vec<LogLine>) {
         let mut now = Instant::now();
         let mut reporter = Reporter::new(now, JoinMode::Founds);
-        let news = told(&mut reporter, &mut now, sight, MINUTE);
-        (reporter, now, news)
+        let lines = collect_logs(&mut reporter, &mut now, view, MINUTE);
+        (reporter, now, lines)
     }
 
     #[test]
     fn startup_logs_one_summary_line() {
-        let (_, _, news) = begun(&sight(1_000));
+        let (_, _, lines) = begun(&cluster_view(1_000));
         let all = "the node is up: it reaches 2 of 2 other nodes, and 1000 of 1000 groups here have a leader";
-        assert_eq!(news, [LogLine::Good(all.to_owned())]);
+        assert_eq!(lines, [LogLine::Good(all.to_owned())]);
 
-        let (_, _, news) = begun(&leaderless(without(sight(3), &[2, 3])));
-        let [LogLine::Bad(text)] = &news[..] else { panic!("{news:?}") };
+        let (_, _, lines) = begun(&leaderless(without(cluster_view(3), &[2, 3])));
+        let [LogLine::Bad(text)] = &lines[..] else { panic!("{lines:?}") };
         assert!(
             text.starts_with("the node is up, and reaches none of the others: node 2 at host-2:1: the connection is")
         );
         assert!(text.contains("node 3 at host-3:1") && text.ends_with("0 of 3 groups here have a leader"), "{text}");
 
-        let (_, _, news) = begun(&without(sight(3), &[3]));
-        let [LogLine::Notable(text)] = &news[..] else { panic!("{news:?}") };
+        let (_, _, lines) = begun(&without(cluster_view(3), &[3]));
+        let [LogLine::Notable(text)] = &lines[..] else { panic!("{lines:?}") };
         assert!(
             text.contains("reaches 1 of 2 other nodes, and 3 of 3 groups") && text.contains("node 3 at host-3:1"),
             "{text}"
         );
 
-        let alone = ClusterView { peers: BTreeMap::new(), ..sight(2) };
+        let alone = ClusterView { peers: BTreeMap::new(), ..cluster_view(2) };
         assert!(matches!(&begun(&alone).2[..], [LogLine::Good(text)] if text.contains("0 of 0 other nodes")));
         let elects = leaderless(alone);
         assert!(
@@ -505,75 +505,75 @@ mod tests {
     #[test]
     fn unjoined_node_logs_how_it_joins() {
         let joins = JoinMode::Joins("host-1:1, host-2:1".to_owned());
-        for (way_in, says) in [(JoinMode::Waits, "ctl add-node"), (joins.clone(), "contacting host-1:1, host-2:1")] {
+        for (join_mode, says) in [(JoinMode::Waits, "ctl add-node"), (joins.clone(), "contacting host-1:1, host-2:1")] {
             let mut now = Instant::now();
-            let news = told(&mut Reporter::new(now, way_in), &mut now, &ClusterView::default(), MINUTE);
-            assert!(matches!(&news[..], [LogLine::Notable(text)] if text.contains(says)), "{news:?}");
+            let lines = collect_logs(&mut Reporter::new(now, join_mode), &mut now, &ClusterView::default(), MINUTE);
+            assert!(matches!(&lines[..], [LogLine::Notable(text)] if text.contains(says)), "{lines:?}");
         }
         // The node joins or forms its cluster just after the first check.
-        for way_in in [joins, JoinMode::Founds] {
+        for join_mode in [joins, JoinMode::Founds] {
             let mut now = Instant::now();
-            let mut reporter = Reporter::new(now, way_in);
-            assert_eq!(told(&mut reporter, &mut now, &ClusterView::default(), POLL_INTERVAL), []);
-            let news = told(&mut reporter, &mut now, &sight(3), MINUTE);
+            let mut reporter = Reporter::new(now, join_mode);
+            assert_eq!(collect_logs(&mut reporter, &mut now, &ClusterView::default(), POLL_INTERVAL), []);
+            let lines = collect_logs(&mut reporter, &mut now, &cluster_view(3), MINUTE);
             assert!(
-                matches!(&news[..], [LogLine::Good(text)] if text.contains("it reaches 2 of 2 other nodes")),
-                "{news:?}"
+                matches!(&lines[..], [LogLine::Good(text)] if text.contains("it reaches 2 of 2 other nodes")),
+                "{lines:?}"
             );
         }
     }
 
     #[test]
     fn a_lost_or_returned_node_is_logged_once() {
-        let (mut reporter, mut now, _) = begun(&sight(3));
-        let mut told = |sight: &ClusterView| told(&mut reporter, &mut now, sight, MINUTE);
+        let (mut reporter, mut now, _) = begun(&cluster_view(3));
+        let mut reported = |view: &ClusterView| collect_logs(&mut reporter, &mut now, view, MINUTE);
         let lost = "node 3 at host-3:1 is unreachable: the connection is refused: no node listens there";
-        assert_eq!(told(&without(sight(3), &[3])), [LogLine::Notable(lost.to_owned())]);
+        assert_eq!(reported(&without(cluster_view(3), &[3])), [LogLine::Notable(lost.to_owned())]);
 
-        let news = told(&leaderless(without(sight(3), &[2, 3])));
-        let [LogLine::Notable(lost), LogLine::Bad(gone)] = &news[..] else { panic!("{news:?}") };
+        let lines = reported(&leaderless(without(cluster_view(3), &[2, 3])));
+        let [LogLine::Notable(lost), LogLine::Bad(gone)] = &lines[..] else { panic!("{lines:?}") };
         assert!(lost.starts_with("node 2 at"), "{lost}");
         assert!(gone.contains("1 of 3 nodes are reachable, and 0 of 3 groups here have a leader"), "{gone}");
 
-        let news = told(&sight(3));
+        let lines = reported(&cluster_view(3));
         let again = |node| LogLine::Notable(format!("node {node} at host-{node}:1 is reachable again"));
-        assert_eq!(news[..2], [again(2), again(3)]);
-        assert_eq!(news[2], LogLine::Notable("quorum restored: 3 of 3 nodes are reachable".to_owned()));
+        assert_eq!(lines[..2], [again(2), again(3)]);
+        assert_eq!(lines[2], LogLine::Notable("quorum restored: 3 of 3 nodes are reachable".to_owned()));
         assert_eq!(
-            news[3..],
+            lines[3..],
             [LogLine::Notable("all groups here have a leader again".to_owned())],
             "the leaders are the same"
         );
 
-        let mut more = sight(3);
-        more.peers.insert(4, Peer { address: "host-4:1".to_owned(), silence: Some(Unreached::Silent) });
-        assert_eq!(told(&more), [], "it was added, and has not called");
-        more.peers.get_mut(&4).expect("it is known").silence = None;
-        assert_eq!(told(&more), [LogLine::Good("node 4 at host-4:1 has joined".to_owned())]);
-        assert_eq!(told(&sight(3)), [], "it was removed");
+        let mut more = cluster_view(3);
+        more.peers.insert(4, Peer { address: "host-4:1".to_owned(), connection_error: Some(Unreached::Silent) });
+        assert_eq!(reported(&more), [], "it was added, and has not called");
+        more.peers.get_mut(&4).expect("it is known").connection_error = None;
+        assert_eq!(reported(&more), [LogLine::Good("node 4 at host-4:1 has joined".to_owned())]);
+        assert_eq!(reported(&cluster_view(3)), [], "it was removed");
     }
 
     #[test]
     fn elections_of_many_groups_are_one_line() {
-        let (mut reporter, mut now, _) = begun(&sight(1_000));
-        let mut next = sight(1_000);
+        let (mut reporter, mut now, _) = begun(&cluster_view(1_000));
+        let mut next = cluster_view(1_000);
         // Node 3 transfers its leaderships, a few at a time.
         for group in (0..1_000).filter(|group| group % 3 == 2) {
             next.leaders.insert(GroupId(group), Some(1));
             if group % 100 == 50 {
                 now += POLL_INTERVAL;
-                assert_eq!(reporter.note(now, &next), []);
+                assert_eq!(reporter.detect_changes(now, &next), []);
             }
         }
-        let news = told(&mut reporter, &mut now, &next, MINUTE);
-        assert_eq!(news, [LogLine::Good("new leaders: node 1 leads 333 groups".to_owned())]);
+        let lines = collect_logs(&mut reporter, &mut now, &next, MINUTE);
+        assert_eq!(lines, [LogLine::Good("new leaders: node 1 leads 333 groups".to_owned())]);
         next.leaders.extend([(GroupId(1), Some(3)), (GroupId(2), Some(3)), (GroupId(3), Some(2))]);
-        let news = told(&mut reporter, &mut now, &next, MINUTE);
-        assert_eq!(news, [LogLine::Good("new leaders: node 2 leads g3; node 3 leads g1, g2".to_owned())]);
+        let lines = collect_logs(&mut reporter, &mut now, &next, MINUTE);
+        assert_eq!(lines, [LogLine::Good("new leaders: node 2 leads g3; node 3 leads g1, g2".to_owned())]);
 
         next.leaders.insert(GroupId(7), None);
-        let news = told(&mut reporter, &mut now, &next, MINUTE);
-        assert!(matches!(&news[..], [LogLine::Bad(text)] if text.starts_with("no leader for 5 s: g7.")), "{news:?}");
+        let lines = collect_logs(&mut reporter, &mut now, &next, MINUTE);
+        assert!(matches!(&lines[..], [LogLine::Bad(text)] if text.starts_with("no leader for 5 s: g7.")), "{lines:?}");
     }
 
     #[test]
@@ -581,54 +581,54 @@ mod tests {
         use MemoryState::{Enough, Scarce, Short, Spent};
         let with = |percent: u64, state| {
             let measured = MemoryUse { used_bytes: percent << 22, limit_bytes: 100 << 22 };
-            ClusterView { memory: (measured, state), ..sight(3) }
+            ClusterView { memory: (measured, state), ..cluster_view(3) }
         };
-        let (mut reporter, mut now, _) = begun(&sight(3));
-        let mut told = |percent, state, span| told(&mut reporter, &mut now, &with(percent, state), span);
-        let says = |news: &[LogLine], part: &str| match news {
+        let (mut reporter, mut now, _) = begun(&cluster_view(3));
+        let mut reported = |percent, state, span| collect_logs(&mut reporter, &mut now, &with(percent, state), span);
+        let says = |lines: &[LogLine], part: &str| match lines {
             [LogLine::Notable(text) | LogLine::Bad(text) | LogLine::Good(text)] => {
                 assert!(text.contains(part), "{text}")
             }
-            _ => panic!("{news:?}"),
+            _ => panic!("{lines:?}"),
         };
-        says(&told(72, Scarce, MINUTE), "uses 288 of 400 MiB of memory. From 320 MiB on");
-        assert_eq!(told(64, Enough, MINUTE), [], "it comes and goes");
-        assert_eq!(told(71, Scarce, MINUTE), []);
-        says(&told(81, Short, MINUTE), "memory is low: this node uses 324 of 400 MiB");
-        says(&told(93, Spent, MINUTE), "nobody can join its groups' queues");
-        assert_eq!(told(81, Short, MINUTE * 50), []);
-        says(&told(81, Short, MINUTE * 50), "memory is low");
-        says(&told(10, Enough, MINUTE * 300), "there is enough memory again");
+        says(&reported(72, Scarce, MINUTE), "uses 288 of 400 MiB of memory. From 320 MiB on");
+        assert_eq!(reported(64, Enough, MINUTE), [], "it comes and goes");
+        assert_eq!(reported(71, Scarce, MINUTE), []);
+        says(&reported(81, Short, MINUTE), "memory is low: this node uses 324 of 400 MiB");
+        says(&reported(93, Spent, MINUTE), "nobody can join its groups' queues");
+        assert_eq!(reported(81, Short, MINUTE * 50), []);
+        says(&reported(81, Short, MINUTE * 50), "memory is low");
+        says(&reported(10, Enough, MINUTE * 300), "there is enough memory again");
     }
 
     #[test]
     fn slow_disk_is_logged_once() {
-        let (mut reporter, mut now, _) = begun(&sight(3));
+        let (mut reporter, mut now, _) = begun(&cluster_view(3));
         let mut syncs = (0, Duration::ZERO);
         // Runs checks for this many seconds, with ten syncs per second.
-        let mut told = |millis: u64, seconds: u64| {
-            let mut news = Vec::new();
+        let mut reported = |millis: u64, seconds: u64| {
+            let mut lines = Vec::new();
             for _ in 0..seconds {
                 now += POLL_INTERVAL;
                 syncs = (syncs.0 + 10, syncs.1 + Duration::from_millis(millis) * 10);
-                let disk = Disk { name: "/data/1/log".to_owned(), syncs, under_way: Duration::ZERO };
-                news.extend(reporter.note(now, &ClusterView { disk, ..sight(3) }));
+                let disk = Disk { name: "/data/1/log".to_owned(), syncs, current_sync_time: Duration::ZERO };
+                lines.extend(reporter.detect_changes(now, &ClusterView { disk, ..cluster_view(3) }));
             }
-            news
+            lines
         };
-        assert_eq!(told(2, 60), []);
-        assert_eq!(told(400, 4), [], "it may pass");
-        assert_eq!(told(2, 1), []);
-        let news = told(120, 60);
+        assert_eq!(reported(2, 60), []);
+        assert_eq!(reported(400, 4), [], "it may pass");
+        assert_eq!(reported(2, 1), []);
+        let lines = reported(120, 60);
         assert!(
-            matches!(&news[..], [LogLine::Notable(text)] if text.contains("a sync of /data/1/log takes 120 ms")),
-            "{news:?}"
+            matches!(&lines[..], [LogLine::Notable(text)] if text.contains("a sync of /data/1/log takes 120 ms")),
+            "{lines:?}"
         );
-        assert!(matches!(&told(3, 60)[..], [LogLine::Good(text)] if text.contains("takes 3 ms")));
+        assert!(matches!(&reported(3, 60)[..], [LogLine::Good(text)] if text.contains("takes 3 ms")));
 
         // A disk that does not answer at all.
-        let disk = Disk { name: "/data/1/log".to_owned(), syncs, under_way: Duration::from_secs(7) };
-        let news = self::told(&mut reporter, &mut now, &ClusterView { disk, ..sight(3) }, MINUTE);
-        assert!(matches!(&news[..], [LogLine::Notable(text)] if text.contains("takes 7000 ms")), "{news:?}");
+        let disk = Disk { name: "/data/1/log".to_owned(), syncs, current_sync_time: Duration::from_secs(7) };
+        let lines = self::collect_logs(&mut reporter, &mut now, &ClusterView { disk, ..cluster_view(3) }, MINUTE);
+        assert!(matches!(&lines[..], [LogLine::Notable(text)] if text.contains("takes 7000 ms")), "{lines:?}");
     }
 }

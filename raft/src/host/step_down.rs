@@ -20,13 +20,13 @@ use vestibule_engine::GroupId;
 use vestibule_proto::v1;
 
 /// How long to wait before another attempt to transfer the remaining leaderships.
-const OFFER_INTERVAL: Duration = Duration::from_millis(500);
+const TRANSFER_RETRY_INTERVAL: Duration = Duration::from_millis(500);
 
 /// How often the expiry of the certificate is checked.
 const EXPIRY_CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Whether a node with this status can serve the groups that it leads.
-pub(crate) fn is_fit(report: &v1::StatusResponse) -> bool {
+pub(crate) fn can_lead(report: &v1::StatusResponse) -> bool {
     !report.disk_full && !report.clock_is_wild && !report.certificate_seconds_left.is_some_and(runs_out)
 }
 
@@ -41,26 +41,26 @@ pub(crate) struct StepDown {
 
 impl StepDown {
     /// Whether new connections to this node fail, or soon will.
-    fn is_cut_off(&self) -> bool {
+    fn is_certificate_expiring(&self) -> bool {
         let terms = self.peers.connector().terms();
         terms.is_some_and(|terms| runs_out(seconds_left(terms.own, self.clock.now())))
     }
 
-    async fn until_cut_off(&self) {
-        while !self.is_cut_off() {
+    async fn wait_until_certificate_expiring(&self) {
+        while !self.is_certificate_expiring() {
             tokio::time::sleep(EXPIRY_CHECK_INTERVAL).await;
         }
     }
 
     /// While this node cannot serve, transfers the leadership of every group to a voter that can, if there is one.
     pub(crate) async fn run(self) {
-        let (mut full, mut verdict) = (self.wal.watch_full(), self.clock_watch.follow());
+        let (mut full, mut verdict) = (self.wal.watch_full(), self.clock_watch.subscribe());
         loop {
             // An error means that the log or the clock's check was dropped, and the node with it.
             let gone = tokio::select! {
                 full = full.wait_for(|full| *full) => full.is_err(),
                 wild = verdict.wait_for(|verdict| verdict.is_skewed) => wild.is_err(),
-                () = self.until_cut_off() => false,
+                () = self.wait_until_certificate_expiring() => false,
             };
             if gone {
                 return;
@@ -68,18 +68,18 @@ impl StepDown {
             if *full.borrow() {
                 tracing::error!("the disk is full: rejecting new commands and transferring leaderships");
             }
-            if self.is_cut_off() {
+            if self.is_certificate_expiring() {
                 tracing::error!("this node's certificate has expired, or is about to: leaderships are handed over");
             }
             let mut stuck = BTreeSet::new();
-            while *full.borrow() || verdict.borrow().is_skewed || self.is_cut_off() {
-                let left = offer_all(&self.groups, &self.peers).await;
+            while *full.borrow() || verdict.borrow().is_skewed || self.is_certificate_expiring() {
+                let left = transfer_all_leaderships(&self.groups, &self.peers).await;
                 // Log each group once.
                 for (group, reason) in left.iter().filter(|(group, _)| !stuck.contains(group)) {
                     tracing::warn!(%group, reason, "the leadership cannot be handed over");
                 }
                 stuck = left.into_iter().map(|(group, _)| group).collect();
-                tokio::time::sleep(OFFER_INTERVAL).await;
+                tokio::time::sleep(TRANSFER_RETRY_INTERVAL).await;
             }
             tracing::warn!("this node may lead again");
         }
@@ -88,7 +88,7 @@ impl StepDown {
 
 /// Transfers every leadership to the voter with the longest log among those that can serve and have applied it. Returns
 /// the groups where this failed, with the reason.
-pub(crate) async fn offer_all(groups: &Groups, peers: &Arc<Peers>) -> Vec<(GroupId, String)> {
+pub(crate) async fn transfer_all_leaderships(groups: &Groups, peers: &Arc<Peers>) -> Vec<(GroupId, String)> {
     let led: Vec<_> = groups.all().into_iter().filter(|group| group.is_leader()).collect();
     // Read the groups' progress before asking others: a node that does not answer takes a while, and the groups go on.
     let successors: Vec<_> =
@@ -97,13 +97,13 @@ pub(crate) async fn offer_all(groups: &Groups, peers: &Arc<Peers>) -> Vec<(Group
     let asked = candidates.into_iter().map(|node| async move {
         let status = peers.status(node).await?;
         let applied = status.groups.iter().map(|status| (GroupId(status.group), status.applied_index)).collect();
-        is_fit(&status).then_some((node, applied))
+        can_lead(&status).then_some((node, applied))
     });
     let fit: BTreeMap<NodeId, BTreeMap<GroupId, u64>> = join_all(asked).await.into_iter().flatten().collect();
     let offers = successors.into_iter().map(|(group, next_index, successors)| {
         let can_serve = |successor: &NodeId| {
             let applied = fit.get(successor).and_then(|applied| applied.get(&group.id));
-            applied.is_some_and(|applied| steps::is_close(next_index, *applied))
+            applied.is_some_and(|applied| steps::is_caught_up(next_index, *applied))
         };
         let successor = successors.into_iter().find(can_serve);
         async move {

@@ -34,7 +34,7 @@ const READY_INTERVAL: Duration = Duration::from_millis(20);
 const TRANSFER_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Forms a group for a placement. Refused if the directory here has another placement.
-async fn form_for(
+async fn form_group(
     replicas: &Replicas,
     group: &Group,
     placement: u64,
@@ -47,14 +47,14 @@ async fn form_for(
         let id = group.id;
         return Err(format!("cannot form {id} for placement {placement}: this node's metadata has placement {placed}"));
     }
-    if !replicas.unsettled.may_stand(group) {
+    if !replicas.vote_recovery.may_stand(group) {
         return Err(format!("this node's log tail was truncated: {} may have been formed in the lost part", group.id));
     }
     group.raft.initialize(voters).await.map_err(|error| error.to_string())
 }
 
 /// Takes a step. `Err` says why it was refused.
-pub(crate) async fn take(replicas: &Replicas, id: GroupId, step: Step) -> Result<(), String> {
+pub(crate) async fn execute(replicas: &Replicas, id: GroupId, step: Step) -> Result<(), String> {
     let find = || replicas.groups.get(id).map_err(|status| status.message().to_owned());
     match step {
         Step::Form(form) => {
@@ -64,56 +64,56 @@ pub(crate) async fn take(replicas: &Replicas, id: GroupId, step: Step) -> Result
             // Set this before checking the placement: if the controller sees that this node has a newer placement, it
             // must also see that the node may have formed the group.
             group.begin_forming();
-            let formed = form_for(replicas, &group, form.placement, voters).await;
+            let formed = form_group(replicas, &group, form.placement, voters).await;
             if formed.is_err() {
-                group.end_forming();
+                group.abort_forming();
             }
             formed
         }
-        Step::AddLearner(ask) => {
-            let node = BTreeMap::from([(ask.node, BasicNode::new(ask.address))]);
-            change(&*find()?, ChangeMembers::AddNodes(node), true, seen(ask.seen)?).await
+        Step::AddLearner(request) => {
+            let node = BTreeMap::from([(request.node, BasicNode::new(request.address))]);
+            change_membership(&*find()?, ChangeMembers::AddNodes(node), true, parse_expected_membership(request.seen)?).await
         }
-        Step::SetVoters(ask) => {
-            let voters: BTreeSet<NodeId> = ask.voters.into_iter().collect();
+        Step::SetVoters(request) => {
+            let voters: BTreeSet<NodeId> = request.voters.into_iter().collect();
             let members = match voters.is_empty() {
                 true => ChangeMembers::AddVoterIds(voters),
                 false => ChangeMembers::ReplaceAllVoters(voters),
             };
-            change(&*find()?, members, ask.retain, seen(ask.seen)?).await
+            change_membership(&*find()?, members, request.retain, parse_expected_membership(request.seen)?).await
         }
-        Step::RemoveLearner(ask) => {
-            change(&*find()?, ChangeMembers::RemoveNodes(BTreeSet::from([ask.node])), true, seen(ask.seen)?).await
+        Step::RemoveLearner(request) => {
+            change_membership(&*find()?, ChangeMembers::RemoveNodes(BTreeSet::from([request.node])), true, parse_expected_membership(request.seen)?).await
         }
         Step::TransferTo(node) => transfer_if_ready(&replicas.peers, &*find()?, node).await,
-        Step::Drop(ask) => {
-            let (replicas, seen) = (replicas.clone(), seen(ask.seen)?);
+        Step::Drop(request) => {
+            let (replicas, seen) = (replicas.clone(), parse_expected_membership(request.seen)?);
             // In a separate task: the caller may disconnect, and the removal must not stop half-way.
-            let removed = tokio::spawn(async move { replicas.remove_replica(id, seen, ask.directory_applied).await });
+            let removed = tokio::spawn(async move { replicas.remove_replica(id, seen, request.directory_applied).await });
             removed.await.unwrap_or_else(|error| Err(error.to_string()))
         }
     }
 }
 
-fn seen(membership: Option<v1::LogId>) -> Result<LogId, String> {
+fn parse_expected_membership(membership: Option<v1::LogId>) -> Result<LogId, String> {
     let membership = membership.ok_or("the step has no expected membership")?;
-    convert::log_id_in(membership).map_err(|status| status.message().to_owned())
+    convert::log_id_from_proto(membership).map_err(|status| status.message().to_owned())
 }
 
 /// Has the other voters confirm that this node leads. A leader whose lease has expired, as in a quiescent group, may
 /// not write.
-async fn confirm_lead(group: &Group) -> Result<(), String> {
+async fn confirm_leadership(group: &Group) -> Result<(), String> {
     let confirmed = group.raft.ensure_linearizable(ReadPolicy::ReadIndex).await;
     confirmed.map(drop).map_err(|error| error.to_string())
 }
 
-async fn change(
+async fn change_membership(
     group: &Group,
     members: ChangeMembers<NodeId, BasicNode>,
     retain: bool,
     seen: LogId,
 ) -> Result<(), String> {
-    confirm_lead(group).await?;
+    confirm_leadership(group).await?;
     // A leader that was removed continues until its removal is committed, and openraft accepts no further change from
     // it.
     let metrics = group.raft.metrics().borrow_watched().clone();
@@ -152,7 +152,7 @@ pub(crate) async fn transfer(group: &Group, to: NodeId) -> Result<(), String> {
         tokio::time::sleep(READY_INTERVAL).await;
     }
     let term = metrics.borrow_watched().current_term;
-    group.quiescence.offer(term);
+    group.quiescence.record_transfer(term);
     group.raft.trigger().transfer_leader(to).await.map_err(|error| error.to_string())?;
     let done = async {
         loop {
@@ -172,7 +172,7 @@ pub(crate) async fn transfer(group: &Group, to: NodeId) -> Result<(), String> {
 
 /// Whether a member with this `applied_index` was close behind the leader. A member that has just started may have the
 /// whole log and still be applying it, so it could not serve yet.
-pub(crate) fn is_close(next_index: u64, applied_index: u64) -> bool {
+pub(crate) fn is_caught_up(next_index: u64, applied_index: u64) -> bool {
     applied_index + LAG_MAX >= next_index
 }
 
@@ -183,7 +183,7 @@ pub(crate) async fn transfer_if_ready(peers: &Arc<Peers>, group: &Group, to: Nod
         let next_index = group.state.progress().next_index;
         let status = peers.status(to).await.ok_or_else(|| format!("node {to} gives no answer"))?;
         let applied = status.groups.iter().find(|status| status.group == group.id.0).map(|status| status.applied_index);
-        if !applied.is_some_and(|applied| is_close(next_index, applied)) {
+        if !applied.is_some_and(|applied| is_caught_up(next_index, applied)) {
             return Err(format!("node {to} is still catching up in {}: it cannot take over yet", group.id));
         }
     }
@@ -205,11 +205,11 @@ fn transfer_obstacle(group: &Group, to: NodeId) -> Option<String> {
 /// known to have.
 fn responsive_voters(group: &Group) -> BTreeMap<NodeId, Option<LogId>> {
     let metrics = group.raft.metrics().borrow_watched().clone();
-    let heard = metrics.heartbeat.unwrap_or_default();
+    let received = metrics.heartbeat.unwrap_or_default();
     let is_fresh = |age: Duration| age < Duration::from_secs(1);
-    let all_are_alive = group.quiescence.agreed_ago(Instant::now()).is_some_and(is_fresh);
+    let all_are_alive = group.quiescence.oldest_agreement_age(Instant::now()).is_some_and(is_fresh);
     let is_alive = |node: &NodeId| {
-        all_are_alive || heard.get(node).copied().flatten().is_some_and(|heard| is_fresh(heard.elapsed()))
+        all_are_alive || received.get(node).copied().flatten().is_some_and(|received| is_fresh(received.elapsed()))
     };
     let voters: BTreeSet<NodeId> = metrics.membership_config.membership().voter_ids().collect();
     let followers = metrics.replication.unwrap_or_default().into_iter();
@@ -226,14 +226,14 @@ pub(crate) fn successors(group: &Group) -> Vec<NodeId> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::node::tests::lone_node;
+    use crate::node::tests::start_single_node;
     use crate::types::to_log_id;
     use crate::wal::LogPosition;
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     async fn stale_step_is_rejected() {
         let directory = tempfile::tempdir().expect("a temporary directory");
-        let (node, _data) = lone_node(directory.path()).await;
+        let (node, _data) = start_single_node(directory.path()).await;
         let directory = node.replicas.groups.get(GroupId::DIRECTORY).expect("every node has it");
         let is_led = async {
             while !directory.is_leader() || directory.state.progress().next_index < 2 {
@@ -247,7 +247,7 @@ mod tests {
         node.replicas.start_replica(id).await.expect("it is empty");
         let form = |placement| {
             let voters = [(1, node.config().address.clone())].into();
-            take(&node.replicas, id, Step::Form(v1::Form { voters, placement }))
+            execute(&node.replicas, id, Step::Form(v1::Form { voters, placement }))
         };
         let refused = form(3).await.expect_err("it is for another placement");
         assert!(refused.contains("placement 3"), "{refused}");
@@ -257,8 +257,8 @@ mod tests {
 
         let add = |seen: LogId| {
             let (node_id, address) = (2, "127.0.0.1:1".to_owned());
-            let seen = Some(convert::log_id_out(&seen));
-            take(&node.replicas, GroupId::DIRECTORY, Step::AddLearner(v1::AddLearner { node: node_id, address, seen }))
+            let seen = Some(convert::log_id_to_proto(&seen));
+            execute(&node.replicas, GroupId::DIRECTORY, Step::AddLearner(v1::AddLearner { node: node_id, address, seen }))
         };
         let learners = || {
             let metrics = directory.raft.metrics().borrow_watched().clone();

@@ -49,7 +49,7 @@ impl Transitions {
     }
 
     /// Subscribes to the removal of marks.
-    pub(crate) fn follow(&self) -> watch::Receiver<BTreeSet<GroupId>> {
+    pub(crate) fn subscribe(&self) -> watch::Receiver<BTreeSet<GroupId>> {
         self.0.subscribe()
     }
 }
@@ -74,20 +74,20 @@ mod tests {
     }
 
     #[test]
-    fn followers_are_woken_when_a_mark_is_removed() {
+    fn unmarking_wakes_subscribers() {
         let groups = Transitions::default();
-        let mut follower = groups.follow();
+        let mut subscriber = groups.subscribe();
         assert!(groups.begin(GROUP));
-        assert!(!follower.has_changed().expect("the sender lives"));
+        assert!(!subscriber.has_changed().expect("the sender lives"));
         groups.end(GROUP);
-        assert!(follower.has_changed().expect("the sender lives"));
-        follower.mark_unchanged();
+        assert!(subscriber.has_changed().expect("the sender lives"));
+        subscriber.mark_unchanged();
 
         assert!(groups.begin_if(GROUP, || Err("it is wanted here".to_owned())).is_err());
         assert!(!groups.contains(GROUP));
-        assert!(follower.has_changed().expect("the sender lives"));
-        follower.mark_unchanged();
+        assert!(subscriber.has_changed().expect("the sender lives"));
+        subscriber.mark_unchanged();
         groups.end(GROUP);
-        assert!(!follower.has_changed().expect("the sender lives"), "nothing was there to go");
+        assert!(!subscriber.has_changed().expect("the sender lives"), "nothing was there to go");
     }
 }

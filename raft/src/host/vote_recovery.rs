@@ -34,16 +34,16 @@ use vestibule_cluster::placement::first_voters;
 use vestibule_engine::GroupId;
 
 /// How often to check whether anything is settled.
-const INTERVAL: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// How long this node's Raft may take to save a vote.
 const VOTE_TIMEOUT: Duration = Duration::from_secs(5);
 /// After this time the nodes that have not answered are logged.
-const SILENCE: Duration = Duration::from_secs(10);
+const UNREACHABLE_LOG_DELAY: Duration = Duration::from_secs(10);
 
 /// The groups in which this node may have lost a vote or entries.
-pub(crate) struct Unsettled {
+pub(crate) struct VoteRecovery {
     wal: Wal,
-    cases: Mutex<BTreeMap<GroupId, GroupRecovery>>,
+    recoveries: Mutex<BTreeMap<GroupId, GroupRecovery>>,
 }
 
 /// The recovery progress of one group.
@@ -51,34 +51,34 @@ pub(crate) struct Unsettled {
 struct GroupRecovery {
     is_caught_up: bool,
     /// The entry that the first leader to call in this run had committed, or assumed this node to have.
-    heard: Option<LogId>,
+    target_log_id: Option<LogId>,
     /// The answers of the other voters.
     answers: BTreeMap<NodeId, VoteResponse<TypeConfig>>,
     /// The end of the longest log among all other voters, once all have answered.
-    farthest: Option<Option<LogId>>,
+    longest_log_end: Option<Option<LogId>>,
 }
 
-impl Unsettled {
+impl VoteRecovery {
     /// For a node with this log.
     pub(crate) fn new(wal: Wal) -> Self {
-        Self { wal, cases: Mutex::default() }
+        Self { wal, recoveries: Mutex::default() }
     }
 
-    fn cases(&self) -> MutexGuard<'_, BTreeMap<GroupId, GroupRecovery>> {
-        self.cases.lock().expect("no holder of this lock panics")
+    fn recoveries(&self) -> MutexGuard<'_, BTreeMap<GroupId, GroupRecovery>> {
+        self.recoveries.lock().expect("no holder of this lock panics")
     }
 
     /// Whether anything is unsettled.
-    pub(crate) fn is_any(&self) -> bool {
-        self.wal.is_cut()
+    pub(crate) fn is_recovering(&self) -> bool {
+        self.wal.has_torn_tail()
     }
 
     /// Whether this node may vote for a candidate whose log ends at `last`. Pass the node's own last entry to check
     /// whether it may stand.
     pub(crate) fn may_vote(&self, group: GroupId, last: Option<LogId>) -> bool {
         let reaches =
-            |case: &GroupRecovery| case.is_caught_up || case.farthest.is_some_and(|farthest| last >= farthest);
-        !self.is_any() || self.cases().get(&group).is_some_and(reaches)
+            |case: &GroupRecovery| case.is_caught_up || case.longest_log_end.is_some_and(|farthest| last >= farthest);
+        !self.is_recovering() || self.recoveries().get(&group).is_some_and(reaches)
     }
 
     /// Whether this node may stand for election in a group.
@@ -87,28 +87,28 @@ impl Unsettled {
     }
 
     /// Notes what a leader has committed in its own term.
-    pub(crate) fn hear(&self, group: &Group, request: &AppendEntriesRequest<TypeConfig>) {
-        if !self.is_any() || group.log.vote().is_some_and(|known| request.vote < to_vote(known)) {
+    pub(crate) fn record_append(&self, group: &Group, request: &AppendEntriesRequest<TypeConfig>) {
+        if !self.is_recovering() || group.log.vote().is_some_and(|known| request.vote < to_vote(known)) {
             return;
         }
         if let Some(agreed) = request.leader_commit.filter(|agreed| agreed.leader_id == *request.vote.leader_id()) {
-            let heard = request.prev_log_id.max(Some(agreed));
-            let mut cases = self.cases();
+            let received = request.prev_log_id.max(Some(agreed));
+            let mut cases = self.recoveries();
             let case = cases.entry(group.id).or_default();
-            case.heard = case.heard.or(heard);
+            case.heard = case.heard.or(received);
         }
     }
 
     /// Notes that this node has the same log as the group's leader, all of it committed.
-    pub(crate) fn note_caught_up(&self, group: GroupId) {
-        if self.is_any() {
-            self.cases().entry(group).or_default().is_caught_up = true;
+    pub(crate) fn mark_caught_up(&self, group: GroupId) {
+        if self.is_recovering() {
+            self.recoveries().entry(group).or_default().is_caught_up = true;
         }
     }
 }
 
 /// The answer of a member that does not vote.
-pub(crate) fn refusal(group: &Group) -> VoteResponse<TypeConfig> {
+pub(crate) fn deny_vote(group: &Group) -> VoteResponse<TypeConfig> {
     let vote = group.raft.metrics().borrow_watched().vote;
     VoteResponse { vote, vote_granted: false, last_log_id: group.log.last().map(to_log_id) }
 }
@@ -118,113 +118,113 @@ pub(crate) struct RecoveryContext {
     pub(crate) node: NodeId,
     /// The cluster's founding nodes, according to this node's configuration.
     pub(crate) founders: BTreeSet<NodeId>,
-    pub(crate) unsettled: Arc<Unsettled>,
+    pub(crate) vote_recovery: Arc<VoteRecovery>,
     pub(crate) groups: Arc<Groups>,
     pub(crate) transitions: Arc<Transitions>,
     pub(crate) peers: Arc<Peers>,
 }
 
 /// Runs until all groups have recovered.
-pub(crate) async fn settle(settling: RecoveryContext) {
-    if !settling.unsettled.is_any() {
+pub(crate) async fn run_recovery(context: RecoveryContext) {
+    if !context.vote_recovery.is_recovering() {
         return;
     }
     tracing::warn!(
-        node = settling.node,
+        node = context.node,
         "the log tail was truncated: this node stays out of each group's elections until it has caught up \
          with a leader, or all other voters have responded"
     );
-    look_until_settled(&settling).await;
-    tracing::info!(node = settling.node, "this node has caught up in all its groups, and takes part in elections");
+    poll_until_recovered(&context).await;
+    tracing::info!(node = context.node, "this node has caught up in all its groups, and takes part in elections");
 }
 
-async fn look_until_settled(settling: &RecoveryContext) {
-    let mut complain_at = Instant::now() + SILENCE;
+async fn poll_until_recovered(context: &RecoveryContext) {
+    let mut complain_at = Instant::now() + UNREACHABLE_LOG_DELAY;
     loop {
-        let groups = settling.groups.all();
-        let silent = join_all(groups.iter().map(|group| look(settling, group))).await;
+        let groups = context.groups.all();
+        let silent = join_all(groups.iter().map(|group| poll_group(context, group))).await;
         let silent: BTreeSet<NodeId> = silent.into_iter().flatten().collect();
-        if silent.is_empty() && is_complete(settling) {
+        if silent.is_empty() && is_complete(context) {
             break;
         }
         if Instant::now() >= complain_at && !silent.is_empty() {
-            complain_at = Instant::now() + 30 * SILENCE;
+            complain_at = Instant::now() + 30 * UNREACHABLE_LOG_DELAY;
             tracing::error!(
-                node = settling.node,
+                node = context.node,
                 silent = silent.iter().map(NodeId::to_string).collect::<Vec<_>>().join(","),
                 "this node's log tail was truncated, and these nodes are unreachable: leaderless groups may have \
                  to wait for them. Start them; if one is permanently lost, stop this node and run \
                  `vestibule ctl accept-data` on its directory"
             );
         }
-        tokio::time::sleep(INTERVAL).await;
+        tokio::time::sleep(POLL_INTERVAL).await;
     }
-    settling.unsettled.wal.note_settled();
+    context.vote_recovery.wal.mark_recovered();
     // Twice, because a group may have been started meanwhile.
     for _ in 0..2 {
-        settling.groups.all().iter().for_each(|group| group.raft.runtime_config().elect(true));
-        tokio::time::sleep(INTERVAL).await;
+        context.groups.all().iter().for_each(|group| group.raft.runtime_config().elect(true));
+        tokio::time::sleep(POLL_INTERVAL).await;
     }
 }
 
 /// Whether all groups that are placed here have started and caught up.
-fn is_complete(settling: &RecoveryContext) -> bool {
-    let Ok(directory) = settling.groups.get(GroupId::DIRECTORY) else { return false };
+fn is_complete(context: &RecoveryContext) -> bool {
+    let Ok(directory) = context.groups.get(GroupId::DIRECTORY) else { return false };
     let desired = read_desired_placement(&directory.state);
-    let wanted = desired.placements.keys().copied().filter(|group| desired.wants(*group, settling.node));
-    let here = settling.groups.all().into_iter().map(|group| group.id);
-    let cases = settling.unsettled.cases();
+    let wanted = desired.placements.keys().copied().filter(|group| desired.is_placed_on(*group, context.node));
+    let here = context.groups.all().into_iter().map(|group| group.id);
+    let cases = context.vote_recovery.recoveries();
     let is_caught_up = |group: GroupId| cases.get(&group).is_some_and(|case| case.is_caught_up);
-    !settling.transitions.is_busy() && wanted.chain(here).all(is_caught_up)
+    !context.transitions.is_busy() && wanted.chain(here).all(is_caught_up)
 }
 
 /// Checks whether a group is settled, and asks the voters that have not answered yet. Returns those that still have
 /// not.
-async fn look(settling: &RecoveryContext, group: &Group) -> BTreeSet<NodeId> {
+async fn poll_group(context: &RecoveryContext, group: &Group) -> BTreeSet<NodeId> {
     let applied = group.state.applied().0;
     let vote = group.raft.metrics().borrow_watched().vote;
     let leads = group.is_leader() && applied.is_some_and(|applied| applied.leader_id == *vote.leader_id());
     let (is_caught_up, farthest) = {
-        let mut cases = settling.unsettled.cases();
+        let mut cases = context.vote_recovery.recoveries();
         let case = cases.entry(group.id).or_default();
         case.is_caught_up |= leads || case.heard.is_some() && applied >= case.heard;
         (case.is_caught_up, case.farthest)
     };
-    group.raft.runtime_config().elect(settling.unsettled.may_stand(group));
+    group.raft.runtime_config().elect(context.vote_recovery.may_stand(group));
     if is_caught_up || farthest.is_some() {
         return BTreeSet::new();
     }
-    let Some(others) = others(settling, group) else { return BTreeSet::new() };
+    let Some(others) = other_voters(context, group) else { return BTreeSet::new() };
     let known: BTreeSet<NodeId> =
-        settling.unsettled.cases().entry(group.id).or_default().answers.keys().copied().collect();
+        context.vote_recovery.recoveries().entry(group.id).or_default().answers.keys().copied().collect();
     let question = VoteRequest { vote, last_log_id: group.log.last().map(to_log_id), leadership_transfer: false };
-    let ask = async |node: NodeId| Some((node, settling.peers.ask_position(group.id, node, &question).await?));
-    let asked = others.difference(&known).map(|node| ask(*node));
+    let request = async |node: NodeId| Some((node, context.peers.query_vote_and_log_end(group.id, node, &question).await?));
+    let asked = others.difference(&known).map(|node| request(*node));
     let answers = join_all(asked).await.into_iter().flatten();
     let answers = {
-        let mut cases = settling.unsettled.cases();
+        let mut cases = context.vote_recovery.recoveries();
         let case = cases.entry(group.id).or_default();
         case.answers.extend(answers);
         case.answers.clone()
     };
     let silent: BTreeSet<NodeId> = others.into_iter().filter(|node| !answers.contains_key(node)).collect();
-    if silent.is_empty() && take_over_vote(group, answers.values()).await {
+    if silent.is_empty() && adopt_highest_vote(group, answers.values()).await {
         let farthest = answers.values().filter_map(|answer| answer.last_log_id).max();
-        settling.unsettled.cases().entry(group.id).or_default().farthest = Some(farthest);
+        context.vote_recovery.recoveries().entry(group.id).or_default().farthest = Some(farthest);
     }
     silent
 }
 
 /// The other voters of a group; `None` while they are not known.
-fn others(settling: &RecoveryContext, group: &Group) -> Option<BTreeSet<NodeId>> {
+fn other_voters(context: &RecoveryContext, group: &Group) -> Option<BTreeSet<NodeId>> {
     let metrics = group.raft.metrics().borrow_watched().clone();
     let mut voters: BTreeSet<NodeId> = metrics.membership_config.membership().voter_ids().collect();
     if voters.is_empty() {
         // The group was being formed, so its log does not name them yet.
         voters = match group.id {
-            GroupId::DIRECTORY => first_voters(group.id, &settling.founders),
+            GroupId::DIRECTORY => first_voters(group.id, &context.founders),
             id => {
-                let directory = settling.groups.get(GroupId::DIRECTORY).ok()?;
+                let directory = context.groups.get(GroupId::DIRECTORY).ok()?;
                 let desired = read_desired_placement(&directory.state);
                 desired.placements.get(&id)?.voters.iter().map(|voter| voter.0).collect()
             }
@@ -236,7 +236,7 @@ fn others(settling: &RecoveryContext, group: &Group) -> Option<BTreeSet<NodeId>>
 }
 
 /// Has this node's Raft grant the highest of these votes. Returns whether that was saved.
-async fn take_over_vote(group: &Group, answers: impl Iterator<Item = &VoteResponse<TypeConfig>>) -> bool {
+async fn adopt_highest_vote(group: &Group, answers: impl Iterator<Item = &VoteResponse<TypeConfig>>) -> bool {
     let highest = answers.map(|answer| answer.vote).reduce(|one, other| if other > one { other } else { one });
     let Some(highest) = highest else { return true };
     // An uncommitted vote is enough: its candidate is still accepted as leader.

@@ -2,7 +2,7 @@
 
 use crate::config::NodeConfig;
 use crate::group::Groups;
-use crate::host::vote_recovery::Unsettled;
+use crate::host::vote_recovery::VoteRecovery;
 use crate::types::NodeId;
 use openraft::impls::BasicNode;
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,7 +12,7 @@ use vestibule_engine::GroupId;
 
 /// Forms the directory of a new cluster. Its first voter does so at once, the others only if the first does not. The
 /// controller forms all other groups.
-pub(super) async fn form_directory(config: NodeConfig, groups: Arc<Groups>, unsettled: Arc<Unsettled>) {
+pub(super) async fn form_directory(config: NodeConfig, groups: Arc<Groups>, unsettled: Arc<VoteRecovery>) {
     let members: BTreeSet<NodeId> = config.peers.keys().copied().collect();
     let voters = first_voters(GroupId::DIRECTORY, &members);
     let Some(rank) = voters.iter().position(|node| *node == config.id) else { return };

@@ -14,14 +14,14 @@ use tonic::transport::server::{Connected, TcpConnectInfo};
 /// The connections that arrive.
 pub(super) type Incoming = BoxStream<'static, io::Result<Connection>>;
 
-pub(super) fn erased<I, S>(incoming: I) -> Incoming
+pub(super) fn erase_type<I, S>(incoming: I) -> Incoming
 where
     I: Stream<Item = io::Result<S>> + Send + 'static,
     S: AsyncRead + AsyncWrite + Connected + Unpin + Send + 'static,
 {
     let erase = |io: S| {
         let ends = (&io.connect_info() as &dyn Any).downcast_ref().cloned();
-        Connection { io: Box::pin(io), ends: ends.unwrap_or(TcpConnectInfo { local_addr: None, remote_addr: None }) }
+        Connection { io: Box::pin(io), connect_info: ends.unwrap_or(TcpConnectInfo { local_addr: None, remote_addr: None }) }
     };
     incoming.map_ok(erase).boxed()
 }
@@ -33,14 +33,14 @@ impl<T: AsyncRead + AsyncWrite + Send> Io for T {}
 pub(super) struct Connection {
     io: Pin<Box<dyn Io>>,
     /// The socket addresses; empty unless this is a TCP connection.
-    ends: TcpConnectInfo,
+    connect_info: TcpConnectInfo,
 }
 
 impl Connected for Connection {
     type ConnectInfo = TcpConnectInfo;
 
     fn connect_info(&self) -> TcpConnectInfo {
-        self.ends.clone()
+        self.connect_info.clone()
     }
 }
 

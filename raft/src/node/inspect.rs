@@ -45,7 +45,7 @@ impl Node {
 
     /// Whether the log tail was truncated and the node has not recovered yet.
     pub fn is_in_doubt(&self) -> bool {
-        self.replicas.unsettled.is_any()
+        self.replicas.vote_recovery.is_recovering()
     }
 
     /// The number of the log's last frame on disk.
@@ -55,7 +55,7 @@ impl Node {
 
     /// The number of the last frame that this node knows of another node's log.
     pub fn frames_known_of(&self, node: NodeId) -> Option<u64> {
-        self.replicas.wal.seen().borrow().get(&node).map(|seen| seen.frames)
+        self.replicas.wal.peer_positions().borrow().get(&node).map(|seen| seen.frames)
     }
 
     /// The state of a group with a replica here.

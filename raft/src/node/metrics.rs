@@ -8,8 +8,8 @@ use crate::group::{Group, Groups};
 use crate::host::access_service::STALENESS_MAX;
 use crate::host::desired_placement::read_desired_placement;
 use crate::host::memory_watch::MemoryWatch;
-use crate::host::reporter::LOST_AFTER;
-use crate::instruments::{Instruments, RESULTS};
+use crate::host::reporter::UNREACHABLE_AFTER;
+use crate::instruments::{Instruments, PROPOSAL_RESULTS};
 use crate::peers::Peers;
 use crate::peers::clock_watch::ClockWatch;
 use crate::wal::Wal;
@@ -33,7 +33,7 @@ use vestibule_sync::distribution::Distribution;
 #[derive(Clone)]
 pub struct NodeMetrics {
     registry: Arc<Registry>,
-    parts: Arc<MetricSources>,
+    sources: Arc<MetricSources>,
 }
 
 /// The parts of the node that the metrics are read from.
@@ -46,7 +46,7 @@ pub(crate) struct MetricSources {
     pub(crate) instruments: Arc<Instruments>,
     pub(crate) memory: Arc<MemoryWatch>,
     /// How long a leader may be silent before it counts as gone.
-    pub(crate) silence_max: Duration,
+    pub(crate) leader_timeout: Duration,
 }
 
 impl fmt::Debug for MetricSources {
@@ -56,12 +56,12 @@ impl fmt::Debug for MetricSources {
 }
 
 impl NodeMetrics {
-    pub(crate) fn new(parts: MetricSources, certificates: CertificateMetrics) -> Self {
-        let parts = Arc::new(parts);
+    pub(crate) fn new(sources: MetricSources, certificates: CertificateMetrics) -> Self {
+        let sources = Arc::new(sources);
         let mut registry = Registry::with_prefix("vestibule_node");
-        registry.register_collector(Box::new(parts.clone()));
+        registry.register_collector(Box::new(sources.clone()));
         registry.register_collector(Box::new(certificates));
-        Self { registry: Arc::new(registry), parts }
+        Self { registry: Arc::new(registry), sources }
     }
 
     /// All metrics in Prometheus' text format.
@@ -78,14 +78,14 @@ impl NodeMetrics {
 
     /// Why the node cannot serve all of its groups, if it cannot.
     pub fn not_ready(&self) -> Option<String> {
-        let waiting = self.parts.instruments.groups_waiting.load(Ordering::Relaxed);
+        let waiting = self.sources.instruments.groups_waiting.load(Ordering::Relaxed);
         if waiting > 0 {
             return Some(format!("{waiting} groups wait for a peer's checkpoint"));
         }
-        let groups = self.parts.groups.all();
-        let leaderless = groups.iter().filter(|group| !group.has_leader(self.parts.silence_max)).count();
+        let groups = self.sources.groups.all();
+        let leaderless = groups.iter().filter(|group| !group.has_leader(self.sources.leader_timeout)).count();
         if leaderless > 0 {
-            let silent = self.parts.silent_peers();
+            let silent = self.sources.unreachable_peers();
             let why = if silent.is_empty() { "elections are under way".to_owned() } else { silent.join("; ") };
             return Some(format!(
                 "{leaderless} of {} groups here have no leader that is reachable: {why}",
@@ -97,7 +97,7 @@ impl NodeMetrics {
 
     /// Describes data that this node should have but that is in neither its log nor its checkpoints, if any.
     pub fn missing(&self) -> Option<String> {
-        self.not_ready().or_else(|| self.parts.missing())
+        self.not_ready().or_else(|| self.sources.missing())
     }
 }
 
@@ -133,7 +133,7 @@ impl Scrape<'_> {
         self.histogram(name, help, None, values, 1.0)
     }
 
-    fn times(&mut self, name: &str, help: &str, values: &Distribution) -> fmt::Result {
+    fn duration_histogram(&mut self, name: &str, help: &str, values: &Distribution) -> fmt::Result {
         self.histogram(name, help, Some(&Unit::Seconds), values, 1e-6)
     }
 
@@ -178,11 +178,11 @@ impl Collector for MetricSources {
 
 impl MetricSources {
     /// The other nodes that are silent, and why.
-    fn silent_peers(&self) -> Vec<String> {
+    fn unreachable_peers(&self) -> Vec<String> {
         let roster = self.peers.roster();
-        let others = roster.present().into_iter().filter(|(node, _)| *node != roster.own());
+        let others = roster.members().into_iter().filter(|(node, _)| *node != roster.own_id());
         let silent = others.filter_map(|(node, known)| {
-            let why = self.peers.contacts.silence(node, LOST_AFTER)?;
+            let why = self.peers.contacts.unreachable_reason(node, UNREACHABLE_AFTER)?;
             Some(format!("node {node} at {} is unreachable: {why}", known.address))
         });
         silent.collect()
@@ -190,8 +190,8 @@ impl MetricSources {
 
     fn encode_log(&self, scrape: &mut Scrape<'_>) -> fmt::Result {
         let stats = self.wal.stats();
-        scrape.times("log_append", "Time from a log append until it is synced", &self.instruments.append)?;
-        scrape.times("log_sync", "Duration of one log sync", &self.wal.instruments().sync)?;
+        scrape.duration_histogram("log_append", "Time from a log append until it is synced", &self.instruments.append)?;
+        scrape.duration_histogram("log_sync", "Duration of one log sync", &self.wal.instruments().sync)?;
         scrape.distribution("log_sync_records", "Records in one sync", &self.wal.instruments().records)?;
         scrape.counter("log_written_bytes", "Bytes written to the log", stats.bytes)?;
         scrape.gauge("log_segments", "Segment files of the log", signed(self.wal.oldest_segment_holders().0 as u64))?;
@@ -210,27 +210,27 @@ impl MetricSources {
         let instruments = &self.instruments;
         let count = |counter: &AtomicU64| counter.load(Ordering::Relaxed);
         scrape.distribution("batch_commands", "Commands in one entry", &instruments.batch_commands)?;
-        let proposals = RESULTS.into_iter().zip(&instruments.proposals);
+        let proposals = PROPOSAL_RESULTS.into_iter().zip(&instruments.proposals);
         let proposals: Vec<_> = proposals.map(|(result, counter)| ([("result", result)], count(counter))).collect();
         scrape.counters("proposals", "Commands proposed on this node, by result", &proposals)?;
-        scrape.times("apply", "Time to apply one entry", &instruments.apply)?;
-        scrape.times(
+        scrape.duration_histogram("apply", "Time to apply one entry", &instruments.apply)?;
+        scrape.duration_histogram(
             "checkpoint_write",
             "Time to write a batch of rows to the checkpoints",
             &instruments.checkpoint_write,
         )?;
-        scrape.times("checkpoint_flush", "Time to flush the checkpoints", &instruments.checkpoint_flush)?;
+        scrape.duration_histogram("checkpoint_flush", "Time to flush the checkpoints", &instruments.checkpoint_flush)?;
         let help = "Whether no checkpoint can be written, because the disk was full or a row was damaged";
-        scrape.gauge("checkpoints_out", help, i64::from(self.checkpoints.progress().is_without_store()))?;
+        scrape.gauge("checkpoints_out", help, i64::from(self.checkpoints.progress().is_in_outage()))?;
         let queue_len = signed(self.checkpoints.queue_len() as u64);
         scrape.gauge("checkpoint_queue_requests", "Requests that wait for the checkpointer", queue_len)?;
-        let pulse = self.checkpoints.progress();
-        scrape.times("checkpoint_wait", "Time that a request waits in the checkpointer's queue", &pulse.waits)?;
+        let progress = self.checkpoints.progress();
+        scrape.duration_histogram("checkpoint_wait", "Time that a request waits in the checkpointer's queue", &progress.waits)?;
         let help = "The longest that a request has waited for the checkpointer, in milliseconds";
-        let longest = i64::try_from(pulse.longest_wait().as_millis()).unwrap_or(i64::MAX);
+        let longest = i64::try_from(progress.longest_wait().as_millis()).unwrap_or(i64::MAX);
         scrape.gauge("checkpoint_wait_longest_milliseconds", help, longest)?;
-        scrape.times("snapshot_send", "Time to send a snapshot", &instruments.snapshot_send)?;
-        scrape.times("snapshot_receive", "Time to receive and install a snapshot", &instruments.snapshot_receive)?;
+        scrape.duration_histogram("snapshot_send", "Time to send a snapshot", &instruments.snapshot_send)?;
+        scrape.duration_histogram("snapshot_receive", "Time to receive and install a snapshot", &instruments.snapshot_receive)?;
         scrape.counter("snapshots_failed", "Failed snapshot transfers", count(&instruments.snapshots_failed))?;
         let cut_off = count(&instruments.watches_cut_off);
         scrape.counter("watches_cut_off", "Event watchers disconnected for being too slow", cut_off)?;
@@ -239,7 +239,7 @@ impl MetricSources {
         scrape.counter("requests_forwarded", help, forwarded)?;
         let remade = count(&instruments.checkpoints_remade);
         scrape.counter("checkpoints_remade", "Damaged checkpoints that were rebuilt", remade)?;
-        let clock = self.clock_watch.verdict();
+        let clock = self.clock_watch.skew_status();
         let help = "Clock offset from the cluster median, in milliseconds";
         scrape.gauge("clock_ahead_milliseconds", help, clock.ahead_ms)?;
         scrape.gauge("clock_off", "Whether the clock is too far off to be used", i64::from(clock.is_skewed))?;
@@ -264,7 +264,7 @@ impl MetricSources {
             return Some("this node has no replica of the metadata group yet".to_owned());
         };
         let desired = read_desired_placement(&directory.state);
-        let wanted = desired.placements.keys().filter(|group| desired.wants(**group, directory.node));
+        let wanted = desired.placements.keys().filter(|group| desired.is_placed_on(**group, directory.node));
         if let Some(group) = wanted.into_iter().find(|group| self.groups.get(**group).is_err()) {
             return Some(format!("{group} is placed on this node, but has no replica here yet"));
         }
@@ -291,7 +291,7 @@ impl MetricSources {
         let help = "Entries that are not purged from the log";
         scrape.gauges("group_log_entries", help, each(|group| group.log_entries))?;
         let help = "Whether the group is quiescent, so that it needs neither a timer nor heartbeats of its own";
-        scrape.gauges("group_rests", help, each(|group| group.rests))?;
+        scrape.gauges("group_rests", help, each(|group| group.quiescent))?;
         scrape.gauges("group_queue_commands", "Commands that wait for the proposer", each(|group| group.queue))?;
         let replication = groups.iter().flat_map(|group| {
             let labels = |peer: u64| [("group", u64::from(group.id)), ("peer", peer)];
@@ -307,7 +307,7 @@ impl MetricSources {
         let next_log = metrics.last_log_index.map_or(0, |last| last + 1);
         let next_purged = metrics.purged.map_or(0, |purged| purged.index + 1);
         let replication = metrics.replication.into_iter().flatten();
-        let leader = group.confirmed_leader(self.silence_max);
+        let leader = group.confirmed_leader(self.leader_timeout);
         GroupStats {
             id: group.id.0,
             leader: signed(leader.unwrap_or(0)),
@@ -317,7 +317,7 @@ impl MetricSources {
             apply_lag: lag(next_log, next_applied),
             checkpoint_lag: lag(next_applied, self.checkpoints.saved_next_index(group.id)),
             log_entries: lag(next_log, next_purged),
-            rests: i64::from(group.is_quiescent(Instant::now())),
+            quiescent: i64::from(group.is_quiescent(Instant::now())),
             queue: signed(group.queue_len() as u64),
             replication: replication
                 .filter(|(peer, _)| leader == Some(group.node) && *peer != group.node)
@@ -337,7 +337,7 @@ struct GroupStats {
     apply_lag: i64,
     checkpoint_lag: i64,
     log_entries: i64,
-    rests: i64,
+    quiescent: i64,
     queue: i64,
     replication: Vec<(u64, i64)>,
 }

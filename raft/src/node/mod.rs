@@ -13,27 +13,27 @@ pub use crate::config::{Bounds, NodeConfig, NodeOptions, NodeSeams, StartError, 
 use crate::controller::{Controller, Settings};
 use crate::group::Groups;
 use crate::group::Shared;
-use crate::host::access_service::{AccessService, ControllerNotes};
+use crate::host::access_service::{AccessService, ControllerStatus};
 use crate::host::clients::Clients;
-use crate::host::compaction::run_compaction;
+use crate::host::compaction::run_memory_compaction;
 use crate::host::consensus_service::ConsensusService;
 use crate::host::forwarding::Forwarding;
 use crate::host::heartbeats::Heartbeats;
-use crate::host::log_retention::keep_log_short;
+use crate::host::log_retention::run_log_retention;
 use crate::host::memory_watch::MemoryWatch;
 use crate::host::replicas::Replicas;
 use crate::host::reporter::{self, JoinMode, ReporterContext};
 use crate::host::step_down::{self, StepDown};
-use crate::host::vote_recovery::{self, RecoveryContext, Unsettled};
+use crate::host::vote_recovery::{self, RecoveryContext, VoteRecovery};
 use crate::instruments::{Instruments, TimedStore};
 use crate::node::formation::form_directory;
-use crate::node::incoming::{Incoming, erased};
+use crate::node::incoming::{Incoming, erase_type};
 use crate::node::metrics::{MetricSources, NodeMetrics};
 use crate::node::registration::register;
 use crate::peers::Peers;
 use crate::peers::clock_watch::ClockWatch;
-use crate::peers::guard::Guard;
-use crate::peers::rollback::Ages;
+use crate::peers::guard::CertificateGuard;
+use crate::peers::rollback::RollbackDetector;
 use crate::peers::roster::Roster;
 use crate::seams::Connector;
 use crate::seams::{CALLS_GIVEN_UP_MAX, CONNECTION_WINDOW_LEN, STREAM_WINDOW_LEN};
@@ -117,11 +117,11 @@ impl Node {
         I: Stream<Item = io::Result<S>> + Send + 'static,
         S: AsyncRead + AsyncWrite + Connected + Unpin + Send + 'static,
     {
-        Self::boxed(options, config, seams, erased(incoming)).await
+        Self::start_boxed(options, config, seams, erase_type(incoming)).await
     }
 
     /// An `async fn` is compiled in the crate that awaits it. Boxing the future compiles it once, in this crate.
-    fn boxed(
+    fn start_boxed(
         options: NodeOptions,
         config: NodeConfig,
         seams: NodeSeams,
@@ -154,15 +154,15 @@ impl Node {
         roster.record_address(config.id, &config.address);
         // Shorter than the time until an election, which is the lease and the wait after it.
         let deadline = config.timing.election_max.mul_f64(0.8);
-        let ages = Arc::new(Ages::new(roster.clone(), wal.clone(), seams.clock.now()));
+        let ages = Arc::new(RollbackDetector::new(roster.clone(), wal.clone(), seams.clock.now()));
         let connector = seams.connector.clone();
         let peers = Peers::new(&config.cluster, &config.address, roster.clone(), ages, connector, deadline)
             .map_err(|error| StartError::Config(error.to_string()))?;
-        let peers = Arc::new(peers.measured(instruments.clone()).following(program_level));
-        let (stop, follower) = stop::switch();
+        let peers = Arc::new(peers.with_instruments(instruments.clone()).with_program_level(program_level));
+        let (stop, follower) = stop::channel();
         let (fail, failed) = watch::channel(None);
         let shared = Shared {
-            crowds: Default::default(),
+            busy_groups: Default::default(),
             node: config.id,
             proposals: config.proposals,
             timing: config.timing,
@@ -175,7 +175,7 @@ impl Node {
             program_level,
             snapshot_entries: config.snapshot_entries,
             raft_config,
-            unsettled: Arc::new(Unsettled::new(wal.clone())),
+            vote_recovery: Arc::new(VoteRecovery::new(wal.clone())),
             wal,
             checkpoints,
             peers,
@@ -198,7 +198,7 @@ impl Node {
             }
             return Err(error);
         }
-        let server = start_parts(&config, &replicas, &options, seams.connector, incoming);
+        let server = spawn_tasks(&config, &replicas, &options, seams.connector, incoming);
         Ok(Self { config, replicas, stop, failed, server: Mutex::new(Some(server)), recovery })
     }
 
@@ -216,10 +216,10 @@ impl Node {
     pub fn metrics(&self) -> NodeMetrics {
         let Replicas { wal, checkpoints, peers, groups, shared, memory, .. } = self.replicas.clone();
         let Shared { timing, clock, clock_watch, instruments, .. } = shared;
-        let silence_max = timing.silence_max();
+        let silence_max = timing.leader_timeout();
         let certificates = CertificateMetrics::new(clock);
         certificates.add("own", peers.connector().clone());
-        let parts = MetricSources { wal, checkpoints, peers, groups, clock_watch, instruments, memory, silence_max };
+        let parts = MetricSources { wal, checkpoints, peers, groups, clock_watch, instruments, memory, leader_timeout: silence_max };
         NodeMetrics::new(parts, certificates)
     }
 
@@ -245,7 +245,7 @@ impl Node {
             biased;
             reason = self.replicas.wal.failed() => reason,
             reason = self.replicas.checkpoints.failed() => reason,
-            reason = self.replicas.shared.roster.shut_out() => reason,
+            reason = self.replicas.shared.roster.expelled() => reason,
             reason = a_group => reason,
         }
     }
@@ -253,7 +253,7 @@ impl Node {
     /// Transfers the node's leaderships, stops answering, writes all changes and closes the files.
     pub async fn shutdown(&self) -> io::Result<()> {
         // If this takes too long, the others notice by themselves a little later.
-        match tokio::time::timeout(HAND_OVER_TIMEOUT, step_down::offer_all(&self.replicas.groups, &self.replicas.peers))
+        match tokio::time::timeout(HAND_OVER_TIMEOUT, step_down::transfer_all_leaderships(&self.replicas.groups, &self.replicas.peers))
             .await
         {
             Ok(left) => left.iter().for_each(|(group, reason)| {
@@ -276,14 +276,14 @@ impl Node {
 }
 
 /// Starts the background tasks. Returns the gRPC server's task.
-fn start_parts(
+fn spawn_tasks(
     config: &NodeConfig,
     replicas: &Replicas,
     options: &NodeOptions,
     connector: Arc<dyn Connector>,
     incoming: Incoming,
 ) -> Server {
-    let Replicas { wal, checkpoints, peers, unsettled, groups, transitions, shared, memory, stop, fail, .. } =
+    let Replicas { wal, checkpoints, peers, vote_recovery: unsettled, groups, transitions, shared, memory, stop, fail, .. } =
         replicas.clone();
     let Shared { node, timing, clock, clock_watch, instruments, .. } = shared;
     let founders: BTreeSet<NodeId> = config.peers.keys().copied().collect();
@@ -302,52 +302,52 @@ fn start_parts(
         peers: peers.clone(),
         clock: clock.clone(),
         clock_watch: clock_watch.clone(),
-        unsettled: unsettled.clone(),
+        vote_recovery: unsettled.clone(),
         memory: memory.clone(),
-        answers: Mutex::default(),
+        sent_responses: Mutex::default(),
     });
     let settings = Settings {
         node,
         founders: founders.clone(),
         group_count: config.groups,
         showtime_timeout: config.showtime_patience,
-        calm: options.calm,
+        freeze_window: options.calm,
     };
     let (controller, notes) = Controller::new(settings, groups.clone(), peers.clone(), clock.clone(), cluster.clone());
     let server = serve(config, replicas, options, heartbeats.clone(), notes, incoming);
 
     let run = |name, task: BoxFuture<'static, ()>| supervise(fail.clone(), name, task);
     run("clock monitor", clock_watch.clone().run(peers.clone(), clock.clone(), stop.clone()).boxed());
-    let settling = RecoveryContext {
+    let recovery_context = RecoveryContext {
         node,
         founders,
-        unsettled: unsettled.clone(),
+        vote_recovery: unsettled.clone(),
         groups: groups.clone(),
         transitions,
         peers: peers.clone(),
     };
-    run("vote recovery", stop.clone().bound(vote_recovery::settle(settling)).boxed());
-    run("idle frame writer", peers.ages().clone().count(stop.clone()).boxed());
-    run("metadata watcher", replicas.clone().follow_directory().boxed());
+    run("vote recovery", stop.clone().run_until_stopped(vote_recovery::run_recovery(recovery_context)).boxed());
+    run("idle frame writer", peers.rollback_detector().clone().write_idle_frames(stop.clone()).boxed());
+    run("metadata watcher", replicas.clone().watch_directory().boxed());
     let formation = form_directory(config.clone(), groups.clone(), unsettled);
-    run("metadata group bootstrap", stop.clone().bound(formation).boxed());
-    run("registration", stop.clone().bound(register(config.clone(), peers.clone(), cluster)).boxed());
-    run("tidying", stop.clone().bound(run_compaction(groups.clone(), clock.clone(), options.pack_after)).boxed());
+    run("metadata group bootstrap", stop.clone().run_until_stopped(formation).boxed());
+    run("registration", stop.clone().run_until_stopped(register(config.clone(), peers.clone(), cluster)).boxed());
+    run("tidying", stop.clone().run_until_stopped(run_memory_compaction(groups.clone(), clock.clone(), options.pack_after)).boxed());
     let step_down = StepDown { wal: wal.clone(), clock, clock_watch, groups: groups.clone(), peers: peers.clone() };
-    run("step-down", stop.clone().bound(step_down.run()).boxed());
-    run("controller", stop.clone().bound(controller.run()).boxed());
+    run("step-down", stop.clone().run_until_stopped(step_down.run()).boxed());
+    run("controller", stop.clone().run_until_stopped(controller.run()).boxed());
     let retention =
-        keep_log_short(config.segments_max, wal.clone(), groups.clone(), checkpoints, peers.clone(), stop.clone());
+        run_log_retention(config.segments_max, wal.clone(), groups.clone(), checkpoints, peers.clone(), stop.clone());
     run("log retention", retention.boxed());
-    run("heartbeats", stop.clone().bound(async move { heartbeats.run().await }).boxed());
+    run("heartbeats", stop.clone().run_until_stopped(async move { heartbeats.run().await }).boxed());
     let way_in = match (config.peers.is_empty(), config.join.is_empty()) {
         (false, _) => JoinMode::Founds,
         (true, false) => JoinMode::Joins(config.join.join(", ")),
         (true, true) => JoinMode::Waits,
     };
-    let silence_max = timing.silence_max();
-    let outlook = ReporterContext { node, way_in, silence_max, groups, peers, instruments, memory, wal };
-    run("reporter", stop.bound(reporter::run(outlook)).boxed());
+    let silence_max = timing.leader_timeout();
+    let reporter_context = ReporterContext { node, join_mode: way_in, leader_timeout: silence_max, groups, peers, instruments, memory, wal };
+    run("reporter", stop.run_until_stopped(reporter::run(reporter_context)).boxed());
     server
 }
 
@@ -365,11 +365,11 @@ fn serve(
     replicas: &Replicas,
     options: &NodeOptions,
     heartbeats: Arc<Heartbeats>,
-    notes: watch::Receiver<ControllerNotes>,
+    notes: watch::Receiver<ControllerStatus>,
     incoming: Incoming,
 ) -> Server {
     let tls = config.tls.clone();
-    let guard = Guard::new(tls.as_ref());
+    let guard = CertificateGuard::new(tls.as_ref());
     let consensus = ConsensusServer::new(ConsensusService {
         cluster: config.cluster.clone(),
         replicas: replicas.clone(),
@@ -392,7 +392,7 @@ fn serve(
         stop: replicas.stop.clone(),
         guard,
         sessions: AtomicU64::new(0),
-        notes,
+        controller_status: notes,
         zone: options.zone.clone().unwrap_or_default(),
         clients: Arc::new(Clients::new(options.version.client_memory, has_served)),
         forwarding: Arc::new(Forwarding::new(
@@ -411,8 +411,8 @@ fn serve(
         // Callers are cluster members. They cancel calls when this node is slow, which is not a rapid-reset attack.
         .http2_max_pending_accept_reset_streams(Some(CALLS_GIVEN_UP_MAX))
         .http2_max_local_error_reset_streams(None)
-        .add_service(InterceptedService::new(consensus, guard.nodes()))
-        .add_service(InterceptedService::new(access, guard.users()));
+        .add_service(InterceptedService::new(consensus, guard.peer_interceptor()))
+        .add_service(InterceptedService::new(access, guard.client_interceptor()));
     let mut until = replicas.stop.clone();
     let until = async move { until.stopped().await };
     match tls {

@@ -15,13 +15,13 @@ const REGISTER_TIMEOUT: Duration = Duration::from_secs(5);
 /// already. A node that knows no others waits to be added.
 pub(super) async fn register(config: NodeConfig, peers: Arc<Peers>, cluster: Arc<GrpcCluster>) {
     let roster = peers.roster();
-    let ask = RegisterNode {
+    let request = RegisterNode {
         node: NodeNumber(config.id),
         expected_version: None,
         address: config.address.clone(),
         incarnation: roster.incarnation(),
     };
-    let envelope = Envelope { request: None, command: DirectoryCommand::RegisterNode(ask) };
+    let envelope = Envelope { request: None, command: DirectoryCommand::RegisterNode(request) };
     let mut foreign = None;
     loop {
         let known = roster.all().get(&config.id).cloned().unwrap_or_default();
@@ -30,15 +30,15 @@ pub(super) async fn register(config: NodeConfig, peers: Arc<Peers>, cluster: Arc
             return;
         }
         // A node that was added knows the others from their calls and from the directory.
-        cluster.add_seeds(roster.present().into_values().map(|known| known.address));
-        if is_known || is_ours(&cluster, &config, &mut foreign).await {
+        cluster.add_seeds(roster.members().into_values().map(|known| known.address));
+        if is_known || is_same_cluster(&cluster, &config, &mut foreign).await {
             let registered =
                 (&*cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &envelope, REGISTER_TIMEOUT);
             match registered.await {
                 Ok((Reply { result: Err(refusal), .. }, _)) => {
                     let id = config.id;
                     return roster
-                        .shut(format!("the metadata group refuses to register node {id} with this data: {refusal}"));
+                        .expel_self(format!("the metadata group refuses to register node {id} with this data: {refusal}"));
                 }
                 Ok(_) => return,
                 Err(error) => tracing::info!(%error, "the metadata group has not registered this node yet"),
@@ -49,7 +49,7 @@ pub(super) async fn register(config: NodeConfig, peers: Arc<Peers>, cluster: Arc
 }
 
 /// Whether the nodes to register with belong to this node's cluster. If not, the reason is logged once.
-async fn is_ours(cluster: &GrpcCluster, config: &NodeConfig, foreign: &mut Option<String>) -> bool {
+async fn is_same_cluster(cluster: &GrpcCluster, config: &NodeConfig, foreign: &mut Option<String>) -> bool {
     let own = [Some(&config.address), config.peers.get(&config.id)];
     let own: Vec<&str> = own.into_iter().flatten().map(String::as_str).collect();
     if cluster.seeds().iter().all(|seed| own.contains(&seed.as_str())) {

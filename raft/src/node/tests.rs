@@ -21,12 +21,12 @@ fn proposal_queue_must_fit_largest_entry() {
 }
 
 /// A cluster of one node, and its locked data directory.
-pub(crate) async fn lone_node(directory: &Path) -> (Node, DataDir) {
-    lone_node_with(directory, |_| {}).await
+pub(crate) async fn start_single_node(directory: &Path) -> (Node, DataDir) {
+    start_single_node_with(directory, |_| {}).await
 }
 
 /// Like [`lone_node`], with custom settings.
-pub(crate) async fn lone_node_with(directory: &Path, tune: impl FnOnce(&mut NodeConfig)) -> (Node, DataDir) {
+pub(crate) async fn start_single_node_with(directory: &Path, tune: impl FnOnce(&mut NodeConfig)) -> (Node, DataDir) {
     let data = DataDir::open(directory, "test", 1, &SystemIds).expect("a data directory");
     let seams = NodeSeams {
         clock: Arc::new(SystemClock),
@@ -47,7 +47,7 @@ pub(crate) async fn lone_node_with(directory: &Path, tune: impl FnOnce(&mut Node
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_group_whose_raft_panics_ends_the_node() {
     let directory = tempfile::tempdir().expect("a temporary directory");
-    let (node, _data) = lone_node(directory.path()).await;
+    let (node, _data) = start_single_node(directory.path()).await;
     let directory = node.replicas.groups.get(GroupId::DIRECTORY).expect("every node has it");
     // This returns an error, because the task that would answer has panicked.
     let _ = directory.raft.with_raft_state(|_| panic!("planted")).await;

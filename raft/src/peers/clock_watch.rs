@@ -36,7 +36,7 @@ pub(crate) const SKEW_MAX_MS: i64 = 500;
 /// How close it must be to the median to be trusted again, in milliseconds.
 const SKEW_RECOVERED_MS: i64 = 250;
 /// A step beyond this is a leap, in milliseconds. Time services make smaller ones when they correct a clock that drifted.
-const LEAP_MS: i64 = 60_000;
+const JUMP_MIN_MS: i64 = 60_000;
 /// How often the clock is checked, and how old a sample may be before the node is asked again.
 const INTERVAL: Duration = Duration::from_millis(500);
 /// How often other nodes are asked while there is no sample.
@@ -48,7 +48,7 @@ const ROUND_TRIP_MAX: Duration = Duration::from_millis(400);
 
 /// The result of checking this node's clock.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct Verdict {
+pub(crate) struct SkewStatus {
     /// How far the clock is ahead of the median, in milliseconds.
     pub(crate) ahead_ms: i64,
     /// Whether it is too far off to be used.
@@ -57,7 +57,7 @@ pub(crate) struct Verdict {
 
 /// Why the clock may not be used for log time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Distrust {
+pub(crate) enum ClockError {
     /// It is too far off.
     Skewed,
     /// It has not been checked since the node started, or since the clock stepped.
@@ -66,127 +66,127 @@ pub(crate) enum Distrust {
 
 /// Checks one node's clock.
 pub(crate) struct ClockWatch {
-    seen: Mutex<Seen>,
-    verdict: watch::Sender<Verdict>,
+    state: Mutex<ClockState>,
+    skew_status: watch::Sender<SkewStatus>,
     /// Notified when a caller has noticed a step of the clock.
     stepped: Notify,
 }
 
 /// The samples and the last check.
-struct Seen {
+struct ClockState {
     /// How many milliseconds each other clock is ahead of ours, and when that was measured.
     samples: BTreeMap<NodeId, (i64, Instant)>,
     /// Our clock at the last check. `None` after a start or a step, until the next check.
-    judged: Option<Judged>,
+    last_check: Option<ClockCheck>,
     /// When the node started, or a step was noticed.
-    lost: Instant,
+    unchecked_since: Instant,
     /// Whether there were no other nodes at the last check.
     was_alone: bool,
     /// Our clock when it was last verified. Kept across clock steps.
-    trusted: Option<Judged>,
+    last_verified: Option<ClockCheck>,
 }
 
-impl Seen {
+impl ClockState {
     /// Forgets all samples, because our clock has stepped since.
-    fn lose(&mut self) {
-        *self = Self { trusted: self.trusted, ..Self::default() };
+    fn reset_samples(&mut self) {
+        *self = Self { last_verified: self.last_verified, ..Self::default() };
     }
 
     /// How many milliseconds the clock, which shows `now`, has jumped ahead since it was last verified.
-    fn leap(&self, now: Timestamp) -> Option<i64> {
-        let step = self.trusted.map(|trusted| step(trusted.said, trusted.at, now));
-        step.filter(|step| step.saturating_abs() > LEAP_MS)
+    fn jump_ms(&self, now: Timestamp) -> Option<i64> {
+        let step = self.last_verified.map(|trusted| drift_ms(trusted.wall_time, trusted.at, now));
+        step.filter(|step| step.saturating_abs() > JUMP_MIN_MS)
     }
 }
 
-impl Default for Seen {
+impl Default for ClockState {
     fn default() -> Self {
-        Self { samples: BTreeMap::new(), judged: None, lost: Instant::now(), was_alone: false, trusted: None }
+        Self { samples: BTreeMap::new(), last_check: None, unchecked_since: Instant::now(), was_alone: false, last_verified: None }
     }
 }
 
 /// Our clock at the last check, and the moment of that check.
 #[derive(Debug, Clone, Copy)]
-struct Judged {
-    said: Timestamp,
+struct ClockCheck {
+    wall_time: Timestamp,
     at: Instant,
     /// See [`Clock::is_steady`].
     is_steady: bool,
 }
 
-impl Judged {
+impl ClockCheck {
     fn now(clock: &dyn Clock) -> Self {
-        Self { said: clock.now(), at: Instant::now(), is_steady: clock.is_steady() }
+        Self { wall_time: clock.now(), at: Instant::now(), is_steady: clock.is_steady() }
     }
 
     /// Whether the clock, which now shows `now`, has moved much more or much less than the monotonic clock.
     fn has_stepped(&self, now: Timestamp) -> bool {
-        has_stepped(self.said, self.at, now)
+        has_stepped(self.wall_time, self.at, now)
     }
 }
 
-fn has_stepped(said: Timestamp, at: Instant, now: Timestamp) -> bool {
-    step(said, at, now).saturating_abs() > SKEW_MAX_MS
+fn has_stepped(wall_time: Timestamp, at: Instant, now: Timestamp) -> bool {
+    drift_ms(wall_time, at, now).saturating_abs() > SKEW_MAX_MS
 }
 
 /// How many milliseconds the wall clock has gained on the monotonic clock since it showed `said` at the instant `at`.
-fn step(said: Timestamp, at: Instant, now: Timestamp) -> i64 {
+fn drift_ms(wall_time: Timestamp, at: Instant, now: Timestamp) -> i64 {
     let gone_by = i64::try_from(at.elapsed().as_millis()).unwrap_or(i64::MAX);
-    let gone = now.0.cast_signed().saturating_sub(said.0.cast_signed());
+    let gone = now.0.cast_signed().saturating_sub(wall_time.0.cast_signed());
     gone.saturating_sub(gone_by)
 }
 
 impl ClockWatch {
     pub(crate) fn new() -> Self {
-        let (seen, verdict) = (Mutex::default(), watch::Sender::new(Verdict::default()));
-        Self { seen, verdict, stepped: Notify::new() }
+        let (state, verdict) = (Mutex::default(), watch::Sender::new(SkewStatus::default()));
+        Self { state, skew_status: verdict, stepped: Notify::new() }
     }
 
     /// The time for a log entry, if the clock can be trusted.
-    pub(crate) fn stamp(&self, clock: &dyn Clock) -> Result<Timestamp, Distrust> {
-        let now = self.trusted(clock);
-        if now == Err(Distrust::Unchecked) {
+    pub(crate) fn log_timestamp(&self, clock: &dyn Clock) -> Result<Timestamp, ClockError> {
+        let now = self.trusted_time(clock);
+        if now == Err(ClockError::Unchecked) {
             self.stepped.notify_one();
         }
         now
     }
 
     /// Like [`Self::stamp`], for reads: it does not trigger an early check.
-    pub(crate) fn trusted(&self, clock: &dyn Clock) -> Result<Timestamp, Distrust> {
+    pub(crate) fn trusted_time(&self, clock: &dyn Clock) -> Result<Timestamp, ClockError> {
         let now = clock.now();
-        let is_judged = self.lock().judged.is_some_and(|judged| !judged.has_stepped(now));
-        if !is_judged {
-            return Err(Distrust::Unchecked);
+        let is_checked = self.lock().last_check.is_some_and(|judged| !judged.has_stepped(now));
+        if !is_checked {
+            return Err(ClockError::Unchecked);
         }
-        if self.verdict().is_skewed { Err(Distrust::Skewed) } else { Ok(now) }
+        if self.skew_status().is_skewed { Err(ClockError::Skewed) } else { Ok(now) }
     }
 
     /// By how many milliseconds the clock has leapt ahead, while no other clock confirms it.
-    pub(crate) fn leap(&self, clock: &dyn Clock) -> Option<i64> {
-        self.lock().leap(clock.now())
+    pub(crate) fn jump_ms(&self, clock: &dyn Clock) -> Option<i64> {
+        self.lock().jump_ms(clock.now())
     }
 
     /// The time to report to peers, which excludes any unconfirmed jump.
     pub(crate) fn reported_time(&self, clock: &dyn Clock) -> Timestamp {
         let now = clock.now();
-        Timestamp(now.0.saturating_add_signed(self.lock().leap(now).unwrap_or(0).saturating_neg()))
+        Timestamp(now.0.saturating_add_signed(self.lock().jump_ms(now).unwrap_or(0).saturating_neg()))
     }
 
-    fn lock(&self) -> MutexGuard<'_, Seen> {
-        self.seen.lock().expect("no holder of this lock panics")
+    fn lock(&self) -> MutexGuard<'_, ClockState> {
+        self.state.lock().expect("no holder of this lock panics")
     }
 
-    pub(crate) fn verdict(&self) -> Verdict {
-        *self.verdict.borrow()
+    pub(crate) fn skew_status(&self) -> SkewStatus {
+        *self.skew_status.borrow()
     }
 
     /// Subscribes to the results of the checks.
-    pub(crate) fn follow(&self) -> watch::Receiver<Verdict> {
-        self.verdict.subscribe()
+    pub(crate) fn subscribe(&self) -> watch::Receiver<SkewStatus> {
+        self.skew_status.subscribe()
     }
 
     /// Notes how many milliseconds a node's clock is ahead of ours, if that could be measured.
-    pub(crate) fn note(&self, node: NodeId, ahead: Option<i64>) {
+    pub(crate) fn record_sample(&self, node: NodeId, ahead: Option<i64>) {
         if let Some(ahead) = ahead {
             self.lock().samples.insert(node, (ahead, Instant::now()));
         }
@@ -194,38 +194,38 @@ impl ClockWatch {
 
     /// Records an offset that the peer measured earlier. Ignored if our clock may have stepped since.
     pub(crate) fn record_peer_sample(&self, node: NodeId, ahead: Option<i64>) {
-        if self.lock().lost.elapsed() > SAMPLE_AGE_MAX {
-            self.note(node, ahead);
+        if self.lock().unchecked_since.elapsed() > SAMPLE_AGE_MAX {
+            self.record_sample(node, ahead);
         }
     }
 
     /// The nodes without a recent sample.
-    fn overdue(&self, nodes: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
-        let (seen, now) = (self.lock(), Instant::now());
-        let is_fresh = |node: &NodeId| seen.samples.get(node).is_some_and(|(_, at)| now.duration_since(*at) < INTERVAL);
+    fn nodes_to_poll(&self, nodes: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
+        let (state, now) = (self.lock(), Instant::now());
+        let is_fresh = |node: &NodeId| state.samples.get(node).is_some_and(|(_, at)| now.duration_since(*at) < INTERVAL);
         nodes.filter(|node| !is_fresh(node)).collect()
     }
 
     /// Checks the clock again and again until the node stops.
     pub(crate) async fn run(self: Arc<Self>, peers: Arc<Peers>, clock: Arc<dyn Clock>, mut stop: Stop) {
         loop {
-            let begun = Judged::now(&*clock);
-            if self.lock().judged.is_some_and(|judged| judged.has_stepped(begun.said)) {
-                self.lock().lose();
+            let begun = ClockCheck::now(&*clock);
+            if self.lock().last_check.is_some_and(|judged| judged.has_stepped(begun.wall_time)) {
+                self.lock().reset_samples();
             }
             let others: Vec<NodeId> =
-                peers.roster().present().into_keys().filter(|node| *node != peers.roster().own()).collect();
-            let asked = self.overdue(others.iter().copied()).into_iter().map(async |node| {
-                let reading = Reading::begin(&*clock);
-                let there = peers.ping(node, ROUND_TRIP_MAX).await;
-                (node, there.and_then(|there| reading.end(&*clock, there)))
+                peers.roster().members().into_keys().filter(|node| *node != peers.roster().own_id()).collect();
+            let asked = self.nodes_to_poll(others.iter().copied()).into_iter().map(async |node| {
+                let reading = OffsetProbe::begin(&*clock);
+                let peer_time = peers.ping(node, ROUND_TRIP_MAX).await;
+                (node, peer_time.and_then(|peer_time| reading.end(&*clock, peer_time)))
             });
             for (node, ahead) in join_all(asked).await {
-                self.note(node, ahead);
+                self.record_sample(node, ahead);
             }
-            let is_judged = self.close_round(begun, clock.now(), others.is_empty());
+            let is_checked = self.finish_round(begun, clock.now(), others.is_empty());
             // The first other node may join at any time, so check often while there is none.
-            let pause = if is_judged && !others.is_empty() { INTERVAL } else { RETRY };
+            let pause = if is_checked && !others.is_empty() { INTERVAL } else { RETRY };
             tokio::select! {
                 () = tokio::time::sleep(pause) => {}
                 () = self.stepped.notified(), if pause == INTERVAL => {}
@@ -235,43 +235,43 @@ impl ClockWatch {
     }
 
     /// Judges the clock by the samples. Returns whether it now counts as checked.
-    fn close_round(&self, begun: Judged, now: Timestamp, is_alone: bool) -> bool {
-        let mut seen = self.lock();
+    fn finish_round(&self, begun: ClockCheck, now: Timestamp, is_alone: bool) -> bool {
+        let mut state = self.lock();
         if begun.has_stepped(now) {
             // The clock stepped during this round.
-            seen.lose();
+            state.reset_samples();
             return false;
         }
-        if seen.was_alone && !is_alone {
-            seen.lose();
+        if state.was_alone && !is_alone {
+            state.reset_samples();
             return false;
         }
-        seen.was_alone = is_alone;
-        seen.samples.retain(|_, (_, at)| at.elapsed() < SAMPLE_AGE_MAX);
-        let is_told = is_alone || !seen.samples.is_empty();
+        state.was_alone = is_alone;
+        state.samples.retain(|_, (_, at)| at.elapsed() < SAMPLE_AGE_MAX);
+        let has_evidence = is_alone || !state.samples.is_empty();
         // Trust the clock if no usable sample arrives for this long, for example on a very slow link.
-        let is_given_up = !is_told && seen.judged.is_none() && seen.lost.elapsed() > SAMPLE_AGE_MAX;
+        let is_timed_out = !has_evidence && state.last_check.is_none() && state.unchecked_since.elapsed() > SAMPLE_AGE_MAX;
         // Set the verdict first, so that nobody sees the clock as checked with the old verdict.
-        if is_told || is_given_up {
-            let others: Vec<i64> = seen.samples.values().map(|(ahead, _)| *ahead).collect();
+        if has_evidence || is_timed_out {
+            let others: Vec<i64> = state.samples.values().map(|(ahead, _)| *ahead).collect();
             // A node that its supervisor restarted has lost its record of the jump, so one node alone is no
             // confirmation.
             let is_confirmed =
                 others.iter().filter(|ahead| ahead.saturating_abs() <= SKEW_MAX_MS).count() * 2 > others.len();
-            self.judge(&others, seen.leap(now).filter(|_| !is_confirmed));
-            if !self.verdict().is_skewed {
-                seen.trusted = begun.is_steady.then_some(begun);
+            self.update_skew_status(&others, state.jump_ms(now).filter(|_| !is_confirmed));
+            if !self.skew_status().is_skewed {
+                state.last_verified = begun.is_steady.then_some(begun);
             }
         }
-        if is_told || is_given_up || seen.judged.is_some() {
-            seen.judged = Some(begun);
+        if has_evidence || is_timed_out || state.last_check.is_some() {
+            state.last_check = Some(begun);
         }
-        seen.judged.is_some()
+        state.last_check.is_some()
     }
 
-    fn judge(&self, others: &[i64], leap: Option<i64>) {
-        self.verdict.send_if_modified(|verdict| {
-            let next = leap.map_or_else(|| judge(others, verdict.is_skewed), |ahead_ms| Verdict { ahead_ms, is_skewed: true });
+    fn update_skew_status(&self, others: &[i64], leap: Option<i64>) {
+        self.skew_status.send_if_modified(|verdict| {
+            let next = leap.map_or_else(|| evaluate_skew(others, verdict.is_skewed), |ahead_ms| SkewStatus { ahead_ms, is_skewed: true });
             if next.is_skewed != verdict.is_skewed {
                 let ahead_ms = next.ahead_ms;
                 if leap.is_some() {
@@ -291,12 +291,12 @@ impl ClockWatch {
 }
 
 /// A request for another node's time that is under way.
-pub(crate) struct Reading {
+pub(crate) struct OffsetProbe {
     started: Instant,
     sent: u64,
 }
 
-impl Reading {
+impl OffsetProbe {
     /// Starts the measurement, right before the request is sent.
     pub(crate) fn begin(clock: &dyn Clock) -> Self {
         Self { started: Instant::now(), sent: clock.now().0 }
@@ -304,7 +304,7 @@ impl Reading {
 
     /// How many milliseconds the other clock, which showed `there`, is ahead of ours. `None` if the answer took too
     /// long or our clock stepped.
-    pub(crate) fn end(self, clock: &dyn Clock, there: u64) -> Option<i64> {
+    pub(crate) fn end(self, clock: &dyn Clock, peer_time: u64) -> Option<i64> {
         if self.started.elapsed() > ROUND_TRIP_MAX {
             return None;
         }
@@ -313,18 +313,18 @@ impl Reading {
             return None;
         }
         let here = self.sent / 2 + received / 2;
-        Some(there.cast_signed().saturating_sub(here.cast_signed()))
+        Some(peer_time.cast_signed().saturating_sub(here.cast_signed()))
     }
 }
 
 /// Judges our clock by how far the others are ahead of it.
-fn judge(others_ahead: &[i64], was_skewed: bool) -> Verdict {
+fn evaluate_skew(others_ahead: &[i64], was_skewed: bool) -> SkewStatus {
     let mut ahead: Vec<i64> = others_ahead.iter().copied().chain([0]).collect();
     ahead.sort_unstable();
     let median = ahead[(ahead.len() - 1) / 2];
     let ahead_ms = median.saturating_neg();
     let limit = if was_skewed { SKEW_RECOVERED_MS } else { SKEW_MAX_MS };
-    Verdict { ahead_ms, is_skewed: ahead_ms.saturating_abs() > limit }
+    SkewStatus { ahead_ms, is_skewed: ahead_ms.saturating_abs() > limit }
 }
 
 #[cfg(test)]
@@ -333,7 +333,7 @@ mod tests {
     use std::sync::atomic::{AtomicI64, Ordering};
 
     #[test]
-    fn the_clock_that_is_off_is_the_one_distrusted() {
+    fn outlier_clock_is_distrusted() {
         for (others, is_wild) in [
             (&[][..], false),
             (&[0, 1], false),
@@ -350,13 +350,13 @@ mod tests {
             (&[5, -5, 3_600_000, -3_600_000], false),
             (&[i64::MIN, i64::MIN], true),
         ] {
-            assert_eq!(judge(others, false).is_skewed, is_wild, "{others:?}");
+            assert_eq!(evaluate_skew(others, false).is_skewed, is_wild, "{others:?}");
         }
     }
 
-    struct Wall(Instant, AtomicI64);
+    struct FakeClock(Instant, AtomicI64);
 
-    impl Clock for Wall {
+    impl Clock for FakeClock {
         fn is_steady(&self) -> bool {
             true
         }
@@ -367,121 +367,121 @@ mod tests {
         }
     }
 
-    fn close(watch: &ClockWatch, clock: &Wall, is_alone: bool) -> bool {
-        watch.close_round(Judged::now(clock), clock.now(), is_alone)
+    fn run_check(watch: &ClockWatch, clock: &FakeClock, is_alone: bool) -> bool {
+        watch.finish_round(ClockCheck::now(clock), clock.now(), is_alone)
     }
 
     #[tokio::test(start_paused = true)]
     async fn stepped_clock_is_unusable_until_rechecked() {
-        let (watch, clock) = (ClockWatch::new(), Wall(Instant::now(), AtomicI64::new(0)));
-        assert_eq!(watch.stamp(&clock), Err(Distrust::Unchecked));
-        assert!(!close(&watch, &clock, false), "there are no samples");
-        watch.note(2, Some(0));
-        assert!(close(&watch, &clock, false));
+        let (watch, clock) = (ClockWatch::new(), FakeClock(Instant::now(), AtomicI64::new(0)));
+        assert_eq!(watch.log_timestamp(&clock), Err(ClockError::Unchecked));
+        assert!(!run_check(&watch, &clock, false), "there are no samples");
+        watch.record_sample(2, Some(0));
+        assert!(run_check(&watch, &clock, false));
         tokio::time::advance(Duration::from_secs(3)).await;
-        assert_eq!(watch.stamp(&clock), Ok(Timestamp(1_003_000)));
+        assert_eq!(watch.log_timestamp(&clock), Ok(Timestamp(1_003_000)));
         for (step, is_small) in
             [(SKEW_MAX_MS, true), (SKEW_MAX_MS + 1, false), (-SKEW_MAX_MS, true), (-SKEW_MAX_MS - 1, false)]
         {
             clock.1.store(step, Ordering::SeqCst);
-            assert_eq!(watch.stamp(&clock).is_ok(), is_small, "{step}");
+            assert_eq!(watch.log_timestamp(&clock).is_ok(), is_small, "{step}");
         }
         // The task that runs the checks is woken, and drops the samples from before the step.
         watch.stepped.notified().await;
         let now = clock.now();
-        assert!(watch.lock().judged.is_some_and(|judged| judged.has_stepped(now)));
-        watch.lock().lose();
+        assert!(watch.lock().last_check.is_some_and(|judged| judged.has_stepped(now)));
+        watch.lock().reset_samples();
         watch.record_peer_sample(3, Some(0));
-        assert!(!close(&watch, &clock, false), "there are no samples since the step");
-        assert_eq!(watch.stamp(&clock), Err(Distrust::Unchecked));
-        watch.note(2, Some(600));
-        assert!(close(&watch, &clock, false));
-        assert_eq!(watch.stamp(&clock), Ok(clock.now()), "of two the one that is behind counts");
-        watch.note(2, Some(-600));
-        close(&watch, &clock, false);
-        assert_eq!(watch.stamp(&clock), Err(Distrust::Skewed));
+        assert!(!run_check(&watch, &clock, false), "there are no samples since the step");
+        assert_eq!(watch.log_timestamp(&clock), Err(ClockError::Unchecked));
+        watch.record_sample(2, Some(600));
+        assert!(run_check(&watch, &clock, false));
+        assert_eq!(watch.log_timestamp(&clock), Ok(clock.now()), "of two the one that is behind counts");
+        watch.record_sample(2, Some(-600));
+        run_check(&watch, &clock, false);
+        assert_eq!(watch.log_timestamp(&clock), Err(ClockError::Skewed));
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_clock_without_samples_is_trusted_after_a_while_and_a_single_node_at_once() {
-        let (watch, clock) = (ClockWatch::new(), Wall(Instant::now(), AtomicI64::new(0)));
+    async fn unsampled_clock_is_trusted_after_timeout_or_when_alone() {
+        let (watch, clock) = (ClockWatch::new(), FakeClock(Instant::now(), AtomicI64::new(0)));
         tokio::time::advance(SAMPLE_AGE_MAX).await;
-        assert!(!close(&watch, &clock, false));
+        assert!(!run_check(&watch, &clock, false));
         tokio::time::advance(Duration::from_millis(1)).await;
-        assert!(close(&watch, &clock, false) && watch.stamp(&clock).is_ok());
+        assert!(run_check(&watch, &clock, false) && watch.log_timestamp(&clock).is_ok());
         let alone = ClockWatch::new();
-        assert!(close(&alone, &clock, true) && alone.stamp(&clock).is_ok());
-        alone.note(2, Some(-600));
-        assert!(!close(&alone, &clock, false) && alone.stamp(&clock).is_err(), "it is alone no longer");
+        assert!(run_check(&alone, &clock, true) && alone.log_timestamp(&clock).is_ok());
+        alone.record_sample(2, Some(-600));
+        assert!(!run_check(&alone, &clock, false) && alone.log_timestamp(&clock).is_err(), "it is alone no longer");
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_corrected_clock_is_trusted_again_without_samples() {
-        let (watch, clock) = (ClockWatch::new(), Wall(Instant::now(), AtomicI64::new(0)));
-        watch.note(2, Some(-600));
-        assert!(close(&watch, &clock, false) && watch.verdict().is_skewed);
-        watch.lock().lose();
+        let (watch, clock) = (ClockWatch::new(), FakeClock(Instant::now(), AtomicI64::new(0)));
+        watch.record_sample(2, Some(-600));
+        assert!(run_check(&watch, &clock, false) && watch.skew_status().is_skewed);
+        watch.lock().reset_samples();
         tokio::time::advance(SAMPLE_AGE_MAX + Duration::from_millis(1)).await;
-        assert!(close(&watch, &clock, false) && watch.stamp(&clock).is_ok());
+        assert!(run_check(&watch, &clock, false) && watch.log_timestamp(&clock).is_ok());
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_clock_that_is_off_stays_distrusted_while_there_are_no_samples() {
-        let (watch, clock) = (ClockWatch::new(), Wall(Instant::now(), AtomicI64::new(0)));
-        watch.note(2, Some(-600));
-        assert!(close(&watch, &clock, false) && watch.verdict().is_skewed);
+        let (watch, clock) = (ClockWatch::new(), FakeClock(Instant::now(), AtomicI64::new(0)));
+        watch.record_sample(2, Some(-600));
+        assert!(run_check(&watch, &clock, false) && watch.skew_status().is_skewed);
         tokio::time::advance(SAMPLE_AGE_MAX).await;
-        assert!(close(&watch, &clock, false) && watch.verdict().is_skewed);
+        assert!(run_check(&watch, &clock, false) && watch.skew_status().is_skewed);
     }
 
     #[tokio::test(start_paused = true)]
     async fn sample_is_discarded_if_clock_steps() {
-        let clock = Wall(Instant::now(), AtomicI64::new(0));
-        let reading = Reading::begin(&clock);
+        let clock = FakeClock(Instant::now(), AtomicI64::new(0));
+        let reading = OffsetProbe::begin(&clock);
         clock.1.store(3_600_000, Ordering::SeqCst);
         assert_eq!(reading.end(&clock, 1_000_000), None);
-        assert_eq!(Reading::begin(&clock).end(&clock, 4_600_007), Some(7));
+        assert_eq!(OffsetProbe::begin(&clock).end(&clock, 4_600_007), Some(7));
     }
 
     #[tokio::test(start_paused = true)]
     async fn only_nodes_without_recent_sample_are_polled() {
         let watch = ClockWatch::new();
-        watch.note(2, Some(7));
-        watch.note(3, None);
-        assert_eq!(watch.overdue([2, 3, 4].into_iter()), [3, 4]);
+        watch.record_sample(2, Some(7));
+        watch.record_sample(3, None);
+        assert_eq!(watch.nodes_to_poll([2, 3, 4].into_iter()), [3, 4]);
         tokio::time::advance(INTERVAL).await;
-        assert_eq!(watch.overdue([2, 3, 4].into_iter()), [2, 3, 4]);
+        assert_eq!(watch.nodes_to_poll([2, 3, 4].into_iter()), [2, 3, 4]);
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_clock_that_leapt_is_used_once_it_is_back_or_another_confirms_it() {
+    async fn jumped_clock_is_trusted_once_reverted_or_confirmed() {
         for leap in [7_200_000, -600_000] {
-            let (watch, clock) = (ClockWatch::new(), Wall(Instant::now(), AtomicI64::new(0)));
+            let (watch, clock) = (ClockWatch::new(), FakeClock(Instant::now(), AtomicI64::new(0)));
             let set = |step: i64, other_ahead: Option<i64>| {
                 clock.1.store(step, Ordering::SeqCst);
-                watch.lock().lose();
-                watch.note(2, other_ahead);
-                close(&watch, &clock, other_ahead.is_none());
-                watch.stamp(&clock).is_ok()
+                watch.lock().reset_samples();
+                watch.record_sample(2, other_ahead);
+                run_check(&watch, &clock, other_ahead.is_none());
+                watch.log_timestamp(&clock).is_ok()
             };
             assert!(set(0, None));
             assert!(!set(leap, None), "it is alone");
-            assert_eq!((watch.reported_time(&clock), watch.leap(&clock)), (Timestamp(1_000_000), Some(leap)));
+            assert_eq!((watch.reported_time(&clock), watch.jump_ms(&clock)), (Timestamp(1_000_000), Some(leap)));
             assert!(!set(leap, Some(-leap)), "the other tells the time from before");
-            watch.note(3, Some(0));
-            assert!(close(&watch, &clock, false) && watch.stamp(&clock).is_err(), "one of two was restarted");
+            watch.record_sample(3, Some(0));
+            assert!(run_check(&watch, &clock, false) && watch.log_timestamp(&clock).is_err(), "one of two was restarted");
             assert!(set(0, None), "it is back");
             assert!(set(leap, Some(3)), "the machine was asleep, and the other was not");
-            assert!(set(leap + LEAP_MS, None), "a correction");
+            assert!(set(leap + JUMP_MIN_MS, None), "a correction");
         }
     }
 
     #[test]
     fn a_clock_is_trusted_again_only_when_it_is_well_within_the_limit() {
-        assert!(judge(&[-501, -501], false).is_skewed);
-        assert!(!judge(&[-499, -499], false).is_skewed);
-        assert!(judge(&[-251, -251], true).is_skewed);
-        assert!(!judge(&[-250, -250], true).is_skewed);
-        assert_eq!(judge(&[-251, -251], true).ahead_ms, 251);
+        assert!(evaluate_skew(&[-501, -501], false).is_skewed);
+        assert!(!evaluate_skew(&[-499, -499], false).is_skewed);
+        assert!(evaluate_skew(&[-251, -251], true).is_skewed);
+        assert!(!evaluate_skew(&[-250, -250], true).is_skewed);
+        assert_eq!(evaluate_skew(&[-251, -251], true).ahead_ms, 251);
     }
 }

@@ -16,7 +16,7 @@ pub(crate) struct Contacts {
 
 #[derive(Debug, Default)]
 struct Contact {
-    heard: Option<Instant>,
+    last_contact: Option<Instant>,
     /// Why the last call failed; `None` after a success.
     failure: Option<Unreached>,
 }
@@ -27,20 +27,20 @@ impl Contacts {
     }
 
     /// Notes a call or an answer from the node.
-    pub(crate) fn note_heard(&self, node: NodeId) {
-        self.lock().insert(node, Contact { heard: Some(Instant::now()), failure: None });
+    pub(crate) fn record_contact(&self, node: NodeId) {
+        self.lock().insert(node, Contact { last_contact: Some(Instant::now()), failure: None });
     }
 
     /// Notes that a call to the node failed.
-    pub(crate) fn note_failure(&self, node: NodeId, why: Unreached) {
+    pub(crate) fn record_failure(&self, node: NodeId, why: Unreached) {
         self.lock().entry(node).or_default().failure = Some(why);
     }
 
     /// `None` if the node was heard from within `span`; otherwise why it cannot be reached.
-    pub(crate) fn silence(&self, node: NodeId, span: Duration) -> Option<Unreached> {
+    pub(crate) fn unreachable_reason(&self, node: NodeId, span: Duration) -> Option<Unreached> {
         let nodes = self.lock();
         let contact = nodes.get(&node);
-        let is_heard = contact.and_then(|contact| contact.heard).is_some_and(|heard| heard.elapsed() < span);
+        let is_heard = contact.and_then(|contact| contact.last_contact).is_some_and(|received| received.elapsed() < span);
         let why = || contact.and_then(|contact| contact.failure.clone()).unwrap_or(Unreached::Silent);
         (!is_heard).then(why)
     }
@@ -53,15 +53,15 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn node_becomes_unreachable_after_timeout_with_reason() {
         let (contacts, span) = (Contacts::default(), Duration::from_secs(3));
-        assert_eq!(contacts.silence(2, span), Some(Unreached::Silent));
-        contacts.note_heard(2);
-        contacts.note_failure(2, Unreached::Refused);
-        assert_eq!(contacts.silence(2, span), None, "it may be about to restart");
+        assert_eq!(contacts.unreachable_reason(2, span), Some(Unreached::Silent));
+        contacts.record_contact(2);
+        contacts.record_failure(2, Unreached::Refused);
+        assert_eq!(contacts.unreachable_reason(2, span), None, "it may be about to restart");
         tokio::time::advance(span).await;
-        assert_eq!(contacts.silence(2, span), Some(Unreached::Refused));
-        contacts.note_heard(2);
-        assert_eq!(contacts.silence(2, span), None);
+        assert_eq!(contacts.unreachable_reason(2, span), Some(Unreached::Refused));
+        contacts.record_contact(2);
+        assert_eq!(contacts.unreachable_reason(2, span), None);
         tokio::time::advance(span).await;
-        assert_eq!(contacts.silence(2, span), Some(Unreached::Silent), "why it was silent before says nothing now");
+        assert_eq!(contacts.unreachable_reason(2, span), Some(Unreached::Silent), "why it was silent before says nothing now");
     }
 }

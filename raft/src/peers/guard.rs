@@ -8,19 +8,19 @@ use vestibule_cluster::tls::{GATEWAY, NODE, OPERATOR, Tls, bears, node_name};
 
 /// Checks the certificates of callers.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Guard {
+pub(crate) struct CertificateGuard {
     /// Whether connections use TLS. Without TLS, callers are unauthenticated and everything is allowed.
-    certified: bool,
+    uses_tls: bool,
 }
 
-impl Guard {
+impl CertificateGuard {
     pub(crate) fn new(tls: Option<&Tls>) -> Self {
-        Self { certified: tls.is_some() }
+        Self { uses_tls: tls.is_some() }
     }
 
     /// Fails unless the caller's certificate has one of `names`.
-    fn check<T>(self, request: &Request<T>, names: &[&str]) -> Result<(), Status> {
-        if !self.certified {
+    fn require_name<T>(self, request: &Request<T>, names: &[&str]) -> Result<(), Status> {
+        if !self.uses_tls {
             return Ok(());
         }
         let certificates = request.peer_certs();
@@ -35,37 +35,37 @@ impl Guard {
     }
 
     /// Fails unless the caller is an operator.
-    pub(crate) fn check_operator<T>(self, request: &Request<T>) -> Result<(), Status> {
-        self.check(request, &[OPERATOR])
+    pub(crate) fn require_operator<T>(self, request: &Request<T>) -> Result<(), Status> {
+        self.require_name(request, &[OPERATOR])
     }
 
     /// Whether a caller's commands may change the cluster itself.
     pub(crate) fn may_change_cluster<T>(self, request: &Request<T>) -> bool {
-        self.check(request, &[OPERATOR, NODE]).is_ok()
+        self.require_name(request, &[OPERATOR, NODE]).is_ok()
     }
 
     /// Describes the caller, if it has a gateway or operator certificate.
-    pub(crate) fn bearer<T>(self, request: &Request<T>) -> Option<String> {
+    pub(crate) fn describe_caller<T>(self, request: &Request<T>) -> Option<String> {
         let roles = [(GATEWAY, "gateway"), (OPERATOR, "operator")];
-        let (_, role) = roles.into_iter().find(|(name, _)| self.certified && self.check(request, &[name]).is_ok())?;
+        let (_, role) = roles.into_iter().find(|(name, _)| self.uses_tls && self.require_name(request, &[name]).is_ok())?;
         Some(request.remote_addr().map_or_else(|| format!("the {role}"), |from| format!("the {role} at {}", from.ip())))
     }
 
     /// For calls between nodes: the certificate must name the node that the call claims to come from.
-    pub(crate) fn nodes(self) -> impl Interceptor + Clone + Send + Sync + 'static {
+    pub(crate) fn peer_interceptor(self) -> impl Interceptor + Clone + Send + Sync + 'static {
         move |request: Request<()>| {
             let from = request.metadata().get(FROM_KEY).and_then(|from| from.to_str().ok()).unwrap_or_default();
             let from: NodeId =
                 from.parse().map_err(|_| Status::permission_denied("the call does not name the calling node"))?;
-            self.check(&request, &[&node_name(from)])?;
+            self.require_name(&request, &[&node_name(from)])?;
             Ok(request)
         }
     }
 
     /// For calls from gateways, tools and other users of the cluster.
-    pub(crate) fn users(self) -> impl Interceptor + Clone + Send + Sync + 'static {
+    pub(crate) fn client_interceptor(self) -> impl Interceptor + Clone + Send + Sync + 'static {
         move |request: Request<()>| {
-            self.check(&request, &[GATEWAY, OPERATOR, NODE])?;
+            self.require_name(&request, &[GATEWAY, OPERATOR, NODE])?;
             Ok(request)
         }
     }

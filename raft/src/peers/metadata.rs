@@ -14,4 +14,4 @@ pub(crate) const FROM_INCARNATION_KEY: &str = "vestibule-from-incarnation";
 /// Metadata of calls between nodes: the incarnation that the callee's data must have, if known.
 pub(crate) const TO_INCARNATION_KEY: &str = "vestibule-to-incarnation";
 /// Metadata of a permanent refusal: the caller no longer belongs to the cluster.
-pub(crate) const SHUT_OUT_KEY: &str = "vestibule-shut-out";
+pub(crate) const EXPELLED_KEY: &str = "vestibule-shut-out";

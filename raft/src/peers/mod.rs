@@ -18,11 +18,11 @@ use crate::checkpoint::Checkpoints;
 use crate::instruments::Instruments;
 use crate::peers::contacts::Contacts;
 use crate::peers::metadata::{
-    CLUSTER_KEY, FROM_ADDRESS_KEY, FROM_INCARNATION_KEY, FROM_KEY, SHUT_OUT_KEY, TO_INCARNATION_KEY, TO_KEY,
+    CLUSTER_KEY, FROM_ADDRESS_KEY, FROM_INCARNATION_KEY, FROM_KEY, EXPELLED_KEY, TO_INCARNATION_KEY, TO_KEY,
 };
-use crate::peers::rollback::Ages;
+use crate::peers::rollback::RollbackDetector;
 use crate::peers::roster::Roster;
-use crate::peers::snapshot::Received;
+use crate::peers::snapshot::ReceivedSnapshot;
 use crate::seams::Connector;
 use crate::types::{LogId, NodeId, TypeConfig};
 use openraft::errors::{NetworkError, RPCError, Unreachable};
@@ -47,7 +47,7 @@ const STEP_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long a node may take to start sending a checkpoint. It first makes a new one, for which its own log may have to
 /// catch up.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(45);
-fn hexadecimal(incarnation: u128) -> MetadataValue<Ascii> {
+fn incarnation_metadata(incarnation: u128) -> MetadataValue<Ascii> {
     format!("{incarnation:032x}").parse().expect("hexadecimal digits make metadata")
 }
 
@@ -56,13 +56,13 @@ pub struct Peers {
     cluster: MetadataValue<Ascii>,
     address: MetadataValue<Ascii>,
     roster: Arc<Roster>,
-    ages: Arc<Ages>,
+    rollback_detector: Arc<RollbackDetector>,
     connector: Arc<dyn Connector>,
     /// How long another node may take to answer.
     pub(crate) deadline: Duration,
-    channels: Mutex<BTreeMap<(NodeId, String, Lane), Channel>>,
+    channels: Mutex<BTreeMap<(NodeId, String, ConnectionKind), Channel>>,
     /// Members of groups whose current append stream must end: see [`Peers::break_off`].
-    broken_off: Mutex<BTreeSet<(GroupId, NodeId)>>,
+    abort_requests: Mutex<BTreeSet<(GroupId, NodeId)>>,
     pub(crate) instruments: Arc<Instruments>,
     program_level: Level,
     pub(crate) contacts: Contacts,
@@ -70,7 +70,7 @@ pub struct Peers {
 
 /// The connection that a call uses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Lane {
+pub(crate) enum ConnectionKind {
     Appends,
     /// For long transfers and calls that can wait: snapshots, and the controller's calls.
     Bulk,
@@ -85,7 +85,7 @@ impl Peers {
         cluster: &str,
         address: &str,
         roster: Arc<Roster>,
-        ages: Arc<Ages>,
+        ages: Arc<RollbackDetector>,
         connector: Arc<dyn Connector>,
         deadline: Duration,
     ) -> Result<Self, tonic::metadata::errors::InvalidMetadataValue> {
@@ -97,11 +97,11 @@ impl Peers {
             cluster,
             address,
             roster,
-            ages,
+            rollback_detector: ages,
             connector,
             deadline,
             channels,
-            broken_off,
+            abort_requests: broken_off,
             instruments,
             program_level,
             contacts,
@@ -109,12 +109,12 @@ impl Peers {
     }
 
     /// Records the duration of snapshots in `instruments`.
-    pub(crate) fn measured(self, instruments: Arc<Instruments>) -> Self {
+    pub(crate) fn with_instruments(self, instruments: Arc<Instruments>) -> Self {
         Self { instruments, ..self }
     }
 
     /// Reports this program level to other nodes.
-    pub(crate) fn following(self, program_level: Level) -> Self {
+    pub(crate) fn with_program_level(self, program_level: Level) -> Self {
         Self { program_level, ..self }
     }
 
@@ -127,24 +127,24 @@ impl Peers {
         &self.roster
     }
 
-    pub(crate) fn ages(&self) -> &Arc<Ages> {
-        &self.ages
+    pub(crate) fn rollback_detector(&self) -> &Arc<RollbackDetector> {
+        &self.rollback_detector
     }
 
     /// Ends the append stream to a member of a group, if there is one. While the stream is open, openraft keeps all
     /// entries that are on their way. Without it openraft can purge them, and then sends a snapshot if the member needs
     /// them.
-    pub(crate) fn break_off(&self, group: GroupId, to: NodeId) {
-        self.broken_off.lock().expect("no holder of this lock panics").insert((group, to));
+    pub(crate) fn abort_append_stream(&self, group: GroupId, to: NodeId) {
+        self.abort_requests.lock().expect("no holder of this lock panics").insert((group, to));
     }
 
-    pub(crate) fn is_broken_off(&self, group: GroupId, to: NodeId) -> bool {
-        self.broken_off.lock().expect("no holder of this lock panics").remove(&(group, to))
+    pub(crate) fn take_abort_request(&self, group: GroupId, to: NodeId) -> bool {
+        self.abort_requests.lock().expect("no holder of this lock panics").remove(&(group, to))
     }
 
-    fn channel(&self, to: NodeId, address: &str, lane: Lane) -> Result<Channel, String> {
+    fn channel(&self, to: NodeId, address: &str, kind: ConnectionKind) -> Result<Channel, String> {
         let mut channels = self.channels.lock().expect("no holder of this lock panics");
-        let key = (to, address.to_owned(), lane);
+        let key = (to, address.to_owned(), kind);
         if let Some(channel) = channels.get(&key) {
             return Ok(channel.clone());
         }
@@ -157,7 +157,7 @@ impl Peers {
 
     /// The connection for forwarding client requests to a node.
     pub(crate) fn channel_for_clients(&self, to: NodeId, address: &str) -> Result<Channel, String> {
-        self.channel(to, address, Lane::Clients)
+        self.channel(to, address, ConnectionKind::Clients)
     }
 
     /// A call to a node. `address` is used if the roster has none.
@@ -168,15 +168,15 @@ impl Peers {
     /// The time at a node, in milliseconds since the Unix epoch.
     pub(crate) async fn ping(self: &Arc<Self>, node: NodeId, timeout: Duration) -> Option<u64> {
         let call = self.call(node, String::new());
-        let mut client = call.client(Lane::Appends).ok()?;
+        let mut client = call.client(ConnectionKind::Appends).ok()?;
         let asked = client.ping(call.request(v1::PingRequest {}));
         match tokio::time::timeout(timeout, asked).await.ok()? {
             Ok(response) => {
-                self.contacts.note_heard(node);
+                self.contacts.record_contact(node);
                 Some(response.into_inner().now)
             }
             Err(status) => {
-                call.note_refusal(&status);
+                call.record_failure(&status);
                 None
             }
         }
@@ -184,16 +184,16 @@ impl Peers {
 
     /// Asks a member of a group for its last vote and the end of its log. This is the pre-vote request, which changes
     /// nothing there.
-    pub(crate) async fn ask_position(
+    pub(crate) async fn query_vote_and_log_end(
         self: &Arc<Self>,
         group: GroupId,
         node: NodeId,
         question: &VoteRequest<TypeConfig>,
     ) -> Option<VoteResponse<TypeConfig>> {
         let call = self.call(node, String::new());
-        let mut client = call.client(Lane::Appends).ok()?;
-        let asked = client.pre_vote(call.request(convert::vote_request_out(group, question)));
-        convert::vote_response_in(call.within(asked).await.ok()?).ok()
+        let mut client = call.client(ConnectionKind::Appends).ok()?;
+        let asked = client.pre_vote(call.request(convert::vote_request_to_proto(group, question)));
+        convert::vote_response_from_proto(call.with_deadline(asked).await.ok()?).ok()
     }
 
     /// Sends this node's heartbeat for the quiescent groups that it leads, and receives the other's: see
@@ -204,15 +204,15 @@ impl Peers {
         request: v1::BeatRequest,
     ) -> Option<v1::BeatResponse> {
         let call = self.call(node, String::new());
-        let mut client = call.client(Lane::Appends).ok()?;
+        let mut client = call.client(ConnectionKind::Appends).ok()?;
         let asked = client.beat(call.request(request));
-        call.within(asked).await.ok()
+        call.with_deadline(asked).await.ok()
     }
 
     /// The status of a node and its groups.
     pub(crate) async fn status(self: &Arc<Self>, node: NodeId) -> Option<v1::StatusResponse> {
         let address = self.roster.address(node)?;
-        let mut client = AccessClient::new(self.channel(node, &address, Lane::Bulk).ok()?);
+        let mut client = AccessClient::new(self.channel(node, &address, ConnectionKind::Bulk).ok()?);
         let asked = client.status(with_level(v1::StatusRequest {}));
         let status = tokio::time::timeout(STATUS_TIMEOUT, asked).await.ok()?.ok()?.into_inner();
         // Another node, or another cluster, may be listening at that address by now.
@@ -227,7 +227,7 @@ impl Peers {
         step: v1::change_group_request::Step,
     ) -> Result<(), String> {
         let call = self.call(node, String::new());
-        let mut client = call.client(Lane::Bulk).map_err(|error| error.to_string())?;
+        let mut client = call.client(ConnectionKind::Bulk).map_err(|error| error.to_string())?;
         let request = call.request(v1::ChangeGroupRequest { group: group.0, step: Some(step) });
         match tokio::time::timeout(STEP_TIMEOUT, client.change_group(request)).await {
             Ok(Ok(_)) => Ok(()),
@@ -244,9 +244,9 @@ impl Peers {
         address: &str,
         purged: Option<u64>,
         checkpoints: &Checkpoints,
-    ) -> Result<Received, Status> {
+    ) -> Result<ReceivedSnapshot, Status> {
         let call = self.call(from, address.to_owned());
-        let mut client = call.client(Lane::Bulk).map_err(|error| Status::unavailable(error.to_string()))?;
+        let mut client = call.client(ConnectionKind::Bulk).map_err(|error| Status::unavailable(error.to_string()))?;
         let request = call.request(v1::FetchSnapshotRequest { group: group.0 });
         let opened = tokio::time::timeout(FETCH_TIMEOUT, client.fetch_snapshot(request)).await;
         let silent = |_| Status::deadline_exceeded(format!("no checkpoint arrived in {FETCH_TIMEOUT:?}"));
@@ -278,7 +278,7 @@ pub(crate) fn unreachable(reason: impl ToString) -> RPCError<TypeConfig> {
     RPCError::Unreachable(Unreachable::from_string(reason))
 }
 
-pub(crate) fn failed(status: &Status) -> RPCError<TypeConfig> {
+pub(crate) fn to_rpc_error(status: &Status) -> RPCError<TypeConfig> {
     match status.code() {
         tonic::Code::Unavailable
         | tonic::Code::Unimplemented
@@ -289,9 +289,9 @@ pub(crate) fn failed(status: &Status) -> RPCError<TypeConfig> {
 }
 
 impl Call {
-    pub(crate) fn client(&self, lane: Lane) -> Rpc<ConsensusClient<Channel>> {
+    pub(crate) fn client(&self, kind: ConnectionKind) -> Rpc<ConsensusClient<Channel>> {
         let address = self.peers.roster.address(self.to).unwrap_or_else(|| self.address.clone());
-        let channel = self.peers.channel(self.to, &address, lane).map_err(unreachable)?;
+        let channel = self.peers.channel(self.to, &address, kind).map_err(unreachable)?;
         Ok(ConsensusClient::new(channel)
             .max_decoding_message_size(MESSAGE_LEN_MAX)
             .max_encoding_message_size(MESSAGE_LEN_MAX))
@@ -301,35 +301,35 @@ impl Call {
         let mut request = Request::new(message);
         let metadata = request.metadata_mut();
         metadata.insert(CLUSTER_KEY, self.peers.cluster.clone());
-        metadata.insert(FROM_KEY, self.peers.roster.own().into());
+        metadata.insert(FROM_KEY, self.peers.roster.own_id().into());
         metadata.insert(FROM_ADDRESS_KEY, self.peers.address.clone());
         metadata.insert(TO_KEY, self.to.into());
         metadata.insert(LEVEL_KEY, self.peers.program_level.into());
-        metadata.insert(FROM_INCARNATION_KEY, hexadecimal(self.peers.roster.incarnation()));
-        if let Some(incarnation) = self.peers.roster.registered(self.to) {
-            metadata.insert(TO_INCARNATION_KEY, hexadecimal(incarnation));
+        metadata.insert(FROM_INCARNATION_KEY, incarnation_metadata(self.peers.roster.incarnation()));
+        if let Some(incarnation) = self.peers.roster.registered_incarnation(self.to) {
+            metadata.insert(TO_INCARNATION_KEY, incarnation_metadata(incarnation));
         }
-        self.peers.ages.add_metadata(self.to, &mut request);
+        self.peers.rollback_detector.add_metadata(self.to, &mut request);
         request
     }
 
     /// Notes why a call failed. Some refusals mean that this node no longer belongs to the cluster.
-    fn note_refusal(&self, status: &Status) {
-        self.peers.contacts.note_failure(self.to, Unreached::of(status));
-        if let Some(reason) = status.metadata().get(SHUT_OUT_KEY).map(|_| status.message()) {
-            self.peers.roster.shut(format!("node {} rejected this node: {reason}", self.to));
+    fn record_failure(&self, status: &Status) {
+        self.peers.contacts.record_failure(self.to, Unreached::of(status));
+        if let Some(reason) = status.metadata().get(EXPELLED_KEY).map(|_| status.message()) {
+            self.peers.roster.expel_self(format!("node {} rejected this node: {reason}", self.to));
         }
     }
 
-    pub(crate) async fn within<T>(&self, call: impl Future<Output = Result<tonic::Response<T>, Status>>) -> Rpc<T> {
+    pub(crate) async fn with_deadline<T>(&self, call: impl Future<Output = Result<tonic::Response<T>, Status>>) -> Rpc<T> {
         match tokio::time::timeout(self.peers.deadline, call).await {
             Ok(Ok(response)) => {
-                self.peers.contacts.note_heard(self.to);
+                self.peers.contacts.record_contact(self.to);
                 Ok(response.into_inner())
             }
             Ok(Err(status)) => {
-                self.note_refusal(&status);
-                Err(failed(&status))
+                self.record_failure(&status);
+                Err(to_rpc_error(&status))
             }
             Err(_) => Err(unreachable(format!("node {} gave no answer in {:?}", self.to, self.peers.deadline))),
         }

@@ -22,7 +22,7 @@
 use crate::peers::roster::Roster;
 use crate::stop::Stop;
 use crate::types::NodeId;
-use crate::wal::{Sighting, Wal};
+use crate::wal::{PeerPosition, Wal};
 use std::sync::Arc;
 use std::time::Duration;
 use tonic::Request;
@@ -36,9 +36,9 @@ const FROM_AGE_KEY: &str = "vestibule-from-age";
 /// Metadata of calls between nodes: the incarnation, run and last frame that the caller knows of the callee.
 const TO_AGE_KEY: &str = "vestibule-to-age";
 /// Part of the error that a node with older data gets from others.
-const OLDER: &str = "is older than it was";
+const ROLLBACK_MESSAGE: &str = "is older than it was";
 /// How often a node without other writes writes a frame.
-const COUNT_INTERVAL: Duration = Duration::from_secs(10);
+const IDLE_FRAME_INTERVAL: Duration = Duration::from_secs(10);
 
 /// The age of a node's data, as the node reports it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -46,65 +46,65 @@ pub(crate) struct Age {
     /// A number that changes with every start of the node.
     run: u64,
     /// The last frame on disk when it started.
-    opened: u64,
+    frames_at_startup: u64,
     /// The last frame on disk now.
     frames: u64,
 }
 
 impl From<v1::Age> for Age {
     fn from(v1::Age { run, opened, frames }: v1::Age) -> Self {
-        Self { run, opened, frames }
+        Self { run, frames_at_startup: opened, frames }
     }
 }
 
 impl From<Age> for v1::Age {
-    fn from(Age { run, opened, frames }: Age) -> Self {
+    fn from(Age { run, frames_at_startup: opened, frames }: Age) -> Self {
         Self { run, opened, frames }
     }
 }
 
 /// The age of this node's data, and of other nodes' data as far as known.
-pub(crate) struct Ages {
+pub(crate) struct RollbackDetector {
     roster: Arc<Roster>,
     wal: Wal,
     run: u64,
     /// The last frame on disk at startup. 0 if a rollback was detected earlier, since writing more frames does not undo
     /// it.
-    opened: u64,
+    frames_at_startup: u64,
 }
 
 /// The numbers in a metadata value.
-fn numbers<const COUNT: usize>(metadata: &MetadataMap, key: &str) -> Option<[u128; COUNT]> {
+fn parse_numbers<const COUNT: usize>(metadata: &MetadataMap, key: &str) -> Option<[u128; COUNT]> {
     let numbers = metadata.get(key)?.to_str().ok()?.split('-').map(|number| number.parse().ok());
     numbers.collect::<Option<Vec<u128>>>()?.try_into().ok()
 }
 
-fn number(number: u128) -> u64 {
+fn to_u64(number: u128) -> u64 {
     u64::try_from(number).unwrap_or(u64::MAX)
 }
 
-impl Ages {
+impl RollbackDetector {
     /// For a node that started at `now`.
     pub(crate) fn new(roster: Arc<Roster>, wal: Wal, now: Timestamp) -> Self {
-        let is_older = wal.seen().borrow().contains_key(&roster.own());
+        let is_older = wal.peer_positions().borrow().contains_key(&roster.own_id());
         let opened = if is_older { 0 } else { wal.frames_at_open() };
-        Self { roster, wal, run: now.0, opened }
+        Self { roster, wal, run: now.0, frames_at_startup: opened }
     }
 
     /// The age of this node's data.
     pub(crate) fn own(&self) -> Age {
-        Age { run: self.run, opened: self.opened, frames: self.wal.frames() }
+        Age { run: self.run, frames_at_startup: self.frames_at_startup, frames: self.wal.frames() }
     }
 
     /// Adds to a call the age of this node's data, and what is known about the callee's.
     pub(crate) fn add_metadata<T>(&self, to: NodeId, request: &mut Request<T>) {
-        let Age { run, opened, frames } = self.own();
-        let mut say = |key: &'static str, text: String| {
+        let Age { run, frames_at_startup: opened, frames } = self.own();
+        let mut insert = |key: &'static str, text: String| {
             request.metadata_mut().insert(key, text.parse().expect("numbers make metadata"));
         };
-        say(FROM_AGE_KEY, format!("{run}-{opened}-{frames}"));
-        if let Some(Sighting { incarnation, run, frames }) = self.wal.seen().borrow().get(&to) {
-            say(TO_AGE_KEY, format!("{incarnation}-{run}-{frames}"));
+        insert(FROM_AGE_KEY, format!("{run}-{opened}-{frames}"));
+        if let Some(PeerPosition { incarnation, run, frames }) = self.wal.peer_positions().borrow().get(&to) {
+            insert(TO_AGE_KEY, format!("{incarnation}-{run}-{frames}"));
         }
     }
 
@@ -116,25 +116,25 @@ impl Ages {
         incarnation: u128,
         metadata: &MetadataMap,
     ) -> Result<(), RolledBack> {
-        if from == self.roster.own() {
+        if from == self.roster.own_id() {
             return Ok(());
         }
-        if let Some([incarnation, run, frames]) = numbers(metadata, TO_AGE_KEY) {
-            self.check_own(incarnation, number(run), number(frames)).map_err(RolledBack::Here)?;
+        if let Some([incarnation, run, frames]) = parse_numbers(metadata, TO_AGE_KEY) {
+            self.check_own(incarnation, to_u64(run), to_u64(frames)).map_err(RolledBack::Callee)?;
         }
-        match numbers(metadata, FROM_AGE_KEY) {
+        match parse_numbers(metadata, FROM_AGE_KEY) {
             Some([run, opened, frames]) => {
-                let age = Age { run: number(run), opened: number(opened), frames: number(frames) };
-                self.note(from, incarnation, age).map_err(RolledBack::There)
+                let age = Age { run: to_u64(run), frames_at_startup: to_u64(opened), frames: to_u64(frames) };
+                self.record_peer_age(from, incarnation, age).map_err(RolledBack::Caller)
             }
             None => Ok(()),
         }
     }
 
     /// The last recorded age of a node that has just called.
-    pub(crate) fn known_of(&self, node: NodeId) -> Option<v1::Age> {
-        let seen = self.wal.seen().borrow();
-        seen.get(&node).map(|&Sighting { run, frames, .. }| v1::Age { run, opened: 0, frames })
+    pub(crate) fn recorded_age(&self, node: NodeId) -> Option<v1::Age> {
+        let seen = self.wal.peer_positions().borrow();
+        seen.get(&node).map(|&PeerPosition { run, frames, .. }| v1::Age { run, opened: 0, frames })
     }
 
     /// Checks the age that a callee has recorded for this node. If this node was rolled back, it leaves the cluster.
@@ -145,34 +145,34 @@ impl Ages {
     /// Fails if another node knows of a later frame of this incarnation than this node has.
     fn check_own(&self, incarnation: u128, run: u64, frames: u64) -> Result<(), String> {
         // This can happen within one run too: a virtual machine can be rolled back together with its memory.
-        let last = if run == self.run { self.wal.frames() } else { self.opened };
+        let last = if run == self.run { self.wal.frames() } else { self.frames_at_startup };
         let is_known = incarnation != self.roster.incarnation() || frames <= last;
         if is_known {
             return Ok(());
         }
-        let reason = went_back(self.roster.own(), last, frames);
-        self.note_older();
-        self.roster.shut(reason.clone());
+        let reason = rollback_error(self.roster.own_id(), last, frames);
+        self.record_own_rollback();
+        self.roster.expel_self(reason.clone());
         Err(reason)
     }
 
     /// Persists that this node was rolled back, as a record about itself. Otherwise repeated restarts would eventually
     /// raise its frame count enough to hide the rollback.
-    fn note_older(&self) {
-        let own = Sighting { incarnation: self.roster.incarnation(), run: self.run, frames: self.wal.frames() };
-        self.wal.seen().send_if_modified(|seen| seen.insert(self.roster.own(), own).is_none());
+    fn record_own_rollback(&self) {
+        let own = PeerPosition { incarnation: self.roster.incarnation(), run: self.run, frames: self.wal.frames() };
+        self.wal.peer_positions().send_if_modified(|seen| seen.insert(self.roster.own_id(), own).is_none());
     }
 
     /// Records the age of a node's data. Fails if the data was rolled back.
-    pub(crate) fn note(&self, node: NodeId, incarnation: u128, age: Age) -> Result<(), String> {
+    pub(crate) fn record_peer_age(&self, node: NodeId, incarnation: u128, age: Age) -> Result<(), String> {
         let mut noted = Ok(());
-        self.wal.seen().send_if_modified(|seen| {
-            let now = Sighting { incarnation, run: age.run, frames: age.frames };
+        self.wal.peer_positions().send_if_modified(|seen| {
+            let now = PeerPosition { incarnation, run: age.run, frames: age.frames };
             let known = seen.get(&node).copied().filter(|known| known.incarnation == incarnation);
             let is_news = match known {
                 Some(known) if known.run == age.run => age.frames > known.frames,
-                Some(known) if age.opened < known.frames => {
-                    noted = Err(went_back(node, age.opened, known.frames));
+                Some(known) if age.frames_at_startup < known.frames => {
+                    noted = Err(rollback_error(node, age.frames_at_startup, known.frames));
                     false
                 }
                 _ => true,
@@ -186,19 +186,19 @@ impl Ages {
     }
 
     /// Writes a frame now and then while nothing else is written.
-    pub(crate) async fn count(self: Arc<Self>, mut stop: Stop) {
+    pub(crate) async fn write_idle_frames(self: Arc<Self>, mut stop: Stop) {
         let mut last = self.wal.frames();
         loop {
             tokio::select! {
                 biased;
-                reason = self.roster.shut_out() => {
-                    if reason.contains(OLDER) {
-                        self.note_older();
+                reason = self.roster.expelled() => {
+                    if reason.contains(ROLLBACK_MESSAGE) {
+                        self.record_own_rollback();
                     }
                     return;
                 }
                 () = stop.stopped() => return,
-                () = tokio::time::sleep(COUNT_INTERVAL) => {}
+                () = tokio::time::sleep(IDLE_FRAME_INTERVAL) => {}
             }
             // The space left on a full disk is for votes.
             if self.wal.frames() == last && !self.wal.is_out_of_room() && self.wal.write_empty_frame().await.is_err() {
@@ -214,14 +214,14 @@ impl Ages {
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum RolledBack {
     /// The callee's data.
-    Here(String),
+    Callee(String),
     /// The caller's data.
-    There(String),
+    Caller(String),
 }
 
-fn went_back(node: NodeId, last: u64, known: u64) -> String {
+fn rollback_error(node: NodeId, last: u64, known: u64) -> String {
     format!(
-        "the data of node {node} {OLDER}: its log ends at frame {last}, but previously reached frame \
+        "the data of node {node} {ROLLBACK_MESSAGE}: its log ends at frame {last}, but previously reached frame \
          {known}; an old copy was restored, or the machine was rolled back. Restore its newest data, or \
          remove the directory and let the node join under a new id (if all nodes were restored together, \
          stop them and run `vestibule ctl accept-data` on each data directory)"
@@ -237,76 +237,76 @@ mod tests {
     use std::collections::BTreeMap;
     use std::path::Path;
 
-    async fn open(path: &Path, now: u64) -> (Ages, DataDir) {
+    async fn open(path: &Path, now: u64) -> (RollbackDetector, DataDir) {
         let data = DataDir::open(path, "north", 1, &SystemIds).expect("a data directory");
         let config = WalConfig { segment_len: 1 << 20, ballast_len: 0, ..WalConfig::default() };
         let disk = data.wal_disk().expect("a disk");
         let (wal, _) = Wal::open(disk, data.owner(), config, &ThreadSpawner).await.expect("the log opens");
         wal.write_empty_frame().await.expect("the disk is good");
         let roster = Arc::new(Roster::new(1, data.incarnation(), &BTreeMap::new()));
-        (Ages::new(roster, wal, Timestamp(now)), data)
+        (RollbackDetector::new(roster, wal, Timestamp(now)), data)
     }
 
     const fn age(run: u64, opened: u64, frames: u64) -> Age {
-        Age { run, opened, frames }
+        Age { run, frames_at_startup: opened, frames }
     }
 
     #[tokio::test]
     async fn rolled_back_peer_is_rejected_across_restarts() {
         let directory = tempfile::tempdir().expect("a temporary directory");
-        let (ages, data) = open(directory.path(), 1).await;
-        assert_eq!(ages.note(3, 30, age(7, 100, 150)), Ok(()));
-        assert_eq!(ages.note(3, 30, age(7, 100, 120)), Ok(()), "calls of one run overtake each other");
-        assert_eq!(ages.note(3, 30, age(8, 150, 151)), Ok(()), "it has started again");
-        let refused = ages.note(3, 30, age(7, 100, 150)).expect_err("it is a late call of a node that is gone");
+        let (detector, data) = open(directory.path(), 1).await;
+        assert_eq!(detector.record_peer_age(3, 30, age(7, 100, 150)), Ok(()));
+        assert_eq!(detector.record_peer_age(3, 30, age(7, 100, 120)), Ok(()), "calls of one run overtake each other");
+        assert_eq!(detector.record_peer_age(3, 30, age(8, 150, 151)), Ok(()), "it has started again");
+        let refused = detector.record_peer_age(3, 30, age(7, 100, 150)).expect_err("it is a late call of a node that is gone");
         assert!(refused.contains("node 3") && refused.contains("frame 151"), "{refused}");
-        assert_eq!(ages.note(3, 30, age(8, 150, 152)), Ok(()), "which changes nothing");
-        ages.wal.close().await;
-        drop((ages, data));
+        assert_eq!(detector.record_peer_age(3, 30, age(8, 150, 152)), Ok(()), "which changes nothing");
+        detector.wal.close().await;
+        drop((detector, data));
 
-        let (ages, _data) = open(directory.path(), 2).await;
-        assert_eq!(ages.note(3, 30, age(8, 150, 151)), Ok(()), "it runs on");
-        assert!(ages.note(3, 30, age(9, 151, 160)).is_err(), "it was rolled back, and has written since");
-        assert_eq!(ages.note(3, 31, age(10, 0, 1)), Ok(()), "it is another node by now, with data of its own");
-        ages.wal.close().await;
+        let (detector, _data) = open(directory.path(), 2).await;
+        assert_eq!(detector.record_peer_age(3, 30, age(8, 150, 151)), Ok(()), "it runs on");
+        assert!(detector.record_peer_age(3, 30, age(9, 151, 160)).is_err(), "it was rolled back, and has written since");
+        assert_eq!(detector.record_peer_age(3, 31, age(10, 0, 1)), Ok(()), "it is another node by now, with data of its own");
+        detector.wal.close().await;
     }
 
     #[tokio::test(start_paused = true)]
     async fn idle_node_keeps_writing_frames() {
         let directory = tempfile::tempdir().expect("a temporary directory");
-        let (ages, _data) = open(directory.path(), 1).await;
-        let (ages, begun, (_running, stop)) = (Arc::new(ages), 1, crate::stop::switch());
-        assert_eq!(ages.wal.frames(), begun);
-        tokio::spawn(ages.clone().count(stop));
+        let (detector, _data) = open(directory.path(), 1).await;
+        let (detector, begun, (_running, stop)) = (Arc::new(detector), 1, crate::stop::channel());
+        assert_eq!(detector.wal.frames(), begun);
+        tokio::spawn(detector.clone().write_idle_frames(stop));
         for _ in 0..10_000 {
-            tokio::time::sleep(COUNT_INTERVAL).await;
-            if ages.wal.frames() >= begun + 2 {
-                return ages.wal.close().await;
+            tokio::time::sleep(IDLE_FRAME_INTERVAL).await;
+            if detector.wal.frames() >= begun + 2 {
+                return detector.wal.close().await;
             }
             // The disk needs real time, unlike the paused clock.
             std::thread::sleep(Duration::from_millis(1));
         }
-        panic!("its last frame is still {}", ages.wal.frames());
+        panic!("its last frame is still {}", detector.wal.frames());
     }
 
     #[tokio::test]
     async fn node_stops_on_detecting_its_own_rollback() {
         let directory = tempfile::tempdir().expect("a temporary directory");
-        let (ages, data) = open(directory.path(), 5).await;
-        let own = ages.own();
+        let (detector, data) = open(directory.path(), 5).await;
+        let own = detector.own();
         assert_eq!(own, age(5, 0, 1), "it has begun, and that counts");
         let incarnation = data.incarnation();
-        assert_eq!(ages.check_own(incarnation, 4, own.opened), Ok(()));
-        assert_eq!(ages.check_own(incarnation, 5, own.frames), Ok(()), "it said so itself");
-        assert_eq!(ages.check_own(incarnation ^ 1, 4, 99), Ok(()), "that was another life of its data");
-        assert!(ages.check_own(incarnation, 5, own.frames + 1).is_err(), "its memory was rolled back as well");
-        assert!(ages.check_own(incarnation, 4, own.frames).is_err());
-        assert!(ages.roster.shut_out().await.contains("older than it was"));
-        ages.wal.close().await;
-        drop((ages, data));
+        assert_eq!(detector.check_own(incarnation, 4, own.frames_at_startup), Ok(()));
+        assert_eq!(detector.check_own(incarnation, 5, own.frames), Ok(()), "it said so itself");
+        assert_eq!(detector.check_own(incarnation ^ 1, 4, 99), Ok(()), "that was another life of its data");
+        assert!(detector.check_own(incarnation, 5, own.frames + 1).is_err(), "its memory was rolled back as well");
+        assert!(detector.check_own(incarnation, 4, own.frames).is_err());
+        assert!(detector.roster.expelled().await.contains("older than it was"));
+        detector.wal.close().await;
+        drop((detector, data));
 
-        let (ages, _data) = open(directory.path(), 6).await;
-        assert_eq!(ages.own().opened, 0, "it does not outgrow that by starting again");
-        ages.wal.close().await;
+        let (detector, _data) = open(directory.path(), 6).await;
+        assert_eq!(detector.own().frames_at_startup, 0, "it does not outgrow that by starting again");
+        detector.wal.close().await;
     }
 }

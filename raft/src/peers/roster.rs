@@ -5,7 +5,7 @@
 //! directory (group 0) stores each node's registered incarnation, and nodes reject calls from any other. Until a node
 //! is registered, its peers pin the first incarnation that they see.
 
-use crate::peers::metadata::SHUT_OUT_KEY;
+use crate::peers::metadata::EXPELLED_KEY;
 use crate::types::NodeId;
 use std::collections::BTreeMap;
 use std::sync::{RwLock, RwLockReadGuard, RwLockWriteGuard};
@@ -16,7 +16,7 @@ use vestibule_engine::{NodeRecord, NodeState};
 
 /// One node's entry in the roster.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Known {
+pub(crate) struct RosterEntry {
     /// Host and port.
     pub(crate) address: String,
     /// The only incarnation that is accepted from it, once known.
@@ -27,33 +27,33 @@ pub(crate) struct Known {
 
 /// The list of all known nodes, including this one.
 pub(crate) struct Roster {
-    own: NodeId,
+    own_id: NodeId,
     incarnation: u128,
-    nodes: RwLock<BTreeMap<NodeId, Known>>,
-    shut_out: watch::Sender<Option<String>>,
+    nodes: RwLock<BTreeMap<NodeId, RosterEntry>>,
+    expelled: watch::Sender<Option<String>>,
 }
 
 impl Roster {
     /// The roster of node `own`. It starts with the addresses that the node was given.
     pub(crate) fn new(own: NodeId, incarnation: u128, peers: &BTreeMap<NodeId, String>) -> Self {
         let known =
-            |(node, address): (&NodeId, &String)| (*node, Known { address: address.clone(), ..Known::default() });
-        let mut nodes: BTreeMap<NodeId, Known> = peers.iter().map(known).collect();
+            |(node, address): (&NodeId, &String)| (*node, RosterEntry { address: address.clone(), ..RosterEntry::default() });
+        let mut nodes: BTreeMap<NodeId, RosterEntry> = peers.iter().map(known).collect();
         nodes.entry(own).or_default().incarnation = Some(incarnation);
-        Self { own, incarnation, nodes: RwLock::new(nodes), shut_out: watch::Sender::new(None) }
+        Self { own_id: own, incarnation, nodes: RwLock::new(nodes), expelled: watch::Sender::new(None) }
     }
 
-    fn read(&self) -> RwLockReadGuard<'_, BTreeMap<NodeId, Known>> {
+    fn read(&self) -> RwLockReadGuard<'_, BTreeMap<NodeId, RosterEntry>> {
         self.nodes.read().expect("no holder of this lock panics")
     }
 
-    fn write(&self) -> RwLockWriteGuard<'_, BTreeMap<NodeId, Known>> {
+    fn write(&self) -> RwLockWriteGuard<'_, BTreeMap<NodeId, RosterEntry>> {
         self.nodes.write().expect("no holder of this lock panics")
     }
 
     /// This node's number.
-    pub(crate) fn own(&self) -> NodeId {
-        self.own
+    pub(crate) fn own_id(&self) -> NodeId {
+        self.own_id
     }
 
     /// The incarnation of this node's data.
@@ -66,30 +66,30 @@ impl Roster {
         let mut nodes = self.write();
         for record in records {
             let known = nodes.entry(record.node.0).or_default();
-            *known = Known {
+            *known = RosterEntry {
                 address: record.address.clone(),
                 incarnation: Some(record.incarnation),
                 state: Some(record.state),
             };
         }
-        let own = nodes.get(&self.own).cloned().unwrap_or_default();
+        let own = nodes.get(&self.own_id).cloned().unwrap_or_default();
         drop(nodes);
         if own.state == Some(NodeState::Removed) {
-            self.shut(format!("node {} was removed from the cluster", self.own));
+            self.expel_self(format!("node {} was removed from the cluster", self.own_id));
         } else if own.incarnation != Some(self.incarnation) {
-            self.shut(incarnation_mismatch(self.own));
+            self.expel_self(incarnation_mismatch(self.own_id));
         }
     }
 
     /// All nodes except removed ones.
-    pub(crate) fn present(&self) -> BTreeMap<NodeId, Known> {
+    pub(crate) fn members(&self) -> BTreeMap<NodeId, RosterEntry> {
         let nodes = self.read();
         let present = nodes.iter().filter(|(_, known)| known.state != Some(NodeState::Removed));
         present.map(|(node, known)| (*node, known.clone())).collect()
     }
 
     /// All nodes, including removed ones.
-    pub(crate) fn all(&self) -> BTreeMap<NodeId, Known> {
+    pub(crate) fn all(&self) -> BTreeMap<NodeId, RosterEntry> {
         self.read().clone()
     }
 
@@ -99,7 +99,7 @@ impl Roster {
     }
 
     /// The incarnation of a node in the directory.
-    pub(crate) fn registered(&self, node: NodeId) -> Option<u128> {
+    pub(crate) fn registered_incarnation(&self, node: NodeId) -> Option<u128> {
         self.read().get(&node).filter(|known| known.state.is_some())?.incarnation
     }
 
@@ -135,18 +135,18 @@ impl Roster {
 
     /// Refuses a call that was meant for an earlier incarnation of this node's data. That data is lost, so this node
     /// must leave the cluster.
-    pub(crate) fn check_meant(&self, incarnation: u128) -> Result<(), Status> {
+    pub(crate) fn check_target_incarnation(&self, incarnation: u128) -> Result<(), Status> {
         if incarnation == self.incarnation {
             return Ok(());
         }
-        let reason = incarnation_mismatch(self.own);
-        self.shut(reason.clone());
+        let reason = incarnation_mismatch(self.own_id);
+        self.expel_self(reason.clone());
         Err(Status::unavailable(reason))
     }
 
     /// Notes that this node must leave the cluster. The first reason is kept.
-    pub(crate) fn shut(&self, reason: String) {
-        self.shut_out.send_if_modified(|known| {
+    pub(crate) fn expel_self(&self, reason: String) {
+        self.expelled.send_if_modified(|known| {
             let is_first = known.is_none();
             known.get_or_insert(reason);
             is_first
@@ -154,8 +154,8 @@ impl Roster {
     }
 
     /// Waits until this node must leave the cluster. Returns the reason.
-    pub(crate) async fn shut_out(&self) -> String {
-        let mut shut_out = self.shut_out.subscribe();
+    pub(crate) async fn expelled(&self) -> String {
+        let mut shut_out = self.expelled.subscribe();
         // The sender lives in `self`.
         let reason = shut_out.wait_for(Option::is_some).await.ok().and_then(|reason| reason.clone());
         reason.unwrap_or_default()
@@ -165,7 +165,7 @@ impl Roster {
 /// A refusal after which the caller must leave the cluster.
 pub(crate) fn permanent_rejection(reason: String) -> Status {
     let mut status = Status::failed_precondition(reason);
-    status.metadata_mut().insert(SHUT_OUT_KEY, MetadataValue::from_static("yes"));
+    status.metadata_mut().insert(EXPELLED_KEY, MetadataValue::from_static("yes"));
     status
 }
 
@@ -188,14 +188,14 @@ mod tests {
     #[test]
     fn first_incarnation_is_pinned_until_registration() {
         let roster = Roster::new(1, 10, &BTreeMap::from([(1, "a:1".to_owned()), (2, "b:1".to_owned())]));
-        assert_eq!(roster.registered(2), None);
+        assert_eq!(roster.registered_incarnation(2), None);
         assert!(roster.check_caller(2, 20).is_ok(), "the first incarnation is trusted");
         assert!(roster.check_caller(2, 21).is_err(), "another is not");
         assert!(roster.check_caller(2, 20).is_ok());
         roster.update(&[record(2, 22, NodeState::Active)]);
         assert!(roster.check_caller(2, 20).is_err(), "the directory knows better");
         assert!(roster.check_caller(2, 22).is_ok());
-        assert_eq!(roster.registered(2), Some(22));
+        assert_eq!(roster.registered_incarnation(2), Some(22));
         assert_eq!(roster.address(2).as_deref(), Some("host-2:1"));
     }
 
@@ -216,10 +216,10 @@ mod tests {
         let roster = Roster::new(1, 10, &BTreeMap::new());
         roster.update(&[record(1, 10, NodeState::Active), record(3, 30, NodeState::Removed)]);
         assert!(roster.check_caller(3, 30).is_err());
-        assert!(!roster.present().contains_key(&3));
-        assert_eq!(*roster.shut_out.borrow(), None);
-        assert!(roster.check_meant(10).is_ok());
-        assert!(roster.check_meant(11).is_err());
-        assert!(roster.shut_out.borrow().as_deref().is_some_and(|reason| reason.contains("new id")));
+        assert!(!roster.members().contains_key(&3));
+        assert_eq!(*roster.expelled.borrow(), None);
+        assert!(roster.check_target_incarnation(10).is_ok());
+        assert!(roster.check_target_incarnation(11).is_err());
+        assert!(roster.expelled.borrow().as_deref().is_some_and(|reason| reason.contains("new id")));
     }
 }

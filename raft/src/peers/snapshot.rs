@@ -13,18 +13,18 @@ use vestibule_engine::{GroupId, Row};
 use vestibule_proto::v1;
 
 /// How long a sender and a receiver may wait for each other.
-const IDLE_MAX: Duration = Duration::from_secs(30);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
 /// The minimum throughput of a receiver after its first [`IDLE_MAX`], in bytes per second. During a transfer the
 /// sender's checkpoint is pinned, so its log grows.
-const TAKEN_A_SECOND_MIN: u64 = 256 << 10;
+const BYTES_PER_SECOND_MIN: u64 = 256 << 10;
 
 /// The header of a snapshot.
 pub(crate) fn header(group: GroupId, vote: Option<&Vote>, meta: &CheckpointMeta) -> v1::SnapshotHeader {
     v1::SnapshotHeader {
         group: group.0,
-        vote: vote.map(convert::vote_out),
-        last: meta.last.as_ref().map(convert::log_id_out),
-        membership: convert::membership_out(&meta.membership),
+        vote: vote.map(convert::vote_to_proto),
+        last: meta.last.as_ref().map(convert::log_id_to_proto),
+        membership: convert::membership_to_proto(&meta.membership),
     }
 }
 
@@ -41,21 +41,21 @@ pub(crate) async fn send(
         let rows = reading.next_page().await.map_err(|error| Status::internal(error.to_string()))?;
         let is_last = rows.is_empty();
         let bytes: usize = rows.iter().map(|row| row.key.len() + row.value.len()).sum();
-        reading.pace(bytes).await;
+        reading.throttle(bytes).await;
         let rows = rows.into_iter().map(|row| v1::Row { key: row.key.into(), value: row.value.into() });
         let row_count = is_last.then_some(reading.meta().row_count);
         let digest = is_last.then(|| reading.meta().rows().bytes().to_vec().into());
         let chunk = v1::SnapshotChunk { header: header.take(), rows: rows.collect(), row_count, digest };
         // Time for reading and for this node's own limit does not count against the receiver.
         let begun = Instant::now();
-        let timeout = (IDLE_MAX + Duration::from_secs(taken_bytes / TAKEN_A_SECOND_MIN)).saturating_sub(waited);
-        match tokio::time::timeout(timeout.min(IDLE_MAX), chunks.send(chunk)).await {
+        let timeout = (IDLE_TIMEOUT + Duration::from_secs(taken_bytes / BYTES_PER_SECOND_MIN)).saturating_sub(waited);
+        match tokio::time::timeout(timeout.min(IDLE_TIMEOUT), chunks.send(chunk)).await {
             Ok(Ok(())) => {}
             Ok(Err(_)) => return Err(Status::unavailable("the receiver of the snapshot disconnected")),
             Err(_) => {
                 let reason = format!(
                     "the receiver of the snapshot is too slow: {taken_bytes} bytes in {:?}, below the minimum of \
-                     {TAKEN_A_SECOND_MIN} per second",
+                     {BYTES_PER_SECOND_MIN} per second",
                     waited + begun.elapsed()
                 );
                 return Err(Status::deadline_exceeded(reason));
@@ -70,7 +70,7 @@ pub(crate) async fn send(
 }
 
 /// A snapshot that was received completely.
-pub(crate) struct Received {
+pub(crate) struct ReceivedSnapshot {
     pub(crate) group: GroupId,
     pub(crate) vote: Option<Vote>,
     pub(crate) meta: SnapshotMeta,
@@ -84,16 +84,16 @@ pub(crate) async fn receive(
     checkpoints: &Checkpoints,
     mut chunks: impl Stream<Item = Result<v1::SnapshotChunk, Status>> + Unpin,
     is_wanted: impl FnOnce(GroupId, Option<LogId>) -> Result<(), Status>,
-) -> Result<Received, Status> {
+) -> Result<ReceivedSnapshot, Status> {
     // Report every error as unavailable: a failed store stops the node anyway, and a full disk may recover.
     let failed = |error: io::Error| Status::unavailable(error.to_string());
-    let mut chunk = next(&mut chunks).await?;
+    let mut chunk = next_chunk(&mut chunks).await?;
     let header = chunk.header.take().ok_or_else(|| Status::invalid_argument("the snapshot has no header"))?;
     let group = GroupId(header.group);
-    let last_log_id = header.last.map(convert::log_id_in).transpose()?;
+    let last_log_id = header.last.map(convert::log_id_from_proto).transpose()?;
     is_wanted(group, last_log_id)?;
-    let vote = header.vote.map(|vote| convert::vote_in(Some(vote))).transpose()?;
-    let meta = SnapshotMeta { last_log_id, last_membership: convert::membership_in(&header.membership)? };
+    let vote = header.vote.map(|vote| convert::vote_from_proto(Some(vote))).transpose()?;
+    let meta = SnapshotMeta { last_log_id, last_membership: convert::membership_from_proto(&header.membership)? };
     let mut receiving = checkpoints.begin_receive(group).await.map_err(failed)?;
     loop {
         let (row_count, digest) = (chunk.row_count, chunk.digest);
@@ -102,16 +102,16 @@ pub(crate) async fn receive(
         if let Some(row_count) = row_count {
             receiving.meta().rows().check(row_count, digest.as_deref())?;
             let receiving = checkpoints.finish_receive(receiving).await.map_err(failed)?;
-            return Ok(Received { group, vote, meta, receiving });
+            return Ok(ReceivedSnapshot { group, vote, meta, receiving });
         }
-        chunk = next(&mut chunks).await?;
+        chunk = next_chunk(&mut chunks).await?;
     }
 }
 
-async fn next(
+async fn next_chunk(
     chunks: &mut (impl Stream<Item = Result<v1::SnapshotChunk, Status>> + Unpin),
 ) -> Result<v1::SnapshotChunk, Status> {
-    match tokio::time::timeout(IDLE_MAX, chunks.next()).await {
+    match tokio::time::timeout(IDLE_TIMEOUT, chunks.next()).await {
         Ok(Some(chunk)) => chunk,
         Ok(None) => Err(Status::invalid_argument("the snapshot is cut short")),
         Err(_) => Err(Status::deadline_exceeded("the sender of the snapshot stopped sending")),

@@ -7,20 +7,20 @@ use std::path::{Path, PathBuf};
 #[derive(Debug, Clone)]
 pub struct ProcessMemory {
     /// The limit that the operator has set, if any.
-    given: Option<u64>,
+    configured_limit: Option<u64>,
     /// The root of the file system; another directory in tests.
     root: PathBuf,
 }
 
 impl ProcessMemory {
     /// Creates a meter with the operator's limit in bytes. A lower container or machine limit takes precedence.
-    pub fn new(given: Option<u64>) -> Self {
-        Self { given, root: PathBuf::from("/") }
+    pub fn new(configured_limit: Option<u64>) -> Self {
+        Self { configured_limit, root: PathBuf::from("/") }
     }
 
     /// The container's memory limit, or else the machine's total memory. `None` if neither is known.
     pub fn available_bytes(&self) -> Option<u64> {
-        let machine = self.kib("proc/meminfo", "MemTotal:");
+        let machine = self.read_kib_field("proc/meminfo", "MemTotal:");
         // cgroups v1 reports "unlimited" as a huge number.
         self.container_limits().into_iter().chain(machine).min()
     }
@@ -30,7 +30,7 @@ impl ProcessMemory {
     }
 
     /// A line such as `VmRSS:   1234 kB`, in bytes.
-    fn kib(&self, path: &str, name: &str) -> Option<u64> {
+    fn read_kib_field(&self, path: &str, name: &str) -> Option<u64> {
         let text = self.read_text(path);
         let line = text.lines().find_map(|line| line.strip_prefix(name))?;
         Some(line.split_whitespace().next()?.parse::<u64>().ok()? << 10)
@@ -64,8 +64,8 @@ impl MemoryMeter for ProcessMemory {
     /// Excludes the page cache, although containers count it, because the kernel reclaims it when memory is needed.
     fn read(&self) -> MemoryUse {
         let status = "proc/self/status";
-        let used = self.kib(status, "RssAnon:").or_else(|| self.kib(status, "VmRSS:"));
-        let limit = self.available_bytes().into_iter().chain(self.given).min();
+        let used = self.read_kib_field(status, "RssAnon:").or_else(|| self.read_kib_field(status, "VmRSS:"));
+        let limit = self.available_bytes().into_iter().chain(self.configured_limit).min();
         MemoryUse { used_bytes: used.unwrap_or_default(), limit_bytes: limit.unwrap_or_default() }
     }
 }
@@ -77,14 +77,14 @@ mod tests {
     const MIB: u64 = 1 << 20;
 
     /// A machine with these files.
-    fn read(given: Option<u64>, files: &[(&str, &str)]) -> MemoryUse {
+    fn read(configured_limit: Option<u64>, files: &[(&str, &str)]) -> MemoryUse {
         let root = tempfile::tempdir().expect("a temporary directory");
         for (path, text) in files {
             let path = root.path().join(path);
             std::fs::create_dir_all(path.parent().expect("it is in a directory")).expect("a directory");
             std::fs::write(path, text).expect("a file");
         }
-        ProcessMemory { given, root: root.path().into() }.read()
+        ProcessMemory { configured_limit, root: root.path().into() }.read()
     }
 
     #[test]
@@ -95,8 +95,8 @@ mod tests {
         let v1 = ("proc/self/cgroup", "9:name=systemd:/\n4:cpu,memory:/docker/0a1b\n0::/\n");
         let in_container = ("proc/self/cgroup", "0::/\n");
         let unlimited = "9223372036854771712\n";
-        let mib = |given: Option<u64>, files: &[_]| {
-            let MemoryUse { used_bytes, limit_bytes } = read(given, &[&[machine, status], files].concat());
+        let mib = |configured_limit: Option<u64>, files: &[_]| {
+            let MemoryUse { used_bytes, limit_bytes } = read(configured_limit, &[&[machine, status], files].concat());
             assert_eq!(used_bytes, 200 * MIB, "without files that are kept in memory");
             limit_bytes / MIB
         };

@@ -99,14 +99,14 @@ const SLOT_LENS: [u64; 78] = [
     17_179_869_184,
 ];
 /// Added to each checksum, so that zeroes never have a valid one.
-const SUM_MASK: u32 = 0xAF;
+const CHECKSUM_MASK: u32 = 0xAF;
 
 /// A leaf according to the metadata. The key ranges of a tree's leaves follow each other without a gap.
 struct Leaf {
     tree: u64,
     first_key: Vec<u8>,
     /// The index of the slot's size, and the number of the slot.
-    place: (usize, u64),
+    location: (usize, u64),
 }
 
 /// Fails with `InvalidData` if sled could hang or panic on these files. Any other error comes from the machine and says
@@ -121,10 +121,10 @@ pub(crate) fn check(directory: &Path) -> io::Result<()> {
         .collect();
     let mut found: Vec<(Leaf, Option<Vec<u8>>)> = leaves.into_iter().zip(next_keys).collect();
     // In the order of their places on disk.
-    found.sort_by_key(|(leaf, _)| leaf.place);
+    found.sort_by_key(|(leaf, _)| leaf.location);
     let mut slab: Option<(usize, PathBuf, File)> = None;
     for (leaf, next_key) in found {
-        let size = leaf.place.0;
+        let size = leaf.location.0;
         if slab.as_ref().is_none_or(|(open, ..)| *open != size) {
             let slot_len =
                 SLOT_LENS.get(size).ok_or_else(|| damaged(directory, "the metadata names an unknown slab"))?;
@@ -132,13 +132,13 @@ pub(crate) fn check(directory: &Path) -> io::Result<()> {
             slab = Some((size, path.clone(), open(&path)?));
         }
         let Some((_, path, file)) = &slab else { continue };
-        let slot = read_slot(file, SLOT_LENS[size], leaf.place.1)?;
-        let slot = slot.ok_or_else(|| damaged(path, format!("slot {} has a wrong checksum", leaf.place.1)))?;
-        let range = read_range(&slot).map_err(|error| damaged(path, format!("slot {}: {error}", leaf.place.1)))?;
+        let slot = read_slot(file, SLOT_LENS[size], leaf.location.1)?;
+        let slot = slot.ok_or_else(|| damaged(path, format!("slot {} has a wrong checksum", leaf.location.1)))?;
+        let range = read_range(&slot).map_err(|error| damaged(path, format!("slot {}: {error}", leaf.location.1)))?;
         // sled would search for ever for a key that is in no leaf's range.
         let is_found = range.0 == leaf.first_key && (range.1.is_none() || range.1 >= next_key && next_key.is_some());
         if !is_found {
-            return Err(damaged(path, format!("slot {} holds an outdated leaf", leaf.place.1)));
+            return Err(damaged(path, format!("slot {} holds an outdated leaf", leaf.location.1)));
         }
     }
     Ok(())
@@ -147,9 +147,9 @@ pub(crate) fn check(directory: &Path) -> io::Result<()> {
 /// Makes sure that a log follows the newest snapshot. When sled opens, it writes a snapshot with the number of the newest
 /// log, removes the old snapshot and the logs, and begins a log. If it is killed before the last step, then next time
 /// the new snapshot has the name of the old one, and sled removes the only one that it has. Blocks.
-pub(crate) fn keep_snapshot(directory: &Path) -> io::Result<()> {
+pub(crate) fn ensure_log_after_snapshot(directory: &Path) -> io::Result<()> {
     let metadata = directory.join("metadata");
-    let newest = |prefix| numbered(&metadata, prefix).map(|files| files.into_keys().next_back());
+    let newest = |prefix| numbered_files(&metadata, prefix).map(|files| files.into_keys().next_back());
     if let Some(snapshot) = newest("snapshot_")?
         && newest("log_")? <= Some(snapshot)
     {
@@ -171,7 +171,7 @@ fn open(path: &Path) -> io::Result<File> {
 }
 
 /// The files whose name is a prefix and a number.
-fn numbered(directory: &Path, prefix: &str) -> io::Result<BTreeMap<u64, PathBuf>> {
+fn numbered_files(directory: &Path, prefix: &str) -> io::Result<BTreeMap<u64, PathBuf>> {
     let mut files = BTreeMap::new();
     let entries = match std::fs::read_dir(directory) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(files),
@@ -189,13 +189,13 @@ fn numbered(directory: &Path, prefix: &str) -> io::Result<BTreeMap<u64, PathBuf>
 
 /// Reads the places of all leaves.
 fn read_metadata(directory: &Path) -> io::Result<Vec<Leaf>> {
-    let (mut snapshots, logs) = (numbered(directory, "snapshot_")?, numbered(directory, "log_")?);
+    let (mut snapshots, logs) = (numbered_files(directory, "snapshot_")?, numbered_files(directory, "log_")?);
     let mut leaves = BTreeMap::new();
     let snapshot = snapshots.pop_last();
     if let Some((_, path)) = &snapshot {
         let bytes = std::fs::read(path)?;
-        let (body, _) = frame(&bytes).ok_or_else(|| damaged(path, "its checksum is wrong"))?;
-        apply(body, &mut leaves).map_err(|error| damaged(path, error.to_string()))?;
+        let (body, _) = parse_frame(&bytes).ok_or_else(|| damaged(path, "its checksum is wrong"))?;
+        apply_metadata_frame(body, &mut leaves).map_err(|error| damaged(path, error.to_string()))?;
     }
     let newest = logs.last_key_value().map(|(number, _)| *number);
     // Skip logs that the snapshot already includes.
@@ -203,12 +203,12 @@ fn read_metadata(directory: &Path) -> io::Result<Vec<Leaf>> {
     {
         let bytes = std::fs::read(&path)?;
         let mut rest = &bytes[..];
-        while let Some((body, len)) = frame(rest) {
-            apply(body, &mut leaves).map_err(|error| damaged(&path, error.to_string()))?;
+        while let Some((body, len)) = parse_frame(rest) {
+            apply_metadata_frame(body, &mut leaves).map_err(|error| damaged(&path, error.to_string()))?;
             rest = &rest[len..];
         }
         // Each frame was synced before the next was written. So only the very last one can be unfinished.
-        if !rest.is_empty() && (Some(number) != newest || (1..rest.len()).any(|at| frame(&rest[at..]).is_some())) {
+        if !rest.is_empty() && (Some(number) != newest || (1..rest.len()).any(|at| parse_frame(&rest[at..]).is_some())) {
             let at = bytes.len() - rest.len();
             return Err(damaged(&path, format!("the frame at byte {at} has a wrong checksum")));
         }
@@ -217,7 +217,7 @@ fn read_metadata(directory: &Path) -> io::Result<Vec<Leaf>> {
 }
 
 /// The body of the frame at the start of `bytes`, and the length of the whole frame.
-fn frame(bytes: &[u8]) -> Option<(&[u8], usize)> {
+fn parse_frame(bytes: &[u8]) -> Option<(&[u8], usize)> {
     let head = bytes.first_chunk::<8>()?;
     let [sum_low, sum_high] = [head[6], head[7]];
     if crc32fast::hash(&head[..6]).to_le_bytes()[..2] != [sum_low, sum_high] {
@@ -226,12 +226,12 @@ fn frame(bytes: &[u8]) -> Option<(&[u8], usize)> {
     let body_len = u64::from_le_bytes([head[0], head[1], head[2], head[3], head[4], head[5], 0, 0]);
     let end = usize::try_from(body_len).ok()?.checked_add(head.len())?;
     let sum = bytes.get(end..)?.first_chunk::<4>()?;
-    let is_whole = (crc32fast::hash(&bytes[..end]) ^ SUM_MASK).to_le_bytes() == *sum;
+    let is_whole = (crc32fast::hash(&bytes[..end]) ^ CHECKSUM_MASK).to_le_bytes() == *sum;
     is_whole.then(|| (&bytes[head.len()..end], end + sum.len()))
 }
 
 /// Applies a frame of the metadata: new places of leaves, and removed leaves.
-fn apply(body: &[u8], leaves: &mut BTreeMap<u64, Leaf>) -> io::Result<()> {
+fn apply_metadata_frame(body: &[u8], leaves: &mut BTreeMap<u64, Leaf>) -> io::Result<()> {
     let decoded = zstd::stream::decode_all(body)?;
     let mut rest = &decoded[..];
     while !rest.is_empty() {
@@ -240,7 +240,7 @@ fn apply(body: &[u8], leaves: &mut BTreeMap<u64, Leaf>) -> io::Result<()> {
         let [size, slot @ ..] = place.to_be_bytes();
         let slot = slot.into_iter().fold(0, |slot, byte| slot << 8 | u64::from(byte));
         match usize::from(size).checked_sub(1) {
-            Some(size) => drop(leaves.insert(id, Leaf { tree, first_key, place: (size, slot) })),
+            Some(size) => drop(leaves.insert(id, Leaf { tree, first_key, location: (size, slot) })),
             // The leaf was removed.
             None => drop(leaves.remove(&id)),
         }
@@ -257,7 +257,7 @@ fn read_slot(file: &File, slot_len: u64, slot: u64) -> io::Result<Option<Vec<u8>
     let mut bytes = vec![0; usize::try_from(slot_len).unwrap_or(usize::MAX)];
     file.read_exact_at(&mut bytes, begin)?;
     let Some((content, sum)) = bytes.split_last_chunk::<4>() else { return Ok(None) };
-    if (crc32fast::hash(content) ^ SUM_MASK).to_le_bytes() != *sum {
+    if (crc32fast::hash(content) ^ CHECKSUM_MASK).to_le_bytes() != *sum {
         return Ok(None);
     }
     // The leaf's length precedes the checksum, in as few bytes as the slot size needs.
@@ -305,7 +305,7 @@ mod tests {
     use std::time::{Duration, Instant};
 
     /// Longer than any test may take: damage must not be found by waiting.
-    const FOR_EVER: Duration = Duration::from_secs(100_000);
+    const LONG_TIMEOUT: Duration = Duration::from_secs(100_000);
 
     fn files(directory: &Path) -> Vec<PathBuf> {
         let mut found = Vec::new();
@@ -318,7 +318,7 @@ mod tests {
 
     /// A database with several trees whose leaves were written, split, emptied and written again.
     fn fill(directory: &Path, rounds: u32) {
-        let store = SledStore::open(directory, FOR_EVER).expect("sled opens");
+        let store = SledStore::open(directory, LONG_TIMEOUT).expect("sled opens");
         for round in 0..rounds {
             for tree in ["catalog", "g0.0", "g1.0", "g1.1"] {
                 let rows = (0..700_u32).map(|row| {
@@ -353,7 +353,7 @@ mod tests {
                 match check(&directory) {
                     Err(error) => {
                         assert_eq!(error.kind(), io::ErrorKind::InvalidData, "{error}");
-                        let opened = SledStore::open(&directory, FOR_EVER);
+                        let opened = SledStore::open(&directory, LONG_TIMEOUT);
                         assert!(opened.is_err_and(|error| error.is_damage()), "byte {at} of {}", file.display());
                         seen += 1;
                     }
@@ -364,7 +364,7 @@ mod tests {
         }
         assert!(seen > 20, "{seen} were seen, {unused} are of no use");
         check(&directory).expect("it is whole again");
-        drop(SledStore::open(&directory, FOR_EVER).expect("sled opens"));
+        drop(SledStore::open(&directory, LONG_TIMEOUT).expect("sled opens"));
     }
 
     #[test]
@@ -374,7 +374,7 @@ mod tests {
         fill(&first, 1);
         let rows =
             |store: &SledStore| store.scan("g0.0", None, usize::MAX).now_or_never().expect("it blocks").expect("rows");
-        let store = SledStore::open(&first, FOR_EVER).expect("sled opens");
+        let store = SledStore::open(&first, LONG_TIMEOUT).expect("sled opens");
         // The files as they were a moment ago: the snapshot is written, and no log is begun.
         for file in files(&first).iter().filter(|file| !file.to_string_lossy().contains("/log_")) {
             let copy = killed.join(file.strip_prefix(&first).expect("it is in there"));
@@ -382,7 +382,7 @@ mod tests {
             std::fs::copy(file, copy).expect("it can be copied");
         }
         for start in 1..=2 {
-            let found = rows(&SledStore::open(&killed, FOR_EVER).expect("sled opens"));
+            let found = rows(&SledStore::open(&killed, LONG_TIMEOUT).expect("sled opens"));
             assert!(found.len() == 560 && found == rows(&store), "start {start} has {} rows", found.len());
         }
     }
@@ -394,8 +394,8 @@ mod tests {
         let logs = files(&root.path().join("metadata"));
         let newest = logs.iter().filter(|path| path.to_string_lossy().contains("log_")).max().expect("there is a log");
         let whole = std::fs::read(newest).expect("it can be read");
-        let (_, first) = frame(&whole).expect("a whole frame");
-        assert!(frame(&whole[first..]).is_some(), "a second one");
+        let (_, first) = parse_frame(&whole).expect("a whole frame");
+        assert!(parse_frame(&whole[first..]).is_some(), "a second one");
         let mut torn = whole.clone();
         torn.extend_from_slice(&whole[..first - 1]);
         std::fs::write(newest, torn).expect("it can be written");
@@ -406,7 +406,7 @@ mod tests {
         let error = check(root.path()).expect_err("frames follow it");
         assert!(error.to_string().contains("log_"), "{error}");
         let begun = Instant::now();
-        assert!(SledStore::open(root.path(), FOR_EVER).is_err_and(|error| error.is_damage()));
+        assert!(SledStore::open(root.path(), LONG_TIMEOUT).is_err_and(|error| error.is_damage()));
         assert!(begun.elapsed() < Duration::from_secs(60), "nothing was waited for");
     }
 }

@@ -25,7 +25,7 @@ const CACHE_BYTES: usize = 32 << 20;
 /// times as long to save about a quarter of the space.
 const COMPRESSION_LEVEL: i32 = -20;
 /// How often to log that sled is still opening its database.
-const NOTICE_INTERVAL: Duration = Duration::from_secs(10);
+const OPEN_LOG_INTERVAL: Duration = Duration::from_secs(10);
 /// The most rows removed in one write when a namespace is cleared.
 const CLEAR_BATCH_LEN: usize = 4_096;
 /// After this many bytes written sled flushes without being asked, because unflushed data stays in memory.
@@ -39,13 +39,13 @@ const FLUSH_EVERY_MS: usize = usize::MAX;
 type Db = sled::Db<LEAF_FANOUT>;
 
 /// See [`CheckpointStore::shut_out_below`].
-pub(crate) type ShutOut = Box<dyn Fn(Level) -> io::Result<()> + Send + Sync>;
+pub(crate) type DowngradeGuard = Box<dyn Fn(Level) -> io::Result<()> + Send + Sync>;
 
 /// A sled database. Its calls block the thread that polls them.
 pub struct SledStore {
     directory: PathBuf,
     /// Marks the data directory of the database, if it has one, so that older programs refuse it.
-    shut_out: Option<ShutOut>,
+    downgrade_guard: Option<DowngradeGuard>,
     timeout: Duration,
     /// Behind a lock because a sled handle cannot be shared between threads. There is only one user anyway.
     database: Mutex<Database>,
@@ -83,7 +83,7 @@ impl Database {
         Ok(flushed.objects_flushed)
     }
 
-    fn note_written(&mut self, bytes: usize) -> io::Result<()> {
+    fn record_written(&mut self, bytes: usize) -> io::Result<()> {
         self.unflushed += bytes;
         if self.unflushed < UNFLUSHED_BYTES_MAX { Ok(()) } else { self.flush().map(drop) }
     }
@@ -138,19 +138,19 @@ impl SledStore {
     pub fn open(directory: &Path, timeout: Duration) -> Result<Self, SledOpenError> {
         finish_replacement(directory)?;
         let database = Mutex::new(open(directory, timeout)?);
-        Ok(Self { directory: directory.into(), shut_out: None, timeout, database })
+        Ok(Self { directory: directory.into(), downgrade_guard: None, timeout, database })
     }
 
     /// Attaches the store to a node's data directory. `shut_out` marks the directory so that older versions reject it.
-    pub(crate) fn with_shut_out(self, shut_out: ShutOut) -> Self {
-        Self { shut_out: Some(shut_out), ..self }
+    pub(crate) fn with_downgrade_guard(self, downgrade_guard: DowngradeGuard) -> Self {
+        Self { downgrade_guard: Some(downgrade_guard), ..self }
     }
 
     fn lock(&self) -> MutexGuard<'_, Database> {
         self.database.lock().expect("sled does not panic once it is open")
     }
 
-    fn with<T>(&self, work: impl FnOnce(&Db) -> io::Result<T>) -> io::Result<T> {
+    fn with_db<T>(&self, work: impl FnOnce(&Db) -> io::Result<T>) -> io::Result<T> {
         self.lock().call(work)
     }
 
@@ -161,7 +161,7 @@ impl SledStore {
         trees.into_iter().filter_map(|(_, name, _)| String::from_utf8(name).ok()).collect()
     }
 
-    fn write_now(&self, namespace: &str, changes: StoredChanges) -> io::Result<()> {
+    fn write_blocking(&self, namespace: &str, changes: StoredChanges) -> io::Result<()> {
         let mut batch = sled::Batch::default();
         let mut bytes = 0;
         for (key, value) in changes {
@@ -173,11 +173,11 @@ impl SledStore {
         }
         let mut database = self.lock();
         database.call(|db| db.open_tree(namespace)?.apply_batch(batch))?;
-        database.note_written(bytes)
+        database.record_written(bytes)
     }
 
-    fn get_now(&self, namespace: &str, key: &[u8]) -> io::Result<Option<Vec<u8>>> {
-        self.with(|db| {
+    fn get_blocking(&self, namespace: &str, key: &[u8]) -> io::Result<Option<Vec<u8>>> {
+        self.with_db(|db| {
             if !db.contains_tree(namespace)? {
                 return Ok(None);
             }
@@ -185,8 +185,8 @@ impl SledStore {
         })
     }
 
-    fn scan_now(&self, namespace: &str, after: Option<&[u8]>, bytes_max: usize) -> io::Result<StoredRows> {
-        self.with(|db| {
+    fn scan_blocking(&self, namespace: &str, after: Option<&[u8]>, bytes_max: usize) -> io::Result<StoredRows> {
+        self.with_db(|db| {
             if !db.contains_tree(namespace)? {
                 return Ok(Vec::new());
             }
@@ -205,31 +205,31 @@ impl SledStore {
         })
     }
 
-    fn clear_now(&self, namespace: &str) -> io::Result<()> {
+    fn clear_blocking(&self, namespace: &str) -> io::Result<()> {
         let mut database = self.lock();
-        while database.call(|db| remove_some(db, namespace))? {
+        while database.call(|db| remove_batch(db, namespace))? {
             database.flush()?;
         }
         Ok(())
     }
 
-    fn begin_anew_now(&self) -> io::Result<()> {
+    fn begin_replacement(&self) -> io::Result<()> {
         let mut database = self.lock();
         finish_replacement(&self.directory)?;
-        *database = open(&with_suffix(&self.directory, NEW), self.timeout).map_err(to_io)?;
+        *database = open(&with_suffix(&self.directory, NEW_SUFFIX), self.timeout).map_err(to_io)?;
         Ok(())
     }
 
-    fn abandon_anew_now(&self) -> io::Result<()> {
+    fn abort_replacement(&self) -> io::Result<()> {
         *self.lock() = Database::new(None);
         finish_replacement(&self.directory)
     }
 
-    fn commit_anew_now(&self) -> io::Result<()> {
+    fn commit_replacement(&self) -> io::Result<()> {
         let mut database = self.lock();
         // sled creates files by path, so it must be closed before the directories are renamed.
         *database = Database::new(None);
-        let (new, old) = (with_suffix(&self.directory, NEW), with_suffix(&self.directory, OLD));
+        let (new, old) = (with_suffix(&self.directory, NEW_SUFFIX), with_suffix(&self.directory, OLD_SUFFIX));
         remove(&old)?;
         std::fs::rename(&self.directory, &old)?;
         std::fs::rename(&new, &self.directory)?;
@@ -241,7 +241,7 @@ impl SledStore {
 }
 
 /// Removes up to [`CLEAR_BATCH_LEN`] rows of a namespace. Returns whether there were any.
-fn remove_some(db: &Db, namespace: &str) -> io::Result<bool> {
+fn remove_batch(db: &Db, namespace: &str) -> io::Result<bool> {
     if !db.contains_tree(namespace)? {
         return Ok(false);
     }
@@ -257,8 +257,8 @@ fn remove_some(db: &Db, namespace: &str) -> io::Result<bool> {
 }
 
 /// The suffixes of a new database that is not complete yet, and of the old one while it is being replaced.
-const NEW: &str = ".new";
-const OLD: &str = ".old";
+const NEW_SUFFIX: &str = ".new";
+const OLD_SUFFIX: &str = ".old";
 
 fn with_suffix(directory: &Path, suffix: &str) -> PathBuf {
     let mut name = directory.as_os_str().to_owned();
@@ -273,14 +273,14 @@ fn finish_replacement(directory: &Path) -> io::Result<()> {
         std::fs::rename(&found, directory)?;
         sync_parent(directory)?;
     }
-    remove(&with_suffix(directory, NEW))?;
-    remove(&with_suffix(directory, OLD))
+    remove(&with_suffix(directory, NEW_SUFFIX))?;
+    remove(&with_suffix(directory, OLD_SUFFIX))
 }
 
 /// The directory that holds the database now. It has another name after a crash between the two renames of a
 /// replacement.
 pub(crate) fn current_path(directory: &Path) -> PathBuf {
-    let (new, old) = (with_suffix(directory, NEW), with_suffix(directory, OLD));
+    let (new, old) = (with_suffix(directory, NEW_SUFFIX), with_suffix(directory, OLD_SUFFIX));
     match (directory.exists(), old.exists(), new.exists()) {
         (false, true, true) => new,
         (false, true, false) => old,
@@ -322,9 +322,9 @@ fn to_io(error: SledOpenError) -> io::Error {
 /// much.
 fn open(directory: &Path, timeout: Duration) -> Result<Database, SledOpenError> {
     sled_files::check(directory)?;
-    sled_files::keep_snapshot(directory)?;
+    sled_files::ensure_log_after_snapshot(directory)?;
     let path: PathBuf = directory.into();
-    let (tell, told) = std::sync::mpsc::sync_channel(1);
+    let (sender, reported) = std::sync::mpsc::sync_channel(1);
     std::thread::Builder::new().name("sled-open".to_owned()).spawn(move || {
         let opened = std::panic::catch_unwind(|| {
             sled::Config::new()
@@ -335,12 +335,12 @@ fn open(directory: &Path, timeout: Duration) -> Result<Database, SledOpenError> 
                 .open::<LEAF_FANOUT>()
         });
         // After the timeout nobody receives this.
-        let _ = tell.send(opened);
+        let _ = sender.send(opened);
     })?;
     let mut waited = Duration::ZERO;
     while waited < timeout {
-        let step = NOTICE_INTERVAL.min(timeout - waited);
-        match told.recv_timeout(step) {
+        let step = OPEN_LOG_INTERVAL.min(timeout - waited);
+        match reported.recv_timeout(step) {
             Ok(Ok(Ok(db))) => return Ok(Database::new(Some(db))),
             Ok(Ok(Err(error))) => return Err(SledOpenError::Io(error)),
             Ok(Err(_)) | Err(RecvTimeoutError::Disconnected) => return Err(SledOpenError::Panicked),
@@ -358,11 +358,11 @@ fn open(directory: &Path, timeout: Duration) -> Result<Database, SledOpenError> 
 
 impl CheckpointStore for SledStore {
     fn write<'a>(&'a self, namespace: &'a str, changes: StoredChanges) -> BoxFuture<'a, io::Result<()>> {
-        Box::pin(async move { self.write_now(namespace, changes) })
+        Box::pin(async move { self.write_blocking(namespace, changes) })
     }
 
     fn get<'a>(&'a self, namespace: &'a str, key: &'a [u8]) -> BoxFuture<'a, io::Result<Option<Vec<u8>>>> {
-        Box::pin(async move { self.get_now(namespace, key) })
+        Box::pin(async move { self.get_blocking(namespace, key) })
     }
 
     fn scan<'a>(
@@ -371,7 +371,7 @@ impl CheckpointStore for SledStore {
         after: Option<&'a [u8]>,
         bytes_max: usize,
     ) -> BoxFuture<'a, io::Result<StoredRows>> {
-        Box::pin(async move { self.scan_now(namespace, after, bytes_max) })
+        Box::pin(async move { self.scan_blocking(namespace, after, bytes_max) })
     }
 
     fn flush(&self) -> BoxFuture<'_, io::Result<()>> {
@@ -379,22 +379,22 @@ impl CheckpointStore for SledStore {
     }
 
     fn clear<'a>(&'a self, namespace: &'a str) -> BoxFuture<'a, io::Result<()>> {
-        Box::pin(async move { self.clear_now(namespace) })
+        Box::pin(async move { self.clear_blocking(namespace) })
     }
 
     fn begin_anew(&self) -> BoxFuture<'_, io::Result<()>> {
-        Box::pin(async move { self.begin_anew_now() })
+        Box::pin(async move { self.begin_replacement() })
     }
 
     fn abandon_anew(&self) -> BoxFuture<'_, io::Result<()>> {
-        Box::pin(async move { self.abandon_anew_now() })
+        Box::pin(async move { self.abort_replacement() })
     }
 
     fn commit_anew(&self) -> BoxFuture<'_, io::Result<()>> {
-        Box::pin(async move { self.commit_anew_now() })
+        Box::pin(async move { self.commit_replacement() })
     }
 
     fn shut_out_below(&self, level: Level) -> io::Result<()> {
-        self.shut_out.as_ref().map_or(Ok(()), |shut_out| shut_out(level))
+        self.downgrade_guard.as_ref().map_or(Ok(()), |downgrade_guard| downgrade_guard(level))
     }
 }

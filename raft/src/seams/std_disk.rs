@@ -38,11 +38,11 @@ pub(crate) const PRIVATE_FILE: u32 = 0o600;
 const DEPTH_MAX: u32 = 4;
 
 /// Removes all permissions of other users on a directory and everything in it. Returns whether they had any.
-pub(crate) fn make_private(directory: &Path) -> io::Result<bool> {
-    make_private_to(directory, DEPTH_MAX)
+pub(crate) fn restrict_to_owner(directory: &Path) -> io::Result<bool> {
+    restrict_to_owner_recursive(directory, DEPTH_MAX)
 }
 
-fn make_private_to(path: &Path, depth: u32) -> io::Result<bool> {
+fn restrict_to_owner_recursive(path: &Path, depth: u32) -> io::Result<bool> {
     let found = std::fs::metadata(path)?;
     let mut was_open = found.permissions().mode() & 0o077 != 0;
     let mut closed = Ok(());
@@ -58,7 +58,7 @@ fn make_private_to(path: &Path, depth: u32) -> io::Result<bool> {
             entries => entries?,
         };
         for entry in entries {
-            match make_private_to(&entry?.path(), depth - 1) {
+            match restrict_to_owner_recursive(&entry?.path(), depth - 1) {
                 Ok(open) => was_open |= open,
                 Err(error) => closed = closed.and(Err(error)),
             }
@@ -86,7 +86,7 @@ pub(crate) fn create_directory_durably(directory: &Path) -> io::Result<()> {
 
 /// Writes zeroes instead of only reserving space. After a write into reserved space, a sync must also update the file's
 /// extents, which costs a journal commit each time.
-fn fill(file: &File, len: u64) -> io::Result<()> {
+fn fill_with_zeroes(file: &File, len: u64) -> io::Result<()> {
     let zeroes = vec![0; ZERO_CHUNK_LEN];
     let mut offset = 0;
     while offset < len {
@@ -119,7 +119,7 @@ impl Disk for StdDisk {
         Box::pin(async move {
             let file =
                 OpenOptions::new().read(true).write(true).create_new(true).mode(PRIVATE_FILE).open(self.path(name))?;
-            if let Err(error) = fill(&file, len) {
+            if let Err(error) = fill_with_zeroes(&file, len) {
                 if error.kind() == io::ErrorKind::StorageFull {
                     std::fs::remove_file(self.path(name))?;
                 }

@@ -19,7 +19,7 @@ pub(crate) trait Machine: Send + Sync {
     /// [adjusted](StateMachine::as_of) to it.
     fn look(&self, at: Option<Timestamp>, query: &[u8]) -> Result<QueryProgress, DecodeError>;
     /// Runs the next step of a query.
-    fn look_on(&self, at: Option<Timestamp>, rest: Unfinished) -> QueryProgress;
+    fn look_on(&self, at: Option<Timestamp>, rest: PendingQuery) -> QueryProgress;
     fn now(&self) -> Timestamp;
     fn next_due(&self) -> Option<Timestamp>;
     fn has_expired(&self, at: Timestamp) -> bool;
@@ -52,45 +52,45 @@ impl<T> Unencoded<T> {
 /// The result of one query step.
 pub(crate) enum QueryProgress {
     Answer(Unencoded<Vec<u8>>),
-    More(Unfinished),
+    More(PendingQuery),
 }
 
 /// A query that needs another step: the type-erased [`QueryContinuation`].
-pub(crate) struct Unfinished(Box<dyn Any + Send>);
+pub(crate) struct PendingQuery(Box<dyn Any + Send>);
 
-struct Typed<M> {
+struct TypedMachine<M> {
     machine: M,
     program_level: Level,
 }
 
-impl<M: StateMachine> Typed<M> {
-    fn looked(&self, at: Option<Timestamp>, look: QueryStep<M>) -> QueryProgress {
-        match look {
+impl<M: StateMachine> TypedMachine<M> {
+    fn to_query_progress(&self, at: Option<Timestamp>, step: QueryStep<M>) -> QueryProgress {
+        match step {
             QueryStep::Answer(answer) => {
                 let answer = if let Some(at) = at { self.machine.as_of(at, answer) } else { answer };
                 QueryProgress::Answer(Unencoded(Box::new(move || codec::encode(&answer))))
             }
-            QueryStep::More(rest) => QueryProgress::More(Unfinished(Box::new(rest))),
+            QueryStep::More(rest) => QueryProgress::More(PendingQuery(Box::new(rest))),
         }
     }
 }
 
-impl<M: StateMachine> Machine for Typed<M> {
+impl<M: StateMachine> Machine for TypedMachine<M> {
     fn apply(&mut self, at: Timestamp, commands: &[Bytes]) -> Result<Vec<Reply>, DecodeError> {
         let batch: Vec<Envelope<M::Command>> =
             commands.iter().map(|command| codec::decode(command)).collect::<Result<_, _>>()?;
-        batch.iter().try_for_each(|envelope| check_program(M::needs(&envelope.command), self.program_level))?;
+        batch.iter().try_for_each(|envelope| require_supported_level(M::needs(&envelope.command), self.program_level))?;
         Ok(self.machine.apply(at, &batch))
     }
 
     fn look(&self, at: Option<Timestamp>, query: &[u8]) -> Result<QueryProgress, DecodeError> {
-        Ok(self.looked(at, self.machine.look(&codec::decode(query)?)))
+        Ok(self.to_query_progress(at, self.machine.look(&codec::decode(query)?)))
     }
 
-    fn look_on(&self, at: Option<Timestamp>, rest: Unfinished) -> QueryProgress {
+    fn look_on(&self, at: Option<Timestamp>, rest: PendingQuery) -> QueryProgress {
         let rest: Box<QueryContinuation<M>> =
             rest.0.downcast().expect("the machine of a group is always of the same kind");
-        self.looked(at, rest(&self.machine))
+        self.to_query_progress(at, rest(&self.machine))
     }
 
     fn growth(&self, command: &[u8]) -> Result<Option<Growth>, DecodeError> {
@@ -190,8 +190,8 @@ impl<M: StateMachine, L: Loader<M> + Send> MachineLoader for TypedLoader<M, L> {
 
     fn finish(self: Box<Self>) -> Result<Box<dyn Machine>, CorruptRow> {
         let mut machine = self.loader.finish()?;
-        machine.share_seat_maps(super::seat_maps::share);
-        Ok(Box::new(Typed { machine, program_level: LEVEL_MAX }))
+        machine.share_seat_maps(super::seat_maps::intern);
+        Ok(Box::new(TypedMachine { machine, program_level: LEVEL_MAX }))
     }
 }
 
@@ -214,7 +214,7 @@ pub(crate) fn load(group: GroupId, rows: impl Iterator<Item = Row>) -> Result<Bo
 }
 
 /// Fails if a command needs a newer program.
-fn check_program(needs: Needs, program_level: Level) -> Result<(), DecodeError> {
+fn require_supported_level(needs: Needs, program_level: Level) -> Result<(), DecodeError> {
     if needs.program <= program_level {
         return Ok(());
     }
@@ -225,7 +225,7 @@ fn check_program(needs: Needs, program_level: Level) -> Result<(), DecodeError> 
 }
 
 /// The properties of a command, determined before it is proposed.
-pub(crate) struct Checked {
+pub(crate) struct CommandProperties {
     /// Whether it changes the cluster itself, which only operators and nodes may do.
     pub(crate) is_for_operators: bool,
     /// Whether it registers a node.
@@ -237,7 +237,7 @@ pub(crate) struct Checked {
 }
 
 /// Checks that the bytes are a command for this group that a program of this level can apply.
-pub(crate) fn check_envelope(group: GroupId, bytes: &[u8], program_level: Level) -> Result<Checked, DecodeError> {
+pub(crate) fn check_envelope(group: GroupId, bytes: &[u8], program_level: Level) -> Result<CommandProperties, DecodeError> {
     let (is_for_operators, registers_node, needs, growth) = if group == GroupId::DIRECTORY {
         let command = codec::decode::<Envelope<DirectoryCommand>>(bytes)?.command;
         let registers_node = matches!(command, DirectoryCommand::RegisterNode(_));
@@ -246,8 +246,8 @@ pub(crate) fn check_envelope(group: GroupId, bytes: &[u8], program_level: Level)
         let command = codec::decode::<Envelope<ShardCommand>>(bytes)?.command;
         (command.is_for_operators(), false, command.needs(), command.growth())
     };
-    check_program(needs, program_level)?;
-    Ok(Checked { is_for_operators, registers_node, level: needs.group, growth })
+    require_supported_level(needs, program_level)?;
+    Ok(CommandProperties { is_for_operators, registers_node, level: needs.group, growth })
 }
 
 /// Whether the bytes are a query whose answer only operators and nodes may get.

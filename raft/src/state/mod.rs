@@ -4,7 +4,7 @@ mod cost;
 pub(crate) mod machine;
 mod seat_maps;
 
-use crate::state::machine::{Machine, QueryProgress, Unfinished};
+use crate::state::machine::{Machine, QueryProgress, PendingQuery};
 use crate::types::{Batch, Entry, LogId, Replies, StoredMembership};
 use bytes::Bytes;
 use std::io;
@@ -21,7 +21,7 @@ const COMMANDS_PER_SLICE: usize = 512;
 const EVENTS_PER_READ: usize = 64;
 
 /// By default, data that is unchanged for this long is compressed.
-pub(crate) const PACK_AFTER: Duration = Duration::from_secs(7 * 24 * 60 * 60);
+pub(crate) const COMPRESS_AFTER: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
 /// Subtracts a duration from `now`.
 pub(crate) fn earlier(now: Timestamp, by: Duration) -> Timestamp {
@@ -51,9 +51,9 @@ pub struct GroupState {
     applied: RwLock<Applied>,
     progress: watch::Sender<Progress>,
     /// Serialises multi-step queries, so that together they use at most one core.
-    turns: Semaphore,
+    query_permits: Semaphore,
     /// Counts the changes, once the group is written to checkpoints.
-    dirt: OnceLock<Arc<DirtyBytes>>,
+    dirty_bytes: OnceLock<Arc<DirtyBytes>>,
 }
 
 /// Bytes of log applied, by all groups together, since their changes were last taken for a checkpoint. Limits how much
@@ -90,7 +90,7 @@ impl DirtyBytes {
     }
 
     /// Resets the count, because the changes are being taken.
-    pub(crate) fn begin(&self) {
+    pub(crate) fn reset(&self) {
         self.bytes.store(0, Ordering::Relaxed);
     }
 }
@@ -101,7 +101,7 @@ pub(crate) struct Applied {
     pub(crate) last: Option<LogId>,
     pub(crate) membership: StoredMembership,
     backlog: Backlog,
-    cost: cost::Cost,
+    cost: cost::CpuCost,
 }
 
 /// Changes that were taken from the machine and are not written yet.
@@ -114,11 +114,11 @@ struct Backlog {
 
 impl Applied {
     pub(crate) fn new(machine: Box<dyn Machine>, last: Option<LogId>, membership: StoredMembership) -> Self {
-        Self { machine, last, membership, backlog: Backlog::default(), cost: cost::Cost::default() }
+        Self { machine, last, membership, backlog: Backlog::default(), cost: cost::CpuCost::default() }
     }
 
     /// Counts the commands, and takes the changes from the machine once there were [`COMMANDS_PER_SLICE`].
-    fn note_changes(&mut self, commands: usize) {
+    fn record_commands(&mut self, commands: usize) {
         self.backlog.commands += commands;
         if self.backlog.commands >= COMMANDS_PER_SLICE {
             self.backlog.commands = 0;
@@ -144,13 +144,13 @@ impl Applied {
 }
 
 /// The changes since the last drain, and the log position that they lead to.
-pub(crate) struct Drained {
+pub(crate) struct DrainedChanges {
     pub(crate) rows: DirtyRows,
     pub(crate) last: Option<LogId>,
     pub(crate) membership: StoredMembership,
 }
 
-impl Drained {
+impl DrainedChanges {
     /// Adds later changes.
     pub(crate) fn merge(&mut self, later: Self) {
         self.rows.merge(later.rows);
@@ -161,7 +161,7 @@ impl Drained {
 impl GroupState {
     pub(crate) fn new(group: GroupId, applied: Applied) -> Self {
         let progress = watch::Sender::new(applied.progress());
-        Self { group, applied: RwLock::new(applied), progress, turns: Semaphore::new(1), dirt: OnceLock::new() }
+        Self { group, applied: RwLock::new(applied), progress, query_permits: Semaphore::new(1), dirty_bytes: OnceLock::new() }
     }
 
     /// The group.
@@ -190,37 +190,37 @@ impl GroupState {
     /// Answers an encoded query in as many steps as it needs. Entries may be applied between steps. Returns the
     /// position at the first step: the answer includes everything up to there.
     pub fn query(&self, query: &[u8]) -> Result<(Vec<u8>, Progress), String> {
-        let (mut looked, progress) = self.look(None, query)?;
+        let (mut step, progress) = self.start_query(None, query)?;
         loop {
-            match looked {
+            match step {
                 QueryProgress::Answer(answer) => return Ok((answer.encode(), progress)),
-                QueryProgress::More(rest) => looked = self.look_on(None, rest),
+                QueryProgress::More(rest) => step = self.continue_query(None, rest),
             }
         }
     }
 
     /// Like [`Self::query`], but evaluated at `now` and yielding to other tasks and queries between steps. While
     /// nothing can be applied, overdue deadlines are reported as extended.
-    pub(crate) async fn query_now(&self, now: Timestamp, query: &[u8]) -> Result<(Vec<u8>, Progress), String> {
-        let (mut looked, progress) = self.look(Some(now), query)?;
+    pub(crate) async fn query_at(&self, now: Timestamp, query: &[u8]) -> Result<(Vec<u8>, Progress), String> {
+        let (mut step, progress) = self.start_query(Some(now), query)?;
         loop {
-            match looked {
+            match step {
                 QueryProgress::Answer(answer) => return Ok((answer.encode(), progress)),
                 QueryProgress::More(rest) => {
                     tokio::task::yield_now().await;
-                    let _turn = self.turns.acquire().await;
-                    looked = self.look_on(Some(now), rest);
+                    let _turn = self.query_permits.acquire().await;
+                    step = self.continue_query(Some(now), rest);
                 }
             }
         }
     }
 
-    fn look(&self, at: Option<Timestamp>, query: &[u8]) -> Result<(QueryProgress, Progress), String> {
+    fn start_query(&self, at: Option<Timestamp>, query: &[u8]) -> Result<(QueryProgress, Progress), String> {
         let applied = self.read();
         Ok((applied.machine.look(at, query).map_err(|error| error.to_string())?, applied.progress()))
     }
 
-    fn look_on(&self, at: Option<Timestamp>, rest: Unfinished) -> QueryProgress {
+    fn continue_query(&self, at: Option<Timestamp>, rest: PendingQuery) -> QueryProgress {
         self.read().machine.look_on(at, rest)
     }
 
@@ -236,8 +236,8 @@ impl GroupState {
         loop {
             let next = from + events.len() as u64;
             let wanted = EVENTS_PER_READ.min(count_max - events.len());
-            let looked = self.read().machine.events(next, wanted);
-            let found = match looked {
+            let step = self.read().machine.events(next, wanted);
+            let found = match step {
                 Ok(found) => found.encode(),
                 // These events were evicted since the previous batch was copied. The next call reports the gap.
                 Err(_) if !events.is_empty() => return Ok(events),
@@ -270,7 +270,7 @@ impl GroupState {
 
     /// The recent CPU cost of the group's commands on all nodes, in microseconds per second.
     pub(crate) fn cost_micros(&self, now: Timestamp) -> u64 {
-        self.read().cost.micros_a_second(now)
+        self.read().cost.micros_per_second(now)
     }
 
     /// The announced opening of a sale that is nearest to now.
@@ -284,7 +284,7 @@ impl GroupState {
     }
 
     /// Compresses a small amount of the data that is unchanged since `before`. Returns whether more remains.
-    pub(crate) fn tidy(&self, before: Timestamp) -> bool {
+    pub(crate) fn compress_step(&self, before: Timestamp) -> bool {
         self.write().machine.tidy(before)
     }
 
@@ -293,9 +293,9 @@ impl GroupState {
     }
 
     /// From now on, counts what is applied in `dirt`.
-    pub(crate) fn count_dirt(&self, dirt: Arc<DirtyBytes>) {
+    pub(crate) fn track_dirty_bytes(&self, dirty_bytes: Arc<DirtyBytes>) {
         // A group that is attached again keeps its counter.
-        let _ = self.dirt.set(dirt);
+        let _ = self.dirty_bytes.set(dirty_bytes);
     }
 
     pub(crate) fn applied(&self) -> (Option<LogId>, StoredMembership) {
@@ -317,20 +317,20 @@ impl GroupState {
         applied.last = Some(entry.log_id);
         let at = applied.machine.now();
         applied.cost.add_entry(at, replies.0.len());
-        if self.dirt.get().is_some() {
-            applied.note_changes(replies.0.len());
+        if self.dirty_bytes.get().is_some() {
+            applied.record_commands(replies.0.len());
         }
         let progress = applied.progress();
         drop(applied);
         self.progress.send_replace(progress);
-        if let (Some(dirt), openraft::EntryPayload::Normal(batch)) = (self.dirt.get(), &entry.payload) {
-            dirt.add(batch.bytes().len() as u64);
+        if let (Some(dirty_bytes), openraft::EntryPayload::Normal(batch)) = (self.dirty_bytes.get(), &entry.payload) {
+            dirty_bytes.add(batch.bytes().len() as u64);
         }
         Ok(replies)
     }
 
     /// Takes the changes since the last call.
-    pub(crate) fn drain(&self) -> Drained {
+    pub(crate) fn drain(&self) -> DrainedChanges {
         let (slices, last, membership) = {
             let mut applied = self.write();
             let rest = applied.machine.drain_dirty();
@@ -340,20 +340,20 @@ impl GroupState {
         };
         let mut rows = DirtyRows::default();
         slices.into_iter().for_each(|slice| rows.merge(slice));
-        Drained { rows, last, membership }
+        DrainedChanges { rows, last, membership }
     }
 
     /// Takes all rows of the state as changes, for a store that has nothing of it yet.
-    pub(crate) fn drain_whole(&self) -> Drained {
+    pub(crate) fn drain_all_rows(&self) -> DrainedChanges {
         let mut applied = self.write();
         applied.machine.drain_dirty();
         applied.backlog = Backlog::default();
         let rows = applied.machine.rows().into_iter().map(|row| (row.key, Some(row.value))).collect();
-        Drained { rows: DirtyRows(rows), last: applied.last, membership: applied.membership.clone() }
+        DrainedChanges { rows: DirtyRows(rows), last: applied.last, membership: applied.membership.clone() }
     }
 
     /// Makes the machine behave like a program that supports only levels up to this one.
-    pub(crate) fn follow_up_to(&self, level: Level) {
+    pub(crate) fn limit_level(&self, level: Level) {
         self.write().machine.follow_up_to(level);
     }
 
@@ -406,7 +406,7 @@ mod tests {
     #[test]
     fn changes_are_drained_in_small_slices() {
         let state = empty();
-        state.count_dirt(Arc::default());
+        state.track_dirty_bytes(Arc::default());
         (0..103).for_each(|index| drop(state.apply(&entry(index)).expect("it applies")));
         let left = state.write().machine.drain_dirty();
         let drained = state.drain();
@@ -432,26 +432,26 @@ mod tests {
         let state = empty();
         (0..60).for_each(|index| drop(state.apply(&entry(index)).expect("it applies")));
         let query = codec::encode(&DirectoryQuery::Organisations);
-        let (mut looked, progress) = state.look(None, &query).expect("it is a query");
-        let mut looks = 1;
+        let (mut step, progress) = state.start_query(None, &query).expect("it is a query");
+        let mut steps = 1;
         let answer = loop {
-            match looked {
+            match step {
                 QueryProgress::Answer(answer) => break answer.encode(),
                 QueryProgress::More(rest) => {
-                    state.apply(&entry(60 + looks)).expect("nobody holds the state");
-                    looked = state.look_on(None, rest);
-                    looks += 1;
+                    state.apply(&entry(60 + steps)).expect("nobody holds the state");
+                    step = state.continue_query(None, rest);
+                    steps += 1;
                 }
             }
         };
-        assert!(looks > 3, "{looks} looks at 6,000 organisations");
+        assert!(steps > 3, "{steps} looks at 6,000 organisations");
         assert_eq!(progress.next_index, 60);
         let DirectoryAnswer::Organisations(found) = codec::decode(&answer).expect("it is an answer") else {
             panic!("another answer")
         };
         // Each organisation appears once, including the new ones.
         assert!(found.is_sorted_by(|one, other| one.organisation < other.organisation));
-        assert_eq!(found.len() as u64, 100 * (60 + looks - 1));
+        assert_eq!(found.len() as u64, 100 * (60 + steps - 1));
     }
 
     #[test]

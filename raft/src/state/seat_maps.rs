@@ -6,20 +6,20 @@ use std::sync::{Arc, Mutex, Weak};
 use vestibule_engine::SeatMap;
 
 /// Maps are immutable, so this cache cannot affect a group's behaviour.
-static KNOWN: Mutex<Known> = Mutex::new(Known { maps: BTreeMap::new(), sweep_at: SWEEP_MIN });
+static INTERNED: Mutex<InternedMaps> = Mutex::new(InternedMaps { maps: BTreeMap::new(), sweep_at: SWEEP_MIN });
 
 /// Dead entries are not swept while there are fewer maps than this.
 const SWEEP_MIN: usize = 64;
 
-struct Known {
+struct InternedMaps {
     maps: BTreeMap<[u8; 32], Weak<SeatMap>>,
     /// The size at which unused maps are next swept.
     sweep_at: usize,
 }
 
 /// See [`ShareSeatMap`](vestibule_engine::ShareSeatMap).
-pub(super) fn share(digest: [u8; 32], map: Arc<SeatMap>) -> Arc<SeatMap> {
-    let mut known = KNOWN.lock().expect("no holder of this lock panics");
+pub(super) fn intern(digest: [u8; 32], map: Arc<SeatMap>) -> Arc<SeatMap> {
+    let mut known = INTERNED.lock().expect("no holder of this lock panics");
     if let Some(same) = known.maps.get(&digest).and_then(Weak::upgrade) {
         return same;
     }
@@ -45,7 +45,7 @@ mod tests {
         let map = SeatMap::new("A house of this test alone".into(), vec![category], Vec::new(), vec![area]);
         let map = Arc::new(map.expect("a sound plan"));
         let digest: [u8; 32] = Sha256::digest(codec::encode(&*map)).into();
-        let users = || KNOWN.lock().expect("it is not poisoned").maps.get(&digest).map_or(0, Weak::strong_count);
+        let users = || INTERNED.lock().expect("it is not poisoned").maps.get(&digest).map_or(0, Weak::strong_count);
         let with_two_dates = |group| {
             let create = |number| {
                 let command = ShardCommand::CreateShowtime(CreateShowtime {

@@ -16,14 +16,14 @@ pub(super) struct SegmentRange {
 }
 
 struct Job {
-    spots: Vec<SegmentRange>,
+    ranges: Vec<SegmentRange>,
     answer: oneshot::Sender<Vec<io::Result<Vec<u8>>>>,
 }
 
 /// Reads the ranges in order, until `is_wanted` returns false.
-pub(super) async fn read_all(spots: Vec<SegmentRange>, is_wanted: impl Fn() -> bool) -> Vec<io::Result<Vec<u8>>> {
-    let mut found = Vec::with_capacity(spots.len());
-    for SegmentRange { segment, offset, len } in spots {
+pub(super) async fn read_all(ranges: Vec<SegmentRange>, is_wanted: impl Fn() -> bool) -> Vec<io::Result<Vec<u8>>> {
+    let mut found = Vec::with_capacity(ranges.len());
+    for SegmentRange { segment, offset, len } in ranges {
         if !is_wanted() {
             break;
         }
@@ -40,8 +40,8 @@ impl ColdReader {
     pub(super) fn new() -> (Self, impl Future<Output = ()> + Send + 'static) {
         let (jobs, mut received) = mpsc::channel::<Job>(JOBS_MAX);
         let task = async move {
-            while let Some(Job { spots, answer }) = received.recv().await {
-                let found = read_all(spots, || !answer.is_closed()).await;
+            while let Some(Job { ranges, answer }) = received.recv().await {
+                let found = read_all(ranges, || !answer.is_closed()).await;
                 // The caller may have stopped waiting.
                 let _ = answer.send(found);
             }
@@ -50,10 +50,10 @@ impl ColdReader {
     }
 
     /// Reads the ranges.
-    pub(super) async fn read(&self, spots: Vec<SegmentRange>) -> io::Result<Vec<io::Result<Vec<u8>>>> {
+    pub(super) async fn read(&self, ranges: Vec<SegmentRange>) -> io::Result<Vec<io::Result<Vec<u8>>>> {
         let ended = || io::Error::other("the reader of the log has ended");
         let (answer, answered) = oneshot::channel();
-        self.0.send(Job { spots, answer }).await.map_err(|_| ended())?;
+        self.0.send(Job { ranges, answer }).await.map_err(|_| ended())?;
         answered.await.map_err(|_| ended())
     }
 }

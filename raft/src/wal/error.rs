@@ -56,7 +56,7 @@ pub enum OpenError {
 }
 
 impl OpenError {
-    pub(crate) fn of_stamp(bad: BadStamp, file: &str, expected: Owner, damage: &str) -> Self {
+    pub(crate) fn from_bad_header(bad: BadStamp, file: &str, expected: Owner, damage: &str) -> Self {
         let file = file.to_owned();
         match bad {
             BadStamp::Foreign(found) => Self::Foreign { file, found, expected },

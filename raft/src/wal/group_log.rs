@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 
 /// The place of an entry's record on disk.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Place {
+pub(crate) struct RecordLocation {
     pub(crate) segment: u64,
     pub(crate) offset: u32,
     pub(crate) len: u32,
@@ -17,16 +17,16 @@ pub(crate) struct Place {
 struct Slot {
     position: LogPosition,
     /// A counter over the entries of all groups, which orders them by age.
-    stamp: u64,
+    sequence: u64,
     body: Option<EntryBody>,
-    place: Option<Place>,
+    location: Option<RecordLocation>,
 }
 
 /// The result of looking up an entry: its body, or the place to read it from.
 #[derive(Debug, Clone)]
-pub(crate) enum Found {
-    Here(LogPosition, EntryBody),
-    OnDisk(LogPosition, Place),
+pub(crate) enum EntryLookup {
+    InMemory(LogPosition, EntryBody),
+    OnDisk(LogPosition, RecordLocation),
 }
 
 /// The log of one group: the entries after the purge point, the vote, and the commit point.
@@ -37,7 +37,7 @@ pub(crate) enum Found {
 pub(crate) struct GroupLog {
     pub(crate) vote: Option<Ballot>,
     /// The last vote that is on disk.
-    pub(crate) promised: Option<Ballot>,
+    pub(crate) durable_vote: Option<Ballot>,
     pub(crate) committed: Option<LogPosition>,
     pub(crate) purged: Option<LogPosition>,
     slots: VecDeque<Slot>,
@@ -57,10 +57,10 @@ impl GroupLog {
     /// Appends an entry. Fails with the expected index if the entry's index differs.
     pub(crate) fn append(
         &mut self,
-        stamp: u64,
+        sequence: u64,
         position: LogPosition,
         body: EntryBody,
-        place: Option<Place>,
+        location: Option<RecordLocation>,
     ) -> Result<(), u64> {
         if let Some(due) = self.last().map(|last| last.index + 1)
             && position.index != due
@@ -68,31 +68,31 @@ impl GroupLog {
             return Err(due);
         }
         self.resident_bytes += body.bytes().len();
-        self.slots.push_back(Slot { position, stamp, body: Some(body), place });
+        self.slots.push_back(Slot { position, sequence, body: Some(body), location });
         Ok(())
     }
 
     /// Adds an entry that was read from disk. The first one may come after a gap: entries before it were purged and
     /// their segments dropped, and the record of that purge comes only later.
-    pub(crate) fn append_found(
+    pub(crate) fn append_recovered(
         &mut self,
-        stamp: u64,
+        sequence: u64,
         position: LogPosition,
         body: EntryBody,
-        place: Place,
+        location: RecordLocation,
     ) -> Result<(), u64> {
         if self.slots.is_empty() && self.purged.is_some_and(|purged| purged.index < position.index) {
             self.resident_from = 0;
             self.resident_bytes = body.bytes().len();
-            self.slots.push_back(Slot { position, stamp, body: Some(body), place: Some(place) });
+            self.slots.push_back(Slot { position, sequence, body: Some(body), location: Some(location) });
             return Ok(());
         }
-        self.append(stamp, position, body, Some(place))
+        self.append(sequence, position, body, Some(location))
     }
 
     /// The first missing index, if entries are missing between the purge point and the first entry, or before the
     /// commit point.
-    pub(crate) fn hole(&self) -> Option<u64> {
+    pub(crate) fn first_missing_index(&self) -> Option<u64> {
         let due = self.purged.map_or(0, |purged| purged.index + 1);
         if self.first_index().is_some_and(|first| first != due) {
             return Some(due);
@@ -102,11 +102,11 @@ impl GroupLog {
     }
 
     /// Notes the entry's place on disk, unless another entry has replaced it since.
-    pub(crate) fn set_place(&mut self, position: LogPosition, place: Place) {
+    pub(crate) fn set_location(&mut self, position: LogPosition, location: RecordLocation) {
         if let Some(slot) = self.slot_of(position.index)
             && self.slots[slot].position == position
         {
-            self.slots[slot].place = Some(place);
+            self.slots[slot].location = Some(location);
         }
     }
 
@@ -117,7 +117,7 @@ impl GroupLog {
 
     /// Whether the entry is in memory and not on disk yet.
     pub(crate) fn is_pending(&self, index: u64) -> bool {
-        self.slot_of(index).is_some_and(|slot| self.slots[slot].place.is_none())
+        self.slot_of(index).is_some_and(|slot| self.slots[slot].location.is_none())
     }
 
     /// Deletes every entry after `last`.
@@ -158,14 +158,14 @@ impl GroupLog {
 
     /// The stamp of the oldest entry that can be evicted.
     pub(crate) fn oldest_resident(&self) -> Option<u64> {
-        self.slots.get(self.resident_from).filter(|slot| slot.place.is_some()).map(|slot| slot.stamp)
+        self.slots.get(self.resident_from).filter(|slot| slot.location.is_some()).map(|slot| slot.sequence)
     }
 
     /// Evicts the oldest bodies that are on disk and have no stamp above `until`, until `bytes` are freed. Returns the
     /// bytes freed.
     pub(crate) fn evict(&mut self, bytes: usize, until: u64) -> usize {
         let mut freed = 0;
-        while freed < bytes && self.oldest_resident().is_some_and(|stamp| stamp <= until) {
+        while freed < bytes && self.oldest_resident().is_some_and(|sequence| sequence <= until) {
             if let Some(body) = self.slots[self.resident_from].body.take() {
                 freed += body.bytes().len();
             }
@@ -177,16 +177,16 @@ impl GroupLog {
 
     /// The entries from `start` up to, but not including, `end`, in order. Returns at most `bytes_max` of bodies, but
     /// at least one entry if there is any.
-    pub(crate) fn find(&self, start: u64, end: u64, bytes_max: usize) -> Vec<Found> {
+    pub(crate) fn find(&self, start: u64, end: u64, bytes_max: usize) -> Vec<EntryLookup> {
         let Some(first) = self.first_index() else { return Vec::new() };
         let from = usize::try_from(start.saturating_sub(first)).unwrap_or(usize::MAX);
         let to = usize::try_from(end.saturating_sub(first)).unwrap_or(usize::MAX).min(self.slots.len());
         let mut found = Vec::new();
         let mut bytes = 0;
         for slot in self.slots.range(from.min(to)..to) {
-            let (len, entry) = match (&slot.body, slot.place) {
-                (Some(body), _) => (body.bytes().len(), Found::Here(slot.position, body.clone())),
-                (None, Some(place)) => (place.len as usize, Found::OnDisk(slot.position, place)),
+            let (len, entry) = match (&slot.body, slot.location) {
+                (Some(body), _) => (body.bytes().len(), EntryLookup::InMemory(slot.position, body.clone())),
+                (None, Some(location)) => (location.len as usize, EntryLookup::OnDisk(slot.position, location)),
                 (None, None) => unreachable!("a body leaves memory only once its record has a place on disk"),
             };
             bytes += len;
@@ -200,18 +200,18 @@ impl GroupLog {
 
     /// The oldest segment with an entry of this group.
     pub(crate) fn oldest_segment(&self) -> Option<u64> {
-        self.slots.front().and_then(|slot| slot.place).map(|place| place.segment)
+        self.slots.front().and_then(|slot| slot.location).map(|location| location.segment)
     }
 
     /// Whether the log has exactly these entries.
-    pub(crate) fn holds_just(&self, entries: &[(LogPosition, EntryBody)]) -> bool {
+    pub(crate) fn contains_exactly(&self, entries: &[(LogPosition, EntryBody)]) -> bool {
         let held = self.slots.iter().map(|slot| slot.position);
         held.eq(entries.iter().map(|(position, _)| *position))
     }
 
     /// Bytes of this group's entries on disk.
     pub(crate) fn bytes_on_disk(&self) -> u64 {
-        self.slots.iter().filter_map(|slot| slot.place).map(|place| u64::from(place.len)).sum()
+        self.slots.iter().filter_map(|slot| slot.location).map(|location| u64::from(location.len)).sum()
     }
 
     /// The number of entries.

@@ -53,7 +53,7 @@ pub(crate) struct Manifest {
     generation: u64,
     pub(crate) extent: Extent,
     /// The frame that was cut off, if any: see [`super::torn_tail`].
-    pub(super) cut: Option<u64>,
+    pub(super) torn_frame: Option<u64>,
 }
 
 /// Both slots of the file, valid or not.
@@ -100,7 +100,7 @@ impl Manifest {
             disk.remove(DRAFT_NAME).await?;
         }
         let file = disk.create(DRAFT_NAME, MANIFEST_LEN).await?;
-        let mut manifest = Self { file, owner, generation: 0, extent: Extent::EMPTY, cut: None };
+        let mut manifest = Self { file, owner, generation: 0, extent: Extent::EMPTY, torn_frame: None };
         manifest.set(Extent::EMPTY).await?;
         manifest.set(Extent::EMPTY).await?;
         disk.rename(DRAFT_NAME, MANIFEST_NAME).await?;
@@ -120,8 +120,8 @@ impl Manifest {
         }
         let (generation, extent) = slots
             .newest()
-            .map_err(|bad| OpenError::of_stamp(bad, MANIFEST_NAME, owner, "neither of its slots is valid"))?;
-        Ok(Self { file, owner, generation, extent, cut: find_torn_tail(&bytes, owner) })
+            .map_err(|bad| OpenError::from_bad_header(bad, MANIFEST_NAME, owner, "neither of its slots is valid"))?;
+        Ok(Self { file, owner, generation, extent, torn_frame: find_torn_tail(&bytes, owner) })
     }
 
     /// Writes a new extent. Returns once it is durable.

@@ -36,7 +36,7 @@ mod verify;
 pub use error::OpenError;
 pub(crate) use manifest::MANIFEST_NAME;
 pub use move_up::MovedUp;
-pub(crate) use peer_positions::{Seen, Sighting};
+pub(crate) use peer_positions::{PeerPositions, PeerPosition};
 pub use record::{Ballot, EntryBody};
 pub use recover::RecoveryReport;
 pub use stamp::Owner;
@@ -47,7 +47,7 @@ pub use vestibule_cluster::LogPosition;
 
 use crate::seams::{Disk, Spawner};
 use cold_reader::{ColdReader, SegmentRange};
-use group_log::{Found, GroupLog, Place};
+use group_log::{EntryLookup, GroupLog, RecordLocation};
 use record::RecordBody;
 use segment::Segment;
 use std::collections::BTreeMap;
@@ -109,12 +109,12 @@ impl WalConfig {
 pub type OnFlushed = Box<dyn FnOnce(io::Result<()>) + Send>;
 
 /// A write that waits for the syncer.
-struct Item {
+struct PendingWrite {
     group: GroupId,
     bodies: Vec<RecordBody>,
     bytes: usize,
     /// Whether it must not be split over several frames. It fits into one.
-    is_whole: bool,
+    is_atomic: bool,
     /// `None` for a commit point, which has no waiter and does not trigger a sync.
     on_flushed: Option<OnFlushed>,
     space: Option<OwnedSemaphorePermit>,
@@ -134,10 +134,10 @@ struct Shared {
     segments: Mutex<BTreeMap<u64, Segment>>,
     cold_reader: ColdReader,
     /// The stamp of the next entry, counted over all groups.
-    next_stamp: AtomicU64,
+    next_entry_sequence: AtomicU64,
     /// Bytes appended since entries in memory were last evicted.
     added_bytes: AtomicUsize,
-    queue: HandOff<Item>,
+    queue: HandOff<PendingWrite>,
     queue_space: Arc<Semaphore>,
     stopping: watch::Sender<bool>,
     /// The number of running tasks that write files.
@@ -150,7 +150,7 @@ struct Shared {
     free_bytes: AtomicU64,
     size_bytes: AtomicU64,
     /// Bytes left in the current segment.
-    head_left: AtomicU64,
+    segment_bytes_left: AtomicU64,
     /// The disk is full and, as far as known, has no room for another segment.
     is_last_segment: AtomicBool,
     /// A segment was started, which may have used up the spare file.
@@ -158,8 +158,8 @@ struct Shared {
     /// The number of the last frame when the log was opened, and of the last one on disk.
     frames_at_open: u64,
     frames: AtomicU64,
-    seen: watch::Sender<Seen>,
-    is_cut: watch::Sender<bool>,
+    peer_positions: watch::Sender<PeerPositions>,
+    has_torn_tail: watch::Sender<bool>,
     instruments: WalInstruments,
 }
 
@@ -171,13 +171,13 @@ pub(crate) struct WalInstruments {
     /// The numbers of records per sync.
     pub(crate) records: Distribution,
     /// When the sync under way began.
-    under_way: Mutex<Option<Instant>>,
+    current_sync: Mutex<Option<Instant>>,
 }
 
 impl WalInstruments {
     /// How long the sync under way has taken so far; zero without one.
-    pub(crate) fn under_way(&self) -> Duration {
-        lock(&self.under_way).map_or(Duration::ZERO, |begun| begun.elapsed())
+    pub(crate) fn current_sync(&self) -> Duration {
+        lock(&self.current_sync).map_or(Duration::ZERO, |begun| begun.elapsed())
     }
 }
 
@@ -214,15 +214,15 @@ impl Wal {
         let recovered = recover::recover(&disk, owner, &config).await?;
         let (generation, seen) = peer_positions::read(&*disk, owner).await.map_err(OpenError::Io)?;
         // The frame that was cut off had a number too.
-        let frames = (recovered.head.next_sequence - 1).max(recovered.manifest.cut.unwrap_or(0));
-        let is_cut = recovered.manifest.cut.is_some();
+        let frames = (recovered.head.next_sequence - 1).max(recovered.manifest.torn_frame.unwrap_or(0));
+        let is_cut = recovered.manifest.torn_frame.is_some();
         let queue_space = Arc::new(Semaphore::new(config.queue_bytes_max));
         let (cold_reader, reading) = ColdReader::new();
         spawner.spawn_blocking_task("wal-reader", Box::pin(reading)).map_err(OpenError::Io)?;
-        let head_left = recovered.head.left(config.segment_len);
+        let head_left = recovered.head.bytes_left(config.segment_len);
         let shared = Arc::new(Shared {
             cold_reader,
-            next_stamp: AtomicU64::new(recovered.next_stamp),
+            next_entry_sequence: AtomicU64::new(recovered.next_stamp),
             added_bytes: AtomicUsize::new(0),
             groups: Mutex::new(recovered.groups),
             segments: Mutex::new(recovered.segments),
@@ -240,23 +240,23 @@ impl Wal {
             full: watch::Sender::new(false),
             free_bytes: AtomicU64::new(0),
             size_bytes: AtomicU64::new(0),
-            head_left: AtomicU64::new(head_left),
+            segment_bytes_left: AtomicU64::new(head_left),
             is_last_segment: AtomicBool::new(false),
             spare_taken: Notify::new(),
             frames_at_open: frames,
             frames: AtomicU64::new(frames),
-            seen: watch::Sender::new(seen),
-            is_cut: watch::Sender::new(is_cut),
+            peer_positions: watch::Sender::new(seen),
+            has_torn_tail: watch::Sender::new(is_cut),
         });
         let syncer = syncer::Syncer::new(shared.clone(), recovered.head, recovered.manifest);
-        let syncing = Writer::begin(&shared).run(syncer.run());
+        let syncing = WriterGuard::begin(&shared).run(syncer.run());
         spawner.spawn_blocking_task("wal-syncer", Box::pin(syncing)).map_err(OpenError::Io)?;
-        let keeping = Writer::begin(&shared).run(space::keep_room(shared.clone()));
+        let keeping = WriterGuard::begin(&shared).run(space::monitor_disk_space(shared.clone()));
         spawner.spawn_blocking_task("wal-room", Box::pin(keeping)).map_err(OpenError::Io)?;
-        let noting = Writer::begin(&shared).run(peer_positions::keep(shared.clone(), generation));
+        let noting = WriterGuard::begin(&shared).run(peer_positions::run_writer(shared.clone(), generation));
         spawner.spawn_blocking_task("wal-seen", Box::pin(noting)).map_err(OpenError::Io)?;
         if is_cut {
-            let marking = Writer::begin(&shared).run(torn_tail::keep(shared.clone()));
+            let marking = WriterGuard::begin(&shared).run(torn_tail::clear_marker_when_recovered(shared.clone()));
             spawner.spawn_blocking_task("wal-cut", Box::pin(marking)).map_err(OpenError::Io)?;
         }
         Ok((Self { shared }, recovered.report))
@@ -313,7 +313,7 @@ impl Wal {
     }
 
     /// Bytes free on the disk, and its size; 0 where unknown. At most two seconds old.
-    pub(crate) fn room(&self) -> (u64, u64) {
+    pub(crate) fn disk_space(&self) -> (u64, u64) {
         (self.shared.free_bytes.load(Ordering::Relaxed), self.shared.size_bytes.load(Ordering::Relaxed))
     }
 
@@ -362,15 +362,15 @@ impl Shared {
     }
 
     /// The error returned once the log has failed or is closed.
-    fn ended(&self) -> io::Error {
+    fn stopped_error(&self) -> io::Error {
         self.check_open().err().unwrap_or_else(closed)
     }
 }
 
 /// Counts a task that writes files, until it ends in any way.
-struct Writer(Arc<Shared>);
+struct WriterGuard(Arc<Shared>);
 
-impl Writer {
+impl WriterGuard {
     fn begin(shared: &Arc<Shared>) -> Self {
         shared.writers.send_modify(|writers| *writers += 1);
         Self(shared.clone())
@@ -381,7 +381,7 @@ impl Writer {
     }
 }
 
-impl Drop for Writer {
+impl Drop for WriterGuard {
     fn drop(&mut self) {
         self.0.writers.send_modify(|writers| *writers -= 1);
     }
@@ -471,13 +471,13 @@ impl WalGroup {
             self.enqueue_and_wait(vec![RecordBody::Vote(ballot)])?
         };
         wait_flushed(flushed).await?;
-        lock(&self.log).promised = Some(ballot);
+        lock(&self.log).durable_vote = Some(ballot);
         Ok(())
     }
 
     /// The last vote that is on disk. It may have been sent to others, so it must never be forgotten.
     pub fn promised(&self) -> Option<Ballot> {
-        lock(&self.log).promised
+        lock(&self.log).durable_vote
     }
 
     /// Saves the commit point with the next frame, after everything that was queued before. So it never names an entry
@@ -494,11 +494,11 @@ impl WalGroup {
                 _ => {
                     let bytes = record::record_len(1);
                     let (group, is_whole) = (self.group, false);
-                    queue.push_back(Item { group, bodies, bytes, is_whole, on_flushed: None, space: None });
+                    queue.push_back(PendingWrite { group, bodies, bytes, is_atomic: is_whole, on_flushed: None, space: None });
                 }
             }
         });
-        amended.ok_or_else(|| self.shared.ended())
+        amended.ok_or_else(|| self.shared.stopped_error())
     }
 
     /// Appends entries. They can be read as soon as this returns; `on_flushed` is called once they are on disk.
@@ -516,7 +516,7 @@ impl WalGroup {
             self.shared.check_open()?;
             let mut bodies = Vec::with_capacity(entries.len());
             for (position, body) in entries {
-                let stamp = self.shared.next_stamp.fetch_add(1, Ordering::Relaxed);
+                let stamp = self.shared.next_entry_sequence.fetch_add(1, Ordering::Relaxed);
                 log.append(stamp, position, body.clone(), None).map_err(|due| {
                     io::Error::other(format!(
                         "entry {} of {} leaves a gap: the next entry is {due}",
@@ -527,9 +527,9 @@ impl WalGroup {
             }
             let (group, is_whole) = (self.group, false);
             let (on_flushed, space) = (Some(on_flushed), Some(space));
-            self.enqueue(Item { group, bodies, bytes, is_whole, on_flushed, space })?;
+            self.enqueue(PendingWrite { group, bodies, bytes, is_atomic: is_whole, on_flushed, space })?;
         }
-        self.shared.note_resident(bytes);
+        self.shared.record_appended_bytes(bytes);
         Ok(())
     }
 
@@ -556,15 +556,15 @@ impl WalGroup {
     /// The entries from `start` up to, but not including, `end`, in order. Returns at most `bytes_max` of bodies, but
     /// at least one entry if there is any.
     pub async fn read(&self, start: u64, end: u64, bytes_max: usize) -> io::Result<Vec<(LogPosition, EntryBody)>> {
-        self.read_by(Some(&self.shared.cold_reader), start, end, bytes_max).await
+        self.read_with(Some(&self.shared.cold_reader), start, end, bytes_max).await
     }
 
     /// Like [`Self::read`], but may block the calling thread. For tools that inspect a node from outside.
     pub async fn read_here(&self, start: u64, end: u64, bytes_max: usize) -> io::Result<Vec<(LogPosition, EntryBody)>> {
-        self.read_by(None, start, end, bytes_max).await
+        self.read_with(None, start, end, bytes_max).await
     }
 
-    async fn read_by(
+    async fn read_with(
         &self,
         reader: Option<&ColdReader>,
         start: u64,
@@ -572,29 +572,29 @@ impl WalGroup {
         bytes_max: usize,
     ) -> io::Result<Vec<(LogPosition, EntryBody)>> {
         let found = lock(&self.log).find(start, end, bytes_max);
-        let spots: Vec<io::Result<SegmentRange>> = found
+        let ranges: Vec<io::Result<SegmentRange>> = found
             .iter()
             .filter_map(|entry| match entry {
-                Found::Here(..) => None,
-                Found::OnDisk(position, place) => Some(self.spot(*position, *place)),
+                EntryLookup::InMemory(..) => None,
+                EntryLookup::OnDisk(position, location) => Some(self.segment_range(*position, *location)),
             })
             .collect();
-        let mut read = match spots.is_empty() {
+        let mut read = match ranges.is_empty() {
             true => Vec::new(),
-            false => self.read_spots(reader, spots).await?,
+            false => self.read_ranges(reader, ranges).await?,
         }
         .into_iter();
         let mut entries = Vec::with_capacity(found.len());
         for entry in found {
             match entry {
-                Found::Here(position, body) => entries.push((position, body)),
-                Found::OnDisk(position, place) => {
+                EntryLookup::InMemory(position, body) => entries.push((position, body)),
+                EntryLookup::OnDisk(position, location) => {
                     let bytes = read.next().unwrap_or_else(|| Err(closed()));
-                    match bytes.and_then(|bytes| self.check_place(position, place, bytes)) {
+                    match bytes.and_then(|bytes| self.decode_entry(position, location, bytes)) {
                         Ok(body) => entries.push((position, body)),
                         // The entry was purged, and its segment dropped, between the look-up and the read.
                         Err(_) if self.purged().is_some_and(|purged| purged.index >= position.index) => entries.clear(),
-                        Err(error) => match self.read_moved(reader, position, place).await? {
+                        Err(error) => match self.read_relocated(reader, position, location).await? {
                             Some(body) => entries.push((position, body)),
                             None => return Err(error),
                         },
@@ -605,22 +605,22 @@ impl WalGroup {
         Ok(entries)
     }
 
-    fn spot(&self, position: LogPosition, place: Place) -> io::Result<SegmentRange> {
-        let gone = || io::Error::other(format!("segment {} of entry {} is gone", place.segment, position.index));
-        let segment = lock(&self.shared.segments).get(&place.segment).cloned().ok_or_else(gone)?;
-        Ok(SegmentRange { segment, offset: u64::from(place.offset), len: place.len as usize })
+    fn segment_range(&self, position: LogPosition, location: RecordLocation) -> io::Result<SegmentRange> {
+        let gone = || io::Error::other(format!("segment {} of entry {} is gone", location.segment, position.index));
+        let segment = lock(&self.shared.segments).get(&location.segment).cloned().ok_or_else(gone)?;
+        Ok(SegmentRange { segment, offset: u64::from(location.offset), len: location.len as usize })
     }
 
     /// Reads the ranges. A range whose segment was dropped yields an error.
-    async fn read_spots(
+    async fn read_ranges(
         &self,
         reader: Option<&ColdReader>,
-        spots: Vec<io::Result<SegmentRange>>,
+        ranges: Vec<io::Result<SegmentRange>>,
     ) -> io::Result<Vec<io::Result<Vec<u8>>>> {
-        let mut there = Vec::with_capacity(spots.len());
-        let mut results = Vec::with_capacity(spots.len());
-        for spot in spots {
-            results.push(spot.map(|spot| there.push(spot)));
+        let mut there = Vec::with_capacity(ranges.len());
+        let mut results = Vec::with_capacity(ranges.len());
+        for range in ranges {
+            results.push(range.map(|range| there.push(range)));
         }
         let read = match reader {
             Some(reader) => reader.read(there).await?,
@@ -630,33 +630,33 @@ impl WalGroup {
         Ok(results.into_iter().map(|there| there.and_then(|()| read.next().unwrap_or_else(|| Err(closed())))).collect())
     }
 
-    fn check_place(&self, position: LogPosition, place: Place, bytes: Vec<u8>) -> io::Result<EntryBody> {
+    fn decode_entry(&self, position: LogPosition, location: RecordLocation, bytes: Vec<u8>) -> io::Result<EntryBody> {
         match record::decode_record(&bytes.into()) {
             Ok((record, _, _)) => match record.body {
                 RecordBody::Entry(found, body) if found == position && record.group == self.group => Ok(body),
-                _ => Err(corrupt(position, place, "found a different record")),
+                _ => Err(corrupt(position, location, "found a different record")),
             },
-            Err(malformed) => Err(corrupt(position, place, &malformed.0)),
+            Err(malformed) => Err(corrupt(position, location, &malformed.0)),
         }
     }
 
-    fn enqueue(&self, item: Item) -> io::Result<()> {
-        self.shared.queue.push(item).map_err(|_| self.shared.ended())
+    fn enqueue(&self, item: PendingWrite) -> io::Result<()> {
+        self.shared.queue.push(item).map_err(|_| self.shared.stopped_error())
     }
 
     /// The caller must hold the group's lock, so that the order on disk is the order of the calls.
     fn enqueue_and_wait(&self, bodies: Vec<RecordBody>) -> io::Result<oneshot::Receiver<io::Result<()>>> {
         self.shared.check_open()?;
         let bytes = bodies.iter().map(|body| record::record_len(record::payload_len(body))).sum();
-        let (on_flushed, flushed) = waiter();
+        let (on_flushed, flushed) = flush_callback();
         let (group, is_whole) = (self.group, false);
-        self.enqueue(Item { group, bodies, bytes, is_whole, on_flushed: Some(on_flushed), space: None })?;
+        self.enqueue(PendingWrite { group, bodies, bytes, is_atomic: is_whole, on_flushed: Some(on_flushed), space: None })?;
         Ok(flushed)
     }
 }
 
 /// A callback for a write, and the receiver that waits for it.
-fn waiter() -> (OnFlushed, oneshot::Receiver<io::Result<()>>) {
+fn flush_callback() -> (OnFlushed, oneshot::Receiver<io::Result<()>>) {
     let (tell, flushed) = oneshot::channel();
     let on_flushed: OnFlushed = Box::new(move |result| {
         let _ = tell.send(result);
@@ -668,10 +668,10 @@ async fn wait_flushed(flushed: oneshot::Receiver<io::Result<()>>) -> io::Result<
     flushed.await.unwrap_or_else(|_| Err(io::Error::other("the log stopped before the write was on disk")))
 }
 
-fn corrupt(position: LogPosition, place: Place, reason: &str) -> io::Error {
+fn corrupt(position: LogPosition, location: RecordLocation, reason: &str) -> io::Error {
     let message = format!(
         "entry {} in segment {:016x} at byte {} is damaged: {reason}",
-        position.index, place.segment, place.offset
+        position.index, location.segment, location.offset
     );
     io::Error::new(io::ErrorKind::InvalidData, message)
 }

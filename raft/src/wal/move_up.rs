@@ -4,9 +4,9 @@
 //! entries. One frame deletes the group's entries and appends them all again. After a crash that frame is either
 //! complete or cut off, and the old segments are dropped only once it is on disk.
 
-use super::group_log::{Found, Place};
+use super::group_log::{EntryLookup, RecordLocation};
 use super::record::{self, EntryBody, FRAME_HEADER_LEN, RecordBody};
-use super::{ColdReader, Item, Wal, WalGroup, lock, wait_flushed, waiter};
+use super::{ColdReader, PendingWrite, Wal, WalGroup, lock, wait_flushed, flush_callback};
 use crate::wal::LogPosition;
 use std::io;
 
@@ -53,33 +53,33 @@ impl WalGroup {
         let flushed = {
             let log = lock(&self.log);
             // The space left on a full disk is for votes.
-            if !log.holds_just(&entries) || *self.shared.full.borrow() {
+            if !log.contains_exactly(&entries) || *self.shared.full.borrow() {
                 return Ok(MovedUp::NotNow);
             }
             self.shared.check_open()?;
             let entries = entries.into_iter().map(|(position, body)| RecordBody::Entry(position, body));
             let bodies = [RecordBody::Truncate(log.purged)].into_iter().chain(entries).collect();
-            let (on_flushed, flushed) = waiter();
+            let (on_flushed, flushed) = flush_callback();
             let (group, on_flushed, space) = (self.group, Some(on_flushed), Some(space));
-            self.enqueue(Item { group, bodies, bytes, is_whole: true, on_flushed, space })?;
+            self.enqueue(PendingWrite { group, bodies, bytes, is_atomic: true, on_flushed, space })?;
             flushed
         };
         wait_flushed(flushed).await.map(|()| MovedUp::Done)
     }
 
     /// Reads an entry that was looked up at `place` and moved up since. `None` if it was not moved.
-    pub(super) async fn read_moved(
+    pub(super) async fn read_relocated(
         &self,
         reader: Option<&ColdReader>,
         position: LogPosition,
-        place: Place,
+        location: RecordLocation,
     ) -> io::Result<Option<EntryBody>> {
         let found = lock(&self.log).find(position.index, position.index + 1, usize::MAX).pop();
         match found {
-            Some(Found::Here(found, body)) if found == position => Ok(Some(body)),
-            Some(Found::OnDisk(found, now)) if found == position && now != place => {
-                let bytes = self.read_spots(reader, vec![self.spot(position, now)]).await?.pop();
-                bytes.map(|bytes| self.check_place(position, now, bytes?)).transpose()
+            Some(EntryLookup::InMemory(found, body)) if found == position => Ok(Some(body)),
+            Some(EntryLookup::OnDisk(found, now)) if found == position && now != location => {
+                let bytes = self.read_ranges(reader, vec![self.segment_range(position, now)]).await?.pop();
+                bytes.map(|bytes| self.decode_entry(position, now, bytes?)).transpose()
             }
             _ => Ok(None),
         }
@@ -88,16 +88,16 @@ impl WalGroup {
 
 #[cfg(test)]
 mod tests {
-    use super::super::tests::{GROUP, append, at, copied, end_of_frames, open, read_all, segment_files};
+    use super::super::tests::{GROUP, append, at, crash_image, end_of_frames, open, read_all, segment_files};
     use super::*;
-    use crate::node::tests::lone_node_with;
+    use crate::node::tests::start_single_node_with;
     use crate::wal::{Ballot, GroupId};
     use std::time::Duration;
 
     const BUSY: GroupId = GroupId(9);
 
     /// Writes several segments, where one group that has not purged keeps the first.
-    async fn held_back(wal: &Wal) {
+    async fn fill_with_pinned_segment(wal: &Wal) {
         let (log, busy) = (wal.group(GROUP), wal.group(BUSY));
         append(&log, 0..4, 700).await;
         log.save_vote(Ballot { term: 9, node: 2, committed: true }).await.expect("votes are saved");
@@ -110,10 +110,10 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_group_that_cannot_purge_keeps_no_segments_once_it_was_moved_up() {
+    async fn relocation_frees_pinned_segments() {
         let dir = tempfile::tempdir().expect("a temporary directory");
         let wal = open(dir.path()).await.expect("an empty log").0;
-        held_back(&wal).await;
+        fill_with_pinned_segment(&wal).await;
         let (segments, holders) = wal.oldest_segment_holders();
         assert!(segments > 4 && holders == [GROUP], "{segments} {holders:?}");
         assert!(wal.is_mostly_purged());
@@ -144,31 +144,31 @@ mod tests {
     async fn an_entry_that_moves_while_it_is_read_is_found() {
         let dir = tempfile::tempdir().expect("a temporary directory");
         let wal = open(dir.path()).await.expect("an empty log").0;
-        held_back(&wal).await;
+        fill_with_pinned_segment(&wal).await;
         let log = wal.group(GROUP);
-        let Some(Found::OnDisk(position, place)) = lock(&log.log).find(3, 4, usize::MAX).pop() else {
+        let Some(EntryLookup::OnDisk(position, location)) = lock(&log.log).find(3, 4, usize::MAX).pop() else {
             panic!("it is on disk only");
         };
-        assert_eq!(log.read_moved(None, position, place).await.expect("it is looked up"), None);
+        assert_eq!(log.read_relocated(None, position, location).await.expect("it is looked up"), None);
         let before = read_all(&log).await;
         assert_eq!(log.move_up().await.expect("the disk works"), MovedUp::Done);
         append(&wal.group(BUSY), 400..401, 10).await;
-        assert!(log.spot(position, place).is_err(), "its segment is gone");
-        let found = log.read_moved(None, position, place).await.expect("it is read");
+        assert!(log.segment_range(position, location).is_err(), "its segment is gone");
+        let found = log.read_relocated(None, position, location).await.expect("it is read");
         assert_eq!(found.as_ref(), Some(&before[3].1));
         wal.close().await;
     }
 
     #[tokio::test]
-    async fn a_crash_at_any_byte_leaves_the_entries() {
+    async fn entries_survive_crash_during_relocation() {
         let dir = tempfile::tempdir().expect("a temporary directory");
         let wal = open(dir.path()).await.expect("an empty log").0;
-        held_back(&wal).await;
+        fill_with_pinned_segment(&wal).await;
         let before = read_all(&wal.group(GROUP)).await;
         let files = segment_files(dir.path());
         let (last, number) = (files.last().expect("there are segments"), files.len() as u64);
         let (bytes, end) = (std::fs::read(last).expect("it can be read"), end_of_frames(last, number));
-        let dir_before = copied(dir.path());
+        let dir_before = crash_image(dir.path());
         assert_eq!(wal.group(GROUP).move_up().await.expect("the disk works"), MovedUp::Done);
         let written = std::fs::read(last).expect("it can be read");
         let new_end = end_of_frames(last, number);
@@ -177,7 +177,7 @@ mod tests {
         for cut in (end..new_end).step_by(41).chain([new_end - 1, new_end]) {
             let mut torn = bytes.clone();
             torn[end..cut].copy_from_slice(&written[end..cut]);
-            let crashed = copied(dir_before.path());
+            let crashed = crash_image(dir_before.path());
             let file = crashed.path().join(last.file_name().expect("segments have names"));
             std::fs::write(file, torn).expect("segments can be written");
             let wal = open(crashed.path()).await.unwrap_or_else(|error| panic!("cut at {cut}: {error}")).0;
@@ -200,7 +200,7 @@ mod tests {
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     async fn oversized_log_relocates_entries_that_pin_segments() {
         let directory = tempfile::tempdir().expect("a temporary directory");
-        let (node, _data) = lone_node_with(directory.path(), |config| {
+        let (node, _data) = start_single_node_with(directory.path(), |config| {
             (config.wal.segment_len, config.wal.ballast_len, config.segments_max) = (64 << 10, 64 << 10, 1);
         })
         .await;

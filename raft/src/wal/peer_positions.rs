@@ -16,7 +16,7 @@ use std::time::Duration;
 use tokio::sync::watch;
 use vestibule_engine::GroupId;
 
-pub(crate) const SEEN_NAME: &str = "seen";
+pub(crate) const PEER_POSITIONS_FILE: &str = "seen";
 const MAGIC: [u8; 8] = *b"VSTBSEEN";
 const SLOT_LEN: u64 = 4 * PAGE_LEN;
 /// As many nodes as fit into a slot. If there are more, the highest numbers are kept: the lowest have probably been
@@ -30,7 +30,7 @@ const INTERVAL: Duration = Duration::from_secs(1);
 
 /// A peer's log position at the last contact.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Sighting {
+pub(crate) struct PeerPosition {
     /// The incarnation of its data.
     pub(crate) incarnation: u128,
     /// The run of the node, which changes whenever it starts.
@@ -40,18 +40,18 @@ pub(crate) struct Sighting {
 }
 
 /// The nodes that were heard from.
-pub(crate) type Seen = BTreeMap<u64, Sighting>;
+pub(crate) type PeerPositions = BTreeMap<u64, PeerPosition>;
 
-fn encode(owner: Owner, generation: u64, seen: &Seen) -> Vec<u8> {
-    let kept = || seen.iter().rev().take(NODES_MAX);
+fn encode(owner: Owner, generation: u64, positions: &PeerPositions) -> Vec<u8> {
+    let kept = || positions.iter().rev().take(NODES_MAX);
     let mut words = vec![generation, kept().count() as u64];
-    for (node, Sighting { incarnation, run, frames }) in kept() {
+    for (node, PeerPosition { incarnation, run, frames }) in kept() {
         words.extend([*node, *incarnation as u64, (*incarnation >> 64) as u64, *run, *frames]);
     }
     stamp::encode(MAGIC, owner, &words)
 }
 
-fn decode(owner: Owner, slot: &[u8]) -> Result<(u64, Seen), BadStamp> {
+fn decode(owner: Owner, slot: &[u8]) -> Result<(u64, PeerPositions), BadStamp> {
     let count_at = stamp::stamp_len(1);
     let count = slot.get(count_at..count_at + 8).ok_or(BadStamp::Damaged)?;
     let count = u64::from_le_bytes(count.try_into().expect("a slice of eight bytes"));
@@ -59,13 +59,13 @@ fn decode(owner: Owner, slot: &[u8]) -> Result<(u64, Seen), BadStamp> {
     let words = stamp::decode_words(MAGIC, owner, slot, HEAD_WORDS + NODE_WORDS * count)?;
     let sighting = |of: &[u64]| {
         let incarnation = u128::from(of[1]) | u128::from(of[2]) << 64;
-        (of[0], Sighting { incarnation, run: of[3], frames: of[4] })
+        (of[0], PeerPosition { incarnation, run: of[3], frames: of[4] })
     };
     Ok((words[0], words[HEAD_WORDS..].chunks_exact(NODE_WORDS).map(sighting).collect()))
 }
 
 /// The newer valid slot with its generation, and what is wrong with the others.
-pub(super) fn newest(owner: Owner, bytes: &[u8]) -> (Option<(u64, Seen)>, Vec<BadStamp>) {
+pub(super) fn newest_valid_slot(owner: Owner, bytes: &[u8]) -> (Option<(u64, PeerPositions)>, Vec<BadStamp>) {
     let (mut good, mut bad) = (Vec::new(), Vec::new());
     for slot in bytes.chunks(SLOT_LEN as usize) {
         match decode(owner, slot) {
@@ -79,39 +79,39 @@ pub(super) fn newest(owner: Owner, bytes: &[u8]) -> (Option<(u64, Seen)>, Vec<Ba
 }
 
 /// The last state that was written, with its generation.
-pub(super) async fn read(disk: &dyn Disk, owner: Owner) -> io::Result<(u64, Seen)> {
-    if !disk.list().await?.iter().any(|name| name == SEEN_NAME) {
-        return Ok((0, Seen::new()));
+pub(super) async fn read(disk: &dyn Disk, owner: Owner) -> io::Result<(u64, PeerPositions)> {
+    if !disk.list().await?.iter().any(|name| name == PEER_POSITIONS_FILE) {
+        return Ok((0, PeerPositions::new()));
     }
-    let file = disk.open(SEEN_NAME).await?;
+    let file = disk.open(PEER_POSITIONS_FILE).await?;
     let len = file.size().await?.min(2 * SLOT_LEN);
     let bytes = file.read_at(0, usize::try_from(len).unwrap_or(usize::MAX)).await?;
-    let (found, bad) = newest(owner, &bytes);
+    let (found, bad) = newest_valid_slot(owner, &bytes);
     if found.is_none() && !bad.is_empty() {
-        tracing::warn!("the peers' last known log positions are lost: {SEEN_NAME} is damaged");
+        tracing::warn!("the peers' last known log positions are lost: {PEER_POSITIONS_FILE} is damaged");
     }
     Ok(found.unwrap_or_default())
 }
 
-async fn write(shared: &Shared, generation: u64, seen: &Seen) -> io::Result<()> {
-    segment::keep_file(&*shared.disk, SEEN_NAME, 2 * SLOT_LEN).await?;
-    let file = shared.disk.open(SEEN_NAME).await?;
-    file.write_at(generation % 2 * SLOT_LEN, &encode(shared.owner, generation, seen)).await?;
+async fn write(shared: &Shared, generation: u64, positions: &PeerPositions) -> io::Result<()> {
+    segment::ensure_file(&*shared.disk, PEER_POSITIONS_FILE, 2 * SLOT_LEN).await?;
+    let file = shared.disk.open(PEER_POSITIONS_FILE).await?;
+    file.write_at(generation % 2 * SLOT_LEN, &encode(shared.owner, generation, positions)).await?;
     file.sync_data().await
 }
 
 /// Writes every change until the log is closed, and then the last one.
-pub(super) async fn keep(shared: Arc<Shared>, mut generation: u64) {
-    let (mut seen, mut stopping) = (shared.seen.subscribe(), shared.stopping.subscribe());
+pub(super) async fn run_writer(shared: Arc<Shared>, mut generation: u64) {
+    let (mut positions, mut stopping) = (shared.peer_positions.subscribe(), shared.stopping.subscribe());
     loop {
         let is_last = tokio::select! {
-            changed = seen.changed() => changed.is_err(),
+            changed = positions.changed() => changed.is_err(),
             () = stopped(&mut stopping) => true,
         };
-        if is_last && !seen.has_changed().unwrap_or(false) || shared.failure.get().is_some() {
+        if is_last && !positions.has_changed().unwrap_or(false) || shared.failure.get().is_some() {
             return;
         }
-        let said = seen.borrow_and_update().clone();
+        let said = positions.borrow_and_update().clone();
         generation += 1;
         match write(&shared, generation, &said).await {
             Ok(()) => {}
@@ -146,8 +146,8 @@ impl Wal {
     }
 
     /// The peers' last known log positions. Changes are persisted.
-    pub(crate) fn seen(&self) -> &watch::Sender<Seen> {
-        &self.shared.seen
+    pub(crate) fn peer_positions(&self) -> &watch::Sender<PeerPositions> {
+        &self.shared.peer_positions
     }
 
     /// Writes a frame without new content, so that the log is ahead of any copy of it. Returns once it is on disk.
@@ -169,24 +169,24 @@ mod tests {
 
     #[test]
     fn newest_valid_slot_wins() {
-        let sighting = |frames| Sighting { incarnation: 1 << 90 | 7, run: 5, frames };
-        let (older, newer) = (Seen::from([(1, sighting(10))]), Seen::from([(1, sighting(11)), (3, sighting(4))]));
+        let sighting = |frames| PeerPosition { incarnation: 1 << 90 | 7, run: 5, frames };
+        let (older, newer) = (PeerPositions::from([(1, sighting(10))]), PeerPositions::from([(1, sighting(11)), (3, sighting(4))]));
         let mut bytes = vec![0; 2 * SLOT_LEN as usize];
-        assert_eq!(newest(OWNER, &bytes), (None, Vec::new()), "nothing was written yet");
+        assert_eq!(newest_valid_slot(OWNER, &bytes), (None, Vec::new()), "nothing was written yet");
         let first = encode(OWNER, 2, &older);
         bytes[..first.len()].copy_from_slice(&first);
-        assert_eq!(newest(OWNER, &bytes).0, Some((2, older.clone())));
+        assert_eq!(newest_valid_slot(OWNER, &bytes).0, Some((2, older.clone())));
         let (second, at) = (encode(OWNER, 3, &newer), SLOT_LEN as usize);
         bytes[at..at + second.len()].copy_from_slice(&second);
-        assert_eq!(newest(OWNER, &bytes).0, Some((3, newer)));
+        assert_eq!(newest_valid_slot(OWNER, &bytes).0, Some((3, newer)));
         bytes[at + 60] ^= 1;
-        assert_eq!(newest(OWNER, &bytes), (Some((2, older)), vec![BadStamp::Damaged]));
-        assert_eq!(newest(Owner { node: 9, ..OWNER }, &bytes).0, None, "it is another node's");
+        assert_eq!(newest_valid_slot(OWNER, &bytes), (Some((2, older)), vec![BadStamp::Damaged]));
+        assert_eq!(newest_valid_slot(Owner { node: 9, ..OWNER }, &bytes).0, None, "it is another node's");
     }
 
     #[test]
     fn maximum_node_count_fits_a_slot() {
-        let all: Seen = (0..1_000).map(|node| (node, Sighting { incarnation: 1, run: 2, frames: 3 })).collect();
+        let all: PeerPositions = (0..1_000).map(|node| (node, PeerPosition { incarnation: 1, run: 2, frames: 3 })).collect();
         let slot = encode(OWNER, 1, &all);
         assert!(slot.len() <= SLOT_LEN as usize, "{} bytes", slot.len());
         let (_, kept) = decode(OWNER, &slot).expect("it is good");

@@ -214,7 +214,7 @@ pub(crate) fn claimed_len(bytes: &[u8]) -> Option<usize> {
 }
 
 /// The group of a record that may be damaged, and the index if it seems to be an entry.
-pub(crate) fn claimed_place(bytes: &[u8]) -> (GroupId, Option<u64>) {
+pub(crate) fn claimed_group_and_index(bytes: &[u8]) -> (GroupId, Option<u64>) {
     let is_entry = matches!(bytes[12], KIND_BLANK | KIND_BATCH | KIND_MEMBERSHIP);
     (GroupId(read_u32(bytes, 8)), is_entry.then(|| read_u64(bytes, 16)))
 }

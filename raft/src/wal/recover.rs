@@ -17,13 +17,13 @@
 //! is noticed. Within a group, each record carries a hash over the records before it.
 
 use super::error::OpenError;
-use super::group_log::{GroupLog, Place};
+use super::group_log::{GroupLog, RecordLocation};
 use super::manifest::{MANIFEST_NAME, Manifest};
 use super::record::{self, FRAME_HEADER_LEN, Record, RecordBody};
 use super::resident;
 use super::segment::{self, BadHeader, SEGMENT_HEADER_LEN, Segment};
 use super::stamp::Owner;
-use super::syncer::{Extents, Head, Written};
+use super::syncer::{Extents, Head, DurableMetadata};
 use super::torn_tail;
 use super::{WalConfig, lock};
 use crate::seams::{Disk, DiskFile};
@@ -106,7 +106,7 @@ pub(crate) async fn recover(disk: &Arc<dyn Disk>, owner: Owner, config: &WalConf
                 let reason = format!("frame {next} is invalid, although it had been synced");
                 return Err(OpenError::damaged(number, end, reason));
             }
-            torn = has_own_garbage(&bytes[end..], number, next).then_some((number, end as u64));
+            torn = has_torn_write(&bytes[end..], number, next).then_some((number, end as u64));
             head_offset = end as u64;
             // Segments keep the length that they were made with. If the configured length has changed, start a new one.
             head_segment = (bytes.len() as u64 == config.segment_len).then(|| segment.clone());
@@ -114,7 +114,7 @@ pub(crate) async fn recover(disk: &Arc<dyn Disk>, owner: Owner, config: &WalConf
         segments.insert(number, segment);
     }
     for (group, log) in &reader.groups {
-        if let Some(index) = lock(log).hole() {
+        if let Some(index) = lock(log).first_missing_index() {
             return Err(OpenError::Hole { group: *group, index });
         }
     }
@@ -125,7 +125,7 @@ pub(crate) async fn recover(disk: &Arc<dyn Disk>, owner: Owner, config: &WalConf
             return Err(OpenError::damaged(number, 0, "the manifest does not list this segment".to_owned()));
         }
         let file = disk.open(&segment::segment_name(number)).await.map_err(OpenError::Io)?;
-        if let Some((at, sequence)) = later_frame(&read_whole(&file).await?, SEGMENT_HEADER_LEN as usize, number) {
+        if let Some((at, sequence)) = find_later_frame(&read_whole(&file).await?, SEGMENT_HEADER_LEN as usize, number) {
             let reason = format!("frame {sequence} is there, in a segment that the manifest does not list");
             return Err(OpenError::damaged(number, at, reason));
         }
@@ -133,9 +133,9 @@ pub(crate) async fn recover(disk: &Arc<dyn Disk>, owner: Owner, config: &WalConf
     // Nothing was changed on disk until here, so that a refused log stays as it is.
     if let Some((number, end)) = torn {
         let frame = reader.next_sequence.unwrap_or(1);
-        torn_tail::mark(&*manifest.file, owner, frame).await.map_err(OpenError::Io)?;
-        manifest.cut = Some(frame);
-        trim(&segments[&number], end).await.map_err(OpenError::Io)?;
+        torn_tail::write_marker(&*manifest.file, owner, frame).await.map_err(OpenError::Io)?;
+        manifest.torn_frame = Some(frame);
+        zero_tail(&segments[&number], end).await.map_err(OpenError::Io)?;
         reader.report.trimmed = torn;
     }
     if let Some(LastFrame { segment, offset, bytes }) = reader.last_frame.take() {
@@ -174,7 +174,7 @@ fn check_header(bytes: &Bytes, number: u64, owner: Owner) -> Result<(), OpenErro
     }
     segment::check_header(bytes, number, owner).map_err(|bad| match bad {
         BadHeader::Stamp(bad) => {
-            OpenError::of_stamp(bad, &segment::segment_name(number), owner, "the header is corrupt")
+            OpenError::from_bad_header(bad, &segment::segment_name(number), owner, "the header is corrupt")
         }
         BadHeader::Number(found) => OpenError::damaged(number, 0, format!("it is segment {found:016x}")),
     })
@@ -183,7 +183,7 @@ fn check_header(bytes: &Bytes, number: u64, owner: Owner) -> Result<(), OpenErro
 struct Reader<'a> {
     config: &'a WalConfig,
     groups: BTreeMap<GroupId, Arc<Mutex<GroupLog>>>,
-    written: BTreeMap<GroupId, Written>,
+    written: BTreeMap<GroupId, DurableMetadata>,
     extents: Extents,
     next_sequence: Option<u64>,
     last_frame: Option<LastFrame>,
@@ -212,7 +212,7 @@ impl Reader<'_> {
                 Err(Unreadable::Unfinished(reason)) => {
                     // A later frame in this segment proves that this one was durable. A later segment proves it by its
                     // first number.
-                    if let Some((at, sequence)) = later_frame(bytes, offset + 8, number) {
+                    if let Some((at, sequence)) = find_later_frame(bytes, offset + 8, number) {
                         let reason = format!("{reason}, yet frame {sequence} follows it at byte {at}");
                         return Err(damaged(offset, reason));
                     }
@@ -243,7 +243,7 @@ impl Reader<'_> {
         for _ in 0..header.record_count {
             let (record, len, link) = record::decode_record(&bytes.slice(at..body_end))
                 .map_err(|malformed| Unreadable::Unfinished(malformed.0))?;
-            let place = Place { segment: number, offset: to_u32(at)?, len: to_u32(len)? };
+            let place = RecordLocation { segment: number, offset: to_u32(at)?, len: to_u32(len)? };
             records.push((record, link, place));
             at += len;
         }
@@ -271,19 +271,19 @@ impl Reader<'_> {
         Ok(at - offset)
     }
 
-    fn replay(&mut self, record: Record, link: u64, place: Place) -> Result<(), Unreadable> {
+    fn replay(&mut self, record: Record, link: u64, place: RecordLocation) -> Result<(), Unreadable> {
         self.report.records += 1;
         let written = self.written.entry(record.group).or_default();
         written.link = link;
-        written.note(&record.body);
-        self.extents.note(place.segment, record.group, &record.body);
+        written.apply_record(&record.body);
+        self.extents.apply_record(place.segment, record.group, &record.body);
         let log = self.groups.entry(record.group).or_default().clone();
         let mut log = lock(&log);
         match record.body {
             RecordBody::Entry(position, body) => {
                 self.added_bytes += body.bytes().len();
                 // Copy the entry: a slice would keep the whole segment in memory.
-                log.append_found(self.report.records, position, body.copied(), place).map_err(|due| {
+                log.append_recovered(self.report.records, position, body.copied(), place).map_err(|due| {
                     let (index, group) = (position.index, record.group);
                     Unreadable::Damaged(format!("found entry {index}, expected entry {due} of {group}"))
                 })?;
@@ -294,7 +294,7 @@ impl Reader<'_> {
                     resident::evict(&self.groups.values().cloned().collect::<Vec<_>>(), budget);
                 }
             }
-            RecordBody::Vote(ballot) => (log.vote, log.promised) = (Some(ballot), Some(ballot)),
+            RecordBody::Vote(ballot) => (log.vote, log.durable_vote) = (Some(ballot), Some(ballot)),
             RecordBody::Committed(position) => log.committed = position,
             RecordBody::Truncate(position) => log.truncate(position),
             RecordBody::Purge(position) => log.purge(position),
@@ -317,7 +317,7 @@ fn to_u32(value: usize) -> Result<u32, Unreadable> {
 
 /// The first frame of this segment at or after `from`: its offset and number. The data of a command may look like a
 /// frame's header, so a valid record must follow.
-pub(super) fn later_frame(bytes: &Bytes, from: usize, number: u64) -> Option<(usize, u64)> {
+pub(super) fn find_later_frame(bytes: &Bytes, from: usize, number: u64) -> Option<(usize, u64)> {
     let mut at = from.next_multiple_of(8);
     while at + FRAME_HEADER_LEN <= bytes.len() {
         if let Some(header) = record::decode_frame_header(&bytes[at..], number)
@@ -332,11 +332,11 @@ pub(super) fn later_frame(bytes: &Bytes, from: usize, number: u64) -> Option<(us
 
 /// Whether the bytes after the last frame are an unfinished write of frame `due`. A reused file also holds older frames
 /// there. They mean nothing and need no zeroing.
-fn has_own_garbage(bytes: &[u8], number: u64, due: u64) -> bool {
+fn has_torn_write(bytes: &[u8], number: u64, due: u64) -> bool {
     record::decode_frame_header(bytes, number).is_some() || record::is_broken_frame_header(bytes, number, due)
 }
 
-async fn trim(segment: &Segment, from: u64) -> io::Result<()> {
+async fn zero_tail(segment: &Segment, from: u64) -> io::Result<()> {
     let len = segment.file.size().await?;
     let zeroes = vec![0; usize::try_from(len - from).unwrap_or(usize::MAX)];
     segment.file.write_at(from, &zeroes).await?;

@@ -10,11 +10,11 @@ use std::sync::{Arc, Mutex};
 
 /// Eviction runs each time `1 / PART` of the budget has been appended, and frees that much. It scans all groups, so it
 /// should not run more often.
-const PART: usize = 8;
+const EVICTION_DIVISOR: usize = 8;
 
 impl Shared {
     /// Notes that bytes were appended, and evicts entries if it is time. The caller must not hold a group's lock.
-    pub(super) fn note_resident(&self, bytes: usize) {
+    pub(super) fn record_appended_bytes(&self, bytes: usize) {
         let (budget, part) = budget(&self.config);
         let added = self.added_bytes.fetch_add(bytes, Ordering::Relaxed) + bytes;
         if added < part {
@@ -28,7 +28,7 @@ impl Shared {
 
 /// How many bytes of entries may stay after an eviction, and how many may be added before the next one.
 pub(super) fn budget(config: &WalConfig) -> (usize, usize) {
-    let part = config.resident_bytes_max / PART;
+    let part = config.resident_bytes_max / EVICTION_DIVISOR;
     (config.resident_bytes_max - part, part)
 }
 

@@ -12,10 +12,10 @@ const NAME_SUFFIX: &str = ".wal";
 /// A file that will become the next segment: zeroed, or a segment that was dropped.
 pub(crate) const SPARE_NAME: &str = "spare";
 /// The suffix of a segment that was dropped, and waits to become the spare.
-const USED_SUFFIX: &str = ".used";
+const RECYCLED_SUFFIX: &str = ".used";
 /// The maximum number of recycled files. Segments are dropped several at a time, and replacing a deleted file means
 /// zeroing a new one.
-const USED_MAX: usize = 8;
+const RECYCLED_MAX: usize = 8;
 /// A segment that is being made without a spare. It is renamed when it has its full length.
 const SEGMENT_DRAFT_NAME: &str = "segment.draft";
 /// The suffix of a file that is being made.
@@ -56,7 +56,7 @@ pub(crate) struct Segment {
 }
 
 /// Makes segment `number` from the spare file, or else from a new one, and syncs it with its header.
-pub(crate) async fn make_segment(disk: &dyn Disk, number: u64, owner: Owner, len: u64) -> io::Result<Segment> {
+pub(crate) async fn create_segment(disk: &dyn Disk, number: u64, owner: Owner, len: u64) -> io::Result<Segment> {
     let name = segment_name(number);
     let names = disk.list().await?;
     let is_there = |wanted: &str| names.iter().any(|name| name == wanted);
@@ -85,35 +85,35 @@ pub(crate) async fn make_segment(disk: &dyn Disk, number: u64, owner: Owner, len
 }
 
 /// Takes a segment out of the log. Its file is kept for a later segment if there is no spare, or if the disk `is_roomy`.
-pub(crate) async fn drop_segment(disk: &dyn Disk, number: u64, is_roomy: bool) -> io::Result<()> {
+pub(crate) async fn drop_segment(disk: &dyn Disk, number: u64, has_ample_space: bool) -> io::Result<()> {
     let (name, names) = (segment_name(number), disk.list().await?);
     if !names.iter().any(|name| name == SPARE_NAME) {
         disk.rename(&name, SPARE_NAME).await
-    } else if is_roomy && names.iter().filter(|name| name.ends_with(USED_SUFFIX)).count() < USED_MAX {
-        disk.rename(&name, &format!("{number:016x}{USED_SUFFIX}")).await
+    } else if has_ample_space && names.iter().filter(|name| name.ends_with(RECYCLED_SUFFIX)).count() < RECYCLED_MAX {
+        disk.rename(&name, &format!("{number:016x}{RECYCLED_SUFFIX}")).await
     } else {
         disk.remove(&name).await
     }
 }
 
 /// The names of the segments that were dropped and kept.
-pub(crate) async fn used_files(disk: &dyn Disk) -> io::Result<Vec<String>> {
-    Ok(disk.list().await?.into_iter().filter(|name| name.ends_with(USED_SUFFIX)).collect())
+pub(crate) async fn recycled_files(disk: &dyn Disk) -> io::Result<Vec<String>> {
+    Ok(disk.list().await?.into_iter().filter(|name| name.ends_with(RECYCLED_SUFFIX)).collect())
 }
 
 /// Makes sure that there is a spare of this length: a used file, or else a new one.
-pub(crate) async fn keep_spare(disk: &dyn Disk, len: u64) -> io::Result<()> {
+pub(crate) async fn ensure_spare(disk: &dyn Disk, len: u64) -> io::Result<()> {
     if has_file(disk, SPARE_NAME, len).await? {
         return Ok(());
     }
-    for used in used_files(disk).await? {
+    for used in recycled_files(disk).await? {
         if has_file(disk, &used, len).await? {
             disk.rename(&used, SPARE_NAME).await?;
             return disk.sync_directory().await;
         }
         disk.remove(&used).await?;
     }
-    keep_file(disk, SPARE_NAME, len).await
+    ensure_file(disk, SPARE_NAME, len).await
 }
 
 /// Whether a file with this name and length exists.
@@ -130,7 +130,7 @@ pub(crate) async fn has_file(disk: &dyn Disk, name: &str, len: u64) -> io::Resul
 }
 
 /// Makes sure that a zeroed file with this name and length exists. Fails if the disk has no room for it.
-pub(crate) async fn keep_file(disk: &dyn Disk, name: &str, len: u64) -> io::Result<()> {
+pub(crate) async fn ensure_file(disk: &dyn Disk, name: &str, len: u64) -> io::Result<()> {
     if has_file(disk, name, len).await? {
         return Ok(());
     }

@@ -25,14 +25,14 @@ use std::time::Duration;
 /// A file that only reserves space, to be deleted when the disk is full.
 pub(crate) const BALLAST_NAME: &str = "ballast";
 /// How often free space is checked when it may soon run out.
-const INTERVAL: Duration = Duration::from_millis(200);
+const FAST_POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// How often it is checked when [`PLENTY`] more is free than needed.
-const PLENTY_INTERVAL: Duration = Duration::from_secs(2);
+const SLOW_POLL_INTERVAL: Duration = Duration::from_secs(2);
 /// More than a fast disk can write in [`PLENTY_INTERVAL`].
-const PLENTY: u64 = 16 << 30;
+const AMPLE_FREE_BYTES: u64 = 16 << 30;
 
 /// Dropped segments are kept for reuse only while free space is at least this multiple of the ballast or segment size.
-const ROOMY_FACTOR: u64 = 32;
+const RECYCLE_SPACE_FACTOR: u64 = 32;
 
 impl Shared {
     fn set_full(&self, is_full: bool) {
@@ -40,14 +40,14 @@ impl Shared {
     }
 
     /// Whether the last check found enough free space to keep unused files.
-    pub(crate) fn is_roomy(&self) -> bool {
+    pub(crate) fn has_ample_space(&self) -> bool {
         let WalConfig { segment_len, ballast_len, .. } = self.config;
-        self.free_bytes.load(Ordering::Relaxed) >= segment_len.max(ballast_len).saturating_mul(ROOMY_FACTOR)
+        self.free_bytes.load(Ordering::Relaxed) >= segment_len.max(ballast_len).saturating_mul(RECYCLE_SPACE_FACTOR)
     }
 
     /// Records how many bytes of the current segment are left.
-    pub(crate) fn set_head_left(&self, bytes: u64) {
-        self.head_left.store(bytes, Ordering::Relaxed);
+    pub(crate) fn set_segment_bytes_left(&self, bytes: u64) {
+        self.segment_bytes_left.store(bytes, Ordering::Relaxed);
     }
 
     pub(crate) fn queued_bytes(&self) -> u64 {
@@ -58,7 +58,7 @@ impl Shared {
     /// than a quarter of it.
     pub(crate) fn is_out_of_room(&self) -> bool {
         let reserve = self.config.segment_len / 4 + self.queued_bytes();
-        self.is_last_segment.load(Ordering::Relaxed) && self.head_left.load(Ordering::Relaxed) < reserve
+        self.is_last_segment.load(Ordering::Relaxed) && self.segment_bytes_left.load(Ordering::Relaxed) < reserve
     }
 
     /// Whether the disk has room for a checkpoint of about this many bytes. The checkpoint store should never meet a
@@ -70,7 +70,7 @@ impl Shared {
 }
 
 /// Deletes the ballast. From now on the disk counts as full.
-pub(crate) async fn give_up_ballast(shared: &Shared) -> io::Result<()> {
+pub(crate) async fn release_ballast(shared: &Shared) -> io::Result<()> {
     shared.set_full(true);
     match shared.disk.remove(BALLAST_NAME).await {
         Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
@@ -79,19 +79,19 @@ pub(crate) async fn give_up_ballast(shared: &Shared) -> io::Result<()> {
     shared.disk.sync_directory().await
 }
 
-async fn make_files(shared: &Shared) -> io::Result<()> {
+async fn create_reserve_files(shared: &Shared) -> io::Result<()> {
     let WalConfig { segment_len, ballast_len, .. } = shared.config;
     if ballast_len > 0 {
-        segment::keep_file(&*shared.disk, BALLAST_NAME, ballast_len).await?;
+        segment::ensure_file(&*shared.disk, BALLAST_NAME, ballast_len).await?;
     }
-    segment::keep_spare(&*shared.disk, segment_len).await
+    segment::ensure_spare(&*shared.disk, segment_len).await
 }
 
 async fn has_spare(shared: &Shared) -> io::Result<bool> {
     segment::has_file(&*shared.disk, SPARE_NAME, shared.config.segment_len).await
 }
 
-fn note_last_segment(shared: &Shared, is_last: bool) {
+fn set_last_segment(shared: &Shared, is_last: bool) {
     match (shared.is_last_segment.swap(is_last, Ordering::Relaxed), is_last) {
         (false, true) => tracing::warn!("the disk is full, and the log has no room for another segment"),
         (true, false) => tracing::info!("the log has room for another segment again"),
@@ -100,16 +100,16 @@ fn note_last_segment(shared: &Shared, is_last: bool) {
 }
 
 /// When to check a disk with this many free bytes again.
-fn pause(free: u64, ballast_len: u64) -> Duration {
-    let is_plenty = free >= ballast_len.saturating_mul(3).saturating_add(PLENTY);
-    if is_plenty { PLENTY_INTERVAL } else { INTERVAL }
+fn poll_interval(free: u64, ballast_len: u64) -> Duration {
+    let is_plenty = free >= ballast_len.saturating_mul(3).saturating_add(AMPLE_FREE_BYTES);
+    if is_plenty { SLOW_POLL_INTERVAL } else { FAST_POLL_INTERVAL }
 }
 
 /// Checks the disk once, and makes or deletes the spare and the ballast as needed. Returns when to check again.
-async fn tend(shared: &Shared) -> io::Result<Duration> {
+async fn check_disk_space(shared: &Shared) -> io::Result<Duration> {
     shared.free_bytes.store(shared.disk.free_bytes().await?, Ordering::Relaxed);
-    if !shared.is_roomy() {
-        for used in segment::used_files(&*shared.disk).await? {
+    if !shared.has_ample_space() {
+        for used in segment::recycled_files(&*shared.disk).await? {
             shared.disk.remove(&used).await?;
             shared.free_bytes.store(shared.disk.free_bytes().await?, Ordering::Relaxed);
         }
@@ -118,31 +118,31 @@ async fn tend(shared: &Shared) -> io::Result<Duration> {
     shared.size_bytes.store(shared.disk.size_bytes().await?, Ordering::Relaxed);
     let ballast_len = shared.config.ballast_len;
     let is_full = *shared.full.borrow();
-    note_last_segment(shared, is_full && free < shared.config.segment_len && !has_spare(shared).await?);
-    let pause = pause(free, ballast_len);
+    set_last_segment(shared, is_full && free < shared.config.segment_len && !has_spare(shared).await?);
+    let pause = poll_interval(free, ballast_len);
     if is_full && free < ballast_len.saturating_mul(3) {
         return Ok(pause);
     }
     if !is_full && free < ballast_len {
-        return give_up_ballast(shared).await.map(|()| pause);
+        return release_ballast(shared).await.map(|()| pause);
     }
-    match make_files(shared).await {
+    match create_reserve_files(shared).await {
         Ok(()) => {
             shared.set_full(false);
-            note_last_segment(shared, false);
+            set_last_segment(shared, false);
             Ok(pause)
         }
-        Err(error) if error.kind() == io::ErrorKind::StorageFull => give_up_ballast(shared).await.map(|()| pause),
+        Err(error) if error.kind() == io::ErrorKind::StorageFull => release_ballast(shared).await.map(|()| pause),
         Err(error) => Err(error),
     }
 }
 
 /// Watches the free space, and keeps a spare file ready so that starting a segment takes no time. Soon after a spare is
 /// used it makes another.
-pub(crate) async fn keep_room(shared: Arc<Shared>) {
+pub(crate) async fn monitor_disk_space(shared: Arc<Shared>) {
     let mut stopping = shared.stopping.subscribe();
     while !*stopping.borrow() {
-        let pause = match tend(&shared).await {
+        let pause = match check_disk_space(&shared).await {
             Ok(pause) => pause,
             Err(error) => {
                 shared.fail(&error);
@@ -152,7 +152,7 @@ pub(crate) async fn keep_room(shared: Arc<Shared>) {
         let taken = async {
             shared.spare_taken.notified().await;
             // Wait first: a segment that is dropped meanwhile becomes the spare at no cost.
-            tokio::time::sleep(INTERVAL).await;
+            tokio::time::sleep(FAST_POLL_INTERVAL).await;
         };
         tokio::select! {
             () = tokio::time::sleep(pause) => {}
@@ -169,10 +169,10 @@ mod tests {
     #[test]
     fn disk_is_polled_more_often_when_space_is_low() {
         const BALLAST: u64 = 32 << 20;
-        assert_eq!(pause(0, BALLAST), INTERVAL);
-        assert_eq!(pause(3 * BALLAST, BALLAST), INTERVAL);
-        assert_eq!(pause(8 << 30, BALLAST), INTERVAL, "a fast disk takes that in a few seconds");
-        assert_eq!(pause(100 << 30, BALLAST), PLENTY_INTERVAL);
-        assert_eq!(pause(u64::MAX, BALLAST), PLENTY_INTERVAL);
+        assert_eq!(poll_interval(0, BALLAST), FAST_POLL_INTERVAL);
+        assert_eq!(poll_interval(3 * BALLAST, BALLAST), FAST_POLL_INTERVAL);
+        assert_eq!(poll_interval(8 << 30, BALLAST), FAST_POLL_INTERVAL, "a fast disk takes that in a few seconds");
+        assert_eq!(poll_interval(100 << 30, BALLAST), SLOW_POLL_INTERVAL);
+        assert_eq!(poll_interval(u64::MAX, BALLAST), SLOW_POLL_INTERVAL);
     }
 }

@@ -4,7 +4,7 @@ use super::manifest::{Extent, Manifest};
 use super::record::{self, Ballot, FRAME_HEADER_LEN, RecordBody};
 use super::segment::{self, SEGMENT_HEADER_LEN, Segment};
 use super::space;
-use super::{Item, OnFlushed, Place, Shared, lock};
+use super::{PendingWrite, OnFlushed, RecordLocation, Shared, lock};
 use crate::wal::LogPosition;
 use std::collections::{BTreeMap, VecDeque};
 use std::io;
@@ -22,14 +22,14 @@ pub(crate) struct Head {
     /// The number of the next frame.
     pub(crate) next_sequence: u64,
     /// Each group's durable metadata.
-    pub(crate) written: BTreeMap<GroupId, Written>,
+    pub(crate) written: BTreeMap<GroupId, DurableMetadata>,
     /// The last entry of each group in each segment.
     pub(crate) extents: Extents,
 }
 
 impl Head {
     /// Bytes left in the current segment.
-    pub(crate) fn left(&self, segment_len: u64) -> u64 {
+    pub(crate) fn bytes_left(&self, segment_len: u64) -> u64 {
         self.segment.as_ref().map_or(0, |_| segment_len.saturating_sub(self.offset))
     }
 }
@@ -39,7 +39,7 @@ impl Head {
 pub(crate) struct Extents(BTreeMap<u64, BTreeMap<GroupId, u64>>);
 
 impl Extents {
-    pub(crate) fn note(&mut self, segment: u64, group: GroupId, body: &RecordBody) {
+    pub(crate) fn apply_record(&mut self, segment: u64, group: GroupId, body: &RecordBody) {
         match body {
             RecordBody::Entry(position, _) => {
                 let last = self.0.entry(segment).or_default().entry(group).or_default();
@@ -59,9 +59,9 @@ impl Extents {
     }
 
     /// The first segment from `from` on with an entry that is not purged on disk.
-    fn first_needed(&self, from: u64, written: &BTreeMap<GroupId, Written>) -> Option<u64> {
+    fn first_needed(&self, from: u64, written: &BTreeMap<GroupId, DurableMetadata>) -> Option<u64> {
         let purged = |group: &GroupId| {
-            written.get(group).and_then(|written: &Written| written.purged).map(|purged| purged.index)
+            written.get(group).and_then(|written: &DurableMetadata| written.purged).map(|purged| purged.index)
         };
         let is_needed = |groups: &BTreeMap<GroupId, u64>| {
             groups.iter().any(|(group, last)| purged(group).is_none_or(|purged| purged < *last))
@@ -73,7 +73,7 @@ impl Extents {
 /// A group's durable metadata. Every new segment repeats it, so that older segments can be dropped. It lags the
 /// in-memory state by the queued writes.
 #[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct Written {
+pub(crate) struct DurableMetadata {
     /// The chain value for the group's next record.
     pub(crate) link: u64,
     vote: Option<Ballot>,
@@ -81,8 +81,8 @@ pub(crate) struct Written {
     purged: Option<LogPosition>,
 }
 
-impl Written {
-    pub(crate) fn note(&mut self, body: &RecordBody) {
+impl DurableMetadata {
+    pub(crate) fn apply_record(&mut self, body: &RecordBody) {
         match body {
             RecordBody::Entry(..) | RecordBody::Truncate(_) => {}
             RecordBody::Vote(ballot) => self.vote = Some(*ballot),
@@ -91,7 +91,7 @@ impl Written {
         }
     }
 
-    fn restate(&self) -> impl Iterator<Item = RecordBody> {
+    fn to_records(&self) -> impl Iterator<Item = RecordBody> {
         let purged = self.purged.map(RecordBody::Purge);
         let vote = self.vote.map(RecordBody::Vote);
         purged.into_iter().chain(vote).chain([RecordBody::Committed(self.committed)])
@@ -113,15 +113,15 @@ impl Drop for Syncer {
         if !self.ended {
             let died = io::Error::other("the log's syncer panicked");
             self.shared.fail(&died);
-            self.refuse_rest(&died);
+            self.fail_queued_writes(&died);
         }
     }
 }
 
 /// The callback for an item, and the queue space that it holds.
-type Waiting = (Option<OnFlushed>, Option<OwnedSemaphorePermit>);
+type Waiter = (Option<OnFlushed>, Option<OwnedSemaphorePermit>);
 
-fn split(items: Vec<Item>) -> (Vec<(GroupId, RecordBody)>, Vec<Waiting>) {
+fn split(items: Vec<PendingWrite>) -> (Vec<(GroupId, RecordBody)>, Vec<Waiter>) {
     let mut records = Vec::new();
     let mut waiting = Vec::new();
     for item in items {
@@ -131,7 +131,7 @@ fn split(items: Vec<Item>) -> (Vec<(GroupId, RecordBody)>, Vec<Waiting>) {
     (records, waiting)
 }
 
-fn refuse(waiting: Vec<Waiting>, error: &io::Error) {
+fn fail_waiters(waiting: Vec<Waiter>, error: &io::Error) {
     for tell in waiting.into_iter().filter_map(|(tell, _space)| tell) {
         tell(Err(io::Error::new(error.kind(), error.to_string())));
     }
@@ -139,7 +139,7 @@ fn refuse(waiting: Vec<Waiting>, error: &io::Error) {
 
 /// Takes the items for the next frames. Commit points alone cause no write: they wait for another item, or until the
 /// log is closed.
-fn pick(queue: &mut VecDeque<Item>, is_last: bool, bytes_max: usize) -> Option<Vec<Item>> {
+fn take_batch(queue: &mut VecDeque<PendingWrite>, is_last: bool, bytes_max: usize) -> Option<Vec<PendingWrite>> {
     if queue.iter().all(|item| item.on_flushed.is_none()) && !is_last {
         return None;
     }
@@ -147,10 +147,10 @@ fn pick(queue: &mut VecDeque<Item>, is_last: bool, bytes_max: usize) -> Option<V
     let mut bytes = 0;
     while let Some(item) = queue.front() {
         bytes += item.bytes;
-        if (bytes > bytes_max || item.is_whole) && !items.is_empty() {
+        if (bytes > bytes_max || item.is_atomic) && !items.is_empty() {
             break;
         }
-        let is_whole = item.is_whole;
+        let is_whole = item.is_atomic;
         items.extend(queue.pop_front());
         if is_whole {
             break;
@@ -160,10 +160,10 @@ fn pick(queue: &mut VecDeque<Item>, is_last: bool, bytes_max: usize) -> Option<V
 }
 
 /// An entry with the place where its frame will put it.
-struct Placed {
+struct WrittenEntry {
     group: GroupId,
     position: LogPosition,
-    place: Place,
+    location: RecordLocation,
 }
 
 impl Syncer {
@@ -174,11 +174,11 @@ impl Syncer {
     /// Writes frames until the log is closed or the disk fails.
     pub(crate) async fn run(mut self) {
         let frame_bytes_max = self.shared.config.frame_bytes_max;
-        while let Some(items) = self.shared.queue.take(|queue, is_last| pick(queue, is_last, frame_bytes_max)).await {
+        while let Some(items) = self.shared.queue.take(|queue, is_last| take_batch(queue, is_last, frame_bytes_max)).await {
             let (records, waiting) = split(items);
             if let Err(error) = self.write(records).await {
                 self.shared.fail(&error);
-                refuse(waiting, &error);
+                fail_waiters(waiting, &error);
                 break;
             }
             for tell in waiting.into_iter().filter_map(|(tell, _space)| tell) {
@@ -196,14 +196,14 @@ impl Syncer {
                 self.shared.fail(&error);
             }
         }
-        self.refuse_rest(&self.shared.ended());
+        self.fail_queued_writes(&self.shared.stopped_error());
         self.shared.stopping.send_replace(true);
         self.ended = true;
     }
 
     /// Closes the queue and fails everything in it.
-    fn refuse_rest(&self, error: &io::Error) {
-        refuse(split(self.shared.queue.close().into()).1, error);
+    fn fail_queued_writes(&self, error: &io::Error) {
+        fail_waiters(split(self.shared.queue.close().into()).1, error);
     }
 
     /// Writes `records` in one or more frames. Each frame is synced before the next one is written.
@@ -237,13 +237,13 @@ impl Syncer {
         }
         if self.head.offset == SEGMENT_HEADER_LEN {
             // The segment may also come from an earlier run that stopped before writing a frame to it.
-            self.restate().await?;
+            self.write_group_metadata().await?;
         }
-        let placed = self.put_frame(records).await?;
-        for Placed { group, position, place } in placed {
+        let placed = self.append_and_sync_frame(records).await?;
+        for WrittenEntry { group, position, location } in placed {
             let log = lock(&self.shared.groups).get(&group).cloned();
             if let Some(log) = log {
-                lock(&log).set_place(position, place);
+                lock(&log).set_location(position, location);
             }
         }
         Ok(count)
@@ -253,10 +253,10 @@ impl Syncer {
     async fn begin_segment(&mut self) -> io::Result<()> {
         let number = self.manifest.extent.newest + 1;
         let len = self.shared.config.segment_len;
-        let make = || segment::make_segment(&*self.shared.disk, number, self.shared.owner, len);
+        let make = || segment::create_segment(&*self.shared.disk, number, self.shared.owner, len);
         let segment = match make().await {
             Err(error) if error.kind() == io::ErrorKind::StorageFull => {
-                space::give_up_ballast(&self.shared).await?;
+                space::release_ballast(&self.shared).await?;
                 make().await?
             }
             made => made?,
@@ -267,7 +267,7 @@ impl Syncer {
         lock(&self.shared.segments).insert(number, segment.clone());
         self.head.segment = Some(segment);
         self.head.offset = SEGMENT_HEADER_LEN;
-        self.shared.set_head_left(self.head.left(self.shared.config.segment_len));
+        self.shared.set_segment_bytes_left(self.head.bytes_left(self.shared.config.segment_len));
         // On a full disk, assume that this is the last segment until the next disk check.
         self.shared.is_last_segment.store(*self.shared.full.borrow(), Ordering::Relaxed);
         lock(&self.shared.stats).segments += 1;
@@ -276,19 +276,19 @@ impl Syncer {
     }
 
     /// Writes the first frame of a segment: the vote, commit point and purge point of every group.
-    async fn restate(&mut self) -> io::Result<()> {
+    async fn write_group_metadata(&mut self) -> io::Result<()> {
         let written = &self.head.written;
         let restated: Vec<(GroupId, RecordBody)> =
-            written.iter().flat_map(|(group, written)| written.restate().map(|body| (*group, body))).collect();
+            written.iter().flat_map(|(group, written)| written.to_records().map(|body| (*group, body))).collect();
         if !restated.is_empty() {
-            self.put_frame(&restated).await?;
+            self.append_and_sync_frame(&restated).await?;
         }
         Ok(())
     }
 
     /// Writes and syncs one frame at the head of the log.
     #[tracing::instrument(level = "debug", skip_all, fields(frame = self.head.next_sequence, records = records.len()))]
-    async fn put_frame(&mut self, records: &[(GroupId, RecordBody)]) -> io::Result<Vec<Placed>> {
+    async fn append_and_sync_frame(&mut self, records: &[(GroupId, RecordBody)]) -> io::Result<Vec<WrittenEntry>> {
         let segment = self.head.segment.clone().expect("a segment is begun before the first frame");
         self.frame.clear();
         self.frame.resize(FRAME_HEADER_LEN, 0);
@@ -297,13 +297,13 @@ impl Syncer {
             let start = self.frame.len();
             let written = self.head.written.entry(*group).or_default();
             written.link = record::encode_record(*group, written.link, body, &mut self.frame);
-            written.note(body);
-            self.head.extents.note(segment.number, *group, body);
+            written.apply_record(body);
+            self.head.extents.apply_record(segment.number, *group, body);
             if let RecordBody::Entry(position, _) = body {
                 let offset = u32::try_from(self.head.offset + start as u64).map_err(io::Error::other)?;
                 let len = u32::try_from(self.frame.len() - start).map_err(io::Error::other)?;
-                let place = Place { segment: segment.number, offset, len };
-                placed.push(Placed { group: *group, position: *position, place });
+                let location = RecordLocation { segment: segment.number, offset, len };
+                placed.push(WrittenEntry { group: *group, position: *position, location });
             }
         }
         let body_len = self.frame.len() - FRAME_HEADER_LEN;
@@ -312,15 +312,15 @@ impl Syncer {
         self.frame[..FRAME_HEADER_LEN].copy_from_slice(&header);
         segment.file.write_at(self.head.offset, &self.frame).await?;
         let before_sync = tokio::time::Instant::now();
-        *lock(&self.shared.instruments.under_way) = Some(before_sync);
+        *lock(&self.shared.instruments.current_sync) = Some(before_sync);
         let synced = segment.file.sync_data().await;
-        *lock(&self.shared.instruments.under_way) = None;
+        *lock(&self.shared.instruments.current_sync) = None;
         synced?;
         let sync_nanos = u64::try_from(before_sync.elapsed().as_nanos()).unwrap_or(u64::MAX);
         self.shared.instruments.sync.observe_duration(before_sync.elapsed());
         self.shared.instruments.records.observe(records.len() as u64);
         self.head.offset += self.frame.len() as u64;
-        self.shared.set_head_left(self.head.left(self.shared.config.segment_len));
+        self.shared.set_segment_bytes_left(self.head.bytes_left(self.shared.config.segment_len));
         self.shared.frames.store(self.head.next_sequence, Ordering::SeqCst);
         self.head.next_sequence += 1;
         let mut stats = lock(&self.shared.stats);
@@ -350,7 +350,7 @@ impl Syncer {
         for number in dropped {
             lock(&self.shared.segments).remove(&number);
             self.head.extents.0.remove(&number);
-            segment::drop_segment(&*self.shared.disk, number, self.shared.is_roomy()).await?;
+            segment::drop_segment(&*self.shared.disk, number, self.shared.has_ample_space()).await?;
         }
         self.shared.disk.sync_directory().await
     }

@@ -11,7 +11,7 @@ use std::path::Path;
 const OWNER: Owner = Owner { cluster: 7, node: 1, incarnation: 77 };
 pub(super) const GROUP: GroupId = GroupId(3);
 
-fn small() -> WalConfig {
+fn small_config() -> WalConfig {
     WalConfig {
         segment_len: 64 << 10,
         resident_bytes_max: 4 << 10,
@@ -27,7 +27,7 @@ pub(super) async fn open(dir: &Path) -> Result<(Wal, RecoveryReport), OpenError>
 
 async fn open_as(dir: &Path, owner: Owner) -> Result<(Wal, RecoveryReport), OpenError> {
     let disk = Arc::new(StdDisk::open(dir).expect("a temporary directory can be opened"));
-    Wal::open(disk, owner, small(), &ThreadSpawner).await
+    Wal::open(disk, owner, small_config(), &ThreadSpawner).await
 }
 
 pub(super) fn at(index: u64) -> LogPosition {
@@ -39,11 +39,11 @@ fn body(index: u64, len: usize) -> EntryBody {
 }
 
 pub(super) async fn append(log: &WalGroup, indices: std::ops::Range<u64>, len: usize) {
-    let (tell, told) = oneshot::channel();
+    let (tell, reported) = oneshot::channel();
     let entries = indices.map(|index| (at(index), body(index, len))).collect();
     let on_flushed: OnFlushed = Box::new(|result| tell.send(result).expect("the test waits"));
     log.append(entries, on_flushed).await.expect("the log takes entries");
-    told.await.expect("the callback is called").expect("the disk works");
+    reported.await.expect("the callback is called").expect("the disk works");
 }
 
 pub(super) async fn read_all(log: &WalGroup) -> Vec<(LogPosition, EntryBody)> {
@@ -67,14 +67,14 @@ pub(super) fn segment_files(dir: &Path) -> Vec<std::path::PathBuf> {
     files
 }
 
-fn flip(path: &Path, offset: usize) {
+fn flip_bit(path: &Path, offset: usize) {
     let mut bytes = std::fs::read(path).expect("the segment can be read");
     bytes[offset] ^= 0x10;
     std::fs::write(path, bytes).expect("the segment can be written");
 }
 
 /// A copy of the directory as it is now, which is what a killed node leaves.
-pub(super) fn copied(dir: &Path) -> tempfile::TempDir {
+pub(super) fn crash_image(dir: &Path) -> tempfile::TempDir {
     let copy = tempfile::tempdir().expect("a temporary directory");
     for entry in std::fs::read_dir(dir).expect("the directory is there") {
         let path = entry.expect("it can be listed").path();
@@ -157,7 +157,7 @@ async fn torn_frame_is_truncated() {
         let first = segment_files(dir.path())[0].clone();
         let whole = end_of_frames(&first, 1);
         append(&wal.group(GROUP), 5..10, 100).await;
-        let dir = copied(dir.path());
+        let dir = crash_image(dir.path());
         wal.close().await;
         let first = segment_files(dir.path())[0].clone();
         // As after a power failure: the end of the last frame did not reach the disk.
@@ -188,8 +188,8 @@ async fn a_flipped_bit_in_the_header_of_the_last_frame_is_reported() {
     append(&wal.group(GROUP), 5..10, 100).await;
     for offset in whole..whole + FRAME_HEADER_LEN {
         // As after a crash: the manifest does not know yet that this frame was synced.
-        let dir = copied(dir.path());
-        flip(&segment_files(dir.path())[0], offset);
+        let dir = crash_image(dir.path());
+        flip_bit(&segment_files(dir.path())[0], offset);
         let mut report = crate::findings::Report::default();
         verify(dir.path(), None, &mut report).expect("it can be read");
         assert!(report.has_torn_tail, "byte {offset}: {report:?}");
@@ -215,7 +215,7 @@ async fn bit_flip_prevents_startup_and_is_located() {
         // The last frame of the last segment too: the log was closed, so the manifest knows that this frame was
         // complete.
         for offset in [3, 20, 35, 50, 4100, 4096 + 33, 4096 + 80, 9000, end - 20] {
-            flip(file, offset);
+            flip_bit(file, offset);
             match open(dir.path()).await {
                 Err(OpenError::Damaged { file, .. }) => {
                     let named = segment::parse_segment_name(&file).expect("a segment is named");
@@ -224,7 +224,7 @@ async fn bit_flip_prevents_startup_and_is_located() {
                 Err(other) => panic!("byte {offset} of segment {number}: {other}"),
                 Ok(_) => panic!("byte {offset} of segment {number} went unnoticed"),
             }
-            flip(file, offset);
+            flip_bit(file, offset);
         }
     }
     open(dir.path()).await.expect("the repaired log opens");
@@ -372,12 +372,12 @@ async fn dropped_segments_are_recycled() {
 }
 
 #[tokio::test]
-async fn a_spare_of_another_length_is_made_again() {
+async fn spare_with_wrong_length_is_recreated() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     std::fs::write(dir.path().join("spare"), [0; 4096]).expect("files can be written");
     let (wal, _) = open(dir.path()).await.expect("it opens");
     let deadline = std::time::Instant::now() + std::time::Duration::from_secs(20);
-    while std::fs::metadata(dir.path().join("spare")).map_or(0, |spare| spare.len()) != small().segment_len {
+    while std::fs::metadata(dir.path().join("spare")).map_or(0, |spare| spare.len()) != small_config().segment_len {
         assert!(std::time::Instant::now() < deadline, "the spare is still of the wrong length");
         tokio::task::yield_now().await;
     }
@@ -424,18 +424,18 @@ impl Disk for SwappingDisk {
 async fn segment_survives_concurrent_spare_replacement() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let disk = SwappingDisk(StdDisk::open(dir.path()).expect("opens"));
-    segment::keep_file(&disk, segment::SPARE_NAME, small().segment_len).await.expect("a spare is made");
-    let made = segment::make_segment(&disk, 1, OWNER, small().segment_len).await.expect("a segment is made");
+    segment::ensure_file(&disk, segment::SPARE_NAME, small_config().segment_len).await.expect("a spare is made");
+    let made = segment::create_segment(&disk, 1, OWNER, small_config().segment_len).await.expect("a segment is made");
     made.file.write_at(5000, b"frame").await.expect("it can be written");
     let bytes = std::fs::read(dir.path().join(segment::segment_name(1))).expect("it can be read");
     assert_eq!(&bytes[5000..5005], b"frame");
 }
 
 #[tokio::test]
-async fn an_error_of_the_disk_is_final() {
+async fn disk_error_is_permanent() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let disk = Arc::new(FailingDisk { inner: StdDisk::open(dir.path()).expect("opens"), fail: Arc::default() });
-    let (wal, _) = Wal::open(disk.clone(), OWNER, small(), &ThreadSpawner).await.expect("opens");
+    let (wal, _) = Wal::open(disk.clone(), OWNER, small_config(), &ThreadSpawner).await.expect("opens");
     append(&wal.group(GROUP), 0..3, 10).await;
     disk.fail.store(true, std::sync::atomic::Ordering::SeqCst);
     assert!(wal.group(GROUP).save_vote(Ballot { term: 1, node: 1, committed: false }).await.is_err());
@@ -539,7 +539,7 @@ impl crate::seams::DiskFile for FailingFile {
 struct WatchedDisk {
     disk: Arc<dyn Disk>,
     readers: Arc<Mutex<Vec<String>>>,
-    in_making: Arc<AtomicUsize>,
+    files_being_created: Arc<AtomicUsize>,
 }
 
 struct WatchedFile {
@@ -559,10 +559,10 @@ impl Disk for WatchedDisk {
     }
     fn create<'a>(&'a self, name: &'a str, len: u64) -> BoxFuture<'a, io::Result<Arc<dyn DiskFile>>> {
         Box::pin(async move {
-            self.in_making.fetch_add(1, Ordering::SeqCst);
+            self.files_being_created.fetch_add(1, Ordering::SeqCst);
             std::thread::sleep(std::time::Duration::from_millis(100));
             let made = self.disk.create(name, len).await;
-            self.in_making.fetch_sub(1, Ordering::SeqCst);
+            self.files_being_created.fetch_sub(1, Ordering::SeqCst);
             Ok(self.watch(made?))
         })
     }
@@ -604,8 +604,8 @@ async fn cold_reads_use_a_dedicated_thread() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let readers = Arc::<Mutex<Vec<String>>>::default();
     let disk = Arc::new(StdDisk::open(dir.path()).expect("a temporary directory can be opened"));
-    let disk = Arc::new(WatchedDisk { disk, readers: readers.clone(), in_making: Arc::default() });
-    let (wal, _) = Wal::open(disk, OWNER, small(), &ThreadSpawner).await.expect("an empty log");
+    let disk = Arc::new(WatchedDisk { disk, readers: readers.clone(), files_being_created: Arc::default() });
+    let (wal, _) = Wal::open(disk, OWNER, small_config(), &ThreadSpawner).await.expect("an empty log");
     let log = wal.group(GROUP);
     append(&log, 0..50, 1_000).await;
     // An entry is evicted by a later append, once it is on disk.
@@ -623,7 +623,7 @@ async fn cold_reads_use_a_dedicated_thread() {
 /// The number of a group's entries in memory.
 fn resident_len(wal: &Wal, group: u32) -> usize {
     let found = lock(&wal.group(GroupId(group)).log).find(0, u64::MAX, usize::MAX);
-    found.iter().filter(|entry| matches!(entry, Found::Here(..))).count()
+    found.iter().filter(|entry| matches!(entry, EntryLookup::InMemory(..))).count()
 }
 
 #[tokio::test]
@@ -637,8 +637,8 @@ async fn groups_share_memory_budget_and_keep_newest_entries() {
     // The last entries are evicted by a later append too.
     append(&wal.group(GroupId(20)), 0..6, 100).await;
     let bytes = |wal: &Wal| (0..=20).map(|group| 100 * resident_len(wal, group)).sum::<usize>();
-    assert!(bytes(&wal) <= small().resident_bytes_max, "{} bytes in memory", bytes(&wal));
-    assert!(bytes(&wal) > small().resident_bytes_max / 2, "{} bytes in memory", bytes(&wal));
+    assert!(bytes(&wal) <= small_config().resident_bytes_max, "{} bytes in memory", bytes(&wal));
+    assert!(bytes(&wal) > small_config().resident_bytes_max / 2, "{} bytes in memory", bytes(&wal));
     for group in 0..15 {
         assert_eq!(resident_len(&wal, group), 0, "group {group} had its entries long ago");
     }
@@ -646,8 +646,8 @@ async fn groups_share_memory_budget_and_keep_newest_entries() {
     wal.close().await;
     // The same bound holds when the log is opened.
     let wal = open(dir.path()).await.expect("it opens").0;
-    assert!(bytes(&wal) <= small().resident_bytes_max, "{} bytes in memory", bytes(&wal));
-    assert!(bytes(&wal) > small().resident_bytes_max / 2, "{} bytes in memory", bytes(&wal));
+    assert!(bytes(&wal) <= small_config().resident_bytes_max, "{} bytes in memory", bytes(&wal));
+    assert!(bytes(&wal) > small_config().resident_bytes_max / 2, "{} bytes in memory", bytes(&wal));
     assert_eq!(resident_len(&wal, 0), 0);
     wal.close().await;
 }
@@ -657,8 +657,8 @@ async fn closed_log_creates_no_files() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let disk = Arc::new(StdDisk::open(dir.path()).expect("opens"));
     let in_making = Arc::<AtomicUsize>::default();
-    let disk = Arc::new(WatchedDisk { disk, readers: Arc::default(), in_making: in_making.clone() });
-    let (wal, _) = Wal::open(disk, OWNER, small(), &ThreadSpawner).await.expect("an empty log");
+    let disk = Arc::new(WatchedDisk { disk, readers: Arc::default(), files_being_created: in_making.clone() });
+    let (wal, _) = Wal::open(disk, OWNER, small_config(), &ThreadSpawner).await.expect("an empty log");
     while in_making.load(Ordering::SeqCst) == 0 {
         tokio::task::yield_now().await;
     }

@@ -4,9 +4,9 @@
 //! nothing.
 
 use super::manifest::{Extent, MANIFEST_NAME, Slots, find_torn_tail};
-use super::peer_positions::{self, SEEN_NAME};
+use super::peer_positions::{self, PEER_POSITIONS_FILE};
 use super::record::{self, FRAME_HEADER_LEN, RecordBody};
-use super::recover::later_frame;
+use super::recover::find_later_frame;
 use super::segment::{self, BadHeader, SEGMENT_HEADER_LEN};
 use super::stamp::{BadStamp, Owner};
 use crate::findings::{Finding, Report};
@@ -18,17 +18,17 @@ use vestibule_engine::GroupId;
 
 /// The values expected of a group's next record.
 #[derive(Default)]
-struct Known {
+struct ExpectedRecord {
     /// The chain value of the next record. `None` after damage, and at the start of a log whose first segments were
     /// dropped.
     link: Option<u64>,
     next_index: Option<u64>,
 }
 
-struct Walk<'a> {
+struct LogVerifier<'a> {
     file: String,
     number: u64,
-    groups: &'a mut BTreeMap<GroupId, Known>,
+    groups: &'a mut BTreeMap<GroupId, ExpectedRecord>,
     next_sequence: &'a mut Option<u64>,
     report: &'a mut Report,
 }
@@ -39,7 +39,7 @@ pub(crate) fn verify(directory: &Path, owner: Option<Owner>, report: &mut Report
     let bytes = match std::fs::read(&manifest_path) {
         Ok(bytes) => bytes,
         Err(error) if error.kind() == io::ErrorKind::NotFound => {
-            report.add(Finding::damage(in_log(MANIFEST_NAME), "the manifest of the log is missing"));
+            report.add(Finding::damage(wal_file_path(MANIFEST_NAME), "the manifest of the log is missing"));
             Vec::new()
         }
         Err(error) => return Err(error),
@@ -47,13 +47,13 @@ pub(crate) fn verify(directory: &Path, owner: Option<Owner>, report: &mut Report
     let owner = owner.or_else(|| owner_of(&bytes));
     let Some(owner) = owner else {
         report.add(Finding::damage(
-            in_log(MANIFEST_NAME),
+            wal_file_path(MANIFEST_NAME),
             "the manifest does not name the node that this log belongs to",
         ));
         return Ok(None);
     };
     let extent = verify_manifest(&bytes, owner, report);
-    verify_seen(directory, owner, report)?;
+    verify_peer_positions(directory, owner, report)?;
     let mut numbers = Vec::new();
     for entry in std::fs::read_dir(directory)? {
         let name = entry?.file_name();
@@ -64,19 +64,19 @@ pub(crate) fn verify(directory: &Path, owner: Option<Owner>, report: &mut Report
     let mut groups = BTreeMap::new();
     let mut next_sequence = (listed.first() == Some(&1)).then_some(1);
     for &number in &listed {
-        let file = in_log(&segment::segment_name(number));
+        let file = wal_file_path(&segment::segment_name(number));
         if !numbers.contains(&number) {
             report.add(Finding::damage(file, "the segment is missing"));
             next_sequence = None;
-            groups.values_mut().for_each(|known| *known = Known::default());
+            groups.values_mut().for_each(|known| *known = ExpectedRecord::default());
             continue;
         }
         let bytes = Bytes::from(std::fs::read(directory.join(segment::segment_name(number)))?);
         report.segments += 1;
         let mut walk =
-            Walk { file, number, groups: &mut groups, next_sequence: &mut next_sequence, report: &mut *report };
+            LogVerifier { file, number, groups: &mut groups, next_sequence: &mut next_sequence, report: &mut *report };
         let is_last = Some(&number) == listed.last();
-        walk.segment(&bytes, owner, listed[0], is_last, extent.map_or(0, |extent| extent.synced));
+        walk.verify_segment(&bytes, owner, listed[0], is_last, extent.map_or(0, |extent| extent.synced));
     }
     for (group, known) in groups {
         let purged = report.purged.get(&group).map(|purged| purged + 1);
@@ -85,11 +85,11 @@ pub(crate) fn verify(directory: &Path, owner: Option<Owner>, report: &mut Report
         }
     }
     for number in numbers.into_iter().filter(|number| !listed.contains(number)) {
-        let file = in_log(&segment::segment_name(number));
+        let file = wal_file_path(&segment::segment_name(number));
         let was_next = extent.is_none_or(|extent| number == extent.newest + 1);
         let was_first = extent.is_none_or(|extent| number < extent.oldest);
         let bytes = Bytes::from(std::fs::read(directory.join(segment::segment_name(number)))?);
-        let frame = later_frame(&bytes, SEGMENT_HEADER_LEN as usize, number);
+        let frame = find_later_frame(&bytes, SEGMENT_HEADER_LEN as usize, number);
         if was_first || (was_next && frame.is_none()) {
             report.add(Finding::note(file, "the segment was being created or dropped, and is not part of the log"));
         } else {
@@ -100,7 +100,7 @@ pub(crate) fn verify(directory: &Path, owner: Option<Owner>, report: &mut Report
     Ok(Some(owner))
 }
 
-fn in_log(name: &str) -> String {
+fn wal_file_path(name: &str) -> String {
     format!("wal/{name}")
 }
 
@@ -130,70 +130,70 @@ fn verify_manifest(bytes: &[u8], owner: Owner, report: &mut Report) -> Option<Ex
     for (slot, offset) in slots.0.iter().zip([0, super::manifest::SLOT_LEN]) {
         if let Err(bad) = slot {
             let reason = format!("a slot of the manifest: {}", describe(*bad, owner));
-            report.add(Finding { offset: Some(offset), ..Finding::damage(in_log(MANIFEST_NAME), reason) });
+            report.add(Finding { offset: Some(offset), ..Finding::damage(wal_file_path(MANIFEST_NAME), reason) });
         }
     }
     if find_torn_tail(bytes, owner).is_some() {
         let reason = "the log tail was truncated, and the node has not caught up with a leader since";
-        report.add(Finding::note(in_log(MANIFEST_NAME), reason));
+        report.add(Finding::note(wal_file_path(MANIFEST_NAME), reason));
     }
     slots.newest().ok().map(|(_, extent)| extent)
 }
 
 /// Checks the file about other nodes' logs. Damage there loses nothing, so it is only a note.
-fn verify_seen(directory: &Path, owner: Owner, report: &mut Report) -> io::Result<()> {
-    let bytes = match std::fs::read(directory.join(SEEN_NAME)) {
+fn verify_peer_positions(directory: &Path, owner: Owner, report: &mut Report) -> io::Result<()> {
+    let bytes = match std::fs::read(directory.join(PEER_POSITIONS_FILE)) {
         Ok(bytes) => bytes,
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(()),
         Err(error) => return Err(error),
     };
-    for bad in peer_positions::newest(owner, &bytes).1 {
+    for bad in peer_positions::newest_valid_slot(owner, &bytes).1 {
         let reason = format!("the record of the peers' log positions: {}", describe(bad, owner));
-        report.add(Finding::note(in_log(SEEN_NAME), reason));
+        report.add(Finding::note(wal_file_path(PEER_POSITIONS_FILE), reason));
     }
     Ok(())
 }
 
-impl Walk<'_> {
-    fn damage(&mut self, offset: usize, group: Option<GroupId>, index: Option<u64>, reason: impl Into<String>) {
+impl LogVerifier<'_> {
+    fn report_damage(&mut self, offset: usize, group: Option<GroupId>, index: Option<u64>, reason: impl Into<String>) {
         let offset = Some(offset as u64);
         self.report.add(Finding { offset, group, index, ..Finding::damage(self.file.clone(), reason) });
     }
 
-    fn segment(&mut self, bytes: &Bytes, owner: Owner, oldest: u64, is_last: bool, synced: u64) {
+    fn verify_segment(&mut self, bytes: &Bytes, owner: Owner, oldest: u64, is_last: bool, synced: u64) {
         if (bytes.len() as u64) < SEGMENT_HEADER_LEN {
-            self.damage(0, None, None, format!("the file has only {} bytes", bytes.len()));
+            self.report_damage(0, None, None, format!("the file has only {} bytes", bytes.len()));
             return;
         }
         match segment::check_header(bytes, self.number, owner) {
             Ok(()) => {}
-            Err(BadHeader::Stamp(bad)) => self.damage(0, None, None, format!("the header: {}", describe(bad, owner))),
-            Err(BadHeader::Number(found)) => self.damage(0, None, None, format!("it is segment {found:016x}")),
+            Err(BadHeader::Stamp(bad)) => self.report_damage(0, None, None, format!("the header: {}", describe(bad, owner))),
+            Err(BadHeader::Number(found)) => self.report_damage(0, None, None, format!("it is segment {found:016x}")),
         }
         let mut offset = SEGMENT_HEADER_LEN as usize;
         loop {
-            match self.frame(bytes, offset, oldest) {
+            match self.verify_frame(bytes, offset, oldest) {
                 Ok(len) => offset += len,
-                Err(reason) => match later_frame(bytes, offset + 8, self.number) {
+                Err(reason) => match find_later_frame(bytes, offset + 8, self.number) {
                     Some((at, sequence)) => {
-                        self.name_records(bytes, offset, at);
+                        self.report_damaged_records(bytes, offset, at);
                         let reason = format!("{reason}, up to frame {sequence} at byte {at}");
-                        self.damage(offset, None, None, reason);
-                        self.forget();
+                        self.report_damage(offset, None, None, reason);
+                        self.reset_expectations();
                         offset = at;
                     }
-                    None => break self.end(bytes, offset, &reason, is_last, synced),
+                    None => break self.verify_segment_tail(bytes, offset, &reason, is_last, synced),
                 },
             }
         }
     }
 
     /// Checks what follows the last good frame of a segment.
-    fn end(&mut self, bytes: &Bytes, offset: usize, reason: &str, is_last: bool, synced: u64) {
+    fn verify_segment_tail(&mut self, bytes: &Bytes, offset: usize, reason: &str, is_last: bool, synced: u64) {
         let was_durable = is_last && self.next_sequence.is_some_and(|next| next < synced);
         if was_durable {
-            self.name_records(bytes, offset, bytes.len());
-            self.damage(offset, None, None, format!("{reason}, but a frame here had been synced"));
+            self.report_damaged_records(bytes, offset, bytes.len());
+            self.report_damage(offset, None, None, format!("{reason}, but a frame here had been synced"));
             return;
         }
         let rest = &bytes[offset.min(bytes.len())..];
@@ -206,36 +206,36 @@ impl Walk<'_> {
                 self.report.has_torn_tail = true;
                 self.report.add(Finding { offset: Some(offset as u64), ..note });
             } else {
-                self.name_records(bytes, offset, bytes.len());
-                self.damage(offset, None, None, reason);
-                self.forget();
+                self.report_damaged_records(bytes, offset, bytes.len());
+                self.report_damage(offset, None, None, reason);
+                self.reset_expectations();
             }
         }
     }
 
     /// After damage, the next chain values and numbers are unknown.
-    fn forget(&mut self) {
+    fn reset_expectations(&mut self) {
         *self.next_sequence = None;
-        self.groups.values_mut().for_each(|known| *known = Known::default());
+        self.groups.values_mut().for_each(|known| *known = ExpectedRecord::default());
     }
 
     /// Reports each damaged record of a bad frame, as far as the headers can be read.
-    fn name_records(&mut self, bytes: &Bytes, offset: usize, end: usize) {
+    fn report_damaged_records(&mut self, bytes: &Bytes, offset: usize, end: usize) {
         let Some(header) = record::decode_frame_header(&bytes[offset.min(bytes.len())..], self.number) else { return };
         let mut at = offset + FRAME_HEADER_LEN;
         for _ in 0..header.record_count {
             let rest = bytes.slice(at.min(end)..end.min(bytes.len()));
             let Some(len) = record::claimed_len(&rest) else { return };
             if let Err(malformed) = record::decode_record(&rest) {
-                let (group, index) = record::claimed_place(&rest);
-                self.damage(at, Some(group), index, malformed.0);
+                let (group, index) = record::claimed_group_and_index(&rest);
+                self.report_damage(at, Some(group), index, malformed.0);
             }
             at += len;
         }
     }
 
     /// Checks one frame. Returns its length, or why it is not valid.
-    fn frame(&mut self, bytes: &Bytes, offset: usize, oldest: u64) -> Result<usize, String> {
+    fn verify_frame(&mut self, bytes: &Bytes, offset: usize, oldest: u64) -> Result<usize, String> {
         let header = record::decode_frame_header(&bytes[offset.min(bytes.len())..], self.number)
             .ok_or_else(|| "there is no frame".to_owned())?;
         let start = offset + FRAME_HEADER_LEN;
@@ -256,7 +256,7 @@ impl Walk<'_> {
         if let Some(due) = *self.next_sequence
             && due != header.sequence
         {
-            self.damage(offset, None, None, format!("found frame {}, expected frame {due}", header.sequence));
+            self.report_damage(offset, None, None, format!("found frame {}, expected frame {due}", header.sequence));
         }
         *self.next_sequence = Some(header.sequence + 1);
         self.report.frames += 1;
@@ -285,12 +285,12 @@ impl Walk<'_> {
                 RecordBody::Purge(_) | RecordBody::Vote(_) | RecordBody::Committed(_) => (None, None),
             };
             if !is_linked {
-                self.damage(at, Some(record.group), index, "the record breaks the hash chain");
+                self.report_damage(at, Some(record.group), index, "the record breaks the hash chain");
             }
             if let (Some(index), Some(due)) = (index, due_index)
                 && index != due
             {
-                self.damage(at, Some(record.group), Some(index), format!("expected entry {due}"));
+                self.report_damage(at, Some(record.group), Some(index), format!("expected entry {due}"));
             }
         }
         Ok(end - offset)

@@ -44,14 +44,14 @@ fn open(root: &Path, cluster: &str, id: u64) -> DataDir {
     DataDir::open(&root.join(format!("{cluster}-{id}")), cluster, id, &SystemIds).expect("a data directory")
 }
 
-struct Nodes {
+struct TestCluster {
     name: &'static str,
     addresses: Addresses,
     running: BTreeMap<u64, (Node, DataDir)>,
     cluster: Arc<GrpcCluster>,
 }
 
-impl Nodes {
+impl TestCluster {
     /// Reserves addresses for three nodes, and starts none yet.
     async fn prepare(name: &'static str) -> Self {
         let mut held = BTreeMap::new();
@@ -155,7 +155,7 @@ async fn eventually<T>(what: &str, mut attempt: impl AsyncFnMut() -> Option<T>) 
     }
 }
 
-async fn restore(root: &Path, file: &[u8], verified: &Verified, nodes: &Nodes) {
+async fn restore(root: &Path, file: &[u8], verified: &Verified, nodes: &TestCluster) {
     for id in 1..=3 {
         let data = open(root, nodes.name, id);
         let config = config(nodes.name, id, &nodes.addresses);
@@ -166,7 +166,7 @@ async fn restore(root: &Path, file: &[u8], verified: &Verified, nodes: &Nodes) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn restored_cluster_matches_backup() {
     let root = tempfile::tempdir().expect("a temporary directory");
-    let mut old = Nodes::prepare("old").await;
+    let mut old = TestCluster::prepare("old").await;
     for id in 1..=3 {
         old.start(root.path(), id).await;
     }
@@ -188,7 +188,7 @@ async fn restored_cluster_matches_backup() {
         old.stop(id).await;
     }
 
-    let mut new = Nodes::prepare("new").await;
+    let mut new = TestCluster::prepare("new").await;
     restore(root.path(), &file, &verified, &new).await;
     for id in 1..=3 {
         new.start(root.path(), id).await;

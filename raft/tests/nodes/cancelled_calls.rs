@@ -1,6 +1,6 @@
 //! Calls that are cancelled do not disturb other calls on the same connection, which all groups share.
 
-use crate::support::{TIMEOUT, World, create};
+use crate::support::{TIMEOUT, TestCluster, create_organisation};
 use futures::future::join_all;
 use std::sync::{Arc, mpsc};
 use std::time::Duration;
@@ -18,14 +18,14 @@ const CALLS: usize = 1_500;
 #[test]
 fn many_cancelled_calls_during_a_stall_do_not_end_the_connection() {
     // The node runs on its own thread, which the test can block.
-    let (tell_address, address) = mpsc::channel();
+    let (address_sender, address) = mpsc::channel();
     let (hold_up, held_up) = mpsc::channel::<mpsc::Receiver<()>>();
     let serving = std::thread::spawn(move || {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
         runtime.block_on(async {
-            let world = World::of(1).await;
-            assert!(create(&*world.client(), 1).await.result.is_ok());
-            tell_address.send(world.addresses[&1].clone()).expect("somebody waits for it");
+            let world = TestCluster::with_nodes(1).await;
+            assert!(create_organisation(&*world.client(), 1).await.result.is_ok());
+            address_sender.send(world.addresses[&1].clone()).expect("somebody waits for it");
             loop {
                 match held_up.try_recv() {
                     // Blocks the whole node until the sender is dropped.
@@ -64,7 +64,7 @@ fn many_cancelled_calls_during_a_stall_do_not_end_the_connection() {
         status.expect("the connection is there");
         // A command on another connection must show on the first watch.
         let cluster = GrpcCluster::new(vec![address], Arc::new(TcpConnector));
-        assert!(create(&*cluster, 2).await.result.is_ok());
+        assert!(create_organisation(&*cluster, 2).await.result.is_ok());
         let item = timeout(TIMEOUT, watch.message()).await.expect("in time");
         assert!(matches!(item, Ok(Some(_))), "the watch was cut off: {item:?}");
     });

@@ -29,7 +29,7 @@ fn runtime() -> tokio::runtime::Runtime {
 }
 
 /// Writes checkpoints to a new database. Returns the digest of each.
-fn fill(directory: &Path, log: &Path) -> BTreeMap<u64, [u8; 32]> {
+fn write_checkpoints(directory: &Path, log: &Path) -> BTreeMap<u64, [u8; 32]> {
     runtime().block_on(async {
         let disk = Arc::new(StdDisk::open(log).expect("a directory"));
         let config = WalConfig { segment_len: 256 << 10, ballast_len: 0, ..WalConfig::default() };
@@ -42,9 +42,9 @@ fn fill(directory: &Path, log: &Path) -> BTreeMap<u64, [u8; 32]> {
         let mut machine = MachineStore::new(state.clone(), checkpoints.clone());
         let mut digests = BTreeMap::from([(0, state.digest().1)]);
         for index in 0..400 {
-            let ask = CreateOrganisation { by: UserId(7), name: format!("House {index} {}", "x".repeat(100)) };
+            let request = CreateOrganisation { by: UserId(7), name: format!("House {index} {}", "x".repeat(100)) };
             let envelope =
-                Envelope { request: Some(RequestId(index.into())), command: DirectoryCommand::CreateOrganisation(ask) };
+                Envelope { request: Some(RequestId(index.into())), command: DirectoryCommand::CreateOrganisation(request) };
             let batch = Batch::new(Timestamp(1_000 + index), &[codec::encode(&envelope).into()]);
             let position = LogPosition { term: 1, node: 1, index };
             let entry = to_entry(position, EntryBody::Batch(batch.bytes().clone())).map(|entry| (entry, None));
@@ -64,7 +64,7 @@ fn fill(directory: &Path, log: &Path) -> BTreeMap<u64, [u8; 32]> {
 /// Loads the state as a starting node would. `Err` is the reason for quarantining the database.
 fn load(directory: PathBuf) -> Result<Loaded, String> {
     let store = SledStore::open(&directory, TIMEOUT).map_err(|error| error.to_string())?;
-    let (tell, told) = std::sync::mpsc::channel();
+    let (tell, reported) = std::sync::mpsc::channel();
     // As on a node, the checkpointer has its own thread, which may hang or die.
     std::thread::spawn(move || {
         runtime().block_on(async {
@@ -80,7 +80,7 @@ fn load(directory: PathBuf) -> Result<Loaded, String> {
             }
         });
     });
-    told.recv_timeout(TIMEOUT).unwrap_or_else(|error| Err(format!("loading: {error}")))
+    reported.recv_timeout(TIMEOUT).unwrap_or_else(|error| Err(format!("loading: {error}")))
 }
 
 fn copy(from: &Path, to: &Path) {
@@ -96,12 +96,12 @@ fn copy(from: &Path, to: &Path) {
 }
 
 /// Every byte of the files that is not zero. Zeroes are mostly unused space.
-fn used(directory: &Path) -> Vec<(PathBuf, usize)> {
+fn nonzero_byte_offsets(directory: &Path) -> Vec<(PathBuf, usize)> {
     let mut found = Vec::new();
     for entry in std::fs::read_dir(directory).expect("it can be listed").map(|entry| entry.expect("it can be listed")) {
         let path = entry.path();
         if path.is_dir() {
-            found.extend(used(&path));
+            found.extend(nonzero_byte_offsets(&path));
         } else {
             let bytes = std::fs::read(&path).expect("files can be read");
             found.extend((0..bytes.len()).filter(|at| bytes[*at] != 0).map(|at| (path.clone(), at)));
@@ -115,12 +115,12 @@ fn used(directory: &Path) -> Vec<(PathBuf, usize)> {
 fn flipped_bytes_are_never_served() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let whole = root.path().join("whole");
-    let digests = fill(&whole, &root.path().join("log"));
+    let digests = write_checkpoints(&whole, &root.path().join("log"));
     let last = (400, digests[&400]);
     copy(&whole, &root.path().join("untouched"));
     assert_eq!(load(root.path().join("untouched")), Ok(last));
 
-    let used = used(&whole);
+    let used = nonzero_byte_offsets(&whole);
     let (mut refused, mut older, mut exact) = (0, 0, 0);
     let mut seed = 0x5eed_u64;
     for flip in 0..FLIPS {

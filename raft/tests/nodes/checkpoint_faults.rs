@@ -13,11 +13,11 @@ use vestibule_raft::wal::Owner;
 const OWNER: Owner = Owner { cluster: 1, node: 1, incarnation: 100 };
 
 /// A store that hangs or panics when rows are read.
-struct Broken {
+struct FaultyStore {
     panics: bool,
 }
 
-impl CheckpointStore for Broken {
+impl CheckpointStore for FaultyStore {
     fn write<'a>(&'a self, _: &'a str, _: StoredChanges) -> BoxFuture<'a, io::Result<()>> {
         Box::pin(async { Ok(()) })
     }
@@ -48,7 +48,7 @@ impl CheckpointStore for Broken {
 #[tokio::test(start_paused = true)]
 async fn a_store_that_hangs_or_panics_is_noticed() {
     for panics in [false, true] {
-        let (checkpoints, task) = Checkpoints::new(Arc::new(Broken { panics }), OWNER, Duration::from_secs(1));
+        let (checkpoints, task) = Checkpoints::new(Arc::new(FaultyStore { panics }), OWNER, Duration::from_secs(1));
         tokio::spawn(task);
         let limit = Duration::from_secs(700);
         let opened = tokio::time::timeout(limit, GroupState::open(GroupId(1), &checkpoints)).await;

@@ -1,6 +1,6 @@
 //! Three nodes in one process, with real sockets and files.
 
-use crate::support::{GROUPS, TIMEOUT, World, create, eventually, metric_value, try_create};
+use crate::support::{GROUPS, TIMEOUT, TestCluster, create_organisation, eventually, metric_value, try_create_organisation};
 use futures::future::join_all;
 use futures::{StreamExt, TryStreamExt};
 use std::sync::atomic::Ordering;
@@ -20,13 +20,13 @@ async fn group_count(cluster: &dyn Cluster) -> usize {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn three_nodes_agree_survive_one_and_remember_across_a_restart() {
-    let mut world = World::of(3).await;
-    let cluster = world.client_of_all();
+async fn cluster_survives_node_failure_and_full_restart() {
+    let mut world = TestCluster::with_nodes(3).await;
+    let cluster = world.client_with_all_seeds();
 
-    let first = create(&*cluster, 1).await;
+    let first = create_organisation(&*cluster, 1).await;
     assert!(first.result.is_ok(), "{first:?}");
-    assert_eq!(create(&*cluster, 1).await, vestibule_engine::Reply { replayed: true, ..first.clone() });
+    assert_eq!(create_organisation(&*cluster, 1).await, vestibule_engine::Reply { replayed: true, ..first.clone() });
     let groups = GROUPS as usize;
     eventually("all groups are known", || async { (group_count(&*cluster).await == groups).then_some(()) }).await;
 
@@ -43,14 +43,14 @@ async fn three_nodes_agree_survive_one_and_remember_across_a_restart() {
     let leader = world.leader(GroupId::DIRECTORY).await;
     world.stop(leader).await;
     for request in 2..300 {
-        assert!(create(&*cluster, request).await.result.is_ok());
+        assert!(create_organisation(&*cluster, request).await.result.is_ok());
     }
-    assert_eq!(create(&*cluster, 1).await, vestibule_engine::Reply { replayed: true, ..first.clone() });
+    assert_eq!(create_organisation(&*cluster, 1).await, vestibule_engine::Reply { replayed: true, ..first.clone() });
 
     // It comes back and catches up by a snapshot, as the entries are gone.
-    world.start_again(leader).await;
+    world.restart(leader).await;
     let other = *world.nodes.keys().find(|id| **id != leader).expect("two others run");
-    agree(&world, leader, other).await;
+    wait_until_converged(&world, leader, other).await;
 
     // The feed has no gaps on any replica, and can be resumed anywhere.
     let all: Vec<_> = cluster.watch(GroupId::DIRECTORY, 1).take(200).try_collect().await.expect("events come");
@@ -70,11 +70,11 @@ async fn three_nodes_agree_survive_one_and_remember_across_a_restart() {
     }
     std::fs::remove_dir_all(world.directory_of(1).join("checkpoint")).expect("it can be removed");
     for id in 1..=3 {
-        world.start_again(id).await;
+        world.restart(id).await;
     }
-    assert_eq!(create(&*cluster, 1).await, vestibule_engine::Reply { replayed: true, ..first });
+    assert_eq!(create_organisation(&*cluster, 1).await, vestibule_engine::Reply { replayed: true, ..first });
     assert_eq!(group_count(&*cluster).await, groups);
-    agree(&world, 1, 2).await;
+    wait_until_converged(&world, 1, 2).await;
     for running in world.nodes.values() {
         running.node.state(GroupId::DIRECTORY).expect("it hosts the directory").audit().expect("the audit is clean");
     }
@@ -83,16 +83,16 @@ async fn three_nodes_agree_survive_one_and_remember_across_a_restart() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn full_queue_rejects_immediately_without_effect() {
-    let world = World::tuned(3, |config| {
+    let world = TestCluster::with_config(3, |config| {
         (config.proposals.len_max, config.proposals.batch_len_max) = (4, 2);
     })
     .await;
-    let cluster = world.client_of_all();
-    assert!(create(&*cluster, 0).await.result.is_ok());
+    let cluster = world.client_with_all_seeds();
+    assert!(create_organisation(&*cluster, 0).await.result.is_ok());
     let leader = world.leader(GroupId::DIRECTORY).await;
     // Syncs take so long that the accepted commands are still waiting when the rest is refused.
     world.delays.values().for_each(|delay| delay.store(30, Ordering::SeqCst));
-    let asked = (1..=500).map(async |request| (request, try_create(&*cluster, request).await));
+    let asked = (1..=500).map(async |request| (request, try_create_organisation(&*cluster, request).await));
     let answers = join_all(asked).await;
     let (taken, refused): (Vec<_>, Vec<_>) = answers.into_iter().partition(|(_, answer)| answer.is_ok());
     assert!(!taken.is_empty(), "what had room is done");
@@ -107,17 +107,17 @@ async fn full_queue_rejects_immediately_without_effect() {
     // Nothing that was refused took effect, and there is room again.
     world.delays.values().for_each(|delay| delay.store(0, Ordering::SeqCst));
     for (request, _) in refused.iter().take(20) {
-        let reply = create(&*cluster, *request).await;
+        let reply = create_organisation(&*cluster, *request).await;
         assert!(reply.result.is_ok() && !reply.replayed, "{reply:?}");
     }
     for (request, _) in taken.iter().take(20) {
-        assert!(create(&*cluster, *request).await.replayed);
+        assert!(create_organisation(&*cluster, *request).await.replayed);
     }
     world.stop_all().await;
 }
 
 /// Waits until two nodes have the same directory.
-async fn agree(world: &World, one: u64, other: u64) {
+async fn wait_until_converged(world: &TestCluster, one: u64, other: u64) {
     let digest = |id: u64| Some(world.nodes[&id].node.state(GroupId::DIRECTORY)?.digest());
     eventually("the same directory", || async {
         digest(one).zip(digest(other)).filter(|(one, other)| one == other).map(drop)

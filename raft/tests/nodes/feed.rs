@@ -1,6 +1,6 @@
 //! The feed of a group's events, with readers that are slow or start too late.
 
-use crate::support::{GROUPS, TIMEOUT, World, create, eventually};
+use crate::support::{GROUPS, TIMEOUT, TestCluster, create_organisation, eventually};
 use futures::{StreamExt, TryStreamExt};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -22,7 +22,7 @@ async fn create_many(cluster: &dyn Cluster, requests: std::ops::Range<u128>) -> 
     let begun = Instant::now();
     futures::stream::iter(requests)
         .for_each_concurrent(512, |request| async move {
-            assert!(create(cluster, request).await.result.is_ok());
+            assert!(create_organisation(cluster, request).await.result.is_ok());
         })
         .await;
     begun.elapsed()
@@ -35,7 +35,7 @@ fn events(item: v1::WatchItem) -> Vec<EventRecord> {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_reader_that_stops_reading_slows_nobody_and_resumes() {
-    let world = World::of(1).await;
+    let world = TestCluster::with_nodes(1).await;
     let cluster = world.client();
     eventually("a leader", || async { world.nodes[&1].node.leader(GROUP) }).await;
     // More than all buffers between node and reader can hold.
@@ -82,7 +82,7 @@ async fn a_reader_that_stops_reading_slows_nobody_and_resumes() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn replica_removal_ends_watch_and_frees_replica() {
-    let mut world = World::of(3).await;
+    let mut world = TestCluster::with_nodes(3).await;
     let mut readers = Vec::new();
     for (id, running) in &world.nodes {
         for group in (1..=GROUPS).map(GroupId) {
@@ -134,13 +134,13 @@ async fn organisations(cluster: &dyn Cluster, consistency: Consistency) -> BTree
 }
 
 /// The number of organisations created in total.
-const ALL: usize = 2_590;
+const ORGANISATION_COUNT: usize = 2_590;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn late_reader_resyncs_from_state_without_gaps() {
-    let world = World::of(3).await;
+    let world = TestCluster::with_nodes(3).await;
     let leader = world.leader(GROUP).await;
-    let all = world.client_of_all();
+    let all = world.client_with_all_seeds();
     let limits = SetLimits { events_max: Some(1_000), ..SetLimits::default() };
     let envelope = Envelope { request: None, command: DirectoryCommand::SetLimits(limits) };
     let cluster: &dyn Cluster = &*all;
@@ -155,11 +155,11 @@ async fn late_reader_resyncs_from_state_without_gaps() {
     let (mut known, mut read) = (BTreeSet::new(), Vec::<EventRecord>::new());
     let mut more = None;
     let deadline = Instant::now() + TIMEOUT;
-    while known.len() < ALL {
-        assert!(Instant::now() < deadline, "{} of {ALL} are known", known.len());
+    while known.len() < ORGANISATION_COUNT {
+        assert!(Instant::now() < deadline, "{} of {ORGANISATION_COUNT} are known", known.len());
         let mut feed = cluster.watch(GROUP, from);
         loop {
-            if known.len() == ALL {
+            if known.len() == ORGANISATION_COUNT {
                 break;
             }
             match feed.next().await.expect("an error comes first") {

@@ -1,6 +1,6 @@
 //! Other nodes forward the requests of a client that cannot reach the leader.
 
-use crate::support::{World, create, eventually, metric_value};
+use crate::support::{TestCluster, create_organisation, eventually, metric_value};
 use std::io;
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
@@ -24,13 +24,13 @@ impl Connector for PartitionedConnector {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_client_that_does_not_reach_the_leader_goes_through_another_node() {
-    let world = World::of(3).await;
+    let world = TestCluster::with_nodes(3).await;
     let leader = world.leader(GroupId::DIRECTORY).await;
-    let blind = Arc::new(PartitionedConnector(Mutex::new(world.addresses[&leader].clone())));
-    let client = GrpcCluster::new(world.addresses.values().cloned().collect(), blind.clone());
+    let connector = Arc::new(PartitionedConnector(Mutex::new(world.addresses[&leader].clone())));
+    let client = GrpcCluster::new(world.addresses.values().cloned().collect(), connector.clone());
     let begun = Instant::now();
     for request in 1..=20 {
-        assert!(create(&*client, request).await.result.is_ok());
+        assert!(create_organisation(&*client, request).await.result.is_ok());
         let query = DirectoryQuery::Organisations;
         let (asked, timeout) = (Consistency::Linearizable, Duration::from_secs(5));
         let answer = (&*client as &dyn Cluster).query::<Directory>(GroupId::DIRECTORY, &query, asked, timeout);
@@ -44,11 +44,11 @@ async fn a_client_that_does_not_reach_the_leader_goes_through_another_node() {
     eventually("it knows whom it does not reach", || async { unreached().eq([leader]).then_some(()) }).await;
 
     // Once the leader is reachable again, the client calls it directly.
-    blind.0.lock().expect("nobody panics").clear();
+    connector.0.lock().expect("nobody panics").clear();
     eventually("it reaches all", || async { (unreached().count() == 0).then_some(()) }).await;
-    assert!(create(&*client, 21).await.result.is_ok());
+    assert!(create_organisation(&*client, 21).await.result.is_ok());
     let before: u64 = (1..=3).map(forwarded).sum();
-    assert!(create(&*client, 22).await.result.is_ok());
+    assert!(create_organisation(&*client, 22).await.result.is_ok());
     assert_eq!((1..=3).map(forwarded).sum::<u64>(), before);
     world.stop_all().await;
 }

@@ -1,6 +1,6 @@
 //! A follower whose disk is full does not disturb the others, and does not stop.
 
-use crate::support::{World, create, eventually, metric_value};
+use crate::support::{TestCluster, create_organisation, eventually, metric_value};
 use futures::FutureExt;
 use std::sync::atomic::Ordering;
 use vestibule_engine::GroupId;
@@ -8,33 +8,33 @@ use vestibule_engine::GroupId;
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: just long"]
 async fn long_a_follower_without_room_for_its_log_waits_for_room() {
-    let world = World::tuned(3, |config| {
+    let world = TestCluster::with_config(3, |config| {
         (config.wal.segment_len, config.wal.ballast_len) = (16 << 10, 32 << 10);
     })
     .await;
-    let cluster = world.client_of_all();
-    assert!(create(&*cluster, 0).await.result.is_ok());
+    let cluster = world.client_with_all_seeds();
+    assert!(create_organisation(&*cluster, 0).await.result.is_ok());
     let leader = world.leader(GroupId::DIRECTORY).await;
     let follower = world.nodes.keys().copied().find(|id| *id != leader).expect("two others");
     let node = &world.nodes[&follower].node;
     let next = |id: u64| world.nodes[&id].node.state(GroupId::DIRECTORY).map(|state| state.progress().next_index);
 
-    world.rooms[&follower].store(0, Ordering::SeqCst);
+    world.free_space[&follower].store(0, Ordering::SeqCst);
     eventually("it notices", || async { (metric_value(node, "vestibule_node_disk_full") == 1).then_some(()) }).await;
     let mut requests = 1..;
     while metric_value(node, "vestibule_node_log_out_of_room") == 0 {
         let request = requests.next().expect("there are enough");
         assert!(request < 5_000, "it takes entries without end");
-        assert!(create(&*cluster, request).await.result.is_ok());
+        assert!(create_organisation(&*cluster, request).await.result.is_ok());
     }
     // Far more than fits into the rest of its log.
     for request in requests.take(1_000) {
-        assert!(create(&*cluster, request).await.result.is_ok(), "the others go on");
+        assert!(create_organisation(&*cluster, request).await.result.is_ok(), "the others go on");
     }
     assert!(next(follower) < next(leader), "it has taken everything");
     assert_eq!(node.failed().now_or_never(), None, "it goes on");
 
-    world.rooms[&follower].store(u64::MAX, Ordering::SeqCst);
+    world.free_space[&follower].store(u64::MAX, Ordering::SeqCst);
     let target = next(leader);
     eventually("it catches up", || async { (next(follower) >= target).then_some(()) }).await;
     assert_eq!(metric_value(node, "vestibule_node_log_out_of_room"), 0);

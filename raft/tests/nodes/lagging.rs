@@ -1,6 +1,6 @@
 //! A follower that was offline catches up from the log, as long as the log still has the entries.
 
-use crate::support::{TIMEOUT, World, create, eventually, metric_value};
+use crate::support::{TIMEOUT, TestCluster, create_organisation, eventually, metric_value};
 use futures::FutureExt;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -13,20 +13,20 @@ use vestibule_raft::seams::TcpConnector;
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_follower_catches_up_from_entries_that_are_on_disk_only() {
     // Almost nothing stays in memory, and nothing is purged.
-    let mut world = World::tuned(3, |config| {
+    let mut world = TestCluster::with_config(3, |config| {
         config.wal.resident_bytes_max = 1;
         config.snapshot_entries = 1_000_000;
     })
     .await;
-    let cluster = world.client_of_all();
-    assert!(create(&*cluster, 1).await.result.is_ok());
+    let cluster = world.client_with_all_seeds();
+    assert!(create_organisation(&*cluster, 1).await.result.is_ok());
     let leader = world.leader(GroupId::DIRECTORY).await;
     let away = (1..=3).find(|id| *id != leader).expect("two others");
     world.stop(away).await;
     for request in 2..400 {
-        assert!(create(&*cluster, request).await.result.is_ok());
+        assert!(create_organisation(&*cluster, request).await.result.is_ok());
     }
-    world.start_again(away).await;
+    world.restart(away).await;
     let state = |id: u64| world.nodes[&id].node.state(GroupId::DIRECTORY);
     eventually("the same directory", || async { (state(away)?.digest() == state(leader)?.digest()).then_some(()) })
         .await;
@@ -43,9 +43,9 @@ async fn a_follower_catches_up_from_entries_that_are_on_disk_only() {
 /// Seed 412 of the simulator.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn replica_reads_are_not_older_than_leader_reads() {
-    let world = World::of(3).await;
-    let writer = world.client_of_all();
-    assert!(create(&*writer, 1).await.result.is_ok());
+    let world = TestCluster::with_nodes(3).await;
+    let writer = world.client_with_all_seeds();
+    assert!(create_organisation(&*writer, 1).await.result.is_ok());
     let leader = world.leader(GroupId::DIRECTORY).await;
     let late = (1..=3).find(|id| *id != leader).expect("two others");
     // The client queries the slow replica first.
@@ -61,7 +61,7 @@ async fn replica_reads_are_not_older_than_leader_reads() {
     let requests = AtomicU64::new(2);
     eventually("an answer while it was late", || async {
         let request = requests.fetch_add(1, Ordering::SeqCst);
-        assert!(create(&*writer, request.into()).await.result.is_ok());
+        assert!(create_organisation(&*writer, request.into()).await.result.is_ok());
         let now = ask(Consistency::Linearizable).await;
         let was_late = world.nodes[&late].node.state(GroupId::DIRECTORY)?.progress().next_index <= now;
         let then = ask(Consistency::AppliedMin(0)).await;
@@ -75,41 +75,41 @@ async fn replica_reads_are_not_older_than_leader_reads() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn leaderless_replica_stops_serving_reads() {
-    let mut world = World::of(3).await;
-    let cluster = world.client_of_all();
-    assert!(create(&*cluster, 1).await.result.is_ok());
+    let mut world = TestCluster::with_nodes(3).await;
+    let cluster = world.client_with_all_seeds();
+    assert!(create_organisation(&*cluster, 1).await.result.is_ok());
     let reader: Arc<dyn Cluster> = GrpcCluster::new([world.addresses[&1].clone()].into(), Arc::new(TcpConnector));
-    let ask = async || {
+    let request = async || {
         let anywhere = Consistency::AppliedMin(0);
         reader.query::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Groups, anywhere, Duration::from_secs(1)).await
     };
-    eventually("an answer", || async { ask().await.ok().map(drop) }).await;
+    eventually("an answer", || async { request().await.ok().map(drop) }).await;
     world.stop(2).await;
     world.stop(3).await;
-    assert!(ask().await.is_ok(), "as in an election, nothing is known to have changed");
-    eventually("no answer any more", || async { ask().await.err().map(drop) }).await;
-    world.start_again(2).await;
-    eventually("an answer again", || async { ask().await.ok().map(drop) }).await;
+    assert!(request().await.is_ok(), "as in an election, nothing is known to have changed");
+    eventually("no answer any more", || async { request().await.err().map(drop) }).await;
+    world.restart(2).await;
+    eventually("an answer again", || async { request().await.ok().map(drop) }).await;
     world.stop_all().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: just long"]
 async fn long_a_replica_that_catches_up_is_neither_read_from_nor_ready() {
-    let mut world = World::tuned(3, |config| config.snapshot_entries = 1_000_000).await;
-    let cluster = world.client_of_all();
-    assert!(create(&*cluster, 1).await.result.is_ok());
+    let mut world = TestCluster::with_config(3, |config| config.snapshot_entries = 1_000_000).await;
+    let cluster = world.client_with_all_seeds();
+    assert!(create_organisation(&*cluster, 1).await.result.is_ok());
     let leader = world.leader(GroupId::DIRECTORY).await;
     let away = (1..=3).find(|id| *id != leader).expect("two others");
     world.stop(away).await;
     for request in 2..600 {
-        assert!(create(&*cluster, request).await.result.is_ok());
+        assert!(create_organisation(&*cluster, request).await.result.is_ok());
     }
     let next = |id: u64| world.nodes[&id].node.state(GroupId::DIRECTORY).map_or(0, |state| state.progress().next_index);
     let agreed = next(leader);
     // The replica has leader contact at once, but gets the entries much later.
     world.delays[&away].store(1_000, Ordering::SeqCst);
-    world.start_again(away).await;
+    world.restart(away).await;
     let next = |id: u64| world.nodes[&id].node.state(GroupId::DIRECTORY).map_or(0, |state| state.progress().next_index);
     let reader: Arc<dyn Cluster> = GrpcCluster::new([world.addresses[&away].clone()].into(), Arc::new(TcpConnector));
     let anywhere = Consistency::AppliedMin(0);
@@ -128,10 +128,10 @@ async fn long_a_replica_that_catches_up_is_neither_read_from_nor_ready() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_follower_without_room_goes_on_and_takes_its_snapshot_later() {
-    let mut world = World::of(3).await;
-    let cluster = world.client_of_all();
-    assert!(create(&*cluster, 1).await.result.is_ok());
+async fn follower_with_full_disk_installs_snapshot_later() {
+    let mut world = TestCluster::with_nodes(3).await;
+    let cluster = world.client_with_all_seeds();
+    assert!(create_organisation(&*cluster, 1).await.result.is_ok());
     let leader = world.leader(GroupId::DIRECTORY).await;
     let away = (1..=3).find(|id| *id != leader).expect("two others");
     let failed = "vestibule_node_snapshots_failed_total";
@@ -144,15 +144,15 @@ async fn a_follower_without_room_goes_on_and_takes_its_snapshot_later() {
         let left_at = applied(&world.nodes[&leader].node);
         // Long enough that the entries it lacks are purged.
         for request in requests.by_ref().take(300) {
-            assert!(create(&*cluster, request).await.result.is_ok());
+            assert!(create_organisation(&*cluster, request).await.result.is_ok());
         }
         eventually("they are purged", || async {
             let overview = world.admin().quick_overview().await;
             overview.led().remove(&GroupId::DIRECTORY)?.filter(|led| led.status.purged_index > left_at).map(drop)
         })
         .await;
-        world.rooms[&away].store(0, Ordering::SeqCst);
-        world.start_again(away).await;
+        world.free_space[&away].store(0, Ordering::SeqCst);
+        world.restart(away).await;
         let was_refused = eventually("it has no room for the snapshot, again and again", || async {
             let node = &world.nodes[&away].node;
             // It has no room for the entries after the snapshot either, so it need not get as far as the leader.
@@ -163,13 +163,13 @@ async fn a_follower_without_room_goes_on_and_takes_its_snapshot_later() {
         if was_refused {
             break;
         }
-        world.rooms[&away].store(u64::MAX, Ordering::SeqCst);
+        world.free_space[&away].store(u64::MAX, Ordering::SeqCst);
     }
     let node = &world.nodes[&away].node;
     assert_eq!(node.failed().now_or_never(), None, "it goes on");
     assert!(metric_value(node, failed) < 200, "it is not sent as fast as it is refused");
 
-    world.rooms[&away].store(u64::MAX, Ordering::SeqCst);
+    world.free_space[&away].store(u64::MAX, Ordering::SeqCst);
     let state = |id: u64| world.nodes[&id].node.state(GroupId::DIRECTORY);
     eventually("the same directory", || async { (state(away)?.digest() == state(leader)?.digest()).then_some(()) })
         .await;

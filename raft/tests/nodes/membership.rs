@@ -1,6 +1,6 @@
 //! Nodes join and leave a running cluster.
 
-use crate::support::{GROUPS, TIMEOUT, World, create, eventually, metric_value};
+use crate::support::{GROUPS, TIMEOUT, TestCluster, create_organisation, eventually, metric_value};
 use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -14,7 +14,7 @@ use vestibule_engine::{
 };
 
 /// The voters of a group, according to its leader.
-async fn voters(world: &World, group: GroupId) -> Option<BTreeSet<u64>> {
+async fn voters(world: &TestCluster, group: GroupId) -> Option<BTreeSet<u64>> {
     let overview = world.admin().overview().await;
     let reports = overview.reports.iter().filter_map(|(_, report)| report.as_ref().ok());
     let led = reports.filter_map(|report| {
@@ -25,7 +25,7 @@ async fn voters(world: &World, group: GroupId) -> Option<BTreeSet<u64>> {
 }
 
 /// Waits until all groups are on their desired nodes, and on no others.
-async fn settled(world: &World) {
+async fn wait_for_placement(world: &TestCluster) {
     eventually("every group is where it is wanted", || async {
         let placements =
             world.admin().placements().await.ok().filter(|placements| placements.len() > GROUPS as usize)?;
@@ -47,11 +47,11 @@ async fn settled(world: &World) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_joins_takes_its_share_and_replaces_one_that_leaves() {
-    let mut world = World::of(3).await;
-    settled(&world).await;
+    let mut world = TestCluster::with_nodes(3).await;
+    wait_for_placement(&world).await;
     let cluster = world.client();
     for request in 0..100 {
-        assert!(create(&*cluster, request).await.result.is_ok());
+        assert!(create_organisation(&*cluster, request).await.result.is_ok());
     }
     // Three nodes are the minimum, so none can be drained.
     let refused = world.admin().drain(2, false).await;
@@ -62,7 +62,7 @@ async fn a_node_joins_takes_its_share_and_replaces_one_that_leaves() {
     eventually("the node is known", || async { world.admin().nodes().await.ok()?.remove(&4) }).await;
     let moved = world.admin().rebalance().await.expect("the directory takes it").changed;
     assert!(!moved.is_empty());
-    settled(&world).await;
+    wait_for_placement(&world).await;
     assert!(
         world.admin().rebalance().await.expect("the directory answers").changed.is_empty(),
         "there is nothing more to move"
@@ -83,10 +83,10 @@ async fn a_node_joins_takes_its_share_and_replaces_one_that_leaves() {
         tokio::time::timeout(TIMEOUT, world.nodes[&1].node.failed()).await.expect("it learns that it was removed");
     assert!(reason.contains("removed"), "{reason}");
     world.stop(1).await;
-    settled(&world).await;
+    wait_for_placement(&world).await;
     // At first the client knew only that node.
-    assert!(create(&*cluster, 7).await.replayed);
-    assert!(create(&*cluster, 1_000).await.result.is_ok());
+    assert!(create_organisation(&*cluster, 7).await.replayed);
+    assert!(create_organisation(&*cluster, 1_000).await.result.is_ok());
     for running in world.nodes.values() {
         running.node.state(GroupId::DIRECTORY).expect("every node has it").audit().expect("the audit is clean");
     }
@@ -96,18 +96,18 @@ async fn a_node_joins_takes_its_share_and_replaces_one_that_leaves() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: just long"]
 async fn long_absent_founder_does_not_block_formation() {
-    let world = World::without(5, &[2]).await;
-    settled(&world).await;
+    let world = TestCluster::with_absent_nodes(5, &[2]).await;
+    wait_for_placement(&world).await;
     assert_eq!(voters(&world, GroupId::DIRECTORY).await.expect("it is led").len(), 3);
-    assert!(create(&*world.client_of_all(), 1).await.result.is_ok());
+    assert!(create_organisation(&*world.client_with_all_seeds(), 1).await.result.is_ok());
     world.stop_all().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: just long"]
 async fn long_added_node_replaces_absent_founder() {
-    let mut world = World::without(3, &[2]).await;
-    settled(&world).await;
+    let mut world = TestCluster::with_absent_nodes(3, &[2]).await;
+    wait_for_placement(&world).await;
     world.join(4).await;
     let all = BTreeSet::from([1, 3, 4]);
     eventually("the node has its share", || async {
@@ -117,18 +117,18 @@ async fn long_added_node_replaces_absent_founder() {
         Some(())
     })
     .await;
-    assert!(create(&*world.client_of_all(), 1).await.result.is_ok());
+    assert!(create_organisation(&*world.client_with_all_seeds(), 1).await.result.is_ok());
     world.stop_all().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn of_two_drains_at_once_one_is_refused_and_the_other_empties_its_node() {
-    let mut world = World::of(3).await;
-    settled(&world).await;
+async fn only_one_of_two_concurrent_drains_succeeds() {
+    let mut world = TestCluster::with_nodes(3).await;
+    wait_for_placement(&world).await;
     world.join(4).await;
     eventually("the node is known", || async { world.admin().nodes().await.ok()?.remove(&4) }).await;
-    let cluster = world.client_of_all();
-    assert!(create(&*cluster, 1).await.result.is_ok());
+    let cluster = world.client_with_all_seeds();
+    assert!(create_organisation(&*cluster, 1).await.result.is_ok());
 
     // One of them may leave, but not both.
     let (first, second) = (world.admin(), world.admin());
@@ -138,7 +138,7 @@ async fn of_two_drains_at_once_one_is_refused_and_the_other_empties_its_node() {
         (Err(AdminError::TooFewNodes { node: 1, left: 2 }), Ok(_)) => 2,
         other => panic!("{other:?}"),
     };
-    settled(&world).await;
+    wait_for_placement(&world).await;
     eventually("the node is empty", || async {
         let node = &world.nodes[&drained].node;
         let hosted = (1..=GROUPS).filter(|group| node.state(GroupId(*group)).is_some()).count();
@@ -147,29 +147,29 @@ async fn of_two_drains_at_once_one_is_refused_and_the_other_empties_its_node() {
     })
     .await;
     assert_eq!(world.admin().nodes().await.expect("they are known")[&drained].state, NodeState::Draining);
-    assert!(create(&*cluster, 2).await.result.is_ok());
+    assert!(create_organisation(&*cluster, 2).await.result.is_ok());
 
     // It is still a member, and can get its share again.
     assert_eq!(world.admin().activate(drained).await.expect("it may").state, NodeState::Active);
     assert!(!world.admin().rebalance().await.expect("the directory answers").changed.is_empty());
-    settled(&world).await;
+    wait_for_placement(&world).await;
     let hosted = (1..=GROUPS).filter(|group| world.nodes[&drained].node.state(GroupId(*group)).is_some()).count();
     assert!(hosted >= 2, "it has {hosted} groups");
-    assert!(create(&*cluster, 1).await.replayed);
+    assert!(create_organisation(&*cluster, 1).await.replayed);
     world.stop_all().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_dead_node_is_replaced_under_a_new_number_and_cannot_come_back_without_its_data() {
-    let mut world = World::of(3).await;
-    settled(&world).await;
-    let cluster = world.client_of_all();
-    assert!(create(&*cluster, 1).await.result.is_ok());
+async fn wiped_node_must_rejoin_with_new_id() {
+    let mut world = TestCluster::with_nodes(3).await;
+    wait_for_placement(&world).await;
+    let cluster = world.client_with_all_seeds();
+    assert!(create_organisation(&*cluster, 1).await.result.is_ok());
     world.stop(3).await;
     std::fs::remove_dir_all(world.directory_of(3)).expect("it can be removed");
 
     // The node is rejected under its old id, because it has lost its votes.
-    world.start_again(3).await;
+    world.restart(3).await;
     let reason = tokio::time::timeout(TIMEOUT, world.nodes[&3].node.failed()).await.expect("it is told");
     assert!(reason.contains("new id"), "{reason}");
     world.stop(3).await;
@@ -182,16 +182,16 @@ async fn a_dead_node_is_replaced_under_a_new_number_and_cannot_come_back_without
         (node.state == NodeState::Removed).then_some(())
     })
     .await;
-    settled(&world).await;
-    assert!(create(&*cluster, 1).await.replayed);
+    wait_for_placement(&world).await;
+    assert!(create_organisation(&*cluster, 1).await.replayed);
     world.stop_all().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn node_with_clock_skew_steps_down_and_timestamps_nothing() {
-    let world = World::of(3).await;
-    settled(&world).await;
-    let cluster = world.client_of_all();
+    let world = TestCluster::with_nodes(3).await;
+    wait_for_placement(&world).await;
+    let cluster = world.client_with_all_seeds();
     let leader = world.leader(GroupId::DIRECTORY).await;
     world.clocks[&leader].0.store(3_600_000, Ordering::SeqCst);
     eventually("another leads", || async {
@@ -201,7 +201,7 @@ async fn node_with_clock_skew_steps_down_and_timestamps_nothing() {
     })
     .await;
     // Log time is not an hour ahead, so ticks from correct clocks still move it.
-    assert!(create(&*cluster, 1).await.result.is_ok());
+    assert!(create_organisation(&*cluster, 1).await.result.is_ok());
     let report = eventually("the watch says so", || async {
         let overview = world.admin().overview().await;
         overview.reports.into_iter().filter_map(|(_, report)| report.ok()).find(|report| report.clock_is_wild)
@@ -225,14 +225,14 @@ async fn node_with_clock_skew_steps_down_and_timestamps_nothing() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_node_of_another_cluster_is_not_let_in() {
-    let mut world = World::tuned(3, |config| {
+async fn node_of_another_cluster_is_rejected() {
+    let mut world = TestCluster::with_config(3, |config| {
         if [4, 5].contains(&config.id) {
             config.cluster = "other".to_owned();
         }
     })
     .await;
-    settled(&world).await;
+    wait_for_placement(&world).await;
     world.wait_to_be_added(4).await;
     let refused = world.admin().add_node(4, &world.addresses[&4]).await.expect_err("it is of another cluster");
     assert!(refused.to_string().contains(r#"started for the cluster "other", and this is "test""#), "{refused}");
@@ -253,35 +253,35 @@ async fn a_node_of_another_cluster_is_not_let_in() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: just long"]
 async fn long_a_node_that_was_started_without_others_can_lead_the_directory() {
-    let mut world = World::of(3).await;
-    settled(&world).await;
+    let mut world = TestCluster::with_nodes(3).await;
+    wait_for_placement(&world).await;
     world.wait_to_be_added(4).await;
     world.admin().add_node(4, &world.addresses[&4]).await.expect("it is there");
-    let cluster = world.client_of_all();
+    let cluster = world.client_with_all_seeds();
     let place = async |group, voters: [u64; 3]| {
         let voters = voters.map(NodeNumber).into();
-        let ask = DirectoryCommand::SetPlacement(SetPlacement { group, expected_version: None, voters });
-        let envelope = Envelope { request: Some(RequestId(u128::from(group.0) + 77)), command: ask };
+        let request = DirectoryCommand::SetPlacement(SetPlacement { group, expected_version: None, voters });
+        let envelope = Envelope { request: Some(RequestId(u128::from(group.0) + 77)), command: request };
         let cluster: &dyn Cluster = &*cluster;
         let placed = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await;
         assert!(placed.expect("it is applied").0.result.is_ok());
     };
     place(GroupId::DIRECTORY, [1, 2, 4]).await;
-    settled(&world).await;
+    wait_for_placement(&world).await;
     world.admin().transfer(GroupId::DIRECTORY, 4).await.expect("it takes over");
     assert_eq!(world.leader(GroupId::DIRECTORY).await, 4);
 
     // The leader of the directory moves the groups.
     place(GroupId(1), [2, 3, 4]).await;
-    settled(&world).await;
+    wait_for_placement(&world).await;
     assert_eq!(voters(&world, GroupId(1)).await, Some(BTreeSet::from([2, 3, 4])));
     world.stop_all().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn leadership_is_transferred_on_request() {
-    let world = World::of(3).await;
-    settled(&world).await;
+    let world = TestCluster::with_nodes(3).await;
+    wait_for_placement(&world).await;
     let leader = world.leader(GroupId(1)).await;
     let to = *world.nodes.keys().find(|id| **id != leader).expect("there are others");
     world.admin().transfer(GroupId(1), to).await.expect("it takes over");
@@ -294,8 +294,8 @@ async fn leadership_is_transferred_on_request() {
 /// A leader that tries to transfer its leadership to a dead node writes nothing until another leader is elected.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn leadership_is_not_offered_to_a_node_that_is_gone() {
-    let mut world = World::of(3).await;
-    settled(&world).await;
+    let mut world = TestCluster::with_nodes(3).await;
+    wait_for_placement(&world).await;
     let leader = world.leader(GroupId::DIRECTORY).await;
     let gone = *world.nodes.keys().find(|id| **id != leader).expect("there are others");
     world.stop(gone).await;
@@ -312,15 +312,15 @@ async fn leadership_is_not_offered_to_a_node_that_is_gone() {
         matches!(&refused, Err(AdminError::Failed(reason)) if reason.contains("not responded recently")),
         "{refused:?}"
     );
-    assert!(create(&*world.client_of_all(), 1).await.result.is_ok());
+    assert!(create_organisation(&*world.client_with_all_seeds(), 1).await.result.is_ok());
     world.stop_all().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_showtime_whose_gateway_died_is_finished() {
-    let world = World::of(3).await;
-    settled(&world).await;
-    let cluster = world.client_of_all();
+    let world = TestCluster::with_nodes(3).await;
+    wait_for_placement(&world).await;
+    let cluster = world.client_with_all_seeds();
     let by = UserId(7);
     let tell = |request: u128, command: DirectoryCommand| {
         let cluster = cluster.clone();
@@ -393,11 +393,11 @@ async fn a_showtime_whose_gateway_died_is_finished() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn clocks_that_all_leap_together_do_not_move_log_time() {
-    let world = World::of(3).await;
-    settled(&world).await;
-    let cluster = world.client_of_all();
-    assert!(create(&*cluster, 1).await.result.is_ok());
+async fn simultaneous_clock_jumps_do_not_advance_log_time() {
+    let world = TestCluster::with_nodes(3).await;
+    wait_for_placement(&world).await;
+    let cluster = world.client_with_all_seeds();
+    assert!(create_organisation(&*cluster, 1).await.result.is_ok());
     let set = |ms: i64| world.clocks.values().for_each(|clock| clock.0.store(ms, Ordering::SeqCst));
     let ailments =
         async || world.admin().quick_overview().await.ailments().iter().map(ToString::to_string).collect::<Vec<_>>();
@@ -411,7 +411,7 @@ async fn clocks_that_all_leap_together_do_not_move_log_time() {
         ailments().await;
         set(0);
     };
-    assert!(tokio::join!(create(&*cluster, 2), fix_clocks).0.result.is_ok());
+    assert!(tokio::join!(create_organisation(&*cluster, 2), fix_clocks).0.result.is_ok());
     eventually("no log time is ahead", || async { ailments().await.is_empty().then_some(()) }).await;
     world.stop_all().await;
 }

@@ -1,6 +1,6 @@
 //! Nodes that are low on memory reject new permanent state, while running sales continue.
 
-use crate::support::{TIMEOUT, World, eventually, metric_value};
+use crate::support::{TIMEOUT, TestCluster, eventually, metric_value};
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster, ProposeError};
@@ -27,7 +27,7 @@ fn venue() -> DirectoryCommand {
     })
 }
 
-async fn tell(cluster: &GrpcCluster, request: u128, command: DirectoryCommand) -> Result<Reply, ProposeError> {
+async fn propose_to_directory(cluster: &GrpcCluster, request: u128, command: DirectoryCommand) -> Result<Reply, ProposeError> {
     let envelope = Envelope { request: Some(RequestId(request)), command };
     Ok((cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await?.0)
 }
@@ -43,7 +43,7 @@ async fn schedule(cluster: &GrpcCluster) -> ShowtimeRecord {
         DirectoryCommand::CreateEvent(CreateEvent { by: BY, organisation, details }),
     ];
     for (request, command) in (1..).zip(before) {
-        tell(cluster, request, command).await.expect("a reply comes").result.expect("it is not refused");
+        propose_to_directory(cluster, request, command).await.expect("a reply comes").result.expect("it is not refused");
     }
     let price = Money { amount: 1_000, currency: Currency::new("EUR").expect("a currency") };
     let seat_map = plan::import(plan::theatre().as_bytes()).expect("the theatre is a good plan");
@@ -60,9 +60,9 @@ async fn schedule(cluster: &GrpcCluster) -> ShowtimeRecord {
     // This works once the directory knows the groups. A refusal would be remembered under the id of its request.
     let mut requests = 100..;
     eventually("a showtime is scheduled", || {
-        let told = tell(cluster, requests.next().expect("enough"), DirectoryCommand::ScheduleShowtime(ask.clone()));
+        let reported = propose_to_directory(cluster, requests.next().expect("enough"), DirectoryCommand::ScheduleShowtime(ask.clone()));
         async {
-            match told.await.ok()?.result.ok()? {
+            match reported.await.ok()?.result.ok()? {
                 Outcome::ShowtimeStored { showtime } => Some(*showtime),
                 _ => None,
             }
@@ -80,8 +80,8 @@ async fn join(cluster: &GrpcCluster, showtime: ShowtimeId, user: u128) -> Result
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn low_memory_node_blocks_growth_but_not_sales() {
-    let world = World::of(3).await;
-    let cluster = world.client_of_all();
+    let world = TestCluster::with_nodes(3).await;
+    let cluster = world.client_with_all_seeds();
     let accepted = schedule(&cluster).await;
     let short = (1..=3).find(|id| Some(*id) != world.nodes[&1].node.leader(GroupId::DIRECTORY)).expect("two others");
     world.memories[&short].0.store(85, Ordering::SeqCst);
@@ -107,17 +107,17 @@ async fn low_memory_node_blocks_growth_but_not_sales() {
         let (cluster, request) = (cluster.clone(), requests.next().expect("there are enough"));
         async move {
             let begun = Instant::now();
-            let refused = tell(&cluster, request, venue()).await.err()?;
+            let refused = propose_to_directory(&cluster, request, venue()).await.err()?;
             assert!(begun.elapsed() < TIMEOUT / 2, "it is not repeated");
             Some(refused)
         }
     });
     let says = format!("node {short} has too little memory for new venues, drafts and shows");
     assert_eq!(refused.await, ProposeError::ShortOfMemory(says));
-    let repeated = tell(&cluster, 2, venue()).await.expect("a repeated request gets its first answer");
+    let repeated = propose_to_directory(&cluster, 2, venue()).await.expect("a repeated request gets its first answer");
     assert!(repeated.replayed && repeated.result.is_ok(), "{repeated:?}");
     let small = DirectoryCommand::CreateOrganisation(CreateOrganisation { by: BY, name: "Other".to_owned() });
-    assert!(tell(&cluster, 5, small).await.is_ok_and(|reply| reply.result.is_ok()));
+    assert!(propose_to_directory(&cluster, 5, small).await.is_ok_and(|reply| reply.result.is_ok()));
 
     // Queue joins are the last to be rejected.
     let (showtime, shard) = (accepted.showtime, accepted.showtime.group());
@@ -139,7 +139,7 @@ async fn low_memory_node_blocks_growth_but_not_sales() {
     world.memories[&short].0.store(20, Ordering::SeqCst);
     let late = eventually("a venue is taken", || {
         let (cluster, request) = (cluster.clone(), requests.next().expect("there are enough"));
-        async move { tell(&cluster, request, venue()).await.ok() }
+        async move { propose_to_directory(&cluster, request, venue()).await.ok() }
     });
     assert!(late.await.result.is_ok());
     assert!(join(&cluster, showtime, 1_000).await.is_ok());
@@ -147,8 +147,8 @@ async fn low_memory_node_blocks_growth_but_not_sales() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_gateway_of_an_older_version_gets_a_refusal_that_it_knows() {
-    let world = World::of_level(1, 2).await;
+async fn older_gateway_gets_compatible_refusal() {
+    let world = TestCluster::with_level(1, 2).await;
     schedule(&world.client()).await;
     world.memories[&1].0.store(85, Ordering::SeqCst);
     let envelope = Envelope { request: None, command: venue() };

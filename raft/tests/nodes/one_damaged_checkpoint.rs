@@ -1,6 +1,6 @@
 //! A row in one group's checkpoint is damaged: that checkpoint is rebuilt, and those of other groups stay.
 
-use crate::support::{World, create, eventually};
+use crate::support::{TestCluster, create_organisation, eventually};
 use std::time::Duration;
 use vestibule_engine::GroupId;
 use vestibule_raft::seams::CheckpointStore;
@@ -9,11 +9,11 @@ use vestibule_raft::seams::sled_store::SledStore;
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: just long"]
 async fn long_a_damaged_checkpoint_of_one_group_costs_the_others_nothing() {
-    let mut world = World::of(3).await;
-    let cluster = world.client_of_all();
+    let mut world = TestCluster::with_nodes(3).await;
+    let cluster = world.client_with_all_seeds();
     // Long enough for the log to be purged, so that the node could not rebuild the directory's checkpoint alone.
     for request in 1..400 {
-        assert!(create(&*cluster, request).await.result.is_ok());
+        assert!(create_organisation(&*cluster, request).await.result.is_ok());
     }
     eventually("a purged log", || async {
         world.nodes[&2].node.log(GroupId::DIRECTORY).purged().filter(|purged| purged.index > 20)
@@ -29,11 +29,11 @@ async fn long_a_damaged_checkpoint_of_one_group_costs_the_others_nothing() {
         store.write("g1.0", vec![row]).await.expect("it can be written to");
         store.flush().await.expect("it can be written to");
     }
-    world.start_again(2).await;
+    world.restart(2).await;
     let alone = world.nodes[&2].node.state(GroupId::DIRECTORY).expect("its own checkpoint reaches the log").progress();
     assert!(alone.next_index > 20, "{alone:?}");
-    world.start_again(1).await;
-    world.start_again(3).await;
+    world.restart(1).await;
+    world.restart(3).await;
     let remade = |id: u64| world.nodes[&id].node.checkpoints_remade();
     assert_eq!((remade(1), remade(2), remade(3)), (0, 1, 0));
     let state = |id: u64, group: u32| world.nodes[&id].node.state(GroupId(group));

@@ -1,6 +1,6 @@
 //! Quiescent groups: they send nothing, and wake when needed.
 
-use crate::support::{GROUPS, TIMEOUT, World, create, eventually};
+use crate::support::{GROUPS, TIMEOUT, TestCluster, create_organisation, eventually};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tokio::time::Instant;
@@ -8,7 +8,7 @@ use vestibule_cluster::{Cluster, Consistency};
 use vestibule_engine::{Directory, DirectoryQuery, GroupId};
 
 /// The values of one metric on all running nodes, by node and group.
-fn metric_values(world: &World, name: &str) -> BTreeMap<(u64, u32), u64> {
+fn metric_values(world: &TestCluster, name: &str) -> BTreeMap<(u64, u32), u64> {
     let mut found = BTreeMap::new();
     for (node, running) in &world.nodes {
         for line in running.node.metrics().render().lines() {
@@ -21,7 +21,7 @@ fn metric_values(world: &World, name: &str) -> BTreeMap<(u64, u32), u64> {
     found
 }
 
-fn all_quiescent(world: &World) -> Option<()> {
+fn all_quiescent(world: &TestCluster) -> Option<()> {
     let rests = metric_values(world, "group_rests");
     let expected = world.nodes.len() * (GROUPS as usize + 1);
     (rests.len() == expected && rests.values().all(|rests| *rests == 1)).then_some(())
@@ -29,9 +29,9 @@ fn all_quiescent(world: &World) -> Option<()> {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn groups_quiesce_wake_for_a_command_and_outlive_their_leaders() {
-    let mut world = World::of(3).await;
-    let cluster = world.client_of_all();
-    assert!(create(&*cluster, 1).await.result.is_ok());
+    let mut world = TestCluster::with_nodes(3).await;
+    let cluster = world.client_with_all_seeds();
+    assert!(create_organisation(&*cluster, 1).await.result.is_ok());
     eventually("all groups at rest on all nodes", || async { all_quiescent(&world) }).await;
 
     // Wait longer than an election timeout: all groups stay quiescent and nobody is elected.
@@ -49,7 +49,7 @@ async fn groups_quiesce_wake_for_a_command_and_outlive_their_leaders() {
     assert!(at_rest * 2 > samples, "quiescent in {at_rest} of {samples} samples");
 
     // A command is applied by the same leader, although its lease has expired. Then the groups quiesce again.
-    assert!(create(&*cluster, 2).await.result.is_ok());
+    assert!(create_organisation(&*cluster, 2).await.result.is_ok());
     eventually("all groups at rest on all nodes again", || async { all_quiescent(&world) }).await;
     // A read wakes the group in the same way.
     let cluster_of_all: &dyn Cluster = &*cluster;
@@ -61,7 +61,7 @@ async fn groups_quiesce_wake_for_a_command_and_outlive_their_leaders() {
     // The leader of quiescent groups dies without warning: the others wake and elect a new one.
     let leader = world.leader(GroupId::DIRECTORY).await;
     world.nodes.remove(&leader).expect("it runs").node.fall_silent().await;
-    let led = |world: &World| metric_values(world, "group_leader");
+    let led = |world: &TestCluster| metric_values(world, "group_leader");
     eventually("other leaders that all know", || async {
         let led = led(&world);
         let leaders: BTreeSet<(u32, u64)> = led.iter().map(|((_, group), leader)| (*group, *leader)).collect();
@@ -69,7 +69,7 @@ async fn groups_quiesce_wake_for_a_command_and_outlive_their_leaders() {
         (is_settled && leaders.iter().all(|(_, leader)| world.nodes.contains_key(leader))).then_some(())
     })
     .await;
-    assert!(create(&*cluster, 3).await.result.is_ok());
+    assert!(create_organisation(&*cluster, 3).await.result.is_ok());
     let rests = metric_values(&world, "group_rests");
     let leads = metric_values(&world, "group_leads");
     assert!(

@@ -1,38 +1,38 @@
 //! Nodes whose data went back in time: an old copy was restored, or the machine was rolled back.
 
 use crate::support;
-use crate::support::{World, copy, create, eventually};
+use crate::support::{TestCluster, copy, create_organisation, eventually};
 use vestibule_engine::GroupId;
 use vestibule_raft::data;
 
 /// The reason why a node ends.
-async fn end_of(world: &World, id: u64) -> String {
+async fn wait_for_failure(world: &TestCluster, id: u64) -> String {
     let failed = world.nodes[&id].node.failed();
     tokio::time::timeout(support::TIMEOUT, failed).await.expect("it ends")
 }
 
 /// A stopped three-node cluster. Node 3 is rolled back to before the last organisations were created, and node 2 never
 /// received them. Also returns the node that led when they were created.
-async fn with_an_old_copy(organisations: std::ops::Range<u128>) -> (World, Option<u64>) {
-    let mut world = World::of(3).await;
-    let cluster = world.client_of_all();
-    assert!(create(&*cluster, 0).await.result.is_ok());
-    eventually("node 3 has it", || async { (next(&world, 3) >= next(&world, 1)).then_some(()) }).await;
+async fn cluster_with_rolled_back_node(organisations: std::ops::Range<u128>) -> (TestCluster, Option<u64>) {
+    let mut world = TestCluster::with_nodes(3).await;
+    let cluster = world.client_with_all_seeds();
+    assert!(create_organisation(&*cluster, 0).await.result.is_ok());
+    eventually("node 3 has it", || async { (applied_next_index(&world, 3) >= applied_next_index(&world, 1)).then_some(()) }).await;
     let (directory, earlier) = (world.directory_of(3), world.root.path().join("earlier"));
     world.stop(3).await;
     copy(&directory, &earlier);
-    world.start_again(3).await;
+    world.restart(3).await;
     // Node 2 must know that node 3 has started again.
     let is_known =
         || async { (world.nodes[&2].node.frames_known_of(3)? >= world.nodes[&3].node.frames()).then_some(()) };
     eventually("node 2 hears of node 3", is_known).await;
     world.stop(2).await;
     for organisation in organisations {
-        assert!(create(&*cluster, organisation).await.result.is_ok());
+        assert!(create_organisation(&*cluster, organisation).await.result.is_ok());
     }
     // Node 1 may have the last entry and not know yet that it is committed.
-    let all = next(&world, 1).max(next(&world, 3));
-    eventually("node 1 knows what is committed", || async { (next(&world, 1) >= all).then_some(()) }).await;
+    let all = applied_next_index(&world, 1).max(applied_next_index(&world, 3));
+    eventually("node 1 knows what is committed", || async { (applied_next_index(&world, 1) >= all).then_some(()) }).await;
     let leader = world.nodes[&1].node.leader(GroupId::DIRECTORY);
     world.stop(3).await;
     std::fs::remove_dir_all(&directory).expect("it can be removed");
@@ -41,26 +41,26 @@ async fn with_an_old_copy(organisations: std::ops::Range<u128>) -> (World, Optio
     (world, leader)
 }
 
-fn next(world: &World, id: u64) -> Option<u64> {
+fn applied_next_index(world: &TestCluster, id: u64) -> Option<u64> {
     Some(world.nodes.get(&id)?.node.state(GroupId::DIRECTORY)?.progress().next_index)
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_old_copy_of_a_nodes_data_is_refused_and_no_committed_entry_is_lost() {
-    let (mut world, _) = with_an_old_copy(1..6).await;
-    world.start_again(3).await;
-    world.start_again(2).await;
-    let reason = end_of(&world, 3).await;
+    let (mut world, _) = cluster_with_rolled_back_node(1..6).await;
+    world.restart(3).await;
+    world.restart(2).await;
+    let reason = wait_for_failure(&world, 3).await;
     assert!(reason.contains("the data of node 3 is older than it was") && reason.contains("new id"), "{reason}");
     world.stop(3).await;
-    world.start_again(1).await;
-    let cluster = world.client_of_all();
+    world.restart(1).await;
+    let cluster = world.client_with_all_seeds();
     // Sent again under their request ids, all of them are still known.
     for organisation in 0..6 {
-        assert!(create(&*cluster, organisation).await.replayed, "organisation {organisation} is gone");
+        assert!(create_organisation(&*cluster, organisation).await.replayed, "organisation {organisation} is gone");
     }
-    world.start_again(3).await;
-    assert!(end_of(&world, 3).await.contains("older than it was"), "it is refused again");
+    world.restart(3).await;
+    assert!(wait_for_failure(&world, 3).await.contains("older than it was"), "it is refused again");
     world.stop_all().await;
 }
 
@@ -69,7 +69,7 @@ async fn a_node_stops_and_keeps_its_log_if_a_leader_contradicts_committed_entrie
     // If node 3 led, it could lead again in the same term, as it has forgotten that. It would then give the same
     // positions to other entries.
     let mut world = loop {
-        let (world, leader) = with_an_old_copy(1..6).await;
+        let (world, leader) = cluster_with_rolled_back_node(1..6).await;
         if leader == Some(1) {
             break world;
         }
@@ -78,18 +78,18 @@ async fn a_node_stops_and_keeps_its_log_if_a_leader_contradicts_committed_entrie
     for id in 1..=3 {
         data::accept(&world.directory_of(id)).expect("nobody uses it");
     }
-    world.start_again(3).await;
-    world.start_again(2).await;
-    let cluster = world.client_of_all();
-    assert!(!create(&*cluster, 5).await.replayed, "it was forgotten");
-    world.start_again(1).await;
+    world.restart(3).await;
+    world.restart(2).await;
+    let cluster = world.client_with_all_seeds();
+    assert!(!create_organisation(&*cluster, 5).await.replayed, "it was forgotten");
+    world.restart(1).await;
     // The node whose log is newer by Raft's rules leads, and one of the others stops.
-    let ends = world.nodes.keys().map(|id| Box::pin(async { (*id, end_of(&world, *id).await) }));
+    let ends = world.nodes.keys().map(|id| Box::pin(async { (*id, wait_for_failure(&world, *id).await) }));
     let ((stopped, reason), ..) = futures::future::select_all(ends).await;
     assert!(reason.contains(" is committed here") && reason.contains("keeps its log"), "{reason}");
     let committed = world.nodes[&stopped].node.log(GroupId::DIRECTORY).committed();
     world.stop(stopped).await;
-    world.start_again(stopped).await;
+    world.restart(stopped).await;
     assert!(world.nodes[&stopped].node.log(GroupId::DIRECTORY).committed() >= committed, "the log is as it was");
     world.stop_all().await;
 }

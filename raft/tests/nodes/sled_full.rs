@@ -51,12 +51,12 @@ impl Drop for Tmpfs {
     }
 }
 
-fn now<T>(work: impl Future<Output = io::Result<T>>) -> io::Result<T> {
+fn run_blocking<T>(work: impl Future<Output = io::Result<T>>) -> io::Result<T> {
     work.now_or_never().expect("a SledStore blocks and never waits")
 }
 
 /// Writes 4 MB of rows that do not compress, with keys from `from` on, in this many calls, and flushes.
-fn write_in(store: &SledStore, from: u64, pages: u64) -> io::Result<()> {
+fn write_pages(store: &SledStore, from: u64, pages: u64) -> io::Result<()> {
     let rows_a_page = 4_096 / pages;
     for page in 0..pages {
         let rows = (0..rows_a_page).map(|row| {
@@ -70,17 +70,17 @@ fn write_in(store: &SledStore, from: u64, pages: u64) -> io::Result<()> {
             });
             (number.to_be_bytes().to_vec(), Some(value.take(128).flatten().collect()))
         });
-        now(store.write("rows", rows.collect()))?;
+        run_blocking(store.write("rows", rows.collect()))?;
     }
-    now(store.flush())
+    run_blocking(store.flush())
 }
 
 fn write(store: &SledStore, from: u64) -> io::Result<()> {
-    write_in(store, from, 16)
+    write_pages(store, from, 16)
 }
 
 fn count(store: &SledStore) -> usize {
-    now(store.scan("rows", None, usize::MAX)).expect("it can be read").len()
+    run_blocking(store.scan("rows", None, usize::MAX)).expect("it can be read").len()
 }
 
 #[test]
@@ -90,7 +90,7 @@ fn database_is_replaced_after_full_disk() {
         vestibule_servers::skip_test("no tmpfs can be mounted; run as root");
         return;
     };
-    let (tell, told) = std::sync::mpsc::channel();
+    let (tell, reported) = std::sync::mpsc::channel();
     // On another thread, because sled may wait for ever.
     std::thread::spawn(move || {
         let directory = disk.path().join("checkpoint");
@@ -99,7 +99,7 @@ fn database_is_replaced_after_full_disk() {
         disk.fill(1 << 20);
         let error = write(&store, 1 << 32).expect_err("there is none");
         assert_eq!(error.kind(), io::ErrorKind::StorageFull, "{error}");
-        assert!(now(store.get("rows", &[0])).is_err() || write(&store, 1 << 33).is_err(), "it is of no use any more");
+        assert!(run_blocking(store.get("rows", &[0])).is_err() || write(&store, 1 << 33).is_err(), "it is of no use any more");
 
         // As when a node is stopped in this state.
         drop(store);
@@ -109,18 +109,18 @@ fn database_is_replaced_after_full_disk() {
         write(&store, 0).expect("there is room");
         disk.fill(1 << 20);
         // Only one write, so that the flush is the first to notice the full disk.
-        let error = write_in(&store, 1 << 32, 1).expect_err("there is none");
+        let error = write_pages(&store, 1 << 32, 1).expect_err("there is none");
         assert_eq!(error.kind(), io::ErrorKind::StorageFull, "{error}");
         std::fs::remove_file(disk.filler()).expect("the filler can be removed");
         let before = disk.free();
         // The disk fills up again during the replacement, and then has room.
-        now(store.begin_anew()).expect("there is room");
+        run_blocking(store.begin_anew()).expect("there is room");
         disk.fill(1 << 20);
         write(&store, 1 << 34).expect_err("there is none");
         std::fs::remove_file(disk.filler()).expect("the filler can be removed");
-        now(store.begin_anew()).expect("there is room");
+        run_blocking(store.begin_anew()).expect("there is room");
         write(&store, 1 << 35).expect("there is room");
-        now(store.commit_anew()).expect("it takes the other's place");
+        run_blocking(store.commit_anew()).expect("it takes the other's place");
         assert_eq!(count(&store), 4_096);
         assert!(disk.free() + (6 << 20) > before, "{} bytes were free, and {} are", before, disk.free());
         write(&store, 1 << 36).expect("it goes on");
@@ -130,7 +130,7 @@ fn database_is_replaced_after_full_disk() {
         assert!(!disk.path().join("other.new").exists() && !disk.path().join("other.old").exists());
         tell.send(()).expect("the test waits");
     });
-    told.recv_timeout(4 * TIMEOUT).expect("it comes to its end, without a panic and in time");
+    reported.recv_timeout(4 * TIMEOUT).expect("it comes to its end, without a panic and in time");
 }
 
 #[test]
@@ -140,7 +140,7 @@ fn a_replacement_that_was_cut_short_is_finished_or_undone() {
     let make = |path: &Path, from: u64| write(&SledStore::open(path, TIMEOUT).expect("it opens"), from).expect("room");
     let first_key = |path: &Path| {
         let store = SledStore::open(path, TIMEOUT).expect("it opens");
-        now(store.scan("rows", None, 1)).expect("it can be read").remove(0).0
+        run_blocking(store.scan("rows", None, 1)).expect("it can be read").remove(0).0
     };
     // A crash before the first rename.
     make(&here, 1);

@@ -1,6 +1,6 @@
 //! A node with a slow disk does not slow down the others.
 
-use crate::support::{World, create, eventually};
+use crate::support::{TestCluster, create_organisation, eventually};
 use futures::FutureExt;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -23,11 +23,11 @@ const CLIENTS: u128 = 8;
 const LOG_ENTRIES_MAX: u64 = 1_000;
 
 /// The median time of commits, made one after the other.
-async fn median(cluster: &dyn Cluster, first: u128) -> Duration {
+async fn median_commit_latency(cluster: &dyn Cluster, first: u128) -> Duration {
     let mut times = Vec::new();
     for request in first..first + COMMITS {
         let began = Instant::now();
-        assert!(create(cluster, request).await.result.is_ok());
+        assert!(create_organisation(cluster, request).await.result.is_ok());
         times.push(began.elapsed());
     }
     times.sort();
@@ -35,7 +35,7 @@ async fn median(cluster: &dyn Cluster, first: u128) -> Duration {
 }
 
 /// Waits until a node has applied as much of the directory as another one.
-async fn catches_up(world: &World, node: u64, with: u64) {
+async fn wait_until_caught_up(world: &TestCluster, node: u64, with: u64) {
     let next = |id: u64| world.nodes[&id].node.state(GroupId::DIRECTORY).map(|state| state.progress().next_index);
     let target = next(with);
     eventually("the node catches up", || async { (next(node) >= target).then_some(()) }).await;
@@ -44,20 +44,20 @@ async fn catches_up(world: &World, node: u64, with: u64) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: just long"]
 async fn long_a_slow_disk_on_one_follower_does_not_slow_commits() {
-    let world = World::of(3).await;
-    let cluster = world.client_of_all();
-    assert!(create(&*cluster, 0).await.result.is_ok());
+    let world = TestCluster::with_nodes(3).await;
+    let cluster = world.client_with_all_seeds();
+    assert!(create_organisation(&*cluster, 0).await.result.is_ok());
     let slow_down = |node: u64, by: Duration| {
         world.delays[&node].store(u64::try_from(by.as_millis()).expect("short"), Ordering::SeqCst);
     };
 
-    let usual = median(&*cluster, 1_000).await;
+    let usual = median_commit_latency(&*cluster, 1_000).await;
     let mut undisturbed = None;
     for attempt in 1..=ATTEMPTS {
         let leader = world.leader(GroupId::DIRECTORY).await;
         let followers: Vec<u64> = world.nodes.keys().copied().filter(|id| *id != leader).collect();
         slow_down(followers[0], SLOW);
-        let with_one = median(&*cluster, 10_000 * attempt).await;
+        let with_one = median_commit_latency(&*cluster, 10_000 * attempt).await;
         if world.leader(GroupId::DIRECTORY).await == leader {
             undisturbed = Some((leader, followers, with_one));
             break;
@@ -67,16 +67,16 @@ async fn long_a_slow_disk_on_one_follower_does_not_slow_commits() {
     let (leader, followers, with_one) = undisturbed.expect("the slow node disturbed the others every time");
     let (slow, other) = (followers[0], followers[1]);
     // The slow node still catches up in the end.
-    catches_up(&world, slow, leader).await;
+    wait_until_caught_up(&world, slow, leader).await;
     // To prove that the delay works: with two slow followers there is no fast majority.
     slow_down(other, SLOW);
-    let with_two = median(&*cluster, 3_000).await;
+    let with_two = median_commit_latency(&*cluster, 3_000).await;
     eprintln!("median commit: {usual:?}, with a slow follower {with_one:?}, with two {with_two:?}");
     assert!(with_one < usual + SLOW / 3, "{with_one:?} with one slow follower, {usual:?} without");
     assert!(with_two >= SLOW, "{with_two:?} with two slow followers");
 
     followers.iter().for_each(|node| slow_down(*node, Duration::ZERO));
-    catches_up(&world, slow, leader).await;
+    wait_until_caught_up(&world, slow, leader).await;
     world.stop_all().await;
 }
 
@@ -88,14 +88,14 @@ fn directory_metric(node: &Node, name: &str) -> u64 {
 }
 
 /// Sends commands all the time, until told to stop.
-fn load(world: &World, first: u128) -> (Arc<AtomicBool>, Vec<tokio::task::JoinHandle<()>>) {
+fn start_load(world: &TestCluster, first: u128) -> (Arc<AtomicBool>, Vec<tokio::task::JoinHandle<()>>) {
     let is_over = Arc::<AtomicBool>::default();
     let askers = (0..CLIENTS).map(|asker| {
-        let (cluster, is_over) = (world.client_of_all(), is_over.clone());
+        let (cluster, is_over) = (world.client_with_all_seeds(), is_over.clone());
         tokio::spawn(async move {
             let mut request = first + asker;
             while !is_over.load(Ordering::Relaxed) {
-                assert!(create(&*cluster, request).await.result.is_ok());
+                assert!(create_organisation(&*cluster, request).await.result.is_ok());
                 request += CLIENTS;
             }
         })
@@ -109,14 +109,14 @@ fn load(world: &World, first: u128) -> (Arc<AtomicBool>, Vec<tokio::task::JoinHa
 async fn long_a_slow_disk_under_steady_load_starves_no_checkpoint() {
     const SLOWER: Duration = Duration::from_millis(100);
     const ROUNDS: u64 = 4;
-    let world = World::of(3).await;
-    assert!(create(&*world.client_of_all(), 0).await.result.is_ok());
+    let world = TestCluster::with_nodes(3).await;
+    assert!(create_organisation(&*world.client_with_all_seeds(), 0).await.result.is_ok());
     let leader = world.leader(GroupId::DIRECTORY).await;
     let follower = world.nodes.keys().copied().find(|id| *id != leader).expect("two others");
     for (turn, slow) in [follower, leader].into_iter().enumerate() {
         let node = &world.nodes[&slow].node;
         world.delays[&slow].store(u64::try_from(SLOWER.as_millis()).expect("short"), Ordering::SeqCst);
-        let (is_over, askers) = load(&world, 1_000_000 * (turn as u128 + 1));
+        let (is_over, askers) = start_load(&world, 1_000_000 * (turn as u128 + 1));
         let saved =
             || (directory_metric(node, "applied_index") + 1).saturating_sub(directory_metric(node, "checkpoint_lag"));
         let longest_log = AtomicU64::new(0);
@@ -138,7 +138,7 @@ async fn long_a_slow_disk_under_steady_load_starves_no_checkpoint() {
         let longest_log = longest_log.into_inner();
         eprintln!("{}: the log had at most {longest_log} entries", ["follower", "leader"][turn]);
         assert!(longest_log < LOG_ENTRIES_MAX, "{longest_log} entries: nothing was purged");
-        catches_up(&world, follower, leader).await;
+        wait_until_caught_up(&world, follower, leader).await;
     }
     world.stop_all().await;
 }
@@ -151,19 +151,19 @@ async fn long_the_leaders_log_does_not_grow_for_a_follower_that_cannot_keep_up()
     const SEGMENT_LEN: u64 = 16 << 10;
     /// How many segments a follower may be behind before it gets a snapshot instead.
     const SEGMENTS_MAX: u64 = 16;
-    let world = World::tuned(3, |config| {
+    let world = TestCluster::with_config(3, |config| {
         // With slow syncs of one kilobyte each, the follower writes less than it is sent.
         (config.wal.segment_len, config.wal.frame_bytes_max) = (SEGMENT_LEN, 1 << 10);
         config.segments_max = 1;
     })
     .await;
-    assert!(create(&*world.client_of_all(), 0).await.result.is_ok());
+    assert!(create_organisation(&*world.client_with_all_seeds(), 0).await.result.is_ok());
     let leader = world.leader(GroupId::DIRECTORY).await;
     let follower = world.nodes.keys().copied().find(|id| *id != leader).expect("two others");
     world.delays[&follower].store(400, Ordering::SeqCst);
     let node = &world.nodes[&leader].node;
     let begun = node.wal_stats().segments;
-    let (is_over, askers) = load(&world, 1_000_000);
+    let (is_over, askers) = start_load(&world, 1_000_000);
     let most = AtomicU64::new(0);
     // On a busy machine, so little may be written that the follower never falls that far behind. Then the log was
     // always short.
@@ -182,6 +182,6 @@ async fn long_the_leaders_log_does_not_grow_for_a_follower_that_cannot_keep_up()
     }
     eprintln!("the leader's log had at most {} segments", most.into_inner());
     world.delays[&follower].store(0, Ordering::SeqCst);
-    catches_up(&world, follower, leader).await;
+    wait_until_caught_up(&world, follower, leader).await;
     world.stop_all().await;
 }

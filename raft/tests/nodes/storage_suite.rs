@@ -51,7 +51,7 @@ fn openraft_storage_suite_passes() {
 /// When a follower is about to get a snapshot, its stream may still ask for entries that were just purged. It must not
 /// get later ones instead.
 #[test]
-fn nothing_is_read_for_replication_behind_a_hole() {
+fn replication_read_of_purged_entries_is_empty() {
     TypeConfig::run(async {
         let (guard, mut log, _machine) = Builder.build().await.expect("the stores open");
         let group = guard._wal.group(GroupId(1));

@@ -1,7 +1,7 @@
 //! A log's last frame is torn or corrupt. The node truncates it, and stays out of elections until it has recovered any
 //! vote or entries that the frame held.
 
-use crate::support::{World, create, eventually};
+use crate::support::{TestCluster, create_organisation, eventually};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use vestibule_engine::GroupId;
@@ -11,7 +11,7 @@ const FRAMES_START: usize = 4096;
 const FRAME_MAGIC: [u8; 4] = 0x4c57_5356_u32.to_le_bytes();
 
 /// Damages the last frame of a log.
-fn cut(directory: &Path) {
+fn corrupt_last_frame(directory: &Path) {
     let segments =
         std::fs::read_dir(directory.join("wal")).expect("it is there").map(|entry| entry.expect("a file").path());
     let newest = segments.filter(|path| path.extension().is_some_and(|extension| extension == "wal")).max();
@@ -24,23 +24,23 @@ fn cut(directory: &Path) {
 }
 
 /// Stops nodes as a power failure does, and damages the last frame of each.
-async fn cut_off(world: &mut World, nodes: &[u64]) {
+async fn crash_with_torn_tail(world: &mut TestCluster, nodes: &[u64]) {
     world.cut_power(nodes).await;
-    nodes.iter().for_each(|id| cut(&world.directory_of(*id)));
+    nodes.iter().for_each(|id| corrupt_last_frame(&world.directory_of(*id)));
 }
 
-fn next(world: &World, id: u64) -> Option<u64> {
+fn applied_next_index(world: &TestCluster, id: u64) -> Option<u64> {
     Some(world.nodes[&id].node.state(GroupId::DIRECTORY)?.progress().next_index)
 }
 
 /// A cluster that has applied some commands and writes nothing any more.
-async fn idle_cluster() -> World {
-    let world = World::of(3).await;
-    let cluster = world.client_of_all();
+async fn idle_cluster() -> TestCluster {
+    let world = TestCluster::with_nodes(3).await;
+    let cluster = world.client_with_all_seeds();
     for request in 0..5 {
-        assert!(create(&*cluster, request).await.result.is_ok());
+        assert!(create_organisation(&*cluster, request).await.result.is_ok());
     }
-    let frames = |world: &World| world.nodes.values().map(|running| running.node.frames()).collect::<Vec<_>>();
+    let frames = |world: &TestCluster| world.nodes.values().map(|running| running.node.frames()).collect::<Vec<_>>();
     loop {
         let before = frames(&world);
         tokio::time::sleep(Duration::from_secs(1)).await;
@@ -50,7 +50,7 @@ async fn idle_cluster() -> World {
     }
 }
 
-async fn settled(world: &World, id: u64) {
+async fn wait_until_recovered(world: &TestCluster, id: u64) {
     let is_settled = || async { (!world.nodes[&id].node.is_in_doubt()).then_some(()) };
     eventually("it is known what the frame may have held", is_settled).await;
 }
@@ -60,29 +60,29 @@ async fn a_follower_that_lost_the_end_of_its_log_gets_it_again() {
     let mut world = idle_cluster().await;
     let leader = world.leader(GroupId::DIRECTORY).await;
     let follower = world.nodes.keys().copied().find(|id| *id != leader).expect("two others");
-    cut_off(&mut world, &[follower]).await;
-    world.start_again(follower).await;
+    crash_with_torn_tail(&mut world, &[follower]).await;
+    world.restart(follower).await;
     assert!(world.nodes[&follower].node.recovery.trimmed.is_some(), "the frame was cut off");
-    settled(&world, follower).await;
-    let cluster = world.client_of_all();
-    assert!(create(&*cluster, 9).await.result.is_ok());
-    let target = next(&world, leader);
-    eventually("it catches up", || async { (next(&world, follower) >= target).then_some(()) }).await;
+    wait_until_recovered(&world, follower).await;
+    let cluster = world.client_with_all_seeds();
+    assert!(create_organisation(&*cluster, 9).await.result.is_ok());
+    let target = applied_next_index(&world, leader);
+    eventually("it catches up", || async { (applied_next_index(&world, follower) >= target).then_some(()) }).await;
     // The mark stays removed after a restart.
     world.stop(follower).await;
-    world.start_again(follower).await;
+    world.restart(follower).await;
     assert!(!world.nodes[&follower].node.is_in_doubt());
     world.stop_all().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_node_that_may_have_forgotten_a_vote_elects_nobody_while_another_is_dead() {
+async fn node_with_torn_tail_does_not_vote_while_a_peer_is_down() {
     let mut world = idle_cluster().await;
-    cut_off(&mut world, &[2]).await;
+    crash_with_torn_tail(&mut world, &[2]).await;
     world.stop(3).await;
     world.stop(1).await;
-    world.start_again(1).await;
-    world.start_again(2).await;
+    world.restart(1).await;
+    world.restart(2).await;
     // Long enough for about ten elections.
     tokio::time::sleep(Duration::from_secs(5)).await;
     assert!(world.nodes[&2].node.is_in_doubt());
@@ -90,11 +90,11 @@ async fn a_node_that_may_have_forgotten_a_vote_elects_nobody_while_another_is_de
         world.nodes[&id].node.hosted().into_iter().any(|group| world.nodes[&id].node.leader(group) == Some(id))
     };
     assert!(!leads(1) && !leads(2), "node 3 may have been voted for, or have committed entries");
-    world.start_again(3).await;
-    settled(&world, 2).await;
-    let cluster = world.client_of_all();
+    world.restart(3).await;
+    wait_until_recovered(&world, 2).await;
+    let cluster = world.client_with_all_seeds();
     for request in 0..5 {
-        assert!(create(&*cluster, request).await.replayed, "{request} was committed");
+        assert!(create_organisation(&*cluster, request).await.replayed, "{request} was committed");
     }
     world.stop_all().await;
 }
@@ -102,17 +102,17 @@ async fn a_node_that_may_have_forgotten_a_vote_elects_nobody_while_another_is_de
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn cluster_recovers_from_torn_tails_on_all_nodes() {
     let mut world = idle_cluster().await;
-    cut_off(&mut world, &[1, 2, 3]).await;
+    crash_with_torn_tail(&mut world, &[1, 2, 3]).await;
     for id in 1..=3 {
-        world.start_again(id).await;
+        world.restart(id).await;
         assert!(world.nodes[&id].node.recovery.trimmed.is_some(), "the frame was cut off");
     }
-    let cluster = world.client_of_all();
+    let cluster = world.client_with_all_seeds();
     for request in 0..5 {
-        assert!(create(&*cluster, request).await.result.is_ok());
+        assert!(create_organisation(&*cluster, request).await.result.is_ok());
     }
     for id in 1..=3 {
-        settled(&world, id).await;
+        wait_until_recovered(&world, id).await;
     }
     world.stop_all().await;
 }

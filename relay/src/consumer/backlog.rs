@@ -78,11 +78,11 @@ impl Backlog {
     }
 
     /// The earliest event that still has a buffered message.
-    pub(super) fn first_open(&self) -> Option<Sequence> {
+    pub(super) fn first_buffered(&self) -> Option<Sequence> {
         self.open.keys().next().copied()
     }
 
-    pub(super) fn has_to_park(&self) -> bool {
+    pub(super) fn has_messages_to_park(&self) -> bool {
         !self.to_park.is_empty()
     }
 

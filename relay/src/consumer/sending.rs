@@ -33,7 +33,7 @@ pub(super) struct JobReport {
     pub(super) delivered: Vec<OutboxMessageId>,
     /// Why the next message failed.
     pub(super) failure: Option<Failure>,
-    pub(super) tries: Vec<DeliveryAttempt>,
+    pub(super) attempts: Vec<DeliveryAttempt>,
 }
 
 /// Runs a job. Returns `None` if the lease has expired: a relay that was paused must not continue after another has
@@ -48,7 +48,7 @@ pub(super) async fn send(target: GroupSink, lease_state: Arc<LeaseState>, job: J
 
 async fn work(target: &GroupSink, lease_state: &LeaseState, Job { lane, messages }: Job) -> JobReport {
     let (context, deliverer, options) = (&target.context, &target.deliverer, target.deliverer.manner());
-    let mut report = JobReport { lane, parked: None, delivered: Vec::new(), failure: None, tries: Vec::new() };
+    let mut report = JobReport { lane, parked: None, delivered: Vec::new(), failure: None, attempts: Vec::new() };
     let messages = match messages {
         Some(messages) => messages,
         None => loop {
@@ -81,7 +81,7 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, Job { lane, messages
             context.metrics.record_sent(deliverer.sink(), arrived, arrived < batch.len());
             let took = u32::try_from(called_at.elapsed().as_millis()).unwrap_or(u32::MAX);
             let tried = batch.iter().take(count + 1).enumerate().filter(|_| options.is_shared);
-            report.tries.extend(tried.map(|(index, Delivery { parcel: message, .. })| {
+            report.attempts.extend(tried.map(|(index, Delivery { parcel: message, .. })| {
                 let (receiver, is_delivered) = (lane.receiver, index < arrived);
                 DeliveryAttempt {
                     receiver,

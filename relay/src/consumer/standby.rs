@@ -78,8 +78,8 @@ async fn acquire_lease(target: &GroupSink) -> Result<SinkWorker, CallError> {
 
 async fn lease(target: &GroupSink, length: Duration) -> Result<Option<SinkWorker>, CallError> {
     let (owner, asked_at) = (target.context.ids.draw(), Instant::now());
-    let ask = LeaseSink { sink: target.sink(), owner, seconds: length.as_secs() as u32 };
-    Ok(match target.context.cluster.tell_shard(target.group, ShardCommand::LeaseSink(ask)).await?.outcome()? {
+    let request = LeaseSink { sink: target.sink(), owner, seconds: length.as_secs() as u32 };
+    Ok(match target.context.cluster.tell_shard(target.group, ShardCommand::LeaseSink(request)).await?.outcome()? {
         // A restored group has no history id until its level is raised again, and delivery ids need that id.
         Outcome::Leased { lease }
             if !length.is_zero() && lease.histories.last().is_some_and(|(_, name)| *name != 0) =>

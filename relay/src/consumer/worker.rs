@@ -54,7 +54,7 @@ pub(super) struct SinkWorker {
     acknowledged: Sequence,
     /// Progress not yet reported to the group. These lanes get no new job until it is reported.
     progress: VecDeque<LaneProgress>,
-    tries: VecDeque<DeliveryAttempt>,
+    attempts: VecDeque<DeliveryAttempt>,
     /// Whether the list of parked lanes must be reloaded.
     is_stale: bool,
     /// When the last successful lease request was sent. `flushed_at` is the time of the last flush, successful or not.
@@ -65,13 +65,13 @@ pub(super) struct SinkWorker {
 }
 
 impl SinkWorker {
-    pub(super) fn new(target: GroupSink, owner: u128, lease: Lease, asked_at: Instant) -> Self {
+    pub(super) fn new(target: GroupSink, owner: u128, lease: Lease, requested_at: Instant) -> Self {
         target.context.leases.fetch_add(1, Ordering::Relaxed);
         Self {
             target,
             owner,
             lease_state: Arc::new(LeaseState {
-                until: Mutex::new(asked_at + LEASE_DURATION - CLOCK_DRIFT_MARGIN),
+                until: Mutex::new(requested_at + LEASE_DURATION - CLOCK_DRIFT_MARGIN),
                 histories: lease.histories,
             }),
             backlog: Backlog::default(),
@@ -81,11 +81,11 @@ impl SinkWorker {
             read: None,
             acknowledged: lease.acknowledged,
             progress: VecDeque::new(),
-            tries: VecDeque::new(),
+            attempts: VecDeque::new(),
             is_stale: true,
-            renewed_at: asked_at,
-            flushed_at: asked_at,
-            full_until: asked_at,
+            renewed_at: requested_at,
+            flushed_at: requested_at,
+            full_until: requested_at,
         }
     }
 
@@ -144,17 +144,17 @@ impl SinkWorker {
     /// The sequence up to which all messages have been delivered or parked.
     fn done_through(&self) -> Sequence {
         let read = self.read.unwrap_or_default();
-        self.backlog.first_open().map_or(read, |first| read.min(first - 1)).max(self.acknowledged)
+        self.backlog.first_buffered().map_or(read, |first| read.min(first - 1)).max(self.acknowledged)
     }
 
     fn closes_gap(&self) -> bool {
-        self.gap.is_some_and(|gap| self.read.is_some() && self.backlog.first_open() != Some(gap.sequence))
+        self.gap.is_some_and(|gap| self.read.is_some() && self.backlog.first_buffered() != Some(gap.sequence))
     }
 
     fn needs_flush(&self) -> bool {
-        let is_parking = self.backlog.has_to_park() && self.full_until <= Instant::now();
+        let is_parking = self.backlog.has_messages_to_park() && self.full_until <= Instant::now();
         let has_done = self.done_through() > self.acknowledged || self.closes_gap();
-        has_done || is_parking || self.is_stale || !self.progress.is_empty() || !self.tries.is_empty()
+        has_done || is_parking || self.is_stale || !self.progress.is_empty() || !self.attempts.is_empty()
     }
 
     fn handle_batch(&mut self, ReadBatch { messages, through, dead_letters_changed }: ReadBatch) {
@@ -164,12 +164,12 @@ impl SinkWorker {
         self.is_stale |= dead_letters_changed;
     }
 
-    fn handle_report(&mut self, JobReport { lane, parked, delivered, failure, tries }: JobReport) {
+    fn handle_report(&mut self, JobReport { lane, parked, delivered, failure, attempts: tries }: JobReport) {
         let (now, context, options) =
             (Instant::now(), Arc::clone(&self.target.context), self.target.deliverer.manner());
         self.backlog.release_slot(lane);
-        self.tries.extend(tries);
-        self.tries.drain(..self.tries.len().saturating_sub(ATTEMPTS_MAX));
+        self.attempts.extend(tries);
+        self.attempts.drain(..self.attempts.len().saturating_sub(ATTEMPTS_MAX));
         if let Some(failures) = parked {
             if delivered.is_empty() && failure.is_none() {
                 return self.backlog.finish_drained(lane, now);
@@ -251,8 +251,8 @@ impl SinkWorker {
                 break;
             }
             let counts: Vec<_> = lanes.iter().map(|it| (it.lane, it.parcels.len())).collect();
-            let ask = ParkDeliveries { sink: self.target.sink(), owner: self.owner, lanes };
-            let Outcome::Parked { parked } = self.submit(ShardCommand::ParkDeliveries(ask)).await? else {
+            let request = ParkDeliveries { sink: self.target.sink(), owner: self.owner, lanes };
+            let Outcome::Parked { parked } = self.submit(ShardCommand::ParkDeliveries(request)).await? else {
                 return Err(CallError::Bug("unexpected outcome from ParkDeliveries".to_owned()));
             };
             counts
@@ -286,29 +286,29 @@ impl SinkWorker {
             count <= MESSAGES_PER_COMMAND_MAX
         });
         let progress: Vec<_> = progress.cloned().collect();
-        let tries = self.tries.iter().take_while(|tried| {
+        let tries = self.attempts.iter().take_while(|tried| {
             let fits = len < ATTEMPTS_LEN_MAX;
             len += codec::encode(tried).len();
             fits
         });
         let tries: Vec<_> = tries.cloned().collect();
         // The delivery log is best effort. Resending these attempts could log them twice.
-        self.tries.drain(..tries.len());
-        let (asked_at, sequence, closes_gap, reported) =
+        self.attempts.drain(..tries.len());
+        let (requested_at, sequence, closes_gap, reported) =
             (Instant::now(), self.done_through(), self.closes_gap(), progress.len());
         let (sink, owner, seconds) = (self.target.sink(), self.owner, lease.as_secs() as u32);
-        let ask = AcknowledgeLeased { sink, owner, seconds, sequence, closes_gap, progress, tries };
-        match self.submit(ShardCommand::AcknowledgeLeased(ask)).await {
+        let request = AcknowledgeLeased { sink, owner, seconds, sequence, closes_gap, progress, tries };
+        match self.submit(ShardCommand::AcknowledgeLeased(request)).await {
             // A lapsed sink cannot release its lease, so let it expire.
             Err(CallError::Refused { refusal: Refusal::SinkLapsed { .. }, .. }) if lease.is_zero() => return Ok(()),
             result => result?,
         };
 
-        (self.acknowledged, self.renewed_at) = (sequence, asked_at);
-        *self.lease_state.until.lock() = asked_at + lease.saturating_sub(CLOCK_DRIFT_MARGIN);
+        (self.acknowledged, self.renewed_at) = (sequence, requested_at);
+        *self.lease_state.until.lock() = requested_at + lease.saturating_sub(CLOCK_DRIFT_MARGIN);
         self.gap = self.gap.filter(|_| !closes_gap);
         for LaneProgress { lane, setback: retry, .. } in self.progress.drain(..reported) {
-            let due = retry.map_or(Some(asked_at), |it| it.next_at.map(|at| self.target.context.instant_of(at)));
+            let due = retry.map_or(Some(requested_at), |it| it.next_at.map(|at| self.target.context.instant_of(at)));
             self.backlog.finish_job(lane, due);
         }
         Ok(())

@@ -174,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn every_bug_is_whole_and_has_a_name_of_its_own() {
+    fn bugs_are_complete_and_uniquely_named() {
         let mut names = BTreeSet::new();
         for bug in bugs() {
             assert!(names.insert(bug.name), "{} is there twice", bug.name);
@@ -191,7 +191,7 @@ mod tests {
 
     /// So a release has no planted bug: there is none in the code, and nothing that could switch one on.
     #[test]
-    fn only_the_simulator_knows_of_bugs() {
+    fn only_simulator_references_planted_bugs() {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
         let read = |member: &str| std::fs::read_to_string(root.join(member).join("Cargo.toml")).expect("a manifest");
         let workspace = read(".");

@@ -22,7 +22,7 @@ const RANDOM_COMMANDS: &str = "20000";
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let done = match arguments.split_first() {
-        Some((what, [])) if what == "copy" => Copy::make().map(|_| true),
+        Some((what, [])) if what == "copy" => Copy::create().map(|_| true),
         Some((what, rest)) if what == "tests" => run_tests(&rest.join(" ")),
         Some((what, rest)) if what == "simulator" => run_simulator(rest),
         _ => Err(io::Error::other(USAGE)),
@@ -39,7 +39,7 @@ fn main() -> ExitCode {
 
 /// Runs the engine's tests once for each bug, and once without one: then all must pass. Says whether it went so.
 fn run_tests(words: &str) -> io::Result<bool> {
-    let copy = Copy::make()?;
+    let copy = Copy::create()?;
     let built = copy.cargo(&["test", "--no-run", "--message-format=json", "-p", "vestibule-engine-tests"]).output()?;
     let messages = String::from_utf8_lossy(&built.stdout);
     let tests = messages.split("\"executable\":\"").nth(1).and_then(|rest| rest.split('"').next());
@@ -47,8 +47,8 @@ fn run_tests(words: &str) -> io::Result<bool> {
         tests.ok_or_else(|| io::Error::other(format!("no tests: {}", String::from_utf8_lossy(&built.stderr))))?;
 
     let begun = Instant::now();
-    let healthy = copy.judge(tests, "", TIMEOUT_MAX)?;
-    if healthy != Judged::Passed {
+    let healthy = copy.test_with_bug(tests, "", TIMEOUT_MAX)?;
+    if healthy != TestOutcome::Passed {
         return Err(io::Error::other(format!("without a bug the tests fail: {healthy:?}")));
     }
     // Treat a run that takes much longer than the unmutated one as hung.
@@ -57,10 +57,10 @@ fn run_tests(words: &str) -> io::Result<bool> {
     let (mut noticed, mut unnoticed) = (0, 0);
     for Bug { name, .. } in bugs().iter().filter(|bug| bug.watcher == Watcher::Tests && bug.name.contains(words)) {
         let begun = Instant::now();
-        let by = match copy.judge(tests, name, timeout)? {
-            Judged::Failed(test) => format!("`{test}`"),
-            Judged::Passed => "NOBODY".to_owned(),
-            Judged::Endless => "NOBODY: the tests do not end".to_owned(),
+        let by = match copy.test_with_bug(tests, name, timeout)? {
+            TestOutcome::Failed(test) => format!("`{test}`"),
+            TestOutcome::Passed => "NOBODY".to_owned(),
+            TestOutcome::Endless => "NOBODY: the tests do not end".to_owned(),
         };
         *(if by.starts_with('`') { &mut noticed } else { &mut unnoticed }) += 1;
         println!("| {name} | {by} | {} |", begun.elapsed().as_secs());
@@ -71,7 +71,7 @@ fn run_tests(words: &str) -> io::Result<bool> {
 
 /// Has the simulator of the copy look for its bugs.
 fn run_simulator(arguments: &[String]) -> io::Result<bool> {
-    let copy = Copy::make()?;
+    let copy = Copy::create()?;
     if !copy.cargo(&["build", "--release", "-p", "vestibule-sim"]).status()?.success() {
         return Ok(false);
     }
@@ -81,7 +81,7 @@ fn run_simulator(arguments: &[String]) -> io::Result<bool> {
 
 /// What became of the tests.
 #[derive(Debug, PartialEq, Eq)]
-enum Judged {
+enum TestOutcome {
     Passed,
     Failed(String),
     Endless,
@@ -96,7 +96,7 @@ struct Copy {
 
 impl Copy {
     /// Makes it anew. Files that are as they were stay, so that little is built again.
-    fn make() -> io::Result<Self> {
+    fn create() -> io::Result<Self> {
         let original = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").canonicalize()?;
         let mut bent: BTreeMap<&str, String> = BTreeMap::new();
         for file in patch::bent_files(&original, &bugs()) {
@@ -147,7 +147,7 @@ impl Copy {
     }
 
     /// Runs tests with a bug until the first of them fails.
-    fn judge(&self, tests: &str, bug: &str, timeout: Duration) -> io::Result<Judged> {
+    fn test_with_bug(&self, tests: &str, bug: &str, timeout: Duration) -> io::Result<TestOutcome> {
         let mut child = Command::new(tests)
             .arg("--include-ignored")
             .args(["--skip", "shard::tests::random::long_"])
@@ -161,7 +161,7 @@ impl Copy {
             .stderr(Stdio::null())
             .spawn()?;
         let output = BufReader::new(child.stdout.take().ok_or(io::ErrorKind::BrokenPipe)?);
-        let (tell, told) = mpsc::channel();
+        let (tell, reported) = mpsc::channel();
         std::thread::spawn(move || {
             let failed = output.lines().map_while(Result::ok).find_map(|line| {
                 let test = line.strip_prefix("test ")?.strip_suffix(" ... FAILED")?;
@@ -170,16 +170,16 @@ impl Copy {
             // Nobody listens any more if it took too long.
             let _ = tell.send(failed);
         });
-        let failed = told.recv_timeout(timeout);
+        let failed = reported.recv_timeout(timeout);
         if !matches!(failed, Ok(None)) {
             child.kill()?;
         }
         let status = child.wait()?;
         Ok(match failed {
-            Ok(Some(test)) => Judged::Failed(test),
-            Ok(None) if status.success() => Judged::Passed,
-            Ok(None) => Judged::Failed(format!("all: {status}")),
-            Err(_) => Judged::Endless,
+            Ok(Some(test)) => TestOutcome::Failed(test),
+            Ok(None) if status.success() => TestOutcome::Passed,
+            Ok(None) => TestOutcome::Failed(format!("all: {status}")),
+            Err(_) => TestOutcome::Endless,
         })
     }
 }

@@ -22,7 +22,7 @@ pub fn bent_files(root: &Path, bugs: &[Bug]) -> Vec<Result<(&'static str, String
 }
 
 /// What a bug changes in a text.
-struct Cut<'a> {
+struct LocatedEdit<'a> {
     range: Range<usize>,
     bug: &'a str,
     edit: &'a Edit,
@@ -31,14 +31,14 @@ struct Cut<'a> {
 /// The text in which every edit is made as soon as its bug is switched on.
 fn mutate(text: &str, edits: &[(&str, &Edit)]) -> Result<String, String> {
     let cut = |&(bug, edit)| match locate(text, edit) {
-        Ok(range) => Ok(Cut { range, bug, edit }),
+        Ok(range) => Ok(LocatedEdit { range, bug, edit }),
         Err(error) => Err(format!("{bug}: `{}` {error}", edit.old.trim())),
     };
     let (cuts, errors): (Vec<_>, Vec<_>) = edits.iter().map(cut).partition(Result::is_ok);
     if !errors.is_empty() {
         return Err(errors.into_iter().filter_map(Result::err).collect::<Vec<_>>().join("\n"));
     }
-    let mut cuts: Vec<Cut<'_>> = cuts.into_iter().flatten().collect();
+    let mut cuts: Vec<LocatedEdit<'_>> = cuts.into_iter().flatten().collect();
     cuts.sort_by_key(|cut| (cut.range.start, Reverse(cut.range.end)));
     let mut bent = String::with_capacity(2 * text.len());
     write_mutated(text, 0..text.len(), &cuts, &mut bent)?;
@@ -46,9 +46,9 @@ fn mutate(text: &str, edits: &[(&str, &Edit)]) -> Result<String, String> {
 }
 
 /// Writes a part of the text with the cuts in it, which are in order. A piece may be within another one.
-fn write_mutated(text: &str, part: Range<usize>, mut cuts: &[Cut<'_>], bent: &mut String) -> Result<(), String> {
+fn write_mutated(text: &str, part: Range<usize>, mut cuts: &[LocatedEdit<'_>], bent: &mut String) -> Result<(), String> {
     let mut at = part.start;
-    while let Some((Cut { range, bug, edit }, others)) = cuts.split_first() {
+    while let Some((LocatedEdit { range, bug, edit }, others)) = cuts.split_first() {
         let (inner, behind) = others.split_at(others.partition_point(|other| other.range.start < range.end));
         if let Some(other) = inner.iter().find(|other| other.range.end > range.end) {
             return Err(format!("{bug}: its piece overlaps that of {}", other.bug));
@@ -77,13 +77,13 @@ fn locate(text: &str, edit: &Edit) -> Result<Range<usize>, String> {
         let (last, sign) = there[there.len() - 1];
         item.start + there[0].0..item.start + last + sign.len_utf8()
     });
-    only(ranges.filter(|range| is_apart(text, range)))
+    only(ranges.filter(|range| is_at_word_boundaries(text, range)))
 }
 
 /// The range of the item that begins so: up to the brace that closes it, which is indented as it is.
 fn locate_item(text: &str, head: &str) -> Result<Range<usize>, String> {
     let heads = text.match_indices(head).map(|(start, _)| start..start + head.len());
-    let head_range = only(heads.filter(|range| is_apart(text, range))).map_err(|error| format!("({head}) {error}"))?;
+    let head_range = only(heads.filter(|range| is_at_word_boundaries(text, range))).map_err(|error| format!("({head}) {error}"))?;
     let start = text[..head_range.start].rfind('\n').map_or(0, |at| at + 1);
     let indent = text[start..].len() - text[start..].trim_start().len();
     let end = format!("\n{}}}", &text[start..start + indent]);
@@ -100,7 +100,7 @@ fn only(mut ranges: impl Iterator<Item = Range<usize>>) -> Result<Range<usize>, 
 }
 
 /// Whether the range starts and ends at word boundaries.
-fn is_apart(text: &str, range: &Range<usize>) -> bool {
+fn is_at_word_boundaries(text: &str, range: &Range<usize>) -> bool {
     let is_word = |sign: Option<char>| sign.is_some_and(|sign| sign.is_alphanumeric() || sign == '_');
     let piece = &text[range.clone()];
     !(is_word(text[..range.start].chars().next_back()) && is_word(piece.chars().next())
@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn a_piece_stands_behind_its_switch_and_may_be_within_another() {
+    fn snippets_are_switched_and_may_nest() {
         let (whole, part, call) =
             (edit(None, " mistaken\n+1", " 0"), edit(None, " mistaken", " 7"), edit(Some("fn two"), " go();", ""));
         let bent = mutate(TEXT, &[("part", &part), ("call", &call), ("whole", &whole)]).expect("all are there once");
@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn a_piece_that_is_not_there_exactly_once_is_refused_with_the_bugs_name() {
+    fn missing_or_ambiguous_snippet_error_names_the_bug() {
         let refused = |edits: &[(&str, &Edit)]| mutate(TEXT, edits).expect_err("it does not apply");
         assert_eq!(refused(&[("a", &edit(None, " go();", ""))]), "a: `go();` is there 2 times");
         assert_eq!(refused(&[("a", &edit(None, " stop()", ""))]), "a: `stop()` is not there");

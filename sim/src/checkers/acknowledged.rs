@@ -72,7 +72,7 @@ mod tests {
     }
 
     #[test]
-    fn a_log_that_ends_before_what_it_acknowledged_is_noticed() {
+    fn detects_lost_acknowledged_entries() {
         check(node(3, true, 9), node(3, false, 7)).expect("it has it");
         check(node(3, true, 9), node(3, false, 8)).expect("it has more");
         check(node(3, true, 9), node(3, false, 6)).expect_err("entry 7 is gone");

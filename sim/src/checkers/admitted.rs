@@ -1,7 +1,7 @@
 //! If a showtime has a waiting line, only admitted users can hold seats, and only until their admission ends. This is
 //! checked with what buyers are told over HTTP.
 
-use super::outages::Move;
+use super::outages::DeadlineShift;
 use super::{Checker, Look};
 use crate::history::{Ask, Happening};
 use crate::visits::{Event, HttpAction, Said};
@@ -18,7 +18,7 @@ pub struct Admitted {
     /// What buyers were told of their admissions. A user who joins again may be admitted again.
     admissions: BTreeMap<(ShowtimeId, UserId), Vec<Admission>>,
     /// Moves of deadlines, and when each was seen.
-    moves: Vec<(Duration, Move)>,
+    moves: Vec<(Duration, DeadlineShift)>,
     /// Until when sessions went on, because something was held with them.
     extended: BTreeMap<(ShowtimeId, TicketNumber), Timestamp>,
 }
@@ -52,20 +52,20 @@ impl Checker for Admitted {
             let Happening::Called(call) = happening else { continue };
             let Ask::Shard(command) = &call.ask else { continue };
             let (showtime, ttl) = match &**command {
-                ShardCommand::CreateShowtime(ask) => {
-                    if ask.sale.method != Method::Passthrough {
-                        self.lines.insert(ask.showtime);
+                ShardCommand::CreateShowtime(request) => {
+                    if request.sale.method != Method::Passthrough {
+                        self.lines.insert(request.showtime);
                     }
-                    (ask.showtime, Some(ask.sale.hold_ttl))
+                    (request.showtime, Some(request.sale.hold_ttl))
                 }
-                ShardCommand::UpdateSale(ask) => (ask.showtime, ask.patch.hold_ttl),
+                ShardCommand::UpdateSale(request) => (request.showtime, request.patch.hold_ttl),
                 _ => continue,
             };
             let longest = self.hold_ttl.entry(showtime).or_default();
             *longest = ttl.unwrap_or_default().max(*longest);
         }
         for played in &look.played {
-            let moves = played.events().filter_map(|record| Move::of(played.group, record));
+            let moves = played.events().filter_map(|record| DeadlineShift::of(played.group, record));
             self.moves.extend(moves.map(|moved| (look.at, moved)));
             for record in played.events() {
                 if let (Some(showtime), vestibule_engine::Event::AdmissionExtended { ticket, expires_at }) =
@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn a_hold_of_one_who_was_not_let_in_is_noticed() {
+    fn detects_hold_without_admission() {
         let claim_until = |user: u128, until: u64| {
             let ticket = TicketId { showtime: SHOWTIME, number: TicketNumber(1) };
             (Some(UserId(user)), HttpAction::Claim(ticket), Said::Admitted(Timestamp(until)))

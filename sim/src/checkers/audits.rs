@@ -56,7 +56,7 @@ mod tests {
 
     #[test]
     fn detects_failed_audit() {
-        let mut stage = Stage::without_line();
+        let mut stage = Stage::without_queue();
         let wrong = StubReplica { audit: Err("one seat too many".to_owned()), ..StubReplica::default() };
         let good = Look { replicas: stage.replicas(&[1, 2]), ..stage.tick(1) };
         let mut checker = Audits::default();

@@ -22,8 +22,8 @@ pub struct Chains {
 impl Chains {
     /// An event of the log, in order.
     fn add(&mut self, group: GroupId, record: &EventRecord) -> Result<(), String> {
-        let told = self.told.entry(group).or_default();
-        let last = told.last_key_value().map_or(0, |(&last, _)| last);
+        let reported = self.told.entry(group).or_default();
+        let last = reported.last_key_value().map_or(0, |(&last, _)| last);
         if record.sequence != last + 1 {
             return Err(format!("{group}: event {} follows event {last}", record.sequence));
         }
@@ -35,7 +35,7 @@ impl Chains {
             ));
         }
         *link = record.chain;
-        told.insert(record.sequence, record.clone());
+        reported.insert(record.sequence, record.clone());
         Ok(())
     }
 
@@ -47,7 +47,7 @@ impl Chains {
             if record.sequence != next {
                 return Err(format!("{group}: a sink was sent event {} and not {next}", record.sequence));
             }
-            match self.told.get(&group).and_then(|told| told.get(&record.sequence)) {
+            match self.told.get(&group).and_then(|reported| reported.get(&record.sequence)) {
                 Some(same) if *same == record => {}
                 Some(_) => return Err(format!("{group}: a sink was sent another event {}", record.sequence)),
                 None => early.push(Sent { group, next, record }),
@@ -82,14 +82,14 @@ impl Checker for Chains {
             }
             // Events that the replica has dropped cannot be compared.
             let records = replica.events(*read + 1).or_else(|oldest| replica.events(oldest));
-            let told = self.told.entry(group).or_default();
+            let reported = self.told.entry(group).or_default();
             let mut next = None;
             for record in records.map_err(|_| format!("{group}: node {node} cannot read its events"))? {
                 if next.is_some_and(|next| next != record.sequence) {
                     return Err(format!("{group}: node {node} has a gap before event {}", record.sequence));
                 }
                 next = Some(record.sequence + 1);
-                match told.get(&record.sequence) {
+                match reported.get(&record.sequence) {
                     Some(same) if *same == record => {}
                     Some(_) => return Err(format!("{group}: node {node} has another event {}", record.sequence)),
                     // The entry that made it is not played yet; it is compared then.
@@ -106,9 +106,9 @@ impl Checker for Chains {
             return Err(format!("{group}: a sink was sent event {}, which no entry made", record.sequence));
         }
         for ((node, group), replica) in &last.replicas {
-            let told = self.told.get(group).and_then(|told| told.last_key_value()).map_or(0, |(&last, _)| last);
-            if replica.last_sequence() != told {
-                return Err(format!("{group}: node {node} ends at event {}, not {told}", replica.last_sequence()));
+            let reported = self.told.get(group).and_then(|reported| reported.last_key_value()).map_or(0, |(&last, _)| last);
+            if replica.last_sequence() != reported {
+                return Err(format!("{group}: node {node} ends at event {}, not {reported}", replica.last_sequence()));
             }
         }
         Ok(())
@@ -123,7 +123,7 @@ mod tests {
     use vestibule_engine::Event;
 
     fn played() -> (Stage, Look) {
-        let mut stage = Stage::without_line();
+        let mut stage = Stage::without_queue();
         let look = stage.open();
         (stage, look)
     }
@@ -141,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn a_sink_that_is_sent_something_else_is_noticed() {
+    fn detects_wrong_event_sent_to_sink() {
         let (stage, look) = played();
         let events: Vec<_> = look.played.iter().flat_map(|played| played.events().cloned()).collect();
         let sent = |record: &EventRecord| {
@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn another_event_on_a_replica_is_noticed() {
+    fn detects_divergent_replica_event() {
         let (stage, mut look) = played();
         look.replicas = stage.replicas(&[1]);
         let mut checker = Chains::default();

@@ -29,8 +29,8 @@ pub trait Checker {
 pub(super) fn undone(look: &Look) -> impl Iterator<Item = HoldId> {
     let commands = look.played.iter().flat_map(|played| &played.commands);
     let undoing =
-        commands.filter(|told| matches!(&told.ask, Ask::Shard(ask) if matches!(**ask, ShardCommand::AwaitOpening(_))));
-    undoing.flat_map(|told| &told.events).filter_map(|record| match record.event {
+        commands.filter(|reported| matches!(&reported.ask, Ask::Shard(request) if matches!(**request, ShardCommand::AwaitOpening(_))));
+    undoing.flat_map(|reported| &reported.events).filter_map(|record| match record.event {
         Event::HoldReleased { hold, .. } => Some(hold),
         _ => None,
     })
@@ -39,11 +39,11 @@ pub(super) fn undone(look: &Look) -> impl Iterator<Item = HoldId> {
 /// The order whose places a command takes back, and the seats if it names them.
 pub(super) fn taken_back(command: &ShardCommand) -> Option<(OrderId, Option<&[SeatId]>)> {
     match command {
-        ShardCommand::RefundOrder(ask) => Some((ask.order, ask.seats.as_deref())),
-        ShardCommand::RefundPart(ask) if !ask.keeps_places => match &ask.part {
-            OrderPart::Whole => Some((ask.order, None)),
-            OrderPart::Seats(seats) => Some((ask.order, Some(seats))),
-            OrderPart::Area { .. } => Some((ask.order, Some(&[]))),
+        ShardCommand::RefundOrder(request) => Some((request.order, request.seats.as_deref())),
+        ShardCommand::RefundPart(request) if !request.keeps_places => match &request.part {
+            OrderPart::Whole => Some((request.order, None)),
+            OrderPart::Seats(seats) => Some((request.order, Some(seats))),
+            OrderPart::Area { .. } => Some((request.order, Some(&[]))),
             OrderPart::Amount(_) => None,
         },
         _ => None,

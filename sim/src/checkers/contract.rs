@@ -67,7 +67,7 @@ mod tests {
     use vestibule_engine::{GroupId, ShowtimeId};
 
     #[test]
-    fn what_is_not_in_the_contract_is_noticed() {
+    fn detects_contract_violations() {
         let showtime = ShowtimeId::new(GroupId(1), 1);
         let check = |action, said| Contract.observe(&visited(&[(None, action, said)]));
         let refused = |status, code: &str| Said::Refused(status, code.to_owned());

@@ -36,18 +36,18 @@ struct Group {
 }
 
 impl Group {
-    fn follow(&mut self, told: &Told) {
-        let (Ask::Shard(command), Ok(outcome)) = (&told.ask, &told.reply.result) else { return };
+    fn follow(&mut self, reported: &Told) {
+        let (Ask::Shard(command), Ok(outcome)) = (&reported.ask, &reported.reply.result) else { return };
         match (&**command, outcome) {
-            (ShardCommand::LeaseSink(ask), Outcome::Leased { lease }) if ask.sink == SINK => {
+            (ShardCommand::LeaseSink(request), Outcome::Leased { lease }) if request.sink == SINK => {
                 if self.acknowledged.is_none() || lease.gap.is_some() {
                     self.missed.push(self.acknowledged.unwrap_or(0) + 1..=lease.acknowledged);
                 }
                 self.gaps.extend(lease.gap.map(|gap| gap.sequence));
                 self.acknowledged = Some(lease.acknowledged);
             }
-            (ShardCommand::AcknowledgeLeased(ask), _) if ask.sink == SINK => {
-                self.acknowledged = self.acknowledged.max(Some(ask.sequence));
+            (ShardCommand::AcknowledgeLeased(request), _) if request.sink == SINK => {
+                self.acknowledged = self.acknowledged.max(Some(request.sequence));
             }
             _ => {}
         }
@@ -106,7 +106,7 @@ impl Checker for Delivered {
         for played in &look.played {
             let group = self.groups.entry(played.group).or_default();
             group.log.extend(played.events().map(|record| (record.sequence, record.clone())));
-            played.commands.iter().for_each(|told| group.follow(told));
+            played.commands.iter().for_each(|reported| group.follow(reported));
         }
         for arrival in &look.arrivals {
             let (group, meant) = (arrival.group, (arrival.group, arrival.parcel.id()));
@@ -130,8 +130,8 @@ mod tests {
     use vestibule_engine::{LEVEL_MAX, LeaseSink, OutboxMessage, RaiseLevel};
 
     /// Judges a sink whose receivers get all that they want, in order, but for this change.
-    fn judge(change: impl Fn(&mut Vec<Arrival>)) -> Result<(), String> {
-        let mut stage = Stage::without_line();
+    fn check_deliveries(change: impl Fn(&mut Vec<Arrival>)) -> Result<(), String> {
+        let mut stage = Stage::without_queue();
         let looks = [
             stage.open(),
             stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })),
@@ -156,12 +156,12 @@ mod tests {
     }
 
     #[test]
-    fn what_is_lost_late_misnamed_or_made_up_is_noticed() {
+    fn detects_lost_reordered_misidentified_and_spurious_messages() {
         let is_noticed = |words: &str, change: fn(&mut Vec<Arrival>)| {
-            let what = judge(change).expect_err(words);
+            let what = check_deliveries(change).expect_err(words);
             assert!(what.contains(words), "{what}");
         };
-        judge(|all| all.extend(all.clone())).expect("all may come twice");
+        check_deliveries(|all| all.extend(all.clone())).expect("all may come twice");
         is_noticed("never reached", |all| _ = all.remove(0));
         is_noticed("overtaken", |all| all.swap(0, 1));
         is_noticed("not the same", |all| all.push(Arrival { id: "another".to_owned(), ..all[0].clone() }));

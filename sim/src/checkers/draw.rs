@@ -84,13 +84,13 @@ fn verifies(leaf: &Hash, index: u64, count: u64, path: &[Hash], root: &Hash) -> 
 }
 
 #[derive(Default)]
-struct Line {
+struct QueueDraw {
     /// How the sale assigns places.
     method: Method,
     commitment: Hash,
     joined: Vec<UserId>,
     /// Whether the log has to publish the entrants before the randomness is known.
-    tells_entrants: bool,
+    must_publish_entrants: bool,
     /// The entrants that the log published before the randomness was known.
     fixed: Option<Entrants>,
     /// The entrants as first published, by the log or by a gateway.
@@ -98,17 +98,17 @@ struct Line {
     bundle: Option<DrawBundle>,
 }
 
-impl Line {
+impl QueueDraw {
     /// Checks published entrants against the users who joined, and against the entrants published first.
-    fn told(&mut self, told: Entrants) -> Result<(), String> {
-        let Some(joined) = usize::try_from(told.count).ok().and_then(|count| self.joined.get(..count)) else {
-            return Err(format!("{} take part, but {} had joined", told.count, self.joined.len()));
+    fn check_entrants(&mut self, reported: Entrants) -> Result<(), String> {
+        let Some(joined) = usize::try_from(reported.count).ok().and_then(|count| self.joined.get(..count)) else {
+            return Err(format!("{} take part, but {} had joined", reported.count, self.joined.len()));
         };
-        if *self.entrants.get_or_insert(told) != told {
-            return Err(format!("entrants were published as {:?}, then as {told:?}", self.entrants));
+        if *self.entrants.get_or_insert(reported) != reported {
+            return Err(format!("entrants were published as {:?}, then as {reported:?}", self.entrants));
         }
         let leaves: Vec<Hash> = joined.iter().zip(1..).map(|(&user, number)| leaf(number, user)).collect();
-        if tree_hash(&leaves) != told.merkle_root {
+        if tree_hash(&leaves) != reported.merkle_root {
             return Err("the root is not that of the entrants".to_owned());
         }
         Ok(())
@@ -118,32 +118,32 @@ impl Line {
 /// See the module's documentation.
 #[derive(Default)]
 pub struct Draw {
-    lines: BTreeMap<ShowtimeId, Line>,
+    lines: BTreeMap<ShowtimeId, QueueDraw>,
     levels: BTreeMap<GroupId, Level>,
 }
 
 impl Draw {
     fn entry(&mut self, played: &Played) -> Result<(), String> {
         played.due.iter().try_for_each(|record| self.event(record))?;
-        for told in &played.commands {
-            if let Ask::Shard(command) = &told.ask
-                && !told.reply.replayed
-                && told.reply.result.is_ok()
+        for reported in &played.commands {
+            if let Ask::Shard(command) = &reported.ask
+                && !reported.reply.replayed
+                && reported.reply.result.is_ok()
             {
-                if let ShardCommand::RaiseLevel(ask) = &**command {
+                if let ShardCommand::RaiseLevel(request) = &**command {
                     let level = self.levels.entry(played.group).or_default();
-                    *level = ask.to.max(*level);
+                    *level = request.to.max(*level);
                 }
                 let (showtime, method) = match &**command {
-                    ShardCommand::CreateShowtime(ask) => (ask.showtime, Some(ask.sale.method)),
-                    ShardCommand::UpdateSale(ask) => (ask.showtime, ask.patch.method),
+                    ShardCommand::CreateShowtime(request) => (request.showtime, Some(request.sale.method)),
+                    ShardCommand::UpdateSale(request) => (request.showtime, request.patch.method),
                     _ => (ShowtimeId::default(), None),
                 };
                 if let Some(method) = method {
                     self.lines.entry(showtime).or_default().method = method;
                 }
             }
-            told.events.iter().try_for_each(|record| self.event(record))?;
+            reported.events.iter().try_for_each(|record| self.event(record))?;
         }
         Ok(())
     }
@@ -154,7 +154,7 @@ impl Draw {
         match &record.event {
             Event::ShowtimeCreated { commitment, .. } => {
                 line.commitment = *commitment;
-                line.tells_entrants = self.levels.get(&showtime.group()).is_some_and(|level| *level >= 2);
+                line.must_publish_entrants = self.levels.get(&showtime.group()).is_some_and(|level| *level >= 2);
             }
             Event::QueueJoined { user, .. } => line.joined.push(*user),
             Event::EntrantsFixed(entrants) => {
@@ -164,7 +164,7 @@ impl Draw {
                         "{showtime} fixed its entrants as {entrants:?} when {joined} had joined, or fixed them twice"
                     ));
                 }
-                line.told(*entrants).map_err(|what| format!("the draw of {showtime}: {what}"))?;
+                line.check_entrants(*entrants).map_err(|what| format!("the draw of {showtime}: {what}"))?;
             }
             Event::DrawPublished(bundle) => {
                 check_bundle(line, bundle).map_err(|what| format!("the draw of {showtime}: {what}"))?;
@@ -181,13 +181,13 @@ impl Draw {
     }
 }
 
-fn known(lines: &mut BTreeMap<ShowtimeId, Line>, showtime: ShowtimeId) -> Result<&mut Line, String> {
+fn known(lines: &mut BTreeMap<ShowtimeId, QueueDraw>, showtime: ShowtimeId) -> Result<&mut QueueDraw, String> {
     lines.get_mut(&showtime).ok_or_else(|| format!("{showtime} is unknown"))
 }
 
 /// Checks what a gateway showed of a draw. No gateway may show a draw before the log has it.
 fn check_visit(
-    lines: &mut BTreeMap<ShowtimeId, Line>,
+    lines: &mut BTreeMap<ShowtimeId, QueueDraw>,
     action: &HttpAction,
     user: Option<UserId>,
     said: &Said,
@@ -198,7 +198,7 @@ fn check_visit(
             if *commitment != line.commitment || shown.is_some() && shown.as_deref() != line.bundle.as_ref() {
                 return Err(format!("the draw of {showtime} is shown as {shown:?}, and is {:?}", line.bundle));
             }
-            entrants.map_or(Ok(()), |entrants| line.told(entrants))
+            entrants.map_or(Ok(()), |entrants| line.check_entrants(entrants))
         }
         (HttpAction::SeeReceipt(ticket), Said::Receipt(proof, place)) => {
             let line = known(lines, ticket.showtime)?;
@@ -214,7 +214,7 @@ fn check_visit(
     }
 }
 
-fn check_bundle(line: &mut Line, bundle: &DrawBundle) -> Result<(), String> {
+fn check_bundle(line: &mut QueueDraw, bundle: &DrawBundle) -> Result<(), String> {
     if bundle.commitment != line.commitment || sha256(&[&bundle.secret]) != line.commitment {
         return Err("the secret is not the one that was committed to".to_owned());
     }
@@ -223,10 +223,10 @@ fn check_bundle(line: &mut Line, bundle: &DrawBundle) -> Result<(), String> {
     if bundle.beacon.is_none() && count != joined {
         return Err(format!("{count} take part, but {joined} had joined"));
     }
-    if bundle.beacon.is_some() && line.tells_entrants && line.fixed.is_none() {
+    if bundle.beacon.is_some() && line.must_publish_entrants && line.fixed.is_none() {
         return Err("its randomness was known before its entrants".to_owned());
     }
-    line.told(Entrants { count, merkle_root: bundle.merkle_root })?;
+    line.check_entrants(Entrants { count, merkle_root: bundle.merkle_root })?;
     if sha256(&[&bundle.secret, &bundle.merkle_root, bundle.beacon.as_deref().unwrap_or_default()]) != bundle.seed {
         return Err("the seed does not follow from secret, root and beacon".to_owned());
     }
@@ -241,7 +241,7 @@ fn check_bundle(line: &mut Line, bundle: &DrawBundle) -> Result<(), String> {
     Ok(())
 }
 
-fn check_proof(line: &Line, number: u64, proof: &Inclusion) -> Result<(), String> {
+fn check_proof(line: &QueueDraw, number: u64, proof: &Inclusion) -> Result<(), String> {
     // At level 1, a proof can be shown before the entrants are published.
     let Some(Entrants { count, merkle_root }) = line.entrants else { return Ok(()) };
     if number > count {
@@ -255,13 +255,13 @@ fn check_proof(line: &Line, number: u64, proof: &Inclusion) -> Result<(), String
     if is_right { Ok(()) } else { Err(format!("the receipt of ticket {number} does not verify")) }
 }
 
-fn check_place(line: &Line, number: u64, place: u64) -> Result<(), String> {
+fn check_place(line: &QueueDraw, number: u64, place: u64) -> Result<(), String> {
     let bundle = line.bundle.as_ref().ok_or_else(|| format!("ticket {number} has a place, and nothing was drawn"))?;
     let drawn = shuffled_index(number - 1, bundle.entrants, &bundle.seed) + 1;
     if place == drawn { Ok(()) } else { Err(format!("ticket {number} has place {place}, but drew {drawn}")) }
 }
 
-fn check_receipt(line: &Line, number: u64, receipt: &Receipt) -> Result<(), String> {
+fn check_receipt(line: &QueueDraw, number: u64, receipt: &Receipt) -> Result<(), String> {
     let Receipt { number: of, subject_hash, leaf, proof, merkle_root, place } = receipt.clone();
     check_proof(line, number, &Inclusion { number: of, subject_hash, leaf, proof, merkle_root })?;
     check_place(line, number, place)
@@ -331,7 +331,7 @@ mod tests {
     fn check(change: impl FnOnce(&mut DrawBundle)) -> Result<(), String> {
         let (_, mut look) = drawn();
         let commands = look.played.iter_mut().flat_map(|played| &mut played.commands);
-        let mut events = commands.flat_map(|told| &mut told.events);
+        let mut events = commands.flat_map(|reported| &mut reported.events);
         let found = events.find_map(|record| match &mut record.event {
             Event::DrawPublished(bundle) => Some(bundle),
             _ => None,
@@ -372,7 +372,7 @@ mod tests {
         let check = |change: fn(&mut Entrants)| {
             let mut look = awaited();
             for record in
-                look.played.iter_mut().flat_map(|played| &mut played.commands).flat_map(|told| &mut told.events)
+                look.played.iter_mut().flat_map(|played| &mut played.commands).flat_map(|reported| &mut reported.events)
             {
                 if let Event::EntrantsFixed(entrants) = &mut record.event {
                     change(entrants);
@@ -385,14 +385,14 @@ mod tests {
         check(|entrants| entrants.merkle_root[0] ^= 1).expect_err("another root");
 
         let mut look = awaited();
-        for told in look.played.iter_mut().flat_map(|played| &mut played.commands) {
-            told.events.retain(|record| !matches!(record.event, Event::EntrantsFixed(_)));
+        for reported in look.played.iter_mut().flat_map(|played| &mut played.commands) {
+            reported.events.retain(|record| !matches!(record.event, Event::EntrantsFixed(_)));
         }
         Draw::default().observe(&look).expect_err("they were not public before the randomness");
     }
 
     #[test]
-    fn a_line_that_opens_without_its_draw_is_noticed() {
+    fn detects_queue_opened_without_draw() {
         let opened = |method: Method, patched: Option<Method>| {
             let mut stage = Stage::new(Sale { method, prequeue_at: Some(Timestamp(1)), ..Sale::default() });
             let showtime = stage.showtime();
@@ -404,8 +404,8 @@ mod tests {
             looks.push(stage.run(ShardCommand::OpenQueue(OpenQueue { showtime })));
             let mut look = joined(looks);
             Draw::default().observe(&look).expect("as it was");
-            for told in look.played.iter_mut().flat_map(|played| &mut played.commands) {
-                told.events.retain(|record| !matches!(record.event, Event::DrawPublished(_)));
+            for reported in look.played.iter_mut().flat_map(|played| &mut played.commands) {
+                reported.events.retain(|record| !matches!(record.event, Event::DrawPublished(_)));
             }
             Draw::default().observe(&look)
         };
@@ -441,7 +441,7 @@ mod tests {
         checker.finish(&last).expect_err("the draw is not published there");
     }
     #[test]
-    fn what_a_gateway_shows_wrong_is_noticed() {
+    fn detects_wrong_draw_from_gateway() {
         let (stage, look) = drawn();
         let (showtime, replica) = (stage.showtime(), stage.replicas(&[1]).remove(&(1, stage.group())).expect("node 1"));
         let query = ShardQuery::Receipt { showtime, number: TicketNumber(5) };

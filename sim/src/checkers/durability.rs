@@ -49,7 +49,7 @@ pub struct Durability {
     /// Orders with refunded seats, by the log.
     refunded: BTreeSet<OrderId>,
     /// Showtimes cancelled according to the log. The engine refunds their orders.
-    called_off: BTreeSet<ShowtimeId>,
+    cancelled_showtimes: BTreeSet<ShowtimeId>,
 }
 
 impl Durability {
@@ -68,27 +68,27 @@ impl Durability {
                 }
                 if let Ask::Shard(command) = &call.ask {
                     match &**command {
-                        ShardCommand::RecordPayment(ask) => drop(self.payments.insert((ask.order, ask.payment))),
-                        ShardCommand::RecordTransfer(ask) => drop(self.payments.insert((ask.order, ask.payment))),
-                        ShardCommand::RecordOwnRefund(ask) => drop(self.payments.insert((ask.order, ask.refund))),
-                        ShardCommand::RecordRefund(ask) => drop(self.payments.insert((ask.order, ask.refund))),
+                        ShardCommand::RecordPayment(request) => drop(self.payments.insert((request.order, request.payment))),
+                        ShardCommand::RecordTransfer(request) => drop(self.payments.insert((request.order, request.payment))),
+                        ShardCommand::RecordOwnRefund(request) => drop(self.payments.insert((request.order, request.refund))),
+                        ShardCommand::RecordRefund(request) => drop(self.payments.insert((request.order, request.refund))),
                         _ => {}
                     }
                 }
             }
             Outcome::Waitlisted { entry, .. } => {
                 if let Ask::Shard(command) = &call.ask
-                    && let ShardCommand::JoinWaitlist(ask) = &**command
+                    && let ShardCommand::JoinWaitlist(request) = &**command
                 {
-                    self.waiting.insert(*entry, ask.user);
+                    self.waiting.insert(*entry, request.user);
                 }
             }
             Outcome::SaleUpdated { sale } => {
                 if let Ask::Shard(command) = &call.ask
-                    && let ShardCommand::UpdateSale(ask) = &**command
+                    && let ShardCommand::UpdateSale(request) = &**command
                     && is_alone
                 {
-                    self.sales.insert(ask.showtime, (**sale).clone());
+                    self.sales.insert(request.showtime, (**sale).clone());
                 }
             }
             Outcome::OrganisationCreated { organisation } => {
@@ -109,10 +109,10 @@ impl Durability {
             }
             Outcome::Done => {
                 if let Ask::Shard(command) = &call.ask
-                    && let ShardCommand::BlockSeats(ask) = &**command
-                    && ask.channel.is_none()
+                    && let ShardCommand::BlockSeats(request) = &**command
+                    && request.channel.is_none()
                 {
-                    self.blocked.extend(ask.seats.iter().map(|seat| (ask.showtime, *seat)));
+                    self.blocked.extend(request.seats.iter().map(|seat| (request.showtime, *seat)));
                 }
             }
             _ => {}
@@ -120,11 +120,11 @@ impl Durability {
     }
 
     /// A call has begun. From now on it may undo what earlier calls did.
-    fn note_call(&mut self, call: &Call) {
+    fn record_call(&mut self, call: &Call) {
         let Ask::Shard(command) = &call.ask else { return };
         let (showtime, seats) = match &**command {
-            ShardCommand::UnblockSeats(ask) => (ask.showtime, ask.seats.clone()),
-            ShardCommand::UpdateSale(ask) => (ask.showtime, Vec::new()),
+            ShardCommand::UnblockSeats(request) => (request.showtime, request.seats.clone()),
+            ShardCommand::UpdateSale(request) => (request.showtime, Vec::new()),
             _ => return,
         };
         let is_like = |other: &&mut Undoing| other.showtime == showtime && other.seats.is_empty() == seats.is_empty();
@@ -163,7 +163,7 @@ impl Durability {
         if order.user != user {
             return Err(format!("{id} was {user}'s and is {}'s", order.user));
         }
-        let is_refunded = self.refunded.contains(&id) || self.called_off.contains(&order.showtime);
+        let is_refunded = self.refunded.contains(&id) || self.cancelled_showtimes.contains(&order.showtime);
         if self.completed.contains(&id) && order.state != OrderState::Completed && !is_refunded {
             return Err(format!("{id} was completed and is {} without a refund", order.state));
         }
@@ -183,7 +183,7 @@ impl Checker for Durability {
     fn observe(&mut self, look: &Look) -> Result<(), String> {
         for happening in &look.happenings {
             match happening {
-                Happening::Called(call) => self.note_call(call),
+                Happening::Called(call) => self.record_call(call),
                 Happening::Answered { call, answer: Answer::Reply(reply, _), .. } => {
                     let is_alone = self.end_call(call);
                     self.acknowledge(call, reply, is_alone);
@@ -192,34 +192,34 @@ impl Checker for Durability {
                 Happening::Answered { .. } => {}
             }
         }
-        for told in look.played.iter().flat_map(|played| &played.commands) {
-            let command = match &told.ask {
+        for reported in look.played.iter().flat_map(|played| &played.commands) {
+            let command = match &reported.ask {
                 Ask::Shard(command) => command,
                 Ask::Directory(command) => {
-                    if let DirectoryCommand::DeleteEvent(ask) = &**command
-                        && told.reply.result.is_ok()
+                    if let DirectoryCommand::DeleteEvent(request) = &**command
+                        && reported.reply.result.is_ok()
                     {
-                        self.deleted.insert(ask.event);
+                        self.deleted.insert(request.event);
                     }
                     continue;
                 }
                 Ask::Read(..) | Ask::LookUp(..) => continue,
             };
             match &**command {
-                command if told.reply.result.is_ok() && taken_back(command).is_some() => {
+                command if reported.reply.result.is_ok() && taken_back(command).is_some() => {
                     self.refunded.extend(taken_back(command).map(|(order, _)| order));
                 }
-                ShardCommand::CancelShowtime(ask) if told.reply.result.is_ok() => {
-                    self.called_off.insert(ask.showtime);
+                ShardCommand::CancelShowtime(request) if reported.reply.result.is_ok() => {
+                    self.cancelled_showtimes.insert(request.showtime);
                 }
                 // A late retry, applied again because its request id was evicted. It overwrites intervening changes.
-                ShardCommand::UnblockSeats(ask) if told.is_anew => {
-                    self.blocked.retain(|(showtime, seat)| *showtime != ask.showtime || !ask.seats.contains(seat));
+                ShardCommand::UnblockSeats(request) if reported.is_anew => {
+                    self.blocked.retain(|(showtime, seat)| *showtime != request.showtime || !request.seats.contains(seat));
                 }
-                ShardCommand::UpdateSale(ask) if told.is_anew => drop(self.sales.remove(&ask.showtime)),
+                ShardCommand::UpdateSale(request) if reported.is_anew => drop(self.sales.remove(&request.showtime)),
                 _ => {}
             }
-            if let Ok(Outcome::Ordered { order }) = &told.reply.result
+            if let Ok(Outcome::Ordered { order }) = &reported.reply.result
                 && order.state == OrderState::Completed
             {
                 self.ended.insert(order.hold);
@@ -317,7 +317,7 @@ mod tests {
 
     #[test]
     fn a_lost_hold_is_noticed() {
-        let mut stage = Stage::without_line();
+        let mut stage = Stage::without_queue();
         let mut checker = Durability::default();
         checker.observe(&joined([stage.open(), stage.hold(ANN, &[SeatId(4)])])).expect("as it was");
         checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("it lives");
@@ -329,7 +329,7 @@ mod tests {
 
     #[test]
     fn a_lost_order_or_payment_is_noticed() {
-        let mut stage = Stage::without_line();
+        let mut stage = Stage::without_queue();
         let mut checker = Durability::default();
         let looks = [stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1)];
         checker.observe(&joined(looks)).expect("as it was");
@@ -356,12 +356,12 @@ mod tests {
     }
 
     #[test]
-    fn a_forgotten_entry_of_the_waitlist_is_noticed() {
+    fn detects_lost_waitlist_entry() {
         let mut stage = Stage::new(Sale { method: Method::Passthrough, waitlist: true, ..Sale::default() });
         let mut checker = Durability::default();
         let showtime = stage.showtime();
-        let ask = JoinWaitlist { showtime, user: ANN, quantity: 1, category: None, together: false };
-        let join = ShardCommand::JoinWaitlist(ask);
+        let request = JoinWaitlist { showtime, user: ANN, quantity: 1, category: None, together: false };
+        let join = ShardCommand::JoinWaitlist(request);
         let mut looks = vec![stage.open(), stage.fill_areas()];
         looks.extend((0..60).map(|seat| stage.hold(UserId(u128::from(seat) + 100), &[SeatId(seat)])));
         looks.push(stage.run(join));
@@ -377,16 +377,16 @@ mod tests {
     }
 
     #[test]
-    fn what_the_organiser_did_is_not_forgotten() {
-        let mut stage = Stage::without_line();
+    fn detects_lost_organiser_changes() {
+        let mut stage = Stage::without_queue();
         let mut checker = Durability::default();
         let (showtime, seats, reason) = (stage.showtime(), vec![SeatId(4)], "camera".to_owned());
         let before = stage.open();
         checker.observe(&before).expect("as it was");
-        let ask = |stage: &Stage, query: &ShardQuery| {
+        let request = |stage: &Stage, query: &ShardQuery| {
             stage.replicas(&[1])[&(1, stage.group())].ask(query).expect("it answers")
         };
-        let free = ask(&stage, &ShardQuery::Seats(showtime));
+        let free = request(&stage, &ShardQuery::Seats(showtime));
         let block = BlockSeats { showtime, seats: seats.clone(), reason, channel: None };
         checker.observe(&stage.run(ShardCommand::BlockSeats(block))).expect("as it was");
         checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("it is blocked");
@@ -397,20 +397,20 @@ mod tests {
         ends_with(&stage, &mut checker, free).expect("it may have been unblocked");
 
         let patch = SalePatch { rate_per_minute: Some(77), ..SalePatch::default() };
-        let before = ask(&stage, &ShardQuery::Showtime(showtime));
+        let before = request(&stage, &ShardQuery::Showtime(showtime));
         checker.observe(&stage.run(ShardCommand::UpdateSale(UpdateSale { showtime, patch }))).expect("as it was");
         checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("it was changed");
         ends_with(&stage, &mut checker, before).expect_err("the change is forgotten");
     }
 
     #[test]
-    fn what_the_directory_forgets_is_noticed() {
+    fn detects_lost_directory_record() {
         let mut checker = Durability::default();
         let id = OrganisationId(1);
         checker.directory.push((id.to_string(), DirectoryQuery::Organisation(id)));
         let mut end = |knows| {
             let puppet: Rc<dyn super::super::replica::Replica> =
-                Rc::new(StubReplica { knows, ..StubReplica::default() });
+                Rc::new(StubReplica { has_record: knows, ..StubReplica::default() });
             checker.finish(&Look { replicas: [((1, GroupId::DIRECTORY), puppet)].into(), ..Look::default() })
         };
         end(true).expect("it is known");

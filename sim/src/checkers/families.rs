@@ -3,7 +3,7 @@
 //!
 //! In the simulator, such a sale has no orders and its limit never changes.
 
-use super::sessions::of_people;
+use super::sessions::identity_command;
 use super::{Checker, Look};
 use crate::history::Ask;
 use crate::moment::Moment;
@@ -22,7 +22,7 @@ pub struct Families {
 #[derive(Default)]
 struct Sale {
     /// The account of each merged guest.
-    heirs: BTreeMap<UserId, UserId>,
+    merged_into: BTreeMap<UserId, UserId>,
     /// Who has come in with each code.
     codes: BTreeMap<u128, UserId>,
     /// The owner of each ticket.
@@ -36,7 +36,7 @@ struct Sale {
 
 impl Sale {
     fn are_same_person(&self, one: UserId, other: UserId) -> bool {
-        self.heirs.get(&one).unwrap_or(&one) == self.heirs.get(&other).unwrap_or(&other)
+        self.merged_into.get(&one).unwrap_or(&one) == self.merged_into.get(&other).unwrap_or(&other)
     }
 
     fn places(&self, user: UserId) -> Vec<u64> {
@@ -88,25 +88,25 @@ impl Families {
         sale.event(&record.event, self.limits[&id]).map_err(|what| format!("{id}: {what}"))
     }
 
-    fn command(&mut self, told: &Told) -> Result<(), String> {
-        if let Ask::Shard(command) = &told.ask
-            && let ShardCommand::CreateShowtime(ask) = &**command
+    fn command(&mut self, reported: &Told) -> Result<(), String> {
+        if let Ask::Shard(command) = &reported.ask
+            && let ShardCommand::CreateShowtime(request) = &**command
         {
-            self.limits.insert(ask.showtime, ask.sale.seats_per_buyer_max);
+            self.limits.insert(request.showtime, request.sale.seats_per_buyer_max);
         }
-        if let (Ask::Shard(command), Err(Refusal::BuyerLimit { taken, .. })) = (&told.ask, &told.reply.result)
-            && let ShardCommand::HoldSeats(ask) = &**command
-            && let Some(sale) = self.sales.get(&ask.showtime)
-            && sale.holds.values().filter(|held| held.0 == ask.user).map(|held| held.1).sum::<usize>() < *taken as usize
+        if let (Ask::Shard(command), Err(Refusal::BuyerLimit { taken, .. })) = (&reported.ask, &reported.reply.result)
+            && let ShardCommand::HoldSeats(request) = &**command
+            && let Some(sale) = self.sales.get(&request.showtime)
+            && sale.holds.values().filter(|held| held.0 == request.user).map(|held| held.1).sum::<usize>() < *taken as usize
         {
             self.moments.push(Moment::SharedLimit);
         }
-        self.moments.extend(match told.reply.result {
+        self.moments.extend(match reported.reply.result {
             Err(Refusal::Denied(Denial::Used)) => Some(Moment::CodeUsed),
             Err(Refusal::Denied(Denial::HasPlace)) => Some(Moment::SecondPlace),
             _ => None,
         });
-        let done = of_people(&told.ask).filter(|_| told.reply.result.is_ok() && !told.reply.replayed);
+        let done = identity_command(&reported.ask).filter(|_| reported.reply.result.is_ok() && !reported.reply.replayed);
         match done {
             Some(PeopleCommand::SetGate(id, _)) => _ = self.sales.entry(*id).or_default(),
             Some(PeopleCommand::Qualify { showtime, user, credentials, .. }) => {
@@ -118,10 +118,10 @@ impl Families {
             }
             _ => {}
         }
-        told.events.iter().try_for_each(|record| self.event(record))?;
+        reported.events.iter().try_for_each(|record| self.event(record))?;
         let Some(PeopleCommand::Adopt { former, heir, showtimes }) = done else { return Ok(()) };
         for (id, sale) in self.sales.iter_mut().filter(|(id, _)| showtimes.contains(id)) {
-            sale.heirs.entry(*former).or_insert(*heir);
+            sale.merged_into.entry(*former).or_insert(*heir);
             let places = sale.places(*heir);
             if places.iter().skip(1).any(|place| *place > sale.cursor) {
                 return Err(format!("{id}: {heir} has signed in, and keeps the places {places:?}"));
@@ -139,7 +139,7 @@ impl Checker for Families {
     fn observe(&mut self, look: &Look) -> Result<(), String> {
         look.played.iter().try_for_each(|played| {
             played.due.iter().try_for_each(|record| self.event(record))?;
-            played.commands.iter().try_for_each(|told| self.command(told))
+            played.commands.iter().try_for_each(|reported| self.command(reported))
         })
     }
 
@@ -167,7 +167,7 @@ mod tests {
             looks.push(people(&mut stage, PeopleCommand::Qualify { showtime, user, credentials, joins: false }));
         }
         let adopt = PeopleCommand::Adopt { former: UserId(1), heir: UserId(2), showtimes: vec![showtime] };
-        looks.extend(is_adopted.then(|| people(&mut Stage::without_line(), adopt)));
+        looks.extend(is_adopted.then(|| people(&mut Stage::without_queue(), adopt)));
         looks.extend([act(&mut stage, 1), act(&mut stage, 2)]);
         Families::default().observe(&joined(looks))
     }

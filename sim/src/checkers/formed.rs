@@ -17,18 +17,18 @@ pub struct Formed {
 }
 
 fn granted(look: &Look) -> impl Iterator<Item = (GroupId, &Told)> {
-    let commands = look.played.iter().flat_map(|played| played.commands.iter().map(|told| (played.group, told)));
-    commands.filter(|(_, told)| told.reply.result.is_ok())
+    let commands = look.played.iter().flat_map(|played| played.commands.iter().map(|reported| (played.group, reported)));
+    commands.filter(|(_, reported)| reported.reply.result.is_ok())
 }
 
-fn of_directory(told: &Told) -> Option<&DirectoryCommand> {
-    if let Ask::Directory(command) = &told.ask { Some(command) } else { None }
+fn of_directory(reported: &Told) -> Option<&DirectoryCommand> {
+    if let Ask::Directory(command) = &reported.ask { Some(command) } else { None }
 }
 
 /// The numbers of groups that were planned in this step.
 pub(crate) fn planned(look: &Look) -> impl Iterator<Item = u32> {
-    granted(look).filter_map(|(_, told)| match of_directory(told)? {
-        DirectoryCommand::PlanGroups(ask) => Some(ask.count),
+    granted(look).filter_map(|(_, reported)| match of_directory(reported)? {
+        DirectoryCommand::PlanGroups(request) => Some(request.count),
         _ => None,
     })
 }
@@ -46,13 +46,13 @@ impl Checker for Formed {
 
     fn observe(&mut self, look: &Look) -> Result<(), String> {
         let is_raise =
-            |told: &Told| matches!(&told.ask, Ask::Shard(ask) if matches!(**ask, ShardCommand::RaiseLevel(_)));
-        self.formed.extend(granted(look).filter(|(_, told)| is_raise(told)).map(|(group, _)| group));
-        for (_, told) in granted(look) {
-            match (of_directory(told), &told.reply.result) {
-                (Some(DirectoryCommand::SetGroups(ask)), _) if self.founded == 0 => self.founded = ask.count,
-                (Some(DirectoryCommand::SetGroups(ask)), _) => {
-                    if let Some(group) = (1..=ask.count).map(GroupId).find(|group| !self.is_formed(*group)) {
+            |reported: &Told| matches!(&reported.ask, Ask::Shard(request) if matches!(**request, ShardCommand::RaiseLevel(_)));
+        self.formed.extend(granted(look).filter(|(_, reported)| is_raise(reported)).map(|(group, _)| group));
+        for (_, reported) in granted(look) {
+            match (of_directory(reported), &reported.reply.result) {
+                (Some(DirectoryCommand::SetGroups(request)), _) if self.founded == 0 => self.founded = request.count,
+                (Some(DirectoryCommand::SetGroups(request)), _) => {
+                    if let Some(group) = (1..=request.count).map(GroupId).find(|group| !self.is_formed(*group)) {
                         return Err(format!("{group} gets shows from now on, and is not formed"));
                     }
                 }
@@ -81,8 +81,8 @@ mod tests {
     }
 
     #[test]
-    fn a_group_that_is_counted_in_before_it_is_formed_is_noticed() {
-        let (mut stage, mut checker) = (Stage::without_line(), Formed::default());
+    fn detects_group_activated_before_it_is_formed() {
+        let (mut stage, mut checker) = (Stage::without_queue(), Formed::default());
         checker.observe(&counted(&mut stage, 2)).expect("the first groups are formed afterwards");
         checker.observe(&counted(&mut stage, 3)).expect_err("the third has agreed on nothing");
         let mut raised = stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));

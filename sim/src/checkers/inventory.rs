@@ -2,7 +2,7 @@
 //! A sold seat becomes free only through a refund, no user gives up another user's seats, and nothing outlives its
 //! deadline. No outage ends what its buyer could not use.
 
-use super::outages::{Move, check_end};
+use super::outages::{DeadlineShift, check_end};
 use super::{Checker, Look, taken_back};
 use crate::history::Ask;
 use crate::player::{Played, Told};
@@ -48,7 +48,7 @@ struct Venue {
     seats: Vec<Seat>,
     areas: Vec<Area>,
     /// If cancelled, the group itself ends orders and releases seats.
-    is_called_off: bool,
+    is_cancelled: bool,
 }
 
 struct Hold {
@@ -86,20 +86,20 @@ pub struct Inventory {
 }
 
 /// The user who sent a command, if the command names one.
-fn asker(told: Option<&Told>) -> Option<UserId> {
-    let Ask::Shard(command) = &told?.ask else { return None };
+fn requesting_user(reported: Option<&Told>) -> Option<UserId> {
+    let Ask::Shard(command) = &reported?.ask else { return None };
     match &**command {
-        ShardCommand::HoldSeats(ask) => Some(ask.user),
-        ShardCommand::ExtendHold(ask) => Some(ask.user),
-        ShardCommand::ChangeHold(ask) => Some(ask.user),
-        ShardCommand::ReleaseHold(ask) => Some(ask.user),
-        ShardCommand::PlaceOrder(ask) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: ask, .. }) => {
-            Some(ask.user)
+        ShardCommand::HoldSeats(request) => Some(request.user),
+        ShardCommand::ExtendHold(request) => Some(request.user),
+        ShardCommand::ChangeHold(request) => Some(request.user),
+        ShardCommand::ReleaseHold(request) => Some(request.user),
+        ShardCommand::PlaceOrder(request) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }) => {
+            Some(request.user)
         }
-        ShardCommand::CancelOrder(ask) => Some(ask.user),
-        ShardCommand::AwaitTransfer(ask) => Some(ask.user),
-        ShardCommand::LeaveQueue(ask) => Some(ask.user),
-        ShardCommand::LeaveWaitlist(ask) => Some(ask.user),
+        ShardCommand::CancelOrder(request) => Some(request.user),
+        ShardCommand::AwaitTransfer(request) => Some(request.user),
+        ShardCommand::LeaveQueue(request) => Some(request.user),
+        ShardCommand::LeaveWaitlist(request) => Some(request.user),
         _ => None,
     }
 }
@@ -118,8 +118,8 @@ fn exchanged(places: &Places, added: &Places, removed: &Places) -> Places {
 }
 
 /// The shard command that caused an event, if one did.
-fn command_of(told: Option<&Told>) -> Option<&ShardCommand> {
-    match &told?.ask {
+fn command_of(reported: Option<&Told>) -> Option<&ShardCommand> {
+    match &reported?.ask {
         Ask::Shard(command) => Some(command),
         _ => None,
     }
@@ -129,9 +129,9 @@ impl Inventory {
     fn entry(&mut self, played: &Played) -> Result<(), String> {
         let group = played.group;
         played.due.iter().try_for_each(|record| self.event(group, record, None))?;
-        for told in &played.commands {
-            self.begin(group, told);
-            told.events.iter().try_for_each(|record| self.event(group, record, Some(told)))?;
+        for reported in &played.commands {
+            self.begin(group, reported);
+            reported.events.iter().try_for_each(|record| self.event(group, record, Some(reported)))?;
         }
         let now = self.now.entry(played.group).or_default();
         *now = played.at.unwrap_or_default().max(*now);
@@ -145,19 +145,19 @@ impl Inventory {
     }
 
     /// Notes what a command changes before its events.
-    pub(super) fn begin(&mut self, group: GroupId, told: &Told) {
-        let Ask::Shard(command) = &told.ask else { return };
+    pub(super) fn begin(&mut self, group: GroupId, reported: &Told) {
+        let Ask::Shard(command) = &reported.ask else { return };
         match &**command {
-            ShardCommand::CreateShowtime(ask)
-                if told.events.iter().any(|record| matches!(record.event, Event::ShowtimeCreated { .. })) =>
+            ShardCommand::CreateShowtime(request)
+                if reported.events.iter().any(|record| matches!(record.event, Event::ShowtimeCreated { .. })) =>
             {
-                let seats = vec![Seat::Free; ask.seat_map.seat_count()];
-                let areas = ask.seat_map.areas.iter().map(|area| Area { capacity: area.capacity, ..Area::default() });
-                self.venues.insert(ask.showtime, Venue { seats, areas: areas.collect(), is_called_off: false });
+                let seats = vec![Seat::Free; request.seat_map.seat_count()];
+                let areas = request.seat_map.areas.iter().map(|area| Area { capacity: area.capacity, ..Area::default() });
+                self.venues.insert(request.showtime, Venue { seats, areas: areas.collect(), is_cancelled: false });
             }
-            ShardCommand::RaiseLevel(ask) if told.reply.result.is_ok() => {
+            ShardCommand::RaiseLevel(request) if reported.reply.result.is_ok() => {
                 let level = self.levels.entry(group).or_default();
-                *level = ask.to.max(*level);
+                *level = request.to.max(*level);
             }
             _ => {}
         }
@@ -222,20 +222,20 @@ impl Inventory {
     }
 
     /// Takes the next event of a group.
-    pub(super) fn event(&mut self, group: GroupId, record: &EventRecord, told: Option<&Told>) -> Result<(), String> {
-        if let Some(moved) = Move::of(group, record) {
+    pub(super) fn event(&mut self, group: GroupId, record: &EventRecord, reported: Option<&Told>) -> Result<(), String> {
+        if let Some(moved) = DeadlineShift::of(group, record) {
             for hold in self.holds.values_mut().filter(|hold| moved.concerns(hold.showtime)) {
                 hold.expires_at = moved.deadline(hold.expires_at);
             }
         }
         let showtime = record.showtime.unwrap_or_default();
         let said = |what: String| format!("event {} ({}): {what}", record.sequence, record.event.kind());
-        self.book(record, showtime, told).map_err(said)
+        self.book(record, showtime, reported).map_err(said)
     }
 
-    fn book(&mut self, record: &EventRecord, showtime: ShowtimeId, told: Option<&Told>) -> Result<(), String> {
-        let is_called_off = self.venues.get(&showtime).is_some_and(|venue| venue.is_called_off);
-        let owned = |user: UserId| match asker(told).filter(|_| !is_called_off) {
+    fn book(&mut self, record: &EventRecord, showtime: ShowtimeId, reported: Option<&Told>) -> Result<(), String> {
+        let is_called_off = self.venues.get(&showtime).is_some_and(|venue| venue.is_cancelled);
+        let owned = |user: UserId| match requesting_user(reported).filter(|_| !is_called_off) {
             Some(asker) if asker != user => Err(format!("{asker} did this to something that belongs to {user}")),
             _ => Ok(()),
         };
@@ -286,11 +286,11 @@ impl Inventory {
                 owned(*user)?;
                 // Two holds of a buyer may have the same number of places in an area, so look for the hold that was
                 // ordered.
-                let asked = match command_of(told) {
+                let asked = match command_of(reported) {
                     Some(
-                        ShardCommand::PlaceOrder(ask)
-                        | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: ask, .. }),
-                    ) => Some(ask.hold),
+                        ShardCommand::PlaceOrder(request)
+                        | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }),
+                    ) => Some(request.hold),
                     _ => None,
                 };
                 let is_wanted = |id: HoldId, hold: &Hold| {
@@ -324,7 +324,7 @@ impl Inventory {
             }
             Event::SeatsPurchased { order, places } => self.sell(record.at, showtime, *order, places)?,
             Event::ShowtimeCanceled { .. } => {
-                self.venues.get_mut(&showtime).ok_or("the showtime is unknown")?.is_called_off = true;
+                self.venues.get_mut(&showtime).ok_or("the showtime is unknown")?.is_cancelled = true;
             }
             Event::AreaSized { area, size } => {
                 let area = self.venues.get_mut(&showtime).and_then(|venue| venue.areas.get_mut(usize::from(area.0)));
@@ -338,7 +338,7 @@ impl Inventory {
                 self.move_places(showtime, &places, is_right, Seat::Blocked, |_, _| false)?;
             }
             Event::SeatsReleased { places, .. } => {
-                let refunded = command_of(told).and_then(taken_back).map(|(order, _)| order);
+                let refunded = command_of(reported).and_then(taken_back).map(|(order, _)| order);
                 let is_right = |seat| match refunded {
                     _ if is_called_off && matches!(seat, Seat::Sold(_)) => true,
                     Some(order) => seat == Seat::Sold(order),
@@ -417,14 +417,14 @@ impl Checker for Inventory {
                 let counts = |of: fn(&vestibule_engine::CategoryCounts) -> u32| -> u32 {
                     view.availability.iter().map(of).sum()
                 };
-                let told = counts(|count| count.available + count.held + count.sold + count.blocked);
+                let reported = counts(|count| count.available + count.held + count.sold + count.blocked);
                 let capacity =
                     venue.seats.len() as u32 + venue.areas.iter().map(|area| area.capacity + area.blocked).sum::<u32>();
                 let sold = states.iter().filter(|&&state| state == 2).count() as u32
                     + venue.areas.iter().map(|area| area.sold).sum::<u32>();
-                if told != capacity || counts(|count| count.sold) != sold {
+                if reported != capacity || counts(|count| count.sold) != sold {
                     return Err(said(format!(
-                        "it counts {told} seats, where the log has {capacity}, {sold} of them sold"
+                        "it counts {reported} seats, where the log has {capacity}, {sold} of them sold"
                     )));
                 }
             }
@@ -445,7 +445,7 @@ mod tests {
 
     /// A purchase of seat 4 and its refund, and a hold on seat 5 that is released.
     fn sale() -> (Stage, Look) {
-        let mut stage = Stage::without_line();
+        let mut stage = Stage::without_queue();
         let group = stage.group();
         let mut looks = vec![stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.hold(BOB, &[SeatId(5)])];
         looks.push(stage.place(ANN, 1));
@@ -470,12 +470,12 @@ mod tests {
     /// The first event of this kind.
     fn event<'a>(played: &'a mut [Played], kind: &str) -> &'a mut EventRecord {
         let commands = played.iter_mut().flat_map(|played| &mut played.commands);
-        let mut events = commands.flat_map(|told| &mut told.events);
+        let mut events = commands.flat_map(|reported| &mut reported.events);
         events.find(|record| record.event.kind() == kind).expect("it is part of the sale")
     }
 
     #[test]
-    fn what_the_books_cannot_explain_is_noticed() {
+    fn detects_inconsistent_seat_events() {
         check(|_| {}).expect("as it was");
         check(|played| {
             let Event::SeatsHeld { places, .. } = &mut event(&mut played[3..], "inventory.hold.created").event else {
@@ -503,9 +503,9 @@ mod tests {
     }
 
     #[test]
-    fn an_area_that_does_not_come_out_is_noticed() {
+    fn detects_wrong_area_count() {
         let gallery = AreaId(1);
-        let mut stage = Stage::without_line();
+        let mut stage = Stage::without_queue();
         let group = stage.group();
         let mut looks = vec![stage.open(), stage.hold_area(ANN, gallery, 3), stage.hold_area(BOB, gallery, 2)];
         looks.push(stage.place(ANN, 1));
@@ -539,7 +539,7 @@ mod tests {
     }
 
     #[test]
-    fn seats_of_a_replica_that_are_not_those_of_the_log_are_noticed() {
+    fn detects_replica_seats_differing_from_log() {
         let (mut stage, look) = sale();
         let mut checker = Inventory::default();
         checker.observe(&look).expect("as it was");

@@ -30,7 +30,7 @@ pub struct Kept {
 }
 
 impl Kept {
-    fn note(&mut self, action: &HttpAction, user: Option<UserId>, said: &Said) -> Result<(), String> {
+    fn record_response(&mut self, action: &HttpAction, user: Option<UserId>, said: &Said) -> Result<(), String> {
         match said {
             Said::Hold(hold) => {
                 let (known, owner) = self.holds.entry(hold.hold).or_insert_with(|| (hold.clone(), user));
@@ -91,9 +91,9 @@ impl Kept {
         for ((_, payment), status) in self.payments.range((id, PaymentId(0))..=(id, PaymentId(u64::MAX))) {
             let known = order.payments.iter().find(|known| known.payment == *payment);
             let outcome = known.map(|known| known.outcome);
-            let told =
+            let reported =
                 if *status == PaymentStatus::Succeeded { PaymentOutcome::Succeeded } else { PaymentOutcome::Failed };
-            if outcome != Some(told) {
+            if outcome != Some(reported) {
                 return Err(format!("{payment} of {id} is {outcome:?}, and its buyer was told {status:?}"));
             }
         }
@@ -109,18 +109,18 @@ impl Checker for Kept {
     fn observe(&mut self, look: &Look) -> Result<(), String> {
         for event in &look.visits {
             if let Event::Ended { visit, said, .. } = event {
-                let noted = self.note(&visit.deed, visit.user, said);
+                let noted = self.record_response(&visit.deed, visit.user, said);
                 noted.map_err(|what| format!("visit @{}: {what}", visit.number))?;
             }
         }
-        for told in look.played.iter().flat_map(|played| &played.commands) {
-            if let Ask::Shard(command) = &told.ask
+        for reported in look.played.iter().flat_map(|played| &played.commands) {
+            if let Ask::Shard(command) = &reported.ask
                 && let Some((order, _)) = taken_back(command)
-                && told.reply.result.is_ok()
+                && reported.reply.result.is_ok()
             {
                 self.refunded.insert(order);
             }
-            if let Ok(Outcome::Ordered { order }) = &told.reply.result
+            if let Ok(Outcome::Ordered { order }) = &reported.reply.result
                 && order.state == OrderState::Completed
             {
                 self.ended.insert(order.hold);
@@ -185,19 +185,19 @@ mod tests {
     }
 
     #[test]
-    fn a_hold_that_is_not_what_its_buyer_was_told_is_noticed() {
-        let mut stage = Stage::without_line();
+    fn detects_hold_differing_from_response() {
+        let mut stage = Stage::without_queue();
         let mut looks = vec![stage.open(), stage.hold(ANN, &[SeatId(4)])];
         let hold = seen(&stage, 1);
         let action = HttpAction::Hold(stage.showtime(), String::new());
-        let told = |user, hold: &HoldSeen| (Some(user), action.clone(), Said::Hold(hold.clone()));
-        let mine = told(ANN, &hold);
+        let reported = |user, hold: &HoldSeen| (Some(user), action.clone(), Said::Hold(hold.clone()));
+        let mine = reported(ANN, &hold);
         check(&stage, looks.clone(), std::slice::from_ref(&mine)).expect("as it is");
-        check(&stage, looks.clone(), &[told(BOB, &hold)]).expect_err("another's");
-        check(&stage, looks.clone(), &[told(ANN, &seen(&stage, 2))]).expect_err("it was never made");
+        check(&stage, looks.clone(), &[reported(BOB, &hold)]).expect_err("another's");
+        check(&stage, looks.clone(), &[reported(ANN, &seen(&stage, 2))]).expect_err("it was never made");
         let more = HoldSeen { seats: vec![SeatId(4), SeatId(5)], ..hold.clone() };
-        check(&stage, looks.clone(), &[told(ANN, &more)]).expect_err("it has one seat only");
-        check(&stage, looks.clone(), &[mine.clone(), told(ANN, &more)]).expect_err("it changed");
+        check(&stage, looks.clone(), &[reported(ANN, &more)]).expect_err("it has one seat only");
+        check(&stage, looks.clone(), &[mine.clone(), reported(ANN, &more)]).expect_err("it changed");
         let released = (Some(ANN), HttpAction::Release(hold.hold), Said::Done);
         check(&stage, looks.clone(), &[mine.clone(), released.clone()]).expect_err("it was not released");
         looks.push(stage.run(ShardCommand::ReleaseHold(ReleaseHold { hold: hold.hold, user: ANN })));
@@ -207,23 +207,23 @@ mod tests {
     }
 
     #[test]
-    fn an_order_that_is_not_what_its_buyer_was_told_is_noticed() {
-        let mut stage = Stage::without_line();
+    fn detects_order_differing_from_response() {
+        let mut stage = Stage::without_queue();
         let mut looks = vec![stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1)];
         looks.push(stage.pay(1, 44, 2_500));
         let (order, hold) = (OrderId::new(stage.group(), 1), HoldId::new(stage.group(), 1));
         let (showtime, seats) = (stage.showtime(), vec![SeatId(4)]);
         let paid = OrderSeen { order, hold, showtime, state: Seen::Completed, seats, total: 2_500 };
-        let told = |payment, status, order: &OrderSeen| {
+        let reported = |payment, status, order: &OrderSeen| {
             let action = HttpAction::Pay(order.order, "tok_ok".to_owned());
             (Some(ANN), action, Said::Payment(PaymentId(payment), status, order.clone()))
         };
-        let ok = told(44, PaymentStatus::Succeeded, &paid);
+        let ok = reported(44, PaymentStatus::Succeeded, &paid);
         check(&stage, looks.clone(), std::slice::from_ref(&ok)).expect("as it is");
-        check(&stage, looks.clone(), &[told(45, PaymentStatus::Succeeded, &paid)]).expect_err("another payment");
-        check(&stage, looks.clone(), &[told(44, PaymentStatus::Failed, &paid)]).expect_err("it succeeded");
+        check(&stage, looks.clone(), &[reported(45, PaymentStatus::Succeeded, &paid)]).expect_err("another payment");
+        check(&stage, looks.clone(), &[reported(44, PaymentStatus::Failed, &paid)]).expect_err("it succeeded");
         let other = OrderSeen { order: OrderId::new(stage.group(), 2), ..paid.clone() };
-        check(&stage, looks.clone(), &[told(44, PaymentStatus::Succeeded, &other)]).expect_err("it is not there");
+        check(&stage, looks.clone(), &[reported(44, PaymentStatus::Succeeded, &other)]).expect_err("it is not there");
         let canceled = OrderSeen { state: Seen::Canceled, ..paid };
         let cancel = (Some(ANN), HttpAction::Cancel(order), Said::Order(canceled));
         check(&stage, looks.clone(), &[cancel]).expect("a late payment may have completed it");

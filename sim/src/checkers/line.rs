@@ -11,12 +11,12 @@ mod room;
 
 use super::draw::shuffled_index;
 use super::inventory::Inventory;
-use super::outages::{Move, check_end};
+use super::outages::{DeadlineShift, check_end};
 use super::{Checker, Look};
 use crate::history::Ask;
 pub use crate::moment::Moment;
 use crate::player::{Played, Told};
-use room::{Heard, Reports};
+use room::{BuyerActivity, Reports};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
     Event, EventRecord, GroupId, HoldId, Level, Method, Outcome, Places, QueueState, Refusal, Sale, ShardAnswer,
@@ -35,7 +35,7 @@ struct Ticket {
     has_missed: bool,
     /// Whether it waits to be called again.
     is_back: bool,
-    heard: Heard,
+    heard: BuyerActivity,
 }
 
 /// Tickets that were called at one moment, and what the rate allowed then.
@@ -48,7 +48,7 @@ struct Call {
     allowed: u128,
 }
 
-struct Line {
+struct QueueModel {
     sale: Sale,
     state: QueueState,
     tickets: Vec<Ticket>,
@@ -60,7 +60,7 @@ struct Line {
     allowed_at: Timestamp,
     reports: Reports,
     /// Since when somebody could have been called.
-    still_since: Option<Timestamp>,
+    stalled_since: Option<Timestamp>,
     /// Whether somebody has waited without a free seat since the last call.
     was_sold_out: bool,
 }
@@ -79,7 +79,7 @@ fn burst(sale: &Sale) -> u64 {
     u64::from(sale.admission.rate_per_minute / 60).max(1)
 }
 
-impl Line {
+impl QueueModel {
     fn new(sale: Sale, at: Timestamp) -> Self {
         let (tickets, calls, reports) = (Vec::new(), Vec::new(), Reports::default());
         let (state, draw, still_since) = (QueueState::Scheduled, None, None);
@@ -93,7 +93,7 @@ impl Line {
             allowed: 0,
             allowed_at: at,
             reports,
-            still_since,
+            stalled_since: still_since,
             was_sold_out: false,
         }
     }
@@ -111,7 +111,7 @@ impl Line {
         }
     }
 
-    fn grow(&mut self, at: Timestamp) {
+    fn accrue_allowance(&mut self, at: Timestamp) {
         let elapsed = at.0.saturating_sub(self.allowed_at.0);
         self.allowed += u128::from(elapsed) * u128::from(self.sale.admission.rate_per_minute);
         self.allowed_at = at.max(self.allowed_at);
@@ -182,10 +182,10 @@ impl Line {
         for &number in tickets {
             let ticket = self.ticket(number)?;
             (ticket.state, ticket.until, ticket.is_back) = (TicketState::Called, claim_by, false);
-            ticket.hear(at, level >= LEVEL_OF_PRESENCE);
+            ticket.record_activity(at, level >= LEVEL_OF_PRESENCE);
         }
-        self.still_since = None;
-        self.grow(at);
+        self.stalled_since = None;
+        self.accrue_allowance(at);
         let count = tickets.len() as u64;
         self.calls.push(Call { at, count, burst: burst(&self.sale), allowed: self.allowed });
         let mut sum = 0;
@@ -252,8 +252,8 @@ impl Line {
                     QueueState::Prequeue => TicketState::Prequeue,
                     QueueState::Open | QueueState::Paused => TicketState::Waiting,
                 };
-                let (until, has_missed, is_back, heard) = (Timestamp(0), false, false, Heard::default());
-                self.tickets.push(Ticket { user: *user, state, until, has_missed, is_back, heard });
+                let (until, has_missed, is_back, received) = (Timestamp(0), false, false, BuyerActivity::default());
+                self.tickets.push(Ticket { user: *user, state, until, has_missed, is_back, heard: received });
             }
             Event::QueueLeft { ticket } => {
                 use TicketState::{Called, Prequeue, Shopping, Waiting};
@@ -286,7 +286,7 @@ impl Line {
             Event::AdmissionClaimed { ticket, expires_at } => {
                 let claimed = self.step(*ticket, &[TicketState::Called], TicketState::Shopping)?;
                 let claim_by = std::mem::replace(&mut claimed.until, *expires_at);
-                claimed.hear(at, level >= LEVEL_OF_PRESENCE);
+                claimed.record_activity(at, level >= LEVEL_OF_PRESENCE);
                 if at >= claim_by {
                     return Err(format!("ticket {ticket} was claimed at {at:?}, after {claim_by:?}"));
                 }
@@ -324,7 +324,7 @@ impl Line {
 pub struct Lines {
     /// The log time of each group. A new leader may stamp an earlier one, which does not turn it back.
     times: BTreeMap<GroupId, Timestamp>,
-    lines: BTreeMap<ShowtimeId, Line>,
+    lines: BTreeMap<ShowtimeId, QueueModel>,
     /// The ticket with which each hold was made.
     tickets: BTreeMap<HoldId, Option<TicketNumber>>,
     /// Seats and holds.
@@ -348,10 +348,10 @@ impl Lines {
         let now = played.at.max(self.times.get(&group).copied()).unwrap_or_default();
         self.times.insert(group, now);
         played.due.iter().try_for_each(|record| self.event(group, record, None))?;
-        for told in &played.commands {
-            self.report(now, told);
-            self.command(group, told)?;
-            self.answer(played, told)?;
+        for reported in &played.commands {
+            self.report(now, reported);
+            self.command(group, reported)?;
+            self.answer(played, reported)?;
         }
         if played.at.is_none() {
             return Ok(());
@@ -359,46 +359,46 @@ impl Lines {
         for id in self.lines.keys().copied().filter(|id| id.group() == group).collect::<Vec<_>>() {
             let (free, holders) = (self.free(id), self.holders(id));
             let line = self.lines.get_mut(&id).ok_or("an unknown showtime")?;
-            line.note_sold_out(free);
+            line.record_sold_out(free);
             line.check_progress(now, free, &holders).map_err(|what| format!("{id}: {what}"))?;
         }
         Ok(())
     }
 
     /// Applies a gateway's presence report, before the admissions that it causes.
-    fn report(&mut self, now: Timestamp, told: &Told) {
-        if let (Ask::Shard(command), Ok(_), false) = (&told.ask, &told.reply.result, told.reply.replayed)
-            && let ShardCommand::ReportPresence(ask) = &**command
+    fn report(&mut self, now: Timestamp, reported: &Told) {
+        if let (Ask::Shard(command), Ok(_), false) = (&reported.ask, &reported.reply.result, reported.reply.replayed)
+            && let ShardCommand::ReportPresence(request) = &**command
         {
-            let holders = self.holders(ask.showtime);
-            if let Some(line) = self.lines.get_mut(&ask.showtime) {
-                line.report(&ask.heard, now, &holders);
+            let holders = self.holders(request.showtime);
+            if let Some(line) = self.lines.get_mut(&request.showtime) {
+                line.report(&request.heard, now, &holders);
             }
         }
     }
 
     /// Checks what only the reply shows, and no event.
-    fn answer(&mut self, played: &Played, told: &Told) -> Result<(), String> {
-        let (Ask::Shard(command), false) = (&told.ask, told.reply.replayed) else { return Ok(()) };
-        match (&**command, &told.reply.result) {
-            (ShardCommand::JoinQueue(ask), Ok(Outcome::Queued { ticket, joined: false }))
+    fn answer(&mut self, played: &Played, reported: &Told) -> Result<(), String> {
+        let (Ask::Shard(command), false) = (&reported.ask, reported.reply.replayed) else { return Ok(()) };
+        match (&**command, &reported.reply.result) {
+            (ShardCommand::JoinQueue(request), Ok(Outcome::Queued { ticket, joined: false }))
                 if is_over(ticket.state) && self.stock.level(played.group) >= 2 =>
             {
-                return Err(format!("{} joined again and got ticket {}, {}", ask.user, ticket.number, ticket.state));
+                return Err(format!("{} joined again and got ticket {}, {}", request.user, ticket.number, ticket.state));
             }
-            (ShardCommand::HoldSeats(ask), Err(Refusal::NotAdmitted))
-                if ask.ticket.is_some() && self.check_shopper(ask.showtime, ask.user, ask.ticket).is_ok() =>
+            (ShardCommand::HoldSeats(request), Err(Refusal::NotAdmitted))
+                if request.ticket.is_some() && self.check_shopper(request.showtime, request.user, request.ticket).is_ok() =>
             {
-                return Err(format!("{} shops with ticket {:?}, and was turned away", ask.user, ask.ticket));
+                return Err(format!("{} shops with ticket {:?}, and was turned away", request.user, request.ticket));
             }
             _ => {}
         }
         Ok(())
     }
 
-    fn event(&mut self, group: GroupId, record: &EventRecord, told: Option<&Told>) -> Result<(), String> {
-        self.stock.event(group, record, told)?;
-        if let Some(moved) = Move::of(group, record) {
+    fn event(&mut self, group: GroupId, record: &EventRecord, reported: Option<&Told>) -> Result<(), String> {
+        self.stock.event(group, record, reported)?;
+        if let Some(moved) = DeadlineShift::of(group, record) {
             self.moments.extend(record.showtime.is_none().then_some(Moment::OutageBridged));
             let lines = self.lines.iter_mut().filter(|(id, _)| moved.concerns(**id));
             // In a closed line calls and sessions stand still, until the command that opens it moves them.
@@ -416,47 +416,47 @@ impl Lines {
         if is_call {
             self.moments.extend(line.moments_of(&record.event));
         }
-        let checked = taken.and_then(|()| if is_call { line.check_room(free, &holders) } else { Ok(()) });
+        let checked = taken.and_then(|()| if is_call { line.check_capacity(free, &holders) } else { Ok(()) });
         checked.map_err(|what| format!("event {}: {what}", record.sequence))
     }
 
-    fn command(&mut self, group: GroupId, told: &Told) -> Result<(), String> {
-        self.stock.begin(group, told);
-        let Ask::Shard(command) = &told.ask else { return Ok(()) };
-        for record in &told.events {
+    fn command(&mut self, group: GroupId, reported: &Told) -> Result<(), String> {
+        self.stock.begin(group, reported);
+        let Ask::Shard(command) = &reported.ask else { return Ok(()) };
+        for record in &reported.events {
             match (&**command, &record.event) {
-                (ShardCommand::CreateShowtime(ask), Event::ShowtimeCreated { .. }) => {
-                    self.lines.insert(ask.showtime, Line::new(ask.sale.clone(), record.at));
+                (ShardCommand::CreateShowtime(request), Event::ShowtimeCreated { .. }) => {
+                    self.lines.insert(request.showtime, QueueModel::new(request.sale.clone(), record.at));
                 }
-                (ShardCommand::UpdateSale(ask), Event::SaleUpdated) => {
+                (ShardCommand::UpdateSale(request), Event::SaleUpdated) => {
                     if let (Some(line), Ok(Outcome::SaleUpdated { sale })) =
-                        (self.lines.get_mut(&ask.showtime), &told.reply.result)
+                        (self.lines.get_mut(&request.showtime), &reported.reply.result)
                     {
-                        line.grow(record.at);
-                        (line.sale, line.still_since) = ((**sale).clone(), None);
+                        line.accrue_allowance(record.at);
+                        (line.sale, line.stalled_since) = ((**sale).clone(), None);
                     }
                 }
-                (ShardCommand::HoldSeats(ask), Event::SeatsHeld { hold, user, .. }) if *user == ask.user => {
-                    self.check_shopper(ask.showtime, ask.user, ask.ticket)?;
-                    self.tickets.insert(*hold, ask.ticket);
-                    if let Some((line, number)) = self.lines.get_mut(&ask.showtime).zip(ask.ticket) {
-                        line.ticket(number)?.note_hold(record.at);
+                (ShardCommand::HoldSeats(request), Event::SeatsHeld { hold, user, .. }) if *user == request.user => {
+                    self.check_shopper(request.showtime, request.user, request.ticket)?;
+                    self.tickets.insert(*hold, request.ticket);
+                    if let Some((line, number)) = self.lines.get_mut(&request.showtime).zip(request.ticket) {
+                        line.ticket(number)?.record_hold(record.at);
                     }
                 }
-                (ShardCommand::ChangeHold(ask), Event::HoldChanged { added, .. }) if *added != Places::default() => {
-                    let ticket = self.tickets.get(&ask.hold).copied().flatten();
-                    self.check_shopper(record.showtime.unwrap_or_default(), ask.user, ticket)?;
+                (ShardCommand::ChangeHold(request), Event::HoldChanged { added, .. }) if *added != Places::default() => {
+                    let ticket = self.tickets.get(&request.hold).copied().flatten();
+                    self.check_shopper(record.showtime.unwrap_or_default(), request.user, ticket)?;
                 }
-                (ShardCommand::ClaimAdmission(ask), Event::AdmissionClaimed { .. }) => {
-                    let line = self.lines.get_mut(&ask.showtime).ok_or("an unknown showtime")?;
-                    let owner = line.ticket(ask.ticket)?.user;
-                    if owner != ask.user {
-                        return Err(format!("{} claimed the ticket of {owner}", ask.user));
+                (ShardCommand::ClaimAdmission(request), Event::AdmissionClaimed { .. }) => {
+                    let line = self.lines.get_mut(&request.showtime).ok_or("an unknown showtime")?;
+                    let owner = line.ticket(request.ticket)?.user;
+                    if owner != request.user {
+                        return Err(format!("{} claimed the ticket of {owner}", request.user));
                     }
                 }
                 _ => {}
             }
-            self.event(group, record, Some(told))?;
+            self.event(group, record, Some(reported))?;
         }
         Ok(())
     }
@@ -554,7 +554,7 @@ pub(super) mod tests {
         let (_, mut look) = queue();
         let events = look.played.iter_mut().flat_map(|played| {
             let due = played.due.iter_mut();
-            due.chain(played.commands.iter_mut().flat_map(|told| &mut told.events))
+            due.chain(played.commands.iter_mut().flat_map(|reported| &mut reported.events))
         });
         change(&mut events.filter(|record| record.event.kind().starts_with("queue.")).collect());
         Lines::default().observe(&look)
@@ -565,7 +565,7 @@ pub(super) mod tests {
     }
 
     #[test]
-    fn a_line_that_goes_wrong_is_noticed() {
+    fn detects_invalid_queue_events() {
         check(|_| {}).expect("as it was");
         check(|events| {
             let Event::QueueAdmitted { from, to, .. } = &mut find(events, "queue.admitted", 1).event else { return };
@@ -590,7 +590,7 @@ pub(super) mod tests {
     }
 
     #[test]
-    fn seats_for_those_who_do_not_shop_are_noticed() {
+    fn detects_hold_without_admission() {
         let (stage, look) = queue();
         let mut checker = Lines::default();
         checker.observe(&look).expect("as it was");
@@ -601,7 +601,7 @@ pub(super) mod tests {
     }
 
     #[test]
-    fn a_line_of_a_replica_that_is_not_that_of_the_log_is_noticed() {
+    fn detects_replica_queue_differing_from_log() {
         let (mut stage, look) = queue();
         let mut checker = Lines::default();
         checker.observe(&look).expect("as it was");
@@ -649,7 +649,7 @@ pub(super) mod tests {
         let mut overtaken = look;
         let events = overtaken.played.iter_mut().flat_map(|played| {
             let due = played.due.iter_mut();
-            due.chain(played.commands.iter_mut().flat_map(|told| &mut told.events))
+            due.chain(played.commands.iter_mut().flat_map(|reported| &mut reported.events))
         });
         let is_recall = |record: &&mut EventRecord| matches!(record.event, Event::QueueRecalled { .. });
         let recall = { events }.find(is_recall).expect("the first is called again");

@@ -161,18 +161,18 @@ fn search(operations: &[Operation], strangers: &[usize], states_max: usize) -> R
 type BuildFixed = std::hash::BuildHasherDefault<std::hash::DefaultHasher>;
 
 /// A call and its first reply, each with its history index.
-type Asked = (Arc<Call>, usize, Option<(Reply, usize)>);
+type RecordedCall = (Arc<Call>, usize, Option<(Reply, usize)>);
 
 /// See the module's documentation.
 #[derive(Default)]
 pub struct Linearizable {
     /// When each happening was.
     times: Vec<Duration>,
-    calls: BTreeMap<usize, Asked>,
+    calls: BTreeMap<usize, RecordedCall>,
     /// Queries that were answered, with the happenings at which they began and ended.
     reads: Vec<(Arc<Call>, usize, usize, ShardAnswer)>,
     /// Requests that were done again, because the group had forgotten the first time.
-    anew: BTreeSet<(GroupId, RequestId)>,
+    reapplied: BTreeSet<(GroupId, RequestId)>,
 }
 
 /// Everything that may have happened to a seat.
@@ -197,13 +197,13 @@ struct Hold {
 
 impl Linearizable {
     /// The first happening at which clocks may have shown this time of day.
-    fn happening_at(&self, time: Timestamp) -> usize {
+    fn history_index_at(&self, time: Timestamp) -> usize {
         let since = Duration::from_millis(time.0).saturating_sub(EPOCH).saturating_sub(LOG_TIME_AHEAD_MAX);
         self.times.partition_point(|&at| at < since)
     }
 
     /// The operations on a seat as text, in the order in which they were called.
-    fn tell(&self, doings: &SeatHistory) -> String {
+    fn format_operations(&self, doings: &SeatHistory) -> String {
         let at = |happening: usize| match self.times.get(happening) {
             Some(at) => format!("{:.3}s", at.as_secs_f64()),
             None => "?".to_owned(),
@@ -219,9 +219,9 @@ impl Linearizable {
     }
 
     /// Makes two calls of unknown outcome of each that was done twice.
-    fn split_those_done_anew(&mut self) {
-        let anew = self.calls.values_mut().filter(|(call, ..)| self.anew.contains(&(call.group, call.request)));
-        let second: Vec<Asked> = anew
+    fn split_reapplied_calls(&mut self) {
+        let anew = self.calls.values_mut().filter(|(call, ..)| self.reapplied.contains(&(call.group, call.request)));
+        let second: Vec<RecordedCall> = anew
             .map(|(call, called, answer)| {
                 *answer = None;
                 (call.clone(), *called, None)
@@ -235,7 +235,7 @@ impl Linearizable {
     fn holds(&self) -> (BTreeMap<HoldId, Hold>, BTreeMap<OrderId, HoldId>) {
         let (mut holds, mut orders) = (BTreeMap::new(), BTreeMap::new());
         let mut learn = |id, showtime, user, seats: &[SeatId], until| {
-            let (seats, over_from) = (seats.iter().copied(), self.happening_at(until));
+            let (seats, over_from) = (seats.iter().copied(), self.history_index_at(until));
             let fresh =
                 Hold { showtime, user, seats: BTreeSet::new(), over_from, is_granted: false, is_changed: false };
             let hold: &mut Hold = holds.entry(id).or_insert(fresh);
@@ -264,18 +264,18 @@ impl Linearizable {
             match (&**command, answer) {
                 // The order may exist, with a deadline that no client knows.
                 (
-                    ShardCommand::PlaceOrder(ask) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: ask, .. }),
+                    ShardCommand::PlaceOrder(request) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }),
                     None,
                 ) => {
-                    if let Some(hold) = holds.get_mut(&ask.hold) {
+                    if let Some(hold) = holds.get_mut(&request.hold) {
                         hold.over_from = hold.over_from.min(*called);
                     }
                 }
-                (ShardCommand::ChangeHold(ask), None | Some((Reply { result: Ok(_), .. }, _))) => {
-                    if let Some(hold) = holds.get_mut(&ask.hold) {
+                (ShardCommand::ChangeHold(request), None | Some((Reply { result: Ok(_), .. }, _))) => {
+                    if let Some(hold) = holds.get_mut(&request.hold) {
                         hold.is_changed = true;
                         // No reply tells whether the hold got these.
-                        if let (Some(SeatChoice::Named(seats)), None) = (&ask.add, answer) {
+                        if let (Some(SeatChoice::Named(seats)), None) = (&request.add, answer) {
                             hold.seats.extend(seats);
                         }
                     }
@@ -307,20 +307,20 @@ impl Linearizable {
         let strangers = self.calls.values().filter_map(|(call, called, answer)| {
             let Ask::Shard(command) = &call.ask else { return None };
             match (&**command, answer.as_ref().map(|(reply, _)| &reply.result)) {
-                (ShardCommand::HoldSeats(ask), None) => match &ask.choice {
-                    SeatChoice::Named(seats) => Some((ask.showtime, Some(&**seats), *called)),
+                (ShardCommand::HoldSeats(request), None) => match &request.choice {
+                    SeatChoice::Named(seats) => Some((request.showtime, Some(&**seats), *called)),
                     // Places in an area are not seats.
                     SeatChoice::Area { .. } => None,
-                    SeatChoice::Best(_) => Some((ask.showtime, None, *called)),
+                    SeatChoice::Best(_) => Some((request.showtime, None, *called)),
                 },
                 (ShardCommand::ChangeHold(ChangeHold { hold, add: Some(SeatChoice::Best(_)), .. }), None) => {
                     holds.get(hold).map(|hold| (hold.showtime, None, *called))
                 }
-                (ShardCommand::JoinWaitlist(ask), None) => Some((ask.showtime, None, *called)),
-                (ShardCommand::JoinWaitlist(ask), Some(Ok(Outcome::Waitlisted { entry, .. })))
+                (ShardCommand::JoinWaitlist(request), None) => Some((request.showtime, None, *called)),
+                (ShardCommand::JoinWaitlist(request), Some(Ok(Outcome::Waitlisted { entry, .. })))
                     if !known.contains(entry) =>
                 {
-                    Some((ask.showtime, None, *called))
+                    Some((request.showtime, None, *called))
                 }
                 _ => None,
             }
@@ -331,7 +331,7 @@ impl Linearizable {
     }
 
     /// What happened to each seat that clients were told of.
-    fn doings(&self) -> BTreeMap<(ShowtimeId, SeatId), SeatHistory> {
+    fn seat_histories(&self) -> BTreeMap<(ShowtimeId, SeatId), SeatHistory> {
         let (holds, orders) = self.holds();
         let mut all: BTreeMap<(ShowtimeId, SeatId), SeatHistory> = BTreeMap::new();
         let mut put = |showtime: ShowtimeId, seats: &mut dyn Iterator<Item = SeatId>, operation: Operation| {
@@ -357,10 +357,10 @@ impl Linearizable {
                 (ShardCommand::HoldSeats(_), Some(Ok(Outcome::Held { hold }))) => {
                     put(hold.showtime, &mut hold.places.seats.iter().copied(), certain(Effect::Take(hold.hold)));
                 }
-                (ShardCommand::HoldSeats(ask), Some(Err(Refusal::SeatsUnavailable { seats })))
-                    if matches!(ask.choice, SeatChoice::Named(_)) =>
+                (ShardCommand::HoldSeats(request), Some(Err(Refusal::SeatsUnavailable { seats })))
+                    if matches!(request.choice, SeatChoice::Named(_)) =>
                 {
-                    put(ask.showtime, &mut seats.iter().copied(), certain(Effect::SeeTaken));
+                    put(request.showtime, &mut seats.iter().copied(), certain(Effect::SeeTaken));
                 }
                 (ShardCommand::ExtendHold(_), Some(Ok(Outcome::Held { hold }))) => {
                     put(hold.showtime, &mut hold.places.seats.iter().copied(), certain(Effect::See(hold.hold)));
@@ -371,33 +371,33 @@ impl Linearizable {
                 ) => {
                     put(order.showtime, &mut order.places.seats.iter().copied(), certain(Effect::See(order.hold)));
                 }
-                (ShardCommand::ChangeHold(ask), _) if is_done => {
-                    let Some(hold) = holds.get(&ask.hold) else { continue };
+                (ShardCommand::ChangeHold(request), _) if is_done => {
+                    let Some(hold) = holds.get(&request.hold) else { continue };
                     let (mut has, mut back) = (BTreeSet::new(), BTreeSet::new());
-                    if let Some(SeatChoice::Named(seats)) = &ask.remove {
+                    if let Some(SeatChoice::Named(seats)) = &request.remove {
                         back.extend(seats.iter().copied());
                     }
                     if let Some(Ok(Outcome::Held { hold })) = result {
                         has.extend(hold.places.seats.iter().copied());
-                    } else if let Some(SeatChoice::Named(seats)) = &ask.add {
+                    } else if let Some(SeatChoice::Named(seats)) = &request.add {
                         has.extend(seats.iter().copied());
-                    } else if let Some(SeatChoice::Best(_)) = &ask.add {
+                    } else if let Some(SeatChoice::Best(_)) = &request.add {
                         // Any seat that the hold is known to have had may have come by this call.
-                        put(hold.showtime, &mut hold.seats.iter().copied(), maybe(Effect::Have(ask.hold)));
+                        put(hold.showtime, &mut hold.seats.iter().copied(), maybe(Effect::Have(request.hold)));
                     }
-                    put(hold.showtime, &mut back.difference(&has).copied(), certain(Effect::Free(ask.hold)));
-                    put(hold.showtime, &mut has.into_iter(), certain(Effect::Have(ask.hold)));
+                    put(hold.showtime, &mut back.difference(&has).copied(), certain(Effect::Free(request.hold)));
+                    put(hold.showtime, &mut has.into_iter(), certain(Effect::Have(request.hold)));
                 }
-                (ShardCommand::ChangeHold(ask), Some(Err(Refusal::SeatsUnavailable { seats }))) => {
-                    if let Some(hold) = holds.get(&ask.hold) {
+                (ShardCommand::ChangeHold(request), Some(Err(Refusal::SeatsUnavailable { seats }))) => {
+                    if let Some(hold) = holds.get(&request.hold) {
                         put(hold.showtime, &mut seats.iter().copied(), certain(Effect::SeeTaken));
                     }
                 }
-                (ShardCommand::ReleaseHold(ask), _) if is_done => {
-                    if let Some(hold) = holds.get(&ask.hold) {
+                (ShardCommand::ReleaseHold(request), _) if is_done => {
+                    if let Some(hold) = holds.get(&request.hold) {
                         // Seats that the hold gave back before are not freed again.
                         let is_optional = answer.is_none() || hold.is_changed;
-                        let free = Operation { is_optional, ..maybe(Effect::Free(ask.hold)) };
+                        let free = Operation { is_optional, ..maybe(Effect::Free(request.hold)) };
                         put(hold.showtime, &mut hold.seats.iter().copied(), free);
                     }
                 }
@@ -409,9 +409,9 @@ impl Linearizable {
                         put(hold.showtime, &mut hold.seats.iter().copied(), maybe(Effect::Free(id)));
                     }
                 }
-                (ShardCommand::CancelOrder(ask), _) if is_done => {
+                (ShardCommand::CancelOrder(request), _) if is_done => {
                     // Canceling a canceled order frees nothing.
-                    if let Some((id, hold)) = orders.get(&ask.order).and_then(|id| Some((*id, holds.get(id)?))) {
+                    if let Some((id, hold)) = orders.get(&request.order).and_then(|id| Some((*id, holds.get(id)?))) {
                         put(hold.showtime, &mut hold.seats.iter().copied(), maybe(Effect::Free(id)));
                     }
                 }
@@ -441,28 +441,28 @@ impl Linearizable {
                         }
                     }
                 }
-                (ShardCommand::BlockSeats(ask), _) if is_done => {
-                    let seats: BTreeSet<SeatId> = ask.seats.iter().copied().collect();
-                    put(ask.showtime, &mut seats.into_iter(), certain(Effect::Block));
+                (ShardCommand::BlockSeats(request), _) if is_done => {
+                    let seats: BTreeSet<SeatId> = request.seats.iter().copied().collect();
+                    put(request.showtime, &mut seats.into_iter(), certain(Effect::Block));
                 }
-                (ShardCommand::BlockFreeSeats(ask), Some(Ok(Outcome::SeatsBlocked { taken }))) => {
+                (ShardCommand::BlockFreeSeats(request), Some(Ok(Outcome::SeatsBlocked { taken }))) => {
                     let seats: BTreeSet<SeatId> =
-                        ask.seats.iter().copied().filter(|seat| !taken.contains(seat)).collect();
-                    put(ask.showtime, &mut seats.into_iter(), certain(Effect::Block));
-                    put(ask.showtime, &mut taken.iter().copied(), certain(Effect::SeeTaken));
+                        request.seats.iter().copied().filter(|seat| !taken.contains(seat)).collect();
+                    put(request.showtime, &mut seats.into_iter(), certain(Effect::Block));
+                    put(request.showtime, &mut taken.iter().copied(), certain(Effect::SeeTaken));
                 }
-                (ShardCommand::BlockFreeSeats(ask), None) => {
-                    let seats: BTreeSet<SeatId> = ask.seats.iter().copied().collect();
-                    put(ask.showtime, &mut seats.into_iter(), maybe(Effect::Block));
+                (ShardCommand::BlockFreeSeats(request), None) => {
+                    let seats: BTreeSet<SeatId> = request.seats.iter().copied().collect();
+                    put(request.showtime, &mut seats.into_iter(), maybe(Effect::Block));
                 }
-                (ShardCommand::AwaitOpening(ask), _) if is_done => {
-                    for (&id, hold) in holds.iter().filter(|(_, hold)| hold.showtime == ask.showtime) {
+                (ShardCommand::AwaitOpening(request), _) if is_done => {
+                    for (&id, hold) in holds.iter().filter(|(_, hold)| hold.showtime == request.showtime) {
                         put(hold.showtime, &mut hold.seats.iter().copied(), maybe(Effect::Free(id)));
                     }
                 }
-                (ShardCommand::UnblockSeats(ask), _) if is_done => {
-                    let seats: BTreeSet<SeatId> = ask.seats.iter().copied().collect();
-                    put(ask.showtime, &mut seats.into_iter(), certain(Effect::Unblock));
+                (ShardCommand::UnblockSeats(request), _) if is_done => {
+                    let seats: BTreeSet<SeatId> = request.seats.iter().copied().collect();
+                    put(request.showtime, &mut seats.into_iter(), certain(Effect::Unblock));
                 }
                 _ => {}
             }
@@ -528,19 +528,19 @@ impl Checker for Linearizable {
                 }
             }
         }
-        for (played, told) in
-            look.played.iter().flat_map(|played| played.commands.iter().map(move |told| (played, told)))
+        for (played, reported) in
+            look.played.iter().flat_map(|played| played.commands.iter().map(move |reported| (played, reported)))
         {
-            self.anew.extend(told.request.filter(|_| told.is_anew).map(|request| (played.group, request)));
+            self.reapplied.extend(reported.request.filter(|_| reported.is_anew).map(|request| (played.group, request)));
         }
         Ok(())
     }
 
     fn finish(&mut self, _last: &Look) -> Result<(), String> {
-        self.split_those_done_anew();
-        self.doings().iter().try_for_each(|((showtime, seat), doings)| {
+        self.split_reapplied_calls();
+        self.seat_histories().iter().try_for_each(|((showtime, seat), doings)| {
             let searched = search(&doings.operations, &doings.strangers, STATES_MAX);
-            searched.map_err(|what| format!("seat {} of {showtime}: {what}: {}", seat.0, self.tell(doings)))
+            searched.map_err(|what| format!("seat {} of {showtime}: {what}: {}", seat.0, self.format_operations(doings)))
         })
     }
 }
@@ -582,7 +582,7 @@ mod tests {
     }
 
     #[test]
-    fn what_changes_nothing_now_may_have_come_later() {
+    fn no_op_may_be_linearized_later() {
         let operations = [
             operation(Effect::Block, 0, 1),
             operation(Effect::Unblock, 2, 6),
@@ -636,7 +636,7 @@ mod tests {
     #[test]
     fn a_seat_with_two_owners_is_noticed() {
         let epoch = EPOCH.as_millis() as u64;
-        let mut stage = Stage::without_line();
+        let mut stage = Stage::without_queue();
         stage.set_time(epoch);
         let (opened, first) = (stage.open(), stage.hold(ANN, &[SeatId(4)]));
         let refused = stage.hold(BOB, &[SeatId(4)]);
@@ -650,7 +650,7 @@ mod tests {
 
     /// Ann holds seat 4 for 120 s. Then Bob is refused, but no client knows of her hold.
     fn refused(answer: impl FnOnce(&mut Vec<Happening>)) -> Result<(), String> {
-        let mut stage = Stage::without_line();
+        let mut stage = Stage::without_queue();
         stage.set_time(EPOCH.as_millis() as u64);
         let opened = stage.open();
         let mut first = stage.hold(ANN, &[SeatId(4)]);
@@ -659,20 +659,20 @@ mod tests {
     }
 
     #[test]
-    fn a_hold_of_which_nobody_heard_explains_a_refusal() {
+    fn unobserved_hold_explains_refusal() {
         refused(|_| {}).expect("as it was");
         refused(Vec::clear).expect_err("nobody had asked for it");
         refused(|happenings| drop(happenings.pop())).expect("it was asked for, and nobody heard what came of it");
     }
 
     #[test]
-    fn an_offer_of_which_nobody_heard_explains_a_refusal() {
+    fn unobserved_offer_explains_refusal() {
         let waiting = |happenings: &mut Vec<Happening>| {
             let Some(Happening::Called(call)) = happenings.first() else { return };
             let showtime = ShowtimeId::new(call.group, 1);
-            let ask = JoinWaitlist { showtime, user: ANN, quantity: 3, category: None, together: true };
-            let ask = Ask::Shard(Box::new(ShardCommand::JoinWaitlist(ask)));
-            *happenings = vec![Happening::Called(Arc::new(Call { ask, ..(**call).clone() }))];
+            let request = JoinWaitlist { showtime, user: ANN, quantity: 3, category: None, together: true };
+            let request = Ask::Shard(Box::new(ShardCommand::JoinWaitlist(request)));
+            *happenings = vec![Happening::Called(Arc::new(Call { ask: request, ..(**call).clone() }))];
         };
         refused(waiting).expect("she may have been offered it");
     }

@@ -35,7 +35,7 @@ mod tests {
 
     #[test]
     fn a_stamp_that_is_far_ahead_is_noticed() {
-        let mut stage = Stage::without_line();
+        let mut stage = Stage::without_queue();
         let latest = (EPOCH + LOG_TIME_AHEAD_MAX).as_millis() as u64;
         stage.set_time(latest);
         let mut look = stage.create();

@@ -67,9 +67,9 @@ impl MoneyAtRest {
     }
 
     /// The order whose places were taken back. Where a showtime was called off, it is the newest that still has them.
-    fn refunded(&self, showtime: ShowtimeId, places: &Places, told: Option<&Told>) -> Option<OrderId> {
+    fn refunded(&self, showtime: ShowtimeId, places: &Places, reported: Option<&Told>) -> Option<OrderId> {
         if !self.called_off.contains(&showtime) {
-            let Ask::Shard(command) = &told?.ask else { return None };
+            let Ask::Shard(command) = &reported?.ask else { return None };
             return taken_back(command).map(|(order, _)| order);
         }
         let is_it = |order: &Order| {
@@ -84,21 +84,21 @@ impl MoneyAtRest {
         Ok(order.accounts.entry(currency).or_default())
     }
 
-    fn command(&mut self, told: &Told) -> Result<(), String> {
-        if let Ask::Shard(command) = &told.ask
-            && let ShardCommand::CreateShowtime(ask) = &**command
+    fn command(&mut self, reported: &Told) -> Result<(), String> {
+        if let Ask::Shard(command) = &reported.ask
+            && let ShardCommand::CreateShowtime(request) = &**command
         {
-            self.venues.entry(ask.showtime).or_insert_with(|| (ask.seat_map.clone(), ask.prices.clone()));
+            self.venues.entry(request.showtime).or_insert_with(|| (request.seat_map.clone(), request.prices.clone()));
         }
-        for record in &told.events {
+        for record in &reported.events {
             let showtime = record.showtime.unwrap_or_default();
-            self.event(showtime, &record.event, Some(told))
+            self.event(showtime, &record.event, Some(reported))
                 .map_err(|what| format!("event {}: {what}", record.sequence))?;
         }
         Ok(())
     }
 
-    fn event(&mut self, showtime: ShowtimeId, event: &Event, told: Option<&Told>) -> Result<(), String> {
+    fn event(&mut self, showtime: ShowtimeId, event: &Event, reported: Option<&Told>) -> Result<(), String> {
         match event {
             Event::PricesChanged { prices } => {
                 self.venues.get_mut(&showtime).ok_or("the showtime is unknown")?.1.clone_from(prices);
@@ -108,7 +108,7 @@ impl MoneyAtRest {
                 self.holds.extend(self.venues.get(&showtime).map(|(_, prices)| (*hold, prices.clone())));
             }
             Event::OrderPlaced { order, places, total, .. } => {
-                let held = told.and_then(ordered).and_then(|hold| self.holds.remove(&hold));
+                let held = reported.and_then(ordered).and_then(|hold| self.holds.remove(&hold));
                 let prices =
                     held.or_else(|| Some(self.venues.get(&showtime)?.1.clone())).ok_or("the showtime is unknown")?;
                 let (currency, accounts) = (total.currency, BTreeMap::new());
@@ -129,14 +129,14 @@ impl MoneyAtRest {
                 let account = self.account(*order, currency)?;
                 account.sold += price;
                 // Transfers add up: what the last one lacks had come before, and is no longer due.
-                if let Some(Ask::Shard(command)) = told.map(|told| &told.ask)
-                    && let ShardCommand::RecordTransfer(ask) = &**command
+                if let Some(Ask::Shard(command)) = reported.map(|reported| &reported.ask)
+                    && let ShardCommand::RecordTransfer(request) = &**command
                 {
-                    account.due -= (price - ask.amount.amount).max(0);
+                    account.due -= (price - request.amount.amount).max(0);
                 }
             }
             Event::SeatsReleased { places, .. } => {
-                let Some(order) = self.refunded(showtime, places, told) else { return Ok(()) };
+                let Some(order) = self.refunded(showtime, places, reported) else { return Ok(()) };
                 let price = self.price(order, places)?;
                 let currency = self.orders.get(&order).map(|order| order.currency).ok_or("nobody placed it")?;
                 let account = self.account(order, currency)?;
@@ -150,7 +150,7 @@ impl MoneyAtRest {
                 self.account(*order, amount.currency)?.captured += amount.amount;
             }
             Event::RefundDue { order, amount, .. } => {
-                let by_organiser = matches!(told.map(|told| &told.ask), Some(Ask::Shard(command))
+                let by_organiser = matches!(reported.map(|reported| &reported.ask), Some(Ask::Shard(command))
                     if matches!(**command, ShardCommand::RefundOrder(_) | ShardCommand::RefundPart(_)));
                 let is_called_off = self.called_off.contains(&showtime);
                 let account = self.account(*order, amount.currency)?;
@@ -187,7 +187,7 @@ impl MoneyAtRest {
             let booked = self.event(record.showtime.unwrap_or_default(), &record.event, None);
             booked.map_err(|what| format!("event {}: {what}", record.sequence))?;
         }
-        played.commands.iter().try_for_each(|told| self.command(told))?;
+        played.commands.iter().try_for_each(|reported| self.command(reported))?;
         for (id, order) in self.orders.iter().filter(|(id, _)| id.group() == played.group) {
             for (currency, account) in &order.accounts {
                 let Account { captured, due, refunded, sold, spared } = *account;
@@ -202,11 +202,11 @@ impl MoneyAtRest {
 }
 
 /// The hold of which a command makes an order.
-fn ordered(told: &Told) -> Option<HoldId> {
-    let Ask::Shard(command) = &told.ask else { return None };
+fn ordered(reported: &Told) -> Option<HoldId> {
+    let Ask::Shard(command) = &reported.ask else { return None };
     match &**command {
-        ShardCommand::PlaceOrder(ask) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: ask, .. }) => {
-            Some(ask.hold)
+        ShardCommand::PlaceOrder(request) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }) => {
+            Some(request.hold)
         }
         _ => None,
     }
@@ -262,7 +262,7 @@ mod tests {
 
     /// An order that is paid twice and once wrongly, and refunded; all of it goes back, but for `left`.
     fn sale(left: i64) -> (Stage, Look) {
-        let mut stage = Stage::without_line();
+        let mut stage = Stage::without_queue();
         let mut looks = vec![stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1)];
         looks.extend([stage.pay(1, 1, 7), stage.pay(1, 2, 2_500), stage.pay(1, 2, 2_500), stage.pay(1, 3, 2_500)]);
         let (order, reason) = (OrderId::new(stage.group(), 1), String::new());
@@ -282,23 +282,23 @@ mod tests {
         for kind in kinds {
             let (_, mut look) = sale(0);
             let commands = look.played.iter_mut().flat_map(|played| &mut played.commands);
-            let told = { commands }.find(|told| told.events.iter().any(|record| record.event.kind() == kind));
-            told.expect("it is part of the sale").events.retain(|record| record.event.kind() != kind);
+            let reported = { commands }.find(|reported| reported.events.iter().any(|record| record.event.kind() == kind));
+            reported.expect("it is part of the sale").events.retain(|record| record.event.kind() != kind);
             MoneyAtRest::default().observe(&look).expect_err(kind);
         }
         for kind in ["payments.succeeded", "orders.completed"] {
             let (_, mut look) = sale(0);
             let commands = look.played.iter_mut().flat_map(|played| &mut played.commands);
-            let told = { commands }.find(|told| told.events.iter().any(|record| record.event.kind() == kind));
-            let told = told.expect("it is part of the sale");
-            told.events.extend(told.events.clone());
+            let reported = { commands }.find(|reported| reported.events.iter().any(|record| record.event.kind() == kind));
+            let reported = reported.expect("it is part of the sale");
+            reported.events.extend(reported.events.clone());
             MoneyAtRest::default().observe(&look).expect_err(kind);
         }
     }
 
     #[test]
     fn a_price_of_another_category_is_noticed() {
-        let mut stage = Stage::without_line();
+        let mut stage = Stage::without_queue();
         let gallery = AreaId(1);
         let looks = [
             stage.open(),
@@ -333,18 +333,18 @@ mod tests {
         checker.observe(&look).expect("as it was");
         let (order, refund, outcome) = (OrderId::new(stage.group(), 1), PaymentId(4), PaymentOutcome::Failed);
         let amount = Money { amount: 5_007, ..super::super::stage::PRICE };
-        let ask = RecordRefund { order, refund, outcome, amount };
-        checker.observe(&stage.run(ShardCommand::RecordRefund(ask.clone()))).expect("it is due again");
+        let request = RecordRefund { order, refund, outcome, amount };
+        checker.observe(&stage.run(ShardCommand::RecordRefund(request.clone()))).expect("it is due again");
         let last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
         checker.finish(&last).expect_err("it is still due");
-        let ask = RecordRefund { refund: PaymentId(5), outcome: PaymentOutcome::Succeeded, ..ask };
-        checker.observe(&stage.run(ShardCommand::RecordRefund(ask))).expect("it went back again");
+        let request = RecordRefund { refund: PaymentId(5), outcome: PaymentOutcome::Succeeded, ..request };
+        checker.observe(&stage.run(ShardCommand::RecordRefund(request))).expect("it went back again");
         let last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
         checker.finish(&last).expect("nothing is due");
     }
 
     #[test]
-    fn what_is_due_at_rest_is_noticed() {
+    fn detects_refund_still_due_at_end() {
         let (stage, look) = sale(7);
         let mut checker = MoneyAtRest::default();
         checker.observe(&look).expect("it is due");
@@ -353,7 +353,7 @@ mod tests {
     }
 
     #[test]
-    fn accounts_of_a_replica_that_are_not_those_of_the_log_are_noticed() {
+    fn detects_replica_accounts_differing_from_log() {
         let (mut stage, look) = sale(0);
         let mut checker = MoneyAtRest::default();
         checker.observe(&look).expect("as it was");
@@ -362,8 +362,8 @@ mod tests {
         stage.pay(1, 9, 5);
         checker.finish(&last).expect_err("the replica has taken more");
         let (stage, mut look) = sale(0);
-        for told in look.played.iter_mut().flat_map(|played| &mut played.commands) {
-            told.events.retain(|record| record.event.kind() != "payments.refunded");
+        for reported in look.played.iter_mut().flat_map(|played| &mut played.commands) {
+            reported.events.retain(|record| record.event.kind() != "payments.refunded");
         }
         let mut checker = MoneyAtRest::default();
         checker.observe(&look).expect("it is still due");

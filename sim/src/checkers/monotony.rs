@@ -100,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn a_vote_may_be_forgotten_by_a_node_that_knows() {
+    fn vote_may_regress_after_detected_frame_loss() {
         let vote = |term, forgot| {
             let mut look = seen(1, term, 0, 0, Some(Ballot { term, node: 1, committed: false }));
             look.nodes.get_mut(&1).expect("it is there").forgot = forgot;
@@ -117,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn a_vote_that_was_forgotten_is_noticed() {
+    fn detects_lost_vote() {
         let vote = |life, term, node, committed| seen(life, term, 0, 0, Some(Ballot { term, node, committed }));
         let mut checker = Monotony::default();
         for step in [vote(1, 1, 1, false), vote(1, 1, 1, true), vote(2, 1, 2, false), vote(3, 2, 1, false)] {

@@ -10,7 +10,7 @@ use std::time::Duration;
 use vestibule_engine::{Event as Fact, UserId};
 
 /// The requests that were made under a key.
-struct Asked {
+struct KeyUsage {
     /// When the first of them began.
     since: Duration,
     /// Each different request, with its first final answer.
@@ -21,7 +21,7 @@ struct Asked {
 #[derive(Default)]
 pub struct OneAnswer {
     /// The requests under each key of each buyer.
-    keys: BTreeMap<(UserId, String), Asked>,
+    keys: BTreeMap<(UserId, String), KeyUsage>,
     /// The shortest time that any group ever had to remember requests; `None` if that was never changed.
     age_max: Option<Duration>,
     /// The furthest that log time ever was behind true time. It may catch up at once, and then requests are forgotten
@@ -47,7 +47,7 @@ fn is_final(action: &HttpAction, said: &Said) -> bool {
 }
 
 impl OneAnswer {
-    fn note(
+    fn record_response(
         &mut self,
         user: UserId,
         key: &str,
@@ -55,8 +55,8 @@ impl OneAnswer {
         said: &Said,
         (begun, at): (Duration, Duration),
     ) -> Result<(), String> {
-        let first = || Asked { since: begun, all: Vec::new() };
-        let Asked { since, all } = self.keys.entry((user, key.to_owned())).or_insert_with(first);
+        let first = || KeyUsage { since: begun, all: Vec::new() };
+        let KeyUsage { since, all } = self.keys.entry((user, key.to_owned())).or_insert_with(first);
         // Log time may be a little ahead.
         if self.age_max.is_some_and(|age_max| at + LOG_TIME_AHEAD_MAX + self.lag_max > *since + age_max) {
             return Ok(());
@@ -99,7 +99,7 @@ impl Checker for OneAnswer {
         for event in &look.visits {
             let Event::Ended { visit, said, at, .. } = event else { continue };
             if let (Some(user), Some(key)) = (visit.user, &visit.key) {
-                self.note(user, key, &visit.deed, said, (visit.at, *at))
+                self.record_response(user, key, &visit.deed, said, (visit.at, *at))
                     .map_err(|what| format!("visit @{}: {what}", visit.number))?;
             }
         }
@@ -149,7 +149,7 @@ mod tests {
 
     /// Whether another answer to what was asked at `since` is allowed at `at`, where requests are remembered for five
     /// minutes and log time was late by a minute.
-    fn is_forgotten(since: u64, at: u64) -> bool {
+    fn may_be_evicted(since: u64, at: u64) -> bool {
         let (since, at) = (Duration::from_secs(since), Duration::from_secs(at));
         let mut checker = OneAnswer {
             age_max: Some(Duration::from_mins(5)),
@@ -157,16 +157,16 @@ mod tests {
             ..OneAnswer::default()
         };
         let action = HttpAction::Hold(SHOWTIME, String::new());
-        checker.note(UserId(1), "k", &action, &held(1), (since, since)).expect("it is the first");
-        checker.note(UserId(1), "k", &action, &held(2), (at, at)).is_ok()
+        checker.record_response(UserId(1), "k", &action, &held(1), (since, since)).expect("it is the first");
+        checker.record_response(UserId(1), "k", &action, &held(2), (at, at)).is_ok()
     }
 
     #[test]
-    fn another_answer_is_allowed_once_the_first_may_be_forgotten_and_no_sooner() {
+    fn response_may_differ_only_after_eviction() {
         // Log time may be ahead, and may have made up for having been late.
         let soonest = 7 + 5 * 60 - 60 - LOG_TIME_AHEAD_MAX.as_secs();
-        assert!(!is_forgotten(7, soonest - 1));
-        assert!(is_forgotten(7, soonest + 1));
+        assert!(!may_be_evicted(7, soonest - 1));
+        assert!(may_be_evicted(7, soonest + 1));
         check(&[(1, "k", "A", held(1)), (1, "k", "A", held(2))]).expect_err("nothing says how long is remembered");
     }
 

@@ -113,8 +113,8 @@ impl Checker for OneHolder {
             let Happening::Called(call) = happening else { continue };
             let Ask::Shard(command) = &call.ask else { continue };
             let (showtime, ttl) = match &**command {
-                ShardCommand::CreateShowtime(ask) => (ask.showtime, Some(ask.sale.hold_ttl)),
-                ShardCommand::UpdateSale(ask) => (ask.showtime, ask.patch.hold_ttl),
+                ShardCommand::CreateShowtime(request) => (request.showtime, Some(request.sale.hold_ttl)),
+                ShardCommand::UpdateSale(request) => (request.showtime, request.patch.hold_ttl),
                 _ => continue,
             };
             if let Some(ttl) = ttl {
@@ -207,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn a_seat_that_was_sold_is_noticed_when_it_is_held() {
+    fn detects_hold_on_sold_seat() {
         let (order, refund) = (asked(HttpAction::Order(HoldId::new(GROUP, 1))), asked(HttpAction::Refund(ORDER)));
         check(&[held(1, 1, 0), order.clone(), held(2, 2, TTL * 9)]).expect("the order may be over");
         check(&[held(1, 1, 0), order.clone(), paid(), held(2, 2, TTL * 9)]).expect_err("it was sold");

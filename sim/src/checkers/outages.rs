@@ -10,7 +10,7 @@ const LEVEL: Level = 3;
 
 /// A move of deadlines that the log tells of.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Move {
+pub(super) struct DeadlineShift {
     group: GroupId,
     /// Only those of this showtime.
     only: Option<ShowtimeId>,
@@ -18,7 +18,7 @@ pub(super) struct Move {
     earliest: Timestamp,
 }
 
-impl Move {
+impl DeadlineShift {
     /// The move that an event of this group tells of, if it does.
     pub(super) fn of(group: GroupId, record: &EventRecord) -> Option<Self> {
         match record.event {
@@ -59,7 +59,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_lost_in_an_outage_is_noticed() {
+    fn detects_expiry_during_outage() {
         let check = |level, at| check_end(level, Timestamp(10_000), Timestamp(at));
         check(3, 10_000).expect("in time");
         check(3, 14_999).expect("another leader was elected meanwhile");

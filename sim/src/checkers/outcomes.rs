@@ -11,7 +11,7 @@ use vestibule_engine::{Event, GroupId, Millis, Outcome, Refusal, RequestId, Time
 
 /// A group's retention of request ids.
 #[derive(Debug, Default)]
-struct Memory {
+struct RequestRetention {
     /// Log time.
     now: Timestamp,
     /// Requests so far.
@@ -20,9 +20,9 @@ struct Memory {
     least: Option<(u64, Millis)>,
 }
 
-impl Memory {
+impl RequestRetention {
     /// Whether a request of that time and number may be forgotten now.
-    fn may_forget(&self, at: Timestamp, number: u64) -> bool {
+    fn may_evict(&self, at: Timestamp, number: u64) -> bool {
         self.least.is_some_and(|(count, age)| self.count - number > count || at.0 + age.0 <= self.now.0)
     }
 }
@@ -40,11 +40,11 @@ struct First {
 #[derive(Default)]
 pub struct Outcomes {
     first: BTreeMap<(GroupId, RequestId), First>,
-    memories: BTreeMap<GroupId, Memory>,
+    memories: BTreeMap<GroupId, RequestRetention>,
     /// Requests that were done again after the group forgot them.
-    anew: BTreeSet<(GroupId, RequestId)>,
+    reapplied: BTreeSet<(GroupId, RequestId)>,
     /// The first reply that clients got.
-    heard: BTreeMap<(GroupId, RequestId), (Ask, Result<Outcome, Refusal>)>,
+    first_replies: BTreeMap<(GroupId, RequestId), (Ask, Result<Outcome, Refusal>)>,
     /// The calls under each id. There are several if the first were certainly not done.
     calls: BTreeMap<(GroupId, RequestId), Vec<Arc<Call>>>,
     /// Calls that ended as not done, by their numbers.
@@ -77,34 +77,34 @@ fn falls_due(event: &Event) -> bool {
 }
 
 impl Outcomes {
-    fn check(&mut self, group: GroupId, told: &Told) -> Result<(), String> {
-        let Some(request) = told.request else { return Ok(()) };
+    fn check(&mut self, group: GroupId, reported: &Told) -> Result<(), String> {
+        let Some(request) = reported.request else { return Ok(()) };
         let memory = self.memories.entry(group).or_default();
         memory.count += 1;
         let (at, number) = (memory.now, memory.count);
-        let said = || First { ask: told.ask.clone(), result: told.reply.result.clone(), at, number };
+        let said = || First { ask: reported.ask.clone(), result: reported.reply.result.clone(), at, number };
         let Some(First { ask, result, at, number }) = self.first.get(&(group, request)) else {
             self.first.insert((group, request), said());
-            if told.reply.replayed {
+            if reported.reply.replayed {
                 return Err(format!("{group}: {request:?} was answered as if it had been asked before"));
             }
             return Ok(());
         };
-        if told.is_anew {
-            if !memory.may_forget(*at, *number) {
+        if reported.is_anew {
+            if !memory.may_evict(*at, *number) {
                 return Err(format!("{group}: {request:?} was forgotten before its time"));
             }
             self.first.insert((group, request), said());
-            self.anew.insert((group, request));
+            self.reapplied.insert((group, request));
             return Ok(());
         }
-        if *ask == told.ask && *result != told.reply.result {
-            return Err(format!("{group}: {request:?} had the outcome {result:?}, then {:?}", told.reply.result));
+        if *ask == reported.ask && *result != reported.reply.result {
+            return Err(format!("{group}: {request:?} had the outcome {result:?}, then {:?}", reported.reply.result));
         }
-        if *ask == told.ask && !told.reply.replayed {
+        if *ask == reported.ask && !reported.reply.replayed {
             return Err(format!("{group}: {request:?} was done again"));
         }
-        if let Some(record) = told.events.iter().find(|record| !falls_due(&record.event)) {
+        if let Some(record) = reported.events.iter().find(|record| !falls_due(&record.event)) {
             return Err(format!("{group}: {request:?} asked again made event {}", record.sequence));
         }
         Ok(())
@@ -112,9 +112,9 @@ impl Outcomes {
 
     /// A request that was done must belong to a call that has not ended as not done.
     fn check_done(&self, id: (GroupId, RequestId)) -> Result<(), String> {
-        let Some(First { ask, .. }) = self.first.get(&id) else { return Ok(()) };
+        let Some(First { ask: request, .. }) = self.first.get(&id) else { return Ok(()) };
         // Requests without a known call are the nodes' own.
-        let mut calls = self.calls.get(&id).into_iter().flatten().filter(|call| call.ask == *ask).peekable();
+        let mut calls = self.calls.get(&id).into_iter().flatten().filter(|call| call.ask == *request).peekable();
         match calls.peek().map(|call| call.number) {
             Some(number) if calls.all(|call| self.not_done.contains(&call.number)) => {
                 Err(format!("{}: {:?} was done, but call #{number} was told that it is not", id.0, id.1))
@@ -123,16 +123,16 @@ impl Outcomes {
         }
     }
 
-    fn hear(&mut self, call: &Arc<Call>, answer: &Answer) -> Result<(), String> {
+    fn record_answer(&mut self, call: &Arc<Call>, answer: &Answer) -> Result<(), String> {
         let id = (call.group, call.request);
         match answer {
             Answer::Reply(reply, _) => {
                 let first = || (call.ask.clone(), reply.result.clone());
-                let (ask, heard) = self.heard.entry(id).or_insert_with(first);
+                let (request, received) = self.first_replies.entry(id).or_insert_with(first);
                 // A different command under the same id is refused, which says nothing about the first one.
-                if *ask == call.ask && *heard != reply.result && !self.anew.contains(&id) {
+                if *request == call.ask && *received != reply.result && !self.reapplied.contains(&id) {
                     return Err(format!(
-                        "call #{} was told {:?}; the same request had been told {heard:?}",
+                        "call #{} was told {:?}; the same request had been told {received:?}",
                         call.number, reply.result
                     ));
                 }
@@ -170,14 +170,14 @@ impl Checker for Outcomes {
                     memory.least = Some((count.min(requests_max), age.min(request_age_max)));
                 }
             }
-            for told in &played.commands {
-                self.check(played.group, told)?;
-                told.request.map_or(Ok(()), |request| self.check_done((played.group, request)))?;
+            for reported in &played.commands {
+                self.check(played.group, reported)?;
+                reported.request.map_or(Ok(()), |request| self.check_done((played.group, request)))?;
             }
         }
         for happening in &look.happenings {
             if let Happening::Answered { call, answer, .. } = happening {
-                self.hear(call, answer)?;
+                self.record_answer(call, answer)?;
             }
         }
         Ok(())
@@ -192,7 +192,7 @@ mod tests {
 
     #[test]
     fn a_request_with_two_outcomes_is_noticed() {
-        let mut stage = Stage::without_line();
+        let mut stage = Stage::without_queue();
         stage.open();
         let first = stage.hold(UserId(7), &[SeatId(4)]);
         let again = stage.repeat();
@@ -215,8 +215,8 @@ mod tests {
     }
 
     #[test]
-    fn what_is_forgotten_before_its_time_is_noticed() {
-        let mut stage = Stage::without_line();
+    fn detects_premature_eviction() {
+        let mut stage = Stage::without_queue();
         stage.open();
         let span = Millis(2_000);
         let limits = SetLimits { request_age_max: Some(span), ..SetLimits::default() };
@@ -237,24 +237,24 @@ mod tests {
     }
 
     #[test]
-    fn a_client_that_hears_two_outcomes_is_noticed() {
-        let mut stage = Stage::without_line();
+    fn detects_conflicting_replies() {
+        let mut stage = Stage::without_queue();
         stage.open();
         let look = stage.hold(UserId(7), &[SeatId(4)]);
         let mut checker = Outcomes::default();
-        let mut heard = Look { happenings: look.happenings.clone(), ..Look::default() };
-        checker.observe(&heard).expect("the first");
-        checker.observe(&heard).expect("the same again");
-        for happening in &mut heard.happenings {
+        let mut received = Look { happenings: look.happenings.clone(), ..Look::default() };
+        checker.observe(&received).expect("the first");
+        checker.observe(&received).expect("the same again");
+        for happening in &mut received.happenings {
             if let Happening::Answered { answer: Answer::Reply(reply, _), .. } = happening {
                 reply.result = Ok(Outcome::Done);
             }
         }
-        checker.observe(&heard).expect_err("another outcome");
+        checker.observe(&received).expect_err("another outcome");
     }
     #[test]
-    fn what_was_done_though_it_was_said_not_to_be_is_noticed() {
-        let mut stage = Stage::without_line();
+    fn detects_applied_request_reported_as_not_done() {
+        let mut stage = Stage::without_queue();
         stage.open();
         let look = stage.hold(UserId(7), &[SeatId(4)]);
         let Happening::Called(call) = look.happenings[0].clone() else { unreachable!("a call begins first") };

@@ -14,18 +14,18 @@ pub struct Owners {
 
 impl Owners {
     /// Says what is wrong if the user of a command does not own the hold or order that it changes.
-    fn stranger(&self, command: &ShardCommand) -> Option<String> {
+    fn ownership_violation(&self, command: &ShardCommand) -> Option<String> {
         let (what, user, owner) = match command {
-            ShardCommand::ExtendHold(ask) => (ask.hold.to_string(), ask.user, self.holds.get(&ask.hold)?),
-            ShardCommand::ChangeHold(ask) => (ask.hold.to_string(), ask.user, self.holds.get(&ask.hold)?),
-            ShardCommand::ReleaseHold(ask) => (ask.hold.to_string(), ask.user, self.holds.get(&ask.hold)?),
-            ShardCommand::PlaceOrder(ask) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: ask, .. }) => {
-                (ask.hold.to_string(), ask.user, self.holds.get(&ask.hold)?)
+            ShardCommand::ExtendHold(request) => (request.hold.to_string(), request.user, self.holds.get(&request.hold)?),
+            ShardCommand::ChangeHold(request) => (request.hold.to_string(), request.user, self.holds.get(&request.hold)?),
+            ShardCommand::ReleaseHold(request) => (request.hold.to_string(), request.user, self.holds.get(&request.hold)?),
+            ShardCommand::PlaceOrder(request) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }) => {
+                (request.hold.to_string(), request.user, self.holds.get(&request.hold)?)
             }
-            ShardCommand::BeginPayment(ask) => (ask.order.to_string(), ask.user, self.orders.get(&ask.order)?),
-            ShardCommand::OpenPayment(ask) => (ask.order.to_string(), ask.user, self.orders.get(&ask.order)?),
-            ShardCommand::AwaitTransfer(ask) => (ask.order.to_string(), ask.user, self.orders.get(&ask.order)?),
-            ShardCommand::CancelOrder(ask) => (ask.order.to_string(), ask.user, self.orders.get(&ask.order)?),
+            ShardCommand::BeginPayment(request) => (request.order.to_string(), request.user, self.orders.get(&request.order)?),
+            ShardCommand::OpenPayment(request) => (request.order.to_string(), request.user, self.orders.get(&request.order)?),
+            ShardCommand::AwaitTransfer(request) => (request.order.to_string(), request.user, self.orders.get(&request.order)?),
+            ShardCommand::CancelOrder(request) => (request.order.to_string(), request.user, self.orders.get(&request.order)?),
             _ => return None,
         };
         (user != *owner).then(|| format!("{user} could change {what}, which belongs to {owner}"))
@@ -41,7 +41,7 @@ impl Checker for Owners {
         for happening in &look.happenings {
             let Happening::Answered { call, answer: Answer::Reply(reply, _), .. } = happening else { continue };
             let (Ask::Shard(command), Ok(outcome)) = (&call.ask, &reply.result) else { continue };
-            if let Some(what) = self.stranger(command) {
+            if let Some(what) = self.ownership_violation(command) {
                 return Err(what);
             }
             match outcome {
@@ -63,7 +63,7 @@ mod tests {
     use vestibule_engine::{GroupId, ReleaseHold, Reply, RequestId};
 
     #[test]
-    fn a_stranger_who_gets_a_hold_released_is_noticed() {
+    fn detects_release_by_non_owner() {
         let hold = HoldId::new(GroupId(1), 1);
         let release = |user| {
             let ask = Ask::Shard(Box::new(ShardCommand::ReleaseHold(ReleaseHold { hold, user: UserId(user) })));

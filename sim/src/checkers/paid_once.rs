@@ -20,7 +20,7 @@ pub struct PaidOnce {
 }
 
 impl PaidOnce {
-    fn note_charge(&mut self, charged: &Charged) -> Result<(), String> {
+    fn record_charge(&mut self, charged: &Charged) -> Result<(), String> {
         // A charge of nothing does not count.
         if charged.outcome != PaymentOutcome::Succeeded || charged.amount.amount == 0 {
             return Ok(());
@@ -44,15 +44,15 @@ impl Checker for PaidOnce {
 
     fn observe(&mut self, look: &Look) -> Result<(), String> {
         for played in &look.played {
-            for told in &played.commands {
-                if let Ask::Shard(command) = &told.ask
-                    && let ShardCommand::RaiseLevel(ask) = &**command
-                    && ask.to >= LEVEL
-                    && told.reply.result.is_ok()
+            for reported in &played.commands {
+                if let Ask::Shard(command) = &reported.ask
+                    && let ShardCommand::RaiseLevel(request) = &**command
+                    && request.to >= LEVEL
+                    && reported.reply.result.is_ok()
                 {
                     self.raised.insert(played.group);
                 }
-                for record in &told.events {
+                for record in &reported.events {
                     if let Fact::OrderPlaced { order, total, .. } = &record.event
                         && self.raised.contains(&played.group)
                     {
@@ -63,7 +63,7 @@ impl Checker for PaidOnce {
         }
         for event in &look.visits {
             if let visits::Event::Charged(charged) = event {
-                self.note_charge(charged)?;
+                self.record_charge(charged)?;
             }
         }
         Ok(())
@@ -87,7 +87,7 @@ mod tests {
     }
 
     fn check(is_raised: bool, payments: &[(u64, PaymentOutcome)]) -> Result<(), String> {
-        let mut stage = Stage::without_line();
+        let mut stage = Stage::without_queue();
         let mut looks = vec![stage.open()];
         if is_raised {
             looks.push(stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: 2, history: 1 })));

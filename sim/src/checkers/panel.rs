@@ -84,7 +84,7 @@ pub fn all() -> Panel {
         Box::new(sessions::Sessions::default()),
         Box::new(families::Families::default()),
     ];
-    Panel { player: Player::sparing(), checkers }
+    Panel { player: Player::sampling(), checkers }
 }
 
 /// Shows a look to all checkers. Returns the first violation.

@@ -28,7 +28,7 @@ pub struct Provider {
     /// Payments that buyers without a gateway record themselves. No provider charged them.
     others: BTreeSet<PaymentId>,
     /// Cluster requests caused by provider webhooks.
-    notices: BTreeSet<RequestId>,
+    webhook_requests: BTreeSet<RequestId>,
     /// What was captured, by the log.
     captured: BTreeMap<PaymentId, (OrderId, Money)>,
     /// Payments that gateways recorded, by the log.
@@ -42,14 +42,14 @@ pub struct Provider {
 }
 
 impl Provider {
-    fn note_charge(&mut self, charged: Charged) -> Result<(), String> {
+    fn record_charge(&mut self, charged: Charged) -> Result<(), String> {
         match self.charges.insert(charged.payment, charged) {
             Some(known) => Err(format!("the provider was asked for {charged:?} and had decided {known:?}")),
             None => Ok(()),
         }
     }
 
-    fn note_refund(&mut self, refunded: Refunded) -> Result<(), String> {
+    fn record_provider_refund(&mut self, refunded: Refunded) -> Result<(), String> {
         if let Some(known) = self.refunds.insert(refunded.refund, refunded) {
             if known.outcome == PaymentOutcome::Failed
                 || refunded != (Refunded { outcome: PaymentOutcome::Failed, ..known })
@@ -58,37 +58,37 @@ impl Provider {
             }
             self.bounced.insert(known.refund);
         }
-        if self.kept().get(&(refunded.order, refunded.amount.currency)).is_some_and(|kept| *kept < 0) {
+        if self.net_amounts().get(&(refunded.order, refunded.amount.currency)).is_some_and(|kept| *kept < 0) {
             return Err(format!("with {refunded:?} more has gone back than was taken for the order"));
         }
         let Some(of) = refunded.of else { return Ok(()) };
-        let back: i64 = self.given().filter(|it| it.of == Some(of)).map(|it| it.amount.amount).sum();
-        let paid = self.taken().find(|it| it.payment == of && it.amount.currency == refunded.amount.currency);
+        let back: i64 = self.paid_refunds().filter(|it| it.of == Some(of)).map(|it| it.amount.amount).sum();
+        let paid = self.successful_charges().find(|it| it.payment == of && it.amount.currency == refunded.amount.currency);
         if paid.is_none_or(|paid| paid.amount.amount < back) {
             return Err(format!("with {refunded:?} more has gone back than its payment took: {paid:?}"));
         }
         Ok(())
     }
 
-    fn taken(&self) -> impl Iterator<Item = &Charged> {
+    fn successful_charges(&self) -> impl Iterator<Item = &Charged> {
         self.charges.values().filter(|charge| charge.outcome == PaymentOutcome::Succeeded)
     }
 
-    fn given(&self) -> impl Iterator<Item = &Refunded> {
+    fn paid_refunds(&self) -> impl Iterator<Item = &Refunded> {
         self.refunds.values().filter(|refund| refund.outcome == PaymentOutcome::Succeeded)
     }
 
     /// What the provider took for each order, less what it gave back.
-    fn kept(&self) -> BTreeMap<(OrderId, Currency), i64> {
+    fn net_amounts(&self) -> BTreeMap<(OrderId, Currency), i64> {
         let mut kept = BTreeMap::new();
-        let moved = self.taken().map(|it| (it.order, it.amount, 1));
-        for (order, money, sign) in moved.chain(self.given().map(|it| (it.order, it.amount, -1))) {
+        let moved = self.successful_charges().map(|it| (it.order, it.amount, 1));
+        for (order, money, sign) in moved.chain(self.paid_refunds().map(|it| (it.order, it.amount, -1))) {
             *kept.entry((order, money.currency)).or_default() += sign * money.amount;
         }
         kept
     }
 
-    fn note_returned(&mut self, order: OrderId, id: PaymentId, amount: Money) -> Result<(), String> {
+    fn record_logged_refund(&mut self, order: OrderId, id: PaymentId, amount: Money) -> Result<(), String> {
         // No provider charged the orders of buyers without a gateway.
         if !self.charges.values().any(|charge| charge.order == order && charge.outcome == PaymentOutcome::Succeeded) {
             return Ok(());
@@ -106,22 +106,22 @@ impl Provider {
         Ok(())
     }
 
-    fn note_told(&mut self, visit: usize, order: OrderId, id: PaymentId, status: PaymentStatus) -> Result<(), String> {
-        let told = match status {
+    fn record_reported_status(&mut self, visit: usize, order: OrderId, id: PaymentId, status: PaymentStatus) -> Result<(), String> {
+        let reported = match status {
             PaymentStatus::Succeeded => PaymentOutcome::Succeeded,
             _ => PaymentOutcome::Failed,
         };
         let charge = self.charges.get(&id).map(|charge| (charge.order, charge.outcome));
-        if charge != Some((order, told)) {
+        if charge != Some((order, reported)) {
             return Err(format!("visit @{visit}: {id} of {order} is {status:?}, and the provider has {charge:?}"));
         }
         self.told.entry(id).or_insert(visit);
         Ok(())
     }
 
-    fn note_call(&mut self, by: &str, request: RequestId, ask: &Ask) {
+    fn record_call(&mut self, by: &str, request: RequestId, ask: &Ask) {
         if by == PROVIDER {
-            self.notices.insert(request);
+            self.webhook_requests.insert(request);
         } else if (by.starts_with("buyer-") || by.starts_with("registrar"))
             && let Ask::Shard(command) = ask
             && let ShardCommand::RecordPayment(RecordPayment { payment, .. })
@@ -131,7 +131,7 @@ impl Provider {
         }
     }
 
-    fn note_captured(&mut self, order: OrderId, id: PaymentId, amount: Money) -> Result<(), String> {
+    fn record_capture(&mut self, order: OrderId, id: PaymentId, amount: Money) -> Result<(), String> {
         if self.others.contains(&id) {
             return Ok(());
         }
@@ -156,14 +156,14 @@ impl Checker for Provider {
     fn observe(&mut self, look: &Look) -> Result<(), String> {
         for event in &look.visits {
             match event {
-                visits::Event::Charged(charged) => self.note_charge(*charged)?,
-                visits::Event::Refunded(refunded) => self.note_refund(*refunded)?,
+                visits::Event::Charged(charged) => self.record_charge(*charged)?,
+                visits::Event::Refunded(refunded) => self.record_provider_refund(*refunded)?,
                 visits::Event::Ended {
                     visit,
                     said: Said::Payment(id, status, order) | Said::Page(id, status @ PaymentStatus::Succeeded, order),
                     ..
                 } => {
-                    self.note_told(visit.number, order.order, *id, *status)?;
+                    self.record_reported_status(visit.number, order.order, *id, *status)?;
                 }
                 visits::Event::Ended { visit, said: Said::Page(id, PaymentStatus::Failed, _), .. } => {
                     self.denied.entry(*id).or_insert(visit.number);
@@ -174,24 +174,24 @@ impl Checker for Provider {
         }
         for happening in &look.happenings {
             if let Happening::Called(call) = happening {
-                self.note_call(&call.by, call.request, &call.ask);
+                self.record_call(&call.by, call.request, &call.ask);
             }
         }
-        for told in look.played.iter().flat_map(|played| &played.commands) {
-            if let Ask::Shard(command) = &told.ask
+        for reported in look.played.iter().flat_map(|played| &played.commands) {
+            if let Ask::Shard(command) = &reported.ask
                 && let ShardCommand::RecordPayment(ask) = &**command
-                && told.reply.result.is_ok()
-                && told.request.is_some_and(|request| !self.notices.contains(&request))
+                && reported.reply.result.is_ok()
+                && reported.request.is_some_and(|request| !self.webhook_requests.contains(&request))
             {
                 self.by_gateways.insert(ask.payment);
             }
         }
         for record in look.played.iter().flat_map(|played| played.events()) {
             if let Fact::PaymentSucceeded { order, payment, amount } = &record.event {
-                self.note_captured(*order, *payment, *amount)?;
+                self.record_capture(*order, *payment, *amount)?;
             }
             if let Fact::PaymentRefunded { order, refund, amount } = &record.event {
-                self.note_returned(*order, *refund, *amount)?;
+                self.record_logged_refund(*order, *refund, *amount)?;
             }
             if let Fact::RefundFailed { refund, .. } = &record.event {
                 self.returned.remove(refund);
@@ -202,7 +202,7 @@ impl Checker for Provider {
 
     fn finish(&mut self, last: &Look) -> Result<(), String> {
         let mut taken: BTreeMap<(OrderId, Currency), i64> = BTreeMap::new();
-        for charge in self.taken() {
+        for charge in self.successful_charges() {
             if !self.captured.contains_key(&charge.payment) {
                 return Err(format!("the provider took {charge:?}, and the log knows nothing of it"));
             }
@@ -211,7 +211,7 @@ impl Checker for Provider {
             }
             *taken.entry((charge.order, charge.amount.currency)).or_default() += charge.amount.amount;
         }
-        if let Some(refund) = self.given().find(|refund| !self.returned.contains_key(&refund.refund)) {
+        if let Some(refund) = self.paid_refunds().find(|refund| !self.returned.contains_key(&refund.refund)) {
             return Err(format!("the provider gave back {refund:?}, and the log knows nothing of it"));
         }
         if let Some(id) = self.bounced.iter().find(|id| self.returned.contains_key(id)) {
@@ -220,7 +220,7 @@ impl Checker for Provider {
         if let Some((id, visit)) = self.told.iter().find(|(id, _)| !self.by_gateways.contains(id)) {
             return Err(format!("visit @{visit} was told of {id}, which no gateway has recorded"));
         }
-        let all_kept = self.kept();
+        let all_kept = self.net_amounts();
         for (&(id, currency), &taken) in &taken {
             let kept = all_kept[&(id, currency)];
             for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| *group == id.group()) {
@@ -295,7 +295,7 @@ mod tests {
 
     /// An order that waits for its payment.
     fn ordered() -> (Stage, Look) {
-        let mut stage = Stage::without_line();
+        let mut stage = Stage::without_queue();
         let looks = [stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1)];
         (stage, joined(looks))
     }
@@ -325,7 +325,7 @@ mod tests {
     }
 
     #[test]
-    fn money_that_was_taken_and_is_not_in_the_log_is_noticed() {
+    fn detects_charge_missing_from_log() {
         let (mut stage, begun) = ordered();
         let taken = charges(&[charged(&stage, 44)]);
         let declined = charges(&[Charged { outcome: PaymentOutcome::Failed, ..charged(&stage, 45) }]);
@@ -337,7 +337,7 @@ mod tests {
     }
 
     #[test]
-    fn money_that_the_log_has_and_nobody_took_is_noticed() {
+    fn detects_logged_payment_without_charge() {
         let (mut stage, begun) = ordered();
         let taken = charged(&stage, 44);
         let paid = by("gateway-1", stage.pay(1, 44, 2_500));
@@ -364,20 +364,20 @@ mod tests {
     }
 
     #[test]
-    fn a_visitor_who_is_told_of_a_payment_that_no_gateway_made_is_noticed() {
+    fn detects_reported_payment_that_no_gateway_recorded() {
         let (mut stage, begun) = ordered();
         let taken = charges(&[charged(&stage, 44)]);
-        let heard = told(&stage, 44, PaymentStatus::Succeeded);
+        let received = told(&stage, 44, PaymentStatus::Succeeded);
         let noticed = by(PROVIDER, stage.pay(1, 44, 2_500));
         let all = [begun, taken, noticed];
         check(&stage, &all).expect("nobody was told");
         let told_too = |more: &[Look]| check(&stage, &[&all[..], more].concat());
-        let error = told_too(std::slice::from_ref(&heard)).expect_err("only the notice says so");
+        let error = told_too(std::slice::from_ref(&received)).expect_err("only the notice says so");
         assert!(error.contains("no gateway has recorded"), "{error}");
         told_too(&[told(&stage, 44, PaymentStatus::Failed)]).expect_err("it was taken");
         told_too(&[told(&stage, 45, PaymentStatus::Succeeded)]).expect_err("the provider does not know it");
         let again = by("gateway-1", stage.pay(1, 44, 2_500));
-        check(&stage, &[&all[..], &[heard, again]].concat()).expect("the gateway recorded it after the notice");
+        check(&stage, &[&all[..], &[received, again]].concat()).expect("the gateway recorded it after the notice");
     }
 
     #[test]
@@ -394,7 +394,7 @@ mod tests {
     }
 
     #[test]
-    fn money_that_went_back_and_is_not_in_the_log_is_noticed() {
+    fn detects_refund_missing_from_log() {
         let (mut stage, begun) = ordered();
         let mut looks = vec![begun, charges(&[charged(&stage, 44), charged(&stage, 45)])];
         looks.extend([44, 45].map(|payment| by("gateway-1", stage.pay(1, payment, 2_500))));
@@ -410,7 +410,7 @@ mod tests {
     }
 
     #[test]
-    fn a_refund_too_many_and_a_bounce_that_nobody_heard_of_are_noticed() {
+    fn detects_excess_refund_and_unrecorded_bounce() {
         let (mut stage, begun) = ordered();
         let mut looks = vec![begun, charges(&[charged(&stage, 44), charged(&stage, 45)])];
         looks.extend([44, 45].map(|payment| by("gateway-1", stage.pay(1, payment, 2_500))));
@@ -437,7 +437,7 @@ mod tests {
     }
 
     #[test]
-    fn an_order_that_is_not_what_was_paid_for_is_noticed() {
+    fn detects_order_differing_from_payment() {
         let (mut stage, begun) = ordered();
         let mut looks = vec![begun, charges(&[charged(&stage, 44)])];
         looks.push(by("gateway-1", stage.pay(1, 44, 2_500)));

@@ -22,7 +22,7 @@ use vestibule_raft::wal::{EntryBody, LogPosition};
 #[derive(Default)]
 pub struct Reads {
     /// For each group the latest index in any reply.
-    heard: BTreeMap<GroupId, u64>,
+    latest_indexes: BTreeMap<GroupId, u64>,
     /// The least index that each read has to show.
     floors: BTreeMap<usize, u64>,
     /// The log of each group.
@@ -56,19 +56,19 @@ enum Content {
 }
 
 /// What a shard answers to a query at this time.
-fn of_shard(shard: &Shard, ask: &Ask, at: Timestamp) -> Option<Content> {
-    let Ask::Read(query, _) = ask else { return None };
+fn of_shard(shard: &Shard, request: &Ask, at: Timestamp) -> Option<Content> {
+    let Ask::Read(query, _) = request else { return None };
     Some(Content::Shard(shard.query_at(at, query)))
 }
 
-fn of_directory(directory: &Directory, ask: &Ask, at: Timestamp) -> Option<Content> {
-    let Ask::LookUp(query, _) = ask else { return None };
+fn of_directory(directory: &Directory, request: &Ask, at: Timestamp) -> Option<Content> {
+    let Ask::LookUp(query, _) = request else { return None };
     Some(Content::Directory(directory.query_at(at, query)))
 }
 
 impl Reads {
     /// Replays the log of a group from its beginning, and repeats every query at its position.
-    fn ask_again<M: StateMachine>(
+    fn replay_queries<M: StateMachine>(
         &self,
         group: GroupId,
         answers: &BTreeMap<u64, Vec<Read>>,
@@ -125,7 +125,7 @@ impl Checker for Reads {
                 Happening::Called(call) => {
                     let (Ask::Read(_, consistency) | Ask::LookUp(_, consistency)) = call.ask else { continue };
                     let floor = match consistency {
-                        Consistency::Linearizable => self.heard.get(&call.group).copied().unwrap_or(0),
+                        Consistency::Linearizable => self.latest_indexes.get(&call.group).copied().unwrap_or(0),
                         Consistency::AppliedMin(index) => index,
                     };
                     self.floors.insert(call.number, floor);
@@ -149,8 +149,8 @@ impl Checker for Reads {
                         let read = Read { call: call.clone(), term, content, at: *now };
                         self.answers.entry(call.group).or_default().entry(index).or_default().push(read);
                     }
-                    let heard = self.heard.entry(call.group).or_default();
-                    *heard = index.max(*heard);
+                    let received = self.latest_indexes.entry(call.group).or_default();
+                    *received = index.max(*received);
                 }
             }
         }
@@ -159,8 +159,8 @@ impl Checker for Reads {
 
     fn finish(&mut self, _last: &Look) -> Result<(), String> {
         self.answers.iter().try_for_each(|(&group, answers)| match group {
-            GroupId::DIRECTORY => self.ask_again(group, answers, of_directory),
-            _ => self.ask_again(group, answers, of_shard),
+            GroupId::DIRECTORY => self.replay_queries(group, answers, of_directory),
+            _ => self.replay_queries(group, answers, of_shard),
         })
     }
 }
@@ -175,11 +175,11 @@ mod tests {
 
     #[test]
     fn a_stale_read_is_noticed() {
-        let mut stage = Stage::without_line();
+        let mut stage = Stage::without_queue();
         let read = |consistency, index| {
-            let ask = Ask::Read(ShardQuery::Showtimes, consistency);
+            let request = Ask::Read(ShardQuery::Showtimes, consistency);
             let (at, by) = (Duration::ZERO, String::new());
-            let call = Call { number: 99, by, group: GroupId(1), request: RequestId(0), ask, at };
+            let call = Call { number: 99, by, group: GroupId(1), request: RequestId(0), ask: request, at };
             let call = Arc::new(call);
             let answer = Answer::Read(Box::new(ShardAnswer::Showtimes(Vec::new())), Position { term: 1, index });
             let happenings = vec![Happening::Called(call.clone()), Happening::Answered { call, answer, at }];
@@ -195,8 +195,8 @@ mod tests {
     }
 
     #[test]
-    fn an_answer_that_never_was_the_right_one_is_noticed() {
-        let mut stage = Stage::without_line();
+    fn detects_wrong_shard_read() {
+        let mut stage = Stage::without_queue();
         let query = ShardQuery::Seats(stage.showtime());
         let mut checker = Reads::default();
         let blank = crate::checkers::AppliedEntry {
@@ -212,9 +212,9 @@ mod tests {
         checker.observe(&opened).expect("as it was");
         checker.observe(&stage.hold(UserId(7), &[SeatId(4)])).expect("as it was");
         let mut read = |index: u64| {
-            let ask = Ask::Read(query.clone(), Consistency::AppliedMin(0));
+            let request = Ask::Read(query.clone(), Consistency::AppliedMin(0));
             let (at, by, group) = (Duration::ZERO, String::new(), GroupId(1));
-            let call = Arc::new(Call { number: 99, by, group, request: RequestId(0), ask, at });
+            let call = Arc::new(Call { number: 99, by, group, request: RequestId(0), ask: request, at });
             let answer = Answer::Read(Box::new(before.clone()), Position { term: 1, index });
             let happenings = vec![Happening::Called(call.clone()), Happening::Answered { call, answer, at }];
             checker.observe(&Look { happenings, ..Look::default() }).expect("nothing is compared yet");
@@ -224,7 +224,7 @@ mod tests {
         read(index + 1).expect_err("a seat was held then");
     }
     #[test]
-    fn a_look_up_that_never_was_the_right_one_is_noticed() {
+    fn detects_wrong_directory_read() {
         let (group, by) = (GroupId::DIRECTORY, UserId(1));
         let command = DirectoryCommand::CreateOrganisation(CreateOrganisation { by, name: "The House".to_owned() });
         let envelope = Envelope { request: Some(RequestId(1)), command };
@@ -244,8 +244,8 @@ mod tests {
         let read = |answer: &DirectoryAnswer| {
             let mut checker = Reads::default();
             let (at, by) = (Duration::ZERO, String::new());
-            let ask = Ask::LookUp(query.clone(), Consistency::AppliedMin(0));
-            let call = Arc::new(Call { number: 99, by, group, request: RequestId(0), ask, at });
+            let request = Ask::LookUp(query.clone(), Consistency::AppliedMin(0));
+            let call = Arc::new(Call { number: 99, by, group, request: RequestId(0), ask: request, at });
             let answer = Answer::LookUp(Box::new(answer.clone()), Position { term: 1, index: 1 });
             let happenings = vec![Happening::Called(call.clone()), Happening::Answered { call, answer, at }];
             checker.observe(&Look { applied: applied.clone(), happenings, ..Look::default() })?;

@@ -17,7 +17,7 @@ use vestibule_engine::{GroupId, Reply, RequestId};
 pub struct Replay {
     groups: BTreeMap<GroupId, Replayed>,
     /// For each group the latest index in any reply to a client.
-    heard: BTreeMap<GroupId, u64>,
+    latest_indexes: BTreeMap<GroupId, u64>,
     /// That index when each call began.
     floors: BTreeMap<usize, u64>,
 }
@@ -36,30 +36,30 @@ impl Replayed {
     fn take(&mut self, played: &Played) -> Result<(), String> {
         let index = played.position.index;
         played.audit.clone().map_err(|what| format!("{} after entry {index}: {what}", played.group))?;
-        for told in &played.commands {
-            if let Some(request) = told.request {
-                self.replies.entry((index, request)).or_default().push(told.reply.clone());
+        for reported in &played.commands {
+            if let Some(request) = reported.request {
+                self.replies.entry((index, request)).or_default().push(reported.reply.clone());
             }
         }
         self.states.insert(index, (played.position.term, played.digest));
         Ok(())
     }
 
-    fn judge(&mut self) -> Result<(), String> {
+    fn check_pending(&mut self) -> Result<(), String> {
         let open = std::mem::take(&mut self.open_replies);
         for (call, reply, at) in open {
             let Some((term, _)) = self.states.get(&at.index) else {
                 self.open_replies.push((call, reply, at));
                 continue;
             };
-            let told =
+            let reported =
                 || format!("call #{} ({}) was answered at {}.{}", call.number, call.ask.name(), at.term, at.index);
             if *term != at.term {
-                return Err(format!("{}, where the entry is of term {term}", told()));
+                return Err(format!("{}, where the entry is of term {term}", reported()));
             }
             let given = self.replies.get(&(at.index, call.request)).map_or(&[][..], Vec::as_slice);
             if !given.contains(&reply) {
-                return Err(format!("{} with {reply:?}, but the log gives {given:?}", told()));
+                return Err(format!("{} with {reply:?}, but the log gives {given:?}", reported()));
             }
         }
         let open = std::mem::take(&mut self.open_states);
@@ -94,14 +94,14 @@ impl Checker for Replay {
         for happening in &look.happenings {
             match happening {
                 Happening::Called(call) => {
-                    let heard = self.heard.get(&call.group).copied().unwrap_or(0);
-                    self.floors.insert(call.number, heard);
+                    let received = self.latest_indexes.get(&call.group).copied().unwrap_or(0);
+                    self.floors.insert(call.number, received);
                 }
                 Happening::Answered { call, answer, .. } => {
                     let floor = self.floors.remove(&call.number).unwrap_or(0);
                     let (Answer::Reply(_, at) | Answer::Read(_, at) | Answer::LookUp(_, at)) = answer else { continue };
-                    let heard = self.heard.entry(call.group).or_default();
-                    *heard = at.index.max(*heard);
+                    let received = self.latest_indexes.entry(call.group).or_default();
+                    *received = at.index.max(*received);
                     let Answer::Reply(reply, at) = answer else { continue };
                     if at.index <= floor {
                         return Err(format!(
@@ -113,7 +113,7 @@ impl Checker for Replay {
                 }
             }
         }
-        self.groups.values_mut().try_for_each(Replayed::judge)
+        self.groups.values_mut().try_for_each(Replayed::check_pending)
     }
 
     fn finish(&mut self, _last: &Look) -> Result<(), String> {
@@ -147,14 +147,14 @@ mod tests {
 
     /// Puts a showtime on sale, and has a buyer hold a seat. Returns the look with that call.
     fn asked() -> (Replay, Look) {
-        let mut stage = Stage::without_line();
+        let mut stage = Stage::without_queue();
         let mut checker = Replay::default();
         checker.observe(&stage.open()).expect("as it was");
         (checker, stage.hold(UserId(7), &[SeatId(4)]))
     }
 
     #[test]
-    fn a_reply_that_the_log_does_not_give_is_noticed() {
+    fn detects_reply_differing_from_replay() {
         let change = |change: fn(&mut Reply, &mut Position)| {
             let (mut checker, mut look) = asked();
             for happening in &mut look.happenings {
@@ -181,12 +181,12 @@ mod tests {
     }
 
     #[test]
-    fn an_answer_behind_what_was_read_before_is_noticed() {
+    fn detects_reply_older_than_earlier_read() {
         let check = |index| {
             let (mut checker, look) = asked();
-            let ask = Ask::Read(ShardQuery::Showtimes, Consistency::AppliedMin(0));
+            let request = Ask::Read(ShardQuery::Showtimes, Consistency::AppliedMin(0));
             let (at, by, group) = (Duration::ZERO, String::new(), look.played[0].group);
-            let call = Arc::new(Call { number: 99, by, group, request: RequestId(0), ask, at });
+            let call = Arc::new(Call { number: 99, by, group, request: RequestId(0), ask: request, at });
             let answer = Answer::Read(Box::new(ShardAnswer::Showtimes(Vec::new())), Position { term: 1, index });
             let happenings = vec![Happening::Called(call.clone()), Happening::Answered { call, answer, at }];
             checker.observe(&Look { happenings, ..Look::default() }).expect("a read may return any position");
@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn what_stays_open_is_noticed() {
+    fn detects_results_still_pending_at_end() {
         let (mut checker, mut look) = asked();
         look.played.clear();
         checker.observe(&look).expect("the entry may be seen yet");
@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn a_state_that_the_log_does_not_give_is_noticed() {
+    fn detects_state_differing_from_replay() {
         let state = |look: &Look, digest| {
             let (group, index) = (look.played[0].group, look.played[0].position.index);
             vec![StateDigest { node: 1, group, applied: LogPosition { term: 1, node: 1, index }, digest }]

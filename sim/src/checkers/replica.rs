@@ -56,7 +56,7 @@ impl Replica for Running {
     fn ask_directory(&self, query: &DirectoryQuery) -> Result<bool, String> {
         let (answer, _) = self.state.query(&codec::encode(query))?;
         let answer = codec::decode::<DirectoryAnswer>(&answer).map_err(|error| error.to_string())?;
-        Ok(is_there(&answer))
+        Ok(contains_record(&answer))
     }
 
     fn audit(&self) -> Result<(), String> {
@@ -79,7 +79,7 @@ impl Replica for Running {
 }
 
 /// Whether the answer has what was asked for.
-fn is_there(answer: &DirectoryAnswer) -> bool {
+fn contains_record(answer: &DirectoryAnswer) -> bool {
     match answer {
         DirectoryAnswer::Venue(venue) => venue.is_some(),
         DirectoryAnswer::Event(event) => event.is_some(),
@@ -122,7 +122,7 @@ mod tests {
     };
 
     #[test]
-    fn what_a_directory_does_not_have_is_not_there() {
+    fn missing_directory_records_are_not_found() {
         let mut directory = Directory::new(GroupId::DIRECTORY);
         let user = UserId(7);
         let unknown = [
@@ -133,11 +133,11 @@ mod tests {
             DirectoryQuery::User(user),
         ];
         for query in &unknown {
-            assert!(!is_there(&directory.query(query)), "{query:?}");
+            assert!(!contains_record(&directory.query(query)), "{query:?}");
         }
         let (email, name) = ("ann@example.org".to_owned(), "Ann".to_owned());
         let command = DirectoryCommand::CreateUser(CreateUser { user, email, password_hash: String::new(), name });
         directory.apply(Timestamp(1), &[Envelope { request: Some(RequestId(1)), command }]);
-        assert!(is_there(&directory.query(&DirectoryQuery::User(user))));
+        assert!(contains_record(&directory.query(&DirectoryQuery::User(user))));
     }
 }

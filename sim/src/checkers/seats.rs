@@ -107,34 +107,34 @@ impl Seats {
         self.claim(order.showtime, &order.places.seats, &claim)
     }
 
-    fn note_call(&mut self, call: &Call) {
+    fn record_call(&mut self, call: &Call) {
         let Ask::Shard(command) = &call.ask else { return };
         let mut live = |showtime: ShowtimeId, ttl: Millis| {
             let shortest = self.hold_ttl.entry(showtime).or_insert(ttl);
             *shortest = ttl.min(*shortest);
         };
         match &**command {
-            ShardCommand::CreateShowtime(ask) => live(ask.showtime, ask.sale.hold_ttl),
-            ShardCommand::UpdateSale(ask) => {
-                if let Some(ttl) = ask.patch.hold_ttl {
-                    live(ask.showtime, ttl);
+            ShardCommand::CreateShowtime(request) => live(request.showtime, request.sale.hold_ttl),
+            ShardCommand::UpdateSale(request) => {
+                if let Some(ttl) = request.patch.hold_ttl {
+                    live(request.showtime, ttl);
                 }
             }
-            ShardCommand::ReleaseHold(ask) => {
-                let mut claims = self.claims.values().flatten().filter(|claim| claim.hold == ask.hold);
+            ShardCommand::ReleaseHold(request) => {
+                let mut claims = self.claims.values().flatten().filter(|claim| claim.hold == request.hold);
                 // Only its owner can release a hold. If no owner is known, anybody may be the owner.
-                if claims.next().is_none_or(|claim| claim.user == ask.user) {
-                    self.freed.insert(ask.hold);
+                if claims.next().is_none_or(|claim| claim.user == request.user) {
+                    self.freed.insert(request.hold);
                 }
             }
             // Which seats it still has stands in its reply, if one comes.
-            ShardCommand::ChangeHold(ask) if ask.remove.is_some() => drop(self.freed.insert(ask.hold)),
-            ShardCommand::PlaceOrder(ask) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: ask, .. }) => {
-                self.ordered.insert(ask.hold);
+            ShardCommand::ChangeHold(request) if request.remove.is_some() => drop(self.freed.insert(request.hold)),
+            ShardCommand::PlaceOrder(request) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }) => {
+                self.ordered.insert(request.hold);
             }
             // Only replies tell which hold an order was made of, so all holds of the buyer count.
-            ShardCommand::CancelOrder(ask) => self.free(|claim| claim.user == ask.user),
-            ShardCommand::LeaveQueue(ask) => self.free(|claim| claim.user == ask.user),
+            ShardCommand::CancelOrder(request) => self.free(|claim| claim.user == request.user),
+            ShardCommand::LeaveQueue(request) => self.free(|claim| claim.user == request.user),
             command => {
                 if let Some((order, _)) = taken_back(command) {
                     self.refunded.insert(order);
@@ -160,13 +160,13 @@ impl Checker for Seats {
         self.freed.extend(undone(look));
         for happening in &look.happenings {
             match happening {
-                Happening::Called(call) => self.note_call(call),
+                Happening::Called(call) => self.record_call(call),
                 Happening::Answered { call, answer: Answer::Reply(reply, at), .. } => match &reply.result {
                     // A replayed reply tells of the past, but its position is that of the repetition.
                     Ok(_) if reply.replayed => {}
                     Ok(Outcome::Held { hold }) => {
                         let is_new =
-                            matches!(&call.ask, Ask::Shard(ask) if matches!(**ask, ShardCommand::HoldSeats(_)));
+                            matches!(&call.ask, Ask::Shard(request) if matches!(**request, ShardCommand::HoldSeats(_)));
                         self.hold(hold, at.index, is_new)?;
                     }
                     Ok(Outcome::Ordered { order } | Outcome::PaymentKnown { order, .. }) => {
@@ -197,9 +197,9 @@ mod tests {
     const TTL: u64 = 5_000;
 
     fn called(command: ShardCommand) -> Happening {
-        let ask = Ask::Shard(Box::new(command));
+        let request = Ask::Shard(Box::new(command));
         let at = Duration::ZERO;
-        Happening::Called(Arc::new(Call { number: 0, by: String::new(), group: GROUP, request: RequestId(0), ask, at }))
+        Happening::Called(Arc::new(Call { number: 0, by: String::new(), group: GROUP, request: RequestId(0), ask: request, at }))
     }
 
     /// The user holds seat 4 with the hold of this number since log time `at`.
@@ -236,7 +236,7 @@ mod tests {
     }
 
     #[test]
-    fn two_holders_at_a_time_are_noticed_in_whatever_order_they_hear_of_it() {
+    fn detects_two_holders_in_any_reply_order() {
         check(vec![held(1, 1, 10, 0), held(2, 2, 11, 4_999)]).expect_err("the first hold lived");
         check(vec![held(2, 2, 11, 4_999), held(1, 1, 10, 0)]).expect_err("the first hold lived");
         check(vec![held(1, 1, 10, 0), held(2, 2, 11, 5_000)]).expect("the first hold had expired");
@@ -280,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_sold_is_theirs_unless_it_may_have_been_given_back() {
+    fn sold_seat_stays_owned_unless_possibly_refunded() {
         let refund = |number| {
             let order = OrderId::new(GROUP, number);
             called(ShardCommand::RefundOrder(RefundOrder { order, seats: None, reason: String::new() }))

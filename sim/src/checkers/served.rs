@@ -40,7 +40,7 @@ mod tests {
     use std::time::Duration;
 
     #[test]
-    fn a_gateway_that_suffers_is_noticed() {
+    fn detects_degraded_gateway() {
         let secs = Duration::from_secs;
         let well = Endured {
             borne: Some((secs(1), secs(2))),

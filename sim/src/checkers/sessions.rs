@@ -22,31 +22,31 @@ pub struct Sessions {
 }
 
 /// The command, if it is about people.
-pub(super) fn of_people(ask: &Ask) -> Option<&PeopleCommand> {
-    let Ask::Shard(command) = ask else { return None };
-    if let ShardCommand::People(ask) = &**command { Some(ask) } else { None }
+pub(super) fn identity_command(request: &Ask) -> Option<&PeopleCommand> {
+    let Ask::Shard(command) = request else { return None };
+    if let ShardCommand::People(request) = &**command { Some(request) } else { None }
 }
 
-fn begun(ask: &Ask) -> Option<(UserId, &NewSession)> {
-    match of_people(ask)? {
-        PeopleCommand::Register(ask) => Some((ask.user, &ask.session)),
+fn begun(request: &Ask) -> Option<(UserId, &NewSession)> {
+    match identity_command(request)? {
+        PeopleCommand::Register(request) => Some((request.user, &request.session)),
         PeopleCommand::Change(user, AccountChange::SignIn(.., session)) => Some((*user, session)),
         _ => None,
     }
 }
 
 impl Sessions {
-    fn follow(&mut self, told: &Told) -> Result<(), String> {
-        let result = &told.reply.result;
-        if let Some((user, new)) = begun(&told.ask).filter(|_| result.is_ok()) {
+    fn follow(&mut self, reported: &Told) -> Result<(), String> {
+        let result = &reported.reply.result;
+        if let Some((user, new)) = begun(&reported.ask).filter(|_| result.is_ok()) {
             let token = self.accounts.entry(user).or_default().entry(new.id).or_insert(Some(new.secret));
             // A request that its group was allowed to forget is done again.
-            if token.is_none() && !told.is_anew {
+            if token.is_none() && !reported.is_anew {
                 return Err(format!("session {} of {user} had ended, and began again", new.id));
             }
             token.get_or_insert(new.secret);
         }
-        let Some(PeopleCommand::Change(user, change)) = of_people(&told.ask) else { return Ok(()) };
+        let Some(PeopleCommand::Change(user, change)) = identity_command(&reported.ask) else { return Ok(()) };
         let sessions = self.accounts.entry(*user).or_default();
         match *change {
             AccountChange::SignOut(id) if result.is_ok() => _ = sessions.insert(id, None),
@@ -78,7 +78,7 @@ impl Checker for Sessions {
             }
         }
         let commands = look.played.iter().flat_map(|played| &played.commands);
-        commands.filter(|told| !told.reply.replayed).try_for_each(|told| self.follow(told))
+        commands.filter(|reported| !reported.reply.replayed).try_for_each(|reported| self.follow(reported))
     }
 
     fn take_moments(&mut self) -> Vec<Moment> {
@@ -116,8 +116,8 @@ mod tests {
     use vestibule_engine::{AccountPreferences, LanguageCode, Origin, PasswordHash, Proof, Registration};
 
     #[test]
-    fn a_session_that_is_lost_or_returns_and_a_token_that_works_twice_are_noticed() {
-        let mut stage = Stage::without_line();
+    fn detects_lost_or_revived_session_and_token_reuse() {
+        let mut stage = Stage::without_queue();
         let user = UserId::of_account(stage.group(), 1);
         let session = NewSession { id: 1, secret: 10, device: String::new(), former: None };
         let wishes =

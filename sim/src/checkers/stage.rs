@@ -47,7 +47,7 @@ impl Stage {
     }
 
     /// A showtime without a waiting line: anybody may hold seats.
-    pub(super) fn without_line() -> Self {
+    pub(super) fn without_queue() -> Self {
         Self::new(Sale { method: Method::Passthrough, ..Sale::default() })
     }
 
@@ -244,12 +244,12 @@ pub(super) struct StubReplica {
     pub(super) log: Vec<(LogPosition, EntryBody)>,
     pub(super) answer: Option<ShardAnswer>,
     /// Whether, as the directory, it knows what it is asked about.
-    pub(super) knows: bool,
+    pub(super) has_record: bool,
 }
 
 impl Default for StubReplica {
     fn default() -> Self {
-        Self { audit: Ok(()), events: Vec::new(), log: Vec::new(), answer: None, knows: false }
+        Self { audit: Ok(()), events: Vec::new(), log: Vec::new(), answer: None, has_record: false }
     }
 }
 
@@ -259,7 +259,7 @@ impl Replica for StubReplica {
     }
 
     fn ask_directory(&self, _query: &DirectoryQuery) -> Result<bool, String> {
-        Ok(self.knows)
+        Ok(self.has_record)
     }
 
     fn audit(&self) -> Result<(), String> {

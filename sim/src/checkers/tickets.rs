@@ -13,7 +13,7 @@ use vestibule_client::TicketState;
 use vestibule_engine::{ShardCommand, ShowtimeId, TicketId, UserId};
 
 /// The visitor, the gateway with its life, and the showtime.
-type Looker = (String, (usize, u64), ShowtimeId);
+type ViewerKey = (String, (usize, u64), ShowtimeId);
 
 /// See the module's documentation.
 #[derive(Default)]
@@ -25,7 +25,7 @@ pub struct Tickets {
     taken: BTreeMap<(ShowtimeId, u64), TicketId>,
     /// Looks at each line, by sequence.
     lines: BTreeMap<ShowtimeId, BTreeMap<u64, LineSeen>>,
-    last: BTreeMap<Looker, u64>,
+    last: BTreeMap<ViewerKey, u64>,
     /// Lines that were opened early, and then told to wait. They show no places, also to those who stay called or inside.
     undone: BTreeSet<ShowtimeId>,
 }
@@ -69,7 +69,7 @@ impl Tickets {
         Ok(())
     }
 
-    fn line(&mut self, visit: &Visit, through: Option<(usize, u64)>, seen: &LineSeen) -> Result<(), String> {
+    fn check_queue_view(&mut self, visit: &Visit, through: Option<(usize, u64)>, seen: &LineSeen) -> Result<(), String> {
         let looks = self.lines.entry(seen.showtime).or_default();
         // The entrants of a draw that waits for public randomness may be fixed without an event. A line that waits for its
         // opening again has none.
@@ -110,12 +110,12 @@ impl Checker for Tickets {
     }
 
     fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for told in look.played.iter().flat_map(|played| &played.commands) {
-            if let Ask::Shard(command) = &told.ask
-                && let ShardCommand::AwaitOpening(ask) = &**command
-                && told.reply.result.is_ok()
+        for reported in look.played.iter().flat_map(|played| &played.commands) {
+            if let Ask::Shard(command) = &reported.ask
+                && let ShardCommand::AwaitOpening(request) = &**command
+                && reported.reply.result.is_ok()
             {
-                self.undone.insert(ask.showtime);
+                self.undone.insert(request.showtime);
             }
         }
         for event in &look.visits {
@@ -130,7 +130,7 @@ impl Checker for Tickets {
                 (HttpAction::SeeTicket(_), Said::Ticket(seen), Some(user)) => self.ticket(seen, user),
                 (HttpAction::Claim(ticket), Said::Admitted(_), Some(user)) => self.use_ticket(*ticket, user),
                 (HttpAction::SeeLine(showtime), Said::Line(seen), _) if *showtime == seen.showtime => {
-                    self.line(visit, *through, seen)
+                    self.check_queue_view(visit, *through, seen)
                 }
                 (HttpAction::SeeLine(showtime), Said::Line(seen), _) => {
                     Err(format!("{showtime} was asked for: {seen:?}"))
@@ -173,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn who_goes_on_with_an_earlier_ticket_is_noticed() {
+    fn detects_use_of_superseded_ticket() {
         let check = |visits: &[_]| Tickets::default().observe(&visited(visits));
         let join = |number| {
             let (user, _, said) = seen(1, number, None);
@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_that_goes_back_is_noticed() {
+    fn detects_queue_moving_back() {
         let check = |looks: &[(u64, u64, u64)]| {
             let mut look = Look::default();
             for (number, &(life, sequence, cursor)) in looks.iter().enumerate() {

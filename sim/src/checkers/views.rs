@@ -49,7 +49,7 @@ impl Views {
         count.checked_sub(1).map_or(SeatState::Available, |last| changes[last].1)
     }
 
-    fn judge(&self, seen: &SeatsSeen) -> Result<(), String> {
+    fn check_view(&self, seen: &SeatsSeen) -> Result<(), String> {
         let SeatsSeen { showtime, sequence, states, counts } = seen;
         for (&seat, &state) in states {
             let known = self.state(*showtime, seat, *sequence);
@@ -99,7 +99,7 @@ impl Checker for Views {
         }
         for (number, seen) in std::mem::take(&mut self.open) {
             if self.known.get(&seen.showtime.group()).is_some_and(|known| *known >= seen.sequence) {
-                self.judge(&seen).map_err(|what| format!("visit @{number}: {what}"))?;
+                self.check_view(&seen).map_err(|what| format!("visit @{number}: {what}"))?;
             } else {
                 self.open.push((number, seen));
             }
@@ -122,8 +122,8 @@ mod tests {
     use vestibule_engine::UserId;
 
     #[test]
-    fn seats_that_are_not_those_of_the_log_are_noticed() {
-        let mut stage = Stage::without_line();
+    fn detects_seat_view_differing_from_log() {
+        let mut stage = Stage::without_queue();
         let looks = vec![stage.open(), stage.hold(UserId(7), &[SeatId(0)])];
         let last = looks[1].played[0].commands[0].events[0].sequence;
         let showtime = stage.showtime();

@@ -78,23 +78,23 @@ pub struct Waitlist {
 impl Waitlist {
     fn entry(&mut self, played: &Played) -> Result<(), String> {
         played.due.iter().try_for_each(|record| self.event(record, None))?;
-        let told = played.commands.iter().flat_map(|told| told.events.iter().map(move |record| (record, told)));
-        { told }.try_for_each(|(record, told)| self.event(record, Some(told)))
+        let reported = played.commands.iter().flat_map(|reported| reported.events.iter().map(move |record| (record, reported)));
+        { reported }.try_for_each(|(record, reported)| self.event(record, Some(reported)))
     }
 
-    fn event(&mut self, record: &EventRecord, told: Option<&Told>) -> Result<(), String> {
-        self.book(record, told).map_err(|what| format!("event {} ({}): {what}", record.sequence, record.event.kind()))
+    fn event(&mut self, record: &EventRecord, reported: Option<&Told>) -> Result<(), String> {
+        self.book(record, reported).map_err(|what| format!("event {} ({}): {what}", record.sequence, record.event.kind()))
     }
 
     /// Keeps count of what buyers have, held and bought.
-    fn count(&mut self, record: &EventRecord, told: Option<&Told>) {
+    fn count(&mut self, record: &EventRecord, reported: Option<&Told>) {
         let Some(showtime) = record.showtime else { return };
-        let command = told.and_then(|told| match &told.ask {
+        let command = reported.and_then(|reported| match &reported.ask {
             Ask::Shard(command) => Some(&**command),
             _ => None,
         });
-        if let (Event::ShowtimeCreated { .. }, Some(ShardCommand::CreateShowtime(ask))) = (&record.event, command) {
-            self.counters.insert(showtime, Counter::new(&ask.sale));
+        if let (Event::ShowtimeCreated { .. }, Some(ShardCommand::CreateShowtime(request))) = (&record.event, command) {
+            self.counters.insert(showtime, Counter::new(&request.sale));
         }
         let Some(counter) = self.counters.get_mut(&showtime) else { return };
         let mut give = |user, places| *counter.taken.entry(user).or_default() += count(places);
@@ -129,7 +129,7 @@ impl Waitlist {
                 self.take_back(showtime, user, places);
             }
             Event::SaleUpdated => {
-                if let Some(Ok(Outcome::SaleUpdated { sale })) = told.map(|told| &told.reply.result) {
+                if let Some(Ok(Outcome::SaleUpdated { sale })) = reported.map(|reported| &reported.reply.result) {
                     counter.set_sale(sale);
                 }
             }
@@ -152,22 +152,22 @@ impl Waitlist {
             && counter.is_none_or(|counter| counter.may_take(entry.user, entry.wish.quantity))
     }
 
-    fn book(&mut self, record: &EventRecord, told: Option<&Told>) -> Result<(), String> {
-        self.count(record, told);
+    fn book(&mut self, record: &EventRecord, reported: Option<&Told>) -> Result<(), String> {
+        self.count(record, reported);
         match &record.event {
             Event::WaitlistJoined { entry, user } => {
-                let Some(Ask::Shard(command)) = told.map(|told| &told.ask) else {
+                let Some(Ask::Shard(command)) = reported.map(|reported| &reported.ask) else {
                     return Err("no command asked for it".into());
                 };
-                let ShardCommand::JoinWaitlist(ask) = &**command else { return Err("another command made it".into()) };
-                if ask.user != *user || Some(ask.showtime) != record.showtime {
-                    return Err(format!("{} asked", ask.user));
+                let ShardCommand::JoinWaitlist(request) = &**command else { return Err("another command made it".into()) };
+                if request.user != *user || Some(request.showtime) != record.showtime {
+                    return Err(format!("{} asked", request.user));
                 }
                 let mut known = self.entries.keys().chain(self.gone.keys()).filter(|id| id.group() == entry.group());
                 if known.any(|known| known >= entry) {
                     return Err("it does not follow those before".into());
                 }
-                let entered = Entry { showtime: ask.showtime, user: *user, wish: ask.clone(), offered: None };
+                let entered = Entry { showtime: request.showtime, user: *user, wish: request.clone(), offered: None };
                 self.entries.insert(*entry, entered);
             }
             Event::WaitlistOffered { entry: id, user, hold, places, .. } => {
@@ -255,8 +255,8 @@ mod tests {
             looks.push(stage.hold(ANN, &[SeatId(from), SeatId(from + 1)]));
         }
         for user in (1..=3).map(UserId) {
-            let ask = JoinWaitlist { showtime, user, quantity: 2, category: None, together: false };
-            looks.push(stage.run(ShardCommand::JoinWaitlist(ask)));
+            let request = JoinWaitlist { showtime, user, quantity: 2, category: None, together: false };
+            looks.push(stage.run(ShardCommand::JoinWaitlist(request)));
         }
         let entry = OfferId::new(stage.group(), 3);
         looks.push(stage.run(ShardCommand::LeaveWaitlist(LeaveWaitlist { entry, user: UserId(3) })));
@@ -268,7 +268,7 @@ mod tests {
 
     fn check(kind: &str, change: impl Fn(&mut Event)) -> Result<(), String> {
         let (_, mut look) = full();
-        let records = look.played.iter_mut().flat_map(|played| &mut played.commands).flat_map(|told| &mut told.events);
+        let records = look.played.iter_mut().flat_map(|played| &mut played.commands).flat_map(|reported| &mut reported.events);
         let record = { records }.find(|record| record.event.kind() == kind);
         change(&mut record.expect("it is part of it").event);
         Waitlist::default().observe(&look)
@@ -314,8 +314,8 @@ mod tests {
             looks.push(stage.hold(user, &seats));
         }
         for user in (1..=2).map(UserId) {
-            let ask = JoinWaitlist { showtime, user, quantity: 6, category: None, together: false };
-            looks.push(stage.run(ShardCommand::JoinWaitlist(ask)));
+            let request = JoinWaitlist { showtime, user, quantity: 6, category: None, together: false };
+            looks.push(stage.run(ShardCommand::JoinWaitlist(request)));
         }
         looks.push(stage.run(release(4, ANN)));
         looks.push(stage.hold(UserId(1), &[SeatId(0)]));
@@ -327,8 +327,8 @@ mod tests {
         let look = joined(looks);
         let without = |is_left_out: fn(&Event) -> bool| {
             let mut look = look.clone();
-            for told in look.played.iter_mut().flat_map(|played| &mut played.commands) {
-                told.events.retain(|record| !is_left_out(&record.event));
+            for reported in look.played.iter_mut().flat_map(|played| &mut played.commands) {
+                reported.events.retain(|record| !is_left_out(&record.event));
             }
             Waitlist::default().observe(&look)
         };

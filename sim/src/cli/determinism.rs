@@ -21,7 +21,7 @@ pub(crate) fn main(args: &Args) -> ExitCode {
     let timeout = Duration::from_secs(args.seed_seconds);
     let mut bad = 0;
     for seed in args.first..args.first.saturating_add(args.seeds) {
-        match (play_once(seed, timeout), play_once(seed, timeout)) {
+        match (run_once(seed, timeout), run_once(seed, timeout)) {
             (Ok(one), Ok(other)) if one.trace == other.trace && one.status == other.status => {
                 if one.has_passed {
                     say!("seed {seed}: the same run twice");
@@ -48,7 +48,7 @@ pub(crate) fn main(args: &Args) -> ExitCode {
 }
 
 /// A run in a process of its own.
-struct Once {
+struct RunOutput {
     /// The whole trace, and what the process printed.
     trace: String,
     /// How the process ended.
@@ -56,15 +56,15 @@ struct Once {
     has_passed: bool,
 }
 
-fn play_once(seed: u64, timeout: Duration) -> std::io::Result<Once> {
+fn run_once(seed: u64, timeout: Duration) -> std::io::Result<RunOutput> {
     let file = std::env::temp_dir().join(format!("vestibule-sim-{}-{seed}.trace", std::process::id()));
-    let mut command = process::elsewhere(seed)?;
+    let mut command = process::seed_command(seed)?;
     command.arg("--trace").arg(&file);
-    let output = process::Playing::begin(command)?.wait(timeout);
+    let output = process::RunProcess::begin(command)?.wait(timeout);
     let trace = std::fs::read_to_string(&file);
     // The file may not exist.
     let _ = std::fs::remove_file(&file);
     let output = output?;
     let trace = trace? + &String::from_utf8_lossy(&output.stdout);
-    Ok(Once { trace, status: output.status.to_string(), has_passed: output.status.success() })
+    Ok(RunOutput { trace, status: output.status.to_string(), has_passed: output.status.success() })
 }

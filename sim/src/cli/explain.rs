@@ -1,10 +1,10 @@
 //! `vestibule-sim explain`: what happened in a run, a line an event or as a page.
 
-use super::play::{Planting, Program, Which};
+use super::play::{Planting, Program, RunSelector};
 use super::process::{commit, typed};
 use crate::story::page::{self, Heading};
-use crate::story::{Telling, brief};
-use crate::trace::{Line, Mark, Trace};
+use crate::story::{TraceIndex, brief};
+use crate::trace::{Line, Annotation, Trace};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -12,7 +12,7 @@ use std::process::ExitCode;
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     #[command(flatten)]
-    which: Which,
+    which: RunSelector,
     /// Writes a self-contained HTML report instead.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["host", "with", "story", "verbatim"])]
     html: Option<PathBuf>,
@@ -49,8 +49,8 @@ pub(super) fn main(args: &Args, program: Program) -> Result<ExitCode, String> {
         let cannot = move |error: &dyn std::error::Error, file: &PathBuf| format!("{}: {error}", file.display());
         // Check that the file is writable before the run, to fail early.
         std::fs::write(&file, "").map_err(|error| cannot(&error, &file))?;
-        program.play(run, move |trace, failure| {
-            let page = page::of_run(&heading, trace, failure).map_err(|error| cannot(&error, &file))?;
+        program.execute(run, move |trace, failure| {
+            let page = page::render_run(&heading, trace, failure).map_err(|error| cannot(&error, &file))?;
             std::fs::write(&file, page).map_err(|error| cannot(&error, &file))?;
             say!("the page is in {}", file.display());
             Ok(())
@@ -63,10 +63,10 @@ pub(super) fn main(args: &Args, program: Program) -> Result<ExitCode, String> {
             with: with.clone(),
             width: *width,
             is_verbatim: *verbatim,
-            said: BTreeMap::new(),
+            last_lines: BTreeMap::new(),
         };
         let story = story.as_deref().map(brief);
-        program.play(run, move |trace, _| teller.clone().show(trace, story.as_deref()))?
+        program.execute(run, move |trace, _| teller.clone().show(trace, story.as_deref()))?
     };
     Ok(summary.inspect(|_| say!("passed")).map_or(ExitCode::FAILURE, |_| ExitCode::SUCCESS))
 }
@@ -79,12 +79,12 @@ struct TraceFormatter {
     width: usize,
     is_verbatim: bool,
     /// The last line of each host, and how many times it was repeated.
-    said: BTreeMap<String, (String, u64)>,
+    last_lines: BTreeMap<String, (String, u64)>,
 }
 
 impl TraceFormatter {
     fn show(&mut self, trace: &Trace, story: Option<&str>) -> Result<(), String> {
-        let (Telling { lines, stories }, marks) = (Telling::new(trace.lines()), trace.marks());
+        let (TraceIndex { lines, stories }, marks) = (TraceIndex::new(trace.lines()), trace.marks());
         let story = story.map(|id| stories.get(id).ok_or_else(|| format!("no order, hold or ticket is called {id}")));
         let story = story.transpose()?;
         if let Some(host) = self.hosts.iter().find(|host| !lines.iter().any(|line| line.host.starts_with(*host))) {
@@ -93,55 +93,55 @@ impl TraceFormatter {
         }
         for (index, line) in (if self.is_verbatim { trace.lines() } else { lines }).into_iter().enumerate() {
             if self.concerns(&line, marks.get(&index)) && story.is_none_or(|story| story.contains(&index)) {
-                self.tell(line).iter().for_each(|line| say!("{line}"));
+                self.format_line(line).iter().for_each(|line| say!("{line}"));
             }
         }
-        let rest = self.said.iter().filter(|(_, (_, more))| *more > 0);
+        let rest = self.last_lines.iter().filter(|(_, (_, more))| *more > 0);
         rest.for_each(|(host, (what, more))| say!("at the end {host} repeated {more} times: {what}"));
         Ok(())
     }
 
     /// Whether a line is of a chosen host, or tells of a fault that concerns one.
-    fn concerns(&self, line: &Line, mark: Option<&Mark>) -> bool {
+    fn concerns(&self, line: &Line, mark: Option<&Annotation>) -> bool {
         let is_chosen = |name: &String| self.hosts.iter().any(|host| name.starts_with(host));
         self.hosts.is_empty()
             || is_chosen(&line.host)
             || match mark {
                 // What happens to one machine and all the others concerns everybody.
-                Some(Mark::Fault { hosts, .. } | Mark::Over { hosts, .. }) => {
+                Some(Annotation::Fault { hosts, .. } | Annotation::FaultEnded { hosts, .. }) => {
                     hosts.is_empty() || hosts.iter().any(is_chosen) || line.what.contains("the others")
                 }
-                Some(Mark::Runs { host, .. }) => is_chosen(host),
-                Some(Mark::Stage(_)) => true,
-                Some(Mark::Leads { .. }) => false,
+                Some(Annotation::ProcessState { host, .. }) => is_chosen(host),
+                Some(Annotation::Stage(_)) => true,
+                Some(Annotation::Leadership { .. }) => false,
                 None => line.host == "world" && self.hosts.iter().any(|host| line.what.contains(host)),
             }
     }
 
     /// What to print for a line: nothing if the host only repeats its last one. The number of repetitions is printed
     /// before the host's next line.
-    fn tell(&mut self, line: Line) -> Vec<String> {
+    fn format_line(&mut self, line: Line) -> Vec<String> {
         if self.with.as_ref().is_some_and(|with| !line.what.contains(with)) {
             return Vec::new();
         }
-        let mut told = Vec::new();
+        let mut reported = Vec::new();
         if !self.is_verbatim {
-            let (last, more) = self.said.entry(line.host.clone()).or_default();
+            let (last, more) = self.last_lines.entry(line.host.clone()).or_default();
             if *last == line.what {
                 *more += 1;
                 return Vec::new();
             }
             let more = *more;
             if more > 0 {
-                told.push(self.cut(&Line { what: format!("(the same {more} times more)"), ..line.clone() }));
+                reported.push(self.truncate(&Line { what: format!("(the same {more} times more)"), ..line.clone() }));
             }
-            self.said.insert(line.host.clone(), (line.what.clone(), 0));
+            self.last_lines.insert(line.host.clone(), (line.what.clone(), 0));
         }
-        told.push(self.cut(&line));
-        told
+        reported.push(self.truncate(&line));
+        reported
     }
 
-    fn cut(&self, line: &Line) -> String {
+    fn truncate(&self, line: &Line) -> String {
         let line = line.to_string();
         match line.char_indices().nth(self.width).filter(|_| self.width > 0) {
             Some((end, _)) => format!("{}…", &line[..end]),
@@ -156,7 +156,7 @@ mod tests {
     use std::time::Duration;
 
     fn teller(host: &str) -> TraceFormatter {
-        TraceFormatter { hosts: vec![host.to_owned()], with: None, width: 0, is_verbatim: false, said: BTreeMap::new() }
+        TraceFormatter { hosts: vec![host.to_owned()], with: None, width: 0, is_verbatim: false, last_lines: BTreeMap::new() }
     }
 
     fn line(host: &str, what: &str) -> Line {
@@ -166,7 +166,7 @@ mod tests {
     #[test]
     fn faults_that_concern_a_chosen_host_are_shown() {
         let shows = |hosts: &[&str], what: &str| {
-            let mark = Mark::Over { number: 0, hosts: hosts.iter().map(|host| (*host).to_owned()).collect() };
+            let mark = Annotation::FaultEnded { number: 0, hosts: hosts.iter().map(|host| (*host).to_owned()).collect() };
             teller("node-1").concerns(&line("world", what), Some(&mark))
         };
         assert!(shows(&["gateway-1", "node-1"], "") && shows(&[], "") && shows(&["node-2"], "cut off from the others"));
@@ -174,12 +174,12 @@ mod tests {
     }
 
     #[test]
-    fn what_a_host_says_again_is_counted() {
+    fn repeated_lines_are_counted() {
         let mut teller = teller("node");
-        assert_eq!(teller.tell(line("node-1", "warn: no")).len(), 1);
-        assert!(teller.tell(line("node-1", "warn: no")).is_empty());
-        assert_eq!(teller.tell(line("node-2", "warn: no")).len(), 1, "another host");
-        let told = teller.tell(line("node-1", "yes"));
-        assert!(told.len() == 2 && told[0].contains("1 times more"), "{told:?}");
+        assert_eq!(teller.format_line(line("node-1", "warn: no")).len(), 1);
+        assert!(teller.format_line(line("node-1", "warn: no")).is_empty());
+        assert_eq!(teller.format_line(line("node-2", "warn: no")).len(), 1, "another host");
+        let reported = teller.format_line(line("node-1", "yes"));
+        assert!(reported.len() == 2 && reported[0].contains("1 times more"), "{reported:?}");
     }
 }

@@ -16,11 +16,11 @@ use std::path::{Path, PathBuf};
 
 const RECORDS: &str = "records.json";
 /// How many seeds that fail in the same way at one commit are kept. More are only counted.
-const SAME_WAY_MAX: usize = 3;
+const SAME_SIGNATURE_MAX: usize = 3;
 /// How many failures are kept in all. The oldest go first.
 const FAILURES_MAX: usize = 200;
 /// The most characters of a failure in the records. Its folder has all of it.
-const WHAT_LEN_MAX: usize = 600;
+const MESSAGE_LEN_MAX: usize = 600;
 
 /// The files of a failure, in the order in which they are made.
 pub(super) const OUTPUT: &str = "output.txt";
@@ -116,26 +116,26 @@ impl Folder {
         })
     }
 
-    pub(super) fn note_passed(&mut self, seed: u64, simulated_ms: u64) {
+    pub(super) fn record_pass(&mut self, seed: u64, simulated_ms: u64) {
         self.records.streak.passed += 1;
         let commit = self.close(seed);
         (commit.passed, commit.simulated_ms) = (commit.passed + 1, commit.simulated_ms + simulated_ms);
     }
 
     /// Records a failed seed. Without a failure signature (`way`), it cannot be shrunk.
-    pub(super) fn note_failed(&mut self, seed: u64, what: &str, way: Option<&str>, output: &str) -> io::Result<()> {
+    pub(super) fn record_failure(&mut self, seed: u64, what: &str, way: Option<&str>, output: &str) -> io::Result<()> {
         self.close(seed).failed += 1;
         self.records.streak = Streak { commit: self.commit.clone(), passed: 0 };
         let todo = way.iter().flat_map(|_| [PAGE, SMALLEST, SMALLEST_PAGE]).map(str::to_owned).collect();
         let (way, commit, failures) =
             (way.unwrap_or_default().to_owned(), self.commit.clone(), &mut self.records.failures);
-        if failures.iter().filter(|failure| failure.commit == commit && failure.way == way).count() >= SAME_WAY_MAX {
+        if failures.iter().filter(|failure| failure.commit == commit && failure.way == way).count() >= SAME_SIGNATURE_MAX {
             return Ok(());
         }
         let folder = format!("failures/{commit}-{seed}");
         fs::create_dir_all(self.path.join(&folder))?;
         fs::write(self.path.join(&folder).join(OUTPUT), output)?;
-        let (what, files) = (what.chars().take(WHAT_LEN_MAX).collect(), vec![OUTPUT.to_owned()]);
+        let (what, files) = (what.chars().take(MESSAGE_LEN_MAX).collect(), vec![OUTPUT.to_owned()]);
         failures.push(Failure { seed, commit, when: time_of_day(), what, way, folder, files, todo });
         if failures.len() > FAILURES_MAX {
             let Failure { commit, seed, .. } = failures.remove(0);
@@ -166,7 +166,7 @@ impl Folder {
     pub(super) fn save(&mut self) -> io::Result<()> {
         self.records.written = time_of_day();
         self.replace(RECORDS, &serde_json::to_vec_pretty(&self.records)?)?;
-        self.replace("index.html", page::of_folder(&self.records).map_err(io::Error::other)?.as_bytes())
+        self.replace("index.html", page::render_folder(&self.records).map_err(io::Error::other)?.as_bytes())
     }
 
     fn replace(&self, name: &str, bytes: &[u8]) -> io::Result<()> {
@@ -189,24 +189,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_folder_goes_on_where_it_was_killed_and_counts_across_commits() {
+    fn sweep_resumes_after_kill_and_counts_across_commits() {
         let path = tempfile::tempdir().expect("a folder");
         let open = |commit| Folder::open(path.path(), 5, commit);
         let mut folder = open("aaa").expect("it is new");
         assert!(open("aaa").is_err_and(|error| error.to_string().contains("another sweep")));
         let seeds = [(); 3].map(|()| folder.take_seed());
-        folder.note_passed(6, 1_000);
+        folder.record_pass(6, 1_000);
         folder.save().expect("it can be written");
         drop(folder);
         let mut folder = open("bbb").expect("it is free");
         assert_eq!((seeds, [(); 3].map(|()| folder.take_seed())), ([5, 6, 7], [5, 7, 8]));
-        folder.note_passed(5, 1_000);
+        folder.record_pass(5, 1_000);
         folder.save().expect("it can be written");
         let page = || fs::read_to_string(path.path().join("index.html")).expect("a page");
         assert!(page().contains("2 seeds have passed in a row since commit aaa"));
-        (7..12).for_each(|seed| folder.note_failed(seed, "<b>wrong", Some("so"), "").expect("it can be written"));
+        (7..12).for_each(|seed| folder.record_failure(seed, "<b>wrong", Some("so"), "").expect("it can be written"));
         folder.save().expect("it can be written");
-        assert_eq!(folder.records.failures.len(), SAME_WAY_MAX);
+        assert_eq!(folder.records.failures.len(), SAME_SIGNATURE_MAX);
         assert!(page().contains("0 seeds have passed in a row since commit bbb") && page().contains("5 failed"));
         assert!(!page().contains("<b>"));
     }

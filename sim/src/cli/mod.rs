@@ -89,7 +89,7 @@ impl Simulation {
     /// again, once for each run.
     pub fn main(self) -> ExitCode {
         let command = Cli::parse().command;
-        let done = self.can_play().and_then(|()| match command {
+        let done = self.validate().and_then(|()| match command {
             Command::Run(args) => run::main(&args, self.0),
             Command::Explain(args) => explain::main(&args, self.0),
             Command::Shrink(args) => shrink::main(&args, &self.0),
@@ -104,7 +104,7 @@ impl Simulation {
         })
     }
 
-    fn can_play(&self) -> Result<(), String> {
+    fn validate(&self) -> Result<(), String> {
         if !cfg!(tokio_unstable) {
             let how = "put `[build]` and `rustflags = [\"--cfg\", \"tokio_unstable\"]` into .cargo/config.toml";
             return Err(format!("tokio's own randomness cannot be seeded, so no run could be played again: {how}"));
@@ -116,7 +116,7 @@ impl Simulation {
                 "no host can be called `{name}`: a name is one word in small letters that nobody else has"
             ));
         }
-        let settings = Script::read(self.0.settings).map_err(|error| format!("the program's settings, {error}"))?;
+        let settings = Script::parse(self.0.settings).map_err(|error| format!("the program's settings, {error}"))?;
         settings.steps.is_empty().then_some(()).ok_or_else(|| "the program's settings have steps among them".to_owned())
     }
 }

@@ -1,6 +1,6 @@
 //! `vestibule-sim mutants`: is every planted bug caught, by which checker, and how soon?
 
-use super::verdict::{Verdict, judge};
+use super::verdict::{Verdict, run_seed};
 use std::collections::BTreeMap;
 use std::io;
 use std::process::ExitCode;
@@ -80,7 +80,7 @@ impl Baseline {
         if let Some(passes) = self.verdicts.get(&seed) {
             return Ok(*passes);
         }
-        let passes = judge(seed, None, self.timeout)? == Verdict::Passed;
+        let passes = run_seed(seed, None, self.timeout)? == Verdict::Passed;
         self.verdicts.insert(seed, passes);
         Ok(passes)
     }
@@ -93,7 +93,7 @@ impl Baseline {
 /// Plays seeds with the bug until one is caught that passes without it.
 fn catch(bug: &str, args: &Args, baseline: &mut Baseline) -> io::Result<Option<Catch>> {
     for seed in args.first..args.first.saturating_add(args.seeds) {
-        let verdict = judge(seed, Some(bug), baseline.timeout)?;
+        let verdict = run_seed(seed, Some(bug), baseline.timeout)?;
         let by = match verdict {
             Verdict::Violation { checker, .. } => checker,
             Verdict::Panic(what) => format!("a panic: {}", what.replace('|', "/")),

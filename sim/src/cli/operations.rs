@@ -83,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn commands_of_both_machines_and_reads_are_asked_for() {
+    fn coverage_requires_shard_and_directory_commands_and_reads() {
         let all = operations();
         assert!(["HoldSeats", "CreateVenue", "ReadAnywhere"].iter().all(|name| all.contains(name)), "{all:?}");
         assert!(all.len() >= 60 && !all.contains("Tick"), "{all:?}");

@@ -1,12 +1,12 @@
 //! Chooses a run, and plays it in this process.
 
 use super::process::{commit, quoted, typed};
-use crate::extension::Own;
+use crate::extension::Extensions;
 use crate::plan::Plan;
 use crate::scenario::{SCENARIOS, Script};
 use crate::sentence::Span;
 use crate::story::brief;
-use crate::trace::{Journal, Mark, Trace};
+use crate::trace::{Journal, Annotation, Trace};
 use crate::world::{SALE, Summary, World};
 use rand::SeedableRng;
 use rand::rngs::StdRng;
@@ -26,13 +26,13 @@ const LATEST_FAULTS: usize = 5;
 /// The simulator, with what has been added to it.
 pub(super) struct Program {
     pub(super) take_over: fn(StdRng) -> Box<dyn Any>,
-    pub(super) own: Own,
+    pub(super) own: Extensions,
     pub(super) settings: &'static str,
 }
 
 /// A run, as a command line names it.
 #[derive(Debug, clap::Args)]
-pub(super) struct Which {
+pub(super) struct RunSelector {
     /// The seed, which determines the whole run. With a scenario, it determines the remaining random choices.
     #[arg(required_unless_present_any = ["scenario", "named_seed"])]
     seed: Option<u64>,
@@ -44,7 +44,7 @@ pub(super) struct Which {
     pub(super) scenario: Option<String>,
 }
 
-impl Which {
+impl RunSelector {
     /// Selects a scenario with its own seed.
     pub(super) fn scenario(name: &str) -> Self {
         Self { seed: None, named_seed: None, scenario: Some(name.to_owned()) }
@@ -77,16 +77,16 @@ impl Run {
 
 impl Program {
     /// The run of a seed, or of a scenario if one is named.
-    pub(super) fn choose(&self, which: &Which) -> Result<Run, String> {
+    pub(super) fn choose(&self, which: &RunSelector) -> Result<Run, String> {
         let (given, scenario) = (which.seed.or(which.named_seed), which.scenario.as_deref());
         let in_it = |error| format!("{}: {error}", scenario.unwrap_or("the program's settings"));
         let seed = given.unwrap_or_default();
         let mut script = match scenario {
             None => Script::of_seed(seed),
-            Some(name) => Script::read(&text_of(name)?).map_err(in_it)?,
+            Some(name) => Script::parse(&read_scenario(name)?).map_err(in_it)?,
         };
         script.settings.extend(scenario.and(given).map(|luck| ("seed", luck.to_string())));
-        for (setting, value) in Script::read(self.settings)?.settings {
+        for (setting, value) in Script::parse(self.settings)?.settings {
             script.settings.entry(setting).or_insert(value);
         }
         let mut plan = script.plan(&self.own.added()).map_err(in_it)?;
@@ -102,7 +102,7 @@ impl Program {
     ///
     /// When it is over, `show` gets its trace and its failure. Then a failure is printed, and the result is `None`. If
     /// the code under test panics, the process ends after that, because what is left of the run must not be touched.
-    pub(super) fn play(
+    pub(super) fn execute(
         self,
         run: Run,
         show: impl Fn(&Trace, Option<&str>) -> Result<(), String> + Send + Sync + 'static,
@@ -114,7 +114,7 @@ impl Program {
         let seen = trace.clone();
         let end = Arc::new(move |failure: Option<&str>| {
             let shown = show(&seen, failure);
-            failure.into_iter().for_each(|failure| tell_failure(&run, &seen, failure));
+            failure.into_iter().for_each(|failure| print_failure(&run, &seen, failure));
             shown
         });
         let at_panic = end.clone();
@@ -135,7 +135,7 @@ impl Program {
 }
 
 /// The text of the scenario in this file, or of the one that is built in under this name.
-fn text_of(name: &str) -> Result<String, String> {
+fn read_scenario(name: &str) -> Result<String, String> {
     if !Path::new(name).is_file() {
         let built_in = SCENARIOS.iter().find(|scenario| scenario.name == name).map(|scenario| scenario.text.to_owned());
         return built_in
@@ -150,13 +150,13 @@ fn text_of(name: &str) -> Result<String, String> {
 }
 
 /// Prints how and when a run failed, the faults before, and what to do next. `verdict` reads these lines.
-fn tell_failure(run: &Run, trace: &Trace, failure: &str) {
+fn print_failure(run: &Run, trace: &Trace, failure: &str) {
     say!("FAILED {}", brief(failure));
     let now = trace.last_step();
     let into_sale = trace.beginning_of(SALE).map(|start| format!(", {} into the sale", Span(now - start)));
     say!("time: {}{}", Span(now), into_sale.unwrap_or_default());
     let lines = trace.lines();
-    let faults = trace.marks().into_iter().filter(|(_, mark)| matches!(mark, Mark::Fault { .. }));
+    let faults = trace.marks().into_iter().filter(|(_, mark)| matches!(mark, Annotation::Fault { .. }));
     let faults: Vec<usize> = faults.map(|(index, _)| index).collect();
     say!("latest faults:{}", if faults.is_empty() { " none" } else { "" });
     faults[faults.len().saturating_sub(LATEST_FAULTS)..].iter().for_each(|index| say!("{}", lines[*index]));

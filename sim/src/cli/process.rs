@@ -22,7 +22,7 @@ pub(super) fn commit() -> &'static str {
 }
 
 /// A command that re-executes this binary with the same planted bug.
-pub(super) fn again<A: AsRef<OsStr>>(args: impl IntoIterator<Item = A>) -> io::Result<Command> {
+pub(super) fn self_command<A: AsRef<OsStr>>(args: impl IntoIterator<Item = A>) -> io::Result<Command> {
     // This stays the same program even if a new one is built meanwhile.
     let own = Some(PathBuf::from("/proc/self/exe")).filter(|own| own.exists());
     let mut command = Command::new(own.map_or_else(std::env::current_exe, Ok)?);
@@ -32,8 +32,8 @@ pub(super) fn again<A: AsRef<OsStr>>(args: impl IntoIterator<Item = A>) -> io::R
 }
 
 /// A command that plays a seed in a process of its own.
-pub(super) fn elsewhere(seed: u64) -> io::Result<Command> {
-    again(["run", "--seed", &seed.to_string()])
+pub(super) fn seed_command(seed: u64) -> io::Result<Command> {
+    self_command(["run", "--seed", &seed.to_string()])
 }
 
 /// The shell command that runs this program with these arguments.
@@ -61,7 +61,7 @@ pub(super) fn now() -> Duration {
 }
 
 /// A process that plays a run, and since when.
-pub(super) struct Playing {
+pub(super) struct RunProcess {
     child: Child,
     /// Threads that read its output, so that the process never blocks on a full pipe.
     readers: [JoinHandle<io::Result<Vec<u8>>>; 2],
@@ -76,7 +76,7 @@ fn read_all(mut from: impl io::Read + Send + 'static) -> JoinHandle<io::Result<V
     })
 }
 
-impl Playing {
+impl RunProcess {
     /// Starts the process.
     pub(super) fn begin(mut command: Command) -> io::Result<Self> {
         let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;

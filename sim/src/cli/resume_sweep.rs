@@ -1,7 +1,7 @@
 //! `vestibule-sim sweep --into FOLDER`: resumes a saved sweep and shrinks its failures.
 
 use super::folder::{Folder, PAGE, SMALLEST};
-use super::process::{self, PAUSE, Playing, now};
+use super::process::{self, PAUSE, RunProcess, now};
 use super::verdict::{FailureReport, Verdict, simulated_ms};
 use std::io;
 use std::path::Path;
@@ -28,23 +28,23 @@ pub(super) struct Bounds {
 enum Job {
     Play(u64),
     /// Makes the next file of the failure of this seed.
-    LookInto(u64),
+    AnalyseFailure(u64),
 }
 
 pub(super) fn main(path: &Path, first: u64, bounds: &Bounds) -> io::Result<ExitCode> {
     let mut folder = Folder::open(path, first, process::commit())?;
     folder.save()?;
     say!("the results are in {}", path.join("index.html").display());
-    let (mut jobs, mut begun, mut has_failed) = (Vec::<(Job, Playing)>::new(), 0, false);
+    let (mut jobs, mut begun, mut has_failed) = (Vec::<(Job, RunProcess)>::new(), 0, false);
     loop {
         while jobs.len() < bounds.jobs {
             // One failure at a time, so that seeds are played meanwhile.
-            let is_looking = jobs.iter().any(|(job, _)| matches!(job, Job::LookInto(_)));
+            let is_looking = jobs.iter().any(|(job, _)| matches!(job, Job::AnalyseFailure(_)));
             if let Some((seed, command)) = next_file(&folder, bounds)?.filter(|_| !is_looking) {
-                jobs.push((Job::LookInto(seed), Playing::begin(command)?));
+                jobs.push((Job::AnalyseFailure(seed), RunProcess::begin(command)?));
             } else if bounds.seeds.is_none_or(|seeds| begun < seeds) && bounds.deadline.is_none_or(|end| now() < end) {
                 let seed = folder.take_seed();
-                jobs.push((Job::Play(seed), Playing::begin(process::elsewhere(seed)?)?));
+                jobs.push((Job::Play(seed), RunProcess::begin(process::seed_command(seed)?)?));
                 begun += 1;
             } else {
                 break;
@@ -62,22 +62,22 @@ pub(super) fn main(path: &Path, first: u64, bounds: &Bounds) -> io::Result<ExitC
                     jobs.push((job, still));
                     continue;
                 }
-                (Job::Play(seed), Ok(ended)) => has_failed |= !note(&mut folder, seed, ended)?,
-                (Job::LookInto(seed), Ok(_)) => note_file(&mut folder, seed),
+                (Job::Play(seed), Ok(ended)) => has_failed |= !record_result(&mut folder, seed, ended)?,
+                (Job::AnalyseFailure(seed), Ok(_)) => record_report_file(&mut folder, seed),
             }
             folder.save()?;
         }
     }
-    tell_streak(&folder);
+    print_streak(&folder);
     Ok(if has_failed { ExitCode::FAILURE } else { ExitCode::SUCCESS })
 }
 
-fn tell_streak(folder: &Folder) {
+fn print_streak(folder: &Folder) {
     say!("passed in a row since commit {}: {}", folder.records.streak.commit, folder.records.streak.passed);
 }
 
 /// Notes how a seed ended. Returns whether it passed.
-fn note(folder: &mut Folder, seed: u64, ended: io::Result<Output>) -> io::Result<bool> {
+fn record_result(folder: &mut Folder, seed: u64, ended: io::Result<Output>) -> io::Result<bool> {
     let (is_success, text) = match ended {
         Ok(Output { status, stdout, stderr }) => {
             let text = String::from_utf8_lossy(&[stdout, stderr].concat()).into_owned();
@@ -86,16 +86,16 @@ fn note(folder: &mut Folder, seed: u64, ended: io::Result<Output>) -> io::Result
         Err(error) => (false, format!("FAILED {error}\n")),
     };
     if Verdict::of(is_success, &text) == Verdict::Passed {
-        folder.note_passed(seed, simulated_ms(&text));
+        folder.record_pass(seed, simulated_ms(&text));
         if folder.records.streak.passed.is_multiple_of(LINE_EVERY) {
-            tell_streak(folder);
+            print_streak(folder);
         }
         return Ok(true);
     }
     let what = text.lines().find_map(|line| line.strip_prefix("FAILED ")).unwrap_or("without a word");
     say!("seed {seed}: FAILED {what}");
     folder
-        .note_failed(seed, what, FailureReport::of(&text).map(|fall| fall.signature).as_deref(), &text)
+        .record_failure(seed, what, FailureReport::of(&text).map(|fall| fall.signature).as_deref(), &text)
         .map(|()| false)
 }
 
@@ -107,10 +107,10 @@ fn next_file(folder: &Folder, bounds: &Bounds) -> io::Result<Option<(u64, Comman
     let (seed, path, file) = (failure.seed.to_string(), folder.path.join(&failure.folder), &*failure.todo[0]);
     let minutes = bounds.shrink_minutes.to_string();
     let mut command = match file {
-        PAGE => process::again(["explain", &seed, "--html"])?,
-        SMALLEST => process::again(["shrink", &seed, "--jobs", "1", "--minutes", &minutes, "--into"])?,
+        PAGE => process::self_command(["explain", &seed, "--html"])?,
+        SMALLEST => process::self_command(["shrink", &seed, "--jobs", "1", "--minutes", &minutes, "--into"])?,
         _ => {
-            let mut command = process::again(["explain", "--scenario"])?;
+            let mut command = process::self_command(["explain", "--scenario"])?;
             command.arg(path.join(SMALLEST)).arg("--html");
             command
         }
@@ -120,7 +120,7 @@ fn next_file(folder: &Folder, bounds: &Bounds) -> io::Result<Option<(u64, Comman
 }
 
 /// The process that was to make the next file of a failure has ended.
-fn note_file(folder: &mut Folder, seed: u64) {
+fn record_report_file(folder: &mut Folder, seed: u64) {
     let found = folder.records.failures.iter_mut().find(|failure| failure.seed == seed && !failure.todo.is_empty());
     let Some(failure) = found else { return };
     let file = failure.todo.remove(0);

@@ -1,6 +1,6 @@
 //! `vestibule-sim run`: plays one seed or scenario.
 
-use super::play::{Planting, Program, Which};
+use super::play::{Planting, Program, RunSelector};
 use crate::plan::{Step, When};
 use crate::scenario::{SCENARIOS, Script};
 use crate::sentence::{Meaning, Sentence, Span};
@@ -14,7 +14,7 @@ use std::time::Duration;
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     #[command(flatten)]
-    which: Which,
+    which: RunSelector,
     /// Writes the trace to this file.
     #[arg(long, value_name = "FILE")]
     trace: Option<PathBuf>,
@@ -35,13 +35,13 @@ pub(super) fn main(args: &Args, program: Program) -> Result<ExitCode, String> {
     run.announce();
     let (trace_file, scenario_file) = (args.trace.clone(), args.as_scenario.clone());
     let (script, lull) = (run.script.clone(), run.plan.lull);
-    let summary = program.play(run, move |trace, _| {
+    let summary = program.execute(run, move |trace, _| {
         let write = |path: &PathBuf, text: String| {
             std::fs::write(path, text).map_err(|error| format!("{}: {error}", path.display()))
         };
         let lines = trace.lines();
         trace_file.iter().try_for_each(|file| write(file, lines.iter().map(|line| format!("{line}\n")).collect()))?;
-        scenario_file.iter().try_for_each(|file| write(file, written_down(&script, lull, trace).to_string()))?;
+        scenario_file.iter().try_for_each(|file| write(file, reproduction_script(&script, lull, trace).to_string()))?;
         // Print met expectations and deviations from the scenario.
         let is_news = |what: &str| ["TRUE", "WAITS", "GIVES UP"].iter().any(|word| what.starts_with(word));
         lines.iter().filter(|line| is_news(&line.what)).for_each(|line| say!("{line}"));
@@ -52,10 +52,10 @@ pub(super) fn main(args: &Args, program: Program) -> Result<ExitCode, String> {
 }
 
 /// The script of a run that is over, with the faults that were drawn as steps, and as long a sale as it had.
-fn written_down(script: &Script, lull: Duration, trace: &Trace) -> Script {
+fn reproduction_script(script: &Script, lull: Duration, trace: &Trace) -> Script {
     let start = trace.beginning_of(SALE).unwrap_or(trace.last_step());
     let is_fault = |meaning| matches!(meaning, Meaning::Fault(_));
-    let drawn = trace.drawn().into_iter().filter_map(|(at, text)| {
+    let drawn = trace.random_faults().into_iter().filter_map(|(at, text)| {
         Some(Step { when: When::At(at), sentence: Sentence::read(&text, None, is_fault).ok()? })
     });
     let mut written = script.clone();

@@ -3,8 +3,8 @@
 //! Any change alters the rest of the run, so a timing-dependent failure is easily lost. When no smaller candidate
 //! fails, all candidates are retried with other seeds.
 
-use super::play::{Planting, Program, Run, Which};
-use super::process::{self, Playing, now, quoted, typed};
+use super::play::{Planting, Program, Run, RunSelector};
+use super::process::{self, RunProcess, now, quoted, typed};
 use super::shrink_candidates::{Candidate, candidates, cut};
 use super::verdict::FailureReport;
 use crate::plan::Plan;
@@ -19,7 +19,7 @@ use std::time::Duration;
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     #[command(flatten)]
-    which: Which,
+    which: RunSelector,
     /// Writes the smallest scenario to this file too, each time that a smaller one is found.
     #[arg(long, value_name = "FILE")]
     into: Option<PathBuf>,
@@ -43,9 +43,9 @@ pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
     args.planting.apply()?;
     let run = program.choose(&args.which)?;
     let folder = tempfile::tempdir().map_err(|error| format!("there is no folder for temporary files: {error}"))?;
-    let mut shrinking = Shrinking::begin(args, &run, program.own.added(), folder.path())?;
+    let mut shrinking = Shrinker::begin(args, &run, program.own.added(), folder.path())?;
     let is_done = shrinking
-        .go_on(now() + Duration::from_secs(args.minutes.saturating_mul(60)))
+        .shrink_until(now() + Duration::from_secs(args.minutes.saturating_mul(60)))
         .map_err(|error| error.to_string())?;
     let end = if is_done { "nothing smaller fails so" } else { "time is up" };
     eprintln!("after {} runs {end}; this fails with {}\n", shrinking.runs, shrinking.fall.what);
@@ -55,7 +55,7 @@ pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
     Ok(ExitCode::SUCCESS)
 }
 
-struct Shrinking<'a> {
+struct Shrinker<'a> {
     args: &'a Args,
     name: &'a str,
     added: Added,
@@ -69,7 +69,7 @@ struct Shrinking<'a> {
     runs: u64,
 }
 
-impl<'a> Shrinking<'a> {
+impl<'a> Shrinker<'a> {
     /// Plays the run as it is, and has it written down.
     fn begin(args: &'a Args, run: &'a Run, added: Added, folder: &'a Path) -> Result<Self, String> {
         let written = folder.join("written.txt");
@@ -85,14 +85,14 @@ impl<'a> Shrinking<'a> {
         eprintln!("{} fails with {}", run.name, fall.what);
         let (script, plan, played) = (run.script.clone(), run.plan.clone(), BTreeSet::new());
         let mut shrinking = Self { args, name: &run.name, added, folder, script, plan, fall, played, runs: 1 };
-        let script = Script::read(&std::fs::read_to_string(&written).map_err(|error| error.to_string())?)?;
+        let script = Script::parse(&std::fs::read_to_string(&written).map_err(|error| error.to_string())?)?;
         let written = Candidate { change: "written down".to_owned(), script };
-        shrinking.keep().and_then(|()| shrinking.try_some(&[written])).map_err(|error| error.to_string())?;
+        shrinking.keep().and_then(|()| shrinking.try_candidates(&[written])).map_err(|error| error.to_string())?;
         Ok(shrinking)
     }
 
     /// Shrinks until nothing smaller fails, or until the deadline: then it returns `false`.
-    fn go_on(&mut self, deadline: Duration) -> io::Result<bool> {
+    fn shrink_until(&mut self, deadline: Duration) -> io::Result<bool> {
         // What did not help is not tried again until all else has been.
         let (mut refused, mut luck, mut has_shrunk) = (BTreeSet::new(), 0, false);
         while luck <= self.args.tries {
@@ -107,7 +107,7 @@ impl<'a> Shrinking<'a> {
                 luck = if std::mem::take(&mut has_shrunk) { 0 } else { luck + 1 };
                 refused.clear();
             }
-            let taken = self.try_some(&some)?;
+            let taken = self.try_candidates(&some)?;
             has_shrunk |= taken.is_some();
             refused.extend(some.into_iter().take(taken.unwrap_or(usize::MAX)).map(|it| it.change));
         }
@@ -115,11 +115,11 @@ impl<'a> Shrinking<'a> {
     }
 
     /// Plays these at once, and takes the first that fails in the same way. Returns which that was.
-    fn try_some(&mut self, some: &[Candidate]) -> io::Result<Option<usize>> {
+    fn try_candidates(&mut self, some: &[Candidate]) -> io::Result<Option<usize>> {
         let mut playing = Vec::new();
         for (index, Candidate { script, .. }) in some.iter().enumerate() {
             // The candidate may refer to a removed node, or use `it` without an antecedent.
-            let plan = Script::read(&script.to_string()).and_then(|script| script.plan(&self.added));
+            let plan = Script::parse(&script.to_string()).and_then(|script| script.plan(&self.added));
             if let Some(plan) = plan.ok().filter(|_| !self.played.contains(&script.to_string())) {
                 playing.push((index, plan, start(script, &self.folder.join(format!("{index}.txt")), None)?));
                 self.runs += 1;
@@ -166,9 +166,9 @@ impl<'a> Shrinking<'a> {
 }
 
 /// Starts to play a script from this file. The run is written down in `written`.
-fn start(script: &Script, file: &Path, written: Option<&Path>) -> io::Result<Playing> {
+fn start(script: &Script, file: &Path, written: Option<&Path>) -> io::Result<RunProcess> {
     std::fs::write(file, script.to_string())?;
-    let mut command = process::again(["run", "--scenario"])?;
+    let mut command = process::self_command(["run", "--scenario"])?;
     command.arg(file).args(written.into_iter().flat_map(|written| [Path::new("--as-scenario"), written]));
-    Playing::begin(command)
+    RunProcess::begin(command)
 }

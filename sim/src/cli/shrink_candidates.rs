@@ -120,7 +120,7 @@ mod tests {
     use crate::scenario::Added;
 
     fn read(text: &str) -> (Script, Plan) {
-        let script = Script::read(text).expect("it is understood");
+        let script = Script::parse(text).expect("it is understood");
         let plan = script.plan(&Added::default()).expect("it can be played");
         (script, plan)
     }

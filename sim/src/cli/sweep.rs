@@ -1,8 +1,8 @@
 //! `vestibule-sim sweep`: plays many seeds, each in a process of its own.
 
 use super::operations::operations;
-use super::play::{Planting, Program, Which};
-use super::process::{self, Playing, now};
+use super::play::{Planting, Program, RunSelector};
+use super::process::{self, RunProcess, now};
 use super::resume_sweep;
 use super::verdict::simulated_ms;
 use crate::faults::{EDGE_EVERY, KINDS};
@@ -109,7 +109,7 @@ const COUNTED: [&str; 13] = [
 ];
 
 /// Evictions that must occur at least once.
-const FORGOTTEN: &[&str] = &["events", "requests-asked-again"];
+const EVICTIONS: &[&str] = &["events", "requests-asked-again"];
 
 /// What must happen with payments at least once: see `Webhooks::counts` and `Books::counts`.
 const WEBHOOKS: &[&str] = &[
@@ -153,16 +153,16 @@ pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
         return resume_sweep::main(folder, args.first, &bounds)
             .map_err(|error| format!("{}: {error}", folder.display()));
     }
-    let run = args.scenario.as_deref().map(|name| program.choose(&Which::scenario(name))).transpose()?;
+    let run = args.scenario.as_deref().map(|name| program.choose(&RunSelector::scenario(name))).transpose()?;
     let scenario = args.scenario.iter().flat_map(|name| ["--scenario".to_owned(), name.clone()]);
     let mut seeds = args.first..args.first.saturating_add(args.seeds);
-    let mut playing: Vec<(u64, Playing)> = Vec::new();
+    let mut playing: Vec<(u64, RunProcess)> = Vec::new();
     let mut totals = Totals::new(args.seeds);
     loop {
         while playing.len() < args.jobs.max(1) && deadline.is_none_or(|deadline| now() < deadline) {
             let Some(seed) = seeds.next() else { break };
             let args = ["run".to_owned(), "--seed".to_owned(), seed.to_string()].into_iter().chain(scenario.clone());
-            match process::again(args).and_then(Playing::begin) {
+            match process::self_command(args).and_then(RunProcess::begin) {
                 Ok(begun) => playing.push((seed, begun)),
                 Err(error) => totals.fail(seed, error.to_string()),
             }
@@ -255,7 +255,7 @@ impl Totals {
         let calls = operations().into_iter().map(|name| ("done", name));
         let count = |what: &str, name: &str| self.counts.get(what).and_then(|counts| counts.get(name)).copied();
         let visits = VISITS.iter().map(|name| ("visits", *name));
-        let forgotten = FORGOTTEN.iter().map(|name| ("forgotten", *name));
+        let forgotten = EVICTIONS.iter().map(|name| ("forgotten", *name));
         let webhooks = WEBHOOKS.iter().map(|name| ("webhooks", *name));
         let upgrades = UPGRADES.iter().map(|name| ("upgrades", *name));
         let relays = RELAYS.iter().map(|name| ("relays", *name));

@@ -2,7 +2,7 @@
 
 use crate::power::EDGES;
 use crate::scenario::settings::SETTINGS;
-use crate::sentence::list::{ACTS, BLANKS, DEMANDS, FACTS, FAULTS};
+use crate::sentence::list::{ACTS, PLACEHOLDERS, DEMANDS, FACTS, FAULTS};
 use std::process::ExitCode;
 
 pub(super) fn main() -> ExitCode {
@@ -19,7 +19,7 @@ pub(super) fn main() -> ExitCode {
     list("Facts: `at 3 s: expect …`, `by 3 s: expect …`, `in the end: expect …`", FACTS);
     list("Facts of the whole sale: `in the end: expect …`", DEMANDS);
     say!("Blanks");
-    BLANKS.iter().for_each(|(blank, what)| say!("  {blank:<12} {what}"));
+    PLACEHOLDERS.iter().for_each(|(blank, what)| say!("  {blank:<12} {what}"));
     let edges: Vec<&str> = EDGES.iter().map(|(_, name)| *name).collect();
     say!(
         "  {:<12} {}",

@@ -1,6 +1,6 @@
 //! The result of a run in a process of its own.
 
-use super::process::{self, Playing};
+use super::process::{self, RunProcess};
 use crate::sentence::read_span;
 use std::io;
 use std::time::Duration;
@@ -52,7 +52,7 @@ pub(super) struct FailureReport {
 }
 
 /// Number of words of a checker's message in the failure signature.
-const WAY_WORDS: usize = 4;
+const SIGNATURE_WORDS: usize = 4;
 
 impl FailureReport {
     /// `None` if the run passed, was void or could not be played.
@@ -62,7 +62,7 @@ impl FailureReport {
             Verdict::Violation { checker } if checker == "scenario" => what.split(" is not so").next()?.to_owned(),
             Verdict::Violation { checker } => {
                 let words = what.splitn(3, ": ").last()?.split(' ');
-                let words = words.filter(|word| word.chars().all(|sign| sign.is_ascii_lowercase())).take(WAY_WORDS);
+                let words = words.filter(|word| word.chars().all(|sign| sign.is_ascii_lowercase())).take(SIGNATURE_WORDS);
                 format!("{checker}: {}", words.collect::<Vec<_>>().join(" "))
             }
             Verdict::Panic(file) => format!("panic in {file}"),
@@ -88,10 +88,10 @@ fn place(what: &str) -> String {
 }
 
 /// Plays a seed with a bug, or without one. A run that takes longer than `timeout` is ended.
-pub(super) fn judge(seed: u64, bug: Option<&str>, timeout: Duration) -> io::Result<Verdict> {
-    let mut command = process::elsewhere(seed)?;
+pub(super) fn run_seed(seed: u64, bug: Option<&str>, timeout: Duration) -> io::Result<Verdict> {
+    let mut command = process::seed_command(seed)?;
     command.args(bug.into_iter().flat_map(|name| ["--plant", name]));
-    match Playing::begin(command)?.wait(timeout) {
+    match RunProcess::begin(command)?.wait(timeout) {
         Ok(output) => Ok(Verdict::of(output.status.success(), &String::from_utf8_lossy(&output.stdout))),
         Err(error) if error.kind() == io::ErrorKind::TimedOut => Ok(Verdict::Killed),
         Err(error) => Err(error),

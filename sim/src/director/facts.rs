@@ -56,7 +56,7 @@ impl Facts {
     }
 
     /// Returns whether a fact holds, and a description of the actual state. `user` is the buyer that the fact names.
-    pub(super) fn judge(&self, fact: &Sentence, user: Option<UserId>, plant: &Plant) -> (bool, String) {
+    pub(super) fn evaluate(&self, fact: &Sentence, user: Option<UserId>, plant: &Plant) -> (bool, String) {
         let Meaning::Fact(meant) = fact.meaning else { return (true, String::new()) };
         let is_theirs = |order: &OrderId| user.is_some() && self.buyers.get(order) == user.as_ref();
         let amounts = |books: &BTreeMap<PaymentId, (OrderId, i64)>| -> Vec<i64> {

@@ -42,14 +42,14 @@ pub(crate) struct Director {
     /// When the next step was first tried, and when last.
     tried: Option<(Duration, Duration)>,
     /// The faults that have come.
-    struck: Vec<Step>,
+    injected: Vec<Step>,
 }
 
 impl Director {
     /// Sets the buyers with a name on machines of their own.
     pub(crate) fn new(plan: &Plan, plant: &mut Plant, shop: &Shop, trace: &Trace) -> Self {
         let people: BTreeMap<String, Rc<Person>> =
-            plan.people().into_iter().map(|name| (name, Rc::default())).collect();
+            plan.named_buyers().into_iter().map(|name| (name, Rc::default())).collect();
         for (name, person) in &people {
             shop.web.expect_visitors(1);
             let all = Rc::new((person.clone(), name.clone(), plan.options.clone(), shop.clone(), trace.clone()));
@@ -66,7 +66,7 @@ impl Director {
         let todo =
             plan.steps.iter().filter(|step| !matches!(step.sentence.meaning, Meaning::Demand(_))).cloned().collect();
         let (awaited, facts, it, tried, struck) = Default::default();
-        Self { trace: trace.clone(), todo, awaited, people, facts, it, tried, struck }
+        Self { trace: trace.clone(), todo, awaited, people, facts, it, tried, injected: struck }
     }
 
     /// Whether no step is left but those of the end.
@@ -76,7 +76,7 @@ impl Director {
 
     /// A fault that has come and has not taken effect.
     pub(crate) fn without_effect(&self, plant: &Plant) -> Option<&Step> {
-        self.struck.iter().find(|step| step.sentence.kind().is_some_and(|kind: Kind| plant.tally.of(kind) == 0))
+        self.injected.iter().find(|step| step.sentence.kind().is_some_and(|kind: Kind| plant.tally.of(kind) == 0))
     }
 
     pub(crate) fn observe(&mut self, look: &Look) {
@@ -91,11 +91,11 @@ impl Director {
             let Sentence { who, other, .. } = step.sentence.clone();
             let sentence = Sentence { who: fill(who), other: fill(other), ..step.sentence };
             match sentence.meaning {
-                Meaning::Fault(_) if !self.strike(&step, &sentence, now, faults, plant)? => break,
+                Meaning::Fault(_) if !self.try_inject(&step, &sentence, now, faults, plant)? => break,
                 Meaning::Act(act) => {
                     let name = sentence.who.as_ref().and_then(Who::host).unwrap_or_default();
                     self.trace.note(&name, format!("STEP {sentence}"));
-                    self.people[&name].tell(act, sentence.amount.unwrap_or(1) as u32);
+                    self.people[&name].enqueue(act, sentence.amount.unwrap_or(1) as u32);
                 }
                 Meaning::Fact(_) if step.when.time().is_some_and(|time| now > time + RETRY) => {
                     return Err(Halt::Stuck(format!(
@@ -108,16 +108,16 @@ impl Director {
             }
             self.todo.pop_front();
         }
-        self.judge(plant, |when| when.time().map(|time| now >= time)).map_err(Halt::Wrong)
+        self.check_expectations(plant, |when| when.time().map(|time| now >= time)).map_err(Halt::Wrong)
     }
 
     /// Checks what is expected in the end.
     pub(crate) fn finish(&mut self, plant: &Plant) -> Result<(), Violation> {
-        self.judge(plant, |_| Some(true))
+        self.check_expectations(plant, |_| Some(true))
     }
 
     /// Tries a fault. Returns whether it has come.
-    fn strike(
+    fn try_inject(
         &mut self,
         step: &Step,
         fault: &Sentence,
@@ -130,7 +130,7 @@ impl Director {
         }
         if let Some(struck) = faults.strike(fault, plant).filter(|struck| struck.meaning == fault.meaning) {
             (self.it, self.tried) = (struck.named().find(|who| **who != Who::Others).cloned(), None);
-            self.struck.push(step.clone());
+            self.injected.push(step.clone());
             return Ok(true);
         }
         let first = self.tried.map_or(now, |(first, _)| first);
@@ -148,10 +148,10 @@ impl Director {
     }
 
     /// Looks at what is awaited. `is_over` says whether the time of a step is over; `None` if it has not begun.
-    fn judge(&mut self, plant: &Plant, is_over: impl Fn(When) -> Option<bool>) -> Result<(), Violation> {
+    fn check_expectations(&mut self, plant: &Plant, is_over: impl Fn(When) -> Option<bool>) -> Result<(), Violation> {
         for (step, fact) in std::mem::take(&mut self.awaited) {
             let user = fact.who.as_ref().and_then(Who::host).and_then(|name| self.people.get(&name)?.user.get());
-            match is_over(step.when).map(|is_over| (is_over, self.facts.judge(&fact, user, plant))) {
+            match is_over(step.when).map(|is_over| (is_over, self.facts.evaluate(&fact, user, plant))) {
                 Some((_, (true, _))) => self.trace.note("world", format!("TRUE: `{step}`")),
                 Some((true, (false, state))) => {
                     return Err(Violation { checker: "scenario", what: format!("`{step}` is not so: {state}") });

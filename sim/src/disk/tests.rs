@@ -11,7 +11,7 @@ async fn with_file() -> (SimDisk, Tally, Arc<dyn DiskFile>) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_written_during_a_sync_is_for_the_next_one() {
+async fn write_during_sync_needs_another_sync() {
     let (disk, _, file) = with_file().await;
     file.write_at(0, b"ab").await.expect("it is written");
     disk.set_sync_delay(Duration::from_millis(100));
@@ -27,7 +27,7 @@ async fn what_is_written_during_a_sync_is_for_the_next_one() {
 }
 
 #[tokio::test]
-async fn a_disk_is_full_where_less_is_free_than_the_ballast_takes() {
+async fn disk_is_full_when_free_space_is_below_ballast() {
     let (disk, tally, _file) = with_file().await;
     for (capacity, count) in [(8, 0), (7, 1)] {
         disk.set_capacity(capacity);

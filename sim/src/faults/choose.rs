@@ -5,7 +5,7 @@ use crate::disk::STALL;
 use crate::kind::Kind;
 use crate::names::host_name;
 use crate::plant::{FAR_CLOCK, Plant};
-use crate::sentence::list::is_about_a_node;
+use crate::sentence::list::targets_node;
 use crate::sentence::{Meaning, Sentence, Who};
 use std::ops::RangeInclusive;
 use std::time::Duration;
@@ -43,13 +43,13 @@ pub(super) fn choose(fault: &Sentence, luck: FaultRandomness, plant: &Plant) -> 
         let shards: Vec<GroupId> = plant.groups().into_iter().filter(|group| *group != GroupId::DIRECTORY).collect();
         fault.group = Some(pick(&shards, dice)?);
     }
-    let (who, other) = usual(&fault, kind, plant, dice);
+    let (who, other) = default_targets(&fault, kind, plant, dice);
     // Do not pick an explicitly named host for the other side too.
     let taken = other.as_ref().and_then(Who::host);
     fault.who = who.map_or(Some(None), |who| find(who, taken, plant, dice).map(Some))?;
     let taken = fault.who.as_ref().and_then(Who::host);
     fault.other = other.map_or(Some(None), |other| find(other, taken.clone(), plant, dice).map(Some))?;
-    if fault.other.is_none() && is_of_a_link(kind) {
+    if fault.other.is_none() && is_link_fault(kind) {
         let others: Vec<String> = plant.names().into_iter().filter(|other| Some(other) != taken.as_ref()).collect();
         let is_whole = matches!(kind, Kind::Partition | Kind::PartitionOneWay) && dice.percent(50);
         fault.other = Some(if is_whole { Who::Others } else { Who::of_host(&pick(&others, dice)?) });
@@ -63,14 +63,14 @@ pub(super) fn choose(fault: &Sentence, luck: FaultRandomness, plant: &Plant) -> 
 }
 
 /// The default targets of a fault.
-fn usual(fault: &Sentence, kind: Kind, plant: &Plant, dice: &mut Dice) -> (Option<Who>, Option<Who>) {
+fn default_targets(fault: &Sentence, kind: Kind, plant: &Plant, dice: &mut Dice) -> (Option<Who>, Option<Who>) {
     let (who, other) = (fault.who.clone(), fault.other.clone());
     let leader = if leaders(plant).is_empty() { Who::AnyNode } else { Who::AnyLeader };
     let named = |names: &[String], dice: &mut Dice| pick(names, dice).map(Who::Named);
     match kind {
         Kind::GatewayCut => (who.or(Some(Who::AnyGateway)), other.or(Some(leader))),
         // A link fault that names one side affects all links of that host.
-        _ if who.is_some() && is_of_a_link(kind) => (who, other.or(Some(Who::Others))),
+        _ if who.is_some() && is_link_fault(kind) => (who, other.or(Some(Who::Others))),
         _ if who.is_some() => (who, other),
         Kind::GatewayDeath | Kind::GatewayStop | Kind::GatewayClock | Kind::SlowClients | Kind::GatewayRush => {
             (Some(Who::AnyGateway), None)
@@ -79,14 +79,14 @@ fn usual(fault: &Sentence, kind: Kind, plant: &Plant, dice: &mut Dice) -> (Optio
         Kind::Transfer => (Some(Who::AnyLeader), None),
         Kind::KillInWrite | Kind::PowerCutInWrite => (None, None),
         Kind::Kill if !plant.services.is_empty() && dice.percent(30) => (named(&plant.services, dice), None),
-        _ if is_of_a_link(kind) && !plant.visitors.is_empty() && dice.percent(15) => {
+        _ if is_link_fault(kind) && !plant.visitors.is_empty() && dice.percent(15) => {
             (named(&plant.visitors, dice), Some(Who::AnyGateway))
         }
-        _ => (is_about_a_node(kind).then_some(Who::AnyNode), None),
+        _ => (targets_node(kind).then_some(Who::AnyNode), None),
     }
 }
 
-fn is_of_a_link(kind: Kind) -> bool {
+fn is_link_fault(kind: Kind) -> bool {
     matches!(kind, Kind::Partition | Kind::PartitionOneWay | Kind::Loss | Kind::Delay)
 }
 
@@ -166,6 +166,6 @@ pub(super) fn stall(dice: &mut Dice) -> Duration {
 }
 
 /// The plain kill that replaces a fault with nothing to damage.
-pub(super) fn mere_kill(node: NodeId, span: Duration) -> Sentence {
+pub(super) fn fallback_kill(node: NodeId, span: Duration) -> Sentence {
     Sentence { who: Some(Who::Node(node)), span: Some(span), ..Sentence::open(Meaning::Fault(Kind::Kill)) }
 }

@@ -1,6 +1,6 @@
 //! Faults that destroy durable data. They are injected only while the other nodes still have that data.
 
-use super::choose::mere_kill;
+use super::choose::fallback_kill;
 use super::rollback::OldCopy;
 use super::{Faults, Heal};
 use crate::dice::Dice;
@@ -33,12 +33,12 @@ impl Faults {
         if kind == Kind::OldCopy {
             let (files, rows) = (machine.disk.durable_files(), machine.store.durable_rows());
             let copy = OldCopy { node, frames: machine.node()?.frames(), files, rows };
-            self.later(dice.millis(OLD_COPY_AGE_MIN..=OLD_COPY_AGE_MAX), Heal::PutBack(Rc::new(copy)), plant);
+            self.schedule_heal(dice.millis(OLD_COPY_AGE_MIN..=OLD_COPY_AGE_MAX), Heal::PutBack(Rc::new(copy)), plant);
             return Some(String::new());
         }
         plant.kill(node);
         let span = dice.millis(20..=3_000);
-        self.later(span, Heal::Boot(node), plant);
+        self.schedule_heal(span, Heal::Boot(node), plant);
         let in_file = |(file, offset)| format!("in {file} at byte {offset}");
         let (place, sign) = match kind {
             Kind::CheckpointRot => (machine.store.rot().map(|place| format!("in {place}")), &machine.is_marred),
@@ -54,7 +54,7 @@ impl Faults {
             }
         };
         let Some(place) = place else {
-            *fault = mere_kill(node, span);
+            *fault = fallback_kill(node, span);
             plant.tally.happened(Kind::Kill);
             return Some("there was nothing to damage".to_owned());
         };
@@ -94,7 +94,7 @@ impl Faults {
     }
 
     /// Puts a copy back, once every other node knows that this node's data was newer. `false` if it has to wait.
-    pub(super) fn put_back(&self, copy: &OldCopy, plant: &mut Plant) -> bool {
+    pub(super) fn roll_back_disks(&self, copy: &OldCopy, plant: &mut Plant) -> bool {
         let machine = plant.machines[&copy.node].clone();
         let knows = |node: &NodeId| {
             let known = plant.machines[node].node().and_then(|other| other.frames_known_of(copy.node));
@@ -118,4 +118,4 @@ impl Faults {
 }
 
 /// How long a copy that cannot be put back yet waits.
-pub(super) const PUT_BACK_PAUSE: Duration = Duration::from_millis(OLD_COPY_AGE_MIN);
+pub(super) const ROLLBACK_RETRY_INTERVAL: Duration = Duration::from_millis(OLD_COPY_AGE_MIN);

@@ -27,7 +27,7 @@ use crate::dice::Dice;
 use crate::names::{gateway_name, host_name};
 use crate::plant::Plant;
 use crate::sentence::{Sentence, Who};
-use crate::trace::{Mark, Trace};
+use crate::trace::{Annotation, Trace};
 use rollback::OldCopy;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -36,9 +36,9 @@ use vestibule_raft::types::NodeId;
 
 /// How long to wait for a crash at the targeted crash point. The run is valid without one, because that point may never
 /// be reached.
-const EDGE_MAX: Duration = Duration::from_secs(40);
+const CRASH_POINT_TIMEOUT: Duration = Duration::from_secs(40);
 /// How long a fault may take to take effect before it is tried again.
-const COMING_TIMEOUT: Duration = Duration::from_secs(3);
+const EFFECT_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// How often a rolling restart checks whether a node has caught up.
 const ROLL_INTERVAL: Duration = Duration::from_millis(50);
@@ -89,7 +89,7 @@ pub struct Faults {
     pending: Vec<Pending>,
     rolling: Option<Rolling>,
     /// Every fault so far. Its place here is its number.
-    struck: Vec<Sentence>,
+    injected: Vec<Sentence>,
     /// How long nodes that were asked to stop stay down, where a scenario says so.
     stays_down: BTreeMap<NodeId, Duration>,
 }
@@ -104,7 +104,7 @@ impl Faults {
             tried.push((left.swap_remove(dice.index(left.len())), None));
         }
         let (begun, next, next_roll, pending, rolling, struck, stays_down) = Default::default();
-        Self { mix, chaos, dice, seed, trace, begun, next, next_roll, tried, pending, rolling, struck, stays_down }
+        Self { mix, chaos, dice, seed, trace, begun, next, next_roll, tried, pending, rolling, injected: struck, stays_down }
     }
 
     /// Whether every kind of the mix has taken effect at least once, and the script is done.
@@ -114,7 +114,7 @@ impl Faults {
 
     /// Whether the run targets an edge at which nothing has ended yet, and still waits for that.
     pub fn misses_edge(&self, plant: &Plant) -> bool {
-        let waits = self.begun.is_none_or(|begun| plant.elapsed() < begun + EDGE_MAX);
+        let waits = self.begun.is_none_or(|begun| plant.elapsed() < begun + CRASH_POINT_TIMEOUT);
         waits && self.mix.edge.is_some_and(|edge| !plant.edges().contains_key(&edge))
     }
 
@@ -146,7 +146,7 @@ impl Faults {
         let misses_edge = self.misses_edge(plant);
         // First each kind once, then as the weights say.
         let is_wanted = |(kind, tried): &&mut (Kind, Option<Duration>)| {
-            plant.tally.of(*kind) == 0 && tried.is_none_or(|tried| now >= tried + COMING_TIMEOUT)
+            plant.tally.of(*kind) == 0 && tried.is_none_or(|tried| now >= tried + EFFECT_TIMEOUT)
         };
         let first = self.tried.iter_mut().filter(is_wanted).min_by_key(|(_, tried)| *tried);
         let kind = match first {
@@ -158,23 +158,23 @@ impl Faults {
             None => *self.dice.weighted(&self.mix.weights),
         };
         if let Some(struck) = self.strike(&Sentence::fault(kind, None), plant) {
-            self.trace.note_drawn(now - begun, struck.to_string());
+            self.trace.record_random_fault(now - begun, struck.to_string());
         }
     }
 
     /// Notes a fault that has come.
-    fn note_struck(&mut self, fault: &Sentence, details: &str) {
+    fn record_injected(&mut self, fault: &Sentence, details: &str) {
         let kind = fault.kind().map(|kind| kind.to_string()).unwrap_or_default();
         let details = if details.is_empty() { String::new() } else { format!(" ({details})") };
-        let lasts = self.pending.iter().any(|pending| pending.fault == Some(self.struck.len()));
-        let mark = Mark::Fault { number: self.struck.len(), hosts: hosts(fault), sentence: fault.to_string(), lasts };
+        let lasts = self.pending.iter().any(|pending| pending.fault == Some(self.injected.len()));
+        let mark = Annotation::Fault { number: self.injected.len(), hosts: hosts(fault), sentence: fault.to_string(), lasts };
         self.trace.mark("world", format!("FAULT {kind}: {fault}{details}"), mark);
-        self.struck.push(fault.clone());
+        self.injected.push(fault.clone());
     }
 
     /// Plans the end of the fault that strikes now, or of a part of it.
-    fn later(&mut self, span: Duration, heal: Heal, plant: &Plant) {
-        self.pending.push(Pending { due: plant.elapsed() + span, heal, fault: Some(self.struck.len()) });
+    fn schedule_heal(&mut self, span: Duration, heal: Heal, plant: &Plant) {
+        self.pending.push(Pending { due: plant.elapsed() + span, heal, fault: Some(self.injected.len()) });
     }
 
     /// How long a process that has ended stays down.
@@ -239,15 +239,15 @@ impl Faults {
                 Heal::Boot(node) => plant.boot(*node),
                 Heal::BootHost(name) => plant.boot_host(name),
                 Heal::End(effect) => plant.end(*effect),
-                Heal::PutBack(copy) if self.put_back(copy, plant) => {}
-                Heal::PutBack(_) => self.pending.push(Pending { due: now + damage::PUT_BACK_PAUSE, heal, fault }),
+                Heal::PutBack(copy) if self.roll_back_disks(copy, plant) => {}
+                Heal::PutBack(_) => self.pending.push(Pending { due: now + damage::ROLLBACK_RETRY_INTERVAL, heal, fault }),
             }
             if let Some(number) = fault.filter(|_| self.pending.iter().all(|pending| pending.fault != fault)) {
-                let fault = &self.struck[number];
+                let fault = &self.injected[number];
                 self.trace.mark(
                     "world",
                     format!("OVER{}: {fault}", if due > now { " early, with the sale" } else { "" }),
-                    Mark::Over { number, hosts: hosts(fault) },
+                    Annotation::FaultEnded { number, hosts: hosts(fault) },
                 );
             }
         }

@@ -7,7 +7,7 @@ use crate::disk::Op;
 use crate::kind::Kind;
 use crate::memory::SHORT_PERCENT;
 use crate::names::{gateway_name, host_name};
-use crate::options::mix::leads_past;
+use crate::options::mix::faults_leading_to;
 use crate::plant::{Effect, Plant};
 use crate::power::{EDGES, Edge, End, Fuse};
 use crate::sentence::{Sentence, Who};
@@ -33,7 +33,7 @@ impl Faults {
             FaultRandomness { seed: self.seed, kind, at: plant.elapsed() - *self.begun.get_or_insert(plant.elapsed()) };
         let mut fault = choose(fault, luck, plant)?;
         if matches!(kind, Kind::KillInWrite | Kind::PowerCutInWrite) && fault.who.is_none() && fault.edge.is_none() {
-            self.choose_edge(&mut fault, kind, &mut luck.of("edge"), plant)?;
+            self.choose_crash_point(&mut fault, kind, &mut luck.of("edge"), plant)?;
         }
         let dice = &mut luck.of("details");
         let details = match (&fault.who, &fault.other) {
@@ -42,13 +42,13 @@ impl Faults {
             (Some(Who::Gateway(number)), None) => self.strike_gateway(*number, &fault, kind, dice, plant)?,
             (Some(Who::Named(service)), None) => {
                 plant.is_up(service).then(|| plant.kill_host(service))?;
-                self.later(fault.span?, Heal::BootHost(service.clone()), plant);
+                self.schedule_heal(fault.span?, Heal::BootHost(service.clone()), plant);
                 plant.tally.happened(kind);
                 String::new()
             }
             _ => self.strike_cluster(&fault, kind, dice, plant)?,
         };
-        self.note_struck(&fault, &details);
+        self.record_injected(&fault, &details);
         Some(fault)
     }
 
@@ -102,7 +102,7 @@ impl Faults {
                 } else {
                     plant.cut_power(node)
                 }
-                self.later(span, Heal::Boot(node), plant);
+                self.schedule_heal(span, Heal::Boot(node), plant);
                 plant.tally.happened(kind);
             }
             Kind::ZoneLoss => {
@@ -113,12 +113,12 @@ impl Faults {
                     .filter(|lost| !lost.is_empty())?;
                 for &node in &lost {
                     plant.cut_power(node);
-                    self.later(span, Heal::Boot(node), plant);
+                    self.schedule_heal(span, Heal::Boot(node), plant);
                 }
                 plant.tally.happened(kind);
                 return Some(format!("nodes {lost:?}"));
             }
-            Kind::KillInWrite | Kind::PowerCutInWrite => return Some(set_fuses(fault, kind, dice, plant)),
+            Kind::KillInWrite | Kind::PowerCutInWrite => return Some(arm_crash_points(fault, kind, dice, plant)),
             Kind::Stall => {
                 let name = host_name(node);
                 for other in plant.names().into_iter().filter(|other| *other != name) {
@@ -156,7 +156,7 @@ impl Faults {
                 if kind != Kind::ReadError {
                     machine.disk.lose_file("spare");
                 }
-                self.later(dice.millis(20..=1_000), Heal::Boot(node), plant);
+                self.schedule_heal(dice.millis(20..=1_000), Heal::Boot(node), plant);
             }
             // Reads are far more frequent than changes, so one counter for both would always fail a read.
             Kind::CheckpointError if dice.percent(50) => machine.store.fail_read_after(dice.within(0..=6)),
@@ -222,7 +222,7 @@ impl Faults {
             }
             _ => {
                 plant.kill_host(&name);
-                self.later(fault.span?, Heal::BootHost(name), plant);
+                self.schedule_heal(fault.span?, Heal::BootHost(name), plant);
             }
         }
         plant.tally.happened(kind);
@@ -232,13 +232,13 @@ impl Faults {
     /// Faults that name no machine.
     fn strike_cluster(&mut self, fault: &Sentence, kind: Kind, dice: &mut Dice, plant: &mut Plant) -> Option<String> {
         match kind {
-            Kind::KillInWrite | Kind::PowerCutInWrite => return Some(set_fuses(fault, kind, dice, plant)),
+            Kind::KillInWrite | Kind::PowerCutInWrite => return Some(arm_crash_points(fault, kind, dice, plant)),
             Kind::Blackout | Kind::LongBlackout => {
                 let up = Some(plant.nodes_up()).filter(|up| !up.is_empty())?;
                 let millis = if kind == Kind::LongBlackout { 8_000..=15_000 } else { 20..=2_000 };
                 for node in up {
                     plant.cut_power(node);
-                    self.later(fault.span.unwrap_or_else(|| dice.millis(millis.clone())), Heal::Boot(node), plant);
+                    self.schedule_heal(fault.span.unwrap_or_else(|| dice.millis(millis.clone())), Heal::Boot(node), plant);
                 }
                 plant.tally.happened(kind);
             }
@@ -261,7 +261,7 @@ impl Faults {
 
     /// Chooses where a mid-write crash occurs: at a given crash point on any node, or at any crash point on a given
     /// node.
-    fn choose_edge(&self, fault: &mut Sentence, kind: Kind, dice: &mut Dice, plant: &Plant) -> Option<()> {
+    fn choose_crash_point(&self, fault: &mut Sentence, kind: Kind, dice: &mut Dice, plant: &Plant) -> Option<()> {
         let share = if self.misses_edge(plant) { 85 } else { 20 };
         // The run has waited long enough for an edge that is hardly ever passed.
         let is_overdue = plant.tally.of(kind) == 0 && self.begun.is_some_and(|begun| plant.elapsed() > begun + OVERDUE);
@@ -279,15 +279,15 @@ impl Faults {
     /// Begins an effect that lasts this long.
     fn begin(&mut self, span: Duration, effect: Effect, plant: &mut Plant) {
         let begun = plant.begin(effect);
-        self.later(span, Heal::End(begun), plant);
+        self.schedule_heal(span, Heal::End(begun), plant);
     }
 }
 
 /// Lets a node or its machine end in the middle of a write. With a certain edge, fuses are set on all nodes, because
 /// not every node passes it.
-fn set_fuses(fault: &Sentence, kind: Kind, dice: &mut Dice, plant: &Plant) -> String {
+fn arm_crash_points(fault: &Sentence, kind: Kind, dice: &mut Dice, plant: &Plant) -> String {
     let passes_max = match fault.edge {
-        Some(edge) if leads_past(edge).is_empty() => 2,
+        Some(edge) if faults_leading_to(edge).is_empty() => 2,
         // This edge is not passed often.
         Some(_) => 0,
         None => 15,

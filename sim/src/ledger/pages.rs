@@ -5,7 +5,7 @@
 //!     └────────────────▶ Paid, Failed, Expired
 //! ```
 
-use super::{Books, Inner};
+use super::{ProviderLedger, Inner};
 use crate::names::PROVIDER;
 use crate::visits::Charged;
 use std::time::Duration;
@@ -44,7 +44,7 @@ pub(super) fn charge_of(reference: &str) -> String {
     format!("charge-of-{reference}")
 }
 
-impl Books {
+impl ProviderLedger {
     /// Makes a page that takes this amount, and gives its reference. `None` is an error. A key that is known gets its first
     /// answer again, an error too.
     pub(crate) fn open_page(&self, begin: &BeginRequest, amount: Money, fails: bool) -> Option<String> {
@@ -76,7 +76,7 @@ impl Books {
             Choice::Later(outcome, after) => {
                 (page.status, page.bank) = (Status::Pending, Some((self.trace.now() + after, outcome)));
                 inner.count("page-pending");
-                inner.news.push(WebhookEvent { reference: reference.to_owned(), of_returns: false });
+                inner.page_webhooks.push(WebhookEvent { reference: reference.to_owned(), of_returns: false });
             }
             Choice::LastMoment => page.pays_at_cancel = true,
         }
@@ -101,7 +101,7 @@ impl Books {
         page.status = Status::Expired;
         self.trace.note(PROVIDER, format!("{reference} is ended"));
         inner.count("page-ended");
-        inner.news.push(WebhookEvent { reference: reference.to_owned(), of_returns: false });
+        inner.page_webhooks.push(WebhookEvent { reference: reference.to_owned(), of_returns: false });
         Cancel::Canceled
     }
 
@@ -112,7 +112,7 @@ impl Books {
     }
 
     /// Lets the banks answer that are due by then.
-    pub(super) fn hear_banks(&self, inner: &mut Inner, until: Duration) {
+    pub(super) fn apply_bank_responses(&self, inner: &mut Inner, until: Duration) {
         let due = inner.pages.iter_mut().filter_map(|(reference, page)| {
             page.bank.take_if(|(at, _)| *at <= until).map(|(_, outcome)| (reference.clone(), outcome))
         });
@@ -131,7 +131,7 @@ impl Books {
         };
         inner.count(if outcome == PaymentOutcome::Succeeded { what } else { "page-declined" });
         inner.charges.insert(charged.payment, charged);
-        inner.news.push(WebhookEvent { reference: reference.to_owned(), of_returns: false });
+        inner.page_webhooks.push(WebhookEvent { reference: reference.to_owned(), of_returns: false });
         self.visits.note_charge(PROVIDER, charged);
     }
 }

@@ -1,7 +1,7 @@
 //! Simulated refunds. The provider does not limit the total, so checkers can detect excess refunds.
 
 use super::pages::charge_of;
-use super::{Books, Inner};
+use super::{ProviderLedger, Inner};
 use crate::names::PROVIDER;
 use crate::visits::Refunded;
 use std::time::Duration;
@@ -10,7 +10,7 @@ use vestibule_payments::{Cause, ProviderRefundRequest, Return, ReturnState, Webh
 
 /// What becomes of a new refund.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Course {
+pub(crate) enum RefundPlan {
     Arrives,
     Fails,
     /// Stays pending for this duration, then ends with this outcome.
@@ -18,7 +18,7 @@ pub(crate) enum Course {
     /// It arrives, and comes back this much later.
     Bounces(Duration),
     /// The call fails, and so does every other under its key until that is forgotten.
-    Spoiled,
+    StoredError,
 }
 
 pub(super) struct Refund {
@@ -36,7 +36,7 @@ impl Refund {
         self.next.is_some()
     }
 
-    fn told(&self, number: usize) -> Return {
+    fn to_response(&self, number: usize) -> Return {
         let reference = if self.page.is_empty() { String::new() } else { format!("refund-{number}") };
         Return { reference, cause: Cause::Refund(self.asked.refund), amount: self.asked.amount, state: self.state }
     }
@@ -51,13 +51,13 @@ impl Refund {
     }
 }
 
-impl Books {
+impl ProviderLedger {
     /// Makes a refund. `None` is an error. A key that is younger than `keys_for` moves no more money, and another amount
     /// under it is noted in `visits`. At most one refund of an order fails or bounces.
     pub(crate) fn refund(
         &self,
         repay: &ProviderRefundRequest,
-        mut course: Course,
+        mut course: RefundPlan,
         keys_for: Duration,
     ) -> Option<Return> {
         let (mut inner, now) = (self.lock(), self.trace.now());
@@ -70,29 +70,29 @@ impl Books {
             if known.asked != asked {
                 self.visits.note_refund(PROVIDER, asked);
             }
-            return Some(known.told(number));
+            return Some(known.to_response(number));
         }
-        if course == Course::Spoiled && !inner.spoiled.contains_key(&repay.id) {
-            inner.spoiled.insert(repay.id, now);
+        if course == RefundPlan::StoredError && !inner.stored_errors.contains_key(&repay.id) {
+            inner.stored_errors.insert(repay.id, now);
             inner.count("stored-error");
         }
-        if !inner.is_closed && inner.spoiled.get(&repay.id).is_some_and(|at| now - *at < keys_for) {
+        if !inner.is_closed && inner.stored_errors.get(&repay.id).is_some_and(|at| now - *at < keys_for) {
             return None;
         }
-        let fails = matches!(course, Course::Fails | Course::Bounces(_) | Course::Hangs(_, PaymentOutcome::Failed));
+        let fails = matches!(course, RefundPlan::Fails | RefundPlan::Bounces(_) | RefundPlan::Hangs(_, PaymentOutcome::Failed));
         if fails && !inner.failed.insert(order) {
-            course = Course::Arrives;
+            course = RefundPlan::Arrives;
         }
         let (state, next) = match course {
-            Course::Arrives | Course::Spoiled => (ReturnState::Done, None),
-            Course::Fails => (ReturnState::Failed, None),
-            Course::Hangs(span, PaymentOutcome::Succeeded) => {
+            RefundPlan::Arrives | RefundPlan::StoredError => (ReturnState::Done, None),
+            RefundPlan::Fails => (ReturnState::Failed, None),
+            RefundPlan::Hangs(span, PaymentOutcome::Succeeded) => {
                 (ReturnState::Pending, Some((now + span, ReturnState::Done)))
             }
-            Course::Hangs(span, PaymentOutcome::Failed) => {
+            RefundPlan::Hangs(span, PaymentOutcome::Failed) => {
                 (ReturnState::Pending, Some((now + span, ReturnState::Failed)))
             }
-            Course::Bounces(span) => (ReturnState::Done, Some((now + span, ReturnState::Failed))),
+            RefundPlan::Bounces(span) => (ReturnState::Done, Some((now + span, ReturnState::Failed))),
         };
         if next.is_some() {
             inner.count(if state == ReturnState::Pending { "refund-hangs" } else { "refund-bounces" });
@@ -100,18 +100,18 @@ impl Books {
         let number = inner.refunds.len();
         inner.refunds.push(Refund { asked, page, made_at: now, state, next });
         self.publish(&mut inner, number);
-        Some(inner.refunds[number].told(number))
+        Some(inner.refunds[number].to_response(number))
     }
 
     /// The refunds of a payment on a page.
     pub(crate) fn returns(&self, payment: PaymentId) -> Vec<Return> {
         let inner = self.lock();
         let all = inner.refunds.iter().enumerate().filter(|(_, refund)| refund.asked.of == Some(payment));
-        all.map(|(number, refund)| refund.told(number)).collect()
+        all.map(|(number, refund)| refund.to_response(number)).collect()
     }
 
     /// Lets the refunds end or bounce that are due by then.
-    pub(super) fn move_refunds(&self, inner: &mut Inner, until: Duration) {
+    pub(super) fn advance_refunds(&self, inner: &mut Inner, until: Duration) {
         for number in 0..inner.refunds.len() {
             let refund = &mut inner.refunds[number];
             if let Some((_, state)) = refund.next.take_if(|(at, _)| *at <= until) {
@@ -128,7 +128,7 @@ impl Books {
             None => self.trace.note(PROVIDER, format!("{} of {} is pending", refund.asked.refund, refund.asked.order)),
         }
         if !refund.page.is_empty() {
-            inner.news.push(WebhookEvent { reference: charge_of(&refund.page), of_returns: true });
+            inner.page_webhooks.push(WebhookEvent { reference: charge_of(&refund.page), of_returns: true });
         }
     }
 }

@@ -77,7 +77,7 @@ impl Market {
 const RATES: [u32; 5] = [30, 120, 600, 1_200, 6_000];
 
 /// Draws a new rate of a line, and how many may shop at once. Both stay high until enough was sold.
-pub(crate) fn pace(dice: &mut Dice, has_sold: bool) -> (u32, u32) {
+pub(crate) fn pick_admission_limits(dice: &mut Dice, has_sold: bool) -> (u32, u32) {
     let rate = if has_sold { *dice.pick(&RATES) } else { RATES[RATES.len() - 1] };
     let active_max = dice.within(if has_sold { 1..=12 } else { 8..=20 });
     (rate, active_max as u32)

@@ -25,7 +25,7 @@ pub struct Mix {
 pub const EDGE_EVERY: u64 = 2;
 
 /// Faults that make nodes reach an otherwise rare crash point.
-pub(crate) fn leads_past(edge: Edge) -> &'static [Kind] {
+pub(crate) fn faults_leading_to(edge: Edge) -> &'static [Kind] {
     match edge {
         Edge::TruncateWrite => &[Kind::Partition, Kind::PartitionOneWay, Kind::Stall, Kind::Transfer],
         Edge::SlotClear
@@ -43,7 +43,7 @@ impl Mix {
     /// Draws some of all kinds; in a few runs none.
     pub fn draw(dice: &mut Dice) -> Self {
         let share = *dice.weighted(&[(0, 1), (10, 4), (25, 4), (60, 1)]);
-        let drawn = KINDS.iter().filter(|(kind, ..)| !kind.is_of_growth() && dice.percent(share));
+        let drawn = KINDS.iter().filter(|(kind, ..)| !kind.is_growth_only() && dice.percent(share));
         let weights = drawn.map(|(kind, _, weight)| (*kind, *weight)).collect();
         Self { weights, gap_max: dice.millis(400..=3_000), script: Vec::new(), edge: None }
     }
@@ -57,7 +57,7 @@ impl Mix {
         let edge = EDGES[turn].0;
         self.edge = Some(edge);
         self.gap_max = self.gap_max.min(Duration::from_millis(1_500));
-        for kind in [Kind::KillInWrite, Kind::PowerCutInWrite].iter().chain(leads_past(edge)) {
+        for kind in [Kind::KillInWrite, Kind::PowerCutInWrite].iter().chain(faults_leading_to(edge)) {
             self.weights.retain(|(known, _)| known != kind);
             self.weights.push((*kind, 12));
         }
@@ -66,7 +66,7 @@ impl Mix {
     /// Lets nodes, zones and groups come and go, whatever else goes wrong.
     pub(crate) fn add_growth(&mut self) {
         let is_wanted =
-            |kind: Kind| kind.is_of_growth() || matches!(kind, Kind::AddNode | Kind::RemoveNode | Kind::Rebalance);
+            |kind: Kind| kind.is_growth_only() || matches!(kind, Kind::AddNode | Kind::RemoveNode | Kind::Rebalance);
         self.weights.retain(|(kind, _)| !is_wanted(*kind));
         self.weights
             .extend(KINDS.iter().filter(|(kind, ..)| is_wanted(*kind)).map(|(kind, _, weight)| (*kind, *weight)));

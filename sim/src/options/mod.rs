@@ -478,7 +478,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn demands_are_met_or_not() {
+    fn unmet_expectations_are_reported() {
         let (first, second) = (BTreeMap::from([(GroupId(1), 3)]), BTreeMap::from([(GroupId(1), 4)]));
         let none = Demands::default();
         assert_eq!(none.check(7, (0, 7), &first, &second), Ok(()));

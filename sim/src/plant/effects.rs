@@ -167,7 +167,7 @@ impl Plant {
 
     /// The machines that some effect troubles. A link counts for both its ends, and a node's clock for all nodes, since
     /// they judge each other's.
-    pub(crate) fn troubled(&self) -> BTreeSet<String> {
+    pub(crate) fn affected_hosts(&self) -> BTreeSet<String> {
         let hosts = |effect: &Effect| match effect {
             Effect::Skew(..) => self.machines.keys().map(|node| host_name(*node)).collect(),
             Effect::GatewayClock(number, _) => vec![gateway_name(*number)],

@@ -8,7 +8,7 @@ use std::time::Duration;
 use vestibule_raft::types::NodeId;
 
 /// How long a node may stay unsettled before an operator has it accept its log as it is.
-const DOUBT_TIMEOUT: Duration = Duration::from_secs(20);
+const RECOVERY_TIMEOUT: Duration = Duration::from_secs(20);
 /// How long a node may take to end after the first error of a device.
 const FAILURE_TIMEOUT: Duration = Duration::from_secs(1);
 /// Phrases in the reasons for which any node may end.
@@ -26,7 +26,7 @@ pub(super) const MEMBERSHIP_EXIT_REASONS: [&str; 4] =
 
 /// Whether a flipped bit of the manifest may be the reason. The node then uses the older slot, which may lack the
 /// newest segment, or list segments that were dropped since.
-fn speaks_of_manifest(reason: &str) -> bool {
+fn is_manifest_error(reason: &str) -> bool {
     let is_missing = reason.starts_with("it cannot start: segment ") && reason.ends_with(" is missing");
     is_missing
         || ["the log is damaged in manifest at", "the manifest does not list"]
@@ -35,22 +35,22 @@ fn speaks_of_manifest(reason: &str) -> bool {
 }
 
 /// The text of a full disk's error.
-pub(super) fn no_room_words() -> String {
+pub(super) fn disk_full_message() -> String {
     io::Error::from(io::ErrorKind::StorageFull).to_string()
 }
 
 impl Plant {
     /// Whether a node has been unsettled for too long: the nodes that could tell what its log has lost are gone.
-    pub(super) fn waits_in_vain(&self, machine: &Machine) -> bool {
+    pub(super) fn is_recovery_stuck(&self, machine: &Machine) -> bool {
         let now = self.elapsed();
         let is_in_doubt = machine.node().is_some_and(|node| node.is_in_doubt());
         let since = is_in_doubt.then(|| machine.unsettled_since.get().unwrap_or(now));
         machine.unsettled_since.set(since);
-        since.is_some_and(|since| now > since + DOUBT_TIMEOUT)
+        since.is_some_and(|since| now > since + RECOVERY_TIMEOUT)
     }
 
     /// Reports a node that keeps running after an operation of its devices failed. It has to end at the first error.
-    pub(super) fn runs_on(&self, machine: &Machine) -> Option<String> {
+    pub(super) fn check_ignored_error(&self, machine: &Machine) -> Option<String> {
         if machine.node().is_none() || !machine.power.has_failed() {
             machine.failed_since.set(None);
             return None;
@@ -65,15 +65,15 @@ impl Plant {
     /// Whether a node whose process ended is to be started again. Reports an end without a good reason. Good reasons
     /// are a failed device, damage, and that the node does not belong to the cluster; a full disk or a slow operation
     /// is none.
-    pub(super) fn judge(&mut self, machine: &Machine, ended: &Ended) -> Option<NodeId> {
-        if !ended.names_damage && !self.excuses(machine, &ended.reason) {
+    pub(super) fn check_exit(&mut self, machine: &Machine, ended: &Ended) -> Option<NodeId> {
+        if !ended.names_damage && !self.is_valid_exit(machine, &ended.reason) {
             self.losses.push(format!("node {} ended without need: {}", machine.id, ended.reason));
         }
         if ended.names_damage {
             let has_rotten_manifest = machine.has_rotten_manifest.replace(false);
             if machine.is_rotten.replace(false) {
                 self.tally.happened(Kind::LogRot);
-            } else if !has_rotten_manifest || !speaks_of_manifest(&ended.reason) {
+            } else if !has_rotten_manifest || !is_manifest_error(&ended.reason) {
                 self.losses.push(format!("node {} finds damage that no fault explains: {}", machine.id, ended.reason));
             }
         }
@@ -93,16 +93,16 @@ impl Plant {
     }
 
     /// Whether a node may end for this reason.
-    pub(super) fn excuses(&self, machine: &Machine, reason: &str) -> bool {
+    pub(super) fn is_valid_exit(&self, machine: &Machine, reason: &str) -> bool {
         let says = |words: &[&str]| words.iter().any(|words| reason.contains(words));
         if let Some(error) = reason.strip_prefix("it was asked to stop") {
-            let was_full = says(&["the disk was full", &no_room_words()]);
+            let was_full = says(&["the disk was full", &disk_full_message()]);
             return error.is_empty() || machine.power.has_failed() || was_full || says(&VALID_EXIT_REASONS);
         }
         // A received snapshot cannot be installed because the disk has become full since. Raft may neither go on
         // without it nor report it as installed.
         let has_no_room = reason.contains("when Write Snapshot")
-            && (reason.ends_with(&no_room_words())
+            && (reason.ends_with(&disk_full_message())
                 || reason.contains("the checkpoints cannot be used until they are rebuilt"));
         let is_here_to_stay = machine.standing.get() == Standing::Member && !self.operator.moves(machine.id);
         has_no_room || says(&VALID_EXIT_REASONS) || !is_here_to_stay && says(&MEMBERSHIP_EXIT_REASONS)

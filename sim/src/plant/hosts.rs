@@ -1,7 +1,7 @@
 //! Any host by its name: adding it, killing it, starting it.
 
 use super::Plant;
-use crate::trace::{self, Mark};
+use crate::trace::{self, Annotation};
 
 impl Plant {
     /// Adds a host on which `software` runs from each start on. Faults may kill it if it `is_service`.
@@ -29,14 +29,14 @@ impl Plant {
         if self.down.insert(name.to_owned()) {
             self.sim.crash(name);
             trace::leave_host();
-            self.trace.mark("world", format!("{name} is down"), Mark::Runs { host: name.to_owned(), is_up: false });
+            self.trace.mark("world", format!("{name} is down"), Annotation::ProcessState { host: name.to_owned(), is_up: false });
         }
     }
 
     /// Starts a host on which nothing runs.
     pub(crate) fn boot_host(&mut self, name: &str) {
         if self.down.remove(name) {
-            self.trace.mark("world", format!("{name} starts"), Mark::Runs { host: name.to_owned(), is_up: true });
+            self.trace.mark("world", format!("{name} starts"), Annotation::ProcessState { host: name.to_owned(), is_up: true });
             self.sim.bounce(name);
             trace::leave_host();
         }

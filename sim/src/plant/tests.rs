@@ -1,6 +1,6 @@
 //! Which ends of a node's process count as findings.
 
-use super::exit_checks::{MEMBERSHIP_EXIT_REASONS, no_room_words};
+use super::exit_checks::{MEMBERSHIP_EXIT_REASONS, disk_full_message};
 use super::*;
 use crate::history::History;
 use crate::host::Ended;
@@ -12,38 +12,38 @@ fn ended(names_damage: bool, reason: &str, prepare: impl Fn(&Plant, &Machine)) -
     let mut plant = Plant::new(&options, &trace, &shop, 1);
     let machine = plant.machines[&1].clone();
     prepare(&plant, &machine);
-    let comes_again = plant.judge(&machine, &Ended { reason: reason.to_owned(), names_damage }).is_some();
+    let comes_again = plant.check_exit(&machine, &Ended { reason: reason.to_owned(), names_damage }).is_some();
     (plant.take_loss(), comes_again)
 }
 
-fn is_found_fault_with(reason: &str, prepare: impl Fn(&Plant, &Machine)) -> bool {
+fn is_reported(reason: &str, prepare: impl Fn(&Plant, &Machine)) -> bool {
     ended(false, reason, prepare).0.is_some_and(|what| what.starts_with("node 1 ended without need"))
 }
 
 #[test]
-fn a_node_may_end_for_a_device_that_failed_and_for_nothing_else() {
+fn only_device_errors_justify_an_exit() {
     assert_eq!(ended(false, "the log failed: the device failed", |_, _| ()), (None, true));
     let (loss, comes_again) = ended(false, "the log failed: no storage space", |_, _| ());
     assert!(loss.is_some_and(|what| what.starts_with("node 1 ended without need")), "a full disk is no reason");
     assert!(comes_again);
-    let snapshot = format!("g1 stopped: when Write Snapshot: {}", no_room_words());
+    let snapshot = format!("g1 stopped: when Write Snapshot: {}", disk_full_message());
     assert_eq!(ended(false, &snapshot, |_, _| ()), (None, true), "Raft may not go on without it");
-    let other = format!("g1 stopped: when Write Logs: {}", no_room_words());
+    let other = format!("g1 stopped: when Write Logs: {}", disk_full_message());
     assert!(ended(false, &other, |_, _| ()).0.is_some());
 }
 
 #[test]
-fn a_node_that_is_asked_to_may_stop_and_its_devices_may_fail_it() {
-    assert!(!is_found_fault_with("it was asked to stop", |_, _| ()));
+fn requested_shutdown_may_succeed_or_hit_a_device_error() {
+    assert!(!is_reported("it was asked to stop", |_, _| ()));
     let late = "it was asked to stop: the log has not closed in 60s";
-    assert!(is_found_fault_with(late, |_, _| ()), "no disk is slow for so long");
-    assert!(!is_found_fault_with(late, |_, machine| machine.power.note_failure()));
-    let full = format!("it was asked to stop: {}", no_room_words());
+    assert!(is_reported(late, |_, _| ()), "no disk is slow for so long");
+    assert!(!is_reported(late, |_, machine| machine.power.record_failure()));
+    let full = format!("it was asked to stop: {}", disk_full_message());
     let without_store =
         "it was asked to stop: the checkpoints cannot be used until they are rebuilt: the disk was full, …";
     let failed = "it was asked to stop: the device failed: Sync";
     for reason in [&*full, without_store, failed] {
-        assert!(!is_found_fault_with(reason, |_, _| ()), "{reason}");
+        assert!(!is_reported(reason, |_, _| ()), "{reason}");
     }
 }
 
@@ -51,13 +51,13 @@ fn a_node_that_is_asked_to_may_stop_and_its_devices_may_fail_it() {
 fn only_non_members_may_be_rejected() {
     for words in MEMBERSHIP_EXIT_REASONS {
         let reason = format!("node 1 {words}");
-        assert!(is_found_fault_with(&reason, |_, _| ()), "it belongs to the cluster");
+        assert!(is_reported(&reason, |_, _| ()), "it belongs to the cluster");
         for standing in [Standing::Lost, Standing::Retired] {
-            assert!(!is_found_fault_with(&reason, |_, machine| machine.standing.set(standing)));
+            assert!(!is_reported(&reason, |_, machine| machine.standing.set(standing)));
         }
-        assert!(!is_found_fault_with(&reason, |plant, _| plant.operator.remove(1)));
-        assert!(!is_found_fault_with(&reason, |plant, _| plant.operator.add(1)));
-        assert!(is_found_fault_with(&reason, |plant, _| plant.operator.remove(2)), "another one goes");
+        assert!(!is_reported(&reason, |plant, _| plant.operator.remove(1)));
+        assert!(!is_reported(&reason, |plant, _| plant.operator.add(1)));
+        assert!(is_reported(&reason, |plant, _| plant.operator.remove(2)), "another one goes");
     }
 }
 
@@ -74,7 +74,7 @@ fn damage_is_reported_unless_injected() {
 }
 
 #[test]
-fn a_rotten_manifest_excuses_what_may_come_of_it() {
+fn corrupt_manifest_justifies_related_exits() {
     let rot = |_: &Plant, machine: &Machine| machine.has_rotten_manifest.set(true);
     for error in [
         "the log is damaged in manifest at byte 0: neither of its slots is valid",
@@ -95,7 +95,7 @@ fn a_rotten_manifest_excuses_what_may_come_of_it() {
 }
 
 #[test]
-fn a_node_that_was_removed_is_started_once_more() {
+fn removed_node_is_restarted_once() {
     let retired = |_: &Plant, machine: &Machine| machine.standing.set(Standing::Retired);
     assert_eq!(ended(false, "node 1 was removed from the cluster", retired), (None, true));
     let returned = |_: &Plant, machine: &Machine| {

@@ -46,13 +46,13 @@ pub(super) enum RelayFault {
 
 /// State shared by all deliverers and the fault injector.
 #[derive(Default)]
-pub(super) struct Outside {
+pub(super) struct RelayEnvironment {
     /// By receiver.
-    pub(super) moods: BTreeMap<u64, ReceiverBehaviour>,
+    pub(super) behaviours: BTreeMap<u64, ReceiverBehaviour>,
     /// What happens to the relay that sends next.
-    pub(super) next_mishap: Option<RelayFault>,
+    pub(super) next_fault: Option<RelayFault>,
     /// What has happened in this step, and to which relay.
-    pub(super) mishaps: Vec<(&'static str, RelayFault)>,
+    pub(super) faults: Vec<(&'static str, RelayFault)>,
     /// Until when a relay is frozen.
     pub(super) frozen: BTreeMap<&'static str, Duration>,
     /// What no checker has seen yet.
@@ -67,7 +67,7 @@ pub(super) fn lock<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
 /// The deliverer of one relay, for that relay's lifetime.
 pub(super) struct SimDeliverer {
     pub(super) host: &'static str,
-    pub(super) outside: Arc<Mutex<Outside>>,
+    pub(super) outside: Arc<Mutex<RelayEnvironment>>,
     pub(super) dice: Mutex<Dice>,
     pub(super) trace: Trace,
     /// Tells the relay to stop.
@@ -76,16 +76,16 @@ pub(super) struct SimDeliverer {
 
 impl SimDeliverer {
     async fn deliver(&self, group: GroupId, lane: Lane, delivery: &Delivery) -> Result<(), Failure> {
-        let mood = lock(&self.outside).moods.get(&lane.receiver).copied().unwrap_or_default();
-        let way = lock(&self.dice).millis(if mood == ReceiverBehaviour::Slow { 100..=600 } else { 1..=8 });
-        sleep(way).await;
-        match mood {
+        let behaviour = lock(&self.outside).behaviours.get(&lane.receiver).copied().unwrap_or_default();
+        let latency = lock(&self.dice).millis(if behaviour == ReceiverBehaviour::Slow { 100..=600 } else { 1..=8 });
+        sleep(latency).await;
+        match behaviour {
             ReceiverBehaviour::Down => return Err(Failure::Later("it is down".to_owned())),
             ReceiverBehaviour::Refusing => return Err(Failure::Final("it refuses".to_owned())),
             ReceiverBehaviour::Well | ReceiverBehaviour::Slow => {}
         }
-        let mishap = lock(&self.outside).next_mishap.take();
-        if mishap == Some(RelayFault::CrashBefore) {
+        let fault = lock(&self.outside).next_fault.take();
+        if fault == Some(RelayFault::CrashBefore) {
             // Meanwhile the relay acknowledges what it takes for done.
             sleep(Duration::from_millis(600)).await;
             return self.crash(RelayFault::CrashBefore).await;
@@ -97,21 +97,21 @@ impl SimDeliverer {
         self.trace.note(self.host, format!("{} of {group} arrives at receiver {}", delivery.id, lane.receiver));
         let arrival = Arrival { group, lane, id: delivery.id.clone(), parcel: delivery.parcel.clone() };
         lock(&self.outside).arrivals.push(arrival);
-        match mishap {
+        match fault {
             Some(RelayFault::CrashAfter) => return self.crash(RelayFault::CrashAfter).await,
             Some(RelayFault::Stop) => self.stop.notify_one(),
             _ => {}
         }
-        lock(&self.outside).mishaps.extend(mishap.map(|mishap| (self.host, mishap)));
-        if mood == ReceiverBehaviour::Slow && lock(&self.dice).percent(20) {
+        lock(&self.outside).faults.extend(fault.map(|fault| (self.host, fault)));
+        if behaviour == ReceiverBehaviour::Slow && lock(&self.dice).percent(20) {
             return Err(Failure::Later("no answer came".to_owned()));
         }
         Ok(())
     }
 
     /// Never returns: the host is taken down at the end of this step.
-    async fn crash<T>(&self, mishap: RelayFault) -> T {
-        lock(&self.outside).mishaps.push((self.host, mishap));
+    async fn crash<T>(&self, fault: RelayFault) -> T {
+        lock(&self.outside).faults.push((self.host, fault));
         std::future::pending().await
     }
 }

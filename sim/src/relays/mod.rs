@@ -18,7 +18,7 @@ use crate::player::Told;
 use crate::post::{Arrival, RECEIVERS, SINK};
 use crate::trace::Trace;
 use crate::web::recorder::Recorder;
-use deliverer::{Outside, ReceiverBehaviour, RelayFault, SimDeliverer, lock};
+use deliverer::{RelayEnvironment, ReceiverBehaviour, RelayFault, SimDeliverer, lock};
 use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
@@ -33,7 +33,7 @@ const PARK_AFTER: Duration = Duration::from_secs(1);
 /// Longer than the lease of a relay.
 const PAST_LEASE: Duration = Duration::from_secs(17);
 /// Relay faults, in rotation. A run has time for only a few, so each seed with relays starts at the next one.
-const MISHAPS: [RelayFault; 7] = [
+const RELAY_FAULTS: [RelayFault; 7] = [
     RelayFault::CrashAfter,
     RelayFault::CrashBefore,
     RelayFault::CrashAfter,
@@ -46,15 +46,15 @@ const MISHAPS: [RelayFault; 7] = [
 /// The relays of a run. Most runs have none.
 pub(crate) struct Relays {
     count: usize,
-    outside: Arc<Mutex<Outside>>,
+    outside: Arc<Mutex<RelayEnvironment>>,
     dice: Dice,
     trace: Trace,
     /// The place of the next mishap in [`MISHAPS`].
-    turn: usize,
+    next_fault_index: usize,
     /// When it is due. `None` until something arrives: there may be no relay at work.
-    mishap_at: Option<Duration>,
+    next_fault_at: Option<Duration>,
     /// When each receiver changes its mood.
-    moods_until: BTreeMap<u64, Duration>,
+    behaviours_until: BTreeMap<u64, Duration>,
     heals: Vec<(Duration, Heal)>,
     /// Groups whose lease was taken and not given back.
     leased: BTreeSet<GroupId>,
@@ -71,7 +71,7 @@ enum Heal {
 impl Relays {
     /// Puts them on the network.
     pub(crate) fn new(options: &Options, plant: &mut Plant, history: &History) -> Self {
-        let (outside, trace) = (Arc::<Mutex<Outside>>::default(), history.trace());
+        let (outside, trace) = (Arc::<Mutex<RelayEnvironment>>::default(), history.trace());
         for host in RELAYS.into_iter().take(options.relays) {
             let (seed, nodes, lives) = (options.seed, options.nodes, Cell::new(0));
             let (outside, history) = (outside.clone(), history.clone());
@@ -82,18 +82,18 @@ impl Relays {
         }
         let (mishap_at, moods_until, heals, leased, arrived, counts) = Default::default();
         let (count, dice) = (options.relays, Dice::new(options.seed, "relays"));
-        let turn = (options.seed / RELAYS_EVERY % MISHAPS.len() as u64) as usize;
-        Self { count, outside, dice, trace, turn, mishap_at, moods_until, heals, leased, arrived, counts }
+        let turn = (options.seed / RELAYS_EVERY % RELAY_FAULTS.len() as u64) as usize;
+        Self { count, outside, dice, trace, next_fault_index: turn, next_fault_at: mishap_at, behaviours_until: moods_until, heals, leased, arrived, counts }
     }
 
     /// Changes the receivers' behaviour and schedules the next relay fault.
-    pub(crate) fn trouble(&mut self, now: Duration) {
+    pub(crate) fn schedule_faults(&mut self, now: Duration) {
         if self.count == 0 {
             return;
         }
         let mut outside = lock(&self.outside);
         for receiver in RECEIVERS {
-            if self.moods_until.get(&receiver).is_none_or(|until| *until <= now) {
+            if self.behaviours_until.get(&receiver).is_none_or(|until| *until <= now) {
                 let mood = *self.dice.weighted(&[
                     (ReceiverBehaviour::Well, 4),
                     (ReceiverBehaviour::Down, 2),
@@ -101,27 +101,27 @@ impl Relays {
                     (ReceiverBehaviour::Refusing, 1),
                 ]);
                 self.trace.note("world", format!("receiver {receiver} is {mood:?}"));
-                outside.moods.insert(receiver, mood);
-                self.moods_until.insert(receiver, now + self.dice.millis(500..=3_500));
+                outside.behaviours.insert(receiver, mood);
+                self.behaviours_until.insert(receiver, now + self.dice.millis(500..=3_500));
             }
         }
-        if outside.next_mishap.is_none() && self.mishap_at.take_if(|at| *at <= now).is_some() {
-            outside.next_mishap = Some(MISHAPS[self.turn % MISHAPS.len()]);
-            self.turn += 1;
+        if outside.next_fault.is_none() && self.next_fault_at.take_if(|at| *at <= now).is_some() {
+            outside.next_fault = Some(RELAY_FAULTS[self.next_fault_index % RELAY_FAULTS.len()]);
+            self.next_fault_index += 1;
         }
     }
 
     /// From now on receivers are well, and no mishap begins. Those under way last as long as they were to.
-    pub(crate) fn calm(&mut self) {
+    pub(crate) fn stop_faults(&mut self) {
         let mut outside = lock(&self.outside);
-        outside.moods.clear();
-        outside.next_mishap = None;
+        outside.behaviours.clear();
+        outside.next_fault = None;
     }
 
     /// Carries out the mishaps of this step, and ends those that are over.
     pub(crate) fn act(&mut self, plant: &mut Plant) {
-        let (now, mishaps) = (plant.elapsed(), std::mem::take(&mut lock(&self.outside).mishaps));
-        mishaps.into_iter().for_each(|(host, mishap)| self.strike(host, mishap, plant));
+        let (now, mishaps) = (plant.elapsed(), std::mem::take(&mut lock(&self.outside).faults));
+        mishaps.into_iter().for_each(|(host, mishap)| self.inject(host, mishap, plant));
         for (_, heal) in self.heals.extract_if(.., |(due, _)| *due <= now) {
             match heal {
                 Heal::Boot(host) => plant.boot_host(host),
@@ -130,7 +130,7 @@ impl Relays {
         }
     }
 
-    fn strike(&mut self, host: &'static str, mishap: RelayFault, plant: &mut Plant) {
+    fn inject(&mut self, host: &'static str, mishap: RelayFault, plant: &mut Plant) {
         let now = plant.elapsed();
         let what = match mishap {
             RelayFault::CrashAfter => "crashed-after-sending",
@@ -174,22 +174,22 @@ impl Relays {
                 (true, 0) => "arrived",
                 (true, _) => "stand-in",
             });
-            self.mishap_at.get_or_insert_with(|| look.at + self.dice.millis(3_000..=7_000));
+            self.next_fault_at.get_or_insert_with(|| look.at + self.dice.millis(3_000..=7_000));
         }
         for played in &look.played {
-            played.commands.iter().for_each(|told| self.count_told(played.group, told));
+            played.commands.iter().for_each(|reported| self.count_command(played.group, reported));
         }
     }
 
-    fn count_told(&mut self, group: GroupId, told: &Told) {
-        let (Ask::Shard(command), Ok(outcome)) = (&told.ask, &told.reply.result) else { return };
+    fn count_command(&mut self, group: GroupId, reported: &Told) {
+        let (Ask::Shard(command), Ok(outcome)) = (&reported.ask, &reported.reply.result) else { return };
         match (&**command, outcome) {
-            (ShardCommand::LeaseSink(ask), Outcome::Leased { lease }) if ask.seconds > 0 => {
+            (ShardCommand::LeaseSink(request), Outcome::Leased { lease }) if request.seconds > 0 => {
                 let is_taken_over = !self.leased.insert(group);
                 self.count(if is_taken_over { "taken-over" } else { "leased" });
                 lease.gap.iter().for_each(|_| self.count("lapsed"));
             }
-            (ShardCommand::AcknowledgeLeased(ask), _) if ask.seconds == 0 => _ = self.leased.remove(&group),
+            (ShardCommand::AcknowledgeLeased(request), _) if request.seconds == 0 => _ = self.leased.remove(&group),
             (ShardCommand::ParkDeliveries(_), _) => self.count("parked"),
             (ShardCommand::MendLanes(_), Outcome::Mended { count: 1.., .. }) => self.count("retried"),
             _ => {}
@@ -221,7 +221,7 @@ impl Relays {
 }
 
 /// Runs a relay, and another one whenever it has stopped.
-async fn run(host: &'static str, nodes: u64, mut dice: Dice, outside: Arc<Mutex<Outside>>, history: History) {
+async fn run(host: &'static str, nodes: u64, mut dice: Dice, outside: Arc<Mutex<RelayEnvironment>>, history: History) {
     let trace = history.trace();
     loop {
         let cluster = GrpcCluster::new((1..=nodes).map(address).collect(), Arc::new(SimConnector::new(trace.clone())));

@@ -62,7 +62,7 @@ impl Script {
         }
         options.base_skew_ms.resize((options.nodes + options.spares) as usize, 0);
         demand(&mut plan);
-        let people = plan.people();
+        let people = plan.named_buyers();
         if people.len() > PEOPLE_MAX {
             return Err(format!("{} buyers have a name, and at most {PEOPLE_MAX} may", people.len()));
         }
@@ -162,11 +162,11 @@ mod tests {
     use crate::options::Options;
 
     fn plan(text: &str) -> Result<Plan, String> {
-        Script::read(text)?.plan(&Added { services: vec!["shop"], workloads: Vec::new() })
+        Script::parse(text)?.plan(&Added { services: vec!["shop"], workloads: Vec::new() })
     }
 
     #[test]
-    fn the_script_of_a_seed_is_that_seed() {
+    fn seed_script_matches_its_seed() {
         for seed in 0..20 {
             let planned = Script::of_seed(seed).plan(&Added::default()).expect("it can be played");
             assert_eq!(format!("{planned:?}"), format!("{:?}", Plan::of(Options::of(seed))));
@@ -182,7 +182,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_played_is_refused() {
+    fn invalid_scenarios_are_rejected() {
         for (text, words) in [
             ("nodes = 2", "`nodes = 2`: `2` is no number from 3 to 7"),
             ("line = long", "not one of `none`, `fifo`, `draw`"),

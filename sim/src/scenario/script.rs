@@ -34,7 +34,7 @@ impl Script {
     }
 
     /// Reads one. `Err` names the first line that is wrong, and why.
-    pub(crate) fn read(text: &str) -> Result<Self, String> {
+    pub(crate) fn parse(text: &str) -> Result<Self, String> {
         let text = text.trim_start_matches('\u{feff}');
         let top = text.lines().map_while(|line| line.strip_prefix('#')).map(str::trim);
         let mut script = Self { about: top.collect::<Vec<_>>().join(" "), ..Self::default() };
@@ -42,27 +42,27 @@ impl Script {
         for (index, line) in text.lines().enumerate() {
             let line = line.split('#').next().unwrap_or_default().trim();
             if !line.is_empty() {
-                script.take(line, &mut it).map_err(|error| format!("line {}: {error}", index + 1))?;
+                script.parse_line(line, &mut it).map_err(|error| format!("line {}: {error}", index + 1))?;
             }
         }
         Ok(script)
     }
 
-    fn take(&mut self, line: &str, it: &mut Option<Who>) -> Result<(), String> {
+    fn parse_line(&mut self, line: &str, it: &mut Option<Who>) -> Result<(), String> {
         if line.chars().nth(LINE_LEN_MAX).is_some() {
             return Err(format!("it is longer than {LINE_LEN_MAX} characters"));
         }
         let line = line.to_lowercase();
         match (line.split_once('='), line.split_once(':')) {
-            (Some((name, value)), _) => self.take_setting(name.trim(), value.trim()),
-            (_, Some((when, what))) => self.take_step(when.trim(), what.trim(), it),
+            (Some((name, value)), _) => self.parse_setting(name.trim(), value.trim()),
+            (_, Some((when, what))) => self.parse_step(when.trim(), what.trim(), it),
             _ => {
                 Err(format!("`{line}` is neither a setting, as `nodes = 5`, nor a step, as `at 3 s: node 2 is killed`"))
             }
         }
     }
 
-    fn take_setting(&mut self, name: &str, value: &str) -> Result<(), String> {
+    fn parse_setting(&mut self, name: &str, value: &str) -> Result<(), String> {
         let Some(setting) = SETTINGS.iter().find(|setting| setting.name == name) else {
             let names: Vec<&str> = SETTINGS.iter().map(|setting| setting.name).collect();
             return Err(format!("there is no setting `{name}`. There are: {}", names.join(", ")));
@@ -73,7 +73,7 @@ impl Script {
         }
     }
 
-    fn take_step(&mut self, when: &str, what: &str, it: &mut Option<Who>) -> Result<(), String> {
+    fn parse_step(&mut self, when: &str, what: &str, it: &mut Option<Who>) -> Result<(), String> {
         let when = match when.split_once(' ') {
             Some(("at", "the end") | ("in", "the end")) => When::End,
             Some(("at", time)) => When::At(read_span(time)?),
@@ -143,14 +143,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_file_is_read_as_editors_save_it() {
+    fn editor_specific_formatting_is_accepted() {
         let saved = "\u{feff}# Two\r\n# lines\r\n\r\nNodes=5 # of them\r\n\tAt 3s:  node 2 is killed\r\n";
-        let script = Script::read(saved).expect("it is understood");
+        let script = Script::parse(saved).expect("it is understood");
         assert_eq!(script.to_string(), "# Two lines\n\nnodes = 5\n\nat 3 s: node 2 is killed\n");
     }
 
     #[test]
-    fn what_is_wrong_is_told_with_its_line() {
+    fn errors_include_the_line_number() {
         for (text, words) in [
             ("\nnodez = 3", "line 2: there is no setting `nodez`"),
             ("nodes = 3\nnodes = 4", "line 2: `nodes` is set twice"),
@@ -165,7 +165,7 @@ mod tests {
             (&"at 1 s: a node hangs\n".repeat(STEPS_MAX + 1), "at most 2000 steps"),
             (&"x".repeat(201), "longer than 200"),
         ] {
-            let error = Script::read(text).expect_err(text);
+            let error = Script::parse(text).expect_err(text);
             assert!(error.contains(words), "{error}");
         }
     }

@@ -38,7 +38,7 @@ impl Sentence {
                 return format!("this can only be said of a node, and `it` is {it} here");
             }
             let mut near: Vec<&str> = wanted().map(|(_, pattern)| pattern).collect();
-            near.sort_by_key(|pattern| std::cmp::Reverse(likeness(pattern, &words)));
+            near.sort_by_key(|pattern| std::cmp::Reverse(similarity(pattern, &words)));
             format!(
                 "`{}` is not understood. The nearest sentences are:\n    {}",
                 text.trim(),
@@ -177,7 +177,7 @@ fn fits(blank: &str, who: &Who) -> bool {
 }
 
 /// How much a pattern has in common with words. Long words count more, and so do their first letters alone.
-fn likeness(pattern: &str, words: &[&str]) -> usize {
+fn similarity(pattern: &str, words: &[&str]) -> usize {
     let own: Vec<String> = pattern.split([' ', '[', ']']).map(str::to_lowercase).collect();
     let shared = |word: &&str| {
         let same =
@@ -197,7 +197,7 @@ mod tests {
     }
 
     #[test]
-    fn every_form_of_every_pattern_is_read_and_written_again() {
+    fn every_pattern_form_round_trips() {
         for (meaning, form) in patterns().flat_map(|(meaning, pattern)| forms(pattern).map(move |form| (meaning, form)))
         {
             let sample = |word: &&'static str| match *word {
@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn a_sentence_may_be_written_as_people_write() {
+    fn natural_spelling_variants_are_accepted() {
         assert_eq!(read("Node-2 is killed for 3s."), read("node 2 is killed for 3000 ms"));
         assert_eq!(read("its disk is slow"), read("the disk of it is slow"));
         let cut = read("the leader of g1 is cut off from all for 3 s").expect("it is understood");
@@ -244,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_understood_gets_the_nearest_sentences() {
+    fn unknown_sentence_gets_suggestions() {
         let error = read("node 2 gets cut off").expect_err("there is no such sentence");
         assert!(error.contains("MACHINE is cut off"), "{error}");
         for wrong in ["", "its", "ann holds -1 seats", "node 2 hangs for", "näme orders", "node 1 hangs for -3 s"] {

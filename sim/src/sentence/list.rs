@@ -5,7 +5,7 @@ use crate::kind::Kind;
 use crate::moment::Moment;
 
 /// What may stand in each blank.
-pub(crate) const BLANKS: &[(&str, &str)] = &[
+pub(crate) const PLACEHOLDERS: &[(&str, &str)] = &[
     ("NODE", "node 2, a node, a leader, the leader of g1, a follower of g1, it"),
     ("GATEWAY", "gateway 1, a gateway, it"),
     ("NAME", "a buyer's name in one word, such as ann"),
@@ -136,6 +136,6 @@ pub(super) fn patterns() -> impl Iterator<Item = (Meaning, &'static str)> {
 }
 
 /// Whether a fault of this kind can name the node that it strikes.
-pub(crate) fn is_about_a_node(kind: Kind) -> bool {
+pub(crate) fn targets_node(kind: Kind) -> bool {
     FAULTS.iter().any(|(of, pattern)| *of == kind && (pattern.contains("NODE") || pattern.contains("MACHINE")))
 }

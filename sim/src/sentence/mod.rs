@@ -45,7 +45,7 @@ impl Sentence {
         match kind {
             Kind::GatewayDeath | Kind::GatewayStop => Self { who: number.map(|it| Who::Gateway(it as usize)), ..open },
             Kind::GatewayCut => Self { other: number.map(Who::Node), ..open },
-            _ => Self { who: number.map(Who::Node).filter(|_| list::is_about_a_node(kind)), ..open },
+            _ => Self { who: number.map(Who::Node).filter(|_| list::targets_node(kind)), ..open },
         }
     }
 

@@ -61,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn spans_are_read_as_they_are_written() {
+    fn durations_round_trip() {
         for millis in [0, 1, 999, 1_000, 1_001, 3_217, 59_990, 3_600_000].map(Duration::from_millis) {
             assert_eq!(read_span(&Span(millis).to_string()), Ok(millis));
         }

@@ -12,14 +12,14 @@ use std::collections::{BTreeMap, BTreeSet};
 const SORTS: [&str; 3] = ["Order(g", "Hold(g", "Ticket(g"];
 
 /// The lines of a run, and which of them belong together.
-pub(crate) struct Telling {
+pub(crate) struct TraceIndex {
     pub(crate) lines: Vec<Line>,
     /// For each order, hold and ticket the lines about it: questions with their answers, and for an order those about
     /// its hold too.
     pub(crate) stories: BTreeMap<String, BTreeSet<usize>>,
 }
 
-impl Telling {
+impl TraceIndex {
     pub(crate) fn new(mut lines: Vec<Line>) -> Self {
         // A call and its answers begin with the same `#7`, a visit and its answer with the same `@7`.
         let mut exchanges: BTreeMap<String, Vec<usize>> = BTreeMap::new();
@@ -31,7 +31,7 @@ impl Telling {
         let mut stories: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
         let mut holds_of_orders = BTreeSet::new();
         for indexes in exchanges.values() {
-            name_tickets(&mut lines, indexes);
+            qualify_tickets(&mut lines, indexes);
             let named = |sort| indexes.iter().flat_map(|index| ids(&lines[*index].what, sort)).collect::<BTreeSet<_>>();
             let [orders, holds, tickets] = SORTS.map(named);
             if orders.len() == 1 && holds.len() == 1 {
@@ -51,7 +51,7 @@ impl Telling {
 
     /// The trace line for a checker's message: the last line of the call or HTTP request that it names, or of its first
     /// id's history. Defaults to the final line.
-    pub(crate) fn place_of(&self, word: &str) -> usize {
+    pub(crate) fn line_for(&self, word: &str) -> usize {
         let named = word.split([' ', '(']).find_map(exchange);
         let of_call = named.and_then(|named| self.lines.iter().rposition(|line| exchange(&line.what) == Some(named)));
         let of_story = || SORTS.iter().flat_map(|sort| ids(word, sort)).find_map(|id| self.last_in_log(id));
@@ -78,7 +78,7 @@ fn ids<'a>(text: &'a str, sort: &'a str) -> impl Iterator<Item = &'a str> {
 }
 
 /// Commands and events name a ticket by its number alone. Gives those in these lines their showtime, if they name one.
-fn name_tickets(lines: &mut [Line], indexes: &[usize]) {
+fn qualify_tickets(lines: &mut [Line], indexes: &[usize]) {
     let showtimes: BTreeSet<&str> = indexes.iter().flat_map(|index| ids(&lines[*index].what, "Showtime(g")).collect();
     let Some(showtime) = showtimes.first().filter(|_| showtimes.len() == 1) else { return };
     let named = format!("Ticket({}#", &showtime["Showtime(".len()..showtime.len() - 1]);
@@ -92,7 +92,7 @@ mod tests {
     use super::*;
     use std::time::Duration;
 
-    fn telling() -> Telling {
+    fn telling() -> TraceIndex {
         let lines = [
             "#1 asks g1: HoldSeats { showtime: Showtime(g1.1), ticket: Some(TicketNumber(4)) }",
             "#12 asks g1: something else",
@@ -103,11 +103,11 @@ mod tests {
             "pay_0000000000001 of order_0008000000002: Succeeded",
             "the end",
         ];
-        Telling::new(lines.map(|what| Line { at: Duration::ZERO, host: String::new(), what: what.to_owned() }).into())
+        TraceIndex::new(lines.map(|what| Line { at: Duration::ZERO, host: String::new(), what: what.to_owned() }).into())
     }
 
     #[test]
-    fn a_story_has_questions_with_their_answers_and_an_order_that_of_its_hold() {
+    fn order_history_includes_requests_responses_and_its_hold() {
         let story = |id: &str| Vec::from_iter(telling().stories[id].iter().copied());
         assert_eq!(story("Order(g1.2)"), [0, 2, 3, 4, 6]);
         assert_eq!(story("Ticket(g1.1#4)"), [0, 2, 5]);
@@ -116,7 +116,7 @@ mod tests {
     #[test]
     fn violation_is_placed_at_the_line_it_names() {
         let places = ["call #1 was read", "visit @1: no", "Order(g1.2) is wrong", "all is wrong"]
-            .map(|word| telling().place_of(word));
+            .map(|word| telling().line_for(word));
         assert_eq!(places, [2, 4, 6, 7]);
     }
 }

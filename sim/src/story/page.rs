@@ -1,7 +1,7 @@
 //! Self-contained HTML reports for a run and for a sweep folder.
 
-use super::{Telling, brief};
-use crate::trace::{Mark, Trace};
+use super::{TraceIndex, brief};
+use crate::trace::{Annotation, Trace};
 use minijinja::{AutoEscape, Environment, Value, context};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -43,7 +43,7 @@ pub(crate) struct Heading {
 
 /// What the script draws. Times are milliseconds.
 #[derive(Default, Serialize)]
-struct Drawing {
+struct TimelineData {
     end: u64,
     lanes: Vec<String>,
     /// Time, lane, host and text.
@@ -69,7 +69,7 @@ struct Bar {
 }
 
 /// The page of a run that has ended, with this failure if it has one.
-pub(crate) fn of_run(heading: &Heading, trace: &Trace, failure: Option<&str>) -> Result<String, minijinja::Error> {
+pub(crate) fn render_run(heading: &Heading, trace: &Trace, failure: Option<&str>) -> Result<String, minijinja::Error> {
     let failure = failure.map(brief);
     let drawing = draw(trace, failure.as_deref());
     let (seconds, events, faults) = (drawing.end as f64 / 1e3, drawing.lines.len(), drawing.faults.len());
@@ -82,7 +82,7 @@ pub(crate) fn of_run(heading: &Heading, trace: &Trace, failure: Option<&str>) ->
 }
 
 /// The page of a folder, from its records.
-pub(crate) fn of_folder(folder: &impl Serialize) -> Result<String, minijinja::Error> {
+pub(crate) fn render_folder(folder: &impl Serialize) -> Result<String, minijinja::Error> {
     render("folder", Value::from(minijinja::value::Serde(folder)))
 }
 
@@ -104,14 +104,14 @@ fn grouped(number: u64) -> String {
     }
 }
 
-fn draw(trace: &Trace, failure: Option<&str>) -> Drawing {
-    let telling = Telling::new(trace.lines());
+fn draw(trace: &Trace, failure: Option<&str>) -> TimelineData {
+    let telling = TraceIndex::new(trace.lines());
     let millis = |index: usize| telling.lines[index].at.as_millis() as u64;
     let names: BTreeSet<_> = telling.lines.iter().map(|line| lane(&line.host)).map(|name| (rank(name), name)).collect();
     let lanes: Vec<String> = names.into_iter().map(|(_, name)| name.to_owned()).collect();
     let lane_of = |host: &str| lanes.iter().position(|name| name == lane(host));
     let end = (0..telling.lines.len()).map(millis).max().unwrap_or_default();
-    let mut drawing = Drawing { end, ..Drawing::default() };
+    let mut drawing = TimelineData { end, ..TimelineData::default() };
     for (line, mark) in trace.marks() {
         let (at, host) = (millis(line), &telling.lines[line].host);
         let bar = |to, hosts: &[String], text| Bar {
@@ -126,25 +126,25 @@ fn draw(trace: &Trace, failure: Option<&str>) -> Drawing {
             bars.iter_mut().rev().find(is_it).into_iter().for_each(|bar| bar.to = at);
         };
         match mark {
-            Mark::Fault { hosts, sentence, lasts, .. } => {
+            Annotation::Fault { hosts, sentence, lasts, .. } => {
                 drawing.faults.push(bar(if lasts { end } else { at }, &hosts, sentence))
             }
-            Mark::Over { number, .. } => drawing.faults.get_mut(number).into_iter().for_each(|bar| bar.to = at),
-            Mark::Runs { host, is_up: false } => drawing.downs.push(bar(end, &[host], String::new())),
-            Mark::Runs { host, is_up: true } => close(&mut drawing.downs, &host, ""),
-            Mark::Leads { group, leads: true } => {
+            Annotation::FaultEnded { number, .. } => drawing.faults.get_mut(number).into_iter().for_each(|bar| bar.to = at),
+            Annotation::ProcessState { host, is_up: false } => drawing.downs.push(bar(end, &[host], String::new())),
+            Annotation::ProcessState { host, is_up: true } => close(&mut drawing.downs, &host, ""),
+            Annotation::Leadership { group, leads: true } => {
                 drawing.leads.push(bar(end, std::slice::from_ref(host), group.to_string()))
             }
-            Mark::Leads { group, leads: false } => close(&mut drawing.leads, host, &group.to_string()),
-            Mark::Stage(name) => drawing.stages.push((at, name)),
+            Annotation::Leadership { group, leads: false } => close(&mut drawing.leads, host, &group.to_string()),
+            Annotation::Stage(name) => drawing.stages.push((at, name)),
         }
     }
-    drawing.broken = failure.map(|word| (telling.place_of(word), word.to_owned()));
+    drawing.broken = failure.map(|word| (telling.line_for(word), word.to_owned()));
     let lines = telling.lines.into_iter();
     drawing.lines = lines
         .map(|line| (line.at.as_millis() as u64, lane_of(&line.host).unwrap_or(0), line.host, line.what))
         .collect();
-    Drawing { lanes, stories: telling.stories, ..drawing }
+    TimelineData { lanes, stories: telling.stories, ..drawing }
 }
 
 fn lane(host: &str) -> &str {
@@ -179,21 +179,21 @@ mod tests {
     use vestibule_engine::GroupId;
 
     #[test]
-    fn what_lasts_is_a_bar_from_its_beginning_to_its_end() {
+    fn intervals_are_rendered_as_bars() {
         let (trace, hosts) = (Trace::default(), || vec!["node-1".to_owned()]);
         let marks = [
-            ("node-1", Mark::Leads { group: GroupId(1), leads: true }),
+            ("node-1", Annotation::Leadership { group: GroupId(1), leads: true }),
             (
                 "world",
-                Mark::Fault { number: 0, hosts: hosts(), sentence: "node 1 hangs for 2 s".to_owned(), lasts: true },
+                Annotation::Fault { number: 0, hosts: hosts(), sentence: "node 1 hangs for 2 s".to_owned(), lasts: true },
             ),
-            ("node-1", Mark::Leads { group: GroupId(1), leads: false }),
-            ("world", Mark::Over { number: 0, hosts: hosts() }),
+            ("node-1", Annotation::Leadership { group: GroupId(1), leads: false }),
+            ("world", Annotation::FaultEnded { number: 0, hosts: hosts() }),
             (
                 "world",
-                Mark::Fault { number: 1, hosts: hosts(), sentence: "node 1 hangs for 9 s".to_owned(), lasts: true },
+                Annotation::Fault { number: 1, hosts: hosts(), sentence: "node 1 hangs for 9 s".to_owned(), lasts: true },
             ),
-            ("buyer-100", Mark::Stage("sale")),
+            ("buyer-100", Annotation::Stage("sale")),
         ];
         for (second, (host, mark)) in (0..).zip(marks) {
             trace.set_now(Duration::from_secs(second));
@@ -207,12 +207,12 @@ mod tests {
     }
 
     #[test]
-    fn text_stays_text() {
+    fn text_is_escaped() {
         let (trace, bad) = (Trace::default(), "</script><img src=x>");
         trace.note(bad, bad);
         let text = || bad.to_owned();
         let heading = Heading { name: text(), about: text(), options: text(), commit: "abc", replay: text() };
-        let page = of_run(&heading, &trace, Some(bad)).expect("it can be made");
+        let page = render_run(&heading, &trace, Some(bad)).expect("it can be made");
         assert!(!page.contains("<img") && page.matches("</script>").count() == 2, "{page}");
     }
 }

@@ -18,11 +18,11 @@ use vestibule_client::{Client, Error, IdempotencyKey, PricedSeat, SeatState, Tok
 use vestibule_engine::{HoldId, OrderId, SeatId, ShowtimeId, TicketId, Timestamp, UserId};
 
 /// How often a command of unknown outcome is sent again under its key.
-const REPEATS_MAX: usize = 4;
+const RETRIES_MAX: usize = 4;
 
 /// Through which gateway.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Way {
+pub(super) enum GatewayChoice {
     /// Any that answers.
     Any,
     /// This one, counted from 1 on.
@@ -30,7 +30,7 @@ pub(super) enum Way {
 }
 
 /// An answer as it is noted; `None` if it breaks the contract.
-pub(super) type Reading = Option<Said>;
+pub(super) type ParsedResponse = Option<Said>;
 
 /// One person's client.
 pub(super) struct Browser {
@@ -89,10 +89,10 @@ impl Browser {
         }
     }
 
-    pub(super) fn client(&self, way: Way) -> Client<HttpConnector> {
+    pub(super) fn client(&self, way: GatewayChoice) -> Client<HttpConnector> {
         match way {
-            Way::Any => self.roaming.clone(),
-            Way::Gateway(number) => self.pinned[number - 1].clone(),
+            GatewayChoice::Any => self.roaming.clone(),
+            GatewayChoice::Gateway(number) => self.pinned[number - 1].clone(),
         }
     }
 
@@ -102,12 +102,12 @@ impl Browser {
     }
 
     /// Draws one certain gateway, or any.
-    pub(super) fn some_way(&mut self) -> Way {
-        if self.dice.percent(50) { Way::Any } else { Way::Gateway(self.some_gateway()) }
+    pub(super) fn random_gateway_choice(&mut self) -> GatewayChoice {
+        if self.dice.percent(50) { GatewayChoice::Any } else { GatewayChoice::Gateway(self.random_gateway()) }
     }
 
     /// Draws the number of a gateway.
-    pub(super) fn some_gateway(&mut self) -> usize {
+    pub(super) fn random_gateway(&mut self) -> usize {
         1 + self.dice.index(self.pinned.len())
     }
 
@@ -121,13 +121,13 @@ impl Browser {
     }
 
     /// Makes a call and notes it.
-    pub(super) async fn note<T>(
+    pub(super) async fn record_call<T>(
         &self,
-        way: Way,
+        way: GatewayChoice,
         key: Option<&IdempotencyKey>,
         action: HttpAction,
         asked: impl Future<Output = Result<T, Error>>,
-        read: impl FnOnce(&T) -> Reading,
+        read: impl FnOnce(&T) -> ParsedResponse,
     ) -> (Said, Option<T>) {
         let visit = self.begin(way, key, action);
         let answered = asked.await;
@@ -145,16 +145,16 @@ impl Browser {
         key: Option<&IdempotencyKey>,
         action: HttpAction,
         request: Request,
-        read: impl FnOnce(&serde_json::Value) -> Reading,
+        read: impl FnOnce(&serde_json::Value) -> ParsedResponse,
     ) -> Said {
-        let visit = self.begin(Way::Gateway(gateway), key, action);
+        let visit = self.begin(GatewayChoice::Gateway(gateway), key, action);
         self.end(&visit, request.send(gateway, &self.trace, read).await)
     }
 
-    fn begin(&self, way: Way, key: Option<&IdempotencyKey>, action: HttpAction) -> Arc<Visit> {
+    fn begin(&self, way: GatewayChoice, key: Option<&IdempotencyKey>, action: HttpAction) -> Arc<Visit> {
         let through = match way {
-            Way::Any => None,
-            Way::Gateway(number) => self.web.life(number).map(|life| (number, life)),
+            GatewayChoice::Any => None,
+            GatewayChoice::Gateway(number) => self.web.life(number).map(|life| (number, life)),
         };
         self.web.visits.begin(Visit {
             number: 0,
@@ -175,25 +175,25 @@ impl Browser {
 
     /// Makes a request under a key. Repeats it while its outcome is unknown, and now and then afterwards too, maybe
     /// through another gateway. Returns the first answer.
-    pub(super) async fn insist<T, F: Future<Output = Result<T, Error>>>(
+    pub(super) async fn send_with_retries<T, F: Future<Output = Result<T, Error>>>(
         &mut self,
         again: u64,
         key: &IdempotencyKey,
         action: HttpAction,
-        ask: impl Fn(Client<HttpConnector>) -> F,
-        read: impl Fn(&Self, &T) -> Reading,
+        request: impl Fn(Client<HttpConnector>) -> F,
+        read: impl Fn(&Self, &T) -> ParsedResponse,
     ) -> Said {
-        let mut way = Way::Any;
-        for _ in 0..=REPEATS_MAX {
+        let mut way = GatewayChoice::Any;
+        for _ in 0..=RETRIES_MAX {
             let (first, _) =
-                self.note(way, Some(key), action.clone(), ask(self.client(way)), |answer| read(self, answer)).await;
-            way = self.some_way();
+                self.record_call(way, Some(key), action.clone(), request(self.client(way)), |answer| read(self, answer)).await;
+            way = self.random_gateway_choice();
             if matches!(first, Said::Unknown(_)) {
                 self.pause(10..=300).await;
                 continue;
             }
             if self.dice.percent(again) {
-                self.note(way, Some(key), action, ask(self.client(way)), |answer| read(self, answer)).await;
+                self.record_call(way, Some(key), action, request(self.client(way)), |answer| read(self, answer)).await;
             }
             return first;
         }
@@ -203,10 +203,10 @@ impl Browser {
     /// Becomes a new guest.
     pub(super) async fn become_guest(&mut self) -> Option<Token> {
         self.user = None;
-        let client = self.client(Way::Any);
+        let client = self.client(GatewayChoice::Any);
         let subject = |token: &Token| subject(token.as_str());
         let read = |guest: &vestibule_client::Guest| subject(&guest.access_token).map(Said::Guest);
-        let (said, guest) = self.note(Way::Any, None, HttpAction::Guest, client.guest(), read).await;
+        let (said, guest) = self.record_call(GatewayChoice::Any, None, HttpAction::Guest, client.guest(), read).await;
         if let Said::Guest(user) = said {
             self.user = Some(user);
         }
@@ -214,7 +214,7 @@ impl Browser {
     }
 
     /// Looks at the seats: at all of them, or at what has changed since the last look.
-    pub(super) async fn see_seats(&mut self, way: Way, showtime: ShowtimeId, afresh: bool) -> Said {
+    pub(super) async fn get_seats(&mut self, way: GatewayChoice, showtime: ShowtimeId, afresh: bool) -> Said {
         let known = self.seen.get(&showtime).filter(|_| !afresh).cloned();
         let since = known.as_ref().map(|(sequence, _)| *sequence);
         let mut states = known.map(|(_, states)| states).unwrap_or_default();
@@ -229,7 +229,7 @@ impl Browser {
             Some(Said::Seats(SeatsSeen { showtime, sequence: seats.sequence, states, counts }))
         };
         let action = HttpAction::SeeSeats(showtime, since);
-        let (said, _) = self.note(way, None, action, client.seats(&id, since), read).await;
+        let (said, _) = self.record_call(way, None, action, client.seats(&id, since), read).await;
         if let Said::Seats(seen) = &said {
             self.seen.insert(showtime, (seen.sequence, seen.states.clone()));
         }
@@ -237,7 +237,7 @@ impl Browser {
     }
 
     /// Looks at the line.
-    pub(super) async fn see_line(&mut self, way: Way, showtime: ShowtimeId) -> Said {
+    pub(super) async fn get_queue(&mut self, way: GatewayChoice, showtime: ShowtimeId) -> Said {
         let client = self.client(way);
         let id = vestibule_client::ShowtimeId(showtime.to_string());
         let read = |line: &vestibule_client::QueueStatus| {
@@ -245,16 +245,16 @@ impl Browser {
             let showtime = line.showtime_id.0.parse().ok()?;
             Some(Said::Line(LineSeen { showtime, sequence, cursor, joined: line.joined, entrants: line.entrants }))
         };
-        self.note(way, None, HttpAction::SeeLine(showtime), client.queue_status(&id), read).await.0
+        self.record_call(way, None, HttpAction::SeeLine(showtime), client.queue_status(&id), read).await.0
     }
 
-    pub(super) fn read_ticket(&self, ticket: &vestibule_client::Ticket) -> Reading {
+    pub(super) fn read_ticket(&self, ticket: &vestibule_client::Ticket) -> ParsedResponse {
         let id: TicketId = ticket.ticket_id.0.parse().ok()?;
         let (number, place) = (ticket.number, ticket.place);
         Some(Said::Ticket(TicketSeen { ticket: id, number, state: ticket.state, place }))
     }
 
-    pub(super) fn read_hold(&self, hold: &vestibule_client::Hold) -> Reading {
+    pub(super) fn read_hold(&self, hold: &vestibule_client::Hold) -> ParsedResponse {
         let id: HoldId = hold.hold_id.0.parse().ok()?;
         let seats = self.read_seats(&hold.seats)?;
         let expires_at = Timestamp(u64::try_from(hold.expires_at.unix_timestamp_nanos() / 1_000_000).ok()?);
@@ -262,7 +262,7 @@ impl Browser {
         Some(Said::Hold(HoldSeen { hold: id, showtime, seats, total, expires_at }))
     }
 
-    pub(super) fn read_order(&self, order: &vestibule_client::Order) -> Reading {
+    pub(super) fn read_order(&self, order: &vestibule_client::Order) -> ParsedResponse {
         self.order_seen(order).map(Said::Order)
     }
 
@@ -278,7 +278,7 @@ impl Browser {
         })
     }
 
-    pub(super) fn read_payment(&self, payment: &vestibule_client::Payment) -> Reading {
+    pub(super) fn read_payment(&self, payment: &vestibule_client::Payment) -> ParsedResponse {
         let id = payment.payment_id.as_ref()?.0.parse().ok()?;
         let order: vestibule_client::Order = serde_json::from_value(payment.extra.get("order")?.clone()).ok()?;
         Some(Said::Payment(id, payment.status, self.order_seen(&order)?))
@@ -292,12 +292,12 @@ impl Browser {
     }
 
     /// Looks at an order.
-    pub(super) async fn see_order(&mut self, token: &Token, order: OrderId) -> Said {
-        let way = self.some_way();
+    pub(super) async fn get_order(&mut self, token: &Token, order: OrderId) -> Said {
+        let way = self.random_gateway_choice();
         let client = self.client(way);
         let id = vestibule_client::OrderId(order.to_string());
         let asked = client.get_order(token, &id);
-        self.note(way, None, HttpAction::SeeOrder(order), asked, |order| self.read_order(order)).await.0
+        self.record_call(way, None, HttpAction::SeeOrder(order), asked, |order| self.read_order(order)).await.0
     }
 }
 

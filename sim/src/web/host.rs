@@ -50,13 +50,13 @@ impl Host {
         });
         let organising = async {
             if self.number == 1 {
-                organiser::promote(browser("promoter".to_owned()), options, shop).await;
+                organiser::run_organiser(browser("promoter".to_owned()), options, shop).await;
                 shop.web.leave();
             }
         };
         let offending = async {
             if self.number == 1 {
-                offender::offend(options, shop, catalogue.clone(), &self.trace).await;
+                offender::run_misbehaving_client(options, shop, catalogue.clone(), &self.trace).await;
                 shop.web.leave();
             }
         };

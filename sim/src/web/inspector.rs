@@ -1,7 +1,7 @@
 //! Checks, once nothing happens any more, that every gateway shows the last event of every showtime. Then reads
 //! the ledger, for a checker to compare.
 
-use super::browser::{Browser, Way};
+use super::browser::{Browser, GatewayChoice};
 use super::raw_http::Request;
 use crate::visits::{HttpAction, Said};
 use crate::workload::{Shop, Stage};
@@ -16,13 +16,13 @@ pub(super) async fn inspect(mut browser: Browser, shop: &Shop) {
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
     let catalogue = browser.catalogue.clone();
-    for way in (1..=browser.gateways()).map(Way::Gateway) {
+    for way in (1..=browser.gateways()).map(GatewayChoice::Gateway) {
         for &showtime in &catalogue.showtimes {
             let last = shop.web.last_event(showtime);
-            while !matches!(browser.see_seats(way, showtime, true).await, Said::Seats(seen) if seen.sequence >= last) {
+            while !matches!(browser.get_seats(way, showtime, true).await, Said::Seats(seen) if seen.sequence >= last) {
                 browser.pause(50..=200).await;
             }
-            while !matches!(browser.see_line(way, showtime).await, Said::Line(seen) if seen.sequence >= last) {
+            while !matches!(browser.get_queue(way, showtime).await, Said::Line(seen) if seen.sequence >= last) {
                 browser.pause(50..=200).await;
             }
         }
@@ -31,7 +31,7 @@ pub(super) async fn inspect(mut browser: Browser, shop: &Shop) {
         loop {
             let (path, headers) = ("/ledger".to_owned(), vec![("authorization", format!("Bearer {}", token.as_str()))]);
             let (request, gateway) =
-                (Request { method: "GET", path, headers, body: String::new() }, browser.some_gateway());
+                (Request { method: "GET", path, headers, body: String::new() }, browser.random_gateway());
             if !matches!(
                 browser.send(gateway, None, HttpAction::SeeLedger, request, read_ledger).await,
                 Said::Unknown(_)
@@ -41,7 +41,7 @@ pub(super) async fn inspect(mut browser: Browser, shop: &Shop) {
             browser.pause(50..=200).await;
         }
     }
-    shop.web.note_inspected();
+    shop.web.mark_inspected();
 }
 
 fn read_ledger(ledger: &Value) -> Option<Said> {

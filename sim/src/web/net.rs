@@ -16,7 +16,7 @@ use turmoil::net::{TcpListener, TcpStream};
 pub const PORT: u16 = 8080;
 
 /// The pause after a listener could not accept.
-const REST: Duration = Duration::from_millis(10);
+const ACCEPT_BACKOFF: Duration = Duration::from_millis(10);
 
 /// Takes connections that arrive at a port of this host.
 pub struct HttpListener {
@@ -40,7 +40,7 @@ impl axum::serve::Listener for HttpListener {
         loop {
             match self.listener.accept().await {
                 Ok((stream, from)) => return (Connection::new(stream, self.trace.clone()), from),
-                Err(_) => tokio::time::sleep(REST).await,
+                Err(_) => tokio::time::sleep(ACCEPT_BACKOFF).await,
             }
         }
     }

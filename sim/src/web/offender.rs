@@ -22,11 +22,11 @@ const SLACK: Duration = Duration::from_millis(1_000);
 const SERVED_MAX: Duration = Duration::from_millis(2_000);
 
 /// Commits the ordered offences until the run closes.
-pub(super) async fn offend(options: &Options, shop: &Shop, catalogue: Arc<SaleCatalogue>, trace: &Trace) {
+pub(super) async fn run_misbehaving_client(options: &Options, shop: &Shop, catalogue: Arc<SaleCatalogue>, trace: &Trace) {
     let dice = Dice::new(options.seed, "offender");
     let mut offender = Offender { options, web: shop.web.clone(), catalogue, trace: trace.clone(), dice };
     while shop.stage() < Stage::Closing {
-        match shop.web.take_wanted() {
+        match shop.web.take_queued_offence() {
             Some((offence, gateway)) => offender.commit(offence, gateway).await,
             None => sleep(Duration::from_millis(50)).await,
         }
@@ -57,8 +57,8 @@ impl Offender<'_> {
         let endured = match offence {
             Offence::SlowHead => self.slow_heads(&host).await,
             Offence::SlowBody => self.slow_bodies(&host).await,
-            Offence::DeafEar => self.deaf_ear(&host).await,
-            Offence::Rush => self.rush(&host).await,
+            Offence::DeafEar => self.never_read(&host).await,
+            Offence::Rush => self.flood(&host).await,
         };
         let served_after = self.is_served(&host).await;
         let said = match endured {
@@ -103,7 +103,7 @@ impl Offender<'_> {
     }
 
     /// Asks for all seats time and again, and reads nothing.
-    async fn deaf_ear(&mut self, host: &str) -> io::Result<Outcome> {
+    async fn never_read(&mut self, host: &str) -> io::Result<Outcome> {
         let mut connection = self.connect(host).await?;
         let showtime = *self.dice.pick(&self.catalogue.showtimes);
         let request = format!("GET /api/v1/showtimes/{showtime}/seats HTTP/1.1\r\nhost: {host}\r\n\r\n");
@@ -117,7 +117,7 @@ impl Offender<'_> {
     }
 
     /// Uses up all room for requests, and sends some more.
-    async fn rush(&mut self, host: &str) -> io::Result<Outcome> {
+    async fn flood(&mut self, host: &str) -> io::Result<Outcome> {
         let room = self.options.web.gateway.requests_max as u64;
         let extra = self.dice.within(4..=16);
         let limit = self.options.web.gateway.body_timeout + SLACK;

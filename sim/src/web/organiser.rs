@@ -1,8 +1,8 @@
 //! The organiser over HTTP: changes the sale, pauses the line, blocks seats, refunds orders.
 
-use super::browser::{Browser, Way};
+use super::browser::{Browser, GatewayChoice};
 use crate::options::Options;
-use crate::options::market::pace;
+use crate::options::market::pick_admission_limits;
 use crate::visits::{HttpAction, Said};
 use crate::workload::{Shop, Stage};
 use std::time::Duration;
@@ -10,8 +10,8 @@ use vestibule_client::{AdmissionSettings, Client, Error, Money, QueueOrder, Refu
 use vestibule_engine::{Method, SeatId, ShowtimeId};
 
 /// Runs the sale until the run closes.
-pub(super) async fn promote(browser: Browser, options: &Options, shop: &Shop) {
-    let mut promoter = Promoter { browser };
+pub(super) async fn run_organiser(browser: Browser, options: &Options, shop: &Shop) {
+    let mut promoter = HttpOrganiser { browser };
     let token = loop {
         if let Some(token) = shop.web.token() {
             break token;
@@ -29,25 +29,25 @@ pub(super) async fn promote(browser: Browser, options: &Options, shop: &Shop) {
     }
 }
 
-struct Promoter {
+struct HttpOrganiser {
     browser: Browser,
 }
 
-impl Promoter {
+impl HttpOrganiser {
     /// Makes a request. If `must_be`, repeats it until it is answered.
-    async fn have<T, F: Future<Output = Result<T, Error>>>(
+    async fn send_request<T, F: Future<Output = Result<T, Error>>>(
         &mut self,
         showtime: ShowtimeId,
         what: &str,
-        must_be: bool,
-        ask: impl Fn(Client<super::net::HttpConnector>) -> F,
+        is_required: bool,
+        request: impl Fn(Client<super::net::HttpConnector>) -> F,
     ) {
         loop {
-            let way = self.browser.some_way();
+            let way = self.browser.random_gateway_choice();
             let action = HttpAction::Organise(showtime, what.to_owned());
-            let asked = ask(self.browser.client(way));
-            let (said, _) = self.browser.note(way, None, action, asked, |_| Some(Said::Done)).await;
-            if !must_be || matches!(said, Said::Done | Said::Refused(..)) {
+            let asked = request(self.browser.client(way));
+            let (said, _) = self.browser.record_call(way, None, action, asked, |_| Some(Said::Done)).await;
+            if !is_required || matches!(said, Said::Done | Said::Refused(..)) {
                 return;
             }
             self.browser.pause(50..=200).await;
@@ -60,47 +60,47 @@ impl Promoter {
         match self.browser.dice.within(0..=99) {
             0..=29 if options.market.is_steady => {}
             0..=29 => {
-                let (rate, active_max) = pace(&mut self.browser.dice, has_sold);
+                let (rate, active_max) = pick_admission_limits(&mut self.browser.dice, has_sold);
                 let (rate_per_minute, max_active) = (Some(rate), Some(active_max));
                 let admission = AdmissionSettings { rate_per_minute, max_active, ..AdmissionSettings::default() };
                 let hold_max = options.hold_ttl.as_secs().max(1);
                 let hold_seconds = self.browser.dice.percent(30).then(|| self.browser.dice.within(1..=hold_max));
                 let change = Sale { admission: Some(admission), hold_seconds, ..Sale::default() };
                 let change = &change;
-                let ask = |client: Client<_>| async move { client.update_sale(token, id, change).await };
-                self.have(showtime, "change the sale", false, ask).await;
+                let request = |client: Client<_>| async move { client.update_sale(token, id, change).await };
+                self.send_request(showtime, "change the sale", false, request).await;
             }
             30..=49 if method != Method::Passthrough => {
-                let key = self.browser.client(Way::Any).new_key();
+                let key = self.browser.client(GatewayChoice::Any).new_key();
                 let key = &key;
-                let ask =
+                let request =
                     |client: Client<_>| async move { client.order_queue(token, id, QueueOrder::Pause, key).await };
-                self.have(showtime, "pause", false, ask).await;
+                self.send_request(showtime, "pause", false, request).await;
                 self.browser.pause(100..=1_000).await;
-                let key = self.browser.client(Way::Any).new_key();
+                let key = self.browser.client(GatewayChoice::Any).new_key();
                 let key = &key;
-                let ask =
+                let request =
                     |client: Client<_>| async move { client.order_queue(token, id, QueueOrder::Resume, key).await };
                 // A line that stays paused would end the sale.
-                self.have(showtime, "resume", true, ask).await;
+                self.send_request(showtime, "resume", true, request).await;
             }
             50..=69 => {
                 let count = self.browser.dice.within(1..=4);
                 let all = self.browser.catalogue.seat_map.seat_count();
                 let chosen: Vec<SeatId> = (0..count).map(|_| SeatId(self.browser.dice.index(all) as u32)).collect();
                 let seats: Vec<String> = chosen.into_iter().map(|seat| self.browser.label(seat)).collect();
-                let (key, seats) = (&self.browser.client(Way::Any).new_key(), &seats);
-                let ask =
+                let (key, seats) = (&self.browser.client(GatewayChoice::Any).new_key(), &seats);
+                let request =
                     |client: Client<_>| async move { client.block_seats(token, id, seats, "sound desk", key).await };
-                self.have(showtime, "keep seats back", false, ask).await;
+                self.send_request(showtime, "keep seats back", false, request).await;
                 self.browser.pause(100..=1_000).await;
-                let ask = |client: Client<_>| async move { client.unblock_seats(token, id, seats).await };
-                self.have(showtime, "put seats on sale again", true, ask).await;
+                let request = |client: Client<_>| async move { client.unblock_seats(token, id, seats).await };
+                self.send_request(showtime, "put seats on sale again", true, request).await;
             }
             70..=89 => {
                 let Some(order) = self.browser.web.take_sold() else { return };
                 let (key, order_id) =
-                    (self.browser.client(Way::Any).new_key(), vestibule_client::OrderId(order.to_string()));
+                    (self.browser.client(GatewayChoice::Any).new_key(), vestibule_client::OrderId(order.to_string()));
                 // The whole order, a place in an area that it may have, or a small amount as compensation.
                 let part = match self.browser.dice.within(0..=2) {
                     0 => None,
@@ -110,7 +110,7 @@ impl Promoter {
                     }
                     _ => Some(RefundPart::Amount(Money { amount: 100, currency: "EUR".to_owned() })),
                 };
-                let client = self.browser.client(Way::Any);
+                let client = self.browser.client(GatewayChoice::Any);
                 let (reason, key) = ("the singer is ill", &key);
                 let asked = async {
                     match &part {
@@ -120,12 +120,12 @@ impl Promoter {
                 };
                 let browser = &self.browser;
                 let read = |order: &vestibule_client::Order| browser.read_order(order);
-                browser.note(Way::Any, Some(key), HttpAction::Refund(order), asked, read).await;
+                browser.record_call(GatewayChoice::Any, Some(key), HttpAction::Refund(order), asked, read).await;
             }
             _ => {
-                let key = &self.browser.client(Way::Any).new_key();
-                let ask = |client: Client<_>| async move { client.queue_message(token, id, "soon", key).await };
-                self.have(showtime, "say something", false, ask).await;
+                let key = &self.browser.client(GatewayChoice::Any).new_key();
+                let request = |client: Client<_>| async move { client.queue_message(token, id, "soon", key).await };
+                self.send_request(showtime, "say something", false, request).await;
             }
         }
     }

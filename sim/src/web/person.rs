@@ -1,6 +1,6 @@
 //! A named buyer that performs only its scenario's actions, over HTTP from its own machine.
 
-use super::browser::{Browser, Way};
+use super::browser::{Browser, GatewayChoice};
 use crate::dice::Dice;
 use crate::options::Options;
 use crate::sentence::Act;
@@ -22,14 +22,14 @@ const PAUSE: Duration = Duration::from_millis(100);
 pub(crate) struct Person {
     /// Pending actions with their seat counts, run in sequence.
     todo: RefCell<VecDeque<(Act, u32)>>,
-    told: Notify,
+    action_queued: Notify,
     pub(crate) user: Cell<Option<UserId>>,
 }
 
 impl Person {
-    pub(crate) fn tell(&self, act: Act, seats: u32) {
+    pub(crate) fn enqueue(&self, act: Act, seats: u32) {
         self.todo.borrow_mut().push_back((act, seats));
-        self.told.notify_one();
+        self.action_queued.notify_one();
     }
 
     /// Does all that it is told until the run closes.
@@ -56,7 +56,7 @@ impl Person {
                 }
                 None if shop.stage() >= Stage::Closing => return,
                 // The code above checks for new actions, so the result is not needed.
-                None => drop(tokio::time::timeout(PAUSE, self.told.notified()).await),
+                None => drop(tokio::time::timeout(PAUSE, self.action_queued.notified()).await),
             }
         }
     }
@@ -96,18 +96,18 @@ impl Buying<'_> {
     }
 
     /// Asks until there is an answer, under one key if it `is_keyed`. `Err` is a refusal.
-    async fn insist<T>(
+    async fn send_with_retries<T>(
         &self,
         action: HttpAction,
         is_keyed: bool,
-        ask: impl AsyncFn(&Http, &IdempotencyKey) -> Result<T, Error>,
+        request: impl AsyncFn(&Http, &IdempotencyKey) -> Result<T, Error>,
         read: impl Fn(&Browser, &T) -> Option<Said>,
     ) -> Result<(Said, T), String> {
-        let (browser, client) = (&self.browser, self.browser.client(Way::Any));
+        let (browser, client) = (&self.browser, self.browser.client(GatewayChoice::Any));
         let key = client.new_key();
         loop {
-            let (noted, asked) = (is_keyed.then_some(&key), ask(&client, &key));
-            match browser.note(Way::Any, noted, action.clone(), asked, |answer| read(browser, answer)).await {
+            let (noted, asked) = (is_keyed.then_some(&key), request(&client, &key));
+            match browser.record_call(GatewayChoice::Any, noted, action.clone(), asked, |answer| read(browser, answer)).await {
                 (said, Some(answer)) => return Ok((said, answer)),
                 (Said::Unknown(_) | Said::NotDone(_), _) => tokio::time::sleep(PAUSE).await,
                 (said, _) => return Err(format!("{} met {said:?}", action.name())),
@@ -125,31 +125,31 @@ impl Buying<'_> {
     }
 
     async fn join(&mut self) -> Result<TicketId, String> {
-        let ask = async |client: &Http, _: &IdempotencyKey| client.join(&self.access, &self.showtime()).await;
-        let (said, _) = self.insist(HttpAction::Join(self.showtime), false, ask, Browser::read_ticket).await?;
+        let request = async |client: &Http, _: &IdempotencyKey| client.join(&self.access, &self.showtime()).await;
+        let (said, _) = self.send_with_retries(HttpAction::Join(self.showtime), false, request, Browser::read_ticket).await?;
         let Said::Ticket(seen) = said else { return Err("the ticket cannot be read".to_owned()) };
         self.ticket = Some(seen.ticket);
         Ok(seen.ticket)
     }
 
     /// Joins the line if that is not done yet, waits for the call, and goes in.
-    async fn go_in(&mut self) -> Result<Token, String> {
+    async fn obtain_admission(&mut self) -> Result<Token, String> {
         loop {
             let ticket = match self.ticket {
                 Some(ticket) => ticket,
                 None => self.join().await?,
             };
             let (showtime, id) = (self.showtime(), api::TicketId(ticket.to_string()));
-            let ask = async |client: &Http, _: &IdempotencyKey| client.ticket(&self.access, &showtime, &id).await;
-            match self.insist(HttpAction::SeeTicket(ticket), false, ask, Browser::read_ticket).await?.1.state {
+            let request = async |client: &Http, _: &IdempotencyKey| client.ticket(&self.access, &showtime, &id).await;
+            match self.send_with_retries(HttpAction::SeeTicket(ticket), false, request, Browser::read_ticket).await?.1.state {
                 TicketState::Called | TicketState::Shopping => {
-                    let ask =
+                    let request =
                         async |client: &Http, _: &IdempotencyKey| client.claim(&self.access, &showtime, &id).await;
                     let read = |_: &Browser, admission: &api::Admission| {
                         let until = u64::try_from(admission.expires_at.unix_timestamp_nanos() / 1_000_000).ok()?;
                         Some(Said::Admitted(Timestamp(until)))
                     };
-                    return Ok(self.insist(HttpAction::Claim(ticket), false, ask, read).await?.1.admission_token);
+                    return Ok(self.send_with_retries(HttpAction::Claim(ticket), false, request, read).await?.1.admission_token);
                 }
                 _ if self.shop.stage() >= Stage::Closing => return Err("the sale ended before the call".to_owned()),
                 TicketState::Prequeue | TicketState::Waiting => {}
@@ -161,44 +161,44 @@ impl Buying<'_> {
 
     async fn hold(&mut self, quantity: u32) -> Result<(), String> {
         if self.has_line {
-            self.admission = Some(self.go_in().await?);
+            self.admission = Some(self.obtain_admission().await?);
         }
         let wish = HoldRequest::Best { best: BestSeats { quantity, together: Some(false), ..BestSeats::default() } };
         let action = HttpAction::Hold(self.showtime, serde_json::to_string(&wish).unwrap_or_default());
-        let ask =
+        let request =
             async |client: &Http, key: &IdempotencyKey| client.hold(self.token(), &self.showtime(), &wish, key).await;
-        self.hold = self.insist(action, true, ask, Browser::read_hold).await?.1.hold_id.0.parse().ok();
+        self.hold = self.send_with_retries(action, true, request, Browser::read_hold).await?.1.hold_id.0.parse().ok();
         Ok(())
     }
 
     async fn release(&mut self) -> Result<(), String> {
         let hold = self.hold.take().ok_or("there is no hold to give back")?;
         let id = api::HoldId(hold.to_string());
-        let ask = async |client: &Http, _: &IdempotencyKey| client.release_hold(self.token(), &id).await;
-        self.insist(HttpAction::Release(hold), false, ask, |_, ()| Some(Said::Done)).await.map(drop)
+        let request = async |client: &Http, _: &IdempotencyKey| client.release_hold(self.token(), &id).await;
+        self.send_with_retries(HttpAction::Release(hold), false, request, |_, ()| Some(Said::Done)).await.map(drop)
     }
 
     async fn order(&mut self) -> Result<(), String> {
         let hold = self.hold.take().ok_or("there is no hold to order")?;
         let id = api::HoldId(hold.to_string());
-        let ask =
+        let request =
             async |client: &Http, key: &IdempotencyKey| client.order(self.token(), &id, "buyer@example.org", key).await;
         self.order =
-            self.insist(HttpAction::Order(hold), true, ask, Browser::read_order).await?.1.order_id.0.parse().ok();
+            self.send_with_retries(HttpAction::Order(hold), true, request, Browser::read_order).await?.1.order_id.0.parse().ok();
         Ok(())
     }
 
     async fn cancel(&mut self) -> Result<(), String> {
         let order = self.order.ok_or("there is no order to cancel")?;
         let id = api::OrderId(order.to_string());
-        let ask = async |client: &Http, key: &IdempotencyKey| client.cancel_order(&self.access, &id, key).await;
-        self.insist(HttpAction::Cancel(order), true, ask, Browser::read_order).await.map(drop)
+        let request = async |client: &Http, key: &IdempotencyKey| client.cancel_order(&self.access, &id, key).await;
+        self.send_with_retries(HttpAction::Cancel(order), true, request, Browser::read_order).await.map(drop)
     }
 
     async fn pay(&mut self, card: &str) -> Result<(), String> {
         let order = self.order.ok_or("there is no order to pay")?;
         let id = api::OrderId(order.to_string());
-        let ask = async |client: &Http, key: &IdempotencyKey| client.pay(&self.access, &id, card, key).await;
-        self.insist(HttpAction::Pay(order, card.to_owned()), true, ask, Browser::read_payment).await.map(drop)
+        let request = async |client: &Http, key: &IdempotencyKey| client.pay(&self.access, &id, card, key).await;
+        self.send_with_retries(HttpAction::Pay(order, card.to_owned()), true, request, Browser::read_payment).await.map(drop)
     }
 }

@@ -11,7 +11,7 @@ pub use crate::names::PROVIDER as NAME;
 pub use crate::options::web::ProviderOptions;
 
 use crate::dice::Dice;
-use crate::ledger::Course;
+use crate::ledger::RefundPlan;
 use crate::trace::hexadecimal;
 use crate::visits::Charged;
 use crate::workload::{Shop, Stage};
@@ -31,14 +31,14 @@ pub(super) const PAGES: &str = "https://provider.example/";
 /// The header with the signature of a notice.
 pub(super) const SIGNATURE: &str = "provider-signature";
 /// The most milliseconds that a call takes each way when it is not slow.
-const USUAL_MAX: u64 = 50;
+const NORMAL_LATENCY_MAX_MS: u64 = 50;
 /// It is down once in so many milliseconds.
 const DOWN_EVERY: u128 = 12_000;
 /// How long it keeps the key of a refund, besides the time that slow calls take. A gateway that has looked for a refund
 /// asks for it sooner than this.
-const KEYS_FOR: Duration = Duration::from_secs(12);
+const REFUND_KEY_TTL: Duration = Duration::from_secs(12);
 /// The most milliseconds until a refund that hangs ends, or one that bounces comes back.
-const REFUND_MAX: u64 = 6_000;
+const REFUND_DELAY_MAX_MS: u64 = 6_000;
 
 /// The provider as one gateway reaches it.
 pub(super) struct SimProvider {
@@ -76,7 +76,7 @@ impl SimProvider {
         Box::pin(async move {
             let (now, books) = (self.shop.history.trace().now().as_millis(), &self.shop.web.books);
             let ([there, back], is_down, is_busy, is_missed, is_lost) = self.draw(|options, dice| {
-                let way_max = if dice.percent(options.slow) { options.slow_max } else { USUAL_MAX };
+                let way_max = if dice.percent(options.slow) { options.slow_max } else { NORMAL_LATENCY_MAX_MS };
                 let ways = [(); 2].map(|()| dice.millis(0..=way_max));
                 // A page takes several calls, and enough of them have to get through.
                 let lost = if is_page { options.lost / 3 } else { options.lost };
@@ -107,24 +107,24 @@ impl SimProvider {
         Some(BeginOutcome::Away { url: format!("{PAGES}{reference}"), reference })
     }
 
-    fn make_refund(&self, repay: &ProviderRefundRequest) -> Option<Return> {
+    fn create_refund(&self, repay: &ProviderRefundRequest) -> Option<Return> {
         let is_page = !repay.of.reference.is_empty();
         let course = self.draw(|options, dice| {
-            let (fails, span) = (dice.percent(options.bounced), dice.millis(0..=REFUND_MAX));
+            let (fails, span) = (dice.percent(options.bounced), dice.millis(0..=REFUND_DELAY_MAX_MS));
             let outcome = if fails { PaymentOutcome::Failed } else { PaymentOutcome::Succeeded };
             if is_page && dice.percent(options.pages.spoiled) {
-                Course::Spoiled
+                RefundPlan::StoredError
             } else if is_page && dice.percent(options.pages.slow_refunds) {
-                *dice.pick(&[Course::Hangs(span, outcome), Course::Bounces(span)])
+                *dice.pick(&[RefundPlan::Hangs(span, outcome), RefundPlan::Bounces(span)])
             } else if fails {
-                Course::Fails
+                RefundPlan::Fails
             } else {
-                Course::Arrives
+                RefundPlan::Arrives
             }
         });
         // A refund of a card that was charged by its token cannot be looked up, so its key is kept.
         let keys_for =
-            if is_page { KEYS_FOR + Duration::from_millis(2 * self.options.slow_max) } else { Duration::MAX };
+            if is_page { REFUND_KEY_TTL + Duration::from_millis(2 * self.options.slow_max) } else { Duration::MAX };
         self.shop.web.books.refund(repay, course, keys_for)
     }
 }
@@ -170,7 +170,7 @@ impl Provider for SimProvider {
             // Buyers without a gateway record their refunds themselves.
             return Box::pin(async { Err(ProviderError::ByHand) });
         }
-        self.call(false, || self.make_refund(repay))
+        self.call(false, || self.create_refund(repay))
     }
 
     fn returns<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Vec<Return>> {
@@ -210,7 +210,7 @@ fn signature_of(body: &[u8]) -> String {
 mod tests {
     use super::*;
     use crate::history::History;
-    use crate::ledger::{Books, Choice};
+    use crate::ledger::{ProviderLedger, Choice};
     use crate::trace::Trace;
     use crate::visits::Event;
     use vestibule_engine::{GroupId, OrderId, PaymentId};
@@ -223,7 +223,7 @@ mod tests {
         Shop::new(History::new(Trace::default()))
     }
 
-    fn seen(books: &Books) -> Vec<Charged> {
+    fn seen(books: &ProviderLedger) -> Vec<Charged> {
         let charged = |event| match event {
             Event::Charged(charged) => Some(charged),
             _ => None,
@@ -260,7 +260,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_charge_is_made_once_whichever_gateway_asks() {
+    async fn charge_is_idempotent_across_gateways() {
         let shop = shop();
         let books = &shop.web.books;
         let (one, other) = (provider(&shop, ProviderOptions::default(), "1"), provider(&shop, Default::default(), "2"));
@@ -296,7 +296,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn cards_mean_what_they_mean_in_the_sandbox() {
+    async fn test_cards_match_the_sandbox() {
         let shop = shop();
         let provider = provider(&shop, ProviderOptions::default(), "1");
         assert_eq!(provider.begin(&begin(Some("tok_other"))).await, Err(ProviderError::UnknownCard));
@@ -305,7 +305,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn no_answer_says_nothing_about_the_money() {
+    async fn unanswered_charge_may_have_succeeded() {
         let shop = shop();
         let books = &shop.web.books;
         let missed = provider(&shop, ProviderOptions { missed: 100, ..Default::default() }, "1");
@@ -331,11 +331,11 @@ mod tests {
         shop.set_stage(Stage::Closing);
         let asked = tokio::time::Instant::now();
         assert_eq!(provider.begin(&begin(Some("tok_ok"))).await, paid());
-        assert!(asked.elapsed() <= Duration::from_millis(2 * USUAL_MAX), "{:?}", asked.elapsed());
+        assert!(asked.elapsed() <= Duration::from_millis(2 * NORMAL_LATENCY_MAX_MS), "{:?}", asked.elapsed());
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_page_is_either_paid_or_ended() {
+    async fn hosted_payment_is_either_paid_or_cancelled() {
         for (choice, cancel, charges) in [(None, Cancel::Canceled, 0), (Some(Choice::LastMoment), Cancel::TooLate, 1)] {
             let shop = shop();
             let (books, provider) = (&shop.web.books, provider(&shop, ProviderOptions::default(), "1"));
@@ -356,10 +356,10 @@ mod tests {
     }
 
     #[test]
-    fn a_refund_whose_key_is_forgotten_is_made_again() {
+    fn refund_is_duplicated_after_its_key_expires() {
         let books = shop().web.books;
         for (keys_for, made) in [(Duration::MAX, 1), (Duration::MAX, 1), (Duration::ZERO, 2)] {
-            books.refund(&repay(8, "page-1"), Course::Arrives, keys_for);
+            books.refund(&repay(8, "page-1"), RefundPlan::Arrives, keys_for);
             assert_eq!(books.returns(PaymentId(7)).len(), made);
         }
     }

@@ -1,7 +1,7 @@
 //! A cluster client that notes the calls of a gateway, so that everything that is checked for clients is checked for
 //! gateways too.
 
-use crate::history::{Answer, Ask, Heard, History};
+use crate::history::{Answer, Ask, ObservedPositions, History};
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
 use std::sync::Arc;
@@ -17,20 +17,20 @@ pub struct Recorder {
     name: String,
     cluster: Arc<dyn Cluster>,
     history: History,
-    heard: Heard,
+    heard: ObservedPositions,
 }
 
 impl Recorder {
     /// Notes what is asked of `cluster` under this name.
     pub fn new(name: String, cluster: Arc<dyn Cluster>, history: History) -> Self {
-        Self { name, cluster, history, heard: Heard::default() }
+        Self { name, cluster, history, heard: ObservedPositions::default() }
     }
 
     /// The request id and the command of an encoded envelope, if it has an id.
-    fn asked<M: StateMachine>(envelope: &[u8], ask: fn(M::Command) -> Ask) -> Option<(RequestId, Ask)> {
+    fn asked<M: StateMachine>(envelope: &[u8], request: fn(M::Command) -> Ask) -> Option<(RequestId, Ask)> {
         let envelope: Envelope<M::Command> =
             codec::decode(envelope).expect("a gateway sends commands that can be read");
-        Some((envelope.request?, ask(envelope.command)))
+        Some((envelope.request?, request(envelope.command)))
     }
 }
 
@@ -51,7 +51,7 @@ impl Cluster for Recorder {
         Box::pin(async move {
             let attempt = self.history.attempt(&self.name, group, request, ask);
             let proposed = self.cluster.propose_bytes(group, envelope, timeout).await;
-            proposed.iter().for_each(|(_, position)| self.heard.note(group, *position));
+            proposed.iter().for_each(|(_, position)| self.heard.record(group, *position));
             attempt.end(match &proposed {
                 Ok((reply, position)) => Answer::Reply(reply.clone(), *position),
                 Err(ProposeError::UnknownOutcome(_)) => Answer::Unknown,
@@ -69,17 +69,17 @@ impl Cluster for Recorder {
         timeout: Duration,
     ) -> BoxFuture<'_, Result<(Vec<u8>, Position), QueryError>> {
         let is_directory = group == GroupId::DIRECTORY;
-        let owed = self.heard.owed(group, consistency);
-        let ask = if is_directory {
+        let owed = self.heard.required_consistency(group, consistency);
+        let request = if is_directory {
             codec::decode(&query).ok().map(|query| Ask::LookUp(query, owed))
         } else {
             codec::decode(&query).ok().map(|query| Ask::Read(query, owed))
         };
-        let ask = ask.expect("a gateway sends queries that can be read");
+        let request = request.expect("a gateway sends queries that can be read");
         Box::pin(async move {
-            let call = self.history.call(&self.name, group, RequestId(0), ask);
+            let call = self.history.call(&self.name, group, RequestId(0), request);
             let answered = self.cluster.query_bytes(group, query, consistency, timeout).await;
-            answered.iter().for_each(|(_, position)| self.heard.note(group, *position));
+            answered.iter().for_each(|(_, position)| self.heard.record(group, *position));
             let malformed = "an answer of the cluster can be read";
             let answer = match &answered {
                 Ok((bytes, at)) if is_directory => {

@@ -42,7 +42,7 @@ pub async fn run(
             .expect("requests leave a provider enough time");
     let listener = HttpListener::bind(trace.clone()).await.expect("nobody else listens there");
     let _here = shop.web.enter(number);
-    let making_token = make_token(gateway.clone(), shop.web.clone(), shop.clone());
+    let making_token = issue_organiser_token(gateway.clone(), shop.web.clone(), shop.clone());
     tokio::select! {
         biased;
         () = serve(listener, gateway, stop) => {}
@@ -51,7 +51,7 @@ pub async fn run(
 }
 
 /// Makes a token for the organiser, as an operator of the cluster does.
-async fn make_token(gateway: Gateway, web: Web, shop: Shop) {
+async fn issue_organiser_token(gateway: Gateway, web: Web, shop: Shop) {
     while web.token().is_none() {
         tokio::time::sleep(Duration::from_millis(100)).await;
         if shop.catalogue().is_some()

@@ -3,7 +3,7 @@
 
 mod hosted_payment;
 
-use super::browser::{Browser, Reading, Way};
+use super::browser::{Browser, ParsedResponse, GatewayChoice};
 use crate::options::Options;
 use crate::visits::{HoldSeen, HttpAction, Said};
 use crate::workload::{Shop, Stage};
@@ -17,7 +17,7 @@ use vestibule_engine::{
 /// How long before the end of their order slow buyers pay.
 const PAY_BEFORE: Duration = Duration::from_millis(500);
 /// How many times a visitor checks whether it is their turn.
-const LOOKS_MAX: usize = 20;
+const POLLS_MAX: usize = 20;
 
 /// Buys until the run closes; then every gateway has to serve every showtime once more.
 pub(super) async fn visit(browser: Browser, options: &Options, shop: &Shop) {
@@ -25,9 +25,9 @@ pub(super) async fn visit(browser: Browser, options: &Options, shop: &Shop) {
     while shop.stage() < Stage::Closing {
         let think_max = u64::try_from(options.think_max.as_millis()).unwrap_or(u64::MAX);
         visitor.browser.pause(0..=think_max).await;
-        visitor.come_by().await;
+        visitor.visit_once().await;
     }
-    visitor.come_last().await;
+    visitor.check_all_gateways().await;
 }
 
 struct Visitor<'a> {
@@ -45,25 +45,25 @@ impl Visitor<'_> {
         self.browser.dice.percent(percent)
     }
 
-    async fn come_by(&mut self) {
+    async fn visit_once(&mut self) {
         let Some(access) = self.browser.become_guest().await else { return };
         let index = self.browser.dice.index(self.browser.catalogue.showtimes.len());
         let showtime = self.browser.catalogue.showtimes[index];
-        let way = self.browser.some_way();
-        self.browser.see_line(way, showtime).await;
+        let way = self.browser.random_gateway_choice();
+        self.browser.get_queue(way, showtime).await;
         if self.options.market.methods[index] == Method::Passthrough || self.percent(6) {
             // If there is a line, this visitor tries to skip it.
             self.shop(&access, &access, showtime).await;
         } else {
-            self.stand_in_line(&access, showtime).await;
+            self.queue_and_shop(&access, showtime).await;
             while self.percent(30) && self.shop.stage() < Stage::Closing {
                 // The same person comes again: whether they had bought, missed their turn or given up.
-                self.stand_in_line(&access, showtime).await;
+                self.queue_and_shop(&access, showtime).await;
             }
         }
     }
 
-    async fn stand_in_line(&mut self, access: &Token, showtime: ShowtimeId) {
+    async fn queue_and_shop(&mut self, access: &Token, showtime: ShowtimeId) {
         let Some((mut ticket, own)) = self.join(access, showtime).await else { return };
         if self.percent(15) {
             self.join(access, showtime).await;
@@ -72,30 +72,30 @@ impl Visitor<'_> {
         let mut token = if self.percent(50) { own } else { access.clone() };
         // Some look at the entrants before anybody can know the result of the draw.
         if ticket.number.0.is_multiple_of(3) {
-            self.see_draw(&token, ticket).await;
+            self.get_draw(&token, ticket).await;
         }
         let mut has_timeout = self.wait(&token, ticket).await;
         if has_timeout && self.percent(10) {
             // They look away for too long and miss the call. Joining again gives them their place back.
-            self.look_away(Duration::from_millis(self.options.market.admission.claim_ttl.0)).await;
+            self.stay_idle(Duration::from_millis(self.options.market.admission.claim_ttl.0)).await;
             let Some((again, own)) = self.join(access, showtime).await else { return };
             (ticket, token) = (again, own);
             has_timeout = self.wait(&token, ticket).await;
         }
         if !has_timeout {
             let (showtime, ticket_id) = (id(showtime), vestibule_client::TicketId(ticket.to_string()));
-            let client = self.browser.client(Way::Any);
+            let client = self.browser.client(GatewayChoice::Any);
             let asked = client.leave(&token, &showtime, &ticket_id);
-            self.browser.note(Way::Any, None, HttpAction::Leave(ticket), asked, |()| Some(Said::Done)).await;
+            self.browser.record_call(GatewayChoice::Any, None, HttpAction::Leave(ticket), asked, |()| Some(Said::Done)).await;
             return;
         }
         if self.percent(30) {
-            self.see_draw(&token, ticket).await;
+            self.get_draw(&token, ticket).await;
         }
         let Some(admission) = self.claim(&token, ticket).await else { return };
         if self.percent(12) {
             // They walk away without a word. Some come back, and go on where they were.
-            self.look_away(self.options.web.away).await;
+            self.stay_idle(self.options.web.away).await;
             if self.percent(50) {
                 return;
             }
@@ -103,11 +103,11 @@ impl Visitor<'_> {
         for _ in 0..self.browser.dice.within(1..=2) {
             self.shop(access, &admission, showtime).await;
         }
-        self.see_ticket(&token, ticket).await;
+        self.get_ticket(&token, ticket).await;
     }
 
     /// Does nothing for this long, or until the run closes.
-    async fn look_away(&mut self, span: Duration) {
+    async fn stay_idle(&mut self, span: Duration) {
         let until = tokio::time::Instant::now() + span;
         while tokio::time::Instant::now() < until && self.shop.stage() < Stage::Closing {
             self.browser.pause(100..=300).await;
@@ -115,24 +115,24 @@ impl Visitor<'_> {
     }
 
     async fn join(&mut self, access: &Token, showtime: ShowtimeId) -> Option<(TicketId, Token)> {
-        let way = self.browser.some_way();
+        let way = self.browser.random_gateway_choice();
         let client = self.browser.client(way);
         let (browser, id) = (&self.browser, id(showtime));
         let asked = client.join(access, &id);
         let (said, ticket) =
-            browser.note(way, None, HttpAction::Join(showtime), asked, |ticket| browser.read_ticket(ticket)).await;
+            browser.record_call(way, None, HttpAction::Join(showtime), asked, |ticket| browser.read_ticket(ticket)).await;
         let Said::Ticket(seen) = said else { return None };
         Some((seen.ticket, ticket?.ticket_token?))
     }
 
-    async fn see_ticket(&mut self, token: &Token, ticket: TicketId) -> Option<TicketState> {
-        let way = self.browser.some_way();
+    async fn get_ticket(&mut self, token: &Token, ticket: TicketId) -> Option<TicketState> {
+        let way = self.browser.random_gateway_choice();
         let client = self.browser.client(way);
         let (showtime, ticket_id) = (id(ticket.showtime), vestibule_client::TicketId(ticket.to_string()));
         let browser = &self.browser;
         let asked = client.ticket(token, &showtime, &ticket_id);
         let read = |ticket: &vestibule_client::Ticket| browser.read_ticket(ticket);
-        match browser.note(way, None, HttpAction::SeeTicket(ticket), asked, read).await.0 {
+        match browser.record_call(way, None, HttpAction::SeeTicket(ticket), asked, read).await.0 {
             Said::Ticket(seen) => Some(seen.state),
             _ => None,
         }
@@ -140,26 +140,26 @@ impl Visitor<'_> {
 
     /// Waits to be called. Some buyers give up, and some try before their turn.
     async fn wait(&mut self, token: &Token, ticket: TicketId) -> bool {
-        for _ in 0..LOOKS_MAX {
+        for _ in 0..POLLS_MAX {
             if self.percent(4) || self.shop.stage() >= Stage::Closing {
                 return false;
             }
             if self.percent(5) {
                 return true;
             }
-            let state = self.see_ticket(token, ticket).await;
+            let state = self.get_ticket(token, ticket).await;
             if state.is_some_and(|state| !matches!(state, TicketState::Prequeue | TicketState::Waiting)) {
                 return true;
             }
-            let way = self.browser.some_way();
-            self.browser.see_line(way, ticket.showtime).await;
+            let way = self.browser.random_gateway_choice();
+            self.browser.get_queue(way, ticket.showtime).await;
             self.browser.pause(100..=500).await;
         }
         false
     }
 
     async fn claim(&mut self, token: &Token, ticket: TicketId) -> Option<Token> {
-        let way = self.browser.some_way();
+        let way = self.browser.random_gateway_choice();
         let client = self.browser.client(way);
         let (showtime, ticket_id) = (id(ticket.showtime), vestibule_client::TicketId(ticket.to_string()));
         let asked = client.claim(token, &showtime, &ticket_id);
@@ -167,20 +167,20 @@ impl Visitor<'_> {
             let until = u64::try_from(admission.expires_at.unix_timestamp_nanos() / 1_000_000).ok()?;
             Some(Said::Admitted(vestibule_engine::Timestamp(until)))
         };
-        let (_, admission) = self.browser.note(way, None, HttpAction::Claim(ticket), asked, read).await;
+        let (_, admission) = self.browser.record_call(way, None, HttpAction::Claim(ticket), asked, read).await;
         admission.map(|admission| admission.admission_token)
     }
 
-    async fn see_draw(&mut self, token: &Token, ticket: TicketId) {
-        let client = self.browser.client(Way::Any);
+    async fn get_draw(&mut self, token: &Token, ticket: TicketId) {
+        let client = self.browser.client(GatewayChoice::Any);
         let (showtime, ticket_id) = (id(ticket.showtime), vestibule_client::TicketId(ticket.to_string()));
         let asked = client.draw(&showtime);
-        self.browser.note(Way::Any, None, HttpAction::SeeDraw(ticket.showtime), asked, read_draw).await;
+        self.browser.record_call(GatewayChoice::Any, None, HttpAction::SeeDraw(ticket.showtime), asked, read_draw).await;
         let asked = client.receipt(token, &showtime, &ticket_id);
-        self.browser.note(Way::Any, None, HttpAction::SeeReceipt(ticket), asked, read_receipt).await;
+        self.browser.record_call(GatewayChoice::Any, None, HttpAction::SeeReceipt(ticket), asked, read_receipt).await;
     }
 
-    fn wish(&mut self) -> HoldRequest {
+    fn random_hold_request(&mut self) -> HoldRequest {
         let quantity = self.browser.dice.within(1..=4) as u32;
         if self.percent(10) {
             let area = self.browser.dice.pick(&self.browser.catalogue.seat_map.areas).name.clone();
@@ -205,29 +205,29 @@ impl Visitor<'_> {
     ) -> Said {
         let action = HttpAction::Hold(showtime, serde_json::to_string(wish).expect("a wish can be written"));
         let (again, showtime) = (self.options.web.again, id(showtime));
-        let ask = |client: vestibule_client::Client<_>| {
+        let request = |client: vestibule_client::Client<_>| {
             let showtime = &showtime;
             async move { client.hold(token, showtime, wish, key).await }
         };
-        self.browser.insist(again, key, action, ask, |browser, hold| browser.read_hold(hold)).await
+        self.browser.send_with_retries(again, key, action, request, |browser, hold| browser.read_hold(hold)).await
     }
 
     /// Looks at seats, holds some, and maybe orders them. `token` is the one that allows to hold seats.
     async fn shop(&mut self, access: &Token, token: &Token, showtime: ShowtimeId) {
-        let (way, afresh) = (self.browser.some_way(), self.percent(30));
-        self.browser.see_seats(way, showtime, afresh).await;
-        let (wish, key) = (self.wish(), self.browser.client(Way::Any).new_key());
+        let (way, afresh) = (self.browser.random_gateway_choice(), self.percent(30));
+        self.browser.get_seats(way, showtime, afresh).await;
+        let (wish, key) = (self.random_hold_request(), self.browser.client(GatewayChoice::Any).new_key());
         let said = self.hold(token, showtime, &wish, &key).await;
         if self.percent(8) {
             // The key is used up: it must not work for a different request.
-            let other = self.wish();
+            let other = self.random_hold_request();
             self.hold(token, showtime, &other, &key).await;
         }
         let Said::Hold(hold) = said else { return };
-        self.browser.see_seats(way, showtime, false).await;
+        self.browser.get_seats(way, showtime, false).await;
         self.browser.pause(0..=400).await;
         if self.percent(20) {
-            self.see_hold(token, hold.hold).await;
+            self.get_hold(token, hold.hold).await;
         }
         if self.percent(25) {
             self.extend(token, hold.hold).await;
@@ -239,47 +239,47 @@ impl Visitor<'_> {
         }
     }
 
-    async fn see_hold(&mut self, token: &Token, hold: HoldId) {
-        let way = self.browser.some_way();
+    async fn get_hold(&mut self, token: &Token, hold: HoldId) {
+        let way = self.browser.random_gateway_choice();
         let client = self.browser.client(way);
         let hold_id = vestibule_client::HoldId(hold.to_string());
         let (browser, asked) = (&self.browser, client.get_hold(token, &hold_id));
-        browser.note(way, None, HttpAction::SeeHold(hold), asked, |hold| browser.read_hold(hold)).await;
+        browser.record_call(way, None, HttpAction::SeeHold(hold), asked, |hold| browser.read_hold(hold)).await;
     }
 
     async fn extend(&mut self, token: &Token, hold: HoldId) {
-        let (key, again) = (self.browser.client(Way::Any).new_key(), self.options.web.again);
+        let (key, again) = (self.browser.client(GatewayChoice::Any).new_key(), self.options.web.again);
         let hold_id = vestibule_client::HoldId(hold.to_string());
-        let ask = |client: vestibule_client::Client<_>| {
+        let request = |client: vestibule_client::Client<_>| {
             let (hold_id, key) = (&hold_id, &key);
             async move { client.extend_hold(token, hold_id, key).await }
         };
-        self.browser.insist(again, &key, HttpAction::Extend(hold), ask, |browser, hold| browser.read_hold(hold)).await;
+        self.browser.send_with_retries(again, &key, HttpAction::Extend(hold), request, |browser, hold| browser.read_hold(hold)).await;
     }
 
     async fn release(&mut self, token: &Token, hold: HoldId) {
-        let way = self.browser.some_way();
+        let way = self.browser.random_gateway_choice();
         let client = self.browser.client(way);
         let hold_id = vestibule_client::HoldId(hold.to_string());
         let asked = client.release_hold(token, &hold_id);
-        self.browser.note(way, None, HttpAction::Release(hold), asked, |()| Some(Said::Done)).await;
-        self.browser.see_seats(way, hold_showtime(self, hold), false).await;
+        self.browser.record_call(way, None, HttpAction::Release(hold), asked, |()| Some(Said::Done)).await;
+        self.browser.get_seats(way, hold_showtime(self, hold), false).await;
     }
 
     async fn order(&mut self, access: &Token, token: &Token, hold: &HoldSeen) {
-        let (key, again) = (self.browser.client(Way::Any).new_key(), self.options.web.again);
+        let (key, again) = (self.browser.client(GatewayChoice::Any).new_key(), self.options.web.again);
         let hold_id = vestibule_client::HoldId(hold.hold.to_string());
-        let ask = |client: vestibule_client::Client<_>| {
+        let request = |client: vestibule_client::Client<_>| {
             let (hold_id, key) = (&hold_id, &key);
             async move { client.order(token, hold_id, "visitor@example.org", key).await }
         };
         let read = |browser: &Browser, order: &vestibule_client::Order| browser.read_order(order);
-        let Said::Order(order) = self.browser.insist(again, &key, HttpAction::Order(hold.hold), ask, read).await else {
+        let Said::Order(order) = self.browser.send_with_retries(again, &key, HttpAction::Order(hold.hold), request, read).await else {
             return;
         };
         self.browser.pause(0..=400).await;
         match self.browser.dice.within(0..=99) {
-            _ if self.percent(self.options.web.provider.pages.used) => self.pay_away(access, order.order).await,
+            _ if self.percent(self.options.web.provider.pages.used) => self.pay_on_hosted_page(access, order.order).await,
             0..=39 => self.pay(access, order.order, "tok_ok").await,
             40..=54 => self.pay_twice(access, order.order).await,
             55..=59 => {
@@ -298,9 +298,9 @@ impl Visitor<'_> {
             81..=92 => self.cancel(access, order.order).await,
             _ => {}
         }
-        self.browser.see_order(access, order.order).await;
-        let way = self.browser.some_way();
-        self.browser.see_seats(way, hold.showtime, false).await;
+        self.browser.get_order(access, order.order).await;
+        let way = self.browser.random_gateway_choice();
+        self.browser.get_seats(way, hold.showtime, false).await;
     }
 
     /// Pays. If the outcome stays unknown, some pay once more, and one of the two payments has to be refunded.
@@ -311,67 +311,67 @@ impl Visitor<'_> {
     }
 
     async fn pay_once(&mut self, access: &Token, order: OrderId, card: &str) -> Said {
-        let (key, again) = (self.browser.client(Way::Any).new_key(), self.options.web.again);
+        let (key, again) = (self.browser.client(GatewayChoice::Any).new_key(), self.options.web.again);
         let order_id = vestibule_client::OrderId(order.to_string());
-        let ask = |client: vestibule_client::Client<_>| {
+        let request = |client: vestibule_client::Client<_>| {
             let (order_id, key) = (&order_id, &key);
             async move { client.pay(access, order_id, card, key).await }
         };
         let action = HttpAction::Pay(order, card.to_owned());
-        let said = self.browser.insist(again, &key, action, ask, |browser, paid| browser.read_payment(paid)).await;
-        self.note_paid(&said);
+        let said = self.browser.send_with_retries(again, &key, action, request, |browser, paid| browser.read_payment(paid)).await;
+        self.record_paid(&said);
         said
     }
 
     /// Clicks twice, or pays in two tabs: two payments at once, each under a key of its own. If neither is known to
     /// have succeeded, some pay once more.
     async fn pay_twice(&mut self, access: &Token, order: OrderId) {
-        let ways = [self.browser.some_way(), self.browser.some_way()];
-        let keys = [(); 2].map(|()| self.browser.client(Way::Any).new_key());
+        let ways = [self.browser.random_gateway_choice(), self.browser.random_gateway_choice()];
+        let keys = [(); 2].map(|()| self.browser.client(GatewayChoice::Any).new_key());
         let (browser, order_id) = (&self.browser, &vestibule_client::OrderId(order.to_string()));
         let pay = |way, key| async move {
             let client = browser.client(way);
             let (action, asked) =
                 (HttpAction::Pay(order, "tok_ok".to_owned()), client.pay(access, order_id, "tok_ok", key));
-            browser.note(way, Some(key), action, asked, |paid| browser.read_payment(paid)).await.0
+            browser.record_call(way, Some(key), action, asked, |paid| browser.read_payment(paid)).await.0
         };
         let (one, other) = futures::join!(pay(ways[0], &keys[0]), pay(ways[1], &keys[1]));
-        if !self.note_paid(&one) && !self.note_paid(&other) && self.percent(50) {
+        if !self.record_paid(&one) && !self.record_paid(&other) && self.percent(50) {
             self.pay_once(access, order, "tok_ok").await;
         }
     }
 
     /// Tells the organiser about an order that was paid. Returns whether it was.
-    fn note_paid(&self, said: &Said) -> bool {
+    fn record_paid(&self, said: &Said) -> bool {
         let (Said::Payment(_, status, seen) | Said::Page(_, status, seen)) = said else { return false };
         let is_sold = *status == vestibule_client::PaymentStatus::Succeeded
             && seen.state == vestibule_client::OrderState::Completed;
         if is_sold {
-            self.browser.web.note_sold(seen.order);
+            self.browser.web.record_sold(seen.order);
         }
         is_sold
     }
 
     async fn cancel(&mut self, access: &Token, order: OrderId) {
-        let (key, again) = (self.browser.client(Way::Any).new_key(), self.options.web.again);
+        let (key, again) = (self.browser.client(GatewayChoice::Any).new_key(), self.options.web.again);
         let order_id = vestibule_client::OrderId(order.to_string());
-        let ask = |client: vestibule_client::Client<_>| {
+        let request = |client: vestibule_client::Client<_>| {
             let (order_id, key) = (&order_id, &key);
             async move { client.cancel_order(access, order_id, key).await }
         };
         self.browser
-            .insist(again, &key, HttpAction::Cancel(order), ask, |browser, order| browser.read_order(order))
+            .send_with_retries(again, &key, HttpAction::Cancel(order), request, |browser, order| browser.read_order(order))
             .await;
     }
 
     /// The last visit, after all faults: every gateway has to answer for every showtime.
-    async fn come_last(&mut self) {
+    async fn check_all_gateways(&mut self) {
         for gateway in 1..=self.browser.gateways() {
-            let way = Way::Gateway(gateway);
+            let way = GatewayChoice::Gateway(gateway);
             loop {
                 let client = self.browser.client(way);
                 let asked = client.health_ready();
-                if self.browser.note(way, None, HttpAction::SeeHealth, asked, |()| Some(Said::Done)).await.0
+                if self.browser.record_call(way, None, HttpAction::SeeHealth, asked, |()| Some(Said::Done)).await.0
                     == Said::Done
                 {
                     break;
@@ -385,13 +385,13 @@ impl Visitor<'_> {
                 self.browser.pause(50..=200).await;
             };
             for showtime in self.browser.catalogue.showtimes.clone() {
-                while !matches!(self.browser.see_line(way, showtime).await, Said::Line(_)) {
+                while !matches!(self.browser.get_queue(way, showtime).await, Said::Line(_)) {
                     self.browser.pause(50..=200).await;
                 }
-                while !matches!(self.browser.see_seats(way, showtime, true).await, Said::Seats(_)) {
+                while !matches!(self.browser.get_seats(way, showtime, true).await, Said::Seats(_)) {
                     self.browser.pause(50..=200).await;
                 }
-                let (wish, key) = (self.wish(), self.browser.client(Way::Any).new_key());
+                let (wish, key) = (self.random_hold_request(), self.browser.client(GatewayChoice::Any).new_key());
                 while matches!(self.hold(&access, showtime, &wish, &key).await, Said::Unknown(_) | Said::NotDone(_)) {
                     self.browser.pause(50..=200).await;
                 }
@@ -401,7 +401,7 @@ impl Visitor<'_> {
 }
 
 /// A draw as far as it is published.
-fn read_draw(draw: &Value) -> Reading {
+fn read_draw(draw: &Value) -> ParsedResponse {
     let commitment = hash(draw.get("commitment")?)?;
     if draw.get("entrants").is_none() {
         return Some(Said::Draw(commitment, None, None));
@@ -426,7 +426,7 @@ fn read_draw(draw: &Value) -> Reading {
     Some(Said::Draw(commitment, Some(entrants), Some(Box::new(bundle))))
 }
 
-fn read_receipt(receipt: &Value) -> Reading {
+fn read_receipt(receipt: &Value) -> ParsedResponse {
     let proof = receipt.get("proof")?.as_array()?;
     let inclusion = Inclusion {
         number: TicketNumber(receipt.get("number")?.as_u64()?),

@@ -17,7 +17,7 @@ use vestibule_engine::{RecordPayment, ShardCommand};
 use vestibule_payments::WebhookEvent;
 
 /// The most notices that are under way over HTTP at once.
-const AT_ONCE: usize = 4;
+const CONCURRENCY: usize = 4;
 
 /// A webhook that no gateway has accepted yet.
 struct PendingWebhook {
@@ -28,27 +28,27 @@ struct PendingWebhook {
 
 /// Sends notices until visitors have finished and none is left.
 pub(super) async fn notify(browser: Browser, client: &Client, options: &ProviderOptions, shop: &Shop, dice: Dice) {
-    tokio::join!(post_all(browser, options, shop), tell_all(client, options, shop, dice));
+    tokio::join!(post_all(browser, options, shop), report_charges(client, options, shop, dice));
 }
 
 async fn post_all(mut browser: Browser, options: &ProviderOptions, shop: &Shop) {
-    let (books, mut letters) = (&shop.web.books, Vec::new());
+    let (books, mut pending_webhooks) = (&shop.web.books, Vec::new());
     loop {
         let is_closing = shop.stage() >= Stage::Closing;
-        for notice in books.take_news(is_closing) {
-            letters.extend(plan(notice, options, shop, &mut browser.dice));
+        for notice in books.take_page_webhooks(is_closing) {
+            pending_webhooks.extend(plan(notice, options, shop, &mut browser.dice));
         }
         // Refunds that are due are made once everybody has finished, so all notices must be sent before that.
-        if letters.is_empty() && is_closing && shop.web.is_last() && books.close() {
+        if pending_webhooks.is_empty() && is_closing && shop.web.is_last() && books.close() {
             return;
         }
         let now = Instant::now();
-        let due = letters.extract_if(.., |letter: &mut PendingWebhook| is_closing || letter.at <= now).take(AT_ONCE);
-        let due: Vec<_> = due.map(|letter| (letter, browser.some_gateway())).collect();
-        let said = join_all(due.iter().map(|(letter, gateway)| post(&browser, *gateway, letter))).await;
-        for ((letter, _), said) in due.into_iter().zip(said) {
-            if said != Said::Done && !letter.is_forged {
-                letters.push(PendingWebhook { at: Instant::now() + browser.dice.millis(200..=2_000), ..letter });
+        let due = pending_webhooks.extract_if(.., |webhook: &mut PendingWebhook| is_closing || webhook.at <= now).take(CONCURRENCY);
+        let due: Vec<_> = due.map(|webhook| (webhook, browser.random_gateway())).collect();
+        let said = join_all(due.iter().map(|(webhook, gateway)| post(&browser, *gateway, webhook))).await;
+        for ((webhook, _), said) in due.into_iter().zip(said) {
+            if said != Said::Done && !webhook.is_forged {
+                pending_webhooks.push(PendingWebhook { at: Instant::now() + browser.dice.millis(200..=2_000), ..webhook });
             }
         }
         pause().await;
@@ -67,38 +67,38 @@ fn plan(notice: WebhookEvent, options: &ProviderOptions, shop: &Shop, dice: &mut
     if is_dropped {
         shop.web.books.count("notice-never");
     }
-    let letter = |(_, is_forged, what)| {
+    let webhook = |(_, is_forged, what)| {
         shop.web.books.count(what);
         PendingWebhook { at: Instant::now() + dice.millis(0..=options.notice_max), notice: notice.clone(), is_forged }
     };
-    wanted.into_iter().filter(|(is_wanted, ..)| *is_wanted).map(letter).collect()
+    wanted.into_iter().filter(|(is_wanted, ..)| *is_wanted).map(webhook).collect()
 }
 
-async fn post(browser: &Browser, gateway: usize, letter: &PendingWebhook) -> Said {
-    let (body, signature) = signed(&letter.notice);
-    let signature = if letter.is_forged { "0".repeat(signature.len()) } else { signature };
+async fn post(browser: &Browser, gateway: usize, webhook: &PendingWebhook) -> Said {
+    let (body, signature) = signed(&webhook.notice);
+    let signature = if webhook.is_forged { "0".repeat(signature.len()) } else { signature };
     let (path, headers) = (format!("/webhooks/payments/{ACCOUNT}"), vec![(SIGNATURE, signature)]);
-    let action = HttpAction::Notify { reference: letter.notice.reference.clone(), is_forged: letter.is_forged };
+    let action = HttpAction::Notify { reference: webhook.notice.reference.clone(), is_forged: webhook.is_forged };
     browser.send(gateway, None, action, Request { method: "POST", path, headers, body }, |_| Some(Said::Done)).await
 }
 
 /// Tells the cluster of every card that was charged by its token.
-async fn tell_all(client: &Client, options: &ProviderOptions, shop: &Shop, mut dice: Dice) {
+async fn report_charges(client: &Client, options: &ProviderOptions, shop: &Shop, mut dice: Dice) {
     let books = &shop.web.books;
     while !books.is_closed() {
         let is_closing = shop.stage() >= Stage::Closing;
         let due = books.take_due(is_closing);
-        join_all(due.iter().map(|charged| tell(client, *charged))).await;
+        join_all(due.iter().map(|charged| report_charge(client, *charged))).await;
         for charged in due {
             if !is_closing && dice.percent(options.again) {
-                books.add_notice(charged, dice.millis(0..=options.notice_max));
+                books.schedule_webhook(charged, dice.millis(0..=options.notice_max));
             }
         }
         pause().await;
     }
 }
 
-async fn tell(client: &Client, charged: Charged) {
+async fn report_charge(client: &Client, charged: Charged) {
     let Charged { payment, order, amount, outcome } = charged;
     let notice = ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount });
     while client.shard(order.group(), notice.clone()).await.is_none() {

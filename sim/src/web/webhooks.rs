@@ -14,7 +14,7 @@ pub struct Webhooks {
     /// Requests that the provider's notices made.
     requests: BTreeSet<(GroupId, RequestId)>,
     /// The last answered call with a notice of each payment.
-    told: BTreeMap<PaymentId, usize>,
+    last_calls: BTreeMap<PaymentId, usize>,
     /// Orders that have expired or been cancelled.
     ended: BTreeSet<OrderId>,
     counts: BTreeMap<&'static str, u64>,
@@ -32,7 +32,7 @@ impl Webhooks {
             }
             self.requests.insert((call.group, call.request));
             if let Happening::Answered { answer: Answer::Reply(..), .. } = happening
-                && self.told.insert(ask.payment, call.number).is_some_and(|before| before != call.number)
+                && self.last_calls.insert(ask.payment, call.number).is_some_and(|before| before != call.number)
             {
                 self.count("repeated");
             }
@@ -53,15 +53,15 @@ impl Webhooks {
             }
         }
         for played in &look.played {
-            played.due.iter().for_each(|record| self.take(&record.event, false));
-            for told in &played.commands {
-                let is_notice = told.request.is_some_and(|request| self.requests.contains(&(played.group, request)));
-                told.events.iter().for_each(|record| self.take(&record.event, is_notice));
+            played.due.iter().for_each(|record| self.count_event(&record.event, false));
+            for reported in &played.commands {
+                let is_notice = reported.request.is_some_and(|request| self.requests.contains(&(played.group, request)));
+                reported.events.iter().for_each(|record| self.count_event(&record.event, is_notice));
             }
         }
     }
 
-    fn take(&mut self, event: &Event, is_notice: bool) {
+    fn count_event(&mut self, event: &Event, is_notice: bool) {
         match event {
             Event::OrderExpired { order, .. } | Event::OrderCanceled { order, .. } => drop(self.ended.insert(*order)),
             // Its seats were free, and it has them again.
@@ -107,13 +107,13 @@ mod tests {
         let answer = Answer::Reply(reply.clone(), Position { term: 1, index });
         let record = |event| EventRecord { sequence: 1, at: Timestamp(1), showtime: None, event, chain: [0; 32] };
         let events = events.into_iter().map(record).collect();
-        let told = Told { request: Some(request), ask, reply, is_anew: false, events };
+        let reported = Told { request: Some(request), ask, reply, is_anew: false, events };
         let played = Played {
             group: GROUP,
             position: LogPosition { term: 1, node: 1, index },
             at: None,
             due: Vec::new(),
-            commands: vec![told],
+            commands: vec![reported],
             digest: [0; 32],
             audit: Ok(()),
         };
@@ -126,7 +126,7 @@ mod tests {
     }
 
     #[test]
-    fn a_notice_that_comes_again_is_counted() {
+    fn duplicate_webhook_is_counted() {
         let mut webhooks = Webhooks::default();
         let first = told(PROVIDER, 1, 41, vec![paid(41)]);
         webhooks.observe(&first);
@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn a_notice_of_an_order_that_has_ended_is_counted() {
+    fn webhook_for_ended_order_is_counted() {
         let expired = Event::OrderExpired { order: ORDER, user: UserId(7), places: Places::default(), total: TOTAL };
         let mut webhooks = Webhooks::default();
         webhooks.observe(&told(PROVIDER, 1, 41, vec![paid(41), expired]));

@@ -29,9 +29,9 @@ pub async fn keep_accounts(client: Client, options: Options, shop: Shop, mut dic
     let people = (0..options.accounts).map(|_| {
         let (caller, mut dice, seats) = (&caller, Dice::new(dice.number(), "people"), options.seats);
         async move {
-            while caller.goes_on() {
+            while caller.is_running() {
                 let dice = Dice::new(dice.number(), "a person");
-                Person { caller, dice, showtime, seats, selves: Vec::new(), sessions: Vec::new() }.live(groups).await;
+                Person { caller, dice, showtime, seats, user_ids: Vec::new(), sessions: Vec::new() }.run(groups).await;
             }
         }
     });
@@ -48,17 +48,17 @@ fn people(command: PeopleCommand) -> ShardCommand {
 }
 
 impl Caller {
-    fn goes_on(&self) -> bool {
+    fn is_running(&self) -> bool {
         self.shop.stage() < Stage::Closing
     }
 
     /// Asks under ever new request ids until there is an answer. `None` once the run closes.
-    async fn insist<F>(&self, ask: impl Fn() -> F) -> Option<Result<Outcome, Refusal>>
+    async fn retry<F>(&self, request: impl Fn() -> F) -> Option<Result<Outcome, Refusal>>
     where
         F: Future<Output = Option<Result<Outcome, Refusal>>>,
     {
-        while self.goes_on() {
-            if let Some(result) = ask().await {
+        while self.is_running() {
+            if let Some(result) = request().await {
                 return Some(result);
             }
             sleep(Duration::from_millis(100)).await;
@@ -67,11 +67,11 @@ impl Caller {
     }
 
     async fn shard(&self, group: GroupId, command: ShardCommand) -> Option<Result<Outcome, Refusal>> {
-        self.insist(|| self.client.shard(group, command.clone())).await
+        self.retry(|| self.client.shard(group, command.clone())).await
     }
 
     async fn directory(&self, command: DirectoryCommand) -> Option<Outcome> {
-        self.insist(|| self.client.directory(command.clone())).await?.ok()
+        self.retry(|| self.client.directory(command.clone())).await?.ok()
     }
 
     async fn change(&self, user: UserId, change: AccountChange) -> Option<Result<Outcome, Refusal>> {
@@ -92,7 +92,7 @@ impl Caller {
         let showtime = loop {
             // Later than all other showtimes. The slot is taken if an earlier attempt succeeded after all.
             let day = Duration::from_secs(86_400 * dice.within(300..=600));
-            let ask = ScheduleShowtime {
+            let request = ScheduleShowtime {
                 by: UserId(1),
                 event: catalogue.event,
                 venue: catalogue.venue,
@@ -102,8 +102,8 @@ impl Caller {
                 sale: sale.clone(),
                 draw_secret,
             };
-            let ask = DirectoryCommand::ScheduleShowtime(ask);
-            if let Ok(Outcome::ShowtimeStored { showtime }) = self.insist(|| self.client.directory(ask.clone())).await?
+            let request = DirectoryCommand::ScheduleShowtime(request);
+            if let Ok(Outcome::ShowtimeStored { showtime }) = self.retry(|| self.client.directory(request.clone())).await?
             {
                 break showtime.showtime;
             }
@@ -139,27 +139,27 @@ struct Person<'a> {
     showtime: ShowtimeId,
     seats: usize,
     /// All their ids.
-    selves: Vec<UserId>,
+    user_ids: Vec<UserId>,
     /// Each with its token. The token before is one less. Those that have ended stay, and are tried again.
     sessions: Vec<(u64, u128)>,
 }
 
 impl Person<'_> {
-    async fn live(&mut self, groups: u32) -> Option<()> {
+    async fn run(&mut self, groups: u32) -> Option<()> {
         let (caller, email) = (self.caller, format!("u{}@example.org", self.dice.number()));
         let key = AddressKey::of_mail(&email);
         let (home, link) = (key.home(groups), self.dice.wide());
-        let (user, session) = (UserId::of_account(home, self.dice.wide()), self.come_as_guest().await?);
+        let (user, session) = (UserId::of_account(home, self.dice.wide()), self.enter_as_guest().await?);
         let wishes = AccountPreferences {
             name: "Ann".to_owned(),
             language: LanguageCode::USUAL,
             reminders: true,
             messages: true,
         };
-        let ask = Registration { user, wishes, origin: Origin::Typed(email, PASSWORD), session: session.clone() };
-        caller.shard(home, people(PeopleCommand::Register(ask))).await?.ok()?;
-        self.selves.push(user);
-        self.go_on_as(user, &session).await?;
+        let request = Registration { user, wishes, origin: Origin::Typed(email, PASSWORD), session: session.clone() };
+        caller.shard(home, people(PeopleCommand::Register(request))).await?.ok()?;
+        self.user_ids.push(user);
+        self.merge_into(user, &session).await?;
         caller.change(user, AccountChange::PutLink(Purpose::Confirm, link, key)).await?.ok();
         caller.change(user, AccountChange::Confirm(link)).await?.ok();
         for _ in 0..STEPS {
@@ -178,11 +178,11 @@ impl Person<'_> {
                 }
                 10 => _ = caller.change(user, AccountChange::Refresh { session, used: token - 1, next: 0 }).await?,
                 11 => _ = caller.change(user, AccountChange::SignOut(session)).await?,
-                12 if caller.goes_on() => {
+                12 if caller.is_running() => {
                     caller.client.read(home, ShardQuery::People(PeopleQuery::Account(user)), true).await;
                 }
                 _ => {
-                    let (showtime, user) = (self.showtime, *self.dice.pick(&self.selves));
+                    let (showtime, user) = (self.showtime, *self.dice.pick(&self.user_ids));
                     self.shop(user, ShardCommand::JoinQueue(JoinQueue { showtime, user })).await?;
                 }
             }
@@ -191,26 +191,26 @@ impl Person<'_> {
     }
 
     /// A new guest tries a code. Gives the session with which they would sign in.
-    async fn come_as_guest(&mut self) -> Option<NewSession> {
+    async fn enter_as_guest(&mut self) -> Option<NewSession> {
         let (showtime, user) = (self.showtime, UserId(self.dice.wide()));
         let credentials = Credentials { code: Some(self.dice.within(0..=CODES).into()), ..Credentials::default() };
         self.shop(user, people(PeopleCommand::Qualify { showtime, user, credentials, joins: true })).await?;
-        self.selves.push(user);
+        self.user_ids.push(user);
         let secret = 2 + u128::from(self.dice.number());
         Some(NewSession { id: self.dice.number(), secret, device: String::new(), former: Some(user) })
     }
 
     /// A session id goes under one request id only: a try that came late would begin the session again.
     async fn sign_in(&mut self, user: UserId) -> Option<()> {
-        let session = self.come_as_guest().await?;
-        let ask = AccountChange::SignIn(Proof::Password(PASSWORD.salt), None, session.clone());
-        match self.caller.client.shard(user.home()?, people(PeopleCommand::Change(user, ask))).await {
-            Some(Ok(_)) => self.go_on_as(user, &session).await,
-            _ => self.selves.pop().map(drop),
+        let session = self.enter_as_guest().await?;
+        let request = AccountChange::SignIn(Proof::Password(PASSWORD.salt), None, session.clone());
+        match self.caller.client.shard(user.home()?, people(PeopleCommand::Change(user, request))).await {
+            Some(Ok(_)) => self.merge_into(user, &session).await,
+            _ => self.user_ids.pop().map(drop),
         }
     }
 
-    async fn go_on_as(&mut self, heir: UserId, session: &NewSession) -> Option<()> {
+    async fn merge_into(&mut self, heir: UserId, session: &NewSession) -> Option<()> {
         self.sessions.push((session.id, session.secret));
         let (former, showtimes) = (session.former?, vec![self.showtime]);
         self.caller.shard(self.showtime.group(), people(PeopleCommand::Adopt { former, heir, showtimes })).await?.ok();

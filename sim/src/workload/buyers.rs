@@ -24,8 +24,8 @@ pub async fn buy(client: Client, user: UserId, options: Options, shop: Shop, dic
     }
     for &showtime in &catalogue.showtimes {
         let choice = SeatChoice::Named(vec![SeatId(0)]);
-        let ask = ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket: None, channel: None, choice });
-        while buyer.client.shard(showtime.group(), ask.clone()).await.is_none() {
+        let request = ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket: None, channel: None, choice });
+        while buyer.client.shard(showtime.group(), request.clone()).await.is_none() {
             tokio::time::sleep(Duration::from_millis(100)).await;
         }
     }
@@ -77,7 +77,7 @@ impl Buyer {
             let ticket = self.dice.percent(80).then_some(TicketNumber(number));
             self.shop(showtime, ticket, catalogue, options).await;
         } else {
-            self.stand_in_line(showtime, catalogue, options).await;
+            self.queue_and_shop(showtime, catalogue, options).await;
         }
     }
 
@@ -90,8 +90,8 @@ impl Buyer {
         options: &Options,
     ) {
         let choice = self.choice(catalogue, options);
-        let ask = HoldSeats { showtime, user: self.user, ticket, channel: None, choice };
-        let hold = match self.client.shard(showtime.group(), ShardCommand::HoldSeats(ask)).await {
+        let request = HoldSeats { showtime, user: self.user, ticket, channel: None, choice };
+        let hold = match self.client.shard(showtime.group(), ShardCommand::HoldSeats(request)).await {
             Some(Ok(Outcome::Held { hold })) => hold,
             Some(Err(Refusal::BuyerLimit { .. })) => {
                 // This buyer has reached the limit, so another one comes.
@@ -100,15 +100,15 @@ impl Buyer {
             }
             _ => return,
         };
-        if let Some(other) = self.shop.show_hold(hold.hold).filter(|_| self.dice.percent(10)) {
+        if let Some(other) = self.shop.share_hold(hold.hold).filter(|_| self.dice.percent(10)) {
             // Try to release another buyer's hold, or an own one that may have ended.
-            let ask = ReleaseHold { hold: other, user: self.user };
-            self.client.shard(other.group(), ShardCommand::ReleaseHold(ask)).await;
+            let request = ReleaseHold { hold: other, user: self.user };
+            self.client.shard(other.group(), ShardCommand::ReleaseHold(request)).await;
         }
         self.think().await;
         if self.dice.percent(20) {
-            let ask = ExtendHold { hold: hold.hold, user: self.user };
-            self.client.shard(showtime.group(), ShardCommand::ExtendHold(ask)).await;
+            let request = ExtendHold { hold: hold.hold, user: self.user };
+            self.client.shard(showtime.group(), ShardCommand::ExtendHold(request)).await;
         }
         if self.dice.percent(25) {
             self.change(&hold, catalogue, options).await;
@@ -116,8 +116,8 @@ impl Buyer {
         match self.dice.within(0..=99) {
             0..=64 => self.order(*hold, options).await,
             65..=84 => {
-                let ask = ReleaseHold { hold: hold.hold, user: self.user };
-                self.client.shard(showtime.group(), ShardCommand::ReleaseHold(ask)).await;
+                let request = ReleaseHold { hold: hold.hold, user: self.user };
+                self.client.shard(showtime.group(), ShardCommand::ReleaseHold(request)).await;
             }
             _ => {}
         }
@@ -129,16 +129,16 @@ impl Buyer {
         // One seat goes back, now and then one that is not theirs.
         let seat = hold.places.seats.first().copied().filter(|_| self.dice.percent(90)).unwrap_or(SeatId(7));
         let remove = (add.is_none() || self.dice.percent(50)).then(|| SeatChoice::Named(vec![seat]));
-        let ask = ChangeHold { hold: hold.hold, user: self.user, add, remove };
-        self.client.shard(hold.showtime.group(), ShardCommand::ChangeHold(ask)).await;
+        let request = ChangeHold { hold: hold.hold, user: self.user, add, remove };
+        self.client.shard(hold.showtime.group(), ShardCommand::ChangeHold(request)).await;
     }
 
     pub(super) async fn order(&mut self, hold: HoldView, options: &Options) {
         let group = hold.showtime.group();
-        let ask = PlaceOrder { hold: hold.hold, user: self.user, email: "buyer@example.org".to_owned() };
+        let request = PlaceOrder { hold: hold.hold, user: self.user, email: "buyer@example.org".to_owned() };
         let command = match hold.hold.counter().is_multiple_of(4) {
-            true => ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: ask, name: "Ann Byrne".to_owned() }),
-            false => ShardCommand::PlaceOrder(ask),
+            true => ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, name: "Ann Byrne".to_owned() }),
+            false => ShardCommand::PlaceOrder(request),
         };
         let Some(Ok(Outcome::Ordered { order })) = self.client.shard(group, command).await else {
             return;
@@ -166,8 +166,8 @@ impl Buyer {
                 self.pay(&order, wrong, PaymentOutcome::Succeeded).await;
             }
             86..=92 => {
-                let ask = CancelOrder { order: order.order, user: self.user };
-                self.client.shard(group, ShardCommand::CancelOrder(ask)).await;
+                let request = CancelOrder { order: order.order, user: self.user };
+                self.client.shard(group, ShardCommand::CancelOrder(request)).await;
             }
             93..=95 => {
                 // In another currency: all of it has to go back.
@@ -189,24 +189,24 @@ impl Buyer {
             self.client.shard(group, ShardCommand::BeginPayment(begin.clone())).await;
             if self.dice.percent(20) {
                 // Give the payment up, as if the provider knew nothing of it, and begin it again.
-                let ask = GiveUpPayment { order: order.order, payment };
-                self.client.shard(group, ShardCommand::GiveUpPayment(ask)).await;
+                let request = GiveUpPayment { order: order.order, payment };
+                self.client.shard(group, ShardCommand::GiveUpPayment(request)).await;
                 self.client.shard(group, ShardCommand::BeginPayment(begin)).await;
             }
         }
-        let ask = RecordPayment { order: order.order, payment, outcome, amount };
-        let paid = self.client.shard(group, ShardCommand::RecordPayment(ask.clone())).await;
+        let request = RecordPayment { order: order.order, payment, outcome, amount };
+        let paid = self.client.shard(group, ShardCommand::RecordPayment(request.clone())).await;
         if self.dice.percent(20) {
             // The provider repeats its notice.
-            self.client.shard(group, ShardCommand::RecordPayment(ask)).await;
+            self.client.shard(group, ShardCommand::RecordPayment(request)).await;
         }
         let Some(Ok(Outcome::Ordered { order } | Outcome::PaymentKnown { order, .. })) = paid else { return };
         if order.order.counter().is_multiple_of(4) {
             // The buyer asks to have a typing error corrected.
-            let ask = ReaddressOrder { order: order.order, email: "ann@example.org".to_owned() };
-            self.client.shard(group, ShardCommand::ReaddressOrder(ask)).await;
-            let ask = RenameOrder { order: order.order, name: "Anna Byrne".to_owned() };
-            self.client.shard(group, ShardCommand::RenameOrder(ask)).await;
+            let request = ReaddressOrder { order: order.order, email: "ann@example.org".to_owned() };
+            self.client.shard(group, ShardCommand::ReaddressOrder(request)).await;
+            let request = RenameOrder { order: order.order, name: "Anna Byrne".to_owned() };
+            self.client.shard(group, ShardCommand::RenameOrder(request)).await;
         }
         if order.state == OrderState::Completed && self.dice.percent(50) {
             self.think().await;
@@ -215,23 +215,23 @@ impl Buyer {
             let one = order.places.seats.iter().take(1).copied().collect();
             let seats = Some(one).filter(|one: &Vec<SeatId>| !one.is_empty() && self.dice.percent(40));
             let (order, reason) = (order.order, "ill".to_owned());
-            let ask = if self.dice.percent(30) {
+            let request = if self.dice.percent(30) {
                 // A compensation, or the whole price, for a buyer who keeps the seats.
                 let part = if self.dice.percent(50) { OrderPart::Amount(small) } else { OrderPart::Whole };
                 ShardCommand::RefundPart(RefundPart { order, part, keeps_places: true, reason })
             } else {
                 ShardCommand::RefundOrder(RefundOrder { order, seats, reason })
             };
-            let refunded = self.client.shard(group, ask).await;
+            let refunded = self.client.shard(group, request).await;
             if let Some(Ok(Outcome::Ordered { order })) = refunded {
-                self.give_back(&order).await;
+                self.pay_due_refunds(&order).await;
             }
         } else {
-            self.give_back(&order).await;
+            self.pay_due_refunds(&order).await;
         }
     }
 
-    async fn give_back(&mut self, order: &OrderView) {
+    async fn pay_due_refunds(&mut self, order: &OrderView) {
         for amount in due(order) {
             self.refund(order, amount).await;
         }
@@ -239,8 +239,8 @@ impl Buyer {
 
     async fn refund(&mut self, order: &OrderView, amount: Money) {
         let (group, refund) = (order.showtime.group(), PaymentId(self.dice.number()));
-        let ask = |outcome| ShardCommand::RecordRefund(RecordRefund { order: order.order, refund, outcome, amount });
-        let (gone, failed) = (ask(PaymentOutcome::Succeeded), ask(PaymentOutcome::Failed));
+        let request = |outcome| ShardCommand::RecordRefund(RecordRefund { order: order.order, refund, outcome, amount });
+        let (gone, failed) = (request(PaymentOutcome::Succeeded), request(PaymentOutcome::Failed));
         if self.dice.percent(20) {
             // The provider fails at first.
             if self.client.shard(group, failed.clone()).await.is_none() {

@@ -13,47 +13,47 @@ use vestibule_engine::{
 const FIRST_BUYER: u128 = 900_000;
 
 /// Plays it in a showtime that has just been made, with these prices.
-pub(super) async fn play(client: &Client, showtime: ShowtimeId, prices: &[Money], dice: &mut Dice) {
-    let ask = async |command| client.shard(showtime.group(), command).await?.ok();
+pub(super) async fn run(client: &Client, showtime: ShowtimeId, prices: &[Money], dice: &mut Dice) {
+    let request = async |command| client.shard(showtime.group(), command).await?.ok();
     let patch = SalePatch { method: Some(Method::Passthrough), ..SalePatch::default() };
-    ask(ShardCommand::UpdateSale(UpdateSale { showtime, patch })).await;
-    ask(ShardCommand::OpenQueue(OpenQueue { showtime })).await;
+    request(ShardCommand::UpdateSale(UpdateSale { showtime, patch })).await;
+    request(ShardCommand::OpenQueue(OpenQueue { showtime })).await;
     let mut orders = Vec::new();
     for seat in 0..3 {
         let (user, choice) = (UserId(FIRST_BUYER + u128::from(seat)), SeatChoice::Named(vec![SeatId(seat)]));
         let held =
-            ask(ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket: None, channel: None, choice })).await;
+            request(ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket: None, channel: None, choice })).await;
         let Some(Outcome::Held { hold }) = held else { continue };
         let dearer =
             prices.iter().map(|price| Some(Money { amount: price.amount + 7 * i64::from(seat + 1), ..*price }));
-        ask(ShardCommand::SetPrices(SetPrices { showtime, prices: dearer.collect() })).await;
+        request(ShardCommand::SetPrices(SetPrices { showtime, prices: dearer.collect() })).await;
         let place = PlaceOrder { hold: hold.hold, user, email: "ann@example.org".to_owned() };
-        let Some(Outcome::Ordered { order }) = ask(ShardCommand::PlaceOrder(place)).await else { continue };
+        let Some(Outcome::Ordered { order }) = request(ShardCommand::PlaceOrder(place)).await else { continue };
         orders.push(order.order);
         if dice.percent(70) {
             let (payment, outcome) = (PaymentId(dice.number()), PaymentOutcome::Succeeded);
             let paid = RecordPayment { order: order.order, payment, outcome, amount: order.total };
-            ask(ShardCommand::RecordPayment(paid)).await;
-            ask(ShardCommand::RenewLink(RenewLink { order: order.order })).await;
+            request(ShardCommand::RecordPayment(paid)).await;
+            request(ShardCommand::RenewLink(RenewLink { order: order.order })).await;
         }
     }
     let cancel = ShardCommand::CancelShowtime(CancelShowtime { showtime, reason: "a storm".to_owned() });
     // A group of an older level refuses it.
     if matches!(client.shard(showtime.group(), cancel).await, Some(Ok(_))) {
         for id in orders {
-            pay_back(client, id, dice).await;
+            refund_order(client, id, dice).await;
         }
     }
 }
 
-async fn pay_back(client: &Client, id: OrderId, dice: &mut Dice) {
+async fn refund_order(client: &Client, id: OrderId, dice: &mut Dice) {
     while let Some(found) = order(client, id).await {
         let is_live = matches!(found.state, OrderState::PendingPayment | OrderState::Completed);
         match due(&found).first() {
             Some(&amount) => {
                 let (refund, outcome) = (PaymentId(dice.number()), PaymentOutcome::Succeeded);
-                let ask = ShardCommand::RecordRefund(RecordRefund { order: id, refund, outcome, amount });
-                client.shard(id.group(), ask).await;
+                let request = ShardCommand::RecordRefund(RecordRefund { order: id, refund, outcome, amount });
+                client.shard(id.group(), request).await;
             }
             None if !is_live => return,
             None => {}

@@ -25,14 +25,14 @@ pub async fn keep_catalogue(client: Client, options: Options, shop: Shop, dice: 
             None => tokio::time::sleep(Duration::from_millis(100)).await,
         }
     };
-    let mut registrar = Registrar { client, dice, catalogue, users: Vec::new(), keys: Vec::new() };
+    let mut registrar = CatalogueEditor { client, dice, catalogue, users: Vec::new(), keys: Vec::new() };
     while shop.stage() < Stage::Closing {
         tokio::time::sleep(registrar.dice.millis(300..=2_000)).await;
         registrar.act(&options).await;
     }
 }
 
-struct Registrar {
+struct CatalogueEditor {
     client: Client,
     dice: Dice,
     catalogue: Arc<SaleCatalogue>,
@@ -43,56 +43,56 @@ struct Registrar {
 
 const BY: UserId = UserId(1);
 
-impl Registrar {
-    async fn ask(&self, command: DirectoryCommand) -> Option<Outcome> {
+impl CatalogueEditor {
+    async fn propose(&self, command: DirectoryCommand) -> Option<Outcome> {
         self.client.directory(command).await?.ok()
     }
 
     async fn act(&mut self, options: &Options) {
         let organisation = self.catalogue.organisation;
         match self.dice.within(0..=99) {
-            0..=24 => self.stage_event(organisation).await,
+            0..=24 => self.exercise_event(organisation).await,
             25..=34 => {
                 // Not the organisation that sells: that one is looked up by its name.
                 let create = CreateOrganisation { by: BY, name: "The Annex".to_owned() };
-                let created = self.ask(DirectoryCommand::CreateOrganisation(create)).await;
+                let created = self.propose(DirectoryCommand::CreateOrganisation(create)).await;
                 let Some(Outcome::OrganisationCreated { organisation }) = created else { return };
                 let name = format!("The Annex {}", self.dice.within(1..=99));
-                let ask = UpdateOrganisation { by: BY, organisation, expected_version: None, name };
-                self.ask(DirectoryCommand::UpdateOrganisation(ask)).await;
+                let request = UpdateOrganisation { by: BY, organisation, expected_version: None, name };
+                self.propose(DirectoryCommand::UpdateOrganisation(request)).await;
             }
             35..=49 => {
                 // The same layout, sent again, is a new version; showtimes keep theirs.
                 let map = self.dice.percent(10).then(|| self.catalogue.seat_map.clone());
                 let city = Some(format!("Town {}", self.dice.within(1..=99)));
                 let (venue, country) = (self.catalogue.venue, None);
-                let ask = UpdateVenue { by: BY, venue, expected_version: None, name: None, city, country, map };
-                self.ask(DirectoryCommand::UpdateVenue(ask)).await;
+                let request = UpdateVenue { by: BY, venue, expected_version: None, name: None, city, country, map };
+                self.propose(DirectoryCommand::UpdateVenue(request)).await;
                 let time_zone = (*self.dice.pick(&["Europe/Vienna", "America/Lima"])).to_owned();
-                self.ask(DirectoryCommand::DescribeVenue(DescribeVenue { by: BY, venue, time_zone })).await;
+                self.propose(DirectoryCommand::DescribeVenue(DescribeVenue { by: BY, venue, time_zone })).await;
                 let texts = [("address".to_owned(), format!("Street {}", self.dice.within(1..=99)))].into();
-                self.ask(DirectoryCommand::ChangeProfile(ChangeProfile { by: BY, of: ProfileOf::Venue(venue), texts }))
+                self.propose(DirectoryCommand::ChangeProfile(ChangeProfile { by: BY, of: ProfileOf::Venue(venue), texts }))
                     .await;
                 let picture = self.dice.percent(70).then(|| Picture { small: vec![1; 10], large: vec![2; 100] });
-                let ask = PutPicture { organisation, event: self.catalogue.event, picture };
+                let request = PutPicture { organisation, event: self.catalogue.event, picture };
                 if let Some(showtime) = self.catalogue.showtimes.first() {
-                    self.client.shard(showtime.group(), ShardCommand::PutPicture(ask)).await;
+                    self.client.shard(showtime.group(), ShardCommand::PutPicture(request)).await;
                 }
             }
-            50..=79 => self.employ(organisation).await,
+            50..=79 => self.exercise_user(organisation).await,
             // Rarely: every showtime adds a whole layout of seats, and the state is hashed after every entry.
-            80..=84 => self.call_off(options).await,
-            85..=94 if options.grows => self.call_off(options).await,
+            80..=84 => self.create_and_cancel_showtime(options).await,
+            85..=94 if options.grows => self.create_and_cancel_showtime(options).await,
             _ => self.rotate_key().await,
         }
     }
 
     /// Creates an event, changes it, and mostly deletes it.
-    async fn stage_event(&mut self, organisation: OrganisationId) {
+    async fn exercise_event(&mut self, organisation: OrganisationId) {
         let title = format!("Gala {}", self.dice.within(1..=999));
         let details = EventDetails { title, ..EventDetails::default() };
-        let ask = CreateEvent { by: BY, organisation, details };
-        let Some(Outcome::EventStored { event, version }) = self.ask(DirectoryCommand::CreateEvent(ask)).await else {
+        let request = CreateEvent { by: BY, organisation, details };
+        let Some(Outcome::EventStored { event, version }) = self.propose(DirectoryCommand::CreateEvent(request)).await else {
             return;
         };
         let update = |expected_version| UpdateEvent {
@@ -105,23 +105,23 @@ impl Registrar {
             city: None,
             performers: Some(vec!["Ann".to_owned()]),
         };
-        self.ask(DirectoryCommand::UpdateEvent(update(Some(version)))).await;
+        self.propose(DirectoryCommand::UpdateEvent(update(Some(version)))).await;
         if self.dice.percent(50) {
             // With a version that is outdated.
-            self.ask(DirectoryCommand::UpdateEvent(update(Some(version)))).await;
+            self.propose(DirectoryCommand::UpdateEvent(update(Some(version)))).await;
         }
         if self.dice.percent(70) {
-            self.ask(DirectoryCommand::DeleteEvent(DeleteEvent { by: BY, event, expected_version: None })).await;
+            self.propose(DirectoryCommand::DeleteEvent(DeleteEvent { by: BY, event, expected_version: None })).await;
         }
     }
 
     /// Creates a user, changes one, gives them a role, and mostly takes it back.
-    async fn employ(&mut self, organisation: OrganisationId) {
+    async fn exercise_user(&mut self, organisation: OrganisationId) {
         let user = UserId(self.dice.wide());
         let email = format!("staff{}@example.org", self.dice.within(1..=12));
         let (password_hash, name) = ("$argon2id$none".to_owned(), "Staff".to_owned());
-        let ask = CreateUser { user, email, password_hash, name };
-        if let Some(Outcome::UserCreated { user }) = self.ask(DirectoryCommand::CreateUser(ask)).await {
+        let request = CreateUser { user, email, password_hash, name };
+        if let Some(Outcome::UserCreated { user }) = self.propose(DirectoryCommand::CreateUser(request)).await {
             self.users.push(user);
         }
         if self.users.is_empty() {
@@ -131,24 +131,24 @@ impl Registrar {
         let (expected_version, organisation) = (None, Some(organisation));
         let is_active = Some(self.dice.percent(80));
         let (email, password_hash, name) = (None, None, Some("Crew".to_owned()));
-        let ask = UpdateUser { user, expected_version, email, password_hash, name, is_active };
-        self.ask(DirectoryCommand::UpdateUser(ask)).await;
+        let request = UpdateUser { user, expected_version, email, password_hash, name, is_active };
+        self.propose(DirectoryCommand::UpdateUser(request)).await;
         let grant = GrantRole { by: BY, user, expected_version, organisation, role: Role::Staff };
-        self.ask(DirectoryCommand::GrantRole(grant)).await;
+        self.propose(DirectoryCommand::GrantRole(grant)).await;
         if self.dice.percent(60) {
             let revoke = RevokeRole { by: BY, user, expected_version, organisation };
-            self.ask(DirectoryCommand::RevokeRole(revoke)).await;
+            self.propose(DirectoryCommand::RevokeRole(revoke)).await;
         }
     }
 
     /// Schedules, creates and cancels a showtime. The controller completes any unfinished step.
-    async fn call_off(&mut self, options: &Options) {
+    async fn create_and_cancel_showtime(&mut self, options: &Options) {
         let mut draw_secret = [0; 32];
         draw_secret[..16].copy_from_slice(&self.dice.wide().to_le_bytes());
         let (prices, sale) = (super::setup::prices(&self.catalogue.seat_map), Sale::default());
         // Some evening, an hour after another show in the venue.
         let day = Duration::from_secs(86_400) * (1 + u32::from(draw_secret[0]));
-        let ask = ScheduleShowtime {
+        let request = ScheduleShowtime {
             by: BY,
             event: self.catalogue.event,
             venue: self.catalogue.venue,
@@ -159,35 +159,35 @@ impl Registrar {
             draw_secret,
         };
         let Some(Outcome::ShowtimeStored { showtime: record }) =
-            self.ask(DirectoryCommand::ScheduleShowtime(ask)).await
+            self.propose(DirectoryCommand::ScheduleShowtime(request)).await
         else {
             return;
         };
         let showtime = record.showtime;
         let (organisation, seat_map) = (self.catalogue.organisation, self.catalogue.seat_map.clone());
-        let ask = CreateShowtime { showtime, organisation, seat_map, prices: prices.clone(), sale, draw_secret };
-        let created = self.client.shard(showtime.group(), ShardCommand::CreateShowtime(ask)).await;
+        let request = CreateShowtime { showtime, organisation, seat_map, prices: prices.clone(), sale, draw_secret };
+        let created = self.client.shard(showtime.group(), ShardCommand::CreateShowtime(request)).await;
         tokio::time::sleep(options.think_max).await;
         if matches!(created, Some(Ok(_))) {
-            let ask = ActivateShowtime { showtime, expected_version: None };
-            self.ask(DirectoryCommand::ActivateShowtime(ask)).await;
+            let request = ActivateShowtime { showtime, expected_version: None };
+            self.propose(DirectoryCommand::ActivateShowtime(request)).await;
             let (starts_at, reason) = (record.starts_at + vestibule_engine::Millis(900_000), "rain".to_owned());
-            let ask = MoveShowtime { by: BY, showtime, starts_at, reason, may_overlap: false };
-            self.ask(DirectoryCommand::MoveShowtime(ask)).await;
+            let request = MoveShowtime { by: BY, showtime, starts_at, reason, may_overlap: false };
+            self.propose(DirectoryCommand::MoveShowtime(request)).await;
             if options.grows {
                 let until = Some(starts_at).filter(|_| self.dice.percent(80));
-                self.ask(DirectoryCommand::KeepGroup(KeepGroup { showtime, until })).await;
+                self.propose(DirectoryCommand::KeepGroup(KeepGroup { showtime, until })).await;
             }
             // At the end of a run, outstanding refunds are paid only in the groups of the main sale.
             if self.catalogue.showtimes.iter().any(|selling| selling.group() == showtime.group()) {
-                super::cancellation::play(&self.client, showtime, &prices, &mut self.dice).await;
+                super::cancellation::run(&self.client, showtime, &prices, &mut self.dice).await;
             } else if options.grows {
                 self.client.shard(showtime.group(), ShardCommand::CloseUnused(CloseUnused { showtime })).await;
             }
         }
         // This is refused as long as the showtime is half-made.
-        let ask = ArchiveShowtime { showtime, expected_version: None };
-        self.ask(DirectoryCommand::ArchiveShowtime(ask)).await;
+        let request = ArchiveShowtime { showtime, expected_version: None };
+        self.propose(DirectoryCommand::ArchiveShowtime(request)).await;
     }
 
     /// Adds a token key, or retires one that was added. The first ones stay.
@@ -202,6 +202,6 @@ impl Registrar {
                 Some(crate::keys::another_token_key(kid))
             }
         };
-        self.ask(DirectoryCommand::RotateTokenKey(RotateTokenKey { expected_version: None, add, retire })).await;
+        self.propose(DirectoryCommand::RotateTokenKey(RotateTokenKey { expected_version: None, add, retire })).await;
     }
 }

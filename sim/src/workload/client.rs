@@ -1,7 +1,7 @@
 //! A client of the cluster that notes every call, and repeats it while its outcome is unknown.
 
 use crate::dice::Dice;
-use crate::history::{Answer, Ask, Call, Heard, History};
+use crate::history::{Answer, Ask, Call, ObservedPositions, History};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use vestibule_cluster::{Cluster, Consistency, Position, ProposeError};
@@ -13,7 +13,7 @@ use vestibule_engine::{
 /// How long a call may take before its outcome counts as unknown, for now.
 const TIMEOUT: Duration = Duration::from_secs(3);
 /// How many times a call of unknown outcome is made again under the same id.
-const REPEATS_MAX: usize = 3;
+const RETRIES_MAX: usize = 3;
 
 /// A client of the cluster that notes what it does.
 #[derive(Clone)]
@@ -21,7 +21,7 @@ pub struct Client {
     name: String,
     pub(super) cluster: Arc<dyn Cluster>,
     history: History,
-    heard: Heard,
+    heard: ObservedPositions,
     dice: Arc<Mutex<Dice>>,
     /// How many commands in a hundred are sent again after they were answered.
     again: u64,
@@ -31,33 +31,33 @@ impl Client {
     /// A client called `name`, which draws its request ids from `dice` and sends `again` commands in a hundred once
     /// more.
     pub fn new(name: String, cluster: Arc<dyn Cluster>, history: History, dice: Dice, again: u64) -> Self {
-        Self { name, cluster, history, heard: Heard::default(), dice: Arc::new(Mutex::new(dice)), again }
+        Self { name, cluster, history, heard: ObservedPositions::default(), dice: Arc::new(Mutex::new(dice)), again }
     }
 
     /// Sends a command to a shard. `None` if it was not done, or its outcome is unknown.
     pub(crate) async fn shard(&self, group: GroupId, command: ShardCommand) -> Option<Result<Outcome, Refusal>> {
-        let request = self.draw();
+        let request = self.next_request_id();
         let envelope = Envelope { request: Some(request), command: command.clone() };
         let ask = Ask::Shard(Box::new(command));
-        self.note(group, request, ask, || self.cluster.propose::<Shard>(group, &envelope, TIMEOUT)).await
+        self.record_call(group, request, ask, || self.cluster.propose::<Shard>(group, &envelope, TIMEOUT)).await
     }
 
     /// Sends a command to the directory.
     pub(super) async fn directory(&self, command: DirectoryCommand) -> Option<Result<Outcome, Refusal>> {
-        let request = self.draw();
+        let request = self.next_request_id();
         let envelope = Envelope { request: Some(request), command: command.clone() };
         let (group, ask) = (GroupId::DIRECTORY, Ask::Directory(Box::new(command)));
-        self.note(group, request, ask, || self.cluster.propose::<Directory>(group, &envelope, TIMEOUT)).await
+        self.record_call(group, request, ask, || self.cluster.propose::<Directory>(group, &envelope, TIMEOUT)).await
     }
 
     /// Sends a query to a shard. `None` if no answer came in time.
     pub(super) async fn read(&self, group: GroupId, query: ShardQuery, is_linearizable: bool) -> Option<ShardAnswer> {
         let consistency = if is_linearizable { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
-        let ask = Ask::Read(query.clone(), self.heard.owed(group, consistency));
-        let call = self.history.call(&self.name, group, self.draw(), ask);
+        let request = Ask::Read(query.clone(), self.heard.required_consistency(group, consistency));
+        let call = self.history.call(&self.name, group, self.next_request_id(), request);
         match self.cluster.query::<Shard>(group, &query, consistency, TIMEOUT).await {
             Ok((answer, position)) => {
-                self.heard.note(group, position);
+                self.heard.record(group, position);
                 self.history.answer(&call, Answer::Read(Box::new(answer.clone()), position));
                 Some(answer)
             }
@@ -68,11 +68,11 @@ impl Client {
         }
     }
 
-    fn draw(&self) -> RequestId {
+    fn next_request_id(&self) -> RequestId {
         RequestId(self.dice.lock().expect("no holder of this lock panics").wide())
     }
 
-    async fn note<F>(
+    async fn record_call<F>(
         &self,
         group: GroupId,
         request: RequestId,
@@ -85,10 +85,10 @@ impl Client {
         let call = self.history.call(&self.name, group, request, ask);
         // Once an attempt may have taken effect, a later one that was not done says nothing about it.
         let mut is_open = false;
-        for _ in 0..=REPEATS_MAX {
+        for _ in 0..=RETRIES_MAX {
             match attempt().await {
                 Ok((reply, position)) => {
-                    self.heard.note(group, position);
+                    self.heard.record(group, position);
                     self.history.answer(&call, Answer::Reply(reply.clone(), position));
                     self.send_again(&call, &attempt).await;
                     return Some(reply.result);
@@ -114,7 +114,7 @@ impl Client {
             return;
         }
         if let Ok((reply, position)) = attempt().await {
-            self.heard.note(call.group, position);
+            self.heard.record(call.group, position);
             self.history.answer(call, Answer::Reply(reply, position));
         }
     }

@@ -12,8 +12,8 @@ use vestibule_engine::{
 
 /// Runs once the buyers have finished.
 pub async fn close(client: Client, shop: Shop, mut dice: Dice) {
-    let ask = CreateOrganisation { by: UserId(1), name: "The House, another year".to_owned() };
-    while client.directory(DirectoryCommand::CreateOrganisation(ask.clone())).await.is_none() {
+    let request = CreateOrganisation { by: UserId(1), name: "The House, another year".to_owned() };
+    while client.directory(DirectoryCommand::CreateOrganisation(request.clone())).await.is_none() {
         pause().await;
     }
     // Visitors over HTTP may still pay, so more refunds may become due.
@@ -40,9 +40,9 @@ pub async fn close(client: Client, shop: Shop, mut dice: Dice) {
             }
             for amount in due(&order) {
                 let (refund, outcome) = (PaymentId(dice.number()), PaymentOutcome::Succeeded);
-                let ask = ShardCommand::RecordRefund(RecordRefund { order: id, refund, outcome, amount });
+                let request = ShardCommand::RecordRefund(RecordRefund { order: id, refund, outcome, amount });
                 // Somebody else may have been faster; then it is refused.
-                while client.shard(group, ask.clone()).await.is_none() {
+                while client.shard(group, request.clone()).await.is_none() {
                     pause().await;
                 }
             }

@@ -12,11 +12,11 @@ use vestibule_engine::{
 };
 
 /// How many times a buyer checks whether it is their turn.
-const LOOKS_MAX: usize = 25;
+const POLLS_MAX: usize = 25;
 
 impl Buyer {
     /// Another person comes. Some come again later: whether they had bought, missed their turn or given up.
-    pub(super) async fn stand_in_line(&mut self, showtime: ShowtimeId, catalogue: &SaleCatalogue, options: &Options) {
+    pub(super) async fn queue_and_shop(&mut self, showtime: ShowtimeId, catalogue: &SaleCatalogue, options: &Options) {
         self.user = UserId(self.dice.wide());
         self.use_ticket(showtime, catalogue, options).await;
         while self.dice.percent(35) && self.shop.stage() < Stage::Closing {
@@ -67,7 +67,7 @@ impl Buyer {
 
     /// Waits to be called. Some buyers give up, and some try before their turn.
     async fn wait(&mut self, showtime: ShowtimeId, number: TicketNumber) -> bool {
-        for _ in 0..LOOKS_MAX {
+        for _ in 0..POLLS_MAX {
             if self.dice.percent(4) || self.shop.stage() >= Stage::Closing {
                 return false;
             }
@@ -94,13 +94,13 @@ impl Buyer {
         let (quantity, together) = (self.dice.within(1..=3) as u32, self.dice.percent(50));
         // Some categories have no areas. They sell out first.
         let category = self.dice.percent(50).then(|| self.dice.pick(&catalogue.seat_map.categories).name.clone());
-        let ask = JoinWaitlist { showtime, user, quantity, category, together };
-        let Some(entry) = self.join_waitlist(ask.clone()).await else { return };
+        let request = JoinWaitlist { showtime, user, quantity, category, together };
+        let Some(entry) = self.join_waitlist(request.clone()).await else { return };
         // Others wait for the same, so that there is an order in which offers have to come.
         let mut others = Vec::new();
         for _ in 0..self.dice.within(0..=2) {
             let user = UserId(self.dice.wide());
-            others.extend(self.join_waitlist(JoinWaitlist { user, ..ask.clone() }).await.map(|entry| (entry, user)));
+            others.extend(self.join_waitlist(JoinWaitlist { user, ..request.clone() }).await.map(|entry| (entry, user)));
         }
         self.wait_for_offer(group, entry, options).await;
         for (entry, user) in std::iter::once((entry, user)).chain(others) {
@@ -108,8 +108,8 @@ impl Buyer {
         }
     }
 
-    async fn join_waitlist(&self, ask: JoinWaitlist) -> Option<OfferId> {
-        match self.client.shard(ask.showtime.group(), ShardCommand::JoinWaitlist(ask)).await {
+    async fn join_waitlist(&self, request: JoinWaitlist) -> Option<OfferId> {
+        match self.client.shard(request.showtime.group(), ShardCommand::JoinWaitlist(request)).await {
             Some(Ok(Outcome::Waitlisted { entry, .. })) => Some(entry),
             _ => None,
         }

@@ -24,7 +24,7 @@ pub async fn correspond(client: Client, options: Options, shop: Shop, mut dice: 
         }
         if shop.stage() < Stage::Closing && !shop.is_organiser_idle {
             let showtime = *dice.pick(&catalogue.showtimes);
-            write(&client, catalogue.organisation, showtime, &mut dice).await;
+            request_email(&client, catalogue.organisation, showtime, &mut dice).await;
         }
     }
 }
@@ -32,43 +32,43 @@ pub async fn correspond(client: Client, options: Options, shop: Shop, mut dice: 
 async fn retry(client: &Client, group: GroupId) {
     let Some(ShardAnswer::Sinks(view)) = client.read(group, ShardQuery::Sinks(None), false).await else { return };
     if view.sinks.iter().any(|sink| sink.given_up > 0) {
-        let ask = MendLanes { sink: SINK.to_owned(), lanes: Lanes::All, remedy: DeadLetterAction::Retry };
-        client.shard(group, ShardCommand::MendLanes(ask)).await;
+        let request = MendLanes { sink: SINK.to_owned(), lanes: Lanes::All, remedy: DeadLetterAction::Retry };
+        client.shard(group, ShardCommand::MendLanes(request)).await;
     }
 }
 
 /// Much of this is refused: the order may not be there, or the line full.
-async fn write(client: &Client, organisation: OrganisationId, showtime: ShowtimeId, dice: &mut Dice) {
+async fn request_email(client: &Client, organisation: OrganisationId, showtime: ShowtimeId, dice: &mut Dice) {
     let (group, receiver) = (showtime.group(), *dice.pick(&RECEIVERS));
-    let ask = async |command| _ = client.shard(group, command).await;
+    let request = async |command| _ = client.shard(group, command).await;
     match dice.within(0..=3) {
         0 => {
             let (subject, text) = ("Doors".to_owned(), "They open at seven.".to_owned());
-            ask(ShardCommand::WriteToHolders(WriteToHolders { showtime, subject, text })).await;
+            request(ShardCommand::WriteToHolders(WriteToHolders { showtime, subject, text })).await;
             let (user, email) = (UserId(dice.wide()), Some("ann@example.org".to_owned()));
-            ask(ShardCommand::JoinQueue(JoinQueue { showtime, user })).await;
+            request(ShardCommand::JoinQueue(JoinQueue { showtime, user })).await;
             let contact = Contact { language: LANGUAGE, email, phone: None, push: None, place_code: String::new() };
             let contact = dice.percent(80).then_some(contact);
-            ask(ShardCommand::PutContact(PutContact { showtime, user, contact })).await;
+            request(ShardCommand::PutContact(PutContact { showtime, user, contact })).await;
         }
         1 => {
             let order = OrderId::new(group, dice.within(1..=4));
-            ask(ShardCommand::SetLanguage(SetLanguage { order, language: LANGUAGE })).await;
-            ask(ShardCommand::ResendTickets(ResendTickets { order })).await;
-            ask(ShardCommand::NoteMailBounce(NoteMailBounce { order, address: None, why: "full".to_owned() })).await;
+            request(ShardCommand::SetLanguage(SetLanguage { order, language: LANGUAGE })).await;
+            request(ShardCommand::ResendTickets(ResendTickets { order })).await;
+            request(ShardCommand::NoteMailBounce(NoteMailBounce { order, address: None, why: "full".to_owned() })).await;
         }
         2 => {
             let (name, value) = (format!("endpoint {receiver}"), dice.percent(80).then(|| Secret("a key".to_owned())));
             let setting = PutSetting { organisation, name, expected_version: None, value };
             client.directory(DirectoryCommand::PutSetting(setting)).await;
-            ask(ShardCommand::AskErrand(AskErrand { organisation, errand: RelayJob::TrialWebhook(receiver) })).await;
+            request(ShardCommand::AskErrand(AskErrand { organisation, errand: RelayJob::TrialWebhook(receiver) })).await;
         }
         _ => {
             let query = ShardQuery::Tries { sink: SINK.to_owned(), receiver };
             let Some(ShardAnswer::Tries(tries)) = client.read(group, query, false).await else { return };
             if !tries.is_empty() {
                 let message = dice.pick(&tries).parcel.id();
-                ask(ShardCommand::Redeliver(Redeliver { sink: SINK.to_owned(), receiver, parcel: message })).await;
+                request(ShardCommand::Redeliver(Redeliver { sink: SINK.to_owned(), receiver, parcel: message })).await;
             }
         }
     }

@@ -5,7 +5,7 @@ use super::setup::create_catalogue;
 use super::{Client, Shop, Stage};
 use crate::dice::Dice;
 use crate::options::Options;
-use crate::options::market::{BEACON_ROUND, Opening, pace};
+use crate::options::market::{BEACON_ROUND, Opening, pick_admission_limits};
 use vestibule_engine::{
     AreaId, AwaitOpening, BlockSeats, CloseQueue, CountAddresses, KeepAccessible, Method, Millis, OpenQueue,
     PauseQueue, RecordBeacon, ResumeQueue, SalePatch, SeatId, SetQueueMessage, ShardCommand, ShowtimeId, SizeArea,
@@ -28,13 +28,13 @@ pub async fn organise(client: Client, options: Options, shop: Shop, dice: Dice) 
         organiser.pause(200, 2_500).await;
         match opening {
             Opening::ByCommand => {
-                organiser.insist(showtime, ShardCommand::OpenQueue(OpenQueue { showtime })).await;
+                organiser.send_until_answered(showtime, ShardCommand::OpenQueue(OpenQueue { showtime })).await;
                 // Undo the opening, then open the line after all.
-                organiser.insist(showtime, ShardCommand::AwaitOpening(AwaitOpening { showtime })).await;
-                organiser.insist(showtime, ShardCommand::OpenQueue(OpenQueue { showtime })).await;
+                organiser.send_until_answered(showtime, ShardCommand::AwaitOpening(AwaitOpening { showtime })).await;
+                organiser.send_until_answered(showtime, ShardCommand::OpenQueue(OpenQueue { showtime })).await;
             }
             Opening::After(_) => {}
-            Opening::Beacon(_) => organiser.tell_beacon(showtime).await,
+            Opening::Beacon(_) => organiser.record_beacon(showtime).await,
         }
     }
     let last_orders = tokio::time::Instant::now() + options.chaos * 3 / 4;
@@ -63,7 +63,7 @@ impl Organiser {
     }
 
     /// Records the public beacon's randomness as soon as the line accepts it.
-    async fn tell_beacon(&mut self, showtime: ShowtimeId) {
+    async fn record_beacon(&mut self, showtime: ShowtimeId) {
         let randomness = format!("round {BEACON_ROUND} for {showtime}").into_bytes();
         let command = ShardCommand::RecordBeacon(RecordBeacon { showtime, round: BEACON_ROUND, randomness });
         // It is refused until its time has come.
@@ -73,7 +73,7 @@ impl Organiser {
     }
 
     /// Repeats a command until it is answered.
-    async fn insist(&mut self, showtime: ShowtimeId, command: ShardCommand) {
+    async fn send_until_answered(&mut self, showtime: ShowtimeId, command: ShardCommand) {
         while self.client.shard(showtime.group(), command.clone()).await.is_none() {
             self.pause(50, 200).await;
         }
@@ -82,10 +82,10 @@ impl Organiser {
     /// Blocks every free seat for a while.
     async fn sell_out(&mut self, showtime: ShowtimeId, seats: usize) {
         let seats: Vec<SeatId> = (0..seats as u32).map(SeatId).collect();
-        let ask = BlockSeats { showtime, seats: seats.clone(), reason: "a school".to_owned(), channel: None };
-        self.client.shard(showtime.group(), ShardCommand::BlockFreeSeats(ask)).await;
+        let request = BlockSeats { showtime, seats: seats.clone(), reason: "a school".to_owned(), channel: None };
+        self.client.shard(showtime.group(), ShardCommand::BlockFreeSeats(request)).await;
         self.pause(1_000, 3_000).await;
-        self.insist(showtime, ShardCommand::UnblockSeats(UnblockSeats { showtime, seats })).await;
+        self.send_until_answered(showtime, ShardCommand::UnblockSeats(UnblockSeats { showtime, seats })).await;
     }
 
     async fn act(&mut self, showtime: ShowtimeId, seats: usize, has_sold: bool, options: &Options) {
@@ -93,7 +93,7 @@ impl Organiser {
         match self.dice.within(0..=99) {
             0..=29 if options.market.is_steady => {}
             0..=29 => {
-                let (rate, active_max) = pace(&mut self.dice, has_sold);
+                let (rate, active_max) = pick_admission_limits(&mut self.dice, has_sold);
                 let (rate_per_minute, active_max) = (Some(rate), Some(active_max));
                 let patch = SalePatch { rate_per_minute, active_max, ..SalePatch::default() };
                 self.client.shard(group, ShardCommand::UpdateSale(UpdateSale { showtime, patch })).await;
@@ -108,15 +108,15 @@ impl Organiser {
                 self.client.shard(group, ShardCommand::PauseQueue(PauseQueue { showtime })).await;
                 self.pause(100, 1_500).await;
                 // A line that stays paused would end the sale.
-                self.insist(showtime, ShardCommand::ResumeQueue(ResumeQueue { showtime })).await;
+                self.send_until_answered(showtime, ShardCommand::ResumeQueue(ResumeQueue { showtime })).await;
             }
             65..=84 if options.market.sells_out => self.sell_out(showtime, seats).await,
             65..=84 => {
                 let count = self.dice.within(1..=5);
                 let blocked: Vec<SeatId> = (0..count).map(|_| SeatId(self.dice.index(seats) as u32)).collect();
-                let ask = BlockSeats { showtime, seats: blocked.clone(), reason: "camera".to_owned(), channel: None };
+                let request = BlockSeats { showtime, seats: blocked.clone(), reason: "camera".to_owned(), channel: None };
                 let block = if self.dice.percent(30) { ShardCommand::BlockFreeSeats } else { ShardCommand::BlockSeats };
-                self.client.shard(group, block(ask)).await;
+                self.client.shard(group, block(request)).await;
                 self.pause(100, 1_500).await;
                 self.client.shard(group, ShardCommand::UnblockSeats(UnblockSeats { showtime, seats: blocked })).await;
             }
@@ -130,8 +130,8 @@ impl Organiser {
             90..=94 if !options.market.sells_out => {
                 let (capacity, blocked_seats) =
                     (Some(self.dice.within(0..=20) as u32), Some(self.dice.within(0..=3) as u32));
-                let ask = SizeArea { showtime, area: AreaId(0), capacity, kept_back: blocked_seats };
-                self.client.shard(group, ShardCommand::SizeArea(ask)).await;
+                let request = SizeArea { showtime, area: AreaId(0), capacity, kept_back: blocked_seats };
+                self.client.shard(group, ShardCommand::SizeArea(request)).await;
             }
             _ => {
                 let text = self.dice.percent(50).then(|| "soon".to_owned());

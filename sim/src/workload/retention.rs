@@ -73,7 +73,7 @@ async fn read_events(client: &Client, group: GroupId, sink: &str, rounds: u64, s
             match tokio::time::timeout(TIMEOUT, events.next()).await {
                 Ok(Some(Ok(record))) => {
                     let after = record.sequence + 1;
-                    shop.note_sent(Sent { group, next, record });
+                    shop.record_sent(Sent { group, next, record });
                     next = after;
                 }
                 // Events that are gone were acknowledged, or this sink has lapsed. It goes on with the oldest one left.
@@ -86,8 +86,8 @@ async fn read_events(client: &Client, group: GroupId, sink: &str, rounds: u64, s
             return;
         }
         if dice.percent(85) {
-            let ask = AcknowledgeEvents { sink: sink.to_owned(), sequence: next - 1 };
-            match in_group!(client, group, AcknowledgeEvents, ask) {
+            let request = AcknowledgeEvents { sink: sink.to_owned(), sequence: next - 1 };
+            match in_group!(client, group, AcknowledgeEvents, request) {
                 Some(Err(Refusal::SinkLapsed { oldest })) => {
                     next = oldest;
                     let _ = in_group!(client, group, RegisterSink, register.clone());

@@ -48,16 +48,16 @@ pub(super) async fn create_catalogue(client: Client, options: Options, shop: Sho
     let seat_map = Arc::new(seat_map);
     let by = UserId(1);
     let organisation = loop {
-        let ask = CreateOrganisation { by, name: ORGANISATION.to_owned() };
+        let request = CreateOrganisation { by, name: ORGANISATION.to_owned() };
         if let Some(Ok(Outcome::OrganisationCreated { organisation })) =
-            client.directory(DirectoryCommand::CreateOrganisation(ask)).await
+            client.directory(DirectoryCommand::CreateOrganisation(request)).await
         {
             break organisation;
         }
         pause().await;
     };
     let venue = loop {
-        let ask = CreateVenue {
+        let request = CreateVenue {
             by,
             organisation,
             name: "The Hall".to_owned(),
@@ -66,7 +66,7 @@ pub(super) async fn create_catalogue(client: Client, options: Options, shop: Sho
             map: seat_map.clone(),
         };
         if let Some(Ok(Outcome::VenueCreated { venue, .. })) =
-            client.directory(DirectoryCommand::CreateVenue(ask)).await
+            client.directory(DirectoryCommand::CreateVenue(request)).await
         {
             break venue;
         }
@@ -74,8 +74,8 @@ pub(super) async fn create_catalogue(client: Client, options: Options, shop: Sho
     };
     let event = loop {
         let details = EventDetails { title: "The Play".to_owned(), ..EventDetails::default() };
-        let ask = CreateEvent { by, organisation, details };
-        if let Some(Ok(Outcome::EventStored { event, .. })) = client.directory(DirectoryCommand::CreateEvent(ask)).await
+        let request = CreateEvent { by, organisation, details };
+        if let Some(Ok(Outcome::EventStored { event, .. })) = client.directory(DirectoryCommand::CreateEvent(request)).await
         {
             break event;
         }
@@ -88,7 +88,7 @@ pub(super) async fn create_catalogue(client: Client, options: Options, shop: Sho
         let sale = sale(&options, showtimes.len(), *dice.pick(&[4, 200]));
         let mut draw_secret = [0; 32];
         draw_secret[..16].copy_from_slice(&dice.wide().to_le_bytes());
-        let ask = ScheduleShowtime {
+        let request = ScheduleShowtime {
             by,
             event,
             venue,
@@ -99,14 +99,14 @@ pub(super) async fn create_catalogue(client: Client, options: Options, shop: Sho
             draw_secret,
         };
         let Some(Ok(Outcome::ShowtimeStored { showtime: record })) =
-            client.directory(DirectoryCommand::ScheduleShowtime(ask)).await
+            client.directory(DirectoryCommand::ScheduleShowtime(request)).await
         else {
             pause().await;
             continue;
         };
         let showtime = record.showtime;
         loop {
-            let ask = CreateShowtime {
+            let request = CreateShowtime {
                 showtime,
                 organisation,
                 seat_map: seat_map.clone(),
@@ -114,15 +114,15 @@ pub(super) async fn create_catalogue(client: Client, options: Options, shop: Sho
                 sale: sale.clone(),
                 draw_secret,
             };
-            let created = client.shard(showtime.group(), ShardCommand::CreateShowtime(ask)).await;
+            let created = client.shard(showtime.group(), ShardCommand::CreateShowtime(request)).await;
             if let Some(Ok(_)) = created {
                 break;
             }
             pause().await;
         }
         loop {
-            let ask = ActivateShowtime { showtime, expected_version: None };
-            if let Some(Ok(_)) = client.directory(DirectoryCommand::ActivateShowtime(ask)).await {
+            let request = ActivateShowtime { showtime, expected_version: None };
+            if let Some(Ok(_)) = client.directory(DirectoryCommand::ActivateShowtime(request)).await {
                 break;
             }
             pause().await;

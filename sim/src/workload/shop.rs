@@ -36,7 +36,7 @@ pub struct Shop {
     /// Whether organisers leave the sale alone once it is open.
     pub(crate) is_organiser_idle: bool,
     /// The hold of some buyer.
-    some_hold: Arc<Mutex<Option<HoldId>>>,
+    shared_hold: Arc<Mutex<Option<HoldId>>>,
     /// Events that sinks were sent and that no checker has seen yet.
     sent: Arc<Mutex<Vec<Sent>>>,
 }
@@ -46,7 +46,7 @@ impl Shop {
     pub fn new(history: History) -> Self {
         let web = Web::new(history.trace());
         let (catalogue, stage, has_sold, groups_planned, some_hold, sent) = Default::default();
-        Self { history, web, catalogue, stage, has_sold, groups_planned, is_organiser_idle: false, some_hold, sent }
+        Self { history, web, catalogue, stage, has_sold, groups_planned, is_organiser_idle: false, shared_hold: some_hold, sent }
     }
 
     /// How far the run has come.
@@ -90,12 +90,12 @@ impl Shop {
     }
 
     /// Shows a hold to other buyers. Returns the one that was shown before.
-    pub(super) fn show_hold(&self, hold: HoldId) -> Option<HoldId> {
-        self.some_hold.lock().expect("no holder of this lock panics").replace(hold)
+    pub(super) fn share_hold(&self, hold: HoldId) -> Option<HoldId> {
+        self.shared_hold.lock().expect("no holder of this lock panics").replace(hold)
     }
 
     /// Notes an event that a sink was sent.
-    pub(super) fn note_sent(&self, sent: Sent) {
+    pub(super) fn record_sent(&self, sent: Sent) {
         self.history.trace().note("sink", format!("{} sent event {}", sent.group, sent.record.sequence));
         self.sent.lock().expect("no holder of this lock panics").push(sent);
     }

@@ -19,8 +19,8 @@ impl Buyer {
         let latest = order.pay_by + Millis(self.dice.within(0..=3_000));
         let terms = self.dice.percent(90).then_some(TransferTerms { days: 1, until: latest + Millis(60_000) });
         self.client.shard(group, ShardCommand::OfferTransfer(OfferTransfer { showtime: order.showtime, terms })).await;
-        let ask = AwaitTransfer { order: id, user: self.user, latest };
-        let Some(Ok(_)) = self.client.shard(group, ShardCommand::AwaitTransfer(ask)).await else { return };
+        let request = AwaitTransfer { order: id, user: self.user, latest };
+        let Some(Ok(_)) = self.client.shard(group, ShardCommand::AwaitTransfer(request)).await else { return };
         let third = total / 3;
         let parts = [vec![total], vec![third, total - third], vec![third, total], vec![third], vec![total + 100]];
         let mut owed = Vec::new();
@@ -31,28 +31,28 @@ impl Buyer {
         }
         for amount in owed {
             let (refund, way, memo) = (PaymentId(self.dice.number()), BY_TRANSFER.to_owned(), String::new());
-            let ask = RecordOwnRefund { order: id, refund, amount, way, at: NOW, memo };
-            self.client.shard(group, ShardCommand::RecordOwnRefund(ask)).await;
+            let request = RecordOwnRefund { order: id, refund, amount, way, at: NOW, memo };
+            self.client.shard(group, ShardCommand::RecordOwnRefund(request)).await;
         }
     }
 
     /// Books a line of a statement. Gives what the order owes then.
     async fn transfer(&mut self, order: OrderId, amount: Money) -> Vec<Money> {
         let (group, payment) = (order.group(), PaymentId(self.dice.number()));
-        let ask = RecordTransfer { order, payment, amount, at: NOW, line: payment.to_string(), memo: String::new() };
-        let booked = self.client.shard(group, ShardCommand::RecordTransfer(ask.clone())).await;
+        let request = RecordTransfer { order, payment, amount, at: NOW, line: payment.to_string(), memo: String::new() };
+        let booked = self.client.shard(group, ShardCommand::RecordTransfer(request.clone())).await;
         if self.dice.percent(30) {
             // The statement is loaded again.
-            self.client.shard(group, ShardCommand::RecordTransfer(ask)).await;
+            self.client.shard(group, ShardCommand::RecordTransfer(request)).await;
         }
         if self.dice.percent(30) {
             // Neither a memo nor a dispute changes the order.
-            let ask = SwapMemo { order, id: payment, from: String::new(), to: "Ann Byrne".to_owned() };
-            self.client.shard(group, ShardCommand::SwapMemo(ask)).await;
+            let request = SwapMemo { order, id: payment, from: String::new(), to: "Ann Byrne".to_owned() };
+            self.client.shard(group, ShardCommand::SwapMemo(request)).await;
             let (id, kind, state) =
                 (PaymentId(self.dice.number()), TransactionKind::Dispute, TransactionState::Pending);
-            let ask = NoteWithdrawal { order, id, of: payment, kind, state, amount, reference: id.to_string() };
-            self.client.shard(group, ShardCommand::NoteWithdrawal(ask)).await;
+            let request = NoteWithdrawal { order, id, of: payment, kind, state, amount, reference: id.to_string() };
+            self.client.shard(group, ShardCommand::NoteWithdrawal(request)).await;
         }
         match booked {
             Some(Ok(Outcome::Ordered { order })) => due(&order),

@@ -4,21 +4,21 @@ use crate::checkers::Look;
 use crate::checkers::timely::Health;
 use crate::names::host_name;
 use crate::plant::Plant;
-use crate::trace::{Mark, Trace};
+use crate::trace::{Annotation, Trace};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
 
 /// The health polling interval. Any relevant fault lasts longer or changes a leader.
-const LOOK_EVERY: Duration = Duration::from_millis(10);
+const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 #[derive(Default)]
 pub(super) struct HealthTracker {
     /// Every node that takes itself for the leader of a group, with its term, and since when.
     leaders: BTreeMap<(GroupId, u64, NodeId), Duration>,
     /// Nodes that run without a fault.
-    well_since: BTreeMap<NodeId, Duration>,
+    healthy_since: BTreeMap<NodeId, Duration>,
     /// Those that have a replica of a group. One whose checkpoint was damaged has none until it has fetched another.
     hosts_since: BTreeMap<(GroupId, NodeId), Duration>,
     /// The operator has nothing to do.
@@ -29,15 +29,15 @@ pub(super) struct HealthTracker {
 
 impl HealthTracker {
     pub(super) fn observe(&mut self, look: &Look, plant: &Plant, groups: usize, trace: &Trace) {
-        self.note_elections(look, trace);
+        self.record_elections(look, trace);
         if look.at < self.next {
             return;
         }
-        self.next = look.at + LOOK_EVERY;
-        let troubled = plant.troubled();
+        self.next = look.at + POLL_INTERVAL;
+        let troubled = plant.affected_hosts();
         let is_well = |node: &NodeId| plant.machines[node].node().is_some() && !troubled.contains(&host_name(*node));
         let well = plant.machines.keys().filter(|node| is_well(node));
-        self.well_since = well.map(|node| (*node, self.well_since.get(node).copied().unwrap_or(look.at))).collect();
+        self.healthy_since = well.map(|node| (*node, self.healthy_since.get(node).copied().unwrap_or(look.at))).collect();
         let hosts = look.nodes.iter().flat_map(|(node, seen)| seen.groups.keys().map(move |group| (*group, *node)));
         self.hosts_since = hosts.map(|host| (host, self.hosts_since.get(&host).copied().unwrap_or(look.at))).collect();
         self.idle_since = (!plant.operator.is_busy()).then(|| self.idle_since.unwrap_or(look.at));
@@ -46,7 +46,7 @@ impl HealthTracker {
             self.leaders.iter().map(|(&(group, _, node), since)| (group, (node, *since))).collect();
         let led = leaders.into_iter().filter_map(|(group, (node, since))| {
             let mut quorums = look.nodes[&node].groups[&group].quorums.iter();
-            let since = since.max(self.idle_since?).max(*self.well_since.get(&node)?);
+            let since = since.max(self.idle_since?).max(*self.healthy_since.get(&node)?);
             Some((
                 group,
                 quorums.try_fold(since, |since, voters| Some(since.max(self.majority_since(group, voters)?)))?,
@@ -64,25 +64,25 @@ impl HealthTracker {
 
     /// Since when the same majority of these has been well, and has had the group.
     fn majority_since(&self, group: GroupId, voters: &BTreeSet<NodeId>) -> Option<Duration> {
-        let since = |voter: &NodeId| Some(*self.well_since.get(voter)?.max(self.hosts_since.get(&(group, *voter))?));
+        let since = |voter: &NodeId| Some(*self.healthy_since.get(voter)?.max(self.hosts_since.get(&(group, *voter))?));
         let mut times: Vec<Duration> = voters.iter().filter_map(since).collect();
         times.sort_unstable();
         times.get(voters.len() / 2).copied()
     }
 
-    fn note_elections(&mut self, look: &Look, trace: &Trace) {
+    fn record_elections(&mut self, look: &Look, trace: &Trace) {
         let views = look.nodes.iter().flat_map(|(node, seen)| seen.groups.iter().map(move |view| (*node, view)));
         let leaders =
             views.filter(|(_, (_, view))| view.is_leader).map(|(node, (group, view))| (*group, view.term, node));
         let leaders: BTreeSet<_> = leaders.collect();
         for &(group, _, node) in self.leaders.keys().filter(|leader| !leaders.contains(leader)) {
-            trace.mark(host_name(node), format!("LEADER of {group} no more"), Mark::Leads { group, leads: false });
+            trace.mark(host_name(node), format!("LEADER of {group} no more"), Annotation::Leadership { group, leads: false });
         }
         for &(group, term, node) in leaders.iter().filter(|leader| !self.leaders.contains_key(leader)) {
             trace.mark(
                 host_name(node),
                 format!("LEADER of {group} in term {term}"),
-                Mark::Leads { group, leads: true },
+                Annotation::Leadership { group, leads: true },
             );
         }
         self.leaders.retain(|leader, _| leaders.contains(leader));

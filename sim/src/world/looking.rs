@@ -18,7 +18,7 @@ use vestibule_raft::wal::LogPosition;
 const COMPARE_EVERY: Duration = Duration::from_millis(23);
 
 impl World {
-    pub(super) fn look(&mut self) -> Look {
+    pub(super) fn observe_nodes(&mut self) -> Look {
         let mut look = Look { at: self.plant.elapsed(), ..Look::default() };
         for (&id, machine) in &self.plant.machines {
             // Skip a node that lost its data. It is a new node, and must not be compared with the old one of its
@@ -30,7 +30,7 @@ impl World {
                 continue;
             }
             let life = machine.lives();
-            let (seen_life, seen) = self.looked.entry(id).or_default();
+            let (seen_life, seen) = self.log_cursors.entry(id).or_default();
             if *seen_life != life {
                 (*seen_life, *seen) = (life, BTreeMap::new());
             }
@@ -40,7 +40,7 @@ impl World {
                 let applied = view.applied.map_or(0, |applied| applied.index + 1);
                 let from = seen.insert(group, applied).unwrap_or(0);
                 if let Some(last) = view.applied.filter(|_| applied > from) {
-                    self.unread = look_at_log(&node, id, group, from, last, &mut look).or(self.unread.take());
+                    self.log_read_error = read_applied_entries(&node, id, group, from, last, &mut look).or(self.log_read_error.take());
                 }
                 now.last.extend(node.log(group).last().map(|last| (group, last)));
                 now.groups.insert(group, view);
@@ -60,7 +60,7 @@ impl World {
     /// Whether all nodes run, every group has a leader, every voter of a group hosts it and every node the directory,
     /// and all replicas of a group stand at the same entry, the last of their logs, and follow the newest level. Notes
     /// the states if so.
-    pub(super) fn is_still(&mut self) -> bool {
+    pub(super) fn has_converged(&mut self) -> bool {
         // This reads every state in full, so it is not done at every step.
         let now = self.plant.elapsed();
         if now < self.next_comparison {
@@ -113,7 +113,7 @@ impl World {
 
 /// Reads the entries that a node has newly applied. Entries that it has purged already came in a snapshot, and were
 /// seen on other nodes. Returns the error if the log cannot be read.
-fn look_at_log(
+fn read_applied_entries(
     node: &Node,
     id: NodeId,
     group: GroupId,

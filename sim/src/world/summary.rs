@@ -80,12 +80,12 @@ impl Summary {
 
 impl World {
     /// Checks the demands of the options for the time with faults, which began at `start`.
-    pub(super) fn check_demands(&self, start: Duration) -> Result<(), Violation> {
+    pub(super) fn check_expectations(&self, start: Duration) -> Result<(), Violation> {
         if self.options.demands.short_of_memory && !self.summary.refusals.contains_key(SHORT_OF_MEMORY) {
             let what = "nothing was refused for want of memory".to_owned();
             return Err(Violation { checker: "demands", what });
         }
-        if let Some(moment) = self.missing_moment() {
+        if let Some(moment) = self.missing_probe() {
             let expected = Sentence::open(Meaning::Demand(Demand::Came(moment)));
             return Err(Violation {
                 checker: "scenario",
@@ -102,12 +102,12 @@ impl World {
         met.map_err(|what| Violation { checker: "demands", what })
     }
 
-    fn missing_moment(&self) -> Option<Moment> {
+    fn missing_probe(&self) -> Option<Moment> {
         self.options.demands.moments.iter().copied().find(|moment| !self.summary.moments.contains_key(moment))
     }
 
     /// What was done too rarely for the run to prove anything.
-    pub(super) fn lacks(&self) -> Option<String> {
+    pub(super) fn missing_coverage(&self) -> Option<String> {
         let Summary { sold, sold_online, commands, deeds: http_changes, .. } = &self.summary;
         // A scenario may do without either sort of buyers.
         let (has_buyers, has_visitors) = (self.options.buyers > 0, self.options.web.visitors > 0);
@@ -117,7 +117,7 @@ impl World {
         if has_visitors && *http_changes < VISITS_MIN {
             return Some(format!("{http_changes} changes were made over HTTP, not {VISITS_MIN}"));
         }
-        if let Some(moment) = self.missing_moment() {
+        if let Some(moment) = self.missing_probe() {
             return Some(format!("the moment {moment} never came"));
         }
         let too_few = |what: &str, counts: &BTreeMap<String, u64>, wanted: &[(&str, u64)]| {
@@ -152,7 +152,7 @@ impl World {
 
     /// Whether a gateway was asked to stop after the visit must have reached it. A request that is still on its way at
     /// that moment, on a kept-alive connection, breaks off: HTTP/1 cannot prevent that.
-    fn was_stopped_under(&self, visit: &Visit) -> bool {
+    fn was_stopped_during(&self, visit: &Visit) -> bool {
         let reached = visit.at + 4 * self.options.latency.1;
         self.plant.gateway_stops().iter().any(|&stop| stop >= reached)
     }
@@ -166,12 +166,12 @@ impl World {
         match said {
             Said::Unknown(_) | Said::NotDone(_) | Said::Unfit(_) => {
                 self.summary.visits_unanswered += 1;
-                let broke_off = !matches!(said, Said::NotDone(_)) && self.was_stopped_under(visit);
+                let broke_off = !matches!(said, Said::NotDone(_)) && self.was_stopped_during(visit);
                 self.summary.broken_off += u64::from(broke_off);
             }
             Said::Refused(..) => *self.summary.visits.entry(format!("{}-refused", visit.deed.name())).or_default() += 1,
             _ => {
-                self.summary.drained += u64::from(self.was_stopped_under(visit));
+                self.summary.drained += u64::from(self.was_stopped_during(visit));
                 if self.shop.stage() == Stage::Selling && visit.deed.is_business() {
                     self.summary.deeds += 1;
                     *self.summary.sold_online.entry(visit.deed.name()).or_default() += 1;

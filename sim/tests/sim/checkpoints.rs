@@ -55,8 +55,8 @@ impl World {
     /// Applies entries that make organisations.
     async fn apply(&self, indexes: std::ops::Range<u64>) {
         let entries = indexes.map(|index| {
-            let ask = CreateOrganisation { by: UserId(7), name: format!("House {index}") };
-            let command = DirectoryCommand::CreateOrganisation(ask);
+            let request = CreateOrganisation { by: UserId(7), name: format!("House {index}") };
+            let command = DirectoryCommand::CreateOrganisation(request);
             let envelope = Envelope { request: Some(RequestId(index.into())), command };
             let batch = Batch::new(Timestamp(1_000 + index), &[codec::encode(&envelope).into()]);
             let position = LogPosition { term: 1, node: 1, index };
@@ -140,7 +140,7 @@ async fn load(store: &SimStore) -> Digest {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_power_cut_while_a_snapshot_is_received_and_installed_leaves_the_old_or_the_new_state() {
+async fn snapshot_install_is_atomic_under_power_cuts() {
     const NEVER: Duration = Duration::from_secs(1_000_000);
     let there = World::open(&SimStore::new(0), NEVER).await;
     there.apply(0..60).await;
@@ -180,7 +180,7 @@ async fn a_power_cut_while_a_snapshot_is_received_and_installed_leaves_the_old_o
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_store_that_meets_a_full_disk_is_made_anew_and_nothing_stops() {
+async fn store_is_rebuilt_after_full_disk_without_stopping() {
     for room in 0..6 {
         let store = SimStore::new(room);
         let here = World::open(&store, INTERVAL).await;
@@ -200,10 +200,10 @@ async fn a_store_that_meets_a_full_disk_is_made_anew_and_nothing_stops() {
         next += 50;
         tokio::time::sleep(20 * INTERVAL).await;
         // Raft is told what is durable, and nothing has failed.
-        let told = here.checkpoints.save(GROUP).await.expect("a full disk is no failure");
-        assert_eq!(told.last.map(|last| last.index + 1), Some(saved));
+        let reported = here.checkpoints.save(GROUP).await.expect("a full disk is no failure");
+        assert_eq!(reported.last.map(|last| last.index + 1), Some(saved));
         let mut pinned = here.checkpoints.begin_read(GROUP).await.expect("nor is it for readers");
-        assert_eq!(pinned.meta().last, told.last);
+        assert_eq!(pinned.meta().last, reported.last);
         assert!(pinned.next_page().await.is_err(), "there is nothing to read from");
         assert!(saved < next && saved >= before.0.map_or(0, |last| last.index + 1));
         assert!(futures::FutureExt::now_or_never(here.checkpoints.failed()).is_none());
@@ -223,7 +223,7 @@ async fn a_store_that_meets_a_full_disk_is_made_anew_and_nothing_stops() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_power_cut_while_the_store_is_made_anew_leaves_a_checkpoint() {
+async fn power_cut_during_store_rebuild_leaves_a_checkpoint() {
     let (mut old_found, mut new_found) = (0, 0);
     for cut in 0..40 {
         let store = SimStore::new(cut);
@@ -263,7 +263,7 @@ async fn large_change_triggers_immediate_checkpoint() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_slow_store_is_waited_for_as_long_as_page_follows_page() {
+async fn slow_store_does_not_time_out_while_making_progress() {
     let store = SimStore::new(6);
     let here = World::open(&store, INTERVAL).await;
     here.apply(0..400).await;
@@ -289,7 +289,7 @@ async fn a_slow_store_is_waited_for_as_long_as_page_follows_page() {
 }
 
 /// A group whose entries are agreed on elsewhere, and applied before this node's disk has them.
-struct LateLog {
+struct LaggingLog {
     disk: SimDisk,
     wal: Wal,
     checkpoints: Checkpoints,
@@ -297,7 +297,7 @@ struct LateLog {
     next: u64,
 }
 
-impl LateLog {
+impl LaggingLog {
     async fn open() -> Self {
         let disk = SimDisk::new(1);
         let config = WalConfig { segment_len: 1 << 20, ballast_len: 0, ..WalConfig::default() };
@@ -313,8 +313,8 @@ impl LateLog {
     async fn apply_next(&mut self) {
         let index = self.next;
         self.next += 1;
-        let ask = CreateOrganisation { by: UserId(7), name: format!("House {index}") };
-        let command = DirectoryCommand::CreateOrganisation(ask);
+        let request = CreateOrganisation { by: UserId(7), name: format!("House {index}") };
+        let command = DirectoryCommand::CreateOrganisation(request);
         let envelope = Envelope { request: Some(RequestId(index.into())), command };
         let batch = Batch::new(Timestamp(1_000 + index), &[codec::encode(&envelope).into()]);
         let body = EntryBody::Batch(batch.bytes().clone());
@@ -333,7 +333,7 @@ async fn checkpoints_keep_up_with_a_log_that_never_catches_up() {
     // Some thirty entries for each sync: the newest one applied is never on disk.
     const PERIOD: Duration = Duration::from_millis(7);
     const LAG_MAX: u64 = 150;
-    let mut here = LateLog::open().await;
+    let mut here = LaggingLog::open().await;
     here.disk.set_sync_delay(SYNC_TAKES);
     for _ in 0..500 {
         here.apply_next().await;
@@ -365,9 +365,9 @@ async fn checkpoints_keep_up_with_a_log_that_never_catches_up() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_late_log_stops_neither_a_node_nor_the_checkpoints_of_other_groups() {
+async fn lagging_log_blocks_neither_node_nor_other_checkpoints() {
     const OTHER: GroupId = GroupId(5);
-    let mut here = LateLog::open().await;
+    let mut here = LaggingLog::open().await;
     here.disk.set_sync_delay(Duration::from_secs(3_600));
     for _ in 0..10 {
         here.apply_next().await;

@@ -20,7 +20,7 @@ fn with_scenario(text: &str) -> tempfile::TempDir {
 }
 
 #[test]
-fn buyers_with_a_name_do_what_they_are_told() {
+fn named_buyers_follow_the_script() {
     let folder = with_scenario(
         "line = fifo
          at 0 s: ann joins the line
@@ -57,7 +57,7 @@ fn buyers_with_a_name_do_what_they_are_told() {
 
 #[test]
 #[ignore = "long: just long"]
-fn long_a_failure_tells_its_time_and_faults_and_shrinks_to_its_cause() {
+fn long_failure_reports_time_and_faults_and_shrinks_to_its_cause() {
     let folder = with_scenario(
         "at 0.2 s: node 1 hangs for 200 ms
          at 0.5 s: node 2 is killed for 5 s
@@ -93,7 +93,7 @@ fn delayed_fault_does_not_extend_expectation_deadline() {
 }
 
 #[test]
-fn a_scenario_that_is_wrong_is_refused_with_its_file_and_line() {
+fn invalid_scenario_is_rejected_with_file_and_line() {
     let folder = with_scenario("at 1 s: node 2 explodes");
     let (has_passed, _, said) = sim(folder.path(), &["run", "--scenario", "it.txt"]);
     assert!(!has_passed && said.starts_with("it.txt: line 3: `node 2 explodes` is not understood"), "{said}");
@@ -101,7 +101,7 @@ fn a_scenario_that_is_wrong_is_refused_with_its_file_and_line() {
 
 #[test]
 #[ignore = "long: just long"]
-fn long_a_seed_that_is_written_down_is_the_same_run() {
+fn long_seed_exported_as_scenario_gives_the_same_run() {
     let folder = tempfile::tempdir().expect("a folder");
     let digest = |args: &[&str]| {
         let (has_passed, said, _) = sim(folder.path(), args);
@@ -115,7 +115,7 @@ fn long_a_seed_that_is_written_down_is_the_same_run() {
 
 #[test]
 #[ignore = "long: just long"]
-fn long_a_sweep_goes_on_where_its_folder_stopped() {
+fn long_sweep_resumes_from_its_folder() {
     let folder = tempfile::tempdir().expect("a folder");
     for passed in 1..=2 {
         let (has_passed, said, _) = sim(folder.path(), &["sweep", "--seeds", "1", "--first", "3", "--into", "night"]);

@@ -15,6 +15,6 @@ fn sim(args: &[&str]) -> Result<(), String> {
 }
 
 #[test]
-fn a_scenario_that_is_not_there_is_no_success() {
+fn unknown_scenario_fails() {
     assert!(sim(&["run", "--scenario", "no such scenario"]).is_err());
 }

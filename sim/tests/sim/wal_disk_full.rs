@@ -33,10 +33,10 @@ fn at(index: u64) -> LogPosition {
 }
 
 async fn append(log: &WalGroup, index: u64) -> std::io::Result<()> {
-    let (tell, told) = tokio::sync::oneshot::channel();
+    let (tell, reported) = tokio::sync::oneshot::channel();
     let entry = (at(index), EntryBody::Batch(Bytes::from(vec![7; 1_000])));
     log.append(vec![entry], Box::new(|result| tell.send(result).expect("the test waits"))).await?;
-    told.await.expect("the callback is called")
+    reported.await.expect("the callback is called")
 }
 
 async fn until(wal: &Wal, full: bool) {
@@ -50,7 +50,7 @@ async fn has_ballast(disk: &SimDisk) -> bool {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_full_disk_is_noticed_and_left_behind() {
+async fn log_detects_and_recovers_from_full_disk() {
     let disk = SimDisk::new(1);
     let wal = open(&disk).await;
     let (log, voter) = (wal.group(GroupId(1)), wal.group(GroupId(2)));
@@ -120,7 +120,7 @@ async fn the_ballast_makes_room_for_a_segment_at_once() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_left_of_the_last_segment_is_kept_for_votes() {
+async fn rest_of_last_segment_is_reserved_for_votes() {
     let disk = SimDisk::new(4);
     let wal = open(&disk).await;
     let (log, voter) = (wal.group(GroupId(1)), wal.group(GroupId(2)));

@@ -28,7 +28,7 @@ fn small() -> WalConfig {
 
 /// What a group's user knows: everything it asked for, and how much of that was acknowledged.
 #[derive(Default)]
-struct Known {
+struct LogModel {
     /// Terms of all entries appended, by index; truncated ones are cut off.
     terms: Vec<u64>,
     /// Entries below this index have been acknowledged as durable.
@@ -41,7 +41,7 @@ struct Known {
     purge_acknowledged: Option<u64>,
 }
 
-fn position(known: &Known, index: u64) -> LogPosition {
+fn position(known: &LogModel, index: u64) -> LogPosition {
     LogPosition { term: known.terms[index as usize], node: 1, index }
 }
 
@@ -53,7 +53,7 @@ fn body(index: u64, term: u64, len: usize) -> EntryBody {
 }
 
 /// Works on the log until the disk fails.
-async fn work(wal: &Wal, known: &mut [Known], random: &mut ChaCha8Rng) {
+async fn work(wal: &Wal, known: &mut [LogModel], random: &mut ChaCha8Rng) {
     for _ in 0..400 {
         let group = random.next_u32() % GROUPS;
         let log = wal.group(GroupId(group));
@@ -116,7 +116,7 @@ async fn work(wal: &Wal, known: &mut [Known], random: &mut ChaCha8Rng) {
 }
 
 /// Checks what the log has against what its user knows. From then on the user goes by the log.
-async fn check(wal: &Wal, known: &mut [Known], seed: u64) {
+async fn check(wal: &Wal, known: &mut [LogModel], seed: u64) {
     for (group, known) in (0..).zip(known) {
         let log = wal.group(GroupId(group));
         let at = format!("seed {seed}, group {group}");
@@ -160,7 +160,7 @@ async fn check(wal: &Wal, known: &mut [Known], seed: u64) {
 async fn run(seed: u64) -> (u64, u64) {
     let disk = SimDisk::new(seed);
     let mut random = ChaCha8Rng::seed_from_u64(seed ^ 0x5eed);
-    let mut known: Vec<Known> = (0..GROUPS).map(|_| Known::default()).collect();
+    let mut known: Vec<LogModel> = (0..GROUPS).map(|_| LogModel::default()).collect();
     let mut trims = 0;
     for life in 0..LIVES {
         // The power goes at any moment, also while the log is being opened.
@@ -183,7 +183,7 @@ async fn run(seed: u64) -> (u64, u64) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn nothing_acknowledged_is_lost_when_the_power_goes() {
+async fn acknowledged_writes_survive_power_cuts() {
     let (mut lost_sectors, mut trims) = (0, 0);
     for seed in 0..SEEDS {
         let (lost, trimmed) = run(seed).await;
@@ -202,10 +202,10 @@ async fn churn(wal: &Wal, rounds: std::ops::Range<u64>) -> (u64, u64) {
     let mut next = log.last().map_or(0, |last| last.index + 1);
     let mut vote = voter.vote().map_or(0, |vote| vote.term);
     for round in rounds {
-        let (tell, told) = tokio::sync::oneshot::channel();
+        let (tell, reported) = tokio::sync::oneshot::channel();
         let entry = (LogPosition { term: 1, node: 1, index: next }, body(next, 1, 900));
         let on_flushed = Box::new(|result: std::io::Result<()>| tell.send(result.is_ok()).unwrap_or_default());
-        if log.append(vec![entry], on_flushed).await.is_err() || !told.await.unwrap_or(false) {
+        if log.append(vec![entry], on_flushed).await.is_err() || !reported.await.unwrap_or(false) {
             break;
         }
         next += 1;
@@ -224,7 +224,7 @@ async fn churn(wal: &Wal, rounds: std::ops::Range<u64>) -> (u64, u64) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn segments_are_begun_and_dropped_safely_at_every_step() {
+async fn segment_rotation_is_crash_safe() {
     let config = WalConfig { segment_len: 12 << 10, ..small() };
     let open = async |disk: &SimDisk| Wal::open(Arc::new(disk.clone()), OWNER, config.clone(), &TaskSpawner).await;
     let whole = SimDisk::new(0);

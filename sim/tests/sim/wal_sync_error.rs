@@ -17,15 +17,15 @@ async fn open(disk: &SimDisk) -> Wal {
 }
 
 async fn append(log: &WalGroup, index: u64) -> std::io::Result<()> {
-    let (tell, told) = tokio::sync::oneshot::channel();
+    let (tell, reported) = tokio::sync::oneshot::channel();
     let position = LogPosition { term: 1, node: 1, index };
     let entry = (position, EntryBody::Batch(Bytes::from(vec![7; 3_000])));
     log.append(vec![entry], Box::new(|result| drop(tell.send(result)))).await?;
-    told.await.unwrap_or_else(|_| Err(std::io::Error::other("the log stopped")))
+    reported.await.unwrap_or_else(|_| Err(std::io::Error::other("the log stopped")))
 }
 
 /// Appends entries 0 to 9 with one failing sync, on a disk whose losses are drawn from `seed`.
-async fn play(seed: u64, syncs: u64) {
+async fn run_case(seed: u64, syncs: u64) {
     let disk = SimDisk::new(seed);
     let mut next = 0;
     disk.fail_sync_after(syncs);
@@ -55,10 +55,10 @@ async fn play(seed: u64, syncs: u64) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_a_failed_sync_left_is_written_again() {
+async fn data_is_rewritten_after_failed_sync() {
     for syncs in 0..24 {
         for seed in 0..40 {
-            play(seed, syncs).await;
+            run_case(seed, syncs).await;
         }
     }
 }

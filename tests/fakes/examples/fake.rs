@@ -19,19 +19,19 @@ use vestibule_outbound::{Address, Outbound};
 use vestibule_payments::Transport;
 
 const USAGE: &str = "usage: fake stripe|mollie [--port 12111] [--notices URL]";
-const STRIPE_NOTICES: &str = "http://127.0.0.1:8080/api/v1/webhooks/payments/stripe";
+const STRIPE_WEBHOOK_URL: &str = "http://127.0.0.1:8080/api/v1/webhooks/payments/stripe";
 /// How long the bank takes after "pay later".
 const SETTLES_AFTER: Duration = Duration::from_secs(15);
 /// The delay before each webhook attempt, in seconds.
 const PAUSES_SECS: [u64; 9] = [0, 1, 2, 5, 10, 30, 60, 300, 900];
 
 #[derive(Clone)]
-struct Served {
+struct ServerState {
     fake: Fake,
     service: Service,
     base: String,
     /// The webhook URL. Defaults to the URL given with each payment.
-    notices: Option<String>,
+    webhook_url: Option<String>,
 }
 
 #[tokio::main]
@@ -45,7 +45,7 @@ async fn serve() -> Result<(), Box<dyn Error>> {
     let mut args = std::env::args().skip(1);
     let name = args.next().ok_or(USAGE)?;
     let (service, mut notices) = match &*name {
-        "stripe" => (Service::Stripe, Some(STRIPE_NOTICES.to_owned())),
+        "stripe" => (Service::Stripe, Some(STRIPE_WEBHOOK_URL.to_owned())),
         "mollie" => (Service::Mollie, None),
         _ => return Err(USAGE.into()),
     };
@@ -64,17 +64,17 @@ async fn serve() -> Result<(), Box<dyn Error>> {
     let fake = Fake::new(service, &base, now_millis);
     print!("{}", fake.settings(&name));
     eprintln!("A fake of {name} is at {base}. Its payout list is {base}/payout.csv");
-    let served = Served { fake, service, base, notices };
-    tokio::spawn(send_notices(served.clone()));
+    let served = ServerState { fake, service, base, webhook_url: notices };
+    tokio::spawn(send_webhooks(served.clone()));
     let routes = Router::new()
         .route("/pay/{reference}", get(page))
-        .route("/pay/{reference}/{button}", post(press))
+        .route("/pay/{reference}/{button}", post(handle_button))
         .route("/payout.csv", get(payout))
         .fallback(call);
     Ok(axum::serve(listener, routes.with_state(served)).await?)
 }
 
-async fn call(State(served): State<Served>, method: Method, uri: Uri, headers: HeaderMap, body: Bytes) -> Response {
+async fn call(State(served): State<ServerState>, method: Method, uri: Uri, headers: HeaderMap, body: Bytes) -> Response {
     let url = format!("{}{}", served.base, uri.path_and_query().map_or("/", |target| target.as_str()));
     match served.fake.send(method, url, headers, body).await {
         Ok(reply) => {
@@ -85,23 +85,23 @@ async fn call(State(served): State<Served>, method: Method, uri: Uri, headers: H
     }
 }
 
-async fn payout(State(served): State<Served>) -> impl IntoResponse {
+async fn payout(State(served): State<ServerState>) -> impl IntoResponse {
     ([("content-type", "text/csv; charset=utf-8")], served.fake.payout_csv())
 }
 
-async fn page(State(served): State<Served>, Path(reference): Path<String>) -> Response {
-    shown(&served, &reference, "")
+async fn page(State(served): State<ServerState>, Path(reference): Path<String>) -> Response {
+    render_page(&served, &reference, "")
 }
 
-async fn press(State(served): State<Served>, Path((reference, button)): Path<(String, String)>) -> Response {
+async fn handle_button(State(served): State<ServerState>, Path((reference, button)): Path<(String, String)>) -> Response {
     let fake = served.fake.clone();
-    let Some(page) = fake.page(&reference) else { return shown(&served, &reference, "") };
+    let Some(page) = fake.page(&reference) else { return render_page(&served, &reference, "") };
     match &*button {
         "back" => return Redirect::to(&page.cancel_url).into_response(),
         "pay" if fake.pay(&reference) => {}
         "decline" if fake.decline(&reference) => {
             if served.service == Service::Stripe {
-                return shown(&served, &reference, "The card was declined. Try again, or go back.");
+                return render_page(&served, &reference, "The card was declined. Try again, or go back.");
             }
         }
         "later" if fake.pay_later(&reference) => {
@@ -110,13 +110,13 @@ async fn press(State(served): State<Served>, Path((reference, button)): Path<(St
                 fake.settle(&reference, true);
             });
         }
-        _ => return shown(&served, &reference, ""),
+        _ => return render_page(&served, &reference, ""),
     }
     Redirect::to(&page.return_url).into_response()
 }
 
 /// The page on which the buyer pays.
-fn shown(served: &Served, reference: &str, note: &str) -> Response {
+fn render_page(served: &ServerState, reference: &str, note: &str) -> Response {
     let Some(page) = served.fake.page(reference) else {
         return (StatusCode::NOT_FOUND, "There is no such payment.").into_response();
     };
@@ -137,13 +137,13 @@ fn shown(served: &Served, reference: &str, note: &str) -> Response {
     .into_response()
 }
 
-async fn send_notices(served: Served) {
+async fn send_webhooks(served: ServerState) {
     let outbound = Outbound::new();
     loop {
         tokio::time::sleep(Duration::from_millis(200)).await;
         for sent in served.fake.take_notices() {
             let own = || served.fake.page(std::str::from_utf8(&sent.body).ok()?.strip_prefix("id=")?)?.notice_url;
-            let url = served.notices.clone().or_else(own).unwrap_or_default();
+            let url = served.webhook_url.clone().or_else(own).unwrap_or_default();
             if loopback(&url).is_some() {
                 tokio::spawn(deliver(served.clone(), outbound.clone(), url, sent));
             } else {
@@ -153,7 +153,7 @@ async fn send_notices(served: Served) {
     }
 }
 
-async fn deliver(served: Served, outbound: Outbound, url: String, mut sent: Sent) {
+async fn deliver(served: ServerState, outbound: Outbound, url: String, mut sent: Sent) {
     let Some(address) = loopback(&url) else { return };
     for pause in PAUSES_SECS {
         tokio::time::sleep(Duration::from_secs(pause)).await;

@@ -33,7 +33,7 @@ pub(crate) struct Books {
     pub(crate) payments: Vec<Payment>,
     pub(crate) fate: RefundFate,
     /// The bodies of webhooks not yet collected.
-    pub(crate) notices: Vec<Vec<u8>>,
+    pub(crate) webhooks: Vec<Vec<u8>>,
     /// The index of each payment, by its id and by that of its intent.
     names: BTreeMap<String, usize>,
     expiries: BTreeSet<(u64, usize)>,
@@ -84,7 +84,7 @@ pub(crate) enum Stage {
 pub(crate) struct Outflow {
     pub(crate) id: String,
     pub(crate) amount: i64,
-    pub(crate) flow: Flow,
+    pub(crate) flow: OutflowState,
     pub(crate) description: String,
     pub(crate) metadata: Value,
     pub(crate) created_at: u64,
@@ -94,7 +94,7 @@ pub(crate) struct Outflow {
 
 /// The state of a refund or dispute. A won dispute is `Undone`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Flow {
+pub(crate) enum OutflowState {
     Pending,
     Gone,
     Undone,
@@ -112,7 +112,7 @@ impl Books {
             now,
             payments: Vec::new(),
             fate: RefundFate::Arrives,
-            notices: Vec::new(),
+            webhooks: Vec::new(),
             names: BTreeMap::new(),
             expiries: BTreeSet::new(),
             seed: format!("{account} {now}"),
@@ -126,7 +126,7 @@ impl Books {
         while let Some(&(_, index)) = self.expiries.first().filter(|(at, _)| *at <= now) {
             self.expiries.pop_first();
             if self.payments[index].stage == Stage::Open {
-                self.enter(index, Stage::Expired);
+                self.set_stage(index, Stage::Expired);
             }
         }
     }
@@ -170,7 +170,7 @@ impl Books {
     }
 
     /// Moves a payment to another stage and queues its webhook.
-    pub(crate) fn enter(&mut self, index: usize, stage: Stage) {
+    pub(crate) fn set_stage(&mut self, index: usize, stage: Stage) {
         let payment = &mut self.payments[index];
         let before = std::mem::replace(&mut payment.stage, stage);
         payment.changed_at = self.now;
@@ -182,33 +182,33 @@ impl Books {
             (_, Stage::Expired | Stage::Canceled) => "checkout.session.expired",
             _ => "checkout.session.completed",
         };
-        self.tell(index, kind, |books, payment| stripe::objects::session(books, payment, false));
+        self.queue_webhook(index, kind, |books, payment| stripe::objects::session(books, payment, false));
     }
 
     /// Creates an already validated refund, and returns its index among the payment's refunds.
     pub(crate) fn refund(&mut self, index: usize, amount: i64, fate: RefundFate, about: (String, Value)) -> usize {
         let flow = match fate {
-            RefundFate::Arrives => Flow::Gone,
-            RefundFate::Hangs => Flow::Pending,
-            RefundFate::Fails => Flow::Undone,
+            RefundFate::Arrives => OutflowState::Gone,
+            RefundFate::Hangs => OutflowState::Pending,
+            RefundFate::Fails => OutflowState::Undone,
         };
         let (id, (description, metadata)) = (self.new_id("re", 24), about);
         let refunds = &mut self.payments[index].refunds;
         let place = refunds.len();
         refunds.push(Outflow { id, amount, flow, description, metadata, created_at: self.now, undone_at: None });
-        if self.service == Service::Stripe || flow != Flow::Pending {
-            self.tell(index, "refund.created", |_, of| stripe::objects::refund(of, &of.refunds[place]));
+        if self.service == Service::Stripe || flow != OutflowState::Pending {
+            self.queue_webhook(index, "refund.created", |_, of| stripe::objects::refund(of, &of.refunds[place]));
         }
         place
     }
 
     /// Moves all refunds in state `from` and queues their webhooks.
-    pub(crate) fn move_refunds(&mut self, from: Flow, to: Flow) {
-        let kind = if to == Flow::Undone { "refund.failed" } else { "refund.updated" };
+    pub(crate) fn move_refunds(&mut self, from: OutflowState, to: OutflowState) {
+        let kind = if to == OutflowState::Undone { "refund.failed" } else { "refund.updated" };
         for index in 0..self.payments.len() {
             for place in 0..self.payments[index].refunds.len() {
-                if self.payments[index].refunds[place].shift(from, to, self.now) {
-                    self.tell(index, kind, |_, of| stripe::objects::refund(of, &of.refunds[place]));
+                if self.payments[index].refunds[place].transition(from, to, self.now) {
+                    self.queue_webhook(index, kind, |_, of| stripe::objects::refund(of, &of.refunds[place]));
                 }
             }
         }
@@ -218,24 +218,24 @@ impl Books {
     pub(crate) fn dispute(&mut self, index: usize) {
         let id = self.new_id(if self.service == Service::Stripe { "du" } else { "chb" }, 24);
         let payment = &mut self.payments[index];
-        let (place, amount, description) = (payment.disputes.len(), payment.left(), payment.description.clone());
-        let (flow, metadata, created_at) = (Flow::Pending, Value::Null, self.now);
+        let (place, amount, description) = (payment.disputes.len(), payment.remaining(), payment.description.clone());
+        let (flow, metadata, created_at) = (OutflowState::Pending, Value::Null, self.now);
         payment.disputes.push(Outflow { id, amount, flow, description, metadata, created_at, undone_at: None });
-        self.tell(index, "charge.dispute.created", |_, of| stripe::objects::dispute(of, &of.disputes[place]));
+        self.queue_webhook(index, "charge.dispute.created", |_, of| stripe::objects::dispute(of, &of.disputes[place]));
     }
 
-    pub(crate) fn end_disputes(&mut self, index: usize, to: Flow) {
+    pub(crate) fn end_disputes(&mut self, index: usize, to: OutflowState) {
         for place in 0..self.payments[index].disputes.len() {
-            let has_ended = self.payments[index].disputes[place].shift(Flow::Pending, to, self.now);
+            let has_ended = self.payments[index].disputes[place].transition(OutflowState::Pending, to, self.now);
             // At Mollie a chargeback stands unless it is reversed, so losing changes nothing there.
-            if has_ended && (self.service == Service::Stripe || to == Flow::Undone) {
-                self.tell(index, "charge.dispute.closed", |_, of| stripe::objects::dispute(of, &of.disputes[place]));
+            if has_ended && (self.service == Service::Stripe || to == OutflowState::Undone) {
+                self.queue_webhook(index, "charge.dispute.closed", |_, of| stripe::objects::dispute(of, &of.disputes[place]));
             }
         }
     }
 
     /// Queues a webhook. Stripe's contains a type and the current object, Mollie's only the payment id.
-    fn tell(&mut self, index: usize, kind: &str, object: impl FnOnce(&Self, &Payment) -> Value) {
+    fn queue_webhook(&mut self, index: usize, kind: &str, object: impl FnOnce(&Self, &Payment) -> Value) {
         let id = self.new_id("evt", 24);
         let payment = &self.payments[index];
         let body = match self.service {
@@ -243,32 +243,32 @@ impl Books {
             Service::Mollie if payment.notice_url.is_some() => format!("id={}", payment.id),
             Service::Mollie => return,
         };
-        self.notices.push(body.into_bytes());
+        self.webhooks.push(body.into_bytes());
     }
 }
 
 impl Payment {
-    pub(crate) fn taken(&self) -> i64 {
+    pub(crate) fn captured(&self) -> i64 {
         if self.stage == Stage::Paid { self.amount } else { 0 }
     }
 
     /// The amount that the organisation still has, before fees.
-    pub(crate) fn left(&self) -> i64 {
-        self.taken() - standing(&self.refunds) - standing(&self.disputes)
+    pub(crate) fn remaining(&self) -> i64 {
+        self.captured() - unreversed_total(&self.refunds) - unreversed_total(&self.disputes)
     }
 }
 
 impl Outflow {
-    fn shift(&mut self, from: Flow, to: Flow, now: u64) -> bool {
+    fn transition(&mut self, from: OutflowState, to: OutflowState, now: u64) -> bool {
         let moves = self.flow == from;
         if moves {
-            (self.flow, self.undone_at) = (to, (to == Flow::Undone).then_some(now));
+            (self.flow, self.undone_at) = (to, (to == OutflowState::Undone).then_some(now));
         }
         moves
     }
 }
 
 /// The sum of the outflows that have not been reversed.
-pub(crate) fn standing(outflows: &[Outflow]) -> i64 {
-    outflows.iter().filter(|it| it.flow != Flow::Undone).map(|it| it.amount).sum()
+pub(crate) fn unreversed_total(outflows: &[Outflow]) -> i64 {
+    outflows.iter().filter(|it| it.flow != OutflowState::Undone).map(|it| it.amount).sum()
 }

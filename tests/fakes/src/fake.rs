@@ -1,6 +1,6 @@
 //! The API with which tests control and inspect a fake provider account.
 
-use crate::books::{Books, Flow, Payment, Stage};
+use crate::books::{Books, OutflowState, Payment, Stage};
 use crate::faults::ActiveFault;
 use crate::middleware::{Call, Middleware};
 use crate::{RefundFate, Trouble, payout, text};
@@ -92,13 +92,13 @@ impl Fake {
 
     /// The URL of the hosted payment page.
     pub fn url_of(&self, reference: &str) -> String {
-        let (books, index) = self.at(reference);
+        let (books, index) = self.lock_payment(reference);
         books.page_url(&books.payments[index])
     }
 
     /// The redirect URL after payment.
     pub fn return_url_of(&self, reference: &str) -> String {
-        let (books, index) = self.at(reference);
+        let (books, index) = self.lock_payment(reference);
         books.payments[index].success_url.clone()
     }
 
@@ -122,7 +122,7 @@ impl Fake {
 
     /// The buyer pays. False if the payment is no longer open.
     pub fn pay(&self, reference: &str) -> bool {
-        self.if_open(reference, |books, index| books.enter(index, Stage::Paid))
+        self.if_open(reference, |books, index| books.set_stage(index, Stage::Paid))
     }
 
     /// The buyer pays, and the service reports another amount or currency. False if the payment is no longer open.
@@ -130,7 +130,7 @@ impl Fake {
         self.if_open(reference, |books, index| {
             let payment = &mut books.payments[index];
             (payment.amount, payment.currency) = (amount_minor, currency.to_uppercase());
-            books.enter(index, Stage::Paid);
+            books.set_stage(index, Stage::Paid);
         })
     }
 
@@ -138,26 +138,26 @@ impl Fake {
     pub fn decline(&self, reference: &str) -> bool {
         self.if_open(reference, |books, index| match books.service {
             Service::Stripe => books.payments[index].was_tried = true,
-            Service::Mollie => books.enter(index, Stage::Failed),
+            Service::Mollie => books.set_stage(index, Stage::Failed),
         })
     }
 
     /// The buyer submits the payment, which stays pending at the bank. False if the payment is no longer open.
     pub fn pay_later(&self, reference: &str) -> bool {
-        self.if_open(reference, |books, index| books.enter(index, Stage::Pending))
+        self.if_open(reference, |books, index| books.set_stage(index, Stage::Pending))
     }
 
     /// Resolves a pending payment. Panics if it is not pending.
     pub fn settle(&self, reference: &str, succeeds: bool) {
-        let (mut books, index) = self.at(reference);
+        let (mut books, index) = self.lock_payment(reference);
         assert_eq!(books.payments[index].stage, Stage::Pending, "{reference} cannot settle");
-        books.enter(index, if succeeds { Stage::Paid } else { Stage::Failed });
+        books.set_stage(index, if succeeds { Stage::Paid } else { Stage::Failed });
     }
 
     /// Takes the queued webhooks, oldest first. Stripe's are signed with the current time.
     pub fn take_notices(&self) -> Vec<Sent> {
         let mut books = self.books();
-        let (bodies, service, now) = (std::mem::take(&mut books.notices), books.service, books.now);
+        let (bodies, service, now) = (std::mem::take(&mut books.webhooks), books.service, books.now);
         drop(books);
         let form = || vec![("content-type".to_owned(), "application/x-www-form-urlencoded".to_owned())];
         let sent = |body: Vec<u8>| match service {
@@ -201,42 +201,42 @@ impl Fake {
 
     /// Resolves all pending refunds.
     pub fn end_refunds(&self, succeeds: bool) {
-        self.books().move_refunds(Flow::Pending, if succeeds { Flow::Gone } else { Flow::Undone });
+        self.books().move_refunds(OutflowState::Pending, if succeeds { OutflowState::Gone } else { OutflowState::Undone });
     }
 
     /// Fails all refunds that had succeeded.
     pub fn bounce_refunds(&self) {
-        self.books().move_refunds(Flow::Gone, Flow::Undone);
+        self.books().move_refunds(OutflowState::Gone, OutflowState::Undone);
     }
 
     /// Simulates a successful refund from the provider's dashboard. Panics if it exceeds the remaining amount.
     pub fn refund_outside(&self, reference: &str, amount_minor: i64) {
-        let (mut books, index) = self.at(reference);
-        assert!((1..=books.payments[index].left()).contains(&amount_minor), "{reference} has not so much left");
+        let (mut books, index) = self.lock_payment(reference);
+        assert!((1..=books.payments[index].remaining()).contains(&amount_minor), "{reference} has not so much left");
         books.refund(index, amount_minor, RefundFate::Arrives, (String::new(), Value::Null));
     }
 
     /// Opens a dispute for the payment's remaining amount. Panics if nothing remains.
     pub fn dispute(&self, reference: &str) {
-        let (mut books, index) = self.at(reference);
-        assert!(books.payments[index].left() > 0, "{reference} has nothing to dispute");
+        let (mut books, index) = self.lock_payment(reference);
+        assert!(books.payments[index].remaining() > 0, "{reference} has nothing to dispute");
         books.dispute(index);
     }
 
     /// Resolves a payment's open dispute for or against the organisation.
     pub fn end_dispute(&self, reference: &str, won: bool) {
-        let (mut books, index) = self.at(reference);
-        books.end_disputes(index, if won { Flow::Undone } else { Flow::Gone });
+        let (mut books, index) = self.lock_payment(reference);
+        books.end_disputes(index, if won { OutflowState::Undone } else { OutflowState::Gone });
     }
 
     /// The total paid, in minor units.
     pub fn taken(&self) -> i64 {
-        self.books().payments.iter().map(Payment::taken).sum()
+        self.books().payments.iter().map(Payment::captured).sum()
     }
 
     /// The total paid, minus pending and successful refunds, and minus open and lost disputes.
     pub fn kept(&self) -> i64 {
-        self.books().payments.iter().map(Payment::left).sum()
+        self.books().payments.iter().map(Payment::remaining).sum()
     }
 
     /// The number of refunds from any source, including failed ones.
@@ -266,14 +266,14 @@ impl Fake {
         books
     }
 
-    fn at(&self, reference: &str) -> (MutexGuard<'_, Books>, usize) {
+    fn lock_payment(&self, reference: &str) -> (MutexGuard<'_, Books>, usize) {
         let books = self.books();
         let index = books.find("", reference).unwrap_or_else(|| panic!("there is no payment {reference:?}"));
         (books, index)
     }
 
     fn if_open(&self, reference: &str, act: impl FnOnce(&mut Books, usize)) -> bool {
-        let (mut books, index) = self.at(reference);
+        let (mut books, index) = self.lock_payment(reference);
         let is_open = books.payments[index].stage == Stage::Open;
         if is_open {
             act(&mut books, index);

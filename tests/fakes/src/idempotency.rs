@@ -10,7 +10,7 @@ use vestibule_payments::Reply;
 pub(crate) struct Keys(BTreeMap<String, Stored>);
 
 /// The state of an idempotency key.
-pub(crate) enum Known {
+pub(crate) enum KeyState {
     New,
     InUse,
     OtherCall,
@@ -25,13 +25,13 @@ struct Stored {
 }
 
 impl Keys {
-    pub(crate) fn look_up(&self, service: Service, key: &str, call: &str, now_millis: u64) -> Known {
+    pub(crate) fn look_up(&self, service: Service, key: &str, call: &str, now_millis: u64) -> KeyState {
         let hours = if service == Service::Stripe { 24 } else { 1 };
         match self.0.get(key).filter(|stored| now_millis < stored.at_millis + hours * 3_600_000) {
-            None => Known::New,
-            Some(stored) if Instant::now() < stored.in_use_until => Known::InUse,
-            Some(stored) if stored.call != call => Known::OtherCall,
-            Some(stored) => Known::Answered(stored.reply.clone()),
+            None => KeyState::New,
+            Some(stored) if Instant::now() < stored.in_use_until => KeyState::InUse,
+            Some(stored) if stored.call != call => KeyState::OtherCall,
+            Some(stored) => KeyState::Answered(stored.reply.clone()),
         }
     }
 

@@ -2,7 +2,7 @@
 
 use crate::books::Books;
 use crate::faults::ActiveFault;
-use crate::idempotency::{Keys, Known};
+use crate::idempotency::{Keys, KeyState};
 use crate::rate_limits::Limits;
 use crate::{Service, Trouble, mollie, stripe};
 use http::{HeaderMap, HeaderValue, Method};
@@ -52,7 +52,7 @@ impl Middleware {
         let answer = match trouble {
             Some(Trouble::Down) => return (Err("the connection is refused".to_owned()), delay),
             Some(Trouble::Status(status)) => Err(Refusal::new(status, "", "The request was not processed.")),
-            _ => self.admit(books, call).and_then(|()| self.once(books, call, trouble, delay)),
+            _ => self.admit(books, call).and_then(|()| self.execute_idempotently(books, call, trouble, delay)),
         };
         if trouble == Some(Trouble::LosesAnswer) {
             return (Err("the connection is reset".to_owned()), delay);
@@ -73,7 +73,7 @@ impl Middleware {
     }
 
     /// Executes a request unless its idempotency key was used before.
-    fn once(
+    fn execute_idempotently(
         &mut self,
         books: &mut Books,
         call: &Call<'_>,
@@ -85,13 +85,13 @@ impl Middleware {
         if key.is_some_and(|key| !(1..=255).contains(&key.len())) {
             return Err(Refusal::new(400, "", "An idempotency key has 1 to 255 characters."));
         }
-        match key.map_or(Known::New, |key| self.keys.look_up(service, key, &content, books.now)) {
-            Known::New => {}
-            Known::InUse => return Err(Refusal::new(409, "idempotency_key_in_use", "The key is in use.")),
-            Known::OtherCall => {
+        match key.map_or(KeyState::New, |key| self.keys.look_up(service, key, &content, books.now)) {
+            KeyState::New => {}
+            KeyState::InUse => return Err(Refusal::new(409, "idempotency_key_in_use", "The key is in use.")),
+            KeyState::OtherCall => {
                 return Err(Refusal::new(400, "idempotency_error", "The key was first used with other parameters."));
             }
-            Known::Answered(mut reply) => {
+            KeyState::Answered(mut reply) => {
                 reply.headers.insert("idempotent-replayed", HeaderValue::from_static("true"));
                 if service == Service::Stripe && reply.status >= 400 {
                     reply.headers.insert("stripe-should-retry", HeaderValue::from_static("false"));

@@ -1,7 +1,7 @@
 //! Payout reports: Stripe's itemised payout reconciliation, and Mollie's settlement export.
 
 use crate::Service;
-use crate::books::{Books, Flow, Payment, Stage};
+use crate::books::{Books, OutflowState, Payment, Stage};
 use crate::text::{decimal, time};
 use std::collections::BTreeMap;
 
@@ -41,7 +41,7 @@ fn movements(of: &Payment) -> Vec<Movement<'_>> {
         [(&of.refunds, "refund", "refund_failure", 0), (&of.disputes, "dispute", "dispute_reversal", DISPUTE_FEE)];
     for (outflows, kind, undone, fee) in kinds {
         // A refund that failed at once has moved no money.
-        for it in outflows.iter().filter(|it| it.flow != Flow::Undone || it.undone_at.is_some()) {
+        for it in outflows.iter().filter(|it| it.flow != OutflowState::Undone || it.undone_at.is_some()) {
             let (id, description) = (&it.id, &it.description);
             all.push(Movement { of, at: it.created_at, kind, id, description, gross: -it.amount, fee });
             all.extend(it.undone_at.map(|at| Movement {

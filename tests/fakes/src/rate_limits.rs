@@ -6,8 +6,8 @@ use std::collections::VecDeque;
 use std::time::Duration;
 use tokio::time::Instant;
 
-const IN_ALL: usize = 100;
-const EACH_ENDPOINT: usize = 25;
+const TOTAL_MAX: usize = 100;
+const PER_ENDPOINT_MAX: usize = 25;
 
 #[derive(Default)]
 pub(crate) struct Limits {
@@ -21,7 +21,7 @@ impl Limits {
         let now = Instant::now();
         self.last_second.retain(|(at, _)| now - *at < Duration::from_secs(1));
         let here = self.last_second.iter().filter(|(_, other)| other == endpoint).count();
-        let passes = self.last_second.len() < IN_ALL && here < EACH_ENDPOINT;
+        let passes = self.last_second.len() < TOTAL_MAX && here < PER_ENDPOINT_MAX;
         if passes {
             self.last_second.push_back((now, endpoint.to_owned()));
         } else {

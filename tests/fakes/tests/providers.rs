@@ -17,15 +17,15 @@ const MINUTE: Duration = Duration::from_secs(60);
 const HOUR: Duration = Duration::from_secs(3_600);
 
 /// A fake, and the adapter of one gateway.
-struct Rig {
+struct Fixture {
     service: Service,
     fake: Fake,
     provider: Arc<dyn Provider>,
     start: Instant,
 }
 
-fn both() -> impl Iterator<Item = Rig> {
-    [Service::Stripe, Service::Mollie].into_iter().map(Rig::new)
+fn both_providers() -> impl Iterator<Item = Fixture> {
+    [Service::Stripe, Service::Mollie].into_iter().map(Fixture::new)
 }
 
 fn adapter(fake: &Fake, text: &str) -> Arc<dyn Provider> {
@@ -37,7 +37,7 @@ fn euros(amount: i64) -> Money {
     Money { amount, currency: Currency(*b"EUR") }
 }
 
-fn repay(id: u64, amount: i64, of: &Payment) -> ProviderRefundRequest {
+fn refund_request(id: u64, amount: i64, of: &Payment) -> ProviderRefundRequest {
     ProviderRefundRequest {
         id: PaymentId(1_000_000 + id),
         amount: euros(amount),
@@ -46,7 +46,7 @@ fn repay(id: u64, amount: i64, of: &Payment) -> ProviderRefundRequest {
     }
 }
 
-impl Rig {
+impl Fixture {
     fn new(service: Service) -> Self {
         let start = Instant::now();
         let fake = Fake::new(service, "https://pay.example", move || START_MILLIS + start.elapsed().as_millis() as u64);
@@ -57,11 +57,11 @@ impl Rig {
         Timestamp(START_MILLIS + self.start.elapsed().as_millis() as u64)
     }
 
-    fn key_life(&self) -> Duration {
+    fn idempotency_key_ttl(&self) -> Duration {
         if self.service == Service::Stripe { 24 * HOUR } else { HOUR }
     }
 
-    fn wish(&self, id: u64) -> BeginRequest {
+    fn begin_request(&self, id: u64) -> BeginRequest {
         BeginRequest {
             order: OrderId(id),
             payment: PaymentId(id),
@@ -75,15 +75,15 @@ impl Rig {
         }
     }
 
-    async fn begin(&self, wish: &BeginRequest) -> Payment {
-        let begun = self.provider.begin(wish).await;
+    async fn begin(&self, request: &BeginRequest) -> Payment {
+        let begun = self.provider.begin(request).await;
         let Ok(BeginOutcome::Away { reference, url }) = begun else { panic!("{:?}: {begun:?}", self.service) };
         assert_eq!(url, self.fake.url_of(&reference));
-        Payment { order: wish.order, id: wish.payment, amount: wish.amount, reference, charge: String::new() }
+        Payment { order: request.order, id: request.payment, amount: request.amount, reference, charge: String::new() }
     }
 
     async fn open(&self, id: u64) -> Payment {
-        self.begin(&self.wish(id)).await
+        self.begin(&self.begin_request(id)).await
     }
 
     /// A completed payment of 50 euros whose webhooks have been drained.
@@ -100,7 +100,7 @@ impl Rig {
     }
 
     async fn refund(&self, id: u64, amount: i64, of: &Payment) -> Result<ReturnState, ProviderError> {
-        self.provider.refund(&repay(id, amount, of)).await.map(|made| made.state)
+        self.provider.refund(&refund_request(id, amount, of)).await.map(|made| made.state)
     }
 
     /// The payment's refunds and disputes, smallest first.
@@ -110,17 +110,17 @@ impl Rig {
         all.into_iter().map(|it| (it.amount.amount, it.cause, it.state)).collect()
     }
 
-    fn read(&self, sent: &Sent) -> Result<Option<WebhookEvent>, InvalidWebhook> {
+    fn parse_webhook(&self, sent: &Sent) -> Result<Option<WebhookEvent>, InvalidWebhook> {
         let headers: Vec<_> = sent.headers.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
         self.provider.notice(&headers, &sent.body, self.now())
     }
 
     /// Asserts that there are new webhooks, and that all are about this payment.
-    fn is_told(&self, payment: &Payment, of_returns: bool) {
+    fn assert_webhooks(&self, payment: &Payment, of_returns: bool) {
         let all = self.fake.take_notices();
         assert!(!all.is_empty(), "{:?}", self.service);
         for sent in all {
-            let notice = self.read(&sent).expect("signed").expect("about a payment");
+            let notice = self.parse_webhook(&sent).expect("signed").expect("about a payment");
             assert!([&payment.reference, &payment.charge].contains(&&notice.reference));
             assert!(notice.of_returns || !of_returns);
         }
@@ -133,15 +133,15 @@ impl Rig {
 
 #[tokio::test(start_paused = true)]
 async fn a_buyer_pays() {
-    for rig in both() {
+    for rig in both_providers() {
         let can = rig.provider.abilities();
         assert!(can.has_page && can.refunds && !can.is_test);
         let payment = rig.open(1).await;
         assert_eq!(rig.fake.url_of(&payment.reference).contains('#'), rig.service == Service::Stripe);
-        assert_eq!(rig.fake.return_url_of(&rig.fake.last_payment()), rig.wish(1).return_url);
+        assert_eq!(rig.fake.return_url_of(&rig.fake.last_payment()), rig.begin_request(1).return_url);
         assert_eq!(rig.status(&payment).await, Status::Open);
         assert!(rig.fake.pay(&payment.reference) && !rig.fake.pay(&payment.reference));
-        rig.is_told(&payment, false);
+        rig.assert_webhooks(&payment, false);
         assert!(matches!(rig.status(&payment).await, Status::Paid { amount, .. } if amount == euros(5_000)));
         assert_eq!(rig.provider.cancel(&payment).await, Ok(Cancel::TooLate));
         assert_eq!((rig.fake.taken(), rig.fake.kept()), (5_000, 5_000));
@@ -150,7 +150,7 @@ async fn a_buyer_pays() {
 
 #[tokio::test(start_paused = true)]
 async fn declined_and_delayed_payments_are_reported() {
-    for rig in both() {
+    for rig in both_providers() {
         let payment = rig.open(1).await;
         assert!(rig.fake.decline(&payment.reference));
         let wanted = if rig.service == Service::Stripe { Status::Open } else { Status::Failed };
@@ -163,7 +163,7 @@ async fn declined_and_delayed_payments_are_reported() {
             assert_eq!(rig.status(&payment).await, Status::Pending);
             rig.fake.take_notices();
             rig.fake.settle(&payment.reference, succeeds);
-            rig.is_told(&payment, false);
+            rig.assert_webhooks(&payment, false);
             let status = rig.status(&payment).await;
             assert!(if succeeds { matches!(status, Status::Paid { .. }) } else { status == Status::Failed });
         }
@@ -172,7 +172,7 @@ async fn declined_and_delayed_payments_are_reported() {
 
 #[tokio::test(start_paused = true)]
 async fn a_payment_is_cancelled_or_expires() {
-    for rig in both() {
+    for rig in both_providers() {
         let (cancelled, left) = (rig.open(1).await, rig.open(2).await);
         let is_stripe = rig.service == Service::Stripe;
         assert_eq!(
@@ -180,21 +180,21 @@ async fn a_payment_is_cancelled_or_expires() {
             Ok(if is_stripe { Cancel::Canceled } else { Cancel::TooLate })
         );
         assert_eq!(rig.fake.pay(&cancelled.reference), !is_stripe);
-        rig.is_told(&cancelled, false);
+        rig.assert_webhooks(&cancelled, false);
         sleep(14 * MINUTE).await;
         assert!(rig.fake.is_open(&left.reference));
         sleep(if is_stripe { HOUR } else { MINUTE }).await;
-        rig.is_told(&left, false);
+        rig.assert_webhooks(&left, false);
         assert_eq!(rig.status(&left).await, Status::Expired);
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn amounts_round_trip_across_currencies() {
-    for rig in both() {
+    for rig in both_providers() {
         for (id, code) in [(1, b"JPY"), (2, b"ISK"), (3, b"CHF")] {
             let money = Money { amount: 700, currency: Currency(*code) };
-            let payment = rig.begin(&BeginRequest { amount: money, ..rig.wish(id) }).await;
+            let payment = rig.begin(&BeginRequest { amount: money, ..rig.begin_request(id) }).await;
             rig.fake.pay(&payment.reference);
             assert!(matches!(rig.status(&payment).await, Status::Paid { amount, .. } if amount == money));
         }
@@ -202,55 +202,55 @@ async fn amounts_round_trip_across_currencies() {
         let (payment, other) = (rig.open(4).await, Money { amount: 123, currency: Currency(*b"USD") });
         rig.fake.pay_other(&payment.reference, 123, "USD");
         assert!(matches!(rig.status(&payment).await, Status::Paid { amount, .. } if amount == other));
-        let nothing = rig.provider.begin(&BeginRequest { amount: euros(0), ..rig.wish(5) }).await;
+        let nothing = rig.provider.begin(&BeginRequest { amount: euros(0), ..rig.begin_request(5) }).await;
         assert!(matches!(nothing, Err(ProviderError::BadAmount(_) | ProviderError::Refused(_))));
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn email_accepted_by_the_engine_never_blocks_payment() {
-    for rig in both() {
+    for rig in both_providers() {
         for (id, email) in (1..).zip(["ada@example", "a@b@c", "zoë@bühne.example", "ada@example.org"]) {
-            rig.begin(&BeginRequest { email: email.to_owned(), ..rig.wish(id) }).await;
+            rig.begin(&BeginRequest { email: email.to_owned(), ..rig.begin_request(id) }).await;
         }
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_wrong_key_or_version_is_refused() {
-    for rig in both() {
-        let other = adapter(&rig.fake, &Rig::new(rig.service).fake.settings("main"));
-        assert!(matches!(other.begin(&rig.wish(1)).await, Err(ProviderError::BadKey(_))));
+    for rig in both_providers() {
+        let other = adapter(&rig.fake, &Fixture::new(rig.service).fake.settings("main"));
+        assert!(matches!(other.begin(&rig.begin_request(1)).await, Err(ProviderError::BadKey(_))));
     }
-    let rig = Rig::new(Service::Stripe);
+    let rig = Fixture::new(Service::Stripe);
     let other = adapter(&rig.fake, &format!("{}version = '2020-01-01'", rig.fake.settings("main")));
-    assert!(matches!(other.begin(&rig.wish(1)).await, Err(ProviderError::Refused(_))));
+    assert!(matches!(other.begin(&rig.begin_request(1)).await, Err(ProviderError::Refused(_))));
 }
 
 #[tokio::test(start_paused = true)]
 async fn stale_tampered_or_foreign_stripe_webhook_is_rejected() {
-    let rig = Rig::new(Service::Stripe);
+    let rig = Fixture::new(Service::Stripe);
     rig.fake.pay(&rig.open(1).await.reference);
     let sent = rig.fake.take_notices().remove(0);
-    assert_eq!(Rig::new(Service::Stripe).read(&sent), Err(InvalidWebhook::Forged));
-    assert_eq!(rig.read(&Sent { body: b"{}".to_vec(), ..sent.clone() }), Err(InvalidWebhook::Forged));
+    assert_eq!(Fixture::new(Service::Stripe).parse_webhook(&sent), Err(InvalidWebhook::Forged));
+    assert_eq!(rig.parse_webhook(&Sent { body: b"{}".to_vec(), ..sent.clone() }), Err(InvalidWebhook::Forged));
     sleep(6 * MINUTE).await;
-    assert_eq!(rig.read(&sent), Err(InvalidWebhook::Old));
-    assert!(matches!(rig.read(&rig.fake.signed(&sent.body, rig.now().0)), Ok(Some(_))));
+    assert_eq!(rig.parse_webhook(&sent), Err(InvalidWebhook::Old));
+    assert!(matches!(rig.parse_webhook(&rig.fake.signed(&sent.body, rig.now().0)), Ok(Some(_))));
 }
 
 #[tokio::test(start_paused = true)]
 async fn idempotency_keys_replay_detect_mismatches_and_expire() {
-    for rig in both() {
-        let wish = rig.wish(1);
-        let first = rig.begin(&wish).await;
+    for rig in both_providers() {
+        let request = rig.begin_request(1);
+        let first = rig.begin(&request).await;
         sleep(10 * MINUTE).await;
-        assert_eq!(rig.begin(&wish).await, first);
-        let other = rig.provider.begin(&BeginRequest { amount: euros(6_000), ..wish }).await;
+        assert_eq!(rig.begin(&request).await, first);
+        let other = rig.provider.begin(&BeginRequest { amount: euros(6_000), ..request }).await;
         assert!(matches!(other, Err(ProviderError::Refused(_))));
 
         let payment = rig.paid(2).await;
-        for (pause, count) in [(MINUTE, 1), (rig.key_life() - MINUTE, 1), (MINUTE, 2)] {
+        for (pause, count) in [(MINUTE, 1), (rig.idempotency_key_ttl() - MINUTE, 1), (MINUTE, 2)] {
             sleep(pause).await;
             assert_eq!((rig.refund(1, 1_000, &payment).await, rig.fake.refund_count()), (Ok(ReturnState::Done), count));
         }
@@ -261,7 +261,7 @@ async fn idempotency_keys_replay_detect_mismatches_and_expire() {
 async fn transient_faults_are_retried_without_duplicates() {
     let statuses = [409, 429, 500, 503].map(Trouble::Status);
     for trouble in [Trouble::Down, Trouble::LosesAnswer, Trouble::Slow(MINUTE)].into_iter().chain(statuses) {
-        for rig in both() {
+        for rig in both_providers() {
             rig.fake.trouble(trouble, 2);
             rig.fake.trouble_of_refunds(trouble, 2);
             let payment = rig.paid(1).await;
@@ -274,61 +274,61 @@ async fn transient_faults_are_retried_without_duplicates() {
 #[tokio::test(start_paused = true)]
 async fn persistent_fault_fails_and_a_later_retry_succeeds() {
     for (trouble, made) in [(Trouble::Down, 0), (Trouble::LosesAnswer, 1), (Trouble::Status(429), 0)] {
-        for rig in both() {
-            let wish = rig.wish(1);
+        for rig in both_providers() {
+            let request = rig.begin_request(1);
             rig.fake.trouble(trouble, u32::MAX);
-            let error = rig.provider.begin(&wish).await.unwrap_err();
+            let error = rig.provider.begin(&request).await.unwrap_err();
             let is_busy = trouble == Trouble::Status(429);
             assert!(if is_busy { error == ProviderError::Busy } else { matches!(error, ProviderError::NoAnswer(_)) });
             assert_eq!((rig.fake.payments().len(), rig.fake.calls()), (made, 4));
             sleep(10 * MINUTE).await;
             rig.fake.recover();
-            assert_eq!([rig.begin(&wish).await.reference], *rig.fake.payments());
+            assert_eq!([rig.begin(&request).await.reference], *rig.fake.payments());
         }
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn stored_500_is_replayed_until_the_idempotency_key_expires() {
-    for rig in both() {
+    for rig in both_providers() {
         let payment = rig.paid(1).await;
         rig.fake.trouble_of_refunds(Trouble::Stored500, 1);
         for _ in 0..2 {
             assert!(matches!(rig.refund(1, 1_000, &payment).await, Err(ProviderError::NoAnswer(_))));
         }
         assert_eq!(rig.returns(&payment).await, []);
-        sleep(rig.key_life()).await;
+        sleep(rig.idempotency_key_ttl()).await;
         assert_eq!(rig.refund(1, 1_000, &payment).await, Ok(ReturnState::Done));
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn idempotency_key_is_locked_during_a_slow_request() {
-    for rig in both() {
-        let wish = rig.wish(1);
+    for rig in both_providers() {
+        let request = rig.begin_request(1);
         rig.fake.trouble(Trouble::Slow(MINUTE), 1);
-        let (first, second) = tokio::join!(rig.begin(&wish), async {
+        let (first, second) = tokio::join!(rig.begin(&request), async {
             sleep(MINUTE / 2).await;
-            rig.provider.begin(&wish).await
+            rig.provider.begin(&request).await
         });
         assert!(matches!(second, Err(ProviderError::NoAnswer(reason)) if reason.starts_with("409")));
-        assert_eq!(rig.begin(&wish).await, first);
+        assert_eq!(rig.begin(&request).await, first);
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn pending_successful_bounced_and_failed_refunds_are_reported() {
-    for rig in both() {
+    for rig in both_providers() {
         let payment = rig.paid(1).await;
-        let ours = |state| [(1_000, Cause::Refund(repay(1, 0, &payment).id), state)];
+        let ours = |state| [(1_000, Cause::Refund(refund_request(1, 0, &payment).id), state)];
         rig.fake.next_refunds(RefundFate::Hangs);
         assert_eq!((rig.refund(1, 1_000, &payment).await, rig.fake.kept()), (Ok(ReturnState::Pending), 4_000));
         assert!(matches!(rig.refund(2, 4_001, &payment).await, Err(ProviderError::Refused(_))));
         rig.fake.end_refunds(true);
-        rig.is_told(&payment, true);
+        rig.assert_webhooks(&payment, true);
         assert_eq!(rig.returns(&payment).await, ours(ReturnState::Done));
         rig.fake.bounce_refunds();
-        rig.is_told(&payment, true);
+        rig.assert_webhooks(&payment, true);
         assert_eq!(rig.returns(&payment).await, ours(ReturnState::Failed));
         rig.fake.next_refunds(RefundFate::Fails);
         assert_eq!((rig.refund(3, 5_000, &payment).await, rig.fake.kept()), (Ok(ReturnState::Failed), 5_000));
@@ -337,7 +337,7 @@ async fn pending_successful_bounced_and_failed_refunds_are_reported() {
 
 #[tokio::test(start_paused = true)]
 async fn at_mollie_a_second_refund_of_the_same_amount_waits_an_hour() {
-    let rig = Rig::new(Service::Mollie);
+    let rig = Fixture::new(Service::Mollie);
     let payment = rig.paid(1).await;
     assert_eq!(rig.refund(1, 1_000, &payment).await, Ok(ReturnState::Done));
     let calls = rig.fake.calls();
@@ -349,10 +349,10 @@ async fn at_mollie_a_second_refund_of_the_same_amount_waits_an_hour() {
 #[tokio::test(start_paused = true)]
 async fn disputes_are_won_and_lost() {
     for (won, state, kept) in [(true, ReturnState::Failed, 5_000), (false, ReturnState::Done, 0)] {
-        for rig in both() {
+        for rig in both_providers() {
             let payment = rig.paid(1).await;
             rig.fake.dispute(&payment.reference);
-            rig.is_told(&payment, true);
+            rig.assert_webhooks(&payment, true);
             let at_first = if rig.service == Service::Stripe { ReturnState::Pending } else { ReturnState::Done };
             assert_eq!(rig.returns(&payment).await, [(5_000, Cause::Dispute, at_first)]);
             assert!(matches!(rig.refund(1, 1_000, &payment).await, Err(ProviderError::Refused(_))));
@@ -364,10 +364,10 @@ async fn disputes_are_won_and_lost() {
 
 #[tokio::test(start_paused = true)]
 async fn all_pages_of_a_list_are_read() {
-    for rig in both() {
+    for rig in both_providers() {
         let (payment, other) = (rig.paid(1).await, rig.paid(2).await);
         (1..=60).for_each(|amount| rig.fake.refund_outside(&payment.reference, amount));
-        rig.is_told(&payment, true);
+        rig.assert_webhooks(&payment, true);
         rig.fake.refund_outside(&other.reference, 99);
         let wanted: Vec<_> = (1..=60).map(|amount| (amount, Cause::Outside, ReturnState::Done)).collect();
         assert_eq!(rig.returns(&payment).await, wanted);
@@ -376,7 +376,7 @@ async fn all_pages_of_a_list_are_read() {
 
 #[tokio::test(start_paused = true)]
 async fn payout_report_lists_all_transactions_and_fees() {
-    for rig in both() {
+    for rig in both_providers() {
         let payment = rig.paid(1).await;
         rig.refund(1, 1_000, &payment).await.unwrap();
         rig.fake.dispute(&payment.reference);
@@ -396,10 +396,10 @@ async fn payout_report_lists_all_transactions_and_fees() {
 
 #[tokio::test(start_paused = true)]
 async fn two_gateways_sharing_a_quota_stay_within_the_rate_limit() {
-    for rig in both() {
-        let wishes: Vec<_> = (0..200).map(|id| rig.wish(id)).collect();
+    for rig in both_providers() {
+        let wishes: Vec<_> = (0..200).map(|id| rig.begin_request(id)).collect();
         let crowd = async |gateways: [Arc<dyn Provider>; 2]| {
-            join_all(wishes.iter().zip(gateways.iter().cycle()).map(|(wish, gateway)| gateway.begin(wish))).await
+            join_all(wishes.iter().zip(gateways.iter().cycle()).map(|(request, gateway)| gateway.begin(request))).await
         };
         let begun = crowd(rig.two_gateways()).await;
         assert!(begun.iter().all(|it| matches!(it, Ok(_) | Err(ProviderError::Busy))));
@@ -416,15 +416,15 @@ async fn two_gateways_sharing_a_quota_stay_within_the_rate_limit() {
 /// others have finished.
 #[tokio::test(start_paused = true)]
 async fn load_on_all_endpoints_stays_within_the_rate_limit() {
-    for rig in both() {
+    for rig in both_providers() {
         let (payment, refunded) = (rig.paid(0).await, rig.paid(1).await);
         sleep(MINUTE).await;
         let gateways = rig.two_gateways();
         let turns = |count| (2..).zip(gateways.iter().cycle()).take(count);
         let (rig, payment, refunded) = (&rig, &payment, &refunded);
         tokio::join!(
-            join_all(turns(112).map(async |(id, gateway)| gateway.begin(&rig.wish(id)).await)),
-            join_all(turns(70).map(async |(id, gateway)| gateway.refund(&repay(id, id as i64, refunded)).await)),
+            join_all(turns(112).map(async |(id, gateway)| gateway.begin(&rig.begin_request(id)).await)),
+            join_all(turns(70).map(async |(id, gateway)| gateway.refund(&refund_request(id, id as i64, refunded)).await)),
             join_all(turns(70).map(|(_, gateway)| gateway.status(payment))),
             join_all(turns(70).map(|(_, gateway)| gateway.cancel(payment))),
             join_all(turns(70).map(|(_, gateway)| gateway.returns(payment))),

@@ -5,7 +5,7 @@ mod openapi;
 
 use crate::support::relay::Relay;
 use crate::support::released::{self, FIRST, SECOND};
-use crate::support::{Cluster, PROGRAM, ask, clean_report, command_line};
+use crate::support::{Cluster, PROGRAM, http_request, clean_report, command_line};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -107,7 +107,7 @@ fn removed(released: &BTreeSet<String>, today: &BTreeSet<String>) -> Vec<String>
 
 /// The body of an API response, or `None` if the program has no such route.
 fn get(cluster: &Cluster, path: &str, headers: &str) -> Option<String> {
-    let response = ask(cluster.http_address(), &format!("GET /api/v1{path} HTTP/1.1\r\n{headers}"), "");
+    let response = http_request(cluster.http_address(), &format!("GET /api/v1{path} HTTP/1.1\r\n{headers}"), "");
     let (head, body) = response.split_once("\r\n\r\n").expect("an HTTP response");
     assert!(head.starts_with("HTTP/1.1 200") || head.starts_with("HTTP/1.1 404"), "{path}: {response}");
     head.starts_with("HTTP/1.1 200").then(|| body.to_owned())
@@ -151,7 +151,7 @@ fn metrics(program: &Path, has_relay: bool) -> BTreeSet<String> {
     let nodes = (1..=3).map(|id| cluster.metrics_address(id));
     let mut lines = BTreeSet::new();
     for address in nodes.chain([cluster.http_address()]).chain(relay.as_ref().map(|relay| relay.metrics)) {
-        for line in ask(address, "GET /metrics HTTP/1.1", "").lines() {
+        for line in http_request(address, "GET /metrics HTTP/1.1", "").lines() {
             if let Some(name_and_type) = line.strip_prefix("# TYPE ") {
                 lines.insert(name_and_type.to_owned());
             } else if let Some((name, labels)) = line.split_once('{').filter(|_| line.starts_with("vestibule_")) {

@@ -16,7 +16,7 @@ const WRONG_ANSWERS: [&str; 3] = [
     "HTTP/1.1 302 Found\r\nLocation: /sign-in\r\nContent-Length: 0\r\n\r\n",
 ];
 
-type Kept = Arc<Mutex<Vec<FakeHook>>>;
+type RecordedWebhooks = Arc<Mutex<Vec<FakeHook>>>;
 
 /// Receives webhooks over HTTP/1.1, without TLS.
 ///
@@ -29,7 +29,7 @@ type Kept = Arc<Mutex<Vec<FakeHook>>>;
 pub struct FakeEndpoint {
     port: u16,
     trouble: watch::Sender<Option<Trouble>>,
-    hooks: Kept,
+    hooks: RecordedWebhooks,
     task: JoinHandle<()>,
 }
 
@@ -54,7 +54,7 @@ impl FakeEndpoint {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.expect("loopback has a free port");
         let port = listener.local_addr().expect("a listener has an address").port();
         let (trouble, watched) = watch::channel(None);
-        let hooks = Kept::default();
+        let hooks = RecordedWebhooks::default();
         Self { port, trouble, hooks: Arc::clone(&hooks), task: tokio::spawn(accept(listener, watched, hooks)) }
     }
 
@@ -85,7 +85,7 @@ impl Drop for FakeEndpoint {
     }
 }
 
-async fn accept(listener: TcpListener, trouble: watch::Receiver<Option<Trouble>>, hooks: Kept) {
+async fn accept(listener: TcpListener, trouble: watch::Receiver<Option<Trouble>>, hooks: RecordedWebhooks) {
     let mut connections = JoinSet::new();
     for wrong_answer in WRONG_ANSWERS.into_iter().cycle() {
         let Ok((stream, _)) = listener.accept().await else { continue };
@@ -97,7 +97,7 @@ async fn accept(listener: TcpListener, trouble: watch::Receiver<Option<Trouble>>
 async fn serve(
     mut stream: BufReader<TcpStream>,
     mut trouble: watch::Receiver<Option<Trouble>>,
-    hooks: Kept,
+    hooks: RecordedWebhooks,
     wrong_answer: &str,
 ) -> io::Result<()> {
     loop {

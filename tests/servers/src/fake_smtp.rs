@@ -95,7 +95,7 @@ async fn accept(listener: TcpListener, trouble: watch::Receiver<Option<Trouble>>
 impl Connection {
     /// Serves one connection, and closes it on any error.
     async fn serve(mut self, wrong_greeting: &str) -> io::Result<()> {
-        if self.has(Trouble::Wrong) {
+        if self.has_fault(Trouble::Wrong) {
             return self.write(wrong_greeting).await;
         }
         self.reply("220 localhost").await?;
@@ -113,13 +113,13 @@ impl Connection {
                     mail = FakeMail { sender: address, ..FakeMail::default() };
                     "250 OK"
                 }
-                "RCPT" if self.has(Trouble::Full) => "452 4.3.1 No room",
+                "RCPT" if self.has_fault(Trouble::Full) => "452 4.3.1 No room",
                 "RCPT" if address.starts_with("nobody") => "550 5.1.1 No such user",
                 "RCPT" => {
                     mail.recipient = address;
                     "250 OK"
                 }
-                "DATA" => self.take(std::mem::take(&mut mail)).await?,
+                "DATA" => self.receive_message(std::mem::take(&mut mail)).await?,
                 "NOOP" | "RSET" => "250 OK",
                 "QUIT" => return self.reply("221 Bye").await,
                 _ => "502 5.5.1 Not known here",
@@ -129,7 +129,7 @@ impl Connection {
     }
 
     /// Reads a message to its end, whatever the fault, and returns the reply.
-    async fn take(&mut self, mut mail: FakeMail) -> io::Result<&'static str> {
+    async fn receive_message(&mut self, mut mail: FakeMail) -> io::Result<&'static str> {
         self.reply("354 Go on").await?;
         let (mut head, mut is_in_head) = (String::new(), true);
         loop {
@@ -140,7 +140,7 @@ impl Connection {
                 _ => {}
             }
         }
-        if self.has(Trouble::Full) {
+        if self.has_fault(Trouble::Full) {
             return Ok("452 4.3.1 No room");
         }
         let header = |start| head.lines().find_map(|line| line.strip_prefix(start)).unwrap_or_default();
@@ -167,7 +167,7 @@ impl Connection {
         self.lines.get_mut().write_all(format!("{line}\r\n").as_bytes()).await
     }
 
-    fn has(&self, trouble: Trouble) -> bool {
+    fn has_fault(&self, trouble: Trouble) -> bool {
         *self.trouble.borrow() == Some(trouble)
     }
 }

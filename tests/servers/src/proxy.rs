@@ -8,7 +8,7 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;
 use tokio::task::{JoinHandle, JoinSet};
 
-const RUBBISH: &[u8] = b"HTTP/1.1 400 Bad Request\r\n\r\n<h1>\xff\x00 This is somebody else.</h1>\r\n";
+const GARBAGE: &[u8] = b"HTTP/1.1 400 Bad Request\r\n\r\n<h1>\xff\x00 This is somebody else.</h1>\r\n";
 
 /// Forwards TCP connections to a server, and closes them on drop.
 pub struct Proxy {
@@ -56,7 +56,7 @@ async fn serve(
     server_port: u16,
     mut trouble: watch::Receiver<Option<Trouble>>,
 ) -> io::Result<()> {
-    let passing = pass(&mut client, server_port, trouble.clone());
+    let passing = forward(&mut client, server_port, trouble.clone());
     let is_wrong = tokio::select! {
         // Check for a fault first, so that no byte is forwarded after it starts.
         biased;
@@ -66,7 +66,7 @@ async fn serve(
         ended = passing => return ended,
     };
     if is_wrong {
-        client.write_all(RUBBISH).await?;
+        client.write_all(GARBAGE).await?;
         // Closing with unread bytes would reset the connection, and the client might never see the rubbish.
         client.shutdown().await?;
         tokio::io::copy(&mut client, &mut tokio::io::sink()).await?;
@@ -74,7 +74,7 @@ async fn serve(
     Ok(())
 }
 
-async fn pass(
+async fn forward(
     client: &mut TcpStream,
     server_port: u16,
     mut trouble: watch::Receiver<Option<Trouble>>,

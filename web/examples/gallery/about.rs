@@ -1,6 +1,6 @@
 //! Sample pages for event information, rescheduled and cancelled showtimes, and ticket links.
 
-use super::details::{like, with};
+use super::details::{copy_sample, add_variant};
 use super::{DAY, SATURDAY, Sample, euros, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{About, Change, ChangeShow, DescribeShow, Forms, Picture, Repayment, Seller, ShowtimeState};
@@ -37,39 +37,39 @@ fn moved(showtime: &str) -> (String, Change) {
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let id = &show().showtime;
-    let about = &mut with(samples, "home", "pictures").about;
+    let about = &mut add_variant(samples, "home", "pictures").about;
     fill_about(about);
     (about.sold_out, about.canceled) = (vec!["event_2".to_owned()], vec!["event_4".to_owned()]);
-    let about = &mut with(samples, "event", "told").about;
+    let about = &mut add_variant(samples, "event", "told").about;
     fill_about(about);
     about.changes.extend([canceled("showtime_0"), moved("showtime_1")]);
-    if let View::Event(event) = &mut like(samples, "event-one", "event-sold-out").view {
+    if let View::Event(event) = &mut copy_sample(samples, "event-one", "event-sold-out").view {
         event.showtimes[0].state = ShowtimeState::SoldOut;
     }
 
-    let details = with(samples, "order-tickets", "linked");
+    let details = add_variant(samples, "order-tickets", "linked");
     fill_about(&mut details.about);
     let code = "0070-0001-7Q2M-X9AB-CDEF";
     details.ticket.link = Some((format!("https://tickets.example/t/{code}"), code.to_owned()));
     (details.ticket.number, details.ticket.marks) = ("8-0001".to_owned(), vec![Some("wheelchair"), Some("companion")]);
     details.ticket.doors_at = Some(moment(SATURDAY - 45 * 60_000));
-    with(samples, "order-tickets-linked", "renewed").ticket.renewed = true;
-    let ticket = &mut with(samples, "order-tickets-linked", "gift").ticket;
+    add_variant(samples, "order-tickets-linked", "renewed").ticket.renewed = true;
+    let ticket = &mut add_variant(samples, "order-tickets-linked", "gift").ticket;
     ticket.gift = true;
-    with(samples, "order-tickets-linked", "by-link").ticket.by_link = true;
-    with(samples, "order-tickets-linked", "moved").about.changes.extend([moved(id)]);
-    with(samples, "order-refunding", "called-off").about.changes.extend([canceled(id)]);
-    with(samples, "order-canceled", "called-off").about.changes.extend([canceled(id)]);
-    with(samples, "tickets", "called-off").about.changes.extend([canceled(id)]);
-    let details = with(samples, "tickets", "moved");
+    add_variant(samples, "order-tickets-linked", "by-link").ticket.by_link = true;
+    add_variant(samples, "order-tickets-linked", "moved").about.changes.extend([moved(id)]);
+    add_variant(samples, "order-refunding", "called-off").about.changes.extend([canceled(id)]);
+    add_variant(samples, "order-canceled", "called-off").about.changes.extend([canceled(id)]);
+    add_variant(samples, "tickets", "called-off").about.changes.extend([canceled(id)]);
+    let details = add_variant(samples, "tickets", "moved");
     details.about.changes.extend([moved(id)]);
     details.ticket.returned.insert("order_8F3K22".to_owned(), euros(95));
-    with(samples, "tickets-none", "wrong").ticket.wrong_code = Some((code.to_owned(), false));
-    with(samples, "tickets-none", "replaced").ticket.wrong_code = Some((code.to_owned(), true));
-    let sample = like(samples, "order-canceled-called-off", "called-off");
+    add_variant(samples, "tickets-none", "wrong").ticket.wrong_code = Some((code.to_owned(), false));
+    add_variant(samples, "tickets-none", "replaced").ticket.wrong_code = Some((code.to_owned(), true));
+    let sample = copy_sample(samples, "order-canceled-called-off", "called-off");
     sample.view = View::Canceled(show());
-    with(samples, "checkout", "moved").about.changes.extend([moved(id)]);
-    let sample = like(samples, "checkout-moved", "just-now");
+    add_variant(samples, "checkout", "moved").about.changes.extend([moved(id)]);
+    let sample = copy_sample(samples, "checkout-moved", "just-now");
     sample.frame.notice = Some(vestibule_web::views::Notice::HoldChanged);
     sample.details.about.is_just_moved = true;
     add_organiser_pages(samples, id);
@@ -109,15 +109,15 @@ fn add_organiser_pages(samples: &mut Vec<Sample>, id: &str) {
     };
     let selling = [63, 0, 0, 0];
     for done in ["move", "prices", "asked"] {
-        like(samples, "event-bare", &format!("office-change-{done}")).view = change(selling, &[], Some(done));
+        copy_sample(samples, "event-bare", &format!("office-change-{done}")).view = change(selling, &[], Some(done));
     }
     for why in ["time", "same", "passed", "taken"] {
         let wrong = [("starts", why), ("price-1", "price"), ("reason", "needed")];
-        like(samples, "event-bare", &format!("office-change-{why}")).view = change(selling, &wrong, None);
+        copy_sample(samples, "event-bare", &format!("office-change-{why}")).view = change(selling, &wrong, None);
     }
     for (name, counts) in [("repaying", [8, 20, 2, 33]), ("repaid", [0, 0, 0, 63]), ("repaying-by-hand", [0, 1, 0, 0])]
     {
-        let sample = like(samples, "event-bare", &format!("office-{name}"));
+        let sample = copy_sample(samples, "event-bare", &format!("office-{name}"));
         (sample.view, sample.frame.renew_after) = (change(counts, &[], None), (name == "repaying").then_some(5));
         sample.details.about.changes.extend([canceled(id)]);
     }
@@ -136,7 +136,7 @@ fn add_organiser_pages(samples: &mut Vec<Sample>, id: &str) {
         })
     };
     for done in ["show", "venue", "seller"] {
-        let sample = like(samples, "event-bare", &format!("office-about-{done}"));
+        let sample = copy_sample(samples, "event-bare", &format!("office-about-{done}"));
         sample.view = describe(&[], Some(done));
         fill_about(&mut sample.details.about);
     }
@@ -149,6 +149,6 @@ fn add_organiser_pages(samples: &mut Vec<Sample>, id: &str) {
             ("phone", "phone"),
             ("termsUrl", "link"),
         ];
-        like(samples, "event-bare", &format!("office-about-{why}")).view = describe(&wrong, None);
+        copy_sample(samples, "event-bare", &format!("office-about-{why}")).view = describe(&wrong, None);
     }
 }

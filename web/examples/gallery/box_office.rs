@@ -9,7 +9,7 @@ use vestibule_web::{
     },
 };
 
-const STANDINGS: [OrderStatusView; 7] = [
+const ORDER_STATUSES: [OrderStatusView; 7] = [
     OrderStatusView::Paid,
     OrderStatusView::PartBack,
     OrderStatusView::ToPay,
@@ -38,10 +38,10 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
     );
     add("office-orders-none", View::FoundOrders(FoundOrders { rows: Vec::new(), ..orders() }), &of_organisation);
 
-    let several = question(&[Some(190), None, Some(95)], false);
+    let several = refund_confirmation(&[Some(190), None, Some(95)], false);
     add("office-refund", View::RefundQuestion(several), &of_organisation);
-    add("office-refund-kept", View::RefundQuestion(question(&[Some(190)], true)), &of_organisation);
-    add("office-refund-nothing", View::RefundQuestion(question(&[None], false)), &of_organisation);
+    add("office-refund-kept", View::RefundQuestion(refund_confirmation(&[Some(190)], true)), &of_organisation);
+    add("office-refund-nothing", View::RefundQuestion(refund_confirmation(&[None], false)), &of_organisation);
 
     add("office-order", View::HouseOrder(order()), &of_organisation);
     let link =
@@ -68,7 +68,7 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
     add("office-order-empty", View::HouseOrder(OrganiserOrder { items: Vec::new(), ..over }), &of_organisation);
 }
 
-fn question(amounts: &[Option<i64>], keeps_seats: bool) -> RefundQuestion {
+fn refund_confirmation(amounts: &[Option<i64>], keeps_seats: bool) -> RefundQuestion {
     let rows = orders().rows.into_iter().zip(amounts).map(|(row, amount)| RefundRow {
         show: row.show,
         email: row.email,
@@ -88,7 +88,7 @@ fn question(amounts: &[Option<i64>], keeps_seats: bool) -> RefundQuestion {
 }
 
 fn orders() -> FoundOrders {
-    let rows = STANDINGS.into_iter().zip(0..).map(|(standing, minutes)| FoundOrder {
+    let rows = ORDER_STATUSES.into_iter().zip(0..).map(|(standing, minutes)| FoundOrder {
         order: format!("order_8F3K2{minutes}"),
         show: show(),
         email: ["ann.byrne@example.org", "tom.b@example.org"][minutes as usize % 2].to_owned(),

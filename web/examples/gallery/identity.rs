@@ -1,6 +1,6 @@
 //! Sample pages for accounts, teams and sale entry rules.
 
-use super::details::{like, with};
+use super::details::{copy_sample, add_variant};
 use super::{DAY, OPENING, Sample, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{
@@ -10,8 +10,8 @@ use vestibule_web::views::{
 
 const STEPS: &str = "register forgotten mailed reset confirm confirm-password link move over failed taken closed invited \
     invited-new invited-known invited-other no-scope no-house authorize leaving vouched";
-const DONE: &str = "saved removed mailed confirmed password signed-out proved left invited erased erasing nobody";
-const WRONG: &str = "short long common credentials password code passkey often in-use last-way last-admin member exists full \
+const SUCCESS_KEYS: &str = "saved removed mailed confirmed password signed-out proved left invited erased erasing nobody";
+const ERROR_KEYS: &str = "short long common credentials password code passkey often in-use last-way last-admin member exists full \
     no-mail has-shows name provider within-year showtimes months count codes invitation used entry";
 const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key remove-key retention close reopen venue event \
     draft publish move prices cancel-show sale queue message block unblock code area readdress link resend refund transfer \
@@ -25,9 +25,9 @@ const ANN: (&str, &str) = ("email", "ann.byrne@example.org");
 fn add<'a>(samples: &'a mut Vec<Sample>, name: &str, topic: Topic, values: &[(&str, &str)]) -> &'a mut Forms {
     let mut forms = Forms::default();
     forms.values.extend(values.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())));
-    let sample = like(samples, "home", &format!("identity-{name}"));
+    let sample = copy_sample(samples, "home", &format!("identity-{name}"));
     if matches!(topic, Topic::Team { .. } | Topic::Keys { .. } | Topic::Log { .. } | Topic::Gate { .. }) {
-        sample.details.member = Some(colleague("admin", &SCOPES[..10]));
+        sample.details.member = Some(current_member("admin", &SCOPES[..10]));
     }
     (sample.details.channels.mail, sample.details.channels.mailbox) = (true, name == "mailed");
     sample.view = View::People(IdentityPage { topic, forms, onward: "?next=%2Ftickets".to_owned() });
@@ -35,7 +35,7 @@ fn add<'a>(samples: &'a mut Vec<Sample>, name: &str, topic: Topic, values: &[(&s
     &mut page.forms
 }
 
-fn colleague(role: &'static str, scopes: &[&'static str]) -> CurrentMember {
+fn current_member(role: &'static str, scopes: &[&'static str]) -> CurrentMember {
     let mut colleague = CurrentMember::default();
     (colleague.who, colleague.scopes) = (Some(("Ann Byrne".to_owned(), role)), scopes.to_vec());
     colleague
@@ -74,16 +74,16 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 }
 
 fn add_account_pages(samples: &mut Vec<Sample>) {
-    let told = [ANN, ("house", "Abbey Theatre"), ("role", "door"), ("program", "Shop"), ("url", "#on")];
+    let form_values = [ANN, ("house", "Abbey Theatre"), ("role", "door"), ("program", "Shop"), ("url", "#on")];
     for step in STEPS.split(' ') {
-        add(samples, step, Topic::Step { step }, &told);
+        add(samples, step, Topic::Step { step }, &form_values);
     }
     let sign_in = || Topic::SignIn { challenge: "AAAA".to_owned(), providers: providers() };
     add(samples, "sign-in", sign_in(), &[]);
-    for done in DONE.split(' ') {
+    for done in SUCCESS_KEYS.split(' ') {
         add(samples, &format!("done-{done}"), sign_in(), &[]).done = Some(done.to_owned());
     }
-    for why in WRONG.split(' ') {
+    for why in ERROR_KEYS.split(' ') {
         let field = if why == "credentials" { "page" } else { "password" };
         add(samples, &format!("wrong-{why}"), sign_in(), &[ANN]).wrong.insert(field.to_owned(), why);
     }
@@ -96,7 +96,7 @@ fn add_account_pages(samples: &mut Vec<Sample>) {
     let address = format!("otpauth://totp/tickets.example:ann?secret={secret}");
     add(samples, "authenticator", Topic::Authenticator { address, secret }, &[]);
     add(samples, "factor", Topic::Factor { passkey: NewPasskey::default() }, &[]);
-    add(samples, "recovery", Topic::Recovery { codes: vec!["K7QM-2XPD-9RTW-4HNB".to_owned(); 10] }, &told);
+    add(samples, "recovery", Topic::Recovery { codes: vec!["K7QM-2XPD-9RTW-4HNB".to_owned(); 10] }, &form_values);
     let organisations = vec![listed("Abbey Theatre", "admin", false), listed("The Gate", "finance", false)];
     add(samples, "work", Topic::Work { houses: organisations.clone() }, &[]);
     let full = AccountView {
@@ -152,14 +152,14 @@ fn add_team_pages(samples: &mut Vec<Sample>) {
     let organisations = vec![organisation("Abbey Theatre", 7), organisation("The Gate", 0)];
     add(samples, "organisations", Topic::Organisations { houses: organisations }, &[("id", "org_7")]);
     add(samples, "organisations-none", Topic::Organisations { houses: Vec::new() }, &[]);
-    let operator = like(samples, "home", "identity-operator");
+    let operator = copy_sample(samples, "home", "identity-operator");
     (operator.view, operator.frame.path) = (View::SignIn(SignIn { code: None, over: false }), "/cluster".to_owned());
-    let order = with(samples, "office-order", "box-office");
+    let order = add_variant(samples, "office-order", "box-office");
     (order.member, order.organiser.order.audit_entries) =
-        (Some(colleague("staff", &SCOPES[..3])), vec![audit_entry("refund"), audit_entry("resend")]);
+        (Some(current_member("staff", &SCOPES[..3])), vec![audit_entry("refund"), audit_entry("resend")]);
     let list = samples.iter().find(|it| matches!(&it.view, View::Evenings(list) if !list.rows.is_empty()));
     let list = list.expect("a list of showtimes").name.clone();
-    like(samples, &list, "identity-door").details.member = Some(colleague("door", &SCOPES[..2]));
+    copy_sample(samples, &list, "identity-door").details.member = Some(current_member("door", &SCOPES[..2]));
 }
 
 fn add_entry_rule_pages(samples: &mut Vec<Sample>) {
@@ -180,5 +180,5 @@ fn add_entry_rule_pages(samples: &mut Vec<Sample>) {
         let topic = Topic::Entry { show: show(), asks: asks(admits), lacks, challenge };
         add(samples, &format!("entry-{name}"), topic, &[("url", "/account/with/github")]);
     }
-    with(samples, "queue-outside", "gate").entry_requirements = Some(asks("confirmed"));
+    add_variant(samples, "queue-outside", "gate").entry_requirements = Some(asks("confirmed"));
 }

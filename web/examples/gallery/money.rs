@@ -1,6 +1,6 @@
 //! Sample pages for asynchronous payments, transfers, the sandbox and the ledger.
 
-use super::office::like;
+use super::office::copy_sample;
 use super::{DAY, HOUR, OPENING, Sample, euros, moment};
 use vestibule_web::View;
 use vestibule_web::views::{
@@ -26,7 +26,7 @@ fn find_order_sample(samples: &[Sample], is: fn(&OrderState) -> bool) -> String 
 }
 
 fn page(samples: &mut Vec<Sample>, base: &str, name: &str, path: &str, view: View) {
-    let sample = like(samples, base, "");
+    let sample = copy_sample(samples, base, "");
     (sample.name, sample.view, sample.frame.path) = (name.to_owned(), view, path.to_owned());
 }
 
@@ -49,7 +49,7 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
         ("test", PaymentOptions { is_test: true, ..ways }),
         ("no-way", PaymentOptions::default()),
     ] {
-        let sample = like(samples, "checkout", what);
+        let sample = copy_sample(samples, "checkout", what);
         sample.details.pay.ways = Some(ways);
         if let View::Checkout(checkout) = &mut sample.view {
             checkout.pay.cards.clear();
@@ -62,10 +62,10 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
         ("refused", Notice::ProviderRefuses),
     ];
     for (what, notice) in notices {
-        like(samples, &to_pay, what).frame.notice = Some(notice);
+        copy_sample(samples, &to_pay, what).frame.notice = Some(notice);
     }
-    if let View::Order(order) = &mut like(samples, &to_pay, "mismatch").view {
-        order.back = vec![super::back(19, false)];
+    if let View::Order(order) = &mut copy_sample(samples, &to_pay, "mismatch").view {
+        order.back = vec![super::refund_view(19, false)];
     }
     let fields = [("accountHolder", "City Theatre"), ("iban", "DE89 3704 0044 0532 0130 00"), ("bic", "COBADEFFXXX")];
     let invoice = Invoice {
@@ -91,15 +91,15 @@ fn add_buyer_pages(samples: &mut Vec<Sample>) {
         ("transfer", Awaited::Transfer(Box::new(invoice))),
         ("transfer-part", Awaited::Transfer(Box::new(part))),
     ] {
-        let sample = like(samples, &to_pay, what);
+        let sample = copy_sample(samples, &to_pay, what);
         (sample.details.pay.awaited, sample.details.ticket.number) = (Some(awaited), order().1);
         sample.frame.renew_after = (what == "pending").then_some(10);
     }
     let expired = find_order_sample(samples, |state| *state == OrderState::Expired);
-    like(samples, &expired, "may-arrive").details.pay.may_arrive = true;
+    copy_sample(samples, &expired, "may-arrive").details.pay.may_arrive = true;
     let refunding = find_order_sample(samples, |state| matches!(state, OrderState::Refunded(back) if !back.done));
     for (repayment, unbought) in [("pending", Some("late")), ("failed", Some("canceled")), ("by_hand", None)] {
-        let pay = &mut like(samples, &refunding, repayment).details.pay;
+        let pay = &mut copy_sample(samples, &refunding, repayment).details.pay;
         (pay.repayment, pay.unbought) = (Some(repayment), unbought);
     }
     for step in ["open", "bank", "over"] {
@@ -185,7 +185,7 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         let wrong: &[_] = if state == "asked" { &[("arrived", "amount"), ("returned", "more")] } else { &[] };
         let transfer =
             ["asked", "part"].contains(&state).then(|| (REFERENCE.to_owned(), euros(90), moment(OPENING + 7 * DAY)));
-        let sample = like(samples, "office-order", state);
+        let sample = copy_sample(samples, "office-order", state);
         sample.details.organiser.order.finances = Some(OrderFinances {
             rows: rows(),
             transfer,
@@ -240,7 +240,7 @@ fn add_sale_pages(samples: &mut Vec<Sample>) {
         ("transfers-wrong", forms(&values[1..], &[("until", "until")], None), true),
         ("no-account", Forms::default(), false),
     ] {
-        like(samples, "organiser-terms", what).details.organiser.terms.transfers = Some((forms, has_account));
+        copy_sample(samples, "organiser-terms", what).details.organiser.terms.transfers = Some((forms, has_account));
     }
-    like(samples, "organiser-live-early", "too-fast").details.organiser.console.payments_max = Some(30);
+    copy_sample(samples, "organiser-live-early", "too-fast").details.organiser.console.payments_max = Some(30);
 }

@@ -1,6 +1,6 @@
 //! Sample pages for email and webhook settings, and pages that mention notifications.
 
-use super::details::{like, with};
+use super::details::{copy_sample, add_variant};
 use super::{OPENING, Sample, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{
@@ -10,7 +10,7 @@ use vestibule_web::views::{
 
 const KINDS: [&str; 8] = ["turn", "transfer", "lapsed", "tickets", "reminder", "moved", "canceled", "refund"];
 
-fn relayed(mail: bool, sms: bool) -> EnabledChannels {
+fn enabled_channels(mail: bool, sms: bool) -> EnabledChannels {
     let mut relayed = EnabledChannels::default();
     (relayed.mail, relayed.sms, relayed.webhooks, relayed.mailbox) = (mail, sms, mail, mail && sms);
     relayed
@@ -26,8 +26,8 @@ fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&
 
 /// Adds a page. A name ending in `-unsent` simulates having no relay.
 fn add(samples: &mut Vec<Sample>, name: &str, page: NotificationsPage) {
-    let (sample, is_sent) = (like(samples, "home", &format!("post-{name}")), !name.ends_with("-unsent"));
-    (sample.view, sample.details.channels) = (View::Post(page), relayed(is_sent, is_sent));
+    let (sample, is_sent) = (copy_sample(samples, "home", &format!("post-{name}")), !name.ends_with("-unsent"));
+    (sample.view, sample.details.channels) = (View::Post(page), enabled_channels(is_sent, is_sent));
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
@@ -38,17 +38,17 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
             || matches!(it.details.pay.awaited, Some(Awaited::Transfer { .. }))
     };
     for base in samples.iter().filter(promises).map(|it| it.name.clone()).collect::<Vec<_>>() {
-        with(samples, &base, "mailed").channels = relayed(true, true);
+        add_variant(samples, &base, "mailed").channels = enabled_channels(true, true);
     }
     for (what, mail, sms) in [("mail", true, false), ("sms", false, true), ("both", true, true)] {
-        with(samples, "queue-waiting", what).channels = relayed(mail, sms);
+        add_variant(samples, "queue-waiting", what).channels = enabled_channels(mail, sms);
     }
     let order = samples
         .iter()
         .find(|it| matches!(&it.view, View::HouseOrder(order) if order.left.is_some()))
         .map(|it| it.name.clone());
-    let details = with(samples, &order.expect("an order has tickets"), "bounced");
-    (details.channels, details.organiser.order.is_resent) = (relayed(true, false), true);
+    let details = add_variant(samples, &order.expect("an order has tickets"), "bounced");
+    (details.channels, details.organiser.order.is_resent) = (enabled_channels(true, false), true);
     details.organiser.order.bounce = Some("550 5.1.1 User unknown".to_owned());
     let note = |what: &str| OrderNoteView {
         what: what.to_owned(),

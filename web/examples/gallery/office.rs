@@ -8,25 +8,25 @@ use vestibule_web::views::{
 };
 
 /// Adds a copy of the sample named `base`.
-pub(super) fn like<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut Sample {
+pub(super) fn copy_sample<'a>(samples: &'a mut Vec<Sample>, base: &str, suffix: &str) -> &'a mut Sample {
     let sample = samples.iter().find(|sample| sample.name == base).unwrap_or_else(|| panic!("no sample {base}"));
-    samples.push(Sample { name: format!("{base}-{what}"), ..sample.clone() });
+    samples.push(Sample { name: format!("{base}-{suffix}"), ..sample.clone() });
     samples.last_mut().expect("it was just added")
 }
 
-fn with<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut OrganiserDetails {
-    &mut like(samples, base, what).details.organiser
+fn add_variant<'a>(samples: &'a mut Vec<Sample>, base: &str, suffix: &str) -> &'a mut OrganiserDetails {
+    &mut copy_sample(samples, base, suffix).details.organiser
 }
 
 /// Adds a statistics page at this path.
-fn page<'a>(samples: &'a mut Vec<Sample>, what: &str, path: &str) -> &'a mut StatisticsDetails {
-    let sample = like(samples, "office-report", what);
+fn page<'a>(samples: &'a mut Vec<Sample>, suffix: &str, path: &str) -> &'a mut StatisticsDetails {
+    let sample = copy_sample(samples, "office-report", suffix);
     (sample.view, sample.frame.path) = (View::Evenings(ShowtimeListPage::default()), path.to_owned());
     &mut sample.details.organiser.statistics
 }
 
 /// Statistics for a showtime `later` days ahead. Each funnel stage has its counts of current and departed buyers.
-fn figures(later: i64, stages: &[(&str, u64, u64)], paid: u64, sold: u64) -> ShowtimeStatsView {
+fn showtime_stats(later: i64, stages: &[(&str, u64, u64)], paid: u64, sold: u64) -> ShowtimeStatsView {
     let all = paid + stages.iter().map(|(_, still, gave_up)| still + gave_up).sum::<u64>();
     let mut reached = all;
     let steps = stages.iter().chain(&[("paid", 0, 0)]).map(|&(name, still, gave_up)| {
@@ -58,9 +58,9 @@ fn figures(later: i64, stages: &[(&str, u64, u64)], paid: u64, sold: u64) -> Sho
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_stats_pages(samples);
     let area = AreaPlaces { name: "Floor".to_owned(), capacity: 3_000, kept_back: 200, taken: 1_204, free: 1_596 };
-    like(samples, "organiser-live-early", "areas").details.areas = vec![area.clone()];
+    copy_sample(samples, "organiser-live-early", "areas").details.areas = vec![area.clone()];
 
-    let guests = &mut like(samples, "office-guests", "marks").details;
+    let guests = &mut copy_sample(samples, "office-guests", "marks").details;
     guests.organiser.guest_list.marks =
         vec![GuestMarks { name: ["Ann ", "Byrne", ""].map(str::to_owned), wheelchairs: 1 }];
     let held = |name: &str, channel: Option<&str>| HeldSeats {
@@ -75,15 +75,15 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let ticked = vec!["order_1".to_owned(), "order_2".to_owned()];
     let ticks =
         OrderSelection { elsewhere: ticked.clone(), ticked, next: "1f".to_owned(), ..OrderSelection::default() };
-    with(samples, "office-orders", "ticked").order_list.selection = ticks.clone();
-    with(samples, "office-orders", "ticked-full").order_list.selection = OrderSelection { is_full: true, ..ticks };
+    add_variant(samples, "office-orders", "ticked").order_list.selection = ticks.clone();
+    add_variant(samples, "office-orders", "ticked-full").order_list.selection = OrderSelection { is_full: true, ..ticks };
 
-    let ticket = &mut like(samples, "office-order", "renewed").details.ticket;
+    let ticket = &mut copy_sample(samples, "office-order", "renewed").details.ticket;
     let code = "7K2M-9QXA-4T0B-HW3E-C8RN";
     (ticket.link, ticket.renewed) = (Some((format!("https://tickets.example/t/{code}"), code.to_owned())), true);
-    let order = &mut with(samples, "office-order", "notes").order;
-    let note = |what: &str, amount, text: &str| OrderNoteView {
-        what: what.to_owned(),
+    let order = &mut add_variant(samples, "office-order", "notes").order;
+    let note = |suffix: &str, amount, text: &str| OrderNoteView {
+        what: suffix.to_owned(),
         amount,
         text: text.to_owned(),
         at: moment(OPENING + HOUR),
@@ -97,13 +97,13 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         note("refunded", Some(euros(72)), "Child is ill"),
     ];
 
-    if let View::KeptSeats(kept) = &mut like(samples, "office-seats", "partly").view {
+    if let View::KeptSeats(kept) = &mut copy_sample(samples, "office-seats", "partly").view {
         (kept.done, kept.taken) = (Some(SeatsDone::Kept), vec!["Stalls A 3".to_owned()]);
     }
-    with(samples, "office-seats", "no-name").blocked_seats.lacks_name = true;
+    add_variant(samples, "office-seats", "no-name").blocked_seats.lacks_name = true;
     let typed = |sample: &&Sample| matches!(&sample.view, View::KeptSeats(kept) if kept.code.is_some());
     let coded = samples.iter().find(typed).expect("a sample with a code").name.clone();
-    let sponsor = like(samples, &coded, "sponsor");
+    let sponsor = copy_sample(samples, &coded, "sponsor");
     (sponsor.details.organiser.blocked_seats.code_channel, sponsor.details.areas) =
         ("City Bank".to_owned(), vec![area]);
     if let View::KeptSeats(kept) = &mut sponsor.view {
@@ -113,28 +113,28 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         }
     }
 
-    let terms = like(samples, "organiser-terms", "all");
+    let terms = copy_sample(samples, "organiser-terms", "all");
     (terms.details.organiser.terms.other_dates, terms.details.organiser.terms.is_for_all_dates) = (4, true);
     if let View::SaleTerms(terms) = &mut terms.view {
         terms.done = true;
     }
-    let failed = with(samples, "organiser-terms", "failed");
+    let failed = add_variant(samples, "organiser-terms", "failed");
     (failed.terms.other_dates, failed.terms.failed_dates) = (1, vec![moment(SATURDAY + DAY)]);
 }
 
 fn add_stats_pages(samples: &mut Vec<Sample>) {
     let stages = [("queued", 960, 342), ("called", 12, 88), ("entered", 31, 140), ("chose", 18, 96), ("ordered", 3, 9)];
-    let selling = ShowtimeStatsView { paid_outside: 6, ..figures(0, &stages, 312, 774) };
+    let selling = ShowtimeStatsView { paid_outside: 6, ..showtime_stats(0, &stages, 312, 774) };
     let over =
-        figures(1, &[("queued", 2_410, 612), ("called", 0, 130), ("entered", 0, 208), ("ordered", 0, 14)], 488, 1_204);
-    let direct = figures(2, &[("ordered", 1, 4)], 131, 322);
-    let ahead = figures(3, &[("queued", 0, 0)], 0, 0);
-    let unordered = figures(4, &[("ordered", 0, 0)], 0, 0);
+        showtime_stats(1, &[("queued", 2_410, 612), ("called", 0, 130), ("entered", 0, 208), ("ordered", 0, 14)], 488, 1_204);
+    let direct = showtime_stats(2, &[("ordered", 1, 4)], 131, 322);
+    let ahead = showtime_stats(3, &[("queued", 0, 0)], 0, 0);
+    let unordered = showtime_stats(4, &[("ordered", 0, 0)], 0, 0);
     let all = [("selling", selling), ("over", over), ("direct", direct), ("ahead", ahead), ("unordered", unordered)];
-    for (what, figures) in &all {
-        let details = page(samples, &format!("figures-{what}"), "/organiser/showtimes/showtime_13/figures");
+    for (suffix, figures) in &all {
+        let details = page(samples, &format!("figures-{suffix}"), "/organiser/showtimes/showtime_13/figures");
         details.showtime = Some(figures.clone());
-        details.dates = if *what == "direct" { Vec::new() } else { vec![show().showtime; 2] };
+        details.dates = if *suffix == "direct" { Vec::new() } else { vec![show().showtime; 2] };
     }
     let shows: Vec<ShowtimeStatsView> = all.into_iter().take(4).map(|(_, figures)| figures).collect();
     let choices = shows.iter().map(|it| ShowChoice {
@@ -145,9 +145,9 @@ fn add_stats_pages(samples: &mut Vec<Sample>) {
     });
     let compared = Comparison { choices: choices.collect(), shows, max: 20, ..Comparison::default() };
     let lacking = Comparison { is_cut: true, is_incomplete: true, shows: Vec::new(), ..compared.clone() };
-    for (what, comparison) in
+    for (suffix, comparison) in
         [("compared", compared), ("compared-lacking", lacking), ("compared-none", Comparison::default())]
     {
-        page(samples, what, "/organiser/figures").comparison = Some(comparison);
+        page(samples, suffix, "/organiser/figures").comparison = Some(comparison);
     }
 }

@@ -6,16 +6,16 @@ use vestibule_web::views::Retake::{Free, Outside, Taken};
 use vestibule_web::views::{Bought, Delay, Loss, Notice, Place, QueueViewState, Turn};
 
 /// Adds a copy of `base` named `base-what`.
-fn like<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut Sample {
+fn copy_sample<'a>(samples: &'a mut Vec<Sample>, base: &str, suffix: &str) -> &'a mut Sample {
     let sample = samples.iter().find(|sample| sample.name == base).unwrap_or_else(|| panic!("no sample {base}"));
-    samples.push(Sample { name: format!("{base}-{what}"), ..sample.clone() });
+    samples.push(Sample { name: format!("{base}-{suffix}"), ..sample.clone() });
     samples.last_mut().expect("it was just added")
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let place = Place { place: 842, ahead: 377, called: 464, number: None };
     let called = Turn::Called { show: show(), ticket: "ticket_13".to_owned(), left: 100 };
-    for (what, turn) in [
+    for (suffix, turn) in [
         ("before", Turn::Before { show: show() }),
         ("waiting", Turn::Waiting { show: show(), place, paused: false, full: false }),
         ("full", Turn::Waiting { show: show(), place, paused: false, full: true }),
@@ -26,21 +26,21 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         ("missed", Turn::Missed { show: show() }),
         ("unknown", Turn::Unknown { showtime: show().showtime }),
     ] {
-        like(samples, "home", &format!("turn-{what}")).details.queue.turns = Some(vec![turn]);
+        copy_sample(samples, "home", &format!("turn-{suffix}")).details.queue.turns = Some(vec![turn]);
     }
-    like(samples, "seats", "turn").details.queue.turns = Some(vec![called]);
+    copy_sample(samples, "seats", "turn").details.queue.turns = Some(vec![called]);
 
-    like(samples, "queue-waiting", "slow").details.queue.delay = Some(Delay::Slow { room: 3 });
-    like(samples, "queue-waiting", "standstill").details.queue.delay = Some(Delay::Still);
-    like(samples, "queue-before", "beacon").details.queue.has_beacon = true;
-    for (what, stand) in [
+    copy_sample(samples, "queue-waiting", "slow").details.queue.delay = Some(Delay::Slow { room: 3 });
+    copy_sample(samples, "queue-waiting", "standstill").details.queue.delay = Some(Delay::Still);
+    copy_sample(samples, "queue-before", "beacon").details.queue.has_beacon = true;
+    for (suffix, stand) in [
         (
             "empty",
             QueueViewState::Outside { opens_at: None, opens_in: None, draw: false, waiting: Some(0), paused: false },
         ),
         ("over", QueueViewState::Missed { rejoin: true, waiting: Some(0), left: Some(12) }),
     ] {
-        if let View::Line(line) = &mut like(samples, "queue-outside", what).view {
+        if let View::Line(line) = &mut copy_sample(samples, "queue-outside", suffix).view {
             line.stand = stand;
         }
     }
@@ -48,19 +48,19 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 }
 
 fn add_checkout_pages(samples: &mut Vec<Sample>) {
-    for (base, what, loss, retake) in [
+    for (base, suffix, loss, retake) in [
         ("checkout", "late", Loss::Time, Some(Free)),
         ("checkout", "late-outside", Loss::Time, Some(Outside)),
         ("checkout", "removed", Loss::Removed, Some(Taken)),
         ("seats-first", "late", Loss::Time, None),
         ("queue-outside", "cookies", Loss::Cookies, None),
     ] {
-        let sample = like(samples, base, what);
+        let sample = copy_sample(samples, base, suffix);
         (sample.details.pay.loss, sample.details.pay.retake) = (Some(loss), retake);
         sample.frame.notice = Some(Notice::HoldGone);
     }
-    let slip = &mut like(samples, "checkout-errors", "slip").details.pay;
+    let slip = &mut copy_sample(samples, "checkout-errors", "slip").details.pay;
     (slip.meant, slip.may_insist) = (Some("ann@gmail.com".to_owned()), true);
     let bought = Bought { quantity: 2, href: "/orders/order_8F3K22".to_owned() };
-    like(samples, "seats-first", "bought").details.pay.bought = Some(bought);
+    copy_sample(samples, "seats-first", "bought").details.pay.bought = Some(bought);
 }

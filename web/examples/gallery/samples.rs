@@ -128,7 +128,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
         });
     }
     // The payment came too late or had the wrong amount, and is refunded.
-    let late = Order { back: vec![back(190, false)], ..order(OrderState::Expired) };
+    let late = Order { back: vec![refund_view(190, false)], ..order(OrderState::Expired) };
     add("order-expired-late", View::Order(late), &|frame| frame.path = "/orders/order_8F3K22".to_owned());
     add("tickets", View::Tickets(tickets()), &still);
     add("tickets-none", View::Tickets(MyTickets::default()), &still);
@@ -187,7 +187,7 @@ fn add_organiser_pages(add: &mut dyn FnMut(&str, View, Change<'_>)) {
             .take(count)
             .map(|(days, (state, sold))| ShowtimeListRow {
                 show: Show { starts_at: moment(SATURDAY + days * DAY), ..show() },
-                figures: Some(figures(state, sold)),
+                figures: Some(sale_stats(state, sold)),
             })
             .chain((count > 0).then(|| ShowtimeListRow { show: show(), figures: None }))
             .collect(),
@@ -211,7 +211,7 @@ fn add_organiser_pages(add: &mut dyn FnMut(&str, View, Change<'_>)) {
         }
         View::Console(Console {
             show: show(),
-            figures: figures(state, 574),
+            figures: sale_stats(state, 574),
             course,
             venue: Some("venue_1".into()),
             message,
@@ -240,38 +240,38 @@ fn add_organiser_pages(add: &mut dyn FnMut(&str, View, Change<'_>)) {
     add("organiser-live-message", console(SaleState::SoldOut, Some(Undo::Message { text })), &of_organisation);
     let of_free = |state, given: QueueAction| {
         let undo = Some(Undo::Order { given, back: given.back() });
-        let figures = SaleStatsView { line: None, ..figures(state, 12) };
-        View::Console(Console { undo, ..bare(figures) })
+        let figures = SaleStatsView { line: None, ..sale_stats(state, 12) };
+        View::Console(Console { undo, ..basic_console(figures) })
     };
     add("organiser-live-free", of_free(SaleState::Selling, QueueAction::Resume), &of_organisation);
     add("organiser-live-free-paused", of_free(SaleState::Paused, QueueAction::Pause), &of_organisation);
-    let plain = |figures| View::Console(bare(figures));
-    let by_hand = SaleStatsView { opens_at: None, ..figures(SaleState::Soon, 0) };
+    let plain = |figures| View::Console(basic_console(figures));
+    let by_hand = SaleStatsView { opens_at: None, ..sale_stats(SaleState::Soon, 0) };
     add("organiser-live-by-hand", plain(by_hand), &of_organisation);
     add(
         "organiser-live-new",
-        View::Console(Console { is_new: true, ..bare(figures(SaleState::Soon, 0)) }),
+        View::Console(Console { is_new: true, ..basic_console(sale_stats(SaleState::Soon, 0)) }),
         &of_organisation,
     );
-    let drawn = Console { opens_for_good: true, ..bare(figures(SaleState::Soon, 0)) };
+    let drawn = Console { opens_for_good: true, ..basic_console(sale_stats(SaleState::Soon, 0)) };
     add("organiser-live-drawn", View::Console(drawn), &of_organisation);
-    let by_hand = SaleStatsView { opens_at: None, ..figures(SaleState::Soon, 0) };
+    let by_hand = SaleStatsView { opens_at: None, ..sale_stats(SaleState::Soon, 0) };
     add(
         "organiser-live-drawn-by-hand",
-        View::Console(Console { opens_for_good: true, ..bare(by_hand) }),
+        View::Console(Console { opens_for_good: true, ..basic_console(by_hand) }),
         &of_organisation,
     );
-    let open = Console { is_new: true, ..bare(figures(SaleState::Selling, 0)) };
+    let open = Console { is_new: true, ..basic_console(sale_stats(SaleState::Selling, 0)) };
     add("organiser-live-new-open", View::Console(open), &of_organisation);
     for (name, line) in
-        [("organiser-live-early", figures(SaleState::Selling, 3).line), ("organiser-live-free-early", None)]
+        [("organiser-live-early", sale_stats(SaleState::Selling, 3).line), ("organiser-live-free-early", None)]
     {
-        let figures = SaleStatsView { line, ..figures(SaleState::Selling, 3) };
+        let figures = SaleStatsView { line, ..sale_stats(SaleState::Selling, 3) };
         let undo = Some(Undo::Order { given: QueueAction::Open, back: QueueAction::Wait });
-        add(name, View::Console(Console { early: Some(moment(OPENING)), undo, ..bare(figures) }), &of_organisation);
+        add(name, View::Console(Console { early: Some(moment(OPENING)), undo, ..basic_console(figures) }), &of_organisation);
     }
     let undo = Some(Undo::Order { given: QueueAction::Wait, back: QueueAction::Open });
-    add("organiser-live-waits", View::Console(Console { undo, ..bare(figures(SaleState::Soon, 3)) }), &of_organisation);
+    add("organiser-live-waits", View::Console(Console { undo, ..basic_console(sale_stats(SaleState::Soon, 3)) }), &of_organisation);
 
     add("organiser-terms", View::SaleTerms(terms()), &of_organisation);
     let wrong = [
@@ -288,7 +288,7 @@ fn add_organiser_pages(add: &mut dyn FnMut(&str, View, Change<'_>)) {
     add("organiser-terms-open", View::SaleTerms(open), &of_organisation);
 }
 
-fn bare(figures: SaleStatsView) -> Console {
+fn basic_console(figures: SaleStatsView) -> Console {
     Console {
         show: show(),
         figures,
@@ -319,7 +319,7 @@ fn terms() -> SaleTerms {
     }
 }
 
-fn figures(state: SaleState, sold: u64) -> SaleStatsView {
+fn sale_stats(state: SaleState, sold: u64) -> SaleStatsView {
     let waiting = if state == SaleState::Selling { 19_610 } else { 0 };
     let line = QueueStatsView { waiting, left: 342, rate_max: 40, inside: 52, inside_max: 60 };
     SaleStatsView {
@@ -495,16 +495,16 @@ fn queue_states() -> Vec<(&'static str, QueueViewState)> {
         ("missed-closed", QueueViewState::Missed { rejoin: false, waiting: None, left: None }),
         ("closed", QueueViewState::Closed { closed_at: Some(moment(SATURDAY - 2 * HOUR)) }),
         ("closed-by-hand", QueueViewState::Closed { closed_at: None }),
-        ("sold-out", QueueViewState::SoldOut { ahead: Some(61), others: others() }),
+        ("sold-out", QueueViewState::SoldOut { ahead: Some(61), others: other_showtimes() }),
         ("sold-out-all", QueueViewState::SoldOut { ahead: None, others: Vec::new() }),
-        ("returns", QueueViewState::Returns { place: Some(place(61)), others: others() }),
-        ("returns-join", QueueViewState::Returns { place: None, others: others() }),
+        ("returns", QueueViewState::Returns { place: Some(place(61)), others: other_showtimes() }),
+        ("returns-join", QueueViewState::Returns { place: None, others: other_showtimes() }),
         ("lost", QueueViewState::Lost { last: Some((place(377), moment(OPENING + 12 * 60_000))), retry_after: 8 }),
         ("lost-unknown", QueueViewState::Lost { last: None, retry_after: 8 }),
     ]
 }
 
-fn others() -> Vec<OtherShowtime> {
+fn other_showtimes() -> Vec<OtherShowtime> {
     let other = |days, left| OtherShowtime {
         showtime: format!("showtime_{days}"),
         starts_at: moment(SATURDAY + days * DAY),
@@ -515,7 +515,7 @@ fn others() -> Vec<OtherShowtime> {
 
 pub(crate) fn hold() -> Hold {
     let seat =
-        |seat: &str| HoldItem::Seat { id: format!("Stalls-H-{seat}"), name: name_of("H", seat), price: euros(95) };
+        |seat: &str| HoldItem::Seat { id: format!("Stalls-H-{seat}"), name: seat_name("H", seat), price: euros(95) };
     Hold {
         hold: "hold_7".to_owned(),
         items: vec![seat("9"), seat("7")],
@@ -525,7 +525,7 @@ pub(crate) fn hold() -> Hold {
     }
 }
 
-fn name_of(row: &str, seat: &str) -> SeatName {
+fn seat_name(row: &str, seat: &str) -> SeatName {
     SeatName { section: "Stalls".to_owned(), row: row.to_owned(), seat: seat.to_owned() }
 }
 
@@ -625,7 +625,7 @@ fn checkout(hold: Hold, pay: Pay) -> Checkout {
 
 fn pass(seat: &str, state: PassState) -> Pass {
     let code = "VT1".to_owned() + &"7Kd2mQ9x44TpAbCdEfGhIjKlMn".repeat(4);
-    let (seat, price) = (Some(name_of("H", seat)), Some(euros(95)));
+    let (seat, price) = (Some(seat_name("H", seat)), Some(euros(95)));
     Pass { code, seat, area: None, price, holder: Some("Ann Byrne".to_owned()), state }
 }
 
@@ -641,18 +641,18 @@ fn orders() -> Vec<(&'static str, OrderState)> {
         ("tickets-soon", OrderState::Paid { passes: Vec::new() }),
         ("canceled", OrderState::Canceled),
         ("expired", OrderState::Expired),
-        ("refunding", OrderState::Refunded(back(190, false))),
-        ("refunded", OrderState::Refunded(back(190, true))),
+        ("refunding", OrderState::Refunded(refund_view(190, false))),
+        ("refunded", OrderState::Refunded(refund_view(190, true))),
     ]
 }
 
-fn back(amount: i64, done: bool) -> RefundView {
+fn refund_view(amount: i64, done: bool) -> RefundView {
     RefundView { amount: euros(amount), done }
 }
 
 pub(crate) fn order(state: OrderState) -> Order {
     let Hold { items, total, .. } = hold();
-    let back = if matches!(state, OrderState::Paid { .. }) { vec![back(5, false), back(10, true)] } else { Vec::new() };
+    let back = if matches!(state, OrderState::Paid { .. }) { vec![refund_view(5, false), refund_view(10, true)] } else { Vec::new() };
     let (order, email) = ("order_8F3K22".to_owned(), "ann@example.org".to_owned());
     let name = matches!(state, OrderState::ToPay { .. }).then(|| "Ann Byrne".to_owned());
     Order { order, show: show(), state, items, total, back, email, name }

@@ -16,8 +16,8 @@ pub(super) fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>
         known.and_then(|kind| words.fixed(&format!("kind-{kind}")).cloned()).unwrap_or_else(|| category.into())
     });
     pages.add_filter("excerpt", excerpt);
-    pages.add_filter("mailbox", mailbox);
-    pages.add_filter("dial", dial);
+    pages.add_filter("mailbox", encode_mailto);
+    pages.add_filter("dial", normalise_phone);
 }
 
 /// The beginning of a text, as one line.
@@ -35,7 +35,7 @@ fn excerpt(text: &str) -> String {
 }
 
 /// Encodes an email address for a `mailto:` URL (RFC 6068).
-fn mailbox(address: &str) -> String {
+fn encode_mailto(address: &str) -> String {
     address.bytes().fold(String::new(), |mut text, byte| {
         let is_plain = byte.is_ascii_alphanumeric() || b"@.-_".contains(&byte);
         // Writing to a string cannot fail.
@@ -45,7 +45,7 @@ fn mailbox(address: &str) -> String {
 }
 
 /// Normalises a phone number for a `tel:` URL. The 0 in `+44 (0)20` is not dialled.
-fn dial(number: &str) -> String {
+fn normalise_phone(number: &str) -> String {
     let number = if number.starts_with('+') { number.replace("(0)", "") } else { number.to_owned() };
     number.chars().filter(|sign| sign.is_ascii_digit() || *sign == '+').collect()
 }
@@ -59,7 +59,7 @@ mod tests {
         assert_eq!(excerpt("One\n\ntwo"), "One two");
         assert!(excerpt(&"word ".repeat(99)).ends_with("word…"));
         assert_eq!(excerpt(&"字".repeat(999)).chars().count(), EXCERPT_LEN_MAX + 1);
-        assert_eq!(mailbox("a?cc=b@example.org"), "a%3Fcc%3Db@example.org");
-        assert_eq!([dial("+44 (0)20 7946-0000"), dial("(0)20 1")], ["+442079460000", "0201"]);
+        assert_eq!(encode_mailto("a?cc=b@example.org"), "a%3Fcc%3Db@example.org");
+        assert_eq!([normalise_phone("+44 (0)20 7946-0000"), normalise_phone("(0)20 1")], ["+442079460000", "0201"]);
     }
 }

@@ -1,11 +1,11 @@
 //! HTML rendering of emails.
 
-use super::{RenderError, pages};
+use super::{RenderError, environment_for};
 use crate::views::EmailView;
 use minijinja::{context, value::Serde};
 
 /// Renders an email as HTML. Styles are inline, since email clients support little else.
 pub fn render_email(view: &EmailView) -> Result<String, RenderError> {
-    let template = pages(view.language)?.get_template("email.html").map_err(RenderError::new)?;
+    let template = environment_for(view.language)?.get_template("email.html").map_err(RenderError::new)?;
     template.render(context! { view => Serde(view) }).map_err(RenderError::new)
 }

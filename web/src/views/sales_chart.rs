@@ -64,31 +64,31 @@ impl SalesChart {
         let (ceiling, step) = (seats.max(last).max(1), i64::from(step_millis.max(1)));
         let now = from.millis.saturating_add(step.saturating_mul(steps));
         let end = full_at.as_ref().map_or(now, |at| at.millis).max(now).max(from.millis.saturating_add(1));
-        let across = |at: i64| LEFT + (RIGHT - LEFT) * (at - from.millis) as f64 / (end - from.millis) as f64;
-        let up = |count: u64| SALES_BOTTOM - (SALES_BOTTOM - SALES_TOP) * count as f64 / ceiling as f64;
+        let x_of = |at: i64| LEFT + (RIGHT - LEFT) * (at - from.millis) as f64 / (end - from.millis) as f64;
+        let y_of = |count: u64| SALES_BOTTOM - (SALES_BOTTOM - SALES_TOP) * count as f64 / ceiling as f64;
         let round = |place: f64| place.round() as i64;
 
         let points = sold.iter().zip(0..).map(|(&count, index)| {
             let at = from.millis.saturating_add(step.saturating_mul(index));
-            format!("{} {}", round(across(at)), round(up(count)))
+            format!("{} {}", round(x_of(at)), round(y_of(count)))
         });
         let curve = format!("M{}", points.collect::<Vec<_>>().join("L"));
-        let here = (round(across(now)), round(up(last)));
+        let here = (round(x_of(now)), round(y_of(last)));
         let ahead = full_at
             .as_ref()
-            .map(|at| format!("M{} {}L{} {}", here.0, here.1, round(across(at.millis)), round(up(seats))));
+            .map(|at| format!("M{} {}L{} {}", here.0, here.1, round(x_of(at.millis)), round(y_of(seats))));
         let in_days = end - from.millis > DAY;
         // Days have longer labels than clock times.
         let parts = if in_days { 1 } else { 3 };
         let times = (0..=parts).map(|part| {
             let at = from.millis + (end - from.millis) / parts * part;
-            (round(across(at)), Moment { millis: at, zone: from.zone.clone() })
+            (round(x_of(at)), Moment { millis: at, zone: from.zone.clone() })
         });
         // Pick two round y-axis ticks between zero and capacity.
         let rough = ceiling / 3;
         let unit = 10_u64.pow(rough.checked_ilog10().unwrap_or(0));
         let level = (rough / unit).max(1) * unit;
-        let levels = (0..=2).map(|index| index * level).filter(|&count| up(count) > SALES_TOP + 16.0);
+        let levels = (0..=2).map(|index| index * level).filter(|&count| y_of(count) > SALES_TOP + 16.0);
         Some(Self {
             sold: last,
             seats,
@@ -98,7 +98,7 @@ impl SalesChart {
             ahead,
             in_days,
             times: times.collect(),
-            levels: levels.map(|count| (round(up(count)), count)).collect(),
+            levels: levels.map(|count| (round(y_of(count)), count)).collect(),
             let_in: None,
             span: [from.millis, now, end],
         })
@@ -109,7 +109,7 @@ impl SalesChart {
     pub fn draw_let_in(&mut self, since: i64, step_millis: i64, counts: &[u64], limit: u32) {
         let [begins, now, ends] = self.span;
         let step = step_millis.max(MINUTE);
-        let across = |at: i64| LEFT + (RIGHT - LEFT) * (at - begins) as f64 / (ends - begins) as f64;
+        let x_of = |at: i64| LEFT + (RIGHT - LEFT) * (at - begins) as f64 / (ends - begins) as f64;
         let steps = counts.iter().zip(0..).map(|(&count, index)| {
             let from = since.saturating_add(step.saturating_mul(index));
             // The last step is not complete yet.
@@ -118,16 +118,16 @@ impl SalesChart {
         });
         let steps: Vec<_> = steps.filter(|&(from, to, rate)| rate > 0.0 && from < to).collect();
         let most = steps.iter().map(|&(_, _, rate)| rate).fold(f64::from(limit.max(1)), f64::max);
-        let up = |rate: f64| ADMISSIONS_BOTTOM - (ADMISSIONS_BOTTOM - ADMISSIONS_TOP) * rate / most;
+        let y_of = |rate: f64| ADMISSIONS_BOTTOM - (ADMISSIONS_BOTTOM - ADMISSIONS_TOP) * rate / most;
         let bar = |&(from, to, rate): &(i64, i64, f64)| {
-            let (left, right) = (across(from), across(to));
+            let (left, right) = (x_of(from), x_of(to));
             // Even the smallest number is visible.
-            let top = up(rate).min(ADMISSIONS_BOTTOM - 1.0);
+            let top = y_of(rate).min(ADMISSIONS_BOTTOM - 1.0);
             format!("M{left:.1} {top:.1}H{:.1}V{ADMISSIONS_BOTTOM}H{left:.1}Z", left + (right - left) * 0.8)
         };
         self.let_in = Some(AdmissionChart {
             bars: steps.iter().map(bar).collect(),
-            limit_at: up(f64::from(limit)).round() as i64,
+            limit_at: y_of(f64::from(limit)).round() as i64,
             limit,
         });
     }

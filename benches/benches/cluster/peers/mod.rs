@@ -11,7 +11,7 @@ pub(crate) mod servers;
 
 use crate::buyers::open_showtime;
 use crate::gateway::{Gateway, OnSale};
-use crate::load::{HttpBuyer, Repeater, grpc_buyers, measure};
+use crate::load::{HttpBuyer, FixedRequestClient, grpc_buyers, measure};
 use crate::millis;
 use crate::processes::{Nodes, target_directory};
 use clap::Args;
@@ -52,7 +52,7 @@ pub(crate) async fn run(args: &Sizes) {
     let cluster = nodes.client();
     nodes.settle(&cluster).await;
     let gateway = Gateway::start(&nodes).await;
-    let sale = OnSale::without_line(&nodes, &gateway, 20_000).await;
+    let sale = OnSale::without_queue(&nodes, &gateway, 20_000).await;
     let mut showtimes = Vec::new();
     for group in 1..=GROUPS {
         showtimes.push(open_showtime(&*cluster, GroupId(group)).await);
@@ -95,7 +95,7 @@ pub(crate) async fn run(args: &Sizes) {
             to_etcd.rounds.push((in_one().await, measure(etcd.buyers(in_flight), span).await.per_second));
         }
         let repeated = async |address, path: &str, body| {
-            measure(Repeater::many(address, path, body, connections).await, span).await.per_second
+            measure(FixedRequestClient::many(address, path, body, connections).await, span).await.per_second
         };
         let echoes = repeated(bare, "/echo", r#"{"seats":["101-1-1"]}"#).await;
         let holds = measure(HttpBuyer::many(&gateway, &sale, connections).await, span).await.per_second;

@@ -2,7 +2,7 @@
 //! buyer's.
 
 use super::servers::{Server, find, free_address};
-use crate::gateway::printed;
+use crate::gateway::capture_output;
 use crate::processes::TIMEOUT;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
@@ -49,7 +49,7 @@ impl Postgres {
             command.current_dir("/").arg("-D").arg(data.path());
             command
         };
-        printed(on_data("initdb").args(["--username", "bench", "--auth", "trust", "--no-sync"]));
+        capture_output(on_data("initdb").args(["--username", "bench", "--auth", "trust", "--no-sync"]));
         let address = free_address();
         let port = address.port().to_string();
         let server = Server::start(on_data("postgres").args(["-h", "127.0.0.1", "-p", &port, "-k", ""]), address).await;
@@ -62,7 +62,7 @@ impl Postgres {
             assert!(Instant::now() < deadline, "PostgreSQL is not ready");
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
-        printed(postgres.client("psql").args(["--command", TABLE]));
+        capture_output(postgres.client("psql").args(["--command", TABLE]));
         Some(postgres)
     }
 
@@ -77,7 +77,7 @@ impl Postgres {
         let (clients, secs) = (buyers.min(CONNECTIONS_MAX).to_string(), span.as_secs().to_string());
         let mut command = self.client("pgbench");
         command.args(["--no-vacuum", "--protocol", "prepared", "--client", &clients, "--time", &secs]);
-        let report = printed(command.arg("--file").arg(&self.script));
+        let report = capture_output(command.arg("--file").arg(&self.script));
         let rounds = report.lines().find_map(|line| line.strip_prefix("tps = ")?.split(' ').next()?.parse().ok());
         2.0 * rounds.unwrap_or_else(|| -> f64 { panic!("pgbench names no rate: {report}") })
     }

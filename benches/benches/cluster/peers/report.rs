@@ -33,7 +33,7 @@ impl Comparison {
         if self.unit == Unit::PerSecond { ratio >= self.goal } else { ratio <= self.goal }
     }
 
-    fn figure(&self, value: f64) -> String {
+    fn format_value(&self, value: f64) -> String {
         if self.unit == Unit::PerSecond { format!("{value:.0}/s") } else { format!("{value:.2} ms") }
     }
 }
@@ -49,7 +49,7 @@ pub(super) fn table(comparisons: &[Comparison]) -> String {
         let Some([lowest, median, highest]) = it.span() else {
             return format!("| {what} | SKIPPED | | | {goal} | |\n");
         };
-        let (ours, theirs) = (it.figure(median.0), it.figure(median.1));
+        let (ours, theirs) = (it.format_value(median.0), it.format_value(median.1));
         let [lowest, median, highest] = [lowest, median, highest].map(ratio);
         let verdict = if it.is_met(median) { "met" } else { "missed" };
         format!("| {what} | {ours} | {theirs} | {median:.2} ({lowest:.2} to {highest:.2}) | {goal} | {verdict} |\n")
@@ -87,7 +87,7 @@ pub(super) fn plot(comparisons: &[Comparison]) -> Result<String, std::fmt::Error
             let (width, baseline) = (BAR_WIDTH_MAX * value / ours.max(theirs), y + 12.0);
             writeln!(svg, r#"<text x="{MARGIN}" y="{baseline}">{name}</text>"#)?;
             writeln!(svg, r#"<rect x="{BARS_LEFT}" y="{y}" width="{width:.1}" height="16" fill="{colour}"/>"#)?;
-            writeln!(svg, r#"<text x="{:.1}" y="{baseline}">{}</text>"#, BARS_LEFT + width + 6.0, it.figure(value))?;
+            writeln!(svg, r#"<text x="{:.1}" y="{baseline}">{}</text>"#, BARS_LEFT + width + 6.0, it.format_value(value))?;
         }
     }
     Ok(svg + "</svg>\n")

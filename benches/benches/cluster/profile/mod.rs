@@ -4,8 +4,8 @@
 mod stages;
 
 use crate::buyers::open_showtime;
-use crate::gateway::{Gateway, OnSale, printed};
-use crate::load::{Client, HttpBuyer, Measured, Repeater, grpc_buyers, measure};
+use crate::gateway::{Gateway, OnSale, capture_output};
+use crate::load::{Client, HttpBuyer, Measured, FixedRequestClient, grpc_buyers, measure};
 use crate::millis;
 use crate::peers::servers::find;
 use crate::processes::{Nodes, target_directory};
@@ -66,7 +66,7 @@ impl Sampler {
         perf.wait().expect("it ends");
 
         let script = |fields: &str, more: &[&str]| {
-            printed(Command::new("perf").args(["script", "--fields", fields]).args(more).arg("--input").arg(&file))
+            capture_output(Command::new("perf").args(["script", "--fields", fields]).args(more).arg("--input").arg(&file))
         };
         // A sample outside the kernel has no stack, so the function that runs is read separately.
         let (running, stacks) = (script("pid,comm,ip,sym", &["--hide-call-graph"]), script("pid,ip,sym", &[]));
@@ -105,7 +105,7 @@ pub(crate) async fn run(args: &Sizes) {
     let cluster = nodes.client();
     nodes.settle(&cluster).await;
     let gateway = Gateway::start(&nodes).await;
-    let sale = OnSale::without_line(&nodes, &gateway, 20_000).await;
+    let sale = OnSale::without_queue(&nodes, &gateway, 20_000).await;
     let mut showtimes = Vec::new();
     for group in 1..=GROUPS {
         showtimes.push(open_showtime(&*cluster, GroupId(group)).await);
@@ -119,7 +119,7 @@ pub(crate) async fn run(args: &Sizes) {
         sampler.sample("8 shows", grpc_buyers(&cluster, &showtimes, 1_024)).await,
         sampler.sample("HTTP, alone", HttpBuyer::many(&gateway, &sale, 1).await).await,
         sampler.sample("HTTP, 256", HttpBuyer::many(&gateway, &sale, 256).await).await,
-        sampler.sample("status, 256", Repeater::many(gateway.address, &sale.path("queue"), "", 256).await).await,
+        sampler.sample("status, 256", FixedRequestClient::many(gateway.address, &sale.path("queue"), "", 256).await).await,
     ]);
 }
 

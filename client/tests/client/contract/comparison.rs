@@ -23,10 +23,10 @@ pub(super) struct Comparison<'a> {
     document: &'a Value,
     recorder: Recorder,
     /// The calls of the client that were made.
-    made: BTreeSet<&'static str>,
+    called: BTreeSet<&'static str>,
     differences: BTreeSet<String>,
     /// The items that some call must cover, each stored as the difference to report if none does.
-    wanted: BTreeSet<String>,
+    required: BTreeSet<String>,
     covered: BTreeSet<String>,
 }
 
@@ -36,13 +36,13 @@ impl<'a> Comparison<'a> {
         let client = Client::new([url], Settings { attempts_max: 1, ..Settings::default() }, 1).unwrap();
         let wanted = operations(document).map(|(_, _, operation)| format!("no call for {}", id(operation))).collect();
         let (made, differences, covered) = Default::default();
-        Self { client, document, recorder, made, differences, wanted, covered }
+        Self { client, document, recorder, called: made, differences, required: wanted, covered }
     }
 
     /// Compares one call of the client with the document.
     pub(super) async fn call(&mut self, name: &'static str, make: CallFn<'_>) {
-        let is_first_call = self.made.is_empty();
-        self.made.insert(name);
+        let is_first_call = self.called.is_empty();
+        self.called.insert(name);
         let _ = self.call_with_response(make, StatusCode::OK, &Value::Null).await;
         let request = self.recorder.take_request();
         let Some((_, _, operation)) = operations(self.document).find(|(method, path, _)| {
@@ -52,12 +52,12 @@ impl<'a> Comparison<'a> {
             return;
         };
         self.covered.insert(format!("no call for {}", id(operation)));
-        if let Err(why) = self.parameters(operation, &request).and(self.body(operation, &request)) {
+        if let Err(why) = self.check_parameters(operation, &request).and(self.check_body(operation, &request)) {
             self.differences.insert(format!("{name} is refused: {why}"));
         }
         for (status, response) in operation["responses"].as_object().unwrap() {
             if status.starts_with('2') {
-                self.response(name, make, operation, status.parse().unwrap(), &response["content"]).await;
+                self.check_response(name, make, operation, status.parse().unwrap(), &response["content"]).await;
             } else if status == "default" && is_first_call {
                 // All calls read problems in the same way.
                 let schema = self.schema(&response["content"]["application/problem+json"], "Problem");
@@ -78,17 +78,17 @@ impl<'a> Comparison<'a> {
     /// Returns all differences, including any of `calls` that was never made.
     pub(super) fn finish(mut self, calls: &[String]) -> BTreeSet<String> {
         assert!(
-            self.made.iter().all(|made| calls.iter().any(|call| call == made)),
+            self.called.iter().all(|made| calls.iter().any(|call| call == made)),
             "calls are not found in the source"
         );
-        let left_out = calls.iter().filter(|call| !self.made.contains(call.as_str()));
+        let left_out = calls.iter().filter(|call| !self.called.contains(call.as_str()));
         self.differences.extend(left_out.map(|call| format!("{call} is missing from every_call.rs")));
-        self.differences.extend(self.wanted.difference(&self.covered).cloned());
+        self.differences.extend(self.required.difference(&self.covered).cloned());
         self.differences
     }
 
     /// Checks the query and the headers of a request.
-    fn parameters(&mut self, operation: &'a Value, request: &Request<Bytes>) -> Result<(), String> {
+    fn check_parameters(&mut self, operation: &'a Value, request: &Request<Bytes>) -> Result<(), String> {
         let query = request.uri().query().into_iter().flat_map(|query| query.split('&'));
         let query = query.map(|pair| pair.split_once('=').unwrap());
         let query = query.map(|(name, text)| ("query", name, percent_decode_str(text).decode_utf8_lossy()));
@@ -118,10 +118,10 @@ impl<'a> Comparison<'a> {
     }
 
     /// Checks the body of a request.
-    fn body(&mut self, operation: &'a Value, request: &Request<Bytes>) -> Result<(), String> {
+    fn check_body(&mut self, operation: &'a Value, request: &Request<Bytes>) -> Result<(), String> {
         let (described, never_sent) = (&operation["requestBody"], |name| format!("{name} is never sent"));
         let schema = self.schema(&described["content"][JSON], id(operation));
-        self.wanted.extend(schema.member_names().into_iter().map(never_sent));
+        self.required.extend(schema.member_names().into_iter().map(never_sent));
         match request.headers().get("content-type").map(|media| media.to_str().unwrap()) {
             None if described["required"] == true => return Err("the body is missing".to_owned()),
             Some(media) if described["content"][media].is_null() => return Err(format!("it takes no {media}")),
@@ -135,7 +135,7 @@ impl<'a> Comparison<'a> {
     }
 
     /// Checks that a call can parse a documented response. Of several alternative schemas, one must parse.
-    async fn response(
+    async fn check_response(
         &mut self,
         name: &str,
         make: CallFn<'_>,
@@ -150,7 +150,7 @@ impl<'a> Comparison<'a> {
         if content[JSON].is_null() {
             results.push(self.call_with_response(make, status, &Value::Null).await.map(drop));
         } else {
-            for form in self.schema(&content[JSON], id(operation)).forms() {
+            for form in self.schema(&content[JSON], id(operation)).non_null_alternatives() {
                 results.push(self.check_variations(make, status, &form).await);
             }
         }
@@ -167,14 +167,14 @@ impl<'a> Comparison<'a> {
         schema: &Schema<'_>,
     ) -> Result<(), String> {
         let (full, spots) = schema.example();
-        self.wanted.extend(spots.iter().map(|spot| format!("{} is not known", spot.name)));
+        self.required.extend(spots.iter().map(|spot| format!("{} is not known", spot.name)));
         let read = self.call_with_response(make, status, &full).await?;
         let result = read.split(|letter: char| !letter.is_alphanumeric()).find(|word| !word.is_empty()).unwrap_or("()");
         // The example has no empty values, so an empty field in the result was not read from it.
         let empty = fields(&read).into_iter().filter(|(_, is_set)| !is_set);
         self.differences.extend(empty.map(|(field, _)| format!("{field} is not described")));
 
-        for ExampleValue { pointer, name, is_optional, is_nullable, is_open, values } in spots {
+        for ExampleValue { pointer, name, is_optional, is_nullable, is_free_form: is_open, values } in spots {
             let with = |value| with_value_at(&full, &pointer, value);
             // A free-form object has no fields to check, so it is covered if a change shows in the result.
             let wrong = if is_open { json!({"changed": 1}) } else { wrong_type(full.pointer(&pointer).unwrap()) };
@@ -203,7 +203,7 @@ impl<'a> Comparison<'a> {
 
     /// The call's parsed result for this response, or its parse error.
     async fn call_with_response(&self, make: CallFn<'_>, status: StatusCode, body: &Value) -> Result<String, String> {
-        self.recorder.answer(status, body);
+        self.recorder.set_response(status, body);
         match make().await {
             Ok(read) => Ok(read),
             Err(Error::Refused(problem)) => Ok(format!("{problem:#?}")),
@@ -214,7 +214,7 @@ impl<'a> Comparison<'a> {
     }
 
     fn require_coverage(&mut self, difference: String, is_covered: bool) {
-        if is_covered { &mut self.covered } else { &mut self.wanted }.insert(difference);
+        if is_covered { &mut self.covered } else { &mut self.required }.insert(difference);
     }
 
     /// The schema of a parameter, or of one form of a body.

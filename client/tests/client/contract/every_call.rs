@@ -19,7 +19,7 @@ macro_rules! with {
     }};
 }
 
-pub(super) async fn make(comparison: &mut Comparison<'_>) {
+pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
     let (client, arguments) = (&comparison.client.clone(), &RefCell::new(BTreeSet::new()));
     macro_rules! calls {
         ($($name:ident($($argument:expr),*);)+) => {$(

@@ -58,7 +58,7 @@ fn openapi_document() -> Value {
 
 #[tokio::test]
 async fn client_matches_openapi_document() {
-    let (found, excepted) = (differences(&openapi_document()).await, excepted());
+    let (found, excepted) = (differences(&openapi_document()).await, allowed_differences());
     let new: Vec<_> = found.difference(&excepted).collect();
     let needless: Vec<_> = excepted.difference(&found).collect();
     assert!(new.is_empty() && needless.is_empty(), "differences: {new:#?}\nneedless exceptions: {needless:#?}");
@@ -82,7 +82,7 @@ async fn each_kind_of_difference_is_found() {
     schemas["AreaChange"]["required"] = json!(["area", "capacity"]);
     schemas["OrderChange"]["properties"].as_object_mut().unwrap().remove("name");
 
-    let found: Vec<_> = differences(&document).await.difference(&excepted()).cloned().collect();
+    let found: Vec<_> = differences(&document).await.difference(&allowed_differences()).cloned().collect();
     expect_test::expect![[r#"
         Link fails if Link.url is absent
         Node.state is not known as "asleep"
@@ -102,11 +102,11 @@ async fn each_kind_of_difference_is_found() {
 /// All differences between the client and the document.
 async fn differences(document: &Value) -> BTreeSet<String> {
     let mut comparison = Comparison::new(document).await;
-    every_call::make(&mut comparison).await;
+    every_call::run_all(&mut comparison).await;
     comparison.finish(&public_calls(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src")))
 }
 
-fn excepted() -> BTreeSet<String> {
+fn allowed_differences() -> BTreeSet<String> {
     let document = openapi_document();
     let calls = document["paths"].as_object().unwrap().values().flat_map(|path| path.as_object().unwrap().values());
     let left_out = calls.filter(|call| UNSUPPORTED_TAGS.iter().any(|group| call["tags"][0] == *group));

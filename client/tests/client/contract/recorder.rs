@@ -30,7 +30,7 @@ impl Recorder {
     }
 
     /// Sets the response to all further requests and clears the recorded request. `null` is an empty body.
-    pub(super) fn answer(&self, status: StatusCode, body: &Value) {
+    pub(super) fn set_response(&self, status: StatusCode, body: &Value) {
         let body = if body.is_null() { String::new() } else { body.to_string() };
         *self.0.lock().unwrap() = Exchange { request: None, answer: (status, body) };
     }

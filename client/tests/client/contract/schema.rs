@@ -23,7 +23,7 @@ pub(super) struct ExampleValue {
     pub(super) is_optional: bool,
     pub(super) is_nullable: bool,
     /// Whether the value is a free-form object.
-    pub(super) is_open: bool,
+    pub(super) is_free_form: bool,
     /// The allowed values, for an enum.
     pub(super) values: Vec<Value>,
 }
@@ -39,11 +39,11 @@ impl<'a> Schema<'a> {
     }
 
     /// The alternative schemas, excluding `null`.
-    pub(super) fn forms(&self) -> Vec<Self> {
+    pub(super) fn non_null_alternatives(&self) -> Vec<Self> {
         if self.alternatives().is_empty() {
             return vec![self.clone()];
         }
-        self.alternatives().iter().filter(|form| form.types() != ["null"]).flat_map(Self::forms).collect()
+        self.alternatives().iter().filter(|form| form.types() != ["null"]).flat_map(Self::non_null_alternatives).collect()
     }
 
     /// The names of all fields, at any depth.
@@ -71,7 +71,7 @@ impl<'a> Schema<'a> {
         for item in list(value) {
             set.extend(self.item().unwrap().validate(item)?);
         }
-        let Some(object) = value.as_object().filter(|_| !self.is_open()) else { return Ok(set) };
+        let Some(object) = value.as_object().filter(|_| !self.is_free_form()) else { return Ok(set) };
         if let Some((key, _)) = self.members().find(|(key, _)| self.requires(key) && !object.contains_key(*key)) {
             return Err(format!("{} is missing", self.name_of(key)));
         }
@@ -86,17 +86,17 @@ impl<'a> Schema<'a> {
 
     /// An example with every field, and the locations of all its values. No value is `null`, empty, zero or `false`.
     pub(super) fn example(&self) -> (Value, Vec<ExampleValue>) {
-        let mut spots = Vec::new();
-        (self.fill("", &mut spots), spots)
+        let mut locations = Vec::new();
+        (self.fill("", &mut locations), locations)
     }
 
-    fn fill(&self, pointer: &str, spots: &mut Vec<ExampleValue>) -> Value {
+    fn fill(&self, pointer: &str, locations: &mut Vec<ExampleValue>) -> Value {
         let mut inner = |key: &str, name: String, schema: Self, is_optional| {
-            let [form] = &schema.forms()[..] else { panic!("{name}: this test reads only one form of a member") };
+            let [form] = &schema.non_null_alternatives()[..] else { panic!("{name}: this test reads only one form of a member") };
             let pointer = format!("{pointer}/{key}");
-            let value = form.fill(&pointer, spots);
+            let value = form.fill(&pointer, locations);
             let (is_nullable, values) = (schema.validate(&Value::Null).is_ok(), list(&form.json["enum"]).to_vec());
-            spots.push(ExampleValue { pointer, name, is_optional, is_nullable, is_open: form.is_open(), values });
+            locations.push(ExampleValue { pointer, name, is_optional, is_nullable, is_free_form: form.is_free_form(), values });
             value
         };
         match (self.types().into_iter().find(|&name| name != "null"), self.json["format"].as_str()) {
@@ -169,7 +169,7 @@ impl<'a> Schema<'a> {
         Some(Self::new(self.document, json, &format!("{}[]", self.name)))
     }
 
-    fn is_open(&self) -> bool {
+    fn is_free_form(&self) -> bool {
         self.types().contains(&"object") && self.members().next().is_none() && self.item().is_none()
     }
 

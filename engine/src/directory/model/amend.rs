@@ -1,57 +1,57 @@
 //! Model of rescheduling and profile changes.
 
-use super::{Model, check_len, check_typed};
+use super::{Model, check_len, check_text_len};
 use crate::*;
 
 impl Model {
     /// Executes the command if this module handles it.
     pub(super) fn execute_amend(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
-            DirectoryCommand::MoveShowtime(ask) => self.move_showtime(ask),
-            DirectoryCommand::ChangeProfile(ask) => self.change_profile(ask),
+            DirectoryCommand::MoveShowtime(args) => self.move_showtime(args),
+            DirectoryCommand::ChangeProfile(args) => self.change_profile(args),
             _ => return Ok(None),
         };
         result.map(Some)
     }
 
-    fn move_showtime(&mut self, ask: &MoveShowtime) -> Result<Outcome, Refusal> {
-        check_typed(self.level, "reason", &ask.reason, 0, 200)?;
-        let at = self.showtimes.iter().position(|record| record.showtime == ask.showtime);
+    fn move_showtime(&mut self, args: &MoveShowtime) -> Result<Outcome, Refusal> {
+        check_text_len(self.level, "reason", &args.reason, 0, 200)?;
+        let at = self.showtimes.iter().position(|record| record.showtime == args.showtime);
         let at = at.ok_or(Refusal::NoSuchShowtime)?;
         let before = self.showtimes[at].clone();
-        let mut others = self.at_that_time(before.venue, &[ask.starts_at]);
-        others.retain(|other| *other != before && !ask.may_overlap && before.starts_at != ask.starts_at);
+        let mut others = self.overlapping_showtimes(before.venue, &[args.starts_at]);
+        others.retain(|other| *other != before && !args.may_overlap && before.starts_at != args.starts_at);
         if !others.is_empty() {
             return Err(Refusal::VenueTaken);
         }
-        if before.state != ShowtimeState::Active && self.successors.iter().all(|(old, _)| *old != ask.showtime) {
+        if before.state != ShowtimeState::Active && self.successors.iter().all(|(old, _)| *old != args.showtime) {
             return Err(Refusal::InUse);
         }
-        if before.starts_at != ask.starts_at {
-            self.showtimes[at].starts_at = ask.starts_at;
+        if before.starts_at != args.starts_at {
+            self.showtimes[at].starts_at = args.starts_at;
             self.showtimes[at].version += 1;
             let start = before.starts_at;
-            let mut moved = Move { from: start, at: self.now, reason: ask.reason.clone(), before: start };
-            if let Some((_, last)) = self.moves.iter().rfind(|(of, _)| *of == ask.showtime) {
-                if last.from != ask.starts_at {
+            let mut moved = Move { from: start, at: self.now, reason: args.reason.clone(), before: start };
+            if let Some((_, last)) = self.moves.iter().rfind(|(of, _)| *of == args.showtime) {
+                if last.from != args.starts_at {
                     moved.from = last.from;
                 }
-                if ask.reason.is_empty() {
+                if args.reason.is_empty() {
                     moved.reason.clone_from(&last.reason);
                 }
             }
-            self.moves.push((ask.showtime, moved));
-            self.emit(Event::ShowtimeMoved { showtime: ask.showtime, event: before.event });
+            self.moves.push((args.showtime, moved));
+            self.emit(Event::ShowtimeMoved { showtime: args.showtime, event: before.event });
         }
         Ok(Outcome::ShowtimeStored { showtime: Box::new(self.showtimes[at].clone()) })
     }
 
-    fn change_profile(&mut self, ask: &ChangeProfile) -> Result<Outcome, Refusal> {
-        for (name, text) in &ask.texts {
+    fn change_profile(&mut self, args: &ChangeProfile) -> Result<Outcome, Refusal> {
+        for (name, text) in &args.texts {
             check_len("texts", name, 1, 40)?;
-            check_typed(self.level, name, text, 0, 1_000)?;
+            check_text_len(self.level, name, text, 0, 1_000)?;
         }
-        match ask.of {
+        match args.of {
             ProfileOf::Organisation(id) => drop(self.organisation(id)?),
             ProfileOf::Venue(id) if !(1..=self.venues.len() as u64).contains(&id.0) => {
                 return Err(Refusal::NoSuchVenue);
@@ -59,8 +59,8 @@ impl Model {
             ProfileOf::Event(id) if !self.events.contains_key(&id) => return Err(Refusal::NoSuchEvent),
             _ => {}
         }
-        self.profile_changes.push(ask.clone());
-        if self.profile(ask.of).len() > 16 {
+        self.profile_changes.push(args.clone());
+        if self.profile(args.of).len() > 16 {
             self.profile_changes.pop();
             return Err(Refusal::AtCapacity { what: "texts of a profile".into() });
         }

@@ -14,7 +14,7 @@ impl ModelVenue {
 
 impl Model {
     /// Every query for every existing entity, and for a few nonexistent ones.
-    pub(super) fn questions(&self, dice: &mut SeededRng) -> Vec<DirectoryQuery> {
+    pub(super) fn all_queries(&self, dice: &mut SeededRng) -> Vec<DirectoryQuery> {
         let mut questions = vec![
             DirectoryQuery::Provisioning,
             DirectoryQuery::Groups,
@@ -28,8 +28,8 @@ impl Model {
             DirectoryQuery::Staff(StaffQuery::Keys),
             DirectoryQuery::Staff(StaffQuery::Memberships(UserId(1))),
             DirectoryQuery::Events(EventFilter::default()),
-            DirectoryQuery::Events(filter(dice)),
-            DirectoryQuery::Events(filter(dice)),
+            DirectoryQuery::Events(random_filter(dice)),
+            DirectoryQuery::Events(random_filter(dice)),
         ];
         let organisations = 0..=self.organisations.len() as u64 + 1;
         questions.extend(organisations.map(|id| DirectoryQuery::Organisation(OrganisationId(id))));
@@ -40,10 +40,10 @@ impl Model {
         for id in (0..=self.organisations.len() as u64 + 1).map(OrganisationId) {
             questions.extend([DirectoryQuery::Drafts(id), DirectoryQuery::Venues(id), DirectoryQuery::Settings(id)]);
         }
-        for id in (0..=self.events_made + 1).map(EventId) {
+        for id in (0..=self.last_event_number + 1).map(EventId) {
             questions.extend([DirectoryQuery::Event(id), DirectoryQuery::Showtimes(id)]);
         }
-        let unknown = ShowtimeId::new(GroupId(1), self.showtimes_made + 1);
+        let unknown = ShowtimeId::new(GroupId(1), self.last_showtime_number + 1);
         let showtimes = self.showtimes.iter().map(|record| record.showtime).chain([unknown]);
         questions.extend(showtimes.flat_map(|id| {
             [
@@ -137,7 +137,7 @@ impl Model {
                 DirectoryAnswer::AccessibleHours(record.and_then(|_| self.accessible_hours.get(id).copied()))
             }
             DirectoryQuery::Overlapping { venue, starts } => {
-                DirectoryAnswer::Showtimes(self.at_that_time(*venue, starts))
+                DirectoryAnswer::Showtimes(self.overlapping_showtimes(*venue, starts))
             }
             DirectoryQuery::Succession(id) => DirectoryAnswer::Succession {
                 replaced: self.replaced_by(*id),
@@ -151,7 +151,7 @@ impl Model {
             DirectoryQuery::Settings(id) => DirectoryAnswer::Settings(self.settings(*id)),
             DirectoryQuery::Starts { from, after } => DirectoryAnswer::Starts(self.starts(*from, *after)),
             DirectoryQuery::GroupPlan => DirectoryAnswer::GroupPlan(self.group_plan()),
-            DirectoryQuery::Company(id) => DirectoryAnswer::Company(self.company(*id)),
+            DirectoryQuery::Company(id) => DirectoryAnswer::Company(self.group_occupancy(*id)),
             DirectoryQuery::Level => DirectoryAnswer::Level(self.level),
             DirectoryQuery::Billing(id) => {
                 let moved = self.moves.iter().rfind(|(of, _)| of == id).map(|(_, moved)| moved.clone());
@@ -206,7 +206,7 @@ impl Model {
         (events, planned)
     }
 
-    fn is_wanted(&self, filter: &EventFilter, entry: &EventEntry) -> bool {
+    fn matches_filter(&self, filter: &EventFilter, entry: &EventEntry) -> bool {
         let EventDetails { title, description, category, city, performers } = &entry.details;
         let is_planned = self.drafts.iter().any(|draft| draft.event == Some(entry.event));
         let is_shown = self.showtimes.iter().any(|showtime| showtime.event == entry.event);
@@ -235,7 +235,7 @@ impl Model {
 
     fn find_events(&self, filter: &EventFilter) -> DirectoryAnswer {
         let mut events: Vec<EventEntry> = self.events.values().cloned().collect();
-        events.retain(|entry| self.is_wanted(filter, entry));
+        events.retain(|entry| self.matches_filter(filter, entry));
         let limit = if filter.limit == 0 { 100 } else { filter.limit.min(1_000) as usize };
         let next = (events.len() > limit).then(|| events[limit - 1].event);
         events.truncate(limit);
@@ -244,7 +244,7 @@ impl Model {
 }
 
 /// A random filter that matches some events.
-fn filter(dice: &mut SeededRng) -> EventFilter {
+fn random_filter(dice: &mut SeededRng) -> EventFilter {
     let text = |dice: &mut SeededRng| dice.pick(&[None, None, None, Some("a"), Some("É"), Some("")]).map(str::to_owned);
     EventFilter {
         organisation: dice.one_in(3).then(|| OrganisationId(dice.below(3))),

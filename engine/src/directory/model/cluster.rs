@@ -1,6 +1,6 @@
 //! Groups, nodes, placements and token keys.
 
-use super::{Model, bounds, check_len, check_room, check_version};
+use super::{Model, bounds, check_len, check_capacity, check_version};
 use crate::*;
 
 fn check_key(key: &TokenKey) -> Result<(), Refusal> {
@@ -15,30 +15,30 @@ impl Model {
     /// Executes the command if this module handles it.
     pub(super) fn execute_cluster(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
-            DirectoryCommand::SetGroups(ask) => self.set_groups(ask),
-            DirectoryCommand::PutTokenKeys(ask) => self.put_token_keys(ask),
-            DirectoryCommand::RegisterNode(ask) => self.register_node(ask),
-            DirectoryCommand::SetNodeState(ask) => self.set_node_state(ask),
-            DirectoryCommand::SetPlacement(ask) => self.set_placement(ask),
-            DirectoryCommand::RotateTokenKey(ask) => self.rotate_token_key(ask),
-            DirectoryCommand::RetireNode(ask) => self.retire_node(ask),
-            DirectoryCommand::PutPassKeys(ask) => self.put_pass_keys(ask),
+            DirectoryCommand::SetGroups(args) => self.set_groups(args),
+            DirectoryCommand::PutTokenKeys(args) => self.put_token_keys(args),
+            DirectoryCommand::RegisterNode(args) => self.register_node(args),
+            DirectoryCommand::SetNodeState(args) => self.set_node_state(args),
+            DirectoryCommand::SetPlacement(args) => self.set_placement(args),
+            DirectoryCommand::RotateTokenKey(args) => self.rotate_token_key(args),
+            DirectoryCommand::RetireNode(args) => self.retire_node(args),
+            DirectoryCommand::PutPassKeys(args) => self.put_pass_keys(args),
             _ => return Ok(None),
         };
         result.map(Some)
     }
 
-    pub(super) fn set_groups(&mut self, ask: &SetGroups) -> Result<Outcome, Refusal> {
-        if ask.count == 0 || ask.count > 1_024 {
-            return Err(bounds("count", format!("{} is not between 1 and 1024", ask.count)));
+    pub(super) fn set_groups(&mut self, args: &SetGroups) -> Result<Outcome, Refusal> {
+        if args.count == 0 || args.count > 1_024 {
+            return Err(bounds("count", format!("{} is not between 1 and 1024", args.count)));
         }
-        if ask.count < self.groups {
+        if args.count < self.groups {
             return Err(bounds("count", format!("there are {} groups already", self.groups)));
         }
-        check_version(ask.expected_version, self.groups.into())?;
-        if ask.count != self.groups {
-            self.groups = ask.count;
-            self.emit(Event::GroupsChanged { count: ask.count });
+        check_version(args.expected_version, self.groups.into())?;
+        if args.count != self.groups {
+            self.groups = args.count;
+            self.emit(Event::GroupsChanged { count: args.count });
         }
         Ok(Outcome::Done)
     }
@@ -55,15 +55,15 @@ impl Model {
         }
     }
 
-    pub(super) fn put_token_keys(&mut self, ask: &PutTokenKeys) -> Result<Outcome, Refusal> {
+    pub(super) fn put_token_keys(&mut self, args: &PutTokenKeys) -> Result<Outcome, Refusal> {
         if self.keys_version > 0 {
             return Ok(self.keys_outcome());
         }
-        if ask.keys.is_empty() || ask.keys.len() > 16 {
-            return Err(bounds("keys", format!("{} is not between 1 and 16", ask.keys.len())));
+        if args.keys.is_empty() || args.keys.len() > 16 {
+            return Err(bounds("keys", format!("{} is not between 1 and 16", args.keys.len())));
         }
         let mut keys: Vec<TokenKey> = Vec::new();
-        for key in &ask.keys {
+        for key in &args.keys {
             check_key(key)?;
             if keys.iter().any(|other| other.kid == key.kid) {
                 return Err(bounds("kid", "two keys of one name"));
@@ -74,15 +74,15 @@ impl Model {
         Ok(self.keys_outcome())
     }
 
-    pub(super) fn put_pass_keys(&mut self, ask: &PutPassKeys) -> Result<Outcome, Refusal> {
-        if ask.keys.is_empty() || ask.keys.len() > 16 {
-            return Err(bounds("keys", format!("{} is not between 1 and 16", ask.keys.len())));
+    pub(super) fn put_pass_keys(&mut self, args: &PutPassKeys) -> Result<Outcome, Refusal> {
+        if args.keys.is_empty() || args.keys.len() > 16 {
+            return Err(bounds("keys", format!("{} is not between 1 and 16", args.keys.len())));
         }
-        let is_twice = |key: &PassKey| ask.keys.iter().filter(|other| other.number == key.number).count() > 1;
-        if ask.keys.iter().any(|key| key.number == 0 || is_twice(key)) {
+        let is_twice = |key: &PassKey| args.keys.iter().filter(|other| other.number == key.number).count() > 1;
+        if args.keys.iter().any(|key| key.number == 0 || is_twice(key)) {
             return Err(bounds("number", "keys are numbered from 1, each number once"));
         }
-        for key in &ask.keys {
+        for key in &args.keys {
             if self.pass_keys.iter().all(|other| other.number != key.number) {
                 self.pass_keys.push(key.clone());
             }
@@ -91,9 +91,9 @@ impl Model {
         Ok(Outcome::PassKeys { keys: self.pass_keys.clone() })
     }
 
-    pub(super) fn rotate_token_key(&mut self, ask: &RotateTokenKey) -> Result<Outcome, Refusal> {
+    pub(super) fn rotate_token_key(&mut self, args: &RotateTokenKey) -> Result<Outcome, Refusal> {
         // Adding a key that is identical to an existing one is a no-op.
-        let new = ask.add.as_ref().filter(|key| !self.keys.contains(key));
+        let new = args.add.as_ref().filter(|key| !self.keys.contains(key));
         let mut keys = self.keys.clone();
         if let Some(key) = new {
             check_key(key)?;
@@ -102,106 +102,106 @@ impl Model {
             }
             keys.push(key.clone());
         }
-        check_version(ask.expected_version, self.keys_version)?;
+        check_version(args.expected_version, self.keys_version)?;
         let (kept, retired): (Vec<TokenKey>, Vec<TokenKey>) =
-            keys.into_iter().partition(|key| Some(&key.kid) != ask.retire.as_ref());
+            keys.into_iter().partition(|key| Some(&key.kid) != args.retire.as_ref());
         if retired.iter().any(|retired| kept.iter().all(|key| key.algorithm != retired.algorithm)) {
             return Err(Refusal::InUse);
         }
-        check_room("token keys", kept.len(), 17)?;
+        check_capacity("token keys", kept.len(), 17)?;
         self.replace_keys(kept);
         Ok(self.keys_outcome())
     }
 
-    pub(super) fn register_node(&mut self, ask: &RegisterNode) -> Result<Outcome, Refusal> {
-        check_len("address", &ask.address, 1, 300)?;
-        if ask.node == NodeNumber(0) {
+    pub(super) fn register_node(&mut self, args: &RegisterNode) -> Result<Outcome, Refusal> {
+        check_len("address", &args.address, 1, 300)?;
+        if args.node == NodeNumber(0) {
             return Err(bounds("nodeId", "nodes are numbered from 1"));
         }
-        let Some(mut node) = self.nodes.get(&ask.node).cloned() else {
-            check_version(ask.expected_version, 0)?;
-            check_room("nodes", self.nodes.len(), self.bounds.nodes_max)?;
-            let (node, address, state) = (ask.node, ask.address.clone(), NodeState::Active);
-            let incarnation = ask.incarnation;
+        let Some(mut node) = self.nodes.get(&args.node).cloned() else {
+            check_version(args.expected_version, 0)?;
+            check_capacity("nodes", self.nodes.len(), self.bounds.nodes_max)?;
+            let (node, address, state) = (args.node, args.address.clone(), NodeState::Active);
+            let incarnation = args.incarnation;
             self.nodes.insert(node, NodeRecord { node, address, incarnation, state, version: 1 });
             self.emit(Event::NodeChanged { node, state });
             return Ok(Outcome::Stored { version: 1 });
         };
-        if node.state == NodeState::Removed || node.incarnation != ask.incarnation {
+        if node.state == NodeState::Removed || node.incarnation != args.incarnation {
             return Err(Refusal::AlreadyExists);
         }
-        check_version(ask.expected_version, node.version)?;
-        if node.address != ask.address {
-            node.address = ask.address.clone();
+        check_version(args.expected_version, node.version)?;
+        if node.address != args.address {
+            node.address = args.address.clone();
             node.version += 1;
-            self.emit(Event::NodeChanged { node: ask.node, state: node.state });
+            self.emit(Event::NodeChanged { node: args.node, state: node.state });
         }
         let version = node.version;
-        self.nodes.insert(ask.node, node);
+        self.nodes.insert(args.node, node);
         Ok(Outcome::Stored { version })
     }
 
-    pub(super) fn set_node_state(&mut self, ask: &SetNodeState) -> Result<Outcome, Refusal> {
-        let mut node = self.nodes.get(&ask.node).ok_or(Refusal::NoSuchNode)?.clone();
-        if node.state == NodeState::Removed && ask.state != NodeState::Removed {
+    pub(super) fn set_node_state(&mut self, args: &SetNodeState) -> Result<Outcome, Refusal> {
+        let mut node = self.nodes.get(&args.node).ok_or(Refusal::NoSuchNode)?.clone();
+        if node.state == NodeState::Removed && args.state != NodeState::Removed {
             return Err(Refusal::AlreadyExists);
         }
-        check_version(ask.expected_version, node.version)?;
-        let votes = self.placements.values().any(|placement| placement.voters.contains(&ask.node));
-        if ask.state == NodeState::Removed && votes {
+        check_version(args.expected_version, node.version)?;
+        let votes = self.placements.values().any(|placement| placement.voters.contains(&args.node));
+        if args.state == NodeState::Removed && votes {
             return Err(Refusal::InUse);
         }
-        if node.state != ask.state {
-            node.state = ask.state;
+        if node.state != args.state {
+            node.state = args.state;
             node.version += 1;
-            self.emit(Event::NodeChanged { node: ask.node, state: ask.state });
+            self.emit(Event::NodeChanged { node: args.node, state: args.state });
         }
         let version = node.version;
-        self.nodes.insert(ask.node, node);
+        self.nodes.insert(args.node, node);
         Ok(Outcome::Stored { version })
     }
 
-    pub(super) fn retire_node(&mut self, ask: &RetireNode) -> Result<Outcome, Refusal> {
-        if ask.state == NodeState::Active || ask.state == NodeState::Removed {
+    pub(super) fn retire_node(&mut self, args: &RetireNode) -> Result<Outcome, Refusal> {
+        if args.state == NodeState::Active || args.state == NodeState::Removed {
             return Err(bounds("state", "draining or leaving"));
         }
-        let mut node = self.nodes.get(&ask.node).ok_or(Refusal::NoSuchNode)?.clone();
+        let mut node = self.nodes.get(&args.node).ok_or(Refusal::NoSuchNode)?.clone();
         if node.state == NodeState::Removed {
             return Err(Refusal::AlreadyExists);
         }
-        check_version(ask.expected_version, node.version)?;
+        check_version(args.expected_version, node.version)?;
         let active: Vec<_> = self.nodes.values().filter(|node| node.state == NodeState::Active).collect();
-        if node.state == NodeState::Active && active.len() - 1 < ask.active_min as usize {
+        if node.state == NodeState::Active && active.len() - 1 < args.active_min as usize {
             return Err(Refusal::TooFewNodes { left: active.len() as u32 - 1 });
         }
-        if node.state != ask.state {
-            node.state = ask.state;
+        if node.state != args.state {
+            node.state = args.state;
             node.version += 1;
-            self.emit(Event::NodeChanged { node: ask.node, state: ask.state });
+            self.emit(Event::NodeChanged { node: args.node, state: args.state });
         }
         let version = node.version;
-        self.nodes.insert(ask.node, node);
+        self.nodes.insert(args.node, node);
         Ok(Outcome::Stored { version })
     }
 
-    pub(super) fn set_placement(&mut self, ask: &SetPlacement) -> Result<Outcome, Refusal> {
-        let is_twice = |voter| ask.voters.iter().filter(|other| *other == voter).count() > 1;
-        if ask.voters.is_empty() || ask.voters.len() > 9 || ask.voters.iter().any(is_twice) {
+    pub(super) fn set_placement(&mut self, args: &SetPlacement) -> Result<Outcome, Refusal> {
+        let is_twice = |voter| args.voters.iter().filter(|other| *other == voter).count() > 1;
+        if args.voters.is_empty() || args.voters.len() > 9 || args.voters.iter().any(is_twice) {
             return Err(bounds("voters", "1 to 9 nodes, each once"));
         }
-        if ask.voters.iter().any(|voter| !self.nodes.contains_key(voter)) {
+        if args.voters.iter().any(|voter| !self.nodes.contains_key(voter)) {
             return Err(Refusal::NoSuchNode);
         }
-        if ask.group.0 > self.all_groups() {
+        if args.group.0 > self.all_groups() {
             return Err(Refusal::NoSuchGroup);
         }
-        if ask.voters.iter().any(|voter| self.nodes[voter].state != NodeState::Active) {
+        if args.voters.iter().any(|voter| self.nodes[voter].state != NodeState::Active) {
             return Err(bounds("voters", "every one must be active"));
         }
-        let before = self.placements.get(&ask.group).cloned();
+        let before = self.placements.get(&args.group).cloned();
         let version = before.as_ref().map_or(0, |placement| placement.version);
-        check_version(ask.expected_version, version)?;
-        let (group, mut voters) = (ask.group, ask.voters.clone());
+        check_version(args.expected_version, version)?;
+        let (group, mut voters) = (args.group, args.voters.clone());
         voters.sort();
         if before.is_some_and(|placement| placement.voters == voters) {
             return Ok(Outcome::Stored { version });

@@ -1,11 +1,11 @@
 //! Model of the state that every group has: idempotency records, limits, sinks and retained events.
 
-use super::{Model, bounds, check_len, check_room};
+use super::{Model, bounds, check_len, check_capacity};
 use crate::*;
 
 /// An idempotency record.
 #[derive(Debug, Clone)]
-pub(super) struct Answered {
+pub(super) struct IdempotencyRecord {
     id: RequestId,
     at: Timestamp,
     command: DirectoryCommand,
@@ -23,10 +23,10 @@ pub(super) struct ModelSink {
 }
 
 /// Events are pruned in pages of this size.
-const PAGE: u64 = 256;
+const EVENTS_PER_PAGE: u64 = 256;
 
 /// The mean size in bytes of a request or an event. The byte limit is this size times the count limit.
-const MEAN: u64 = 512;
+const MEAN_LEN: u64 = 512;
 
 /// Indexes into [`Model::limits`].
 const REQUESTS_MAX: usize = 0;
@@ -35,15 +35,15 @@ const EVENT_AGE_MIN: usize = 2;
 const EVENTS_MAX: usize = 3;
 
 /// Unwraps the planned command.
-fn planned(planned: &Planned) -> DirectoryCommand {
+fn unwrap_planned(planned: &Planned) -> DirectoryCommand {
     match planned.clone() {
-        Planned::Showtime(ask) => DirectoryCommand::ScheduleShowtime(ask),
-        Planned::Draft(ask) => DirectoryCommand::PublishDraft(ask),
+        Planned::Showtime(args) => DirectoryCommand::ScheduleShowtime(args),
+        Planned::Draft(args) => DirectoryCommand::PublishDraft(args),
     }
 }
 
 /// Whether two commands count as the same request: random values, and versions that were read, may differ.
-fn is_same(one: &DirectoryCommand, other: &DirectoryCommand) -> bool {
+fn is_same_request(one: &DirectoryCommand, other: &DirectoryCommand) -> bool {
     match (one, other) {
         (DirectoryCommand::ScheduleShowtime(one), DirectoryCommand::ScheduleShowtime(other)) => {
             let ScheduleShowtime { seat_map_version, draw_secret, .. } = other.clone();
@@ -58,11 +58,11 @@ fn is_same(one: &DirectoryCommand, other: &DirectoryCommand) -> bool {
             PutDraft { expected_version: other.expected_version, ..one.clone() } == *other
         }
         (DirectoryCommand::PublishDraft(one), DirectoryCommand::PublishDraft(other)) => one.draft == other.draft,
-        (DirectoryCommand::ScheduleAccessible(one), other) => is_same(&planned(&one.planned), other),
-        (one, DirectoryCommand::ScheduleAccessible(other)) => is_same(one, &planned(&other.planned)),
+        (DirectoryCommand::ScheduleAccessible(one), other) => is_same_request(&unwrap_planned(&one.planned), other),
+        (one, DirectoryCommand::ScheduleAccessible(other)) => is_same_request(one, &unwrap_planned(&other.planned)),
         (DirectoryCommand::ScheduleOverlapping(one), DirectoryCommand::ScheduleOverlapping(other)) => {
             (&one.beside, &one.replaced) == (&other.beside, &other.replaced)
-                && is_same(&planned(&one.planned), &planned(&other.planned))
+                && is_same_request(&unwrap_planned(&one.planned), &unwrap_planned(&other.planned))
         }
         (one, other) => one == other,
     }
@@ -73,11 +73,11 @@ impl Model {
     pub(super) fn execute_group(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             DirectoryCommand::Tick => Ok(Outcome::Done),
-            DirectoryCommand::SetLimits(ask) => self.set_limits(ask),
-            DirectoryCommand::RegisterSink(ask) => self.register_sink(ask),
-            DirectoryCommand::AcknowledgeEvents(ask) => self.acknowledge_events(ask),
-            DirectoryCommand::RemoveSink(ask) => self.remove_sink(ask),
-            DirectoryCommand::RaiseLevel(ask) => self.raise_level(ask),
+            DirectoryCommand::SetLimits(args) => self.set_limits(args),
+            DirectoryCommand::RegisterSink(args) => self.register_sink(args),
+            DirectoryCommand::AcknowledgeEvents(args) => self.acknowledge_events(args),
+            DirectoryCommand::RemoveSink(args) => self.remove_sink(args),
+            DirectoryCommand::RaiseLevel(args) => self.raise_level(args),
             _ => return Ok(None),
         };
         result.map(Some)
@@ -85,51 +85,51 @@ impl Model {
 
     /// The stored reply, if the request is a retry.
     pub(super) fn replay_reply(&self, envelope: &Envelope<DirectoryCommand>) -> Option<Reply> {
-        let index = self.answered.iter().rposition(|known| Some(known.id) == envelope.request)?;
-        let known = self.answered.get(index).filter(|_| self.is_known(index))?;
-        if !is_same(&known.command, &envelope.command) {
+        let index = self.idempotency_records.iter().rposition(|known| Some(known.id) == envelope.request)?;
+        let known = self.idempotency_records.get(index).filter(|_| self.is_record_valid(index))?;
+        if !is_same_request(&known.command, &envelope.command) {
             return Some(Reply { result: Err(Refusal::RequestIdReused), replayed: false });
         }
         Some(Reply { result: known.result.clone(), replayed: true })
     }
 
-    pub(super) fn remember(&mut self, envelope: &Envelope<DirectoryCommand>, reply: &Reply) {
+    pub(super) fn store_reply(&mut self, envelope: &Envelope<DirectoryCommand>, reply: &Reply) {
         if let Some(id) = envelope.request {
             let (command, result) = (envelope.command.clone(), reply.result.clone());
             let len = (16 + 16 + 8 + codec::encode(&result).len()) as u64;
-            self.answered.push(Answered { id, at: self.now, command, result, len });
+            self.idempotency_records.push(IdempotencyRecord { id, at: self.now, command, result, len });
         }
     }
 
     /// Whether an idempotency record is still valid: neither expired nor beyond the limits.
-    fn is_known(&self, index: usize) -> bool {
-        let rest = &self.answered[index..];
+    fn is_record_valid(&self, index: usize) -> bool {
+        let rest = &self.idempotency_records[index..];
         let is_old = rest[0].at.0 + self.limits[REQUEST_AGE_MAX] <= self.now.0;
         let len: u64 = rest.iter().map(|known| known.len).sum();
         let max = self.limits[REQUESTS_MAX];
-        !(is_old || rest.len() as u64 > max || len > max * MEAN)
+        !(is_old || rest.len() as u64 > max || len > max * MEAN_LEN)
     }
 
     /// Evicts a few idempotency records that have expired or exceed the limits.
-    pub(super) fn forget_requests(&mut self) {
+    pub(super) fn evict_requests(&mut self) {
         for _ in 0..self.bounds.requests_evicted_max {
-            if self.answered.is_empty() || self.is_known(0) {
+            if self.idempotency_records.is_empty() || self.is_record_valid(0) {
                 return;
             }
-            self.answered.remove(0);
+            self.idempotency_records.remove(0);
         }
     }
 
     /// Prunes events that are too old or exceed the limits.
-    pub(super) fn forget(&mut self) {
+    pub(super) fn prune_events(&mut self) {
         // Drop the oldest page while it is expired and no sink needs it, or while the limits are exceeded.
         loop {
-            let end = (self.forgotten / PAGE + 1) * PAGE;
+            let end = (self.forgotten / EVENTS_PER_PAGE + 1) * EVENTS_PER_PAGE;
             let last = self.records.get(end as usize - 1);
             let is_wanted = self.sinks.values().any(|sink| !sink.is_lapsed && sink.acknowledged < end);
             let is_old = last.is_some_and(|last| last.at.0 + self.limits[EVENT_AGE_MIN] <= self.now.0);
             let len: u64 = self.record_lens[self.forgotten as usize..].iter().sum();
-            let is_large = len > self.limits[EVENTS_MAX] * MEAN && last.is_some();
+            let is_large = len > self.limits[EVENTS_MAX] * MEAN_LEN && last.is_some();
             let is_over = is_large || self.last_sequence() - self.forgotten > self.limits[EVENTS_MAX];
             if !is_over && (is_wanted || !is_old) {
                 return;
@@ -146,16 +146,16 @@ impl Model {
         }
     }
 
-    pub(super) fn set_limits(&mut self, ask: &SetLimits) -> Result<Outcome, Refusal> {
+    pub(super) fn set_limits(&mut self, args: &SetLimits) -> Result<Outcome, Refusal> {
         const DAY: u64 = 86_400_000;
-        let (age_max, age_min) = (ask.request_age_max.map(|age| age.0), ask.event_age_min.map(|age| age.0));
+        let (age_max, age_min) = (args.request_age_max.map(|age| age.0), args.event_age_min.map(|age| age.0));
         let mut limits = self.limits;
         for (index, (field, given, min, max)) in [
-            ("requestsMax", ask.requests_max, 1_000, 100_000_000),
+            ("requestsMax", args.requests_max, 1_000, 100_000_000),
             ("requestAgeMax", age_max, 1_000, 30 * DAY),
             ("eventAgeMin", age_min, 0, 365 * DAY),
-            ("eventsMax", ask.events_max, 1_000, 100_000_000),
-            ("ticketsMax", ask.tickets_max, 1, 100_000_000),
+            ("eventsMax", args.events_max, 1_000, 100_000_000),
+            ("ticketsMax", args.tickets_max, 1, 100_000_000),
         ]
         .into_iter()
         .enumerate()
@@ -175,48 +175,48 @@ impl Model {
         Ok(Outcome::Done)
     }
 
-    pub(super) fn raise_level(&mut self, ask: &RaiseLevel) -> Result<Outcome, Refusal> {
-        if ask.to == 0 || ask.to > 4 {
-            return Err(bounds("level", format!("{} is not between 1 and 4", ask.to)));
+    pub(super) fn raise_level(&mut self, args: &RaiseLevel) -> Result<Outcome, Refusal> {
+        if args.to == 0 || args.to > 4 {
+            return Err(bounds("level", format!("{} is not between 1 and 4", args.to)));
         }
-        if ask.history == 0 {
+        if args.history == 0 {
             return Err(bounds("history", "0 is no name"));
         }
-        self.level = self.level.max(ask.to);
+        self.level = self.level.max(args.to);
         if self.history == 0 {
-            self.history = ask.history;
+            self.history = args.history;
         }
         Ok(Outcome::Done)
     }
 
-    pub(super) fn register_sink(&mut self, ask: &RegisterSink) -> Result<Outcome, Refusal> {
-        check_len("sink", &ask.sink, 1, 100)?;
-        match self.sinks.get(&ask.sink) {
+    pub(super) fn register_sink(&mut self, args: &RegisterSink) -> Result<Outcome, Refusal> {
+        check_len("sink", &args.sink, 1, 100)?;
+        match self.sinks.get(&args.sink) {
             Some(sink) if !sink.is_lapsed => return Ok(Outcome::Done),
             Some(_) => {}
-            None => check_room("sinks", self.sinks.len(), 100)?,
+            None => check_capacity("sinks", self.sinks.len(), 100)?,
         }
-        self.sinks.insert(ask.sink.clone(), ModelSink { acknowledged: self.forgotten, is_lapsed: false });
+        self.sinks.insert(args.sink.clone(), ModelSink { acknowledged: self.forgotten, is_lapsed: false });
         Ok(Outcome::Done)
     }
 
-    pub(super) fn acknowledge_events(&mut self, ask: &AcknowledgeEvents) -> Result<Outcome, Refusal> {
-        check_len("sink", &ask.sink, 1, 100)?;
+    pub(super) fn acknowledge_events(&mut self, args: &AcknowledgeEvents) -> Result<Outcome, Refusal> {
+        check_len("sink", &args.sink, 1, 100)?;
         let last = self.last_sequence();
-        if ask.sequence > last {
+        if args.sequence > last {
             return Err(bounds("sequence", format!("the last event is {last}")));
         }
-        let sink = self.sinks.get_mut(&ask.sink).ok_or(Refusal::NoSuchSink)?;
+        let sink = self.sinks.get_mut(&args.sink).ok_or(Refusal::NoSuchSink)?;
         if sink.is_lapsed {
             return Err(Refusal::SinkLapsed { oldest: self.forgotten + 1 });
         }
-        sink.acknowledged = sink.acknowledged.max(ask.sequence);
+        sink.acknowledged = sink.acknowledged.max(args.sequence);
         Ok(Outcome::Done)
     }
 
-    pub(super) fn remove_sink(&mut self, ask: &RemoveSink) -> Result<Outcome, Refusal> {
-        check_len("sink", &ask.sink, 1, 100)?;
-        self.sinks.remove(&ask.sink);
+    pub(super) fn remove_sink(&mut self, args: &RemoveSink) -> Result<Outcome, Refusal> {
+        check_len("sink", &args.sink, 1, 100)?;
+        self.sinks.remove(&args.sink);
         Ok(Outcome::Done)
     }
 

@@ -1,6 +1,6 @@
 //! Users and their roles.
 
-use super::{Model, bounds, check_given, check_len, check_room, check_version};
+use super::{Model, bounds, check_optional_len, check_len, check_capacity, check_version};
 use crate::*;
 use std::collections::BTreeMap;
 
@@ -19,14 +19,14 @@ fn check_email(email: &str) -> Result<(), Refusal> {
 
 impl Model {
     /// Executes the command if this module handles it.
-    pub(super) fn execute_people(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
+    pub(super) fn execute_identity(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
-            DirectoryCommand::CreateUser(ask) => self.create_user(ask),
-            DirectoryCommand::UpdateUser(ask) => self.update_user(ask),
-            DirectoryCommand::GrantRole(ask) => self.grant_role(ask),
-            DirectoryCommand::RevokeRole(ask) => self.revoke_role(ask),
-            DirectoryCommand::PutSignIn(ask) => self.put_sign_in(ask),
-            DirectoryCommand::TakeSignIn(ask) => self.take_sign_in(ask),
+            DirectoryCommand::CreateUser(args) => self.create_user(args),
+            DirectoryCommand::UpdateUser(args) => self.update_user(args),
+            DirectoryCommand::GrantRole(args) => self.grant_role(args),
+            DirectoryCommand::RevokeRole(args) => self.revoke_role(args),
+            DirectoryCommand::PutSignIn(args) => self.put_sign_in(args),
+            DirectoryCommand::TakeSignIn(args) => self.take_sign_in(args),
             _ => return Ok(None),
         };
         result.map(Some)
@@ -40,26 +40,26 @@ impl Model {
         self.users.iter().find(|user| user.email.to_lowercase() == email.to_lowercase())
     }
 
-    pub(super) fn create_user(&mut self, ask: &CreateUser) -> Result<Outcome, Refusal> {
-        check_email(&ask.email)?;
-        check_len("passwordHash", &ask.password_hash, 0, 500)?;
-        check_len("name", &ask.name, 0, 200)?;
-        if self.find_user(ask.user).is_ok() || self.user_by_email(&ask.email).is_some() {
+    pub(super) fn create_user(&mut self, args: &CreateUser) -> Result<Outcome, Refusal> {
+        check_email(&args.email)?;
+        check_len("passwordHash", &args.password_hash, 0, 500)?;
+        check_len("name", &args.name, 0, 200)?;
+        if self.find_user(args.user).is_ok() || self.user_by_email(&args.email).is_some() {
             return Err(Refusal::AlreadyExists);
         }
-        check_room("users", self.users.len(), self.bounds.users_max)?;
+        check_capacity("users", self.users.len(), self.bounds.users_max)?;
         self.users.push(UserRecord {
-            user: ask.user,
-            email: ask.email.clone(),
-            password_hash: ask.password_hash.clone(),
-            name: ask.name.clone(),
+            user: args.user,
+            email: args.email.clone(),
+            password_hash: args.password_hash.clone(),
+            name: args.name.clone(),
             roles: BTreeMap::new(),
             is_active: true,
             created_at: self.now,
             version: 1,
         });
-        self.emit(Event::UserCreated { user: ask.user });
-        Ok(Outcome::UserCreated { user: ask.user })
+        self.emit(Event::UserCreated { user: args.user });
+        Ok(Outcome::UserCreated { user: args.user })
     }
 
     /// Replaces a user.
@@ -73,82 +73,82 @@ impl Model {
         Outcome::Stored { version }
     }
 
-    pub(super) fn update_user(&mut self, ask: &UpdateUser) -> Result<Outcome, Refusal> {
-        ask.email.as_ref().map_or(Ok(()), |email| check_email(email))?;
-        check_given("passwordHash", ask.password_hash.as_ref(), 0, 500)?;
-        check_given("name", ask.name.as_ref(), 0, 200)?;
-        let index = self.find_user(ask.user)?;
-        let is_other = |email| self.user_by_email(email).is_some_and(|other| other.user != ask.user);
-        if ask.email.as_ref().is_some_and(|email| is_other(email)) {
+    pub(super) fn update_user(&mut self, args: &UpdateUser) -> Result<Outcome, Refusal> {
+        args.email.as_ref().map_or(Ok(()), |email| check_email(email))?;
+        check_optional_len("passwordHash", args.password_hash.as_ref(), 0, 500)?;
+        check_optional_len("name", args.name.as_ref(), 0, 200)?;
+        let index = self.find_user(args.user)?;
+        let is_other = |email| self.user_by_email(email).is_some_and(|other| other.user != args.user);
+        if args.email.as_ref().is_some_and(|email| is_other(email)) {
             return Err(Refusal::AlreadyExists);
         }
         let mut user = self.users[index].clone();
-        check_version(ask.expected_version, user.version)?;
-        ask.email.iter().for_each(|email| user.email = email.clone());
-        ask.password_hash.iter().for_each(|hash| user.password_hash = hash.clone());
-        ask.name.iter().for_each(|name| user.name = name.clone());
-        ask.is_active.iter().for_each(|is_active| user.is_active = *is_active);
+        check_version(args.expected_version, user.version)?;
+        args.email.iter().for_each(|email| user.email = email.clone());
+        args.password_hash.iter().for_each(|hash| user.password_hash = hash.clone());
+        args.name.iter().for_each(|name| user.name = name.clone());
+        args.is_active.iter().for_each(|is_active| user.is_active = *is_active);
         Ok(self.replace_user(index, user))
     }
 
-    pub(super) fn grant_role(&mut self, ask: &GrantRole) -> Result<Outcome, Refusal> {
-        if ask.role == Role::Guest || ask.role == Role::Customer {
+    pub(super) fn grant_role(&mut self, args: &GrantRole) -> Result<Outcome, Refusal> {
+        if args.role == Role::Guest || args.role == Role::Customer {
             return Err(bounds("role", "staff, organizer or admin"));
         }
         let is_known = |wanted| self.organisations.iter().any(|organisation| organisation.organisation == wanted);
-        if ask.organisation.is_some_and(|organisation| !is_known(organisation)) {
+        if args.organisation.is_some_and(|organisation| !is_known(organisation)) {
             return Err(Refusal::NoSuchOrganisation);
         }
-        let index = self.find_user(ask.user)?;
+        let index = self.find_user(args.user)?;
         let mut user = self.users[index].clone();
-        check_version(ask.expected_version, user.version)?;
-        user.roles.insert(ask.organisation, ask.role);
+        check_version(args.expected_version, user.version)?;
+        user.roles.insert(args.organisation, args.role);
         if user.roles.len() > self.bounds.roles_max {
             return Err(Refusal::AtCapacity { what: "roles of the user".into() });
         }
         Ok(self.replace_user(index, user))
     }
 
-    pub(super) fn revoke_role(&mut self, ask: &RevokeRole) -> Result<Outcome, Refusal> {
-        let index = self.find_user(ask.user)?;
+    pub(super) fn revoke_role(&mut self, args: &RevokeRole) -> Result<Outcome, Refusal> {
+        let index = self.find_user(args.user)?;
         let mut user = self.users[index].clone();
-        check_version(ask.expected_version, user.version)?;
-        user.roles.remove(&ask.organisation);
+        check_version(args.expected_version, user.version)?;
+        user.roles.remove(&args.organisation);
         Ok(self.replace_user(index, user))
     }
 
-    pub(super) fn put_sign_in(&mut self, ask: &PutSignIn) -> Result<Outcome, Refusal> {
-        if matches!(ask.role, Role::Guest | Role::Customer) {
+    pub(super) fn put_sign_in(&mut self, args: &PutSignIn) -> Result<Outcome, Refusal> {
+        if matches!(args.role, Role::Guest | Role::Customer) {
             return Err(bounds("role", "staff, organizer or admin"));
         }
-        if ask.organisation.is_none() && ask.role != Role::Admin {
+        if args.organisation.is_none() && args.role != Role::Admin {
             return Err(bounds("organisation", "only admins need none"));
         }
-        if ask.ends_at <= self.now || ask.ends_at.0 - self.now.0 > 7 * 86_400_000 {
+        if args.ends_at <= self.now || args.ends_at.0 - self.now.0 > 7 * 86_400_000 {
             return Err(bounds("endsAt", "it has to end within a week"));
         }
-        if ask.organisation.is_some_and(|id| self.organisations.iter().all(|other| other.organisation != id)) {
+        if args.organisation.is_some_and(|id| self.organisations.iter().all(|other| other.organisation != id)) {
             return Err(Refusal::NoSuchOrganisation);
         }
-        match self.sign_ins.get(&ask.secret_hash) {
-            Some(other) if other != ask => return Err(Refusal::AlreadyExists),
+        match self.sign_ins.get(&args.secret_hash) {
+            Some(other) if other != args => return Err(Refusal::AlreadyExists),
             Some(_) => {}
             None => {
                 let waiting = self.sign_ins.values().filter(|other| other.ends_at > self.now);
-                check_room("ways to sign in", waiting.count(), self.bounds.sign_ins_max)?;
+                check_capacity("ways to sign in", waiting.count(), self.bounds.sign_ins_max)?;
             }
         }
         let now = self.now;
         self.sign_ins.retain(|_, other| other.ends_at > now);
-        self.sign_ins.insert(ask.secret_hash, ask.clone());
+        self.sign_ins.insert(args.secret_hash, args.clone());
         Ok(Outcome::Done)
     }
 
-    pub(super) fn take_sign_in(&mut self, ask: &TakeSignIn) -> Result<Outcome, Refusal> {
-        match self.sign_ins.get(&ask.secret_hash) {
+    pub(super) fn take_sign_in(&mut self, args: &TakeSignIn) -> Result<Outcome, Refusal> {
+        match self.sign_ins.get(&args.secret_hash) {
             Some(found) if found.ends_at > self.now => {
                 let PutSignIn { user, role, organisation, .. } = found.clone();
-                self.sign_ins.remove(&ask.secret_hash);
+                self.sign_ins.remove(&args.secret_hash);
                 Ok(Outcome::SignedIn { user, role, organisation })
             }
             _ => Err(Refusal::NoSuchSignIn),

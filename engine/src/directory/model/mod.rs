@@ -26,7 +26,7 @@ mod staff;
 
 use crate::bounds::Bounds;
 use crate::*;
-use group::{Answered, ModelSink};
+use group::{IdempotencyRecord, ModelSink};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -69,7 +69,7 @@ pub struct Model {
     /// The most recently requested group count.
     planned: u32,
     /// Every reservation or release of a group, newest last.
-    kept: Vec<GroupReservation>,
+    reservations: Vec<GroupReservation>,
     /// The draft id and showtime id of each draft that was published under a different id.
     renamed: Vec<(ShowtimeId, ShowtimeId)>,
     pub(super) keys: Vec<TokenKey>,
@@ -81,7 +81,7 @@ pub struct Model {
     pub(super) venues: Vec<ModelVenue>,
     pub(super) events: BTreeMap<EventId, EventEntry>,
     /// The number of the most recently created event, even if it was deleted.
-    pub(super) events_made: u64,
+    pub(super) last_event_number: u64,
     pub(super) showtimes: Vec<ShowtimeRecord>,
     pub(super) drafts: Vec<DraftRecord>,
     /// The accessible-seating hours of every showtime that was scheduled with them, active or not.
@@ -95,14 +95,14 @@ pub struct Model {
     /// Every change of a setting, the newest last.
     setting_changes: Vec<PutSetting>,
     /// New showtimes get higher numbers than this.
-    showtimes_made: u64,
+    last_showtime_number: u64,
     pub(super) users: Vec<UserRecord>,
     /// The production type, not a model: `identity/tests` covers its rules.
     roster: crate::identity::roster::Roster,
     pub(super) nodes: BTreeMap<NodeNumber, NodeRecord>,
     pub(super) placements: BTreeMap<GroupId, PlacementRecord>,
     /// Idempotency records, oldest first.
-    answered: Vec<Answered>,
+    idempotency_records: Vec<IdempotencyRecord>,
     limits: [u64; 5],
     sinks: BTreeMap<String, ModelSink>,
     /// All events ever recorded: event n is at index n - 1.
@@ -130,7 +130,7 @@ fn check_len(field: &str, text: &str, min: usize, max: usize) -> Result<(), Refu
     Ok(())
 }
 
-fn check_typed(level: Level, field: &str, text: &str, min: usize, max: usize) -> Result<(), Refusal> {
+fn check_text_len(level: Level, field: &str, text: &str, min: usize, max: usize) -> Result<(), Refusal> {
     let (len, unit) = if level < 3 { (text.len(), "bytes") } else { (text.chars().count(), "characters") };
     if len < min || len > max {
         return Err(bounds(field, format!("{len} {unit} are not between {min} and {max}")));
@@ -139,7 +139,7 @@ fn check_typed(level: Level, field: &str, text: &str, min: usize, max: usize) ->
 }
 
 /// Like `check_len`, for an optional text.
-fn check_given(field: &str, text: Option<&String>, min: usize, max: usize) -> Result<(), Refusal> {
+fn check_optional_len(field: &str, text: Option<&String>, min: usize, max: usize) -> Result<(), Refusal> {
     text.map_or(Ok(()), |text| check_len(field, text, min, max))
 }
 
@@ -150,7 +150,7 @@ fn check_version(expected: Option<u64>, actual: u64) -> Result<(), Refusal> {
     }
 }
 
-fn check_room(what: &str, len: usize, max: usize) -> Result<(), Refusal> {
+fn check_capacity(what: &str, len: usize, max: usize) -> Result<(), Refusal> {
     if len >= max { Err(Refusal::AtCapacity { what: what.to_owned() }) } else { Ok(()) }
 }
 
@@ -168,7 +168,7 @@ impl Model {
             now: Timestamp(0),
             groups: 0,
             planned: 0,
-            kept: Vec::new(),
+            reservations: Vec::new(),
             renamed: Vec::new(),
             keys: Vec::new(),
             keys_version: 0,
@@ -177,7 +177,7 @@ impl Model {
             organisations: Vec::new(),
             venues: Vec::new(),
             events: BTreeMap::new(),
-            events_made: 0,
+            last_event_number: 0,
             showtimes: Vec::new(),
             drafts: Vec::new(),
             accessible_hours: BTreeMap::new(),
@@ -186,12 +186,12 @@ impl Model {
             moves: Vec::new(),
             profile_changes: Vec::new(),
             setting_changes: Vec::new(),
-            showtimes_made: 0,
+            last_showtime_number: 0,
             users: Vec::new(),
             roster: Default::default(),
             nodes: BTreeMap::new(),
             placements: BTreeMap::new(),
-            answered: Vec::new(),
+            idempotency_records: Vec::new(),
             limits: [1_000_000, DAY, DAY / 24, 4_000_000, 100_000_000],
             sinks: BTreeMap::new(),
             records: Vec::new(),
@@ -206,17 +206,17 @@ impl Model {
         self.advance(at);
         let reply = self.replay_reply(envelope).unwrap_or_else(|| {
             let reply = Reply { result: self.execute(&envelope.command), replayed: false };
-            self.remember(envelope, &reply);
+            self.store_reply(envelope, &reply);
             reply
         });
-        self.forget_requests();
-        self.forget();
+        self.evict_requests();
+        self.prune_events();
         reply
     }
 
     fn advance(&mut self, at: Timestamp) {
         self.now = self.now.max(at);
-        self.forget();
+        self.prune_events();
     }
 
     fn execute(&mut self, command: &DirectoryCommand) -> Result<Outcome, Refusal> {
@@ -224,7 +224,7 @@ impl Model {
             Self::execute_group,
             Self::execute_cluster,
             Self::execute_catalogue,
-            Self::execute_people,
+            Self::execute_identity,
             Self::execute_drafts,
             Self::execute_overlap,
             Self::execute_amend,
@@ -252,6 +252,6 @@ impl Model {
     fn refound(&mut self, last_showtime: u64) {
         self.nodes.clear();
         self.placements.clear();
-        self.showtimes_made = self.showtimes_made.max(last_showtime);
+        self.last_showtime_number = self.last_showtime_number.max(last_showtime);
     }
 }

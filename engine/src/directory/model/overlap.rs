@@ -13,7 +13,7 @@ pub(super) struct DeclaredOverlaps {
 }
 
 /// How many milliseconds lie between two times.
-fn between(one: Timestamp, other: Timestamp) -> u64 {
+fn millis_between(one: Timestamp, other: Timestamp) -> u64 {
     one.0.max(other.0) - one.0.min(other.0)
 }
 
@@ -21,77 +21,77 @@ impl Model {
     /// Executes the command if this module handles it.
     pub(super) fn execute_overlap(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
-            DirectoryCommand::ScheduleOverlapping(ask) => self.schedule_overlapping(ask),
+            DirectoryCommand::ScheduleOverlapping(args) => self.schedule_overlapping(args),
             _ => return Ok(None),
         };
         result.map(Some)
     }
 
     /// The showtimes that a venue has less than an hour before or after one of these times.
-    pub(in crate::directory) fn at_that_time(&self, venue: VenueId, starts: &[Timestamp]) -> Vec<ShowtimeRecord> {
+    pub(in crate::directory) fn overlapping_showtimes(&self, venue: VenueId, starts: &[Timestamp]) -> Vec<ShowtimeRecord> {
         let mut found = self.showtimes.clone();
         found.retain(|record| record.venue == venue && record.state != ShowtimeState::Archived);
-        found.retain(|record| starts.iter().any(|start| between(*start, record.starts_at) < 3_600_000));
+        found.retain(|record| starts.iter().any(|start| millis_between(*start, record.starts_at) < 3_600_000));
         found.sort_by_key(|record| record.showtime);
         found
     }
 
-    pub(super) fn check_is_free(
+    pub(super) fn check_venue_is_free(
         &self,
         venue: &VenueRecord,
         event: Option<crate::EventId>,
         starts: &[Timestamp],
-        said: &DeclaredOverlaps,
+        overlaps: &DeclaredOverlaps,
     ) -> Result<(), Refusal> {
         if !Rules::at(self.level).one_show_at_a_time {
             return Ok(());
         }
-        let mut others = self.at_that_time(venue.venue, starts);
-        if !said.is_strict {
+        let mut others = self.overlapping_showtimes(venue.venue, starts);
+        if !overlaps.is_strict {
             others.retain(|record| event == Some(record.event) && starts.contains(&record.starts_at));
         }
-        others.retain(|record| !said.beside.contains(&record.showtime));
+        others.retain(|record| !overlaps.beside.contains(&record.showtime));
         others.retain(|record| {
             let may_go = record.state == ShowtimeState::Active && record.seat_map_version == venue.seat_map_version;
-            !(may_go && said.replaced.contains(&record.showtime))
+            !(may_go && overlaps.replaced.contains(&record.showtime))
         });
         if others.is_empty() { Ok(()) } else { Err(Refusal::VenueTaken) }
     }
 
-    pub(super) fn schedule_overlapping(&mut self, ask: &ScheduleOverlapping) -> Result<Outcome, Refusal> {
-        if let Some(hours) = ask.hours.filter(|hours| *hours > 8_760) {
+    pub(super) fn schedule_overlapping(&mut self, args: &ScheduleOverlapping) -> Result<Outcome, Refusal> {
+        if let Some(hours) = args.hours.filter(|hours| *hours > 8_760) {
             return Err(bounds("accessibleOpensHours", format!("{hours} is not between 0 and 8760")));
         }
-        for (field, count) in [("alongside", ask.beside.len()), ("replaces", ask.replaced.len())] {
+        for (field, count) in [("alongside", args.beside.len()), ("replaces", args.replaced.len())] {
             if count > 1_000 {
                 return Err(bounds(field, format!("{count} are more than 1000")));
             }
         }
         let before = self.showtimes.len();
-        let said = DeclaredOverlaps {
-            is_strict: ask.names_all,
-            is_hot: ask.is_hot,
-            beside: ask.beside.clone(),
-            replaced: ask.replaced.clone(),
+        let overlaps = DeclaredOverlaps {
+            is_strict: args.names_all,
+            is_hot: args.is_hot,
+            beside: args.beside.clone(),
+            replaced: args.replaced.clone(),
         };
-        let outcome = self.schedule_planned(&ask.planned, &said)?;
+        let outcome = self.schedule_planned(&args.planned, &overlaps)?;
         let new = self.showtimes[before..].to_vec();
-        if let Some(hours) = ask.hours {
+        if let Some(hours) = args.hours {
             self.accessible_hours.extend(new.iter().map(|record| (record.showtime, hours)));
         }
-        for original in self.showtimes[..before].iter().filter(|record| Some(record.showtime) == ask.original) {
+        for original in self.showtimes[..before].iter().filter(|record| Some(record.showtime) == args.original) {
             let alike = new
                 .iter()
                 .filter(|new| new.venue == original.venue && new.seat_map_version == original.seat_map_version);
             self.originals.extend(alike.map(|new| (new.showtime, original.showtime)));
         }
-        for old in &ask.replaced {
+        for old in &args.replaced {
             let Some(at) = self.showtimes.iter().position(|record| record.showtime == *old) else { continue };
             let record = self.showtimes[at].clone();
             let mut successors = new.clone();
             successors.retain(|new| new.venue == record.venue && new.seat_map_version == record.seat_map_version);
-            successors.retain(|new| between(new.starts_at, record.starts_at) < 3_600_000);
-            successors.sort_by_key(|new| (between(new.starts_at, record.starts_at), new.showtime));
+            successors.retain(|new| millis_between(new.starts_at, record.starts_at) < 3_600_000);
+            successors.sort_by_key(|new| (millis_between(new.starts_at, record.starts_at), new.showtime));
             let Some(successor) = successors.first().filter(|_| record.state == ShowtimeState::Active) else {
                 continue;
             };

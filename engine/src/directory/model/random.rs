@@ -19,7 +19,7 @@ const STAFF_SEEDS: std::ops::Range<u64> = 10_000..10_040;
 
 /// One step of a run.
 #[derive(Debug, Clone)]
-enum Move {
+enum RunStep {
     Apply(Timestamp, Box<Envelope<DirectoryCommand>>),
     /// The cluster is restored from a backup.
     Refound(u64),
@@ -31,7 +31,7 @@ enum Move {
 
 /// Coverage counters for commands, refusals and events. A case that never occurred was not tested.
 #[derive(Debug, Default)]
-struct Tally {
+struct Coverage {
     commands: u64,
     granted: BTreeMap<String, u64>,
     refused: BTreeMap<(String, String), u64>,
@@ -43,33 +43,33 @@ struct Tally {
 }
 
 /// A machine and a model side by side.
-struct Pair {
+struct MachineAndModel {
     directory: Directory,
     model: Model,
     /// The drained rows, and the steps since the last drain.
     stored: DirtyRows,
-    since: Vec<Move>,
+    since: Vec<RunStep>,
     /// A catalogue cache like a gateway's.
-    copy: CatalogueCopy,
+    copy: CatalogueCache,
     /// The source of randomness for queries.
     dice: SeededRng,
 }
 
 #[derive(Debug, Default)]
-struct CatalogueCopy {
+struct CatalogueCache {
     history: u64,
     sequence: Sequence,
     events: BTreeMap<EventId, CatalogueEvent>,
     planned: Vec<EventId>,
 }
 
-impl CatalogueCopy {
+impl CatalogueCache {
     /// Applies the changes, or reloads everything if they are no longer available.
-    fn follow(&mut self, directory: &Directory) {
+    fn refresh(&mut self, directory: &Directory) {
         loop {
             let query = DirectoryQuery::CatalogueSince { history: self.history, sequence: self.sequence };
             let DirectoryAnswer::Catalogue(part) = directory.query(&query) else { panic!("another answer") };
-            let Some(part) = part else { return self.begin(directory) };
+            let Some(part) = part else { return self.reload(directory) };
             part.deleted.iter().for_each(|event| drop(self.events.remove(event)));
             self.sequence = part.sequence;
             if !self.add(*part) {
@@ -78,7 +78,7 @@ impl CatalogueCopy {
         }
     }
 
-    fn begin(&mut self, directory: &Directory) {
+    fn reload(&mut self, directory: &Directory) {
         *self = Self { sequence: Sequence::MAX, ..Self::default() };
         loop {
             let after = self.events.keys().next_back().copied();
@@ -98,39 +98,39 @@ impl CatalogueCopy {
     }
 }
 
-fn same<T: PartialEq + Debug>(what: &str, machine: &T, model: &T) -> Result<(), String> {
+fn require_equal<T: PartialEq + Debug>(what: &str, machine: &T, model: &T) -> Result<(), String> {
     if machine == model { Ok(()) } else { Err(format!("{what}\n  machine {machine:?}\n  model   {model:?}")) }
 }
 
-impl Pair {
+impl MachineAndModel {
     fn new(bounds: Bounds) -> Self {
         Self {
             directory: Directory::with_bounds(GroupId::DIRECTORY, bounds),
             model: Model::with_bounds(bounds),
             stored: DirtyRows::default(),
             since: Vec::new(),
-            copy: CatalogueCopy::default(),
+            copy: CatalogueCache::default(),
             dice: SeededRng::new(0),
         }
     }
 
-    fn play(&mut self, step: &Move, tally: &mut Tally) -> Result<(), String> {
+    fn run_step(&mut self, step: &RunStep, tally: &mut Coverage) -> Result<(), String> {
         match step {
-            Move::Apply(at, envelope) => {
+            RunStep::Apply(at, envelope) => {
                 self.since.push(step.clone());
                 self.apply(*at, envelope, tally)?;
             }
-            Move::Refound(last_showtime) => {
+            RunStep::Refound(last_showtime) => {
                 self.since.push(step.clone());
                 self.directory.refound(*last_showtime);
                 self.model.refound(*last_showtime);
             }
-            Move::Drain => {
+            RunStep::Drain => {
                 self.stored.merge(self.directory.drain_dirty());
                 self.since.clear();
-                return same("drained rows", &self.stored_rows(), &self.directory.rows());
+                return require_equal("drained rows", &self.stored_rows(), &self.directory.rows());
             }
-            Move::Restart => {
+            RunStep::Restart => {
                 tally.restarts += 1;
                 self.restart()?;
             }
@@ -148,28 +148,28 @@ impl Pair {
         let mut again = load(self.directory.state.bounds, self.stored_rows()).map_err(|error| error.to_string())?;
         for step in &self.since {
             match step {
-                Move::Apply(at, envelope) => drop(again.apply(*at, std::slice::from_ref(&**envelope))),
-                Move::Refound(last_showtime) => again.refound(*last_showtime),
-                Move::Drain | Move::Restart => {}
+                RunStep::Apply(at, envelope) => drop(again.apply(*at, std::slice::from_ref(&**envelope))),
+                RunStep::Refound(last_showtime) => again.refound(*last_showtime),
+                RunStep::Drain | RunStep::Restart => {}
             }
         }
-        same("rows after a restart", &again.rows(), &self.directory.rows())?;
-        same("digest after a restart", &again.digest(), &self.directory.digest())?;
+        require_equal("rows after a restart", &again.rows(), &self.directory.rows())?;
+        require_equal("digest after a restart", &again.digest(), &self.directory.digest())?;
         self.directory = again;
         Ok(())
     }
 
-    fn apply(&mut self, at: Timestamp, envelope: &Envelope<DirectoryCommand>, tally: &mut Tally) -> Result<(), String> {
+    fn apply(&mut self, at: Timestamp, envelope: &Envelope<DirectoryCommand>, tally: &mut Coverage) -> Result<(), String> {
         let from = self.model.last_sequence() + 1;
         let reply = self.directory.apply(at, std::slice::from_ref(envelope)).remove(0);
-        same("reply", &reply, &self.model.apply(at, envelope))?;
+        require_equal("reply", &reply, &self.model.apply(at, envelope))?;
         let records = self.directory.events(from, usize::MAX);
-        same("facts", &records.as_deref(), &self.model.events(from).as_ref().map(|records| *records))?;
-        same("oldest fact", &self.directory.events(1, 1).err(), &self.model.events(1).err())?;
-        same("time", &self.directory.now(), &self.model.now)?;
-        same("due", &self.directory.next_due(), &None)?;
-        same("level", &self.directory.level(), &self.model.level)?;
-        same("history", &self.directory.history(), &self.model.history)?;
+        require_equal("facts", &records.as_deref(), &self.model.events(from).as_ref().map(|records| *records))?;
+        require_equal("oldest fact", &self.directory.events(1, 1).err(), &self.model.events(1).err())?;
+        require_equal("time", &self.directory.now(), &self.model.now)?;
+        require_equal("due", &self.directory.next_due(), &None)?;
+        require_equal("level", &self.directory.level(), &self.model.level)?;
+        require_equal("history", &self.directory.history(), &self.model.history)?;
 
         tally.commands += 1;
         tally.replayed += u64::from(reply.replayed);
@@ -187,15 +187,15 @@ impl Pair {
     }
 
     /// Compares all query results, and the catalogue cache, which must never miss a change.
-    fn compare_answers(&mut self, tally: &mut Tally) -> Result<(), String> {
-        self.copy.follow(&self.directory);
+    fn compare_answers(&mut self, tally: &mut Coverage) -> Result<(), String> {
+        self.copy.refresh(&self.directory);
         let (events, planned) = self.model.catalogue();
-        same("copied events", &self.copy.events.values().cloned().collect(), &events)?;
-        same("copied plans", &self.copy.planned, &planned)?;
-        for question in self.model.questions(&mut self.dice) {
+        require_equal("copied events", &self.copy.events.values().cloned().collect(), &events)?;
+        require_equal("copied plans", &self.copy.planned, &planned)?;
+        for question in self.model.all_queries(&mut self.dice) {
             let (answer, wanted) = (self.directory.query(&question), self.model.answer(&question));
             if answer != wanted {
-                return same(&format!("{question:?}"), &answer, &wanted);
+                return require_equal(&format!("{question:?}"), &answer, &wanted);
             }
             if tally.commands < 100 {
                 tally.questions.insert(name_of(&question));
@@ -206,10 +206,10 @@ impl Pair {
 }
 
 /// Shrinks a failing run by removing steps while it still fails.
-fn shrink(mut moves: Vec<Move>, mut reason: String, bounds: Bounds) -> (Vec<Move>, String) {
-    let fails = |moves: &[Move]| {
-        let (mut pair, mut tally) = (Pair::new(bounds), Tally::default());
-        let play = |(index, step)| pair.play(step, &mut tally).err().map(|reason| (index, reason));
+fn shrink(mut moves: Vec<RunStep>, mut reason: String, bounds: Bounds) -> (Vec<RunStep>, String) {
+    let fails = |moves: &[RunStep]| {
+        let (mut pair, mut tally) = (MachineAndModel::new(bounds), Coverage::default());
+        let play = |(index, step)| pair.run_step(step, &mut tally).err().map(|reason| (index, reason));
         moves.iter().enumerate().find_map(play)
     };
     let mut chunk = moves.len().div_ceil(2);
@@ -234,12 +234,12 @@ fn shrink(mut moves: Vec<Move>, mut reason: String, bounds: Bounds) -> (Vec<Move
 }
 
 /// Formats a step for a failure report. Includes users' private data, which `Debug` omits.
-fn describe(step: &Move) -> String {
-    let Move::Apply(at, envelope) = step else { return format!("{step:?}") };
+fn describe(step: &RunStep) -> String {
+    let RunStep::Apply(at, envelope) = step else { return format!("{step:?}") };
     let private = match &envelope.command {
-        DirectoryCommand::CreateUser(ask) => format!(" {:?} {:?} {:?}", ask.email, ask.password_hash, ask.name),
-        DirectoryCommand::UpdateUser(ask) => {
-            format!(" {:?} {:?} {:?} {:?}", ask.email, ask.password_hash, ask.name, ask.is_active)
+        DirectoryCommand::CreateUser(args) => format!(" {:?} {:?} {:?}", args.email, args.password_hash, args.name),
+        DirectoryCommand::UpdateUser(args) => {
+            format!(" {:?} {:?} {:?} {:?}", args.email, args.password_hash, args.name, args.is_active)
         }
         _ => String::new(),
     };
@@ -247,7 +247,7 @@ fn describe(step: &Move) -> String {
 }
 
 /// A key whose algorithm alternates with `number`.
-fn plain_key(number: usize) -> TokenKey {
+fn numbered_key(number: usize) -> TokenKey {
     let algorithm = [KeyAlgorithm::Rs256, KeyAlgorithm::Ed25519][number % 2];
     TokenKey { kid: format!("k{number}"), algorithm, der: vec![1], created_at: Timestamp(1) }
 }
@@ -309,7 +309,7 @@ impl CommandGenerator {
             // Fill sinks and keys almost to their limits.
             let sink = |number| DirectoryCommand::RegisterSink(RegisterSink { sink: format!("full {number}") });
             planned.extend((0..98).map(sink));
-            planned.push(DirectoryCommand::PutTokenKeys(PutTokenKeys { keys: (0..16).map(plain_key).collect() }));
+            planned.push(DirectoryCommand::PutTokenKeys(PutTokenKeys { keys: (0..16).map(numbered_key).collect() }));
             like(|command| matches!(command, DirectoryCommand::RegisterSink(_) | DirectoryCommand::RotateTokenKey(_)));
         } else if seed % 20 < 4 {
             // Register many nodes, to reach their limit too.
@@ -350,15 +350,15 @@ impl CommandGenerator {
             Some(earlier) if dice.one_in(20) => {
                 let mut again = earlier.clone();
                 match &mut again.command {
-                    DirectoryCommand::CreateUser(ask) => {
-                        (ask.user, ask.password_hash) = (UserId(dice.below(9).into()), "drawn anew".into());
-                        ask.name.extend(dice.one_in(9).then_some('!'));
+                    DirectoryCommand::CreateUser(args) => {
+                        (args.user, args.password_hash) = (UserId(dice.below(9).into()), "drawn anew".into());
+                        args.name.extend(dice.one_in(9).then_some('!'));
                     }
-                    DirectoryCommand::ScheduleShowtime(ask) => {
-                        (ask.draw_secret, ask.seat_map_version) = ([77; 32], dice.one_in(2).then_some(1));
-                        ask.starts_at.0 += u64::from(dice.one_in(9));
+                    DirectoryCommand::ScheduleShowtime(args) => {
+                        (args.draw_secret, args.seat_map_version) = ([77; 32], dice.one_in(2).then_some(1));
+                        args.starts_at.0 += u64::from(dice.one_in(9));
                     }
-                    DirectoryCommand::PublishDraft(ask) => ask.dates.clear(),
+                    DirectoryCommand::PublishDraft(args) => args.dates.clear(),
                     _ => {}
                 }
                 again
@@ -374,28 +374,28 @@ impl CommandGenerator {
 }
 
 /// Runs random commands from one seed. On failure, panics with the shortest failing sequence.
-fn run(seed: u64, count: u64, tally: &mut Tally) {
+fn run(seed: u64, count: u64, tally: &mut Coverage) {
     let mut maker = CommandGenerator::new(seed, count > 1_000);
     // Some runs use the production bounds. The others use bounds small enough to reach.
     let bounds = if seed % 50 >= 48 { Bounds::PRODUCTION } else { Bounds::SMALL };
-    let mut pair = Pair::new(bounds);
+    let mut pair = MachineAndModel::new(bounds);
     let mut moves = Vec::new();
     for _ in 0..count {
         let from = moves.len();
         let (at, envelope) = maker.next(&pair.model);
-        moves.push(Move::Apply(at, Box::new(envelope)));
+        moves.push(RunStep::Apply(at, Box::new(envelope)));
         let dice = &mut maker.dice;
         if dice.one_in(400) {
-            moves.push(Move::Refound(dice.below(20)));
+            moves.push(RunStep::Refound(dice.below(20)));
         }
         if dice.one_in(9) {
-            moves.push(Move::Drain);
+            moves.push(RunStep::Drain);
         }
         if dice.one_in(25) {
-            moves.push(Move::Restart);
+            moves.push(RunStep::Restart);
         }
         for index in from..moves.len() {
-            if let Err(reason) = pair.play(&moves[index], tally) {
+            if let Err(reason) = pair.run_step(&moves[index], tally) {
                 moves.truncate(index + 1);
                 let (moves, reason) = shrink(moves, reason, bounds);
                 let list: Vec<String> = moves.iter().map(describe).collect();
@@ -405,8 +405,8 @@ fn run(seed: u64, count: u64, tally: &mut Tally) {
     }
 }
 
-fn run_seeds(seeds: impl Iterator<Item = u64>) -> Tally {
-    let mut tally = Tally::default();
+fn run_seeds(seeds: impl Iterator<Item = u64>) -> Coverage {
+    let mut tally = Coverage::default();
     for seed in seeds {
         let count = match seed {
             0 | 1 => 1_150,
@@ -419,7 +419,7 @@ fn run_seeds(seeds: impl Iterator<Item = u64>) -> Tally {
 }
 
 /// Runs half of the seeds, so that two tests can run in parallel. Together they apply over 100,000 commands.
-fn half(number: u64) {
+fn run_half_of_seeds(number: u64) {
     let tally = run_seeds((number..2_200).step_by(2));
     assert!(tally.commands >= 50_000, "{} commands", tally.commands);
     assert_eq!(tally.granted.len() + 1, variants::<DirectoryCommand>().len(), "commands granted: {:?}", tally.granted);
@@ -451,18 +451,18 @@ fn machine_and_model_agree() {
 #[test]
 #[ignore = "long: just long"]
 fn long_machine_and_model_agree_1() {
-    half(0);
+    run_half_of_seeds(0);
 }
 
 #[test]
 #[ignore = "long: just long"]
 fn long_machine_and_model_agree_2() {
-    half(1);
+    run_half_of_seeds(1);
 }
 
 #[test]
 fn machine_and_model_agree_on_staff() {
-    let mut tally = Tally::default();
+    let mut tally = Coverage::default();
     STAFF_SEEDS.for_each(|seed| run(seed, 150, &mut tally));
     assert!(tally.granted[STAFF] >= 500 && tally.restarts >= 100, "{tally:?}");
     for refusal in ["Denied", "InUse", "NoSuchOrganisation", "NoSuchSignIn", "NoSuchUser", "VersionMismatch"] {

@@ -4,7 +4,7 @@ use super::{Model, bounds};
 use crate::*;
 
 /// The group of a new showtime, and whether the group is reserved for that showtime.
-pub(super) type Choice = (GroupId, bool);
+pub(super) type GroupChoice = (GroupId, bool);
 
 impl Model {
     /// Executes the command if this module handles it.
@@ -31,7 +31,7 @@ impl Model {
                     return Err(Refusal::AtCapacity { what: "groups for hot sales".into() });
                 }
                 if until.is_some() || holder == Some(*showtime) {
-                    self.kept.push(GroupReservation { showtime: *showtime, until: until.unwrap_or_default() });
+                    self.reservations.push(GroupReservation { showtime: *showtime, until: until.unwrap_or_default() });
                 }
             }
             _ => return Ok(None),
@@ -46,17 +46,17 @@ impl Model {
 
     pub(super) fn group_plan(&self) -> GroupPlan {
         let mut kept: std::collections::BTreeMap<_, _> =
-            self.kept.iter().map(|it| (it.showtime.group(), *it)).collect();
+            self.reservations.iter().map(|it| (it.showtime.group(), *it)).collect();
         let is_archived = |id| self.showtimes.iter().any(|it| it.showtime == id && it.state == ShowtimeState::Archived);
         kept.retain(|_, kept| kept.until > self.now && !is_archived(kept.showtime));
         GroupPlan { count: self.groups, planned: self.all_groups(), kept }
     }
 
-    pub(super) fn company(&self, id: ShowtimeId) -> Option<GroupOccupancy> {
+    pub(super) fn group_occupancy(&self, id: ShowtimeId) -> Option<GroupOccupancy> {
         self.showtimes.iter().find(|record| record.showtime == id)?;
         Some(GroupOccupancy {
-            others: self.to_come(id.group(), Some(id)),
-            elsewhere: self.own_group(None, &[]).map(|group| self.to_come(group, None)),
+            others: self.upcoming_count(id.group(), Some(id)),
+            elsewhere: self.dedicated_group(None, &[]).map(|group| self.upcoming_count(group, None)),
             kept: self.group_plan().kept.get(&id.group()).copied(),
         })
     }
@@ -70,49 +70,49 @@ impl Model {
     }
 
     /// Counts a group's upcoming showtimes and drafts, excluding `except`.
-    fn to_come(&self, group: GroupId, except: Option<ShowtimeId>) -> u64 {
+    fn upcoming_count(&self, group: GroupId, except: Option<ShowtimeId>) -> u64 {
         let ahead = self.showtimes.iter().filter(|it| it.state != ShowtimeState::Archived && it.starts_at > self.now);
         let all = ahead.map(|record| record.showtime).chain(self.drafts.iter().map(|draft| draft.showtime));
         all.filter(|id| id.group() == group && Some(*id) != except).count() as u64
     }
 
     /// Counts a group's drafts, except the one being published, plus the new showtimes assigned to it so far.
-    fn more(&self, group: GroupId, draft: Option<ShowtimeId>, chosen: &[Choice]) -> usize {
+    fn pending_count(&self, group: GroupId, draft: Option<ShowtimeId>, chosen: &[GroupChoice]) -> usize {
         let drafts = self.drafts.iter().filter(|it| it.showtime.group() == group && Some(it.showtime) != draft);
         drafts.count() + chosen.iter().filter(|(other, _)| *other == group).count()
     }
 
     /// The groups below their showtime limit, which includes archived showtimes.
-    fn with_room(&self, draft: Option<ShowtimeId>, chosen: &[Choice]) -> Vec<GroupId> {
+    fn groups_with_capacity(&self, draft: Option<ShowtimeId>, chosen: &[GroupChoice]) -> Vec<GroupId> {
         let shown = |group| self.showtimes.iter().filter(|showtime| showtime.showtime.group() == group).count();
         let has_room =
-            |&group: &GroupId| shown(group) + self.more(group, draft, chosen) < self.bounds.group_showtimes_max;
+            |&group: &GroupId| shown(group) + self.pending_count(group, draft, chosen) < self.bounds.group_showtimes_max;
         (1..=self.groups).map(GroupId).filter(has_room).collect()
     }
 
-    fn kept_with(&self, chosen: &[Choice]) -> Vec<GroupId> {
+    fn reserved_groups(&self, chosen: &[GroupChoice]) -> Vec<GroupId> {
         let new = chosen.iter().filter(|(_, is_kept)| *is_kept).map(|(group, _)| *group);
         self.group_plan().kept.into_keys().chain(new).collect()
     }
 
-    fn own_group(&self, draft: Option<ShowtimeId>, chosen: &[Choice]) -> Option<GroupId> {
-        let kept = self.kept_with(chosen);
-        let mut free = self.with_room(draft, chosen);
+    fn dedicated_group(&self, draft: Option<ShowtimeId>, chosen: &[GroupChoice]) -> Option<GroupId> {
+        let kept = self.reserved_groups(chosen);
+        let mut free = self.groups_with_capacity(draft, chosen);
         free.retain(|group| !kept.contains(group) && kept.len() < self.groups as usize / 2);
         // Only the first showtime corresponds to the draft.
         let own = draft.filter(|_| chosen.is_empty());
         free.reverse();
-        free.sort_by_key(|&group| (self.to_come(group, own), own.is_none_or(|own| own.group() != group)));
+        free.sort_by_key(|&group| (self.upcoming_count(group, own), own.is_none_or(|own| own.group() != group)));
         free.first().copied()
     }
 
     /// Chooses a group for the draft's showtime, if any, and then for each of `count` more showtimes.
-    pub(super) fn free_groups(
+    pub(super) fn choose_groups(
         &self,
         draft: Option<ShowtimeId>,
         count: usize,
         is_hot: bool,
-    ) -> Result<Vec<Choice>, Refusal> {
+    ) -> Result<Vec<GroupChoice>, Refusal> {
         if self.groups == 0 {
             return Err(Refusal::NoGroups);
         }
@@ -120,13 +120,13 @@ impl Model {
             return Err(Refusal::AtCapacity { what: "showtimes".into() });
         }
         let free = if self.level < 3 { 0 } else { self.groups / self.bounds.groups_per_free };
-        let mut chosen: Vec<Choice> = Vec::new();
+        let mut chosen: Vec<GroupChoice> = Vec::new();
         while chosen.len() < count + draft.iter().len() {
-            let (mut usual, kept) = (self.with_room(draft, &chosen), self.kept_with(&chosen));
-            let load = |group: GroupId| self.load(group.0) + self.more(group, draft, &chosen) as u64;
+            let (mut usual, kept) = (self.groups_with_capacity(draft, &chosen), self.reserved_groups(&chosen));
+            let load = |group: GroupId| self.load(group.0) + self.pending_count(group, draft, &chosen) as u64;
             usual.sort_by_key(|&group| (kept.contains(&group), group.0 + free > self.groups, load(group)));
             let usual = draft.filter(|_| chosen.is_empty()).map(|draft| draft.group()).or(usual.first().copied());
-            let own = if is_hot { self.own_group(draft, &chosen) } else { None };
+            let own = if is_hot { self.dedicated_group(draft, &chosen) } else { None };
             let group = own.or(usual).ok_or(Refusal::AtCapacity { what: "showtimes of all groups".into() })?;
             chosen.push((group, own.is_some()));
         }
@@ -135,9 +135,9 @@ impl Model {
 
     /// Reserves a new showtime's group until a week after its sale opens, or until the showtime starts if that is
     /// earlier.
-    pub(super) fn keep_for(&mut self, record: &ShowtimeRecord) {
+    pub(super) fn reserve_group_for(&mut self, record: &ShowtimeRecord) {
         let week_after = record.sale.opens_at.map_or(u64::MAX, |at| at.0.max(self.now.0).saturating_add(604_800_000));
-        self.kept
+        self.reservations
             .push(GroupReservation { showtime: record.showtime, until: Timestamp(record.starts_at.0.min(week_after)) });
     }
 }

@@ -7,14 +7,14 @@ use std::collections::BTreeMap;
 impl Model {
     /// Executes the command if this module handles it.
     pub(super) fn execute_settings(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
-        let DirectoryCommand::PutSetting(ask) = command else { return Ok(None) };
-        check_len("name", &ask.name, 1, 40)?;
-        ask.value.iter().try_for_each(|value| check_len("value", &value.0, 1, 16_384))?;
-        self.organisation(ask.organisation)?;
-        let version_in = |all: &BTreeMap<String, Setting>| all.get(&ask.name).map_or(0, |setting| setting.version);
-        check_version(ask.expected_version, version_in(&self.settings(ask.organisation)))?;
-        self.setting_changes.push(ask.clone());
-        let all = self.settings(ask.organisation);
+        let DirectoryCommand::PutSetting(args) = command else { return Ok(None) };
+        check_len("name", &args.name, 1, 40)?;
+        args.value.iter().try_for_each(|value| check_len("value", &value.0, 1, 16_384))?;
+        self.organisation(args.organisation)?;
+        let version_in = |all: &BTreeMap<String, Setting>| all.get(&args.name).map_or(0, |setting| setting.version);
+        check_version(args.expected_version, version_in(&self.settings(args.organisation)))?;
+        self.setting_changes.push(args.clone());
+        let all = self.settings(args.organisation);
         if all.len() > 64 || all.values().map(|setting| setting.value.0.len()).sum::<usize>() > 131_072 {
             self.setting_changes.pop();
             return Err(Refusal::AtCapacity { what: "settings of the organisation".into() });
@@ -40,8 +40,8 @@ impl Model {
         let next = (page.len() > max).then(|| page[max - 1].showtime);
         page.truncate(max);
         page.retain(|record| record.state != ShowtimeState::Provisioning && from <= record.starts_at);
-        let told =
+        let reported =
             |it: &ShowtimeRecord| SetStart { showtime: it.showtime, starts_at: it.starts_at, version: it.version };
-        Starts { sequence: self.records.len() as u64, starts: page.iter().map(told).collect(), next }
+        Starts { sequence: self.records.len() as u64, starts: page.iter().map(reported).collect(), next }
     }
 }

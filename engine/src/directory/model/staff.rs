@@ -7,15 +7,15 @@ use crate::*;
 impl Model {
     /// Executes the command if this module handles it.
     pub(super) fn execute_staff(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
-        let DirectoryCommand::Staff(ask) = command else { return Ok(None) };
+        let DirectoryCommand::Staff(args) = command else { return Ok(None) };
         let has_organisation =
             &|organisation| self.organisations.iter().any(|record| record.organisation == organisation);
         let (now, groups, keys_version) = (self.now, self.groups, self.keys_version);
         let outcome = self
             .roster
-            .execute(ask, &DirectoryContext { now, groups, keys: &self.keys, keys_version, has_organisation })?;
-        if let StaffCommand::TurnKeys(ask) = &**ask {
-            (self.keys, self.keys_version) = (ask.keys.clone(), keys_version + 1);
+            .execute(args, &DirectoryContext { now, groups, keys: &self.keys, keys_version, has_organisation })?;
+        if let StaffCommand::TurnKeys(args) = &**args {
+            (self.keys, self.keys_version) = (args.keys.clone(), keys_version + 1);
             self.emit(Event::TokenKeysInstalled);
         }
         Ok(Some(outcome))

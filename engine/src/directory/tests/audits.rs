@@ -4,7 +4,7 @@ use super::commands::samples;
 use super::*;
 
 /// A populated directory: two showtimes of an event, a venue with an older layout, users with roles, and placed nodes.
-fn full() -> Directory {
+fn populated_directory() -> Directory {
     let mut directory = Directory::with_bounds(GroupId::DIRECTORY, Bounds::SMALL);
     let more = [
         DirectoryCommand::CreateOrganisation(CreateOrganisation { by: ADMIN, name: "Circus".into() }),
@@ -19,7 +19,7 @@ fn full() -> Directory {
 
 #[test]
 fn audit_detects_corrupt_records() {
-    type Bend = fn(&mut Directory);
+    type Corruption = fn(&mut Directory);
     const SHOWTIME: ShowtimeId = ShowtimeId::new(GroupId(1), 1);
     fn showtime(directory: &mut Directory) -> &mut ShowtimeRecord {
         directory.showtimes.get_mut(&SHOWTIME).unwrap()
@@ -30,7 +30,7 @@ fn audit_detects_corrupt_records() {
     fn placement(directory: &mut Directory) -> &mut PlacementRecord {
         directory.placements.get_mut(&GroupId(1)).unwrap()
     }
-    let bends: &[(&str, Bend)] = &[
+    let bends: &[(&str, Corruption)] = &[
         ("keys", |directory| directory.keys_version = 0),
         ("an organisation", |directory| drop(directory.organisations.remove(&OrganisationId(1)))),
         ("an organisation's id", |directory| {
@@ -122,7 +122,7 @@ fn audit_detects_corrupt_records() {
     ];
     let mut unseen = Vec::new();
     for (name, bend) in bends {
-        let mut directory = full();
+        let mut directory = populated_directory();
         directory.audit().unwrap();
         bend(&mut directory);
         // The index check would detect most of these corruptions first.

@@ -6,7 +6,7 @@ use crate::golden::{self, command_line, row_line, rows_of};
 
 const ROWS: &str = include_str!("../../../tests/fixtures/directory-rows-v1.txt");
 
-fn full() -> Directory {
+fn populated_directory() -> Directory {
     let mut directory = Directory::new(GroupId::DIRECTORY);
     for (command, at) in samples_of_level(1).into_iter().zip(1_u64..) {
         let envelope = Envelope { request: Some(RequestId(at.into())), command };
@@ -19,7 +19,7 @@ fn full() -> Directory {
 
 #[test]
 fn row_encoding_matches_version_1() {
-    let directory = full();
+    let directory = populated_directory();
     let tables: BTreeSet<u8> = directory.rows().iter().map(|row| row.key[0]).collect();
     let wanted = [0x01, 0x02, 0x10, 0x11, 0x12, 0x13, 0x14, 0x15, 0x16, 0x17, 0x70, 0x71];
     assert_eq!(tables.into_iter().collect::<Vec<_>>(), wanted, "a table without a row is a table untested");
@@ -30,12 +30,12 @@ fn row_encoding_matches_version_1() {
 fn version_1_rows_load() {
     let directory = Directory::load(GroupId::DIRECTORY, rows_of(ROWS).into_iter()).unwrap();
     directory.audit().unwrap();
-    assert_eq!(directory.digest(), full().digest());
+    assert_eq!(directory.digest(), populated_directory().digest());
 }
 
 /// The rows of tables added after version 1, optionally including those of later levels.
 fn later_rows(with_level_3: bool) -> Vec<String> {
-    let mut directory = full();
+    let mut directory = populated_directory();
     for command in (2..=if with_level_3 { 3 } else { 2 }).flat_map(samples_of_level) {
         directory.apply(Timestamp(1_000), &[Envelope { request: None, command }]).remove(0).result.unwrap();
     }

@@ -28,10 +28,10 @@ fn only_new_records_grow_the_catalogue() {
         ),
     ];
     for (number, (command, adds)) in (1..).zip(steps) {
-        let ask = Envelope { request: Some(RequestId(number)), command };
-        assert_eq!(directory.growth(&ask), adds.then_some(Growth::Catalogue), "{ask:?}");
-        let reply = directory.apply(Timestamp(1), std::slice::from_ref(&ask)).remove(0);
+        let args = Envelope { request: Some(RequestId(number)), command };
+        assert_eq!(directory.growth(&args), adds.then_some(Growth::Catalogue), "{args:?}");
+        let reply = directory.apply(Timestamp(1), std::slice::from_ref(&args)).remove(0);
         reply.result.expect("it is allowed");
-        assert_eq!(directory.growth(&ask), None, "a repeated request gets its first answer: {ask:?}");
+        assert_eq!(directory.growth(&args), None, "a repeated request gets its first answer: {args:?}");
     }
 }

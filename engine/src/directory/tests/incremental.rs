@@ -6,17 +6,17 @@ use super::*;
 const COST_MAX: usize = 200;
 const EVENTS: u64 = 2_000;
 
-fn told(directory: &mut Directory, command: DirectoryCommand) {
+fn apply_command(directory: &mut Directory, command: DirectoryCommand) {
     let envelope = Envelope { request: None, command };
     directory.apply(Timestamp(1), &[envelope])[0].result.as_ref().unwrap();
 }
 
-fn large() -> Directory {
+fn large_directory() -> Directory {
     let mut directory =
         Directory::with_bounds(GroupId::DIRECTORY, Bounds { query_step_cost_max: COST_MAX, ..Bounds::PRODUCTION });
     let command = CreateOrganisation { by: ADMIN, name: "Opera".into() };
-    told(&mut directory, DirectoryCommand::CreateOrganisation(command));
-    (1..=EVENTS).for_each(|number| told(&mut directory, create_event(OrganisationId(1), &format!("Evening {number}"))));
+    apply_command(&mut directory, DirectoryCommand::CreateOrganisation(command));
+    (1..=EVENTS).for_each(|number| apply_command(&mut directory, create_event(OrganisationId(1), &format!("Evening {number}"))));
     directory
 }
 
@@ -26,7 +26,7 @@ fn search(text: &str) -> DirectoryQuery {
 
 #[test]
 fn search_runs_in_short_steps() {
-    let directory = large();
+    let directory = large_directory();
     for (text, found) in [("nowhere", 0), ("EVENING 2000", 1), (&*format!("{}nowhere", "e ".repeat(400)), 0)] {
         let (mut look, mut looks) = (directory.look(&search(text)), 1);
         let events = loop {
@@ -44,7 +44,7 @@ fn search_runs_in_short_steps() {
 
 #[test]
 fn the_catalogue_may_change_during_a_search() {
-    let mut directory = large();
+    let mut directory = large_directory();
     let QueryStep::More(rest) = directory.look(&search("evening 19")) else { panic!("it is short") };
     let renamed = UpdateEvent {
         by: ADMIN,
@@ -56,10 +56,10 @@ fn the_catalogue_may_change_during_a_search() {
         city: None,
         performers: None,
     };
-    told(&mut directory, DirectoryCommand::UpdateEvent(renamed));
+    apply_command(&mut directory, DirectoryCommand::UpdateEvent(renamed));
     let deleted = DeleteEvent { by: ADMIN, event: EventId(1_998), expected_version: None };
-    told(&mut directory, DirectoryCommand::DeleteEvent(deleted));
-    told(&mut directory, create_event(OrganisationId(1), "Evening 19 again"));
+    apply_command(&mut directory, DirectoryCommand::DeleteEvent(deleted));
+    apply_command(&mut directory, create_event(OrganisationId(1), "Evening 19 again"));
     let DirectoryAnswer::Events { events, next } = rest(&directory).finish(&directory) else { panic!("no events") };
     assert_eq!((events.len(), next), (100, Some(events[99].event)));
     let after = EventFilter { text: Some("evening 19".into()), after: next, ..EventFilter::default() };

@@ -1,6 +1,6 @@
 //! Refusal precedence: tests every refusal of every command, alone and in pairs.
 
-use super::commands::{ask, base, cases};
+use super::commands::{apply_request, base_state, cases};
 use crate::precedence::check;
 use crate::{DirectoryCommand, RemoveSink};
 
@@ -13,5 +13,5 @@ pub(crate) fn reasons() -> Vec<(String, String)> {
 fn refusal_precedence_holds_for_every_pair() {
     let sink = RemoveSink { sink: "nobody".into() };
     let harmless = [DirectoryCommand::Tick, DirectoryCommand::RemoveSink(sink)];
-    check(cases(), harmless, base, ask);
+    check(cases(), harmless, base_state, apply_request);
 }

@@ -18,18 +18,18 @@ pub(super) struct World {
 }
 
 /// The arguments after a line's verb. Those of the form `name=value` are options.
-pub(super) struct Words {
+pub(super) struct LineArgs {
     pub(super) plain: Vec<String>,
     options: Vec<(String, String)>,
 }
 
-impl Words {
+impl LineArgs {
     fn parse(words: &[&str]) -> Self {
         let mut parsed = Self { plain: Vec::new(), options: Vec::new() };
         for word in words {
             match word.split_once('=') {
-                Some((name, value)) => parsed.options.push((name.to_owned(), spell_out(value))),
-                None => parsed.plain.push(spell_out(word)),
+                Some((name, value)) => parsed.options.push((name.to_owned(), expand_repeats(value))),
+                None => parsed.plain.push(expand_repeats(word)),
             }
         }
         parsed
@@ -90,7 +90,7 @@ impl Words {
 }
 
 /// `x*3` is `xxx`.
-fn spell_out(word: &str) -> String {
+fn expand_repeats(word: &str) -> String {
     let repeated = word.split_once('*').and_then(|(letter, count)| Some(letter.repeat(count.parse().ok()?)));
     repeated.unwrap_or_else(|| word.to_owned())
 }
@@ -129,7 +129,7 @@ pub(super) fn key(text: &str) -> TokenKey {
         other => panic!("no such algorithm: {other:?}"),
     };
     let der = parts.next().unwrap_or("k").as_bytes().to_vec();
-    TokenKey { kid: spell_out(kid), algorithm, der, created_at: Timestamp(1) }
+    TokenKey { kid: expand_repeats(kid), algorithm, der, created_at: Timestamp(1) }
 }
 
 pub(super) fn role(text: &str) -> Role {
@@ -212,10 +212,10 @@ fn show(answer: &DirectoryAnswer) -> String {
             show_list(starts, start) + &next.map_or(String::new(), |next| format!(", more after {}", name(next)))
         }
         DirectoryAnswer::GroupPlan(GroupPlan { count, planned, kept }) => {
-            format!("{count} of {planned}, kept: {}", show_list(&Vec::from_iter(kept.values()), |kept| show_kept(kept)))
+            format!("{count} of {planned}, kept: {}", show_list(&Vec::from_iter(kept.values()), |kept| show_reservation(kept)))
         }
         DirectoryAnswer::Company(company) => company.map_or("none".into(), |GroupOccupancy { others, elsewhere, kept }| {
-            format!("{others} others, elsewhere {elsewhere:?}, kept: {}", show_list(kept.as_slice(), show_kept))
+            format!("{others} others, elsewhere {elsewhere:?}, kept: {}", show_list(kept.as_slice(), show_reservation))
         }),
         DirectoryAnswer::Catalogue(part) => format!("{part:?}"),
         DirectoryAnswer::AccessibleHours(hours) => hours.map_or("none".into(), |hours| format!("{hours} hours")),
@@ -255,7 +255,7 @@ fn show(answer: &DirectoryAnswer) -> String {
     }
 }
 
-fn show_kept(GroupReservation { showtime, until }: &GroupReservation) -> String {
+fn show_reservation(GroupReservation { showtime, until }: &GroupReservation) -> String {
     format!("{}/{} until {}s", showtime.group(), showtime.counter(), until.0 / 1_000)
 }
 
@@ -338,7 +338,7 @@ impl World {
 
     fn run_once(&mut self, at: u64, line: &str) -> String {
         let words: Vec<&str> = line.split_whitespace().collect();
-        let (verb, words) = (words[0], Words::parse(&words[1..]));
+        let (verb, words) = (words[0], LineArgs::parse(&words[1..]));
         match verb {
             "show" => self.show(&words),
             "restart" => {
@@ -356,7 +356,7 @@ impl World {
         }
     }
 
-    fn show(&mut self, words: &Words) -> String {
+    fn show(&mut self, words: &LineArgs) -> String {
         let name = words.name();
         let time = |name: &str| words.option(name).map(|text| Timestamp(millis(&text)));
         let query = match name.as_str() {

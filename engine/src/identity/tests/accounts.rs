@@ -7,11 +7,11 @@ const ANN: &str = "ann@example.org";
 const DONE: Result<Outcome, Refusal> = Ok(Outcome::Done);
 const NO_LINK: Result<Outcome, Refusal> = Err(Refusal::NoSuchSignIn);
 
-impl Bench<Shard> {
+impl Harness<Shard> {
     /// Account 1 has registered.
     fn registered() -> Self {
         let mut bench = Self::of(HOME);
-        bench.people(PeopleCommand::Register(registration(1, ANN))).unwrap();
+        bench.submit_identity(PeopleCommand::Register(registration(1, ANN))).unwrap();
         bench
     }
 
@@ -21,24 +21,24 @@ impl Bench<Shard> {
         bench
     }
 
-    fn people(&mut self, command: PeopleCommand) -> Result<Outcome, Refusal> {
-        self.ask(ShardCommand::People(Box::new(command)))
+    fn submit_identity(&mut self, command: PeopleCommand) -> Result<Outcome, Refusal> {
+        self.submit(ShardCommand::People(Box::new(command)))
     }
 
-    fn change_of(&mut self, number: u128, change: AccountChange) -> Result<Outcome, Refusal> {
-        self.people(PeopleCommand::Change(account_id(number), change))
+    fn change_account(&mut self, number: u128, change: AccountChange) -> Result<Outcome, Refusal> {
+        self.submit_identity(PeopleCommand::Change(account_id(number), change))
     }
 
     fn change(&mut self, change: AccountChange) -> Result<Outcome, Refusal> {
-        self.change_of(1, change)
+        self.change_account(1, change)
     }
 
     fn link(&mut self, number: u128, purpose: Purpose, secret: u128) -> Result<Outcome, Refusal> {
-        self.change_of(number, PutLink(purpose, secret, AddressKey::of_mail(ANN)))
+        self.change_account(number, PutLink(purpose, secret, AddressKey::of_mail(ANN)))
     }
 
     fn step(&mut self, step: AddressStep) -> Result<Outcome, Refusal> {
-        self.people(PeopleCommand::Address(AddressKey::of_mail(ANN), step))
+        self.submit_identity(PeopleCommand::Address(AddressKey::of_mail(ANN), step))
     }
 
     fn sign_in(&mut self, id: u64, factor: Option<Factor>) -> Result<Outcome, Refusal> {
@@ -55,7 +55,7 @@ impl Bench<Shard> {
         self.account().unwrap().sessions.iter().map(|session| session.id).collect()
     }
 
-    fn mails(&self) -> Vec<(UserId, AccountMail)> {
+    fn queued_emails(&self) -> Vec<(UserId, AccountMail)> {
         let mail = |record: EventRecord| match record.event {
             Event::ErrandAsked { errand: job, .. } => match *job {
                 RelayJob::AccountMail(user, mail) => Some((user, mail)),
@@ -69,7 +69,7 @@ impl Bench<Shard> {
 
 #[test]
 fn refresh_token_is_single_use_except_for_retries() {
-    let mut bench = Bench::confirmed();
+    let mut bench = Harness::confirmed();
     bench.sign_in(2, None).unwrap();
     let mut refresh = |session, used, next| bench.change(Refresh { session, used, next });
     assert_eq!([refresh(1, 100, 101), refresh(1, 100, 101), refresh(1, 101, 102)], [stored(1), stored(1), stored(1)]);
@@ -84,20 +84,20 @@ fn refresh_token_is_single_use_except_for_retries() {
 
 #[test]
 fn only_an_exact_retry_skips_validation() {
-    let mut bench = Bench::confirmed();
-    assert_eq!(bench.people(PeopleCommand::Register(registration(1, ANN))), DONE);
+    let mut bench = Harness::confirmed();
+    assert_eq!(bench.submit_identity(PeopleCommand::Register(registration(1, ANN))), DONE);
     let stranger = NewSession { secret: 5, ..session(1) };
     let again = Registration { session: stranger.clone(), ..registration(1, "eve@example.org") };
-    assert_eq!(bench.people(PeopleCommand::Register(again)), Err(Refusal::AlreadyExists));
+    assert_eq!(bench.submit_identity(PeopleCommand::Register(again)), Err(Refusal::AlreadyExists));
     assert_eq!(bench.change(SignIn(Proof::Link(0), None, stranger)), denied(Denial::Credentials));
-    assert_eq!((bench.sign_in(1, None), bench.sessions(), bench.mails().len()), (DONE, vec![1], 1));
+    assert_eq!((bench.sign_in(1, None), bench.sessions(), bench.queued_emails().len()), (DONE, vec![1], 1));
 }
 
 #[test]
 fn link_is_single_use_expiring_and_bound_to_its_purpose() {
-    let mut bench = Bench::registered();
+    let mut bench = Harness::registered();
     assert_eq!(bench.link(1, Purpose::SignIn, 7), denied(Denial::OtherAddress), "the address is not confirmed");
-    let mut bench = Bench::confirmed();
+    let mut bench = Harness::confirmed();
     let sign_in = |id| SignIn(Proof::Link(7), None, session(id));
     bench.link(1, Purpose::SignIn, 7).unwrap();
     assert_eq!(bench.change(Reset(7, password(2))), NO_LINK);
@@ -115,7 +115,7 @@ fn link_is_single_use_expiring_and_bound_to_its_purpose() {
 
 #[test]
 fn unconfirmed_account_is_restricted_and_expires() {
-    let mut bench = Bench::registered();
+    let mut bench = Harness::registered();
     let login = Login { key: AddressKey(1), provider: "uni".into() };
     let app = Some(Authenticator { secret: [1; 20], step: 0 });
     for change in
@@ -133,24 +133,24 @@ fn unconfirmed_account_is_restricted_and_expires() {
 
 #[test]
 fn only_one_registration_gets_an_email_address() {
-    let mut bench = Bench::registered();
-    assert_eq!(bench.people(PeopleCommand::Register(registration(2, "Ann+x@example.org"))), DONE);
+    let mut bench = Harness::registered();
+    assert_eq!(bench.submit_identity(PeopleCommand::Register(registration(2, "Ann+x@example.org"))), DONE);
     bench
         .link(1, Purpose::Confirm, 7)
         .and(bench.link(2, Purpose::Confirm, 8))
         .and(bench.link(2, Purpose::Reset, 9))
         .unwrap();
     assert_eq!([bench.change(Confirm(8)), bench.change(Confirm(7))], [NO_LINK, DONE]);
-    assert_eq!(bench.change_of(2, Confirm(8)), denied(Denial::Taken));
-    assert_eq!(bench.change_of(2, Reset(9, password(2))), denied(Denial::Taken));
-    assert_eq!(bench.people(PeopleCommand::Register(registration(3, ANN))), DONE);
+    assert_eq!(bench.change_account(2, Confirm(8)), denied(Denial::Taken));
+    assert_eq!(bench.change_account(2, Reset(9, password(2))), denied(Denial::Taken));
+    assert_eq!(bench.submit_identity(PeopleCommand::Register(registration(3, ANN))), DONE);
     let confirm = |number| (account_id(number), AccountMail::Link(Purpose::Confirm));
-    assert_eq!(bench.mails(), [confirm(1), confirm(2), (account_id(1), AccountMail::Known)]);
+    assert_eq!(bench.queued_emails(), [confirm(1), confirm(2), (account_id(1), AccountMail::Known)]);
 }
 
 #[test]
 fn login_attempts_are_throttled() {
-    for mut bench in [Bench::of(HOME), Bench::confirmed()] {
+    for mut bench in [Harness::of(HOME), Harness::confirmed()] {
         (0..10).for_each(|_| assert_eq!(bench.step(AddressStep::Try), stored(1)));
         bench.wait(6 * MINUTE - 1);
         assert_eq!(bench.step(AddressStep::Try), denied(Denial::TooOften(Timestamp(7 * MINUTE))));
@@ -167,20 +167,20 @@ fn login_attempts_are_throttled() {
 
 #[test]
 fn emails_are_rate_limited_per_address() {
-    for (mut bench, mails) in [(Bench::of(HOME), 0), (Bench::confirmed(), 5)] {
+    for (mut bench, mails) in [(Harness::of(HOME), 0), (Harness::confirmed(), 5)] {
         bench.wait(20 * MINUTE);
         (0..3).for_each(|_| assert_eq!(bench.step(AddressStep::Mail(Purpose::Reset)), DONE));
         assert_eq!(bench.step(AddressStep::Mail(Purpose::SignIn)), denied(Denial::TooOften(Timestamp(41 * MINUTE))));
         bench.wait(20 * MINUTE);
         assert_eq!(bench.step(AddressStep::Mail(Purpose::SignIn)), DONE);
-        assert_eq!(bench.people(PeopleCommand::Register(registration(2, ANN))), DONE);
-        assert_eq!(bench.mails().len(), mails);
+        assert_eq!(bench.submit_identity(PeopleCommand::Register(registration(2, ANN))), DONE);
+        assert_eq!(bench.queued_emails().len(), mails);
     }
 }
 
 #[test]
 fn second_factor_is_required_and_codes_are_single_use() {
-    let mut bench = Bench::confirmed();
+    let mut bench = Harness::confirmed();
     let (app, wrong) = (Some(Authenticator { secret: [1; 20], step: 5 }), denied(Denial::Credentials));
     let passkey = Passkey { id: 1, key: vec![1], count: 3, device: String::new(), added_at: Timestamp(0) };
     for change in [SetAuthenticator(app.clone(), 1), SetRecovery(vec![1, 2]), AddPasskey(passkey.clone(), 1)] {
@@ -204,20 +204,20 @@ fn second_factor_is_required_and_codes_are_single_use() {
 
 #[test]
 fn email_address_claim_is_exclusive_and_expires() {
-    let mut bench = Bench::confirmed();
+    let mut bench = Harness::confirmed();
     let (new, now) = ("new@example.org", Timestamp(MINUTE));
     let key = AddressKey::of_mail(new);
     let step = |step| PeopleCommand::Address(key, step);
-    assert_eq!(bench.people(step(AddressStep::Claim(account_id(1)))), stored(MINUTE));
-    bench.people(step(AddressStep::Release(account_id(1), Timestamp(1)))).unwrap();
-    assert_eq!(bench.people(step(AddressStep::Claim(account_id(2)))), denied(Denial::Taken));
+    assert_eq!(bench.submit_identity(step(AddressStep::Claim(account_id(1)))), stored(MINUTE));
+    bench.submit_identity(step(AddressStep::Release(account_id(1), Timestamp(1)))).unwrap();
+    assert_eq!(bench.submit_identity(step(AddressStep::Claim(account_id(2)))), denied(Denial::Taken));
     assert_eq!(bench.change(TakeAddress(new.into(), now, None)), denied(Denial::OtherAddress));
     bench.change(WantAddress(new.into())).and(bench.change(PutLink(Purpose::Move, 7, key))).unwrap();
     assert_eq!(bench.change(TakeAddress("eve@example.org".into(), now, Some(7))), denied(Denial::OtherAddress));
     bench.wait(5 * MINUTE + 1);
     assert_eq!(bench.change(TakeAddress(new.into(), now, Some(7))), NO_LINK);
     assert_eq!(bench.change(TakeAddress(new.into(), now + Millis(1), Some(7))), DONE);
-    assert_eq!(bench.mails().pop(), Some((account_id(1), AccountMail::Moved(ANN.into()))));
-    bench.people(step(AddressStep::Release(account_id(1), now))).unwrap();
-    assert!(bench.people(step(AddressStep::Claim(account_id(2)))).is_ok());
+    assert_eq!(bench.queued_emails().pop(), Some((account_id(1), AccountMail::Moved(ANN.into()))));
+    bench.submit_identity(step(AddressStep::Release(account_id(1), now))).unwrap();
+    assert!(bench.submit_identity(step(AddressStep::Claim(account_id(2)))).is_ok());
 }

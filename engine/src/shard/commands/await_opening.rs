@@ -6,8 +6,8 @@ use crate::shard::deadlines::Due;
 use crate::{AwaitOpening, CancelOrder, Event, Method, Outcome, QueueState, Refusal, ShowtimeId};
 
 impl Shard {
-    pub(crate) fn await_opening(&mut self, ask: &AwaitOpening, events: &mut Events) -> Result<Outcome, Refusal> {
-        let (id, now) = (ask.showtime, self.state.now);
+    pub(crate) fn await_opening(&mut self, args: &AwaitOpening, events: &mut Events) -> Result<Outcome, Refusal> {
+        let (id, now) = (args.showtime, self.state.now);
         let showtime = self.showtime(id)?;
         let (head, opens_at) = (&showtime.queue.head, showtime.sale().opens_at);
         let is_drawn = showtime.sale().method == Method::Draw;
@@ -38,7 +38,7 @@ impl Shard {
         let holds: Vec<_> = queued.map(|(counter, hold)| (self.hold_id(counter), hold.user, hold.order)).collect();
         for (hold, user, order) in holds {
             match order {
-                None => self.give_back(hold, events),
+                None => self.release_unordered_hold(hold, events),
                 Some(order) if self.pending_payments.get(order.counter()).is_some() => {}
                 Some(order) => {
                     let canceled = self.cancel_order(&CancelOrder { order, user }, events);
@@ -52,18 +52,18 @@ impl Shard {
             let queue = &mut self.showtime_mut(id).queue;
             match due {
                 Due::Claims(_, segment) => undone.extend(queue.undo_calls(segment, now)),
-                Due::ClaimAgain(_, ticket) => {
-                    queue.undo_call_again(ticket, now);
+                Due::RecallClaim(_, ticket) => {
+                    queue.undo_recall(ticket, now);
                     undone.push(ticket);
                 }
                 Due::Session(_, ticket) => {
                     let owner = queue.owner(ticket).unwrap_or_default();
-                    if self.holds_with(id, owner, ticket) {
+                    if self.has_hold_for_ticket(id, owner, ticket) {
                         continue;
                     }
                     let showtime = self.showtime_mut(id);
                     showtime.queue.undo_session(ticket, now);
-                    showtime.extended.remove(ticket.0);
+                    showtime.session_extensions.remove(ticket.0);
                     undone.push(ticket);
                 }
                 _ => continue,

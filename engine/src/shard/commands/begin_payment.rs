@@ -15,28 +15,28 @@ pub(crate) struct PaymentUnderWay {
 }
 
 impl Shard {
-    pub(crate) fn begin_payment(&mut self, ask: &BeginPayment) -> Result<Outcome, Refusal> {
-        if let Some(recorded) = self.check_begin(ask)? {
+    pub(crate) fn begin_payment(&mut self, args: &BeginPayment) -> Result<Outcome, Refusal> {
+        if let Some(recorded) = self.check_begin(args)? {
             return Ok(recorded);
         }
 
-        self.mark_payment_pending(ask.order, ask.payment);
+        self.mark_payment_pending(args.order, args.payment);
         Ok(Outcome::Done)
     }
 
     /// Refuses a payment that cannot begin. Returns the outcome if the payment is already recorded.
-    pub(super) fn check_begin(&self, ask: &BeginPayment) -> Result<Option<Outcome>, Refusal> {
-        let order = self.order_of(ask.order, ask.user)?;
-        match self.known_payment(order, ask.payment) {
+    pub(super) fn check_begin(&self, args: &BeginPayment) -> Result<Option<Outcome>, Refusal> {
+        let order = self.order_of(args.order, args.user)?;
+        match self.known_payment(order, args.payment) {
             Some((_, known)) if known.refund => return Err(Refusal::PaymentIdReused),
-            Some(_) => return Ok(Some(Outcome::PaymentKnown { payment: ask.payment, order: Box::new(order.clone()) })),
+            Some(_) => return Ok(Some(Outcome::PaymentKnown { payment: args.payment, order: Box::new(order.clone()) })),
             None => {}
         }
         if order.state != OrderState::PendingPayment {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
-        if let Some(&PaymentUnderWay { payment, begun_at }) = self.pending_payments.get(ask.order.counter())
-            && payment != ask.payment
+        if let Some(&PaymentUnderWay { payment, begun_at }) = self.pending_payments.get(args.order.counter())
+            && payment != args.payment
         {
             return Err(Refusal::PaymentInProgress { payment, begun_at });
         }
@@ -49,16 +49,16 @@ impl Shard {
         self.pending_payments.insert(order.counter(), PaymentUnderWay { payment, begun_at: self.state.now });
     }
 
-    pub(crate) fn give_up_payment(&mut self, ask: &GiveUpPayment) -> Result<Outcome, Refusal> {
-        self.order(ask.order)?;
-        let known = self.transactions.get(ask.order, ask.payment);
+    pub(crate) fn give_up_payment(&mut self, args: &GiveUpPayment) -> Result<Outcome, Refusal> {
+        self.order(args.order)?;
+        let known = self.transactions.get(args.order, args.payment);
         if let Some(open) = known.filter(|it| it.kind == TransactionKind::Payment && it.is_under_way()).cloned() {
             if !open.reference.is_empty() {
                 return Ok(Outcome::Done);
             }
-            self.put_transaction(ask.order, Transaction { state: TransactionState::Ended, ..open });
+            self.put_transaction(args.order, Transaction { state: TransactionState::Ended, ..open });
         }
-        self.end_payment(ask.order, ask.payment);
+        self.end_payment(args.order, args.payment);
         Ok(Outcome::Done)
     }
 

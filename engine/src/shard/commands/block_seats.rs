@@ -20,28 +20,28 @@ pub(crate) fn distinct_seats(seats: &[SeatId]) -> Result<Vec<SeatId>, Refusal> {
 }
 
 impl Shard {
-    pub(crate) fn block_seats(&mut self, ask: &BlockSeats, events: &mut Events) -> Result<Outcome, Refusal> {
-        self.block_untaken(ask, true, events).map(|_| Outcome::Done)
+    pub(crate) fn block_seats(&mut self, args: &BlockSeats, events: &mut Events) -> Result<Outcome, Refusal> {
+        self.block_untaken(args, true, events).map(|_| Outcome::Done)
     }
 
-    pub(crate) fn block_free_seats(&mut self, ask: &BlockSeats, events: &mut Events) -> Result<Outcome, Refusal> {
-        let taken = self.block_untaken(ask, false, events)?;
+    pub(crate) fn block_free_seats(&mut self, args: &BlockSeats, events: &mut Events) -> Result<Outcome, Refusal> {
+        let taken = self.block_untaken(args, false, events)?;
         Ok(Outcome::SeatsBlocked { taken })
     }
 
     /// Blocks the untaken seats and returns the taken ones. With `wants_all`, refuses if any seat is taken.
     fn block_untaken(
         &mut self,
-        ask: &BlockSeats,
+        args: &BlockSeats,
         wants_all: bool,
         events: &mut Events,
     ) -> Result<Vec<SeatId>, Refusal> {
-        let seats = distinct_seats(&ask.seats)?;
-        check_user_text(self.state.rules(), "reason", &ask.reason, 1, 200)?;
-        if let Some(channel) = &ask.channel {
+        let seats = distinct_seats(&args.seats)?;
+        check_user_text(self.state.rules(), "reason", &args.reason, 1, 200)?;
+        if let Some(channel) = &args.channel {
             check_text("channel", channel, 1, 100)?;
         }
-        let showtime = self.showtime(ask.showtime)?;
+        let showtime = self.showtime(args.showtime)?;
         if let Some(&seat) = seats.iter().find(|&&seat| !showtime.seats.contains(seat)) {
             return Err(Refusal::NoSuchSeat(seat));
         }
@@ -54,8 +54,8 @@ impl Shard {
             return Err(Refusal::AtCapacity { what: "blocks".into() });
         }
 
-        self.showtime_mut(ask.showtime).block(&seats, &ask.reason, ask.channel.as_deref());
-        events.push(ask.showtime, Event::SeatsBlocked { seats, reason: ask.reason.clone() });
+        self.showtime_mut(args.showtime).block(&seats, &args.reason, args.channel.as_deref());
+        events.push(args.showtime, Event::SeatsBlocked { seats, reason: args.reason.clone() });
         Ok(taken)
     }
 }

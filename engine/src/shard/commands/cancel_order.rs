@@ -6,8 +6,8 @@ use crate::shard::order::closed_state;
 use crate::{CancelOrder, Event, OrderState, Outcome, Refusal};
 
 impl Shard {
-    pub(crate) fn cancel_order(&mut self, ask: &CancelOrder, events: &mut Events) -> Result<Outcome, Refusal> {
-        let order = self.order_of(ask.order, ask.user)?;
+    pub(crate) fn cancel_order(&mut self, args: &CancelOrder, events: &mut Events) -> Result<Outcome, Refusal> {
+        let order = self.order_of(args.order, args.user)?;
         match order.state {
             OrderState::PendingPayment => {}
             OrderState::Canceled => return Ok(Outcome::Ordered { order: Box::new(order.clone()) }),
@@ -17,13 +17,13 @@ impl Shard {
         let hold_id = order.hold;
         let hold = self.free_hold(hold_id);
         if self.state.rules().ends_are_final {
-            self.transactions.change(ask.order, |payment_history| payment_history.was_canceled = true);
+            self.transactions.change(args.order, |payment_history| payment_history.was_canceled = true);
         }
-        let order = self.order_mut(ask.order);
+        let order = self.order_mut(args.order);
         order.state = closed_state(order, OrderState::Canceled);
         let order = order.clone();
         let (user, places, total) = (order.user, order.places.clone(), order.total);
-        events.push(order.showtime, Event::OrderCanceled { order: ask.order, user, places, total });
+        events.push(order.showtime, Event::OrderCanceled { order: args.order, user, places, total });
         events.push(order.showtime, Event::HoldReleased { hold: hold_id, places: hold.places.clone() });
         self.emit_blocked_again(order.showtime, &hold.places.seats, events);
         self.end_admission_if_bought(&hold, events);

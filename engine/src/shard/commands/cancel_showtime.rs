@@ -17,7 +17,7 @@ const STEP_PAUSE: Millis = Millis(20);
 
 impl Showtime {
     /// When the next batch of orders is refunded.
-    pub(crate) fn repayment_due(&self) -> Option<Timestamp> {
+    pub(crate) fn refund_batch_due(&self) -> Option<Timestamp> {
         self.cancellation.as_ref().filter(|progress| progress.left > 0).map(|progress| progress.step_at)
     }
 
@@ -28,18 +28,18 @@ impl Showtime {
 }
 
 impl Shard {
-    pub(crate) fn cancel_showtime(&mut self, ask: &CancelShowtime, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_user_text(self.state.rules(), "reason", &ask.reason, 1, 200)?;
-        let (id, now) = (ask.showtime, self.state.now);
+    pub(crate) fn cancel_showtime(&mut self, args: &CancelShowtime, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_user_text(self.state.rules(), "reason", &args.reason, 1, 200)?;
+        let (id, now) = (args.showtime, self.state.now);
         if self.showtime(id)?.cancellation.as_ref().is_some() {
             return Ok(Outcome::Done);
         }
 
         self.close_queue(&CloseQueue { showtime: id }, events)?;
-        let cancellation = Cancellation { at: now, reason: ask.reason.clone() };
+        let cancellation = Cancellation { at: now, reason: args.reason.clone() };
         let left = self.showtimes[&id].orders.len() as u64;
         self.schedule_refund_batch(id, CancellationProgress { cancellation, left, step_at: now });
-        events.push(id, Event::ShowtimeCanceled { reason: ask.reason.clone() });
+        events.push(id, Event::ShowtimeCanceled { reason: args.reason.clone() });
         Ok(Outcome::Done)
     }
 
@@ -69,8 +69,8 @@ impl Shard {
     fn schedule_refund_batch(&mut self, id: ShowtimeId, progress: CancellationProgress) {
         let showtime = self.showtime_mut(id);
         showtime.cancellation.set(Some(progress));
-        let due = showtime.repayment_due();
-        self.deadlines.replace(None, due, Due::Repayment(id));
+        let due = showtime.refund_batch_due();
+        self.deadlines.replace(None, due, Due::RefundBatch(id));
     }
 
     /// Verifies that a cancelled showtime is closed and that no processed order is still active.

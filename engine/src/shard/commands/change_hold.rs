@@ -4,28 +4,28 @@ use super::hold_seats::check_choice;
 use super::leave_queue::standing_of;
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::shard::hold::{count, exchanged, sorted};
+use crate::shard::hold::{count, apply_place_changes, sorted_union};
 use crate::{ChangeHold, Event, Method, Outcome, Places, Refusal, SeatChoice, SeatId};
 
 impl Shard {
-    pub(crate) fn change_hold(&mut self, ask: &ChangeHold, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_change(ask)?;
-        let hold = self.hold_of(ask.hold, ask.user)?;
+    pub(crate) fn change_hold(&mut self, args: &ChangeHold, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_change(args)?;
+        let hold = self.hold_of(args.hold, args.user)?;
         let (id, channel) = (hold.showtime, hold.channel.as_deref());
         let showtime = self.showtime(id)?;
         let sale = showtime.sale();
-        let mut added = match &ask.add {
+        let mut added = match &args.add {
             Some(choice) => showtime.named_places(choice).map_err(|refusal| prefix_field("add", refusal))?,
             None => Places::default(),
         };
-        let (mut removed, kept) = take_out(&hold.places, ask.remove.as_ref())?;
-        if ask.add.is_none() && kept == Places::default() {
+        let (mut removed, kept) = split_removed_places(&hold.places, args.remove.as_ref())?;
+        if args.add.is_none() && kept == Places::default() {
             return Err(Refusal::out_of_bounds("remove", "nothing would be left: release the hold instead"));
         }
 
-        if let Some(choice) = &ask.add {
+        if let Some(choice) = &args.add {
             let standing = match (sale.method, hold.ticket) {
-                (Method::Draw | Method::Fifo, Some(ticket)) => Some(standing_of(showtime, ticket, ask.user)?),
+                (Method::Draw | Method::Fifo, Some(ticket)) => Some(standing_of(showtime, ticket, args.user)?),
                 _ => None,
             };
             self.check_may_hold(id, standing, hold.channel.as_deref())?;
@@ -36,7 +36,7 @@ impl Shard {
             if count(&kept).saturating_add(more) > sale.seats_per_hold_max {
                 return Err(Refusal::TooManySeats { max: sale.seats_per_hold_max });
             }
-            let taken = self.taken_by_linked_ids(showtime, ask.user);
+            let taken = self.taken_by_linked_ids(showtime, args.user);
             if (taken - count(&removed)).saturating_add(more) > sale.seats_per_buyer_max {
                 return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
             }
@@ -47,14 +47,14 @@ impl Shard {
         }
         if sale.prevent_orphans {
             // Check the resulting seats like a new hold. Existing orphan seats do not count.
-            let seats = sorted(&kept.seats, &added.seats);
+            let seats = sorted_union(&kept.seats, &added.seats);
             let mut alone = showtime.orphaned_by(&seats, channel, &removed.seats);
             alone.retain(|&seat| !showtime.is_orphan(seat, channel));
             if !alone.is_empty() && showtime.can_avoid_orphans(seats.len() as u32, channel, &hold.places.seats) {
                 return Err(Refusal::LeavesOrphan { seats: alone });
             }
         }
-        if let Some(SeatChoice::Best(best)) = &ask.add {
+        if let Some(SeatChoice::Best(best)) = &args.add {
             let seats = showtime.best_free_seats(best, channel, &removed.seats)?;
             // The best seats may include some that the hold is releasing.
             let is_back = |seat: &SeatId| seats.binary_search(seat).is_ok();
@@ -75,39 +75,39 @@ impl Shard {
         }
 
         if (&added, &removed) != (&Places::default(), &Places::default()) {
-            self.exchange(ask, added, removed, events);
+            self.apply_hold_change(args, added, removed, events);
         }
-        let hold = self.live_hold(ask.hold).expect("it was found above");
-        Ok(Outcome::Held { hold: Box::new(hold.view(ask.hold)) })
+        let hold = self.live_hold(args.hold).expect("it was found above");
+        Ok(Outcome::Held { hold: Box::new(hold.view(args.hold)) })
     }
 
     /// Applies a validated change to a hold.
-    fn exchange(&mut self, ask: &ChangeHold, added: Places, removed: Places, events: &mut Events) {
-        let hold = self.live_hold(ask.hold).expect("the caller found the hold");
-        let (id, places) = (hold.showtime, exchanged(&hold.places, &added, &removed));
+    fn apply_hold_change(&mut self, args: &ChangeHold, added: Places, removed: Places, events: &mut Events) {
+        let hold = self.live_hold(args.hold).expect("the caller found the hold");
+        let (id, places) = (hold.showtime, apply_place_changes(&hold.places, &added, &removed));
         let showtime = self.showtime_mut(id);
         showtime.release(&removed);
         showtime.hold(&added);
-        showtime.change_taken(ask.user, |taken| taken - count(&removed) + count(&added));
-        let total = showtime.price_of(ask.hold, &places);
-        let hold = self.holds.get_mut(ask.hold.counter()).expect("the caller found the hold");
+        showtime.change_taken(args.user, |taken| taken - count(&removed) + count(&added));
+        let total = showtime.price_of(args.hold, &places);
+        let hold = self.holds.get_mut(args.hold.counter()).expect("the caller found the hold");
         (hold.places, hold.total) = (places, total);
         if removed != Places::default() {
             self.freed.insert(id);
         }
 
         let back = removed.seats.clone();
-        events.push(id, Event::HoldChanged { hold: ask.hold, user: ask.user, added, removed });
+        events.push(id, Event::HoldChanged { hold: args.hold, user: args.user, added, removed });
         self.emit_blocked_again(id, &back, events);
     }
 }
 
 /// Validates the parts of a change that do not depend on the hold.
-fn check_change(ask: &ChangeHold) -> Result<(), Refusal> {
-    for (part, choice) in [("add", &ask.add), ("remove", &ask.remove)] {
+fn check_change(args: &ChangeHold) -> Result<(), Refusal> {
+    for (part, choice) in [("add", &args.add), ("remove", &args.remove)] {
         choice.as_ref().map_or(Ok(()), |choice| check_choice(choice).map_err(|refusal| prefix_field(part, refusal)))?;
     }
-    let is_twice = match (&ask.add, &ask.remove) {
+    let is_twice = match (&args.add, &args.remove) {
         (None, None) => return Err(Refusal::out_of_bounds("add", "nothing is to be added, and nothing removed")),
         (_, Some(SeatChoice::Best(_))) => {
             return Err(Refusal::out_of_bounds("remove.best", "say which seats are to be given back"));
@@ -130,11 +130,11 @@ fn prefix_field(part: &str, refusal: Refusal) -> Refusal {
 }
 
 /// The places taken out of a hold, and those that stay.
-fn take_out(places: &Places, choice: Option<&SeatChoice>) -> Result<(Places, Places), Refusal> {
+fn split_removed_places(places: &Places, choice: Option<&SeatChoice>) -> Result<(Places, Places), Refusal> {
     let (mut removed, mut kept) = (Places::default(), places.clone());
     match choice {
         Some(SeatChoice::Named(seats)) => {
-            removed.seats = sorted(seats, &[]);
+            removed.seats = sorted_union(seats, &[]);
             if let Some(&seat) = removed.seats.iter().find(|seat| !places.seats.contains(seat)) {
                 return Err(Refusal::NoSuchSeat(seat));
             }

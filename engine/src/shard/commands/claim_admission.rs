@@ -8,20 +8,20 @@ use crate::shard::queue::TicketStanding;
 use crate::{ClaimAdmission, Event, Outcome, QueueState, Refusal};
 
 impl Shard {
-    pub(crate) fn claim_admission(&mut self, ask: &ClaimAdmission, events: &mut Events) -> Result<Outcome, Refusal> {
-        let showtime = self.showtime(ask.showtime)?;
-        let standing = standing_of(showtime, ask.ticket, ask.user)?;
+    pub(crate) fn claim_admission(&mut self, args: &ClaimAdmission, events: &mut Events) -> Result<Outcome, Refusal> {
+        let showtime = self.showtime(args.showtime)?;
+        let standing = standing_of(showtime, args.ticket, args.user)?;
         if matches!(standing, TicketStanding::Prequeue) || showtime.queue.head.state == QueueState::Closed {
-            return Err(self.wrong_queue_state(ask.showtime));
+            return Err(self.wrong_queue_state(args.showtime));
         }
         let (segment, claim_by) = match standing {
             TicketStanding::Prequeue | TicketStanding::Waiting => {
-                let place = showtime.queue.public_place(ask.ticket, showtime.sale().method).unwrap_or(u64::MAX);
+                let place = showtime.queue.public_position(args.ticket, showtime.sale().method).unwrap_or(u64::MAX);
                 return Err(Refusal::NotCalledYet { ahead: showtime.queue.ahead(place) });
             }
             TicketStanding::Called { segment, claim_by } => (segment, claim_by),
             TicketStanding::Shopping { until } => {
-                let ticket = Box::new(self.ticket_view(showtime, ask.ticket));
+                let ticket = Box::new(self.ticket_view(showtime, args.ticket));
                 return Ok(Outcome::Claimed { ticket, expires_at: until });
             }
             TicketStanding::Done | TicketStanding::Left | TicketStanding::Expired => return Err(Refusal::TicketOver),
@@ -29,12 +29,12 @@ impl Shard {
 
         let now = self.state.now;
         let expires_at = now + showtime.sale().admission.session_ttl;
-        self.end_call_again(ask.showtime, ask.ticket, segment, claim_by);
-        self.showtime_mut(ask.showtime).queue.claim(ask.ticket, segment, now, expires_at);
-        self.deadlines.insert(expires_at, Due::Session(ask.showtime, ask.ticket));
+        self.remove_recall_deadline(args.showtime, args.ticket, segment, claim_by);
+        self.showtime_mut(args.showtime).queue.claim(args.ticket, segment, now, expires_at);
+        self.deadlines.insert(expires_at, Due::Session(args.showtime, args.ticket));
 
-        events.push(ask.showtime, Event::AdmissionClaimed { ticket: ask.ticket, expires_at });
-        let ticket = Box::new(self.ticket_view(&self.showtimes[&ask.showtime], ask.ticket));
+        events.push(args.showtime, Event::AdmissionClaimed { ticket: args.ticket, expires_at });
+        let ticket = Box::new(self.ticket_view(&self.showtimes[&args.showtime], args.ticket));
         Ok(Outcome::Claimed { ticket, expires_at })
     }
 }

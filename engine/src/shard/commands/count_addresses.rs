@@ -4,12 +4,12 @@ use crate::shard::Shard;
 use crate::{CountAddresses, Outcome, Refusal};
 
 impl Shard {
-    pub(crate) fn count_addresses(&mut self, ask: &CountAddresses) -> Result<Outcome, Refusal> {
-        self.showtime(ask.showtime)?;
+    pub(crate) fn count_addresses(&mut self, args: &CountAddresses) -> Result<Outcome, Refusal> {
+        self.showtime(args.showtime)?;
 
-        self.showtime_mut(ask.showtime).set_counts_addresses(ask.counts);
-        let addresses = self.addresses_of(&self.showtimes[&ask.showtime]);
-        self.showtime_mut(ask.showtime).addresses = addresses;
+        self.showtime_mut(args.showtime).set_counts_addresses(args.counts);
+        let addresses = self.count_places_by_address(&self.showtimes[&args.showtime]);
+        self.showtime_mut(args.showtime).addresses = addresses;
         Ok(Outcome::Done)
     }
 }

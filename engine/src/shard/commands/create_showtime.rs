@@ -31,19 +31,19 @@ pub(crate) fn check_each_price(prices: &[Money]) -> Result<(), Refusal> {
 }
 
 impl Shard {
-    pub(crate) fn create_showtime(&mut self, ask: &CreateShowtime, events: &mut Events) -> Result<Outcome, Refusal> {
-        if ask.showtime.group() != self.state.group {
-            return Err(Refusal::out_of_bounds("showtimeId", format!("it belongs to {}", ask.showtime.group())));
+    pub(crate) fn create_showtime(&mut self, args: &CreateShowtime, events: &mut Events) -> Result<Outcome, Refusal> {
+        if args.showtime.group() != self.state.group {
+            return Err(Refusal::out_of_bounds("showtimeId", format!("it belongs to {}", args.showtime.group())));
         }
-        let known = self.showtimes.get(&ask.showtime);
+        let known = self.showtimes.get(&args.showtime);
         if let Some(showtime) = known
-            && *showtime.created_by() == content_hash(ask)
+            && *showtime.created_by() == content_hash(args)
         {
-            return Ok(Outcome::ShowtimeCreated { showtime: ask.showtime, commitment: showtime.commitment() });
+            return Ok(Outcome::ShowtimeCreated { showtime: args.showtime, commitment: showtime.commitment() });
         }
-        ask.seat_map.check_by(self.state.rules()).map_err(|error| Refusal::out_of_bounds("plan", error.to_string()))?;
-        check_prices(&ask.seat_map, &ask.prices)?;
-        ask.sale.validate()?;
+        args.seat_map.check_with_rules(self.state.rules()).map_err(|error| Refusal::out_of_bounds("plan", error.to_string()))?;
+        check_prices(&args.seat_map, &args.prices)?;
+        args.sale.validate()?;
         if known.is_some() {
             return Err(Refusal::AlreadyExists);
         }
@@ -52,32 +52,32 @@ impl Shard {
         }
 
         let rules = self.state.rules();
-        let mut showtime = Showtime::new(ask, self.layouts.intern(&ask.seat_map, rules), &self.state.bounds);
+        let mut showtime = Showtime::new(args, self.layouts.intern(&args.seat_map, rules), &self.state.bounds);
         showtime.queue.set_rules(rules);
         let commitment = showtime.commitment();
-        self.showtimes.insert(ask.showtime, showtime);
+        self.showtimes.insert(args.showtime, showtime);
         for (at, due) in [
-            (ask.sale.prequeue_at, Due::Prequeue(ask.showtime)),
-            (ask.sale.opens_at, Due::Opening(ask.showtime)),
-            (ask.sale.closes_at, Due::Closing(ask.showtime)),
+            (args.sale.prequeue_at, Due::Prequeue(args.showtime)),
+            (args.sale.opens_at, Due::Opening(args.showtime)),
+            (args.sale.closes_at, Due::Closing(args.showtime)),
         ] {
             self.deadlines.replace(None, at, due);
         }
 
-        events.push(ask.showtime, Event::ShowtimeCreated { organisation: ask.organisation, commitment });
-        self.block_plan_seats(ask, events);
-        self.join_at_once(ask.showtime, events);
-        Ok(Outcome::ShowtimeCreated { showtime: ask.showtime, commitment })
+        events.push(args.showtime, Event::ShowtimeCreated { organisation: args.organisation, commitment });
+        self.block_plan_seats(args, events);
+        self.start_prequeue_if_unscheduled(args.showtime, events);
+        Ok(Outcome::ShowtimeCreated { showtime: args.showtime, commitment })
     }
 
     /// Blocks the seats that the seating plan marks as blocked, before any buyer can hold them.
-    fn block_plan_seats(&mut self, ask: &CreateShowtime, events: &mut Events) {
-        let seats = ask.seat_map.seats().zip(0..).filter(|(seat, _)| seat.flags & SEAT_BLOCKED != 0);
+    fn block_plan_seats(&mut self, args: &CreateShowtime, events: &mut Events) {
+        let seats = args.seat_map.seats().zip(0..).filter(|(seat, _)| seat.flags & SEAT_BLOCKED != 0);
         let seats: Vec<SeatId> = seats.map(|(_, id)| SeatId(id)).collect();
         for seats in seats.chunks(SEATS_NAMED_MAX) {
             let reason = crate::PLAN_BLOCK_REASON.to_owned();
-            self.showtime_mut(ask.showtime).block(seats, &reason, None);
-            events.push(ask.showtime, Event::SeatsBlocked { seats: seats.to_vec(), reason });
+            self.showtime_mut(args.showtime).block(seats, &reason, None);
+            events.push(args.showtime, Event::SeatsBlocked { seats: seats.to_vec(), reason });
         }
     }
 }

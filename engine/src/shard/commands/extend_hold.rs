@@ -6,8 +6,8 @@ use crate::shard::deadlines::Due;
 use crate::{Event, ExtendHold, Outcome, Refusal};
 
 impl Shard {
-    pub(crate) fn extend_hold(&mut self, ask: &ExtendHold, events: &mut Events) -> Result<Outcome, Refusal> {
-        let hold = self.hold_of(ask.hold, ask.user)?;
+    pub(crate) fn extend_hold(&mut self, args: &ExtendHold, events: &mut Events) -> Result<Outcome, Refusal> {
+        let hold = self.hold_of(args.hold, args.user)?;
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }
@@ -23,13 +23,13 @@ impl Shard {
         }
 
         let expires_at = expires_at.max(before);
-        self.deadlines.replace(Some(before), Some(expires_at), Due::Hold(ask.hold));
-        let hold = self.holds.get_mut(ask.hold.counter()).expect("it was found above");
+        self.deadlines.replace(Some(before), Some(expires_at), Due::Hold(args.hold));
+        let hold = self.holds.get_mut(args.hold.counter()).expect("it was found above");
         hold.expires_at = expires_at;
 
-        let view = Box::new(hold.view(ask.hold));
+        let view = Box::new(hold.view(args.hold));
         if expires_at != before {
-            events.push(view.showtime, Event::HoldExtended { hold: ask.hold, expires_at });
+            events.push(view.showtime, Event::HoldExtended { hold: args.hold, expires_at });
         }
         Ok(Outcome::Held { hold: view })
     }

@@ -10,10 +10,10 @@ use crate::shard::showtime::Showtime;
 use crate::{Event, ExtendSession, Millis, Outcome, QueueState, Refusal, ShowtimeId, TicketNumber, Timestamp};
 
 impl Shard {
-    pub(crate) fn extend_session(&mut self, ask: &ExtendSession, events: &mut Events) -> Result<Outcome, Refusal> {
-        let (id, ticket) = (ask.showtime, ask.ticket);
+    pub(crate) fn extend_session(&mut self, args: &ExtendSession, events: &mut Events) -> Result<Outcome, Refusal> {
+        let (id, ticket) = (args.showtime, args.ticket);
         let showtime = self.showtime(id)?;
-        let standing = standing_of(showtime, ticket, ask.user)?;
+        let standing = standing_of(showtime, ticket, args.user)?;
         if showtime.queue.head.state == QueueState::Closed {
             return Err(self.wrong_queue_state(id));
         }
@@ -24,7 +24,7 @@ impl Shard {
                 return Err(Refusal::NotAdmitted);
             }
         };
-        if showtime.more_time_for(ticket) == Millis(0) {
+        if showtime.extension_allowance(ticket) == Millis(0) {
             return Err(Refusal::SessionTotalReached);
         }
 
@@ -46,12 +46,12 @@ impl Shard {
         events: &mut Events,
     ) -> Timestamp {
         let showtime = self.showtime_mut(id);
-        let later = wanted.min(until + showtime.more_time_for(ticket));
+        let later = wanted.min(until + showtime.extension_allowance(ticket));
         if later <= until {
             return until;
         }
-        let given = showtime.extended.remove(ticket.0).unwrap_or(Millis(0));
-        showtime.extended.insert(ticket.0, Millis(given.0 + (later - until).0));
+        let given = showtime.session_extensions.remove(ticket.0).unwrap_or(Millis(0));
+        showtime.session_extensions.insert(ticket.0, Millis(given.0 + (later - until).0));
         showtime.queue.move_session(ticket, later);
         events.push(id, Event::AdmissionExtended { ticket, expires_at: later });
         later
@@ -84,10 +84,10 @@ impl Shard {
 
 impl Showtime {
     /// The remaining extension allowance of a ticket's session.
-    fn more_time_for(&self, ticket: TicketNumber) -> Millis {
+    fn extension_allowance(&self, ticket: TicketNumber) -> Millis {
         let sale = self.sale();
         let (once, in_all) = (sale.hold_ttl.0, sale.hold_total_max.0);
         let most = sale.admission.session_ttl.0 * (in_all - once) / once;
-        Millis(most.saturating_sub(self.extended.get(ticket.0).map_or(0, |given| given.0)))
+        Millis(most.saturating_sub(self.session_extensions.get(ticket.0).map_or(0, |given| given.0)))
     }
 }

@@ -12,33 +12,33 @@ use crate::{
 };
 
 impl Shard {
-    pub(crate) fn hold_seats(&mut self, ask: &HoldSeats, events: &mut Events) -> Result<Outcome, Refusal> {
-        self.refresh_best(ask);
+    pub(crate) fn hold_seats(&mut self, args: &HoldSeats, events: &mut Events) -> Result<Outcome, Refusal> {
+        self.refresh_best_seat_cache(args);
 
         // Validate first, so that a refused command changes nothing.
-        let channel = ask.channel.as_deref();
-        check_choice(&ask.choice)?;
+        let channel = args.channel.as_deref();
+        check_choice(&args.choice)?;
         check_text("channel", channel.unwrap_or_default(), 0, 100)?;
-        let showtime = self.showtime(ask.showtime)?;
+        let showtime = self.showtime(args.showtime)?;
         let sale = showtime.sale();
-        let standing = match (sale.method, ask.ticket) {
-            (Method::Draw | Method::Fifo, Some(ticket)) => Some(standing_of(showtime, ticket, ask.user)?),
+        let standing = match (sale.method, args.ticket) {
+            (Method::Draw | Method::Fifo, Some(ticket)) => Some(standing_of(showtime, ticket, args.user)?),
             _ => None,
         };
-        let wanted = showtime.named_places(&ask.choice)?;
-        self.check_may_hold(ask.showtime, standing, channel)?;
+        let wanted = showtime.named_places(&args.choice)?;
+        self.check_may_hold(args.showtime, standing, channel)?;
         // A buyer with a queue ticket has already passed the gate. A buyer with a channel code is exempt.
         if sale.method == Method::Passthrough && channel.is_none() {
-            self.check_gate(ask.showtime, ask.user)?;
+            self.check_gate(args.showtime, args.user)?;
         }
-        let wanted_count = match &ask.choice {
+        let wanted_count = match &args.choice {
             SeatChoice::Best(best) => best.quantity,
             SeatChoice::Named(_) | SeatChoice::Area { .. } => count(&wanted),
         };
         if wanted_count > sale.seats_per_hold_max {
             return Err(Refusal::TooManySeats { max: sale.seats_per_hold_max });
         }
-        let taken = self.taken_by_linked_ids(showtime, ask.user);
+        let taken = self.taken_by_linked_ids(showtime, args.user);
         if taken.saturating_add(wanted_count) > sale.seats_per_buyer_max {
             return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
         }
@@ -52,14 +52,14 @@ impl Shard {
                 return Err(Refusal::AreaFull { available });
             }
         }
-        let places = match &ask.choice {
+        let places = match &args.choice {
             SeatChoice::Best(best) => {
                 let seats = showtime.best_free_seats(best, channel, &[])?;
                 Places { seats: seats.into(), areas: Vec::new() }
             }
             SeatChoice::Named(_) | SeatChoice::Area { .. } => wanted,
         };
-        if sale.prevent_orphans && matches!(ask.choice, SeatChoice::Named(_)) {
+        if sale.prevent_orphans && matches!(args.choice, SeatChoice::Named(_)) {
             let alone = showtime.orphaned_by(&places.seats, channel, &[]);
             if !alone.is_empty() && showtime.can_avoid_orphans(wanted_count, channel, &[]) {
                 return Err(Refusal::LeavesOrphan { seats: alone });
@@ -67,24 +67,24 @@ impl Shard {
         }
 
         // Mutate and emit events.
-        let ticket = ask.ticket.filter(|_| matches!(standing, Some(TicketStanding::Shopping { .. })));
+        let ticket = args.ticket.filter(|_| matches!(standing, Some(TicketStanding::Shopping { .. })));
         let ttl = sale.hold_ttl;
-        let id = self.create_hold(ask.showtime, ask.user, ticket, places, ttl, events);
-        if ask.channel.is_some() {
-            self.holds.get_mut(id.counter()).expect("it was made just now").channel.clone_from(&ask.channel);
+        let id = self.create_hold(args.showtime, args.user, ticket, places, ttl, events);
+        if args.channel.is_some() {
+            self.holds.get_mut(id.counter()).expect("it was made just now").channel.clone_from(&args.channel);
         }
         let hold = Box::new(self.live_hold(id).expect("it was made just now").view(id));
         Ok(Outcome::Held { hold })
     }
 
     /// Refreshes the best-seat cache before a search. This only affects speed: no reply, event or row depends on it.
-    fn refresh_best(&mut self, ask: &HoldSeats) {
-        if let SeatChoice::Best(best) = &ask.choice
+    fn refresh_best_seat_cache(&mut self, args: &HoldSeats) {
+        if let SeatChoice::Best(best) = &args.choice
             && !best.accessible
             && !best.companion
-            && self.showtimes.contains_key(&ask.showtime)
+            && self.showtimes.contains_key(&args.showtime)
         {
-            self.showtime_mut(ask.showtime).cache_best_runs(best.quantity);
+            self.showtime_mut(args.showtime).cache_best_runs(best.quantity);
         }
     }
 
@@ -109,7 +109,7 @@ impl Shard {
             QueueState::Prequeue if has_queue && is_shopping => {}
             _ => return Err(self.wrong_queue_state(id)),
         }
-        let is_passing = channel.is_some() && showtime.lets_codes_pass();
+        let is_passing = channel.is_some() && showtime.channel_codes_bypass_queue();
         if has_queue && !is_shopping && !is_passing { Err(Refusal::NotAdmitted) } else { Ok(()) }
     }
 }
@@ -117,8 +117,8 @@ impl Shard {
 impl Showtime {
     /// Whether buyers with a channel code may hold seats without a queue ticket. This applies only when no other seats
     /// are free: no waiting buyer loses out, and the queue would never call the code holders.
-    pub(crate) fn lets_codes_pass(&self) -> bool {
-        self.queue.may_be_passed() && !self.has_free_seats()
+    pub(crate) fn channel_codes_bypass_queue(&self) -> bool {
+        self.queue.allows_channel_bypass() && !self.has_free_seats()
     }
 
     /// The places that a choice names. Empty for a best-seat search, which runs only after the buyer is validated.
@@ -140,7 +140,7 @@ impl Showtime {
                 Ok(Places { seats: SeatList::new(), areas: vec![(area, quantity)] })
             }
             SeatChoice::Best(best) => {
-                self.best_named(best)?;
+                self.resolve_best_filters(best)?;
                 Ok(Places::default())
             }
         }
@@ -155,8 +155,8 @@ impl Showtime {
     ) -> Result<Vec<SeatId>, Refusal> {
         let seats = self.best_seats(best, channel, given_back)?;
         // Other seats may fit, but which ones is known only after the next waitlist offers, a moment later.
-        let promised = self.promised();
-        if seats.iter().any(|&seat| self.is_promised(&promised, seat)) { Err(Refusal::NoSeatsFit) } else { Ok(seats) }
+        let promised = self.waitlist_reserved_categories();
+        if seats.iter().any(|&seat| self.is_reserved_for_waitlist(&promised, seat)) { Err(Refusal::NoSeatsFit) } else { Ok(seats) }
     }
 }
 

@@ -5,24 +5,24 @@ use crate::shard::Shard;
 use crate::{Event, JoinQueue, Method, Outcome, QueueState, Refusal};
 
 impl Shard {
-    pub(crate) fn join_queue(&mut self, ask: &JoinQueue, events: &mut Events) -> Result<Outcome, Refusal> {
-        self.enqueue_buyer(ask, false, events)
+    pub(crate) fn join_queue(&mut self, args: &JoinQueue, events: &mut Events) -> Result<Outcome, Refusal> {
+        self.enqueue_buyer(args, false, events)
     }
 
     /// Joins the queue. `passes` is true if this command also takes the buyer through the sale's gate.
     pub(crate) fn enqueue_buyer(
         &mut self,
-        ask: &JoinQueue,
+        args: &JoinQueue,
         passes: bool,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        let showtime = self.showtime(ask.showtime)?;
+        let showtime = self.showtime(args.showtime)?;
         match showtime.sale().method {
             Method::Draw | Method::Fifo => {}
             Method::Passthrough => return Err(Refusal::NoLine),
             Method::Reject => return Err(Refusal::SaleRejects),
         }
-        let before = showtime.queue.ticket_of(ask.user);
+        let before = showtime.queue.ticket_of(args.user);
         let rules = self.state.rules();
         let comes_again = before.is_some_and(|number| rules.may_rejoin && showtime.queue.standing(number).is_over());
         let keeps_place = before.filter(|&number| rules.keeps_missed_places && showtime.queue.has_missed_call(number));
@@ -30,40 +30,40 @@ impl Shard {
             return Ok(Outcome::Queued { ticket: Box::new(self.ticket_view(showtime, number)), joined: false });
         }
         if matches!(showtime.queue.head.state, QueueState::Scheduled | QueueState::Closed) {
-            return Err(self.wrong_queue_state(ask.showtime));
+            return Err(self.wrong_queue_state(args.showtime));
         }
         if keeps_place.is_none() && showtime.queue.head.joined >= self.state.limits.tickets_max {
             return Err(Refusal::QueueFull);
         }
         if !passes && keeps_place.is_none() {
-            self.check_gate(ask.showtime, ask.user)?;
+            self.check_gate(args.showtime, args.user)?;
         }
-        self.check_one_place(ask.user, |other| showtime.has_active_ticket(other))?;
-        let (max, taken) = (showtime.sale().seats_per_buyer_max, self.taken_by_linked_ids(showtime, ask.user));
+        self.require_single_position(args.user, |other| showtime.has_active_ticket(other))?;
+        let (max, taken) = (showtime.sale().seats_per_buyer_max, self.taken_by_linked_ids(showtime, args.user));
         if comes_again && taken >= max {
             return Err(Refusal::BuyerLimit { max, taken });
         }
 
         let now = self.state.now;
-        let is_drawn = showtime.sale().method == Method::Draw || showtime.joins_by_lot(self.state.rules());
-        let queue = &mut self.showtime_mut(ask.showtime).queue;
+        let is_drawn = showtime.sale().method == Method::Draw || showtime.accepts_lottery_entrants(self.state.rules());
+        let queue = &mut self.showtime_mut(args.showtime).queue;
         let ticket = match keeps_place {
             Some(ticket) => {
-                queue.come_back(ticket, now);
-                events.push(ask.showtime, Event::QueueReturned { ticket });
+                queue.requeue_after_missed_call(ticket, now);
+                events.push(args.showtime, Event::QueueReturned { ticket });
                 ticket
             }
             None => {
-                let ticket = queue.join(ask.user, is_drawn, now);
-                events.push(ask.showtime, Event::QueueJoined { ticket, user: ask.user });
+                let ticket = queue.join(args.user, is_drawn, now);
+                events.push(args.showtime, Event::QueueJoined { ticket, user: args.user });
                 ticket
             }
         };
-        self.schedule_step(ask.showtime);
+        self.schedule_step(args.showtime);
 
         // If nobody waits and there is room, the reply shows the ticket as called already.
-        self.admit_if_due(ask.showtime, events);
-        let ticket = self.ticket_view(&self.showtimes[&ask.showtime], ticket);
+        self.admit_if_due(args.showtime, events);
+        let ticket = self.ticket_view(&self.showtimes[&args.showtime], ticket);
         Ok(Outcome::Queued { ticket: Box::new(ticket), joined: keeps_place.is_none() })
     }
 }

@@ -16,11 +16,11 @@ pub(crate) fn check_accessible_hours(hours: u32) -> Result<(), Refusal> {
 }
 
 impl Shard {
-    pub(crate) fn keep_accessible(&mut self, ask: &KeepAccessible) -> Result<Outcome, Refusal> {
-        ask.hours.map_or(Ok(()), check_accessible_hours)?;
-        self.showtime(ask.showtime)?;
+    pub(crate) fn keep_accessible(&mut self, args: &KeepAccessible) -> Result<Outcome, Refusal> {
+        args.hours.map_or(Ok(()), check_accessible_hours)?;
+        self.showtime(args.showtime)?;
 
-        self.showtime_mut(ask.showtime).set_accessible_hours(ask.hours);
+        self.showtime_mut(args.showtime).set_accessible_hours(args.hours);
         Ok(Outcome::Done)
     }
 }

@@ -16,9 +16,9 @@ pub(crate) fn standing_of(showtime: &Showtime, ticket: TicketNumber, user: UserI
 }
 
 impl Shard {
-    pub(crate) fn leave_queue(&mut self, ask: &LeaveQueue, events: &mut Events) -> Result<Outcome, Refusal> {
-        let showtime = self.showtime(ask.showtime)?;
-        let standing = standing_of(showtime, ask.ticket, ask.user)?;
+    pub(crate) fn leave_queue(&mut self, args: &LeaveQueue, events: &mut Events) -> Result<Outcome, Refusal> {
+        let showtime = self.showtime(args.showtime)?;
+        let standing = standing_of(showtime, args.ticket, args.user)?;
         match standing {
             TicketStanding::Done | TicketStanding::Expired => return Err(Refusal::TicketOver),
             TicketStanding::Left => return Ok(Outcome::Done),
@@ -29,21 +29,21 @@ impl Shard {
         }
 
         let holds: Vec<HoldId> =
-            showtime.buyers.get(&ask.user).map_or(Vec::new(), |buyer| buyer.holds.iter().collect());
+            showtime.buyers.get(&args.user).map_or(Vec::new(), |buyer| buyer.holds.iter().collect());
         if let TicketStanding::Called { segment, claim_by } = standing {
-            self.end_call_again(ask.showtime, ask.ticket, segment, claim_by);
+            self.remove_recall_deadline(args.showtime, args.ticket, segment, claim_by);
         }
-        if let Some(until) = self.showtime_mut(ask.showtime).queue.leave(ask.ticket) {
-            self.remove_admission_deadline(ask.showtime, until, Due::Session(ask.showtime, ask.ticket));
-            self.showtime_mut(ask.showtime).extended.remove(ask.ticket.0);
+        if let Some(until) = self.showtime_mut(args.showtime).queue.leave(args.ticket) {
+            self.remove_admission_deadline(args.showtime, until, Due::Session(args.showtime, args.ticket));
+            self.showtime_mut(args.showtime).session_extensions.remove(args.ticket.0);
         }
-        events.push(ask.showtime, Event::QueueLeft { ticket: ask.ticket });
+        events.push(args.showtime, Event::QueueLeft { ticket: args.ticket });
         for id in holds {
-            if self.live_hold(id).is_some_and(|hold| hold.order.is_none() && hold.ticket == Some(ask.ticket)) {
-                self.give_back(id, events);
+            if self.live_hold(id).is_some_and(|hold| hold.order.is_none() && hold.ticket == Some(args.ticket)) {
+                self.release_unordered_hold(id, events);
             }
         }
-        self.schedule_step(ask.showtime);
+        self.schedule_step(args.showtime);
         Ok(Outcome::Done)
     }
 }

@@ -11,81 +11,81 @@ use crate::{
 };
 
 impl Shard {
-    pub(crate) fn note_transaction(&mut self, ask: &NoteTransaction) -> Result<Outcome, Refusal> {
-        check_text("reference", &ask.reference, 0, REFERENCE_LEN_MAX)?;
-        check_text("charge", &ask.charge, 0, REFERENCE_LEN_MAX)?;
-        check_text("url", &ask.url, 0, URL_LEN_MAX)?;
-        if matches!(ask.state, Some(State::Done | State::Failed)) {
+    pub(crate) fn note_transaction(&mut self, args: &NoteTransaction) -> Result<Outcome, Refusal> {
+        check_text("reference", &args.reference, 0, REFERENCE_LEN_MAX)?;
+        check_text("charge", &args.charge, 0, REFERENCE_LEN_MAX)?;
+        check_text("url", &args.url, 0, URL_LEN_MAX)?;
+        if matches!(args.state, Some(State::Done | State::Failed)) {
             return Err(Refusal::out_of_bounds("state", "an outcome is recorded, not noted"));
         }
-        let mut noted = self.transaction(ask.order, ask.id)?.clone();
-        let is_live = noted.is_under_way() && self.pending_kind(ask.order, ask.id) == Some(noted.kind);
-        if noted.reference != ask.reference && !(is_live && noted.reference.is_empty()) {
+        let mut noted = self.transaction(args.order, args.id)?.clone();
+        let is_live = noted.is_under_way() && self.pending_kind(args.order, args.id) == Some(noted.kind);
+        if noted.reference != args.reference && !(is_live && noted.reference.is_empty()) {
             return Ok(transacted(noted));
         }
 
-        noted.reference.clone_from(&ask.reference);
-        for (known, reported) in [(&mut noted.charge, &ask.charge), (&mut noted.url, &ask.url)] {
+        noted.reference.clone_from(&args.reference);
+        for (known, reported) in [(&mut noted.charge, &args.charge), (&mut noted.url, &args.url)] {
             if known.is_empty() {
                 known.clone_from(reported);
             }
         }
         if is_live {
-            if ask.look_at.is_some() {
-                self.transactions.set_next_poll(ask.order, noted.kind, ask.look_at);
+            if args.look_at.is_some() {
+                self.transactions.set_next_poll(args.order, noted.kind, args.look_at);
             }
             let may_end = noted.kind == Kind::Payment || noted.reference.is_empty();
-            noted.state = ask.state.filter(|&state| state != State::Ended || may_end).unwrap_or(noted.state);
+            noted.state = args.state.filter(|&state| state != State::Ended || may_end).unwrap_or(noted.state);
             if noted.state == State::Ended {
-                self.end_payment(ask.order, ask.id);
+                self.end_payment(args.order, args.id);
             }
         }
-        Ok(transacted(self.put_transaction(ask.order, noted)))
+        Ok(transacted(self.put_transaction(args.order, noted)))
     }
 
-    pub(crate) fn swap_memo(&mut self, ask: &SwapMemo) -> Result<Outcome, Refusal> {
-        check_memo(self.state.rules(), &ask.to)?;
-        let known = self.transaction(ask.order, ask.id)?.clone();
-        if known.memo != ask.from {
+    pub(crate) fn swap_memo(&mut self, args: &SwapMemo) -> Result<Outcome, Refusal> {
+        check_memo(self.state.rules(), &args.to)?;
+        let known = self.transaction(args.order, args.id)?.clone();
+        if known.memo != args.from {
             return Ok(transacted(known));
         }
-        Ok(transacted(self.put_transaction(ask.order, Transaction { memo: ask.to.clone(), ..known })))
+        Ok(transacted(self.put_transaction(args.order, Transaction { memo: args.to.clone(), ..known })))
     }
 
-    pub(crate) fn note_withdrawal(&mut self, ask: &NoteWithdrawal) -> Result<Outcome, Refusal> {
-        check_text("reference", &ask.reference, 1, REFERENCE_LEN_MAX)?;
-        check_amount(ask.amount, 1)?;
-        if matches!(ask.kind, Kind::Payment | Kind::Refund) || matches!(ask.state, State::Open | State::Failed) {
+    pub(crate) fn note_withdrawal(&mut self, args: &NoteWithdrawal) -> Result<Outcome, Refusal> {
+        check_text("reference", &args.reference, 1, REFERENCE_LEN_MAX)?;
+        check_amount(args.amount, 1)?;
+        if matches!(args.kind, Kind::Payment | Kind::Refund) || matches!(args.state, State::Open | State::Failed) {
             return Err(Refusal::out_of_bounds("kind", "it is no withdrawal"));
         }
-        let (way, now) = (&self.transaction(ask.order, ask.of)?.way, self.state.now);
-        let mut noted = match self.transactions.get(ask.order, ask.id) {
-            Some(known) if known.kind != ask.kind => return Err(Refusal::PaymentIdReused),
+        let (way, now) = (&self.transaction(args.order, args.of)?.way, self.state.now);
+        let mut noted = match self.transactions.get(args.order, args.id) {
+            Some(known) if known.kind != args.kind => return Err(Refusal::PaymentIdReused),
             Some(known) => known.clone(),
             None => Transaction {
-                of: Some(ask.of),
+                of: Some(args.of),
                 moved_at: Some(now),
-                reference: ask.reference.clone(),
-                ..Transaction::new(ask.id, ask.kind, way, ask.amount, now)
+                reference: args.reference.clone(),
+                ..Transaction::new(args.id, args.kind, way, args.amount, now)
             },
         };
-        self.check_transaction_limit(ask.order, ask.id)?;
+        self.check_transaction_limit(args.order, args.id)?;
 
-        if noted.is_under_way() || noted.state == State::Done && ask.state == State::Ended {
-            noted.state = ask.state;
-            noted.returned_at = (ask.state == State::Ended).then_some(now);
+        if noted.is_under_way() || noted.state == State::Done && args.state == State::Ended {
+            noted.state = args.state;
+            noted.returned_at = (args.state == State::Ended).then_some(now);
         }
-        Ok(transacted(self.put_transaction(ask.order, noted)))
+        Ok(transacted(self.put_transaction(args.order, noted)))
     }
 
-    pub(crate) fn take_look(&mut self, ask: &TakeLook) -> Result<Outcome, Refusal> {
-        self.order(ask.order)?;
-        let kind = self.pending_kind(ask.order, ask.id).ok_or(Refusal::InUse)?;
-        if self.transactions.next_poll(ask.order.counter(), kind).is_some_and(|at| at > self.state.now) {
+    pub(crate) fn take_look(&mut self, args: &TakeLook) -> Result<Outcome, Refusal> {
+        self.order(args.order)?;
+        let kind = self.pending_kind(args.order, args.id).ok_or(Refusal::InUse)?;
+        if self.transactions.next_poll(args.order.counter(), kind).is_some_and(|at| at > self.state.now) {
             return Err(Refusal::InUse);
         }
 
-        self.transactions.set_next_poll(ask.order, kind, Some(ask.until));
+        self.transactions.set_next_poll(args.order, kind, Some(args.until));
         Ok(Outcome::Done)
     }
 

@@ -5,13 +5,13 @@ use crate::shard::Shard;
 use crate::{BUYER_LEN_MAX, Outcome, PlaceNamedOrder, Refusal};
 
 impl Shard {
-    pub(crate) fn place_named_order(&mut self, ask: &PlaceNamedOrder, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_email(&ask.order.email)?;
-        check_name(self.state.rules(), &ask.name)?;
+    pub(crate) fn place_named_order(&mut self, args: &PlaceNamedOrder, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_email(&args.order.email)?;
+        check_name(self.state.rules(), &args.name)?;
 
-        let outcome = self.place_order(&ask.order, events)?;
+        let outcome = self.place_order(&args.order, events)?;
         if let Outcome::Ordered { order } = &outcome {
-            self.names.insert(order.order.counter(), ask.name.clone());
+            self.names.insert(order.order.counter(), args.name.clone());
         }
         Ok(outcome)
     }

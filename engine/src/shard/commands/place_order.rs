@@ -7,16 +7,16 @@ use crate::shard::hold::count;
 use crate::{Event, Money, OrderId, OrderState, OrderView, Outcome, PlaceOrder, Refusal};
 
 impl Shard {
-    pub(crate) fn place_order(&mut self, ask: &PlaceOrder, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_email(&ask.email)?;
-        let hold = self.hold_of(ask.hold, ask.user)?;
+    pub(crate) fn place_order(&mut self, args: &PlaceOrder, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_email(&args.email)?;
+        let hold = self.hold_of(args.hold, args.user)?;
         self.showtime(hold.showtime)?.require_not_cancelled()?;
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }
-        self.check_address_limit(hold.showtime, &ask.email, count(&hold.places))?;
+        self.check_address_limit(hold.showtime, &args.email, count(&hold.places))?;
         let showtime = self.showtime(hold.showtime)?;
-        let orders_len = showtime.buyers.get(&ask.user).map_or(0, |buyer| buyer.orders.len());
+        let orders_len = showtime.buyers.get(&args.user).map_or(0, |buyer| buyer.orders.len());
         if orders_len >= showtime.sale().seats_per_buyer_max as usize + self.state.bounds.spare_orders_max {
             return Err(Refusal::AtCapacity { what: "orders of the buyer".into() });
         }
@@ -27,17 +27,17 @@ impl Shard {
         self.counters.order += 1;
         self.counters_dirty = true;
         let id = OrderId::new(self.state.group, self.counters.order);
-        let hold = self.holds.get_mut(ask.hold.counter()).expect("it was found above");
+        let hold = self.holds.get_mut(args.hold.counter()).expect("it was found above");
         hold.order = Some(id);
         let offer = hold.offer.take();
         hold.expires_at = pay_by;
         let nothing = Money::zero(hold.total.currency);
         let order = OrderView {
             order: id,
-            hold: ask.hold,
+            hold: args.hold,
             showtime: hold.showtime,
             user: hold.user,
-            email: ask.email.clone(),
+            email: args.email.clone(),
             places: hold.places.clone(),
             channel: hold.channel.clone(),
             ticket: hold.ticket,
@@ -51,7 +51,7 @@ impl Shard {
             payments: Vec::new(),
             foreign: Vec::new(),
         };
-        self.deadlines.remove(before, Due::Hold(ask.hold));
+        self.deadlines.remove(before, Due::Hold(args.hold));
         self.deadlines.insert(pay_by, Due::Order(id));
         let showtime = self.showtime_mut(order.showtime);
         showtime.buyers.get_mut(&order.user).expect("a buyer with a hold is known").orders.push(id);

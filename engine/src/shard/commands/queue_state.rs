@@ -12,8 +12,8 @@ use crate::{
 };
 
 impl Shard {
-    pub(crate) fn open_queue(&mut self, ask: &OpenQueue, events: &mut Events) -> Result<Outcome, Refusal> {
-        let showtime = self.showtime(ask.showtime)?;
+    pub(crate) fn open_queue(&mut self, args: &OpenQueue, events: &mut Events) -> Result<Outcome, Refusal> {
+        let showtime = self.showtime(args.showtime)?;
         showtime.require_not_cancelled()?;
         let (head, sale) = (&showtime.queue.head, showtime.sale());
         let is_closed = head.state == QueueState::Closed;
@@ -28,68 +28,68 @@ impl Shard {
             }
             QueueState::Open => return Ok(Outcome::Done),
             QueueState::Closed if self.state.rules().may_reopen => {}
-            QueueState::Paused | QueueState::Closed => return Err(self.wrong_queue_state(ask.showtime)),
+            QueueState::Paused | QueueState::Closed => return Err(self.wrong_queue_state(args.showtime)),
         }
 
         if is_closed {
-            self.reopen_queue(ask.showtime, events);
+            self.reopen_queue(args.showtime, events);
         } else {
-            self.cancel_schedule(ask.showtime, true);
-            self.open_or_await(ask.showtime, events);
+            self.cancel_schedule(args.showtime, true);
+            self.open_or_await_beacon(args.showtime, events);
         }
         Ok(Outcome::Done)
     }
 
-    pub(crate) fn pause_queue(&mut self, ask: &PauseQueue, events: &mut Events) -> Result<Outcome, Refusal> {
-        match self.showtime(ask.showtime)?.queue.head.state {
+    pub(crate) fn pause_queue(&mut self, args: &PauseQueue, events: &mut Events) -> Result<Outcome, Refusal> {
+        match self.showtime(args.showtime)?.queue.head.state {
             QueueState::Open => {}
             QueueState::Paused => return Ok(Outcome::Done),
-            _ => return Err(self.wrong_queue_state(ask.showtime)),
+            _ => return Err(self.wrong_queue_state(args.showtime)),
         }
 
-        self.showtime_mut(ask.showtime).queue.set_state(QueueState::Paused);
-        self.schedule_step(ask.showtime);
-        events.push(ask.showtime, Event::QueuePaused);
+        self.showtime_mut(args.showtime).queue.set_state(QueueState::Paused);
+        self.schedule_step(args.showtime);
+        events.push(args.showtime, Event::QueuePaused);
         Ok(Outcome::Done)
     }
 
-    pub(crate) fn resume_queue(&mut self, ask: &ResumeQueue, events: &mut Events) -> Result<Outcome, Refusal> {
-        match self.showtime(ask.showtime)?.queue.head.state {
+    pub(crate) fn resume_queue(&mut self, args: &ResumeQueue, events: &mut Events) -> Result<Outcome, Refusal> {
+        match self.showtime(args.showtime)?.queue.head.state {
             QueueState::Paused => {}
             QueueState::Open => return Ok(Outcome::Done),
-            _ => return Err(self.wrong_queue_state(ask.showtime)),
+            _ => return Err(self.wrong_queue_state(args.showtime)),
         }
 
         let now = self.state.now;
-        let queue = &mut self.showtime_mut(ask.showtime).queue;
+        let queue = &mut self.showtime_mut(args.showtime).queue;
         queue.set_state(QueueState::Open);
         // Exclude the pause, in which no buyer was called, from the measured admission rate.
         queue.reset_rate_samples(now);
-        self.schedule_step(ask.showtime);
-        events.push(ask.showtime, Event::QueueResumed);
+        self.schedule_step(args.showtime);
+        events.push(args.showtime, Event::QueueResumed);
         Ok(Outcome::Done)
     }
 
-    pub(crate) fn close_queue(&mut self, ask: &CloseQueue, events: &mut Events) -> Result<Outcome, Refusal> {
-        if self.showtime(ask.showtime)?.queue.head.state == QueueState::Closed {
+    pub(crate) fn close_queue(&mut self, args: &CloseQueue, events: &mut Events) -> Result<Outcome, Refusal> {
+        if self.showtime(args.showtime)?.queue.head.state == QueueState::Closed {
             return Ok(Outcome::Done);
         }
 
-        self.apply_closing(ask.showtime, events);
+        self.apply_closing(args.showtime, events);
         Ok(Outcome::Done)
     }
 
-    pub(crate) fn close_unused(&mut self, ask: &CloseUnused, events: &mut Events) -> Result<Outcome, Refusal> {
-        let showtime = self.showtime(ask.showtime)?;
+    pub(crate) fn close_unused(&mut self, args: &CloseUnused, events: &mut Events) -> Result<Outcome, Refusal> {
+        let showtime = self.showtime(args.showtime)?;
         let has_buyers = showtime.queue.head.joined > 0 || showtime.waitlist.len() > 0;
         if has_buyers || showtime.live_holds > 0 || !showtime.orders.is_empty() {
             return Err(Refusal::InUse);
         }
         if matches!(showtime.queue.head.state, QueueState::Paused | QueueState::Closed) {
-            return Err(self.wrong_queue_state(ask.showtime));
+            return Err(self.wrong_queue_state(args.showtime));
         }
 
-        self.apply_closing(ask.showtime, events);
+        self.apply_closing(args.showtime, events);
         Ok(Outcome::Done)
     }
 
@@ -125,8 +125,8 @@ impl Shard {
     pub(crate) fn apply_opening(&mut self, id: ShowtimeId, events: &mut Events) {
         let now = self.state.now;
         let sale = self.showtimes[&id].sale().clone();
-        if sale.method == Method::Draw || self.showtimes[&id].lots_due.is_some() {
-            self.draw_places(id, events);
+        if sale.method == Method::Draw || self.showtimes[&id].lottery_due.is_some() {
+            self.draw_positions(id, events);
         }
         self.showtime_mut(id).queue.open(now, &sale);
         self.freed.insert(id);
@@ -160,7 +160,7 @@ impl Shard {
             } else if self.showtimes[&id].queue.head.awaits_beacon {
                 self.start_prequeue(id, events);
             } else {
-                self.open_or_await(id, events);
+                self.open_or_await_beacon(id, events);
             }
         } else {
             queue.set_state(QueueState::Open);
@@ -173,13 +173,13 @@ impl Shard {
 
     fn apply_closing(&mut self, id: ShowtimeId, events: &mut Events) {
         self.cancel_schedule(id, false);
-        if self.showtimes[&id].lots_due.is_some() {
-            self.draw_places(id, events);
+        if self.showtimes[&id].lottery_due.is_some() {
+            self.draw_positions(id, events);
         }
         self.freeze_deadlines(id);
         self.showtime_mut(id).queue.set_state(QueueState::Closed);
         events.push(id, Event::QueueClosed);
-        self.end_waiting(id, events);
+        self.expire_waiting_entries(id, events);
         self.schedule_step(id);
     }
 
@@ -191,7 +191,7 @@ impl Shard {
 
     /// Starts joining at once for a draw whose sale sets no time for it, because buyers who join after the opening are
     /// not drawn.
-    pub(crate) fn join_at_once(&mut self, id: ShowtimeId, events: &mut Events) {
+    pub(crate) fn start_prequeue_if_unscheduled(&mut self, id: ShowtimeId, events: &mut Events) {
         let showtime = &self.showtimes[&id];
         let has_no_time = showtime.sale().method == Method::Draw && showtime.sale().prequeue_at.is_none();
         let is_scheduled = showtime.queue.head.state == QueueState::Scheduled;
@@ -207,12 +207,12 @@ impl Shard {
             let prequeue_at = showtime.sale().prequeue_at;
             self.deadlines.replace(prequeue_at, None, Due::Prequeue(id));
         }
-        self.open_or_await(id, events);
+        self.open_or_await_beacon(id, events);
     }
 
     /// Opens the queue. If its draw still needs the beacon, fixes the entrants instead, and the queue opens once the
     /// beacon is recorded.
-    fn open_or_await(&mut self, id: ShowtimeId, events: &mut Events) {
+    fn open_or_await_beacon(&mut self, id: ShowtimeId, events: &mut Events) {
         let showtime = self.showtime_mut(id);
         if !showtime.lacks_beacon() {
             self.apply_opening(id, events);
@@ -239,12 +239,12 @@ impl Shard {
 
     /// When the next step is due, computed from the state alone. A step admits buyers or, in a closed queue, ends
     /// waitlist entries.
-    pub(crate) fn wanted_step(showtime: &Showtime) -> Option<Timestamp> {
+    pub(crate) fn compute_step_due(showtime: &Showtime) -> Option<Timestamp> {
         if showtime.queue.head.state == QueueState::Closed {
             return showtime.queue.after_last_step().filter(|_| showtime.waitlist.len() > 0);
         }
         match showtime.sale().method {
-            Method::Draw | Method::Fifo => showtime.queue.next_step(showtime.sale(), showtime.free_to_call()),
+            Method::Draw | Method::Fifo => showtime.queue.next_step(showtime.sale(), showtime.free_seats_for_admission()),
             Method::Passthrough | Method::Reject => None,
         }
     }
@@ -253,11 +253,11 @@ impl Shard {
     pub(crate) fn schedule_step(&mut self, id: ShowtimeId) {
         let rules = self.state.rules();
         let showtime = self.showtimes.get_mut(&id).expect("the caller found the showtime");
-        let (step, lots) = (Self::wanted_step(showtime), showtime.wanted_lots(rules));
+        let (step, lots) = (Self::compute_step_due(showtime), showtime.compute_lottery_due(rules));
         let step_before = std::mem::replace(&mut showtime.step_due, step);
-        let lots_before = std::mem::replace(&mut showtime.lots_due, lots);
+        let lots_before = std::mem::replace(&mut showtime.lottery_due, lots);
         self.deadlines.replace(step_before, step, Due::Admission(id));
-        self.deadlines.replace(lots_before, lots, Due::Lots(id));
+        self.deadlines.replace(lots_before, lots, Due::Lottery(id));
     }
 
     /// Runs an admission step if one is due.
@@ -277,16 +277,16 @@ impl Shard {
         let showtime = self.showtime_mut(id);
         showtime.step_due = None;
         if showtime.queue.head.state == QueueState::Closed {
-            self.end_waiting(id, events);
+            self.expire_waiting_entries(id, events);
             self.schedule_step(id);
             return;
         }
-        let (sale, free) = (showtime.sale().clone(), showtime.free_to_call());
-        let Step { again, segment, claim_by } = showtime.queue.step(now, &sale, free);
+        let (sale, free) = (showtime.sale().clone(), showtime.free_seats_for_admission());
+        let Step { recalled: again, segment, claim_by } = showtime.queue.step(now, &sale, free);
         let called =
             segment.map(|number| (number, showtime.queue.segment(number).expect("it was made just now").clone()));
         if !again.is_empty() {
-            again.iter().for_each(|&ticket| self.deadlines.insert(claim_by, Due::ClaimAgain(id, ticket)));
+            again.iter().for_each(|&ticket| self.deadlines.insert(claim_by, Due::RecallClaim(id, ticket)));
             events.push(id, Event::QueueRecalled { tickets: again, claim_by });
         }
         if let Some((number, Segment { from, to, .. })) = called {
@@ -297,7 +297,7 @@ impl Shard {
     }
 
     /// Removes the individual claim deadline of a ticket that was called again after a missed call.
-    pub(crate) fn end_call_again(
+    pub(crate) fn remove_recall_deadline(
         &mut self,
         id: ShowtimeId,
         ticket: TicketNumber,
@@ -305,13 +305,13 @@ impl Shard {
         claim_by: Timestamp,
     ) {
         if segment.is_none() {
-            self.remove_admission_deadline(id, claim_by, Due::ClaimAgain(id, ticket));
+            self.remove_admission_deadline(id, claim_by, Due::RecallClaim(id, ticket));
         }
     }
 
     /// Expires the claim window of a buyer who was called again. The caller has already removed the deadline.
-    pub(crate) fn expire_claim_again(&mut self, id: ShowtimeId, ticket: TicketNumber, events: &mut Events) {
-        let place = self.showtime_mut(id).queue.miss_again(ticket);
+    pub(crate) fn expire_recall(&mut self, id: ShowtimeId, ticket: TicketNumber, events: &mut Events) {
+        let place = self.showtime_mut(id).queue.mark_recall_missed(ticket);
         events.push(id, Event::ClaimsMissed { from: place, to: place, count: 1 });
         self.schedule_step(id);
     }
@@ -335,7 +335,7 @@ impl Shard {
             return;
         }
         let showtime = self.showtime_mut(id);
-        showtime.extended.remove(ticket.0);
+        showtime.session_extensions.remove(ticket.0);
         let queue = &mut showtime.queue;
         let has_bought = queue.has_bought(ticket);
         if has_bought {
@@ -352,7 +352,7 @@ impl Shard {
         let showtime = self.showtimes.get_mut(&id).expect("the caller found the showtime");
         let TicketStanding::Shopping { until } = showtime.queue.standing(ticket) else { return };
         showtime.queue.finish(ticket);
-        showtime.extended.remove(ticket.0);
+        showtime.session_extensions.remove(ticket.0);
         self.remove_admission_deadline(id, until, Due::Session(id, ticket));
         self.schedule_step(id);
         events.push(id, Event::AdmissionDone { ticket });

@@ -5,14 +5,14 @@ use crate::shard::Shard;
 use crate::{OrderChanged, Outcome, ReaddressOrder, Refusal};
 
 impl Shard {
-    pub(crate) fn readdress_order(&mut self, ask: &ReaddressOrder) -> Result<Outcome, Refusal> {
-        check_email(&ask.email)?;
-        let from = self.order(ask.order)?.email.clone();
+    pub(crate) fn readdress_order(&mut self, args: &ReaddressOrder) -> Result<Outcome, Refusal> {
+        check_email(&args.email)?;
+        let from = self.order(args.order)?.email.clone();
 
-        if from != ask.email {
-            self.record_order_change(ask.order, OrderChanged::Readdressed { from });
+        if from != args.email {
+            self.record_order_change(args.order, OrderChanged::Readdressed { from });
         }
-        self.move_address(ask.order, &ask.email);
-        Ok(Outcome::Ordered { order: Box::new(self.order_mut(ask.order).clone()) })
+        self.move_address(args.order, &args.email);
+        Ok(Outcome::Ordered { order: Box::new(self.order_mut(args.order).clone()) })
     }
 }

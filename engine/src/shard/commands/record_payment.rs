@@ -27,99 +27,99 @@ enum PaymentEffect {
     /// The order lost its hold, but its seats are still free.
     Rebook,
     /// The whole payment must be refunded, for this reason.
-    Return(&'static str),
+    Refund(&'static str),
 }
 
 impl Shard {
-    pub(crate) fn record_payment(&mut self, ask: &RecordPayment, events: &mut Events) -> Result<Outcome, Refusal> {
-        self.book_payment(ask, false, events)
+    pub(crate) fn record_payment(&mut self, args: &RecordPayment, events: &mut Events) -> Result<Outcome, Refusal> {
+        self.book_payment(args, false, events)
     }
 
     /// Records a payment. With `adds_up`, the order's outstanding refund amount also counts towards its total.
     pub(super) fn book_payment(
         &mut self,
-        ask: &RecordPayment,
-        adds_up: bool,
+        args: &RecordPayment,
+        accumulates: bool,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        check_amount(ask.amount, 0)?;
-        let order = self.order(ask.order)?;
+        check_amount(args.amount, 0)?;
+        let order = self.order(args.order)?;
         // A mismatched payment of 0 would stay due for refund for ever, because a refund of 0 is refused.
-        let is_zero = ask.outcome == PaymentOutcome::Succeeded && ask.amount.amount == 0;
-        if is_zero && ask.amount != order.total {
+        let is_zero = args.outcome == PaymentOutcome::Succeeded && args.amount.amount == 0;
+        if is_zero && args.amount != order.total {
             let reason = "0 pays for nothing but a free order, in its currency";
             return Err(Refusal::out_of_bounds("amount", reason));
         }
         let (mut known, mut unremembered) = (None, None);
-        if let Some((index, payment)) = self.known_payment(order, ask.payment) {
+        if let Some((index, payment)) = self.known_payment(order, args.payment) {
             known = index;
             // A duplicate report, or a failure reported after the success, changes nothing. A success reported after a
             // failure is new: the provider retried under the same id.
-            let is_new = payment.outcome == PaymentOutcome::Failed && ask.outcome == PaymentOutcome::Succeeded;
-            let is_same = payment.amount == ask.amount;
-            if payment.refund || !is_same && payment.outcome == ask.outcome {
+            let is_new = payment.outcome == PaymentOutcome::Failed && args.outcome == PaymentOutcome::Succeeded;
+            let is_same = payment.amount == args.amount;
+            if payment.refund || !is_same && payment.outcome == args.outcome {
                 return Err(Refusal::PaymentIdReused);
             }
             if !is_new {
-                return Ok(Outcome::PaymentKnown { payment: ask.payment, order: Box::new(order.clone()) });
+                return Ok(Outcome::PaymentKnown { payment: args.payment, order: Box::new(order.clone()) });
             }
-        } else if ask.outcome == PaymentOutcome::Failed && is_at_failure_limit(order) {
+        } else if args.outcome == PaymentOutcome::Failed && is_at_failure_limit(order) {
             // A failure beyond the limit gets the usual reply but is not stored.
             unremembered = Some(Box::new(order.clone()));
         }
-        if ask.outcome == PaymentOutcome::Succeeded
-            && ask.amount.amount > CAPTURED_MAX - captured_in(order, ask.amount.currency)
+        if args.outcome == PaymentOutcome::Succeeded
+            && args.amount.amount > CAPTURED_MAX - captured_in(order, args.amount.currency)
         {
             return Err(Refusal::AtCapacity { what: "amounts of the order".into() });
         }
-        if ask.outcome == PaymentOutcome::Succeeded && exceeds_currency_limit(order, ask.amount.currency) {
+        if args.outcome == PaymentOutcome::Succeeded && exceeds_currency_limit(order, args.amount.currency) {
             return Err(Refusal::AtCapacity { what: "currencies of the order".into() });
         }
-        if ask.outcome == PaymentOutcome::Succeeded && self.is_at_success_limit(order, false) {
+        if args.outcome == PaymentOutcome::Succeeded && self.is_at_success_limit(order, false) {
             return Err(Refusal::AtCapacity { what: "payments of the order".into() });
         }
-        let is_enough = ask.amount.currency == order.total.currency
-            && ask.amount.amount + order.refund_due.amount >= order.total.amount;
-        let is_right = ask.amount == order.total || adds_up && is_enough && order.total.amount > 0;
+        let is_enough = args.amount.currency == order.total.currency
+            && args.amount.amount + order.refund_due.amount >= order.total.amount;
+        let is_right = args.amount == order.total || accumulates && is_enough && order.total.amount > 0;
         let purpose = match order.state {
             OrderState::PendingPayment if is_right => PaymentEffect::Complete,
-            _ if !is_right => PaymentEffect::Return("the amount is not that of the order"),
-            OrderState::PendingPayment | OrderState::Completed => PaymentEffect::Return("the order was paid already"),
+            _ if !is_right => PaymentEffect::Refund("the amount is not that of the order"),
+            OrderState::PendingPayment | OrderState::Completed => PaymentEffect::Refund("the order was paid already"),
             // The first two owe nothing, the others owe or owed money. All have lost their hold.
             OrderState::Canceled | OrderState::Expired | OrderState::RefundDue | OrderState::Refunded => {
-                self.check_rebook(order).map_or_else(PaymentEffect::Return, |()| PaymentEffect::Rebook)
+                self.check_rebook(order).map_or_else(PaymentEffect::Refund, |()| PaymentEffect::Rebook)
             }
         };
-        if is_zero && matches!(purpose, PaymentEffect::Return(_)) {
+        if is_zero && matches!(purpose, PaymentEffect::Refund(_)) {
             // No money has moved, so reply without storing anything, as for a failure beyond the limit.
             return Ok(Outcome::Ordered { order: Box::new(order.clone()) });
         }
 
-        self.end_payment(ask.order, ask.payment);
-        self.close_transaction(ask.order, (ask.payment, TransactionKind::Payment), ask.outcome, ask.amount);
+        self.end_payment(args.order, args.payment);
+        self.close_transaction(args.order, (args.payment, TransactionKind::Payment), args.outcome, args.amount);
         if let Some(order) = unremembered {
             return Ok(Outcome::Ordered { order });
         }
         let now = self.state.now;
         let payment =
-            PaymentView { payment: ask.payment, outcome: ask.outcome, amount: ask.amount, at: now, refund: false };
-        self.append_payment(ask.order, known, payment);
-        let order = self.order_mut(ask.order);
-        let (showtime, id, amount) = (order.showtime, ask.order, ask.amount);
-        match ask.outcome {
+            PaymentView { payment: args.payment, outcome: args.outcome, amount: args.amount, at: now, refund: false };
+        self.append_payment(args.order, known, payment);
+        let order = self.order_mut(args.order);
+        let (showtime, id, amount) = (order.showtime, args.order, args.amount);
+        match args.outcome {
             PaymentOutcome::Failed => {
-                events.push(showtime, Event::PaymentFailed { order: id, payment: ask.payment, amount });
+                events.push(showtime, Event::PaymentFailed { order: id, payment: args.payment, amount });
             }
             PaymentOutcome::Succeeded => {
-                capture(order, amount, !matches!(purpose, PaymentEffect::Return(_)));
-                events.push(showtime, Event::PaymentSucceeded { order: id, payment: ask.payment, amount });
+                capture(order, amount, !matches!(purpose, PaymentEffect::Refund(_)));
+                events.push(showtime, Event::PaymentSucceeded { order: id, payment: args.payment, amount });
                 let surplus =
-                    if let PaymentEffect::Return(_) = purpose { 0 } else { amount.amount - order.total.amount };
+                    if let PaymentEffect::Refund(_) = purpose { 0 } else { amount.amount - order.total.amount };
                 order.refund_due.amount += surplus;
                 match purpose {
                     PaymentEffect::Complete => self.complete_order(id, events),
                     PaymentEffect::Rebook => self.rebook_order(id, events),
-                    PaymentEffect::Return(reason) => {
+                    PaymentEffect::Refund(reason) => {
                         if !matches!(order.state, OrderState::PendingPayment | OrderState::Completed) {
                             order.state = closed_state(order, order.state);
                         }

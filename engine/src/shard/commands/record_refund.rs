@@ -3,7 +3,7 @@
 use super::record_payment::check_amount;
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::shard::order::{closed_state, due_in, owes};
+use crate::shard::order::{closed_state, due_in, has_refund_due};
 use crate::shard::payment_history::is_at_failure_limit;
 use crate::{
     Event, OrderState, Outcome, PaymentOutcome, PaymentView, RecordRefund, Refusal, TransactionKind, TransactionState,
@@ -20,79 +20,79 @@ enum RefundEffect {
 }
 
 impl Shard {
-    pub(crate) fn record_refund(&mut self, ask: &RecordRefund, events: &mut Events) -> Result<Outcome, Refusal> {
-        let effect = self.refund_effect(ask)?;
+    pub(crate) fn record_refund(&mut self, args: &RecordRefund, events: &mut Events) -> Result<Outcome, Refusal> {
+        let effect = self.refund_effect(args)?;
 
         if !matches!(effect, RefundEffect::None(Outcome::PaymentKnown { .. })) {
-            self.close_transaction(ask.order, (ask.refund, TransactionKind::Refund), ask.outcome, ask.amount);
+            self.close_transaction(args.order, (args.refund, TransactionKind::Refund), args.outcome, args.amount);
         }
         let outcome = match effect {
             RefundEffect::None(outcome) => outcome,
-            RefundEffect::Ended(known) => self.book_refund(ask, known, events),
-            RefundEffect::Bounced(known) => self.bounce_refund(ask, known, events),
+            RefundEffect::Ended(known) => self.book_refund(args, known, events),
+            RefundEffect::Bounced(known) => self.bounce_refund(args, known, events),
         };
-        self.plan_refund(ask.order, Some((ask.refund, ask.outcome)));
+        self.plan_refund(args.order, Some((args.refund, args.outcome)));
         Ok(outcome)
     }
 
     /// Validates a report as [`record_refund`](Self::record_refund) would, without applying it.
-    pub(super) fn check_refund(&self, ask: &RecordRefund) -> Result<(), Refusal> {
-        self.refund_effect(ask).map(drop)
+    pub(super) fn check_refund(&self, args: &RecordRefund) -> Result<(), Refusal> {
+        self.refund_effect(args).map(drop)
     }
 
     /// Decides what a report changes, or why it is refused.
-    fn refund_effect(&self, ask: &RecordRefund) -> Result<RefundEffect, Refusal> {
-        check_amount(ask.amount, 1)?;
-        let order = self.order(ask.order)?;
+    fn refund_effect(&self, args: &RecordRefund) -> Result<RefundEffect, Refusal> {
+        check_amount(args.amount, 1)?;
+        let order = self.order(args.order)?;
         // Two gateways may report the same refund, and a stale success may arrive after the bounce.
-        let noted = self.transactions.get(ask.order, ask.refund).map(|it| (it.kind, it.state));
+        let noted = self.transactions.get(args.order, args.refund).map(|it| (it.kind, it.state));
         if noted == Some((TransactionKind::Refund, TransactionState::Failed)) {
             return Ok(RefundEffect::None(Outcome::PaymentKnown {
-                payment: ask.refund,
+                payment: args.refund,
                 order: Box::new(order.clone()),
             }));
         }
         let (mut known, mut is_known) = (None, false);
-        if let Some((index, refund)) = self.known_payment(order, ask.refund) {
+        if let Some((index, refund)) = self.known_payment(order, args.refund) {
             (known, is_known) = (index, true);
-            let has_bounced = self.has_bounced(ask.order, ask.refund);
+            let has_bounced = self.has_bounced(args.order, args.refund);
             // A success after a failure means that the provider retried under the same id. For a bounced refund, the
             // report is stale instead.
             let is_new =
-                refund.outcome == PaymentOutcome::Failed && ask.outcome == PaymentOutcome::Succeeded && !has_bounced;
-            if !refund.refund || refund.amount != ask.amount && !is_new {
+                refund.outcome == PaymentOutcome::Failed && args.outcome == PaymentOutcome::Succeeded && !has_bounced;
+            if !refund.refund || refund.amount != args.amount && !is_new {
                 return Err(Refusal::PaymentIdReused);
             }
-            if refund.outcome == PaymentOutcome::Succeeded && ask.outcome == PaymentOutcome::Failed {
+            if refund.outcome == PaymentOutcome::Succeeded && args.outcome == PaymentOutcome::Failed {
                 return Ok(RefundEffect::Bounced(known));
             }
             if !is_new {
                 let order = Box::new(order.clone());
-                return Ok(RefundEffect::None(Outcome::PaymentKnown { payment: ask.refund, order }));
+                return Ok(RefundEffect::None(Outcome::PaymentKnown { payment: args.refund, order }));
             }
         }
-        let due = due_in(order, ask.amount.currency);
-        if ask.outcome == PaymentOutcome::Succeeded && ask.amount.amount > due {
+        let due = due_in(order, args.amount.currency);
+        if args.outcome == PaymentOutcome::Succeeded && args.amount.amount > due {
             return Err(Refusal::MoreThanDue { due });
         }
-        if ask.outcome == PaymentOutcome::Succeeded && self.is_at_success_limit(order, true) {
+        if args.outcome == PaymentOutcome::Succeeded && self.is_at_success_limit(order, true) {
             return Err(Refusal::AtCapacity { what: "refunds of the order".into() });
         }
-        if !is_known && ask.outcome == PaymentOutcome::Failed && is_at_failure_limit(order) {
+        if !is_known && args.outcome == PaymentOutcome::Failed && is_at_failure_limit(order) {
             return Ok(RefundEffect::None(Outcome::Ordered { order: Box::new(order.clone()) }));
         }
         Ok(RefundEffect::Ended(known))
     }
 
     /// Records a refund's success or failure.
-    fn book_refund(&mut self, ask: &RecordRefund, known: Option<usize>, events: &mut Events) -> Outcome {
+    fn book_refund(&mut self, args: &RecordRefund, known: Option<usize>, events: &mut Events) -> Outcome {
         let now = self.state.now;
         let refund =
-            PaymentView { payment: ask.refund, outcome: ask.outcome, amount: ask.amount, at: now, refund: true };
-        self.append_payment(ask.order, known, refund);
-        let order = self.order_mut(ask.order);
-        let (id, refund, amount) = (ask.order, ask.refund, ask.amount);
-        match ask.outcome {
+            PaymentView { payment: args.refund, outcome: args.outcome, amount: args.amount, at: now, refund: true };
+        self.append_payment(args.order, known, refund);
+        let order = self.order_mut(args.order);
+        let (id, refund, amount) = (args.order, args.refund, args.amount);
+        match args.outcome {
             PaymentOutcome::Failed => events.push(order.showtime, Event::RefundFailed { order: id, refund, amount }),
             PaymentOutcome::Succeeded => {
                 if amount.currency == order.total.currency {
@@ -103,7 +103,7 @@ impl Shard {
                 {
                     foreign.refunded.amount += amount.amount;
                 }
-                if order.state == OrderState::RefundDue && !owes(order) {
+                if order.state == OrderState::RefundDue && !has_refund_due(order) {
                     order.state = OrderState::Refunded;
                 }
                 events.push(order.showtime, Event::PaymentRefunded { order: id, refund, amount });
@@ -114,12 +114,12 @@ impl Shard {
 
     /// Records that the buyer's bank returned a refund, possibly days after the provider sent it. The amount becomes
     /// due again.
-    fn bounce_refund(&mut self, ask: &RecordRefund, known: Option<usize>, events: &mut Events) -> Outcome {
-        let (id, refund, amount, at) = (ask.order, ask.refund, ask.amount, self.state.now);
+    fn bounce_refund(&mut self, args: &RecordRefund, known: Option<usize>, events: &mut Events) -> Outcome {
+        let (id, refund, amount, at) = (args.order, args.refund, args.amount, self.state.now);
         self.record_refund_bounce(
             id,
             known,
-            PaymentView { payment: refund, outcome: ask.outcome, amount, at, refund: true },
+            PaymentView { payment: refund, outcome: args.outcome, amount, at, refund: true },
         );
         let order = self.order_mut(id);
         if amount.currency == order.total.currency {

@@ -2,7 +2,7 @@
 
 use crate::group_state::{Events, check_user_text};
 use crate::shard::Shard;
-use crate::shard::hold::{count, exchanged, sorted};
+use crate::shard::hold::{count, apply_place_changes, sorted_union};
 use crate::shard::order::{closed_state, net_captured};
 use crate::{
     Event, Money, OrderId, OrderPart, OrderState, OrderView, Outcome, Places, RefundOrder, RefundPart, Refusal,
@@ -20,67 +20,67 @@ pub(crate) struct Refund {
 }
 
 impl Shard {
-    pub(crate) fn refund_order(&mut self, ask: &RefundOrder, events: &mut Events) -> Result<Outcome, Refusal> {
-        let part = ask.seats.clone().map_or(OrderPart::Whole, OrderPart::Seats);
-        let reason = ask.reason.clone();
-        self.refund_part(&RefundPart { order: ask.order, part, keeps_places: false, reason }, events)
+    pub(crate) fn refund_order(&mut self, args: &RefundOrder, events: &mut Events) -> Result<Outcome, Refusal> {
+        let part = args.seats.clone().map_or(OrderPart::Whole, OrderPart::Seats);
+        let reason = args.reason.clone();
+        self.refund_part(&RefundPart { order: args.order, part, keeps_places: false, reason }, events)
     }
 
     /// Validates and prices the refund for part of an order.
-    pub(crate) fn refund_of(&self, ask: &RefundPart) -> Result<Refund, Refusal> {
-        check_user_text(self.state.rules(), "reason", &ask.reason, 0, 200)?;
-        check_part(&ask.part)?;
-        let order = self.order(ask.order)?;
-        let part = places_of(order, &ask.part)?;
+    pub(crate) fn refund_of(&self, args: &RefundPart) -> Result<Refund, Refusal> {
+        check_user_text(self.state.rules(), "reason", &args.reason, 0, 200)?;
+        check_part(&args.part)?;
+        let order = self.order(args.order)?;
+        let part = places_of(order, &args.part)?;
         if order.state != OrderState::Completed {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
         let left = net_captured(order);
-        let charged = self.charged(order, &part);
-        let price = match ask.part {
+        let charged = self.unrefunded_places(order, &part);
+        let price = match args.part {
             OrderPart::Amount(amount) => amount,
             _ => self.showtime(order.showtime)?.price_of(order.hold, &charged),
         };
-        let keeps_places = ask.keeps_places || matches!(ask.part, OrderPart::Amount(_));
+        let keeps_places = args.keeps_places || matches!(args.part, OrderPart::Amount(_));
         let amount = Money { amount: price.amount.min(left), ..price };
-        let is_too_much = matches!(ask.part, OrderPart::Amount(_)) && price.amount > left;
+        let is_too_much = matches!(args.part, OrderPart::Amount(_)) && price.amount > left;
         if is_too_much || keeps_places && amount.amount == 0 {
             return Err(Refusal::MoreThanDue { due: left });
         }
         // The price of a place is never refunded twice, whatever the request.
-        if keeps_places && charged != part && ask.part != OrderPart::Whole {
+        if keeps_places && charged != part && args.part != OrderPart::Whole {
             return Err(Refusal::MoreThanDue { due: amount.amount });
         }
         Ok(Refund { part, charged, keeps_places, amount })
     }
 
-    pub(crate) fn refund_part(&mut self, ask: &RefundPart, events: &mut Events) -> Result<Outcome, Refusal> {
-        let Refund { part, charged, keeps_places, amount } = self.refund_of(ask)?;
+    pub(crate) fn refund_part(&mut self, args: &RefundPart, events: &mut Events) -> Result<Outcome, Refusal> {
+        let Refund { part, charged, keeps_places, amount } = self.refund_of(args)?;
 
-        self.record_order_change(ask.order, crate::OrderChanged::Refunded { amount, reason: ask.reason.clone() });
-        let free = exchanged(&part, &Places::default(), &charged);
+        self.record_order_change(args.order, crate::OrderChanged::Refunded { amount, reason: args.reason.clone() });
+        let free = apply_place_changes(&part, &Places::default(), &charged);
         if keeps_places {
-            self.change_paid_back(ask.order, &charged, &Places::default());
+            self.update_refunded_but_kept(args.order, &charged, &Places::default());
         } else {
-            self.change_paid_back(ask.order, &Places::default(), &free);
-            self.take_back(ask, part, events);
+            self.update_refunded_but_kept(args.order, &Places::default(), &free);
+            self.take_back(args, part, events);
         }
-        let order = self.order_mut(ask.order);
+        let order = self.order_mut(args.order);
         order.refund_due.amount += amount.amount;
         if order.places == Places::default() {
             order.state = closed_state(order, OrderState::Refunded);
         }
         let (showtime, order) = (order.showtime, Box::new(order.clone()));
         if amount.amount > 0 {
-            events.push(showtime, Event::RefundDue { order: ask.order, amount, reason: ask.reason.clone() });
-            self.plan_refund(ask.order, None);
+            events.push(showtime, Event::RefundDue { order: args.order, amount, reason: args.reason.clone() });
+            self.plan_refund(args.order, None);
         }
         Ok(Outcome::Ordered { order })
     }
 
     /// The places of this part whose price was not refunded yet.
-    fn charged(&self, order: &OrderView, part: &Places) -> Places {
-        let Some(paid_back) = self.paid_back.get(order.order.counter()) else { return part.clone() };
+    fn unrefunded_places(&self, order: &OrderView, part: &Places) -> Places {
+        let Some(paid_back) = self.refunded_but_kept.get(order.order.counter()) else { return part.clone() };
         let of = |places: &Places, area| places.areas.iter().find(|of| of.0 == area).map_or(0, |of| of.1);
         let seats = part.seats.iter().copied().filter(|seat| !paid_back.seats.contains(seat)).collect();
         let charged = |&(area, count): &(_, u32)| (area, count.min(of(&order.places, area) - of(paid_back, area)));
@@ -89,33 +89,33 @@ impl Shard {
     }
 
     /// Updates the set of places that were refunded but that the buyer keeps.
-    fn change_paid_back(&mut self, order: OrderId, more: &Places, less: &Places) {
+    fn update_refunded_but_kept(&mut self, order: OrderId, more: &Places, less: &Places) {
         if *more == Places::default() && *less == Places::default() {
             return;
         }
-        let before = self.paid_back.remove(order.counter()).unwrap_or_default();
-        let after = exchanged(&before, more, less);
+        let before = self.refunded_but_kept.remove(order.counter()).unwrap_or_default();
+        let after = apply_place_changes(&before, more, less);
         if after != Places::default() {
-            self.paid_back.insert(order.counter(), after);
+            self.refunded_but_kept.insert(order.counter(), after);
         }
     }
 
     /// Puts places of an order on sale again.
-    fn take_back(&mut self, ask: &RefundPart, back: Places, events: &mut Events) {
-        let order = self.order_mut(ask.order);
+    fn take_back(&mut self, args: &RefundPart, back: Places, events: &mut Events) {
+        let order = self.order_mut(args.order);
         let (showtime_id, user) = (order.showtime, order.user);
-        order.places = exchanged(&order.places, &Places::default(), &back);
+        order.places = apply_place_changes(&order.places, &Places::default(), &back);
         let showtime = self.showtime_mut(showtime_id);
         showtime.take_back(&back);
         showtime.change_taken(user, |taken| taken - count(&back));
-        self.update_address_count(ask.order, |taken| taken - count(&back));
+        self.update_address_count(args.order, |taken| taken - count(&back));
         self.freed.insert(showtime_id);
         if self.state.rules().keeps_refunded {
-            let number = ask.order.counter();
+            let number = args.order.counter();
             let before = self.refunded.remove(number).unwrap_or_default();
-            self.refunded.insert(number, exchanged(&before, &back, &Places::default()));
+            self.refunded.insert(number, apply_place_changes(&before, &back, &Places::default()));
         }
-        events.push(showtime_id, Event::SeatsReleased { places: back, reason: ask.reason.clone() });
+        events.push(showtime_id, Event::SeatsReleased { places: back, reason: args.reason.clone() });
     }
 }
 
@@ -139,7 +139,7 @@ fn places_of(order: &OrderView, part: &OrderPart) -> Result<Places, Refusal> {
         OrderPart::Whole => Ok(order.places.clone()),
         OrderPart::Seats(seats) => match seats.iter().find(|seat| !order.places.seats.contains(seat)) {
             Some(&seat) => Err(Refusal::NoSuchSeat(seat)),
-            None => Ok(Places { seats: sorted(seats, &[]), areas: Vec::new() }),
+            None => Ok(Places { seats: sorted_union(seats, &[]), areas: Vec::new() }),
         },
         &OrderPart::Area { area, quantity } => {
             let there = order.places.areas.iter().find(|(other, _)| *other == area);

@@ -5,12 +5,12 @@ use crate::shard::Shard;
 use crate::{Outcome, Refusal, ReleaseHold};
 
 impl Shard {
-    pub(crate) fn release_hold(&mut self, ask: &ReleaseHold, events: &mut Events) -> Result<Outcome, Refusal> {
-        if self.hold_of(ask.hold, ask.user)?.order.is_some() {
+    pub(crate) fn release_hold(&mut self, args: &ReleaseHold, events: &mut Events) -> Result<Outcome, Refusal> {
+        if self.hold_of(args.hold, args.user)?.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }
 
-        self.give_back(ask.hold, events);
+        self.release_unordered_hold(args.hold, events);
         Ok(Outcome::Done)
     }
 }

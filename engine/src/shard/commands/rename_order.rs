@@ -5,15 +5,15 @@ use crate::shard::Shard;
 use crate::{OrderChanged, Outcome, Refusal, RenameOrder};
 
 impl Shard {
-    pub(crate) fn rename_order(&mut self, ask: &RenameOrder) -> Result<Outcome, Refusal> {
-        check_name(self.state.rules(), &ask.name)?;
-        let order = Box::new(self.order(ask.order)?.clone());
+    pub(crate) fn rename_order(&mut self, args: &RenameOrder) -> Result<Outcome, Refusal> {
+        check_name(self.state.rules(), &args.name)?;
+        let order = Box::new(self.order(args.order)?.clone());
 
-        let from = self.names.remove(ask.order.counter());
-        if from.as_ref() != Some(&ask.name) {
-            self.record_order_change(ask.order, OrderChanged::Renamed { from });
+        let from = self.names.remove(args.order.counter());
+        if from.as_ref() != Some(&args.name) {
+            self.record_order_change(args.order, OrderChanged::Renamed { from });
         }
-        self.names.insert(ask.order.counter(), ask.name.clone());
+        self.names.insert(args.order.counter(), args.name.clone());
         Ok(Outcome::Ordered { order })
     }
 }

@@ -4,14 +4,14 @@ use crate::shard::Shard;
 use crate::{LINK_RENEWALS_MAX, OrderId, Outcome, Refusal, RenewLink};
 
 impl Shard {
-    pub(crate) fn renew_link(&mut self, ask: &RenewLink) -> Result<Outcome, Refusal> {
-        let before = self.link_generation(ask.order)?;
+    pub(crate) fn renew_link(&mut self, args: &RenewLink) -> Result<Outcome, Refusal> {
+        let before = self.link_generation(args.order)?;
         if before >= LINK_RENEWALS_MAX {
             return Err(Refusal::AtCapacity { what: "links of the order".into() });
         }
 
-        self.links.remove(ask.order.counter());
-        self.links.insert(ask.order.counter(), before + 1);
+        self.links.remove(args.order.counter());
+        self.links.insert(args.order.counter(), before + 1);
         Ok(Outcome::Stored { version: u64::from(before + 1) })
     }
 

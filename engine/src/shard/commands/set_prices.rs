@@ -6,12 +6,12 @@ use crate::shard::Shard;
 use crate::{EarlierPrices, Event, Money, Outcome, PRICE_CHANGES_MAX, Refusal, SetPrices};
 
 impl Shard {
-    pub(crate) fn set_prices(&mut self, ask: &SetPrices, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_each_price(&ask.prices.iter().flatten().copied().collect::<Vec<_>>())?;
-        let showtime = self.showtime(ask.showtime)?;
+    pub(crate) fn set_prices(&mut self, args: &SetPrices, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_each_price(&args.prices.iter().flatten().copied().collect::<Vec<_>>())?;
+        let showtime = self.showtime(args.showtime)?;
         let (before, nothing) = (showtime.prices().to_vec(), showtime.zero_amount());
         let kept = before.iter().chain(std::iter::repeat(&nothing));
-        let prices: Vec<Money> = ask.prices.iter().zip(kept).map(|(new, old)| new.unwrap_or(*old)).collect();
+        let prices: Vec<Money> = args.prices.iter().zip(kept).map(|(new, old)| new.unwrap_or(*old)).collect();
         if prices.iter().any(|price| price.currency != nothing.currency) {
             return Err(Refusal::out_of_bounds("prices", format!("the showtime sells in {}", nothing.currency)));
         }
@@ -26,8 +26,8 @@ impl Shard {
         }
 
         earlier.push(EarlierPrices { last_hold: self.counters.hold, prices: before });
-        self.showtime_mut(ask.showtime).set_prices(prices.clone(), earlier);
-        events.push(ask.showtime, Event::PricesChanged { prices });
+        self.showtime_mut(args.showtime).set_prices(prices.clone(), earlier);
+        events.push(args.showtime, Event::PricesChanged { prices });
         Ok(Outcome::Done)
     }
 }

@@ -5,14 +5,14 @@ use crate::shard::Shard;
 use crate::{AREA_CAPACITY_MAX, AreaSize, Event, Outcome, Refusal, SizeArea};
 
 impl Shard {
-    pub(crate) fn size_area(&mut self, ask: &SizeArea, events: &mut Events) -> Result<Outcome, Refusal> {
-        if let Some(capacity) = ask.capacity.filter(|capacity| *capacity > AREA_CAPACITY_MAX) {
+    pub(crate) fn size_area(&mut self, args: &SizeArea, events: &mut Events) -> Result<Outcome, Refusal> {
+        if let Some(capacity) = args.capacity.filter(|capacity| *capacity > AREA_CAPACITY_MAX) {
             return Err(Refusal::out_of_bounds("capacity", format!("{capacity} is more than {AREA_CAPACITY_MAX}")));
         }
-        let showtime = self.showtime(ask.showtime)?;
-        let area = showtime.area_sizes().zip(&showtime.areas).nth(ask.area.0.into());
-        let (before, counts) = area.ok_or(Refusal::NoSuchArea(ask.area))?;
-        let (capacity, blocked) = (ask.capacity.unwrap_or(before.capacity), ask.kept_back.unwrap_or(before.kept_back));
+        let showtime = self.showtime(args.showtime)?;
+        let area = showtime.area_sizes().zip(&showtime.areas).nth(args.area.0.into());
+        let (before, counts) = area.ok_or(Refusal::NoSuchArea(args.area))?;
+        let (capacity, blocked) = (args.capacity.unwrap_or(before.capacity), args.kept_back.unwrap_or(before.kept_back));
         let taken = counts.held + counts.sold;
         if capacity < taken.saturating_add(blocked) {
             let reason = format!("{capacity} places are too few for {taken} held or sold and {blocked} kept back");
@@ -21,9 +21,9 @@ impl Shard {
 
         let size = AreaSize { capacity, kept_back: blocked };
         if size != before {
-            self.showtime_mut(ask.showtime).size_area(ask.area, size);
-            self.freed.insert(ask.showtime);
-            events.push(ask.showtime, Event::AreaSized { area: ask.area, size });
+            self.showtime_mut(args.showtime).size_area(args.area, size);
+            self.freed.insert(args.showtime);
+            events.push(args.showtime, Event::AreaSized { area: args.area, size });
         }
         Ok(Outcome::Done)
     }

@@ -24,24 +24,24 @@ pub(crate) fn check_terms(terms: Option<TransferTerms>) -> Result<(), Refusal> {
 }
 
 impl Shard {
-    pub(crate) fn offer_transfer(&mut self, ask: &OfferTransfer, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_terms(ask.terms)?;
-        if self.showtime(ask.showtime)?.transfer.get() != ask.terms {
-            self.showtime_mut(ask.showtime).transfer.set(ask.terms);
-            events.push(ask.showtime, Event::TransferOffered { terms: ask.terms });
+    pub(crate) fn offer_transfer(&mut self, args: &OfferTransfer, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_terms(args.terms)?;
+        if self.showtime(args.showtime)?.transfer.get() != args.terms {
+            self.showtime_mut(args.showtime).transfer.set(args.terms);
+            events.push(args.showtime, Event::TransferOffered { terms: args.terms });
         }
         Ok(Outcome::Done)
     }
 
-    pub(crate) fn await_transfer(&mut self, ask: &AwaitTransfer, events: &mut Events) -> Result<Outcome, Refusal> {
-        let (id, now) = (ask.order, self.state.now);
-        let order = self.order_of(id, ask.user)?;
+    pub(crate) fn await_transfer(&mut self, args: &AwaitTransfer, events: &mut Events) -> Result<Outcome, Refusal> {
+        let (id, now) = (args.order, self.state.now);
+        let order = self.order_of(id, args.user)?;
         let is_pending = order.state == OrderState::PendingPayment;
         if is_pending && self.transactions.of(id).is_some_and(|history| history.awaits_transfer) {
             return Ok(Outcome::Ordered { order: Box::new(order.clone()) });
         }
         let terms = self.showtime(order.showtime)?.transfer.get();
-        let deadline = terms.map(|terms| terms.deadline(now).min(ask.latest)).filter(|&deadline| deadline > now);
+        let deadline = terms.map(|terms| terms.deadline(now).min(args.latest)).filter(|&deadline| deadline > now);
         let deadline = deadline.ok_or_else(|| Refusal::out_of_bounds("method", "this sale takes no transfers now"))?;
         if !is_pending {
             return Err(Refusal::WrongOrderState { state: order.state });
@@ -59,7 +59,7 @@ impl Shard {
         if let Some(ticket) = ticket {
             let is_choice =
                 |hold| self.live_hold(hold).is_some_and(|it| it.ticket == Some(ticket) && it.order.is_none());
-            let is_choosing = self.showtimes[&showtime].buyers[&ask.user].holds.iter().any(is_choice);
+            let is_choosing = self.showtimes[&showtime].buyers[&args.user].holds.iter().any(is_choice);
             if !is_choosing {
                 self.finish_admission(showtime, ticket, events);
             }
@@ -67,59 +67,59 @@ impl Shard {
         Ok(Outcome::Ordered { order: Box::new(self.order_mut(id).clone()) })
     }
 
-    pub(crate) fn record_transfer(&mut self, ask: &RecordTransfer, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_amount(ask.amount, 1)?;
-        check_text("line", &ask.line, 0, REFERENCE_LEN_MAX)?;
-        check_memo(self.state.rules(), &ask.memo)?;
-        let (id, order) = (ask.order, self.order(ask.order)?);
+    pub(crate) fn record_transfer(&mut self, args: &RecordTransfer, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_amount(args.amount, 1)?;
+        check_text("line", &args.line, 0, REFERENCE_LEN_MAX)?;
+        check_memo(self.state.rules(), &args.memo)?;
+        let (id, order) = (args.order, self.order(args.order)?);
         let known = |payment| Ok(Outcome::PaymentKnown { payment, order: Box::new(order.clone()) });
         let all = self.transactions.of(id).map_or(&[][..], |history| &history.transactions);
         let mut transfers = all.iter().filter(|it| it.kind == TransactionKind::Payment && it.way == BY_TRANSFER);
-        let has_line = !ask.line.is_empty();
-        if let Some(booked) = transfers.clone().find(|it| it.id == ask.payment || has_line && it.reference == ask.line)
+        let has_line = !args.line.is_empty();
+        if let Some(booked) = transfers.clone().find(|it| it.id == args.payment || has_line && it.reference == args.line)
         {
             return known(booked.id);
         }
         if !has_line && order.state == OrderState::Completed {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
-        let is_begun = self.pending_payments.get(id.counter()).is_some_and(|begun| begun.payment == ask.payment);
-        if is_begun || self.known_payment(order, ask.payment).is_some() || all.iter().any(|it| it.id == ask.payment) {
+        let is_begun = self.pending_payments.get(id.counter()).is_some_and(|begun| begun.payment == args.payment);
+        if is_begun || self.known_payment(order, args.payment).is_some() || all.iter().any(|it| it.id == args.payment) {
             return Err(Refusal::PaymentIdReused);
         }
         let is_confirmed = |it: &&Transaction| it.state == TransactionState::Done && it.reference.is_empty();
-        if let Some(confirmed) = transfers.find(|it| has_line && is_confirmed(it) && it.amount == ask.amount).cloned() {
+        if let Some(confirmed) = transfers.find(|it| has_line && is_confirmed(it) && it.amount == args.amount).cloned() {
             let outcome = known(confirmed.id);
-            self.put_transaction(id, Transaction { reference: ask.line.clone(), ..confirmed });
+            self.put_transaction(id, Transaction { reference: args.line.clone(), ..confirmed });
             return outcome;
         }
-        self.check_transaction_limit(id, ask.payment)?;
+        self.check_transaction_limit(id, args.payment)?;
 
         let paid =
-            RecordPayment { order: id, payment: ask.payment, outcome: PaymentOutcome::Succeeded, amount: ask.amount };
+            RecordPayment { order: id, payment: args.payment, outcome: PaymentOutcome::Succeeded, amount: args.amount };
         // Money that a provider may already be refunding must not count towards the total.
         let outcome = self.book_payment(&paid, self.open_refund_of(id).is_none(), events)?;
         let booked = Transaction {
             state: TransactionState::Done,
-            moved_at: Some(ask.at.min(self.state.now)),
-            reference: ask.line.clone(),
-            memo: ask.memo.clone(),
-            ..Transaction::new(ask.payment, TransactionKind::Payment, BY_TRANSFER, ask.amount, self.state.now)
+            moved_at: Some(args.at.min(self.state.now)),
+            reference: args.line.clone(),
+            memo: args.memo.clone(),
+            ..Transaction::new(args.payment, TransactionKind::Payment, BY_TRANSFER, args.amount, self.state.now)
         };
         self.put_transaction(id, booked);
         Ok(outcome)
     }
 
-    pub(crate) fn record_own_refund(&mut self, ask: &RecordOwnRefund, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_amount(ask.amount, 1)?;
-        check_payment_method(&ask.way)?;
-        check_memo(self.state.rules(), &ask.memo)?;
-        let (id, now, order) = (ask.order, self.state.now, self.order(ask.order)?);
-        let known = self.transactions.get(id, ask.refund);
+    pub(crate) fn record_own_refund(&mut self, args: &RecordOwnRefund, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_amount(args.amount, 1)?;
+        check_payment_method(&args.way)?;
+        check_memo(self.state.rules(), &args.memo)?;
+        let (id, now, order) = (args.order, self.state.now, self.order(args.order)?);
+        let known = self.transactions.get(id, args.refund);
         if known.is_some_and(|it| {
-            (it.kind, it.state, it.amount) == (TransactionKind::Refund, TransactionState::Done, ask.amount)
+            (it.kind, it.state, it.amount) == (TransactionKind::Refund, TransactionState::Done, args.amount)
         }) {
-            return Ok(Outcome::PaymentKnown { payment: ask.refund, order: Box::new(order.clone()) });
+            return Ok(Outcome::PaymentKnown { payment: args.refund, order: Box::new(order.clone()) });
         }
         let open = self.open_refund_of(id).cloned();
         if let Some(open) = &open
@@ -127,13 +127,13 @@ impl Shard {
         {
             return Err(Refusal::PaymentInProgress { payment: open.id, begun_at: open.begun_at });
         }
-        if known.is_some() || self.known_payment(order, ask.refund).is_some() {
+        if known.is_some() || self.known_payment(order, args.refund).is_some() {
             return Err(Refusal::PaymentIdReused);
         }
         let paid =
-            RecordRefund { order: id, refund: ask.refund, outcome: PaymentOutcome::Succeeded, amount: ask.amount };
+            RecordRefund { order: id, refund: args.refund, outcome: PaymentOutcome::Succeeded, amount: args.amount };
         self.check_refund(&paid)?;
-        self.check_transaction_limit(id, ask.refund)?;
+        self.check_transaction_limit(id, args.refund)?;
 
         if let Some(open) = open {
             self.put_transaction(id, Transaction { state: TransactionState::Ended, ..open });
@@ -142,9 +142,9 @@ impl Shard {
         let outcome = self.record_refund(&paid, events)?;
         let booked = Transaction {
             state: TransactionState::Done,
-            moved_at: Some(ask.at.min(now)),
-            memo: ask.memo.clone(),
-            ..Transaction::new(ask.refund, TransactionKind::Refund, &ask.way, ask.amount, now)
+            moved_at: Some(args.at.min(now)),
+            memo: args.memo.clone(),
+            ..Transaction::new(args.refund, TransactionKind::Refund, &args.way, args.amount, now)
         };
         self.put_transaction(id, booked);
         Ok(outcome)

@@ -6,9 +6,9 @@ use crate::shard::Shard;
 use crate::{Event, Outcome, Places, Refusal, SeatState, UnblockSeats};
 
 impl Shard {
-    pub(crate) fn unblock_seats(&mut self, ask: &UnblockSeats, events: &mut Events) -> Result<Outcome, Refusal> {
-        let mut seats = distinct_seats(&ask.seats)?;
-        let showtime = self.showtime(ask.showtime)?;
+    pub(crate) fn unblock_seats(&mut self, args: &UnblockSeats, events: &mut Events) -> Result<Outcome, Refusal> {
+        let mut seats = distinct_seats(&args.seats)?;
+        let showtime = self.showtime(args.showtime)?;
         if let Some(&seat) = seats.iter().find(|&&seat| !showtime.seats.contains(seat)) {
             return Err(Refusal::NoSuchSeat(seat));
         }
@@ -21,16 +21,16 @@ impl Shard {
             return Ok(done);
         }
 
-        let showtime = self.showtime_mut(ask.showtime);
+        let showtime = self.showtime_mut(args.showtime);
         seats.iter().for_each(|&seat| showtime.unblock(seat));
         // The other seats are held. They are not free yet, but will not be blocked again on release.
         seats.retain(|&seat| showtime.seats.state(seat) == SeatState::Available);
         if seats.is_empty() {
             return Ok(done);
         }
-        self.freed.insert(ask.showtime);
+        self.freed.insert(args.showtime);
         let places = Places { seats: seats.into(), areas: Vec::new() };
-        events.push(ask.showtime, Event::SeatsReleased { places, reason: "unblocked".into() });
+        events.push(args.showtime, Event::SeatsReleased { places, reason: "unblocked".into() });
         Ok(done)
     }
 }

@@ -6,11 +6,11 @@ use crate::shard::deadlines::Due;
 use crate::{Event, Method, Outcome, QueueState, Refusal, UpdateSale};
 
 impl Shard {
-    pub(crate) fn update_sale(&mut self, ask: &UpdateSale, events: &mut Events) -> Result<Outcome, Refusal> {
-        ask.patch.validate()?;
-        let showtime = self.showtime(ask.showtime)?;
+    pub(crate) fn update_sale(&mut self, args: &UpdateSale, events: &mut Events) -> Result<Outcome, Refusal> {
+        args.patch.validate()?;
+        let showtime = self.showtime(args.showtime)?;
         let before = showtime.sale().clone();
-        let sale = ask.patch.apply(&before);
+        let sale = args.patch.apply(&before);
         sale.validate()?;
         let head = &showtime.queue.head;
         let is_ahead = matches!(head.state, QueueState::Scheduled | QueueState::Prequeue);
@@ -38,7 +38,7 @@ impl Shard {
             }
         }
 
-        let id = ask.showtime;
+        let id = args.showtime;
         for (from, to, due) in [
             (before.prequeue_at, sale.prequeue_at, Due::Prequeue(id)),
             (before.opens_at, sale.opens_at, Due::Opening(id)),
@@ -49,7 +49,7 @@ impl Shard {
         let (rules, now) = (self.state.rules(), self.state.now);
         if sale != before {
             let showtime = self.showtime_mut(id);
-            showtime.queue.count_credit(now, &before);
+            showtime.queue.accrue_credit(now, &before);
             showtime.queue.clamp_credit(&sale);
             if sale.admission.rate_per_minute != before.admission.rate_per_minute {
                 showtime.queue.reset_rate_samples(now);
@@ -62,7 +62,7 @@ impl Shard {
             self.schedule_step(id);
             self.freed.insert(id);
             events.push(id, Event::SaleUpdated);
-            self.join_at_once(id, events);
+            self.start_prequeue_if_unscheduled(id, events);
         }
         Ok(Outcome::SaleUpdated { sale: Box::new(sale) })
     }

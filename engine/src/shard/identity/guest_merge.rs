@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 
 /// The maximum number of merged guests per account in one group.
 const MERGED_GUESTS_MAX: usize = 64;
-const TRACES_MAX: usize = 200;
+const USER_SHOWTIMES_MAX: usize = 200;
 
 impl IdentityState {
     /// The account into which `user` was merged, or else `user`.
@@ -42,7 +42,7 @@ impl Showtime {
     /// Ranks a user id by its progress in this sale. A buyer with several ids acts under the one with the lowest value.
     fn id_priority(&self, user: UserId) -> (u8, u64) {
         let (ticket, buyer) = (self.queue.ticket_of(user), self.buyers.get(&user));
-        let place = ticket.map(|it| self.queue.public_place(it, self.sale().method).unwrap_or(u64::MAX / 2 + it.0));
+        let place = ticket.map(|it| self.queue.public_position(it, self.sale().method).unwrap_or(u64::MAX / 2 + it.0));
         let rank = match ticket.map(|number| self.queue.standing(number)) {
             Some(TicketStanding::Shopping { .. }) => 0,
             Some(TicketStanding::Called { .. }) => 1,
@@ -59,35 +59,35 @@ impl Showtime {
 impl Shard {
     pub(super) fn adopt(
         &mut self,
-        former: UserId,
-        heir: UserId,
+        guest: UserId,
+        account: UserId,
         showtimes: &[ShowtimeId],
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        if former == heir || self.identity.canonical_id(heir) != heir || showtimes.len() > TRACES_MAX {
+        if guest == account || self.identity.canonical_id(account) != account || showtimes.len() > USER_SHOWTIMES_MAX {
             return Err(Refusal::out_of_bounds("heir", "it is a former self, or the showtimes are too many"));
         }
         // A guest belongs to the first account to which they sign in.
-        match self.identity.merged_into.get(&former) {
-            Some(first) if *first != heir => return Ok(Outcome::Done),
+        match self.identity.merged_into.get(&guest) {
+            Some(first) if *first != account => return Ok(Outcome::Done),
             Some(_) => {}
             None => {
                 let formers: Vec<UserId> = self
                     .identity
-                    .with_merged_guests(heir)
+                    .with_merged_guests(account)
                     .skip(1)
-                    .chain(self.identity.with_merged_guests(former))
+                    .chain(self.identity.with_merged_guests(guest))
                     .collect();
                 check_capacity("former selves of the account", formers.len(), MERGED_GUESTS_MAX + 1)?;
-                self.identity.merged_into.extend(formers.iter().map(|former| (*former, heir)));
-                self.identity.merged_guests.remove(split_u128(former.0));
-                self.identity.merged_guests.insert(split_u128(heir.0), formers);
+                self.identity.merged_into.extend(formers.iter().map(|guest| (*guest, account)));
+                self.identity.merged_guests.remove(split_u128(guest.0));
+                self.identity.merged_guests.insert(split_u128(account.0), formers);
             }
         }
         for &id in showtimes {
             let Some(showtime) = self.showtimes.get(&id) else { continue };
             let mut in_line: Vec<UserId> =
-                self.identity.with_merged_guests(heir).filter(|user| showtime.has_active_ticket(*user)).collect();
+                self.identity.with_merged_guests(account).filter(|user| showtime.has_active_ticket(*user)).collect();
             in_line.sort_by_key(|user| showtime.id_priority(*user));
             let later = in_line.into_iter().skip(1).filter_map(|user| Some((user, showtime.queue.ticket_of(user)?)));
             let waits = |(_, ticket): &(_, _)| {
@@ -109,17 +109,17 @@ impl Shard {
     }
 
     /// Refuses if `has_one` is true for another of the buyer's ids, so that one person cannot get two positions.
-    pub(crate) fn check_one_place(&self, user: UserId, has_one: impl Fn(UserId) -> bool) -> Result<(), Denial> {
+    pub(crate) fn require_single_position(&self, user: UserId, has_one: impl Fn(UserId) -> bool) -> Result<(), Denial> {
         let has_other =
             !self.identity.merged_into.is_empty() && self.identity.linked_ids(user).any(|it| it != user && has_one(it));
         if has_other { Err(Denial::HasPlace) } else { Ok(()) }
     }
 
-    pub(super) fn acting_user(&self, user: UserId, thing: ResourceId) -> UserId {
+    pub(super) fn acting_user(&self, user: UserId, resource: ResourceId) -> UserId {
         if !self.identity.merged_guests.contains_key(&split_u128(user.0)) {
             return user;
         }
-        let owner = match thing {
+        let owner = match resource {
             ResourceId::Showtime(id) => self
                 .showtimes
                 .get(&id)
@@ -135,7 +135,7 @@ impl Shard {
 
     /// Incrementally finds the showtimes in which any of `users` took part. The scan resumes after `after` for the last
     /// user, then covers the other users.
-    pub(super) fn traces(
+    pub(super) fn find_user_showtimes(
         &self,
         mut users: Vec<UserId>,
         mut after: Option<ShowtimeId>,
@@ -154,12 +154,12 @@ impl Shard {
                 }
                 effort.spend(cost);
                 if effort.is_spent() {
-                    return QueryStep::More(Box::new(move |shard: &Self| shard.traces(users, Some(id), found)));
+                    return QueryStep::More(Box::new(move |shard: &Self| shard.find_user_showtimes(users, Some(id), found)));
                 }
             }
             users.pop();
         }
-        let newest = found.into_iter().rev().take(TRACES_MAX).rev();
+        let newest = found.into_iter().rev().take(USER_SHOWTIMES_MAX).rev();
         QueryStep::Answer(ShardAnswer::People(PeopleAnswer::Traces(newest.collect())))
     }
 }

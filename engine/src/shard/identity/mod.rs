@@ -20,8 +20,8 @@ const TABLE_GATES: u8 = 0x4c;
 const TABLE_CLAIMS: u8 = 0x4d;
 const TABLE_PASSED: u8 = 0x4e;
 const TABLE_MERGED_GUESTS: u8 = 0x4f;
-const TABLE_FORGOTTEN: u8 = 0x50;
-pub(super) const TABLES: std::ops::RangeInclusive<u8> = account_store::TABLES[0]..=TABLE_FORGOTTEN;
+const TABLE_ERASURE_LEVELS: u8 = 0x50;
+pub(super) const TABLES: std::ops::RangeInclusive<u8> = account_store::TABLES[0]..=TABLE_ERASURE_LEVELS;
 
 #[derive(Debug, Default)]
 pub(super) struct IdentityState {
@@ -38,12 +38,12 @@ pub(super) struct IdentityState {
     /// The account into which each guest was merged. Derived.
     merged_into: BTreeMap<UserId, UserId>,
     /// By showtime.
-    forgotten: StoredMap<1, ErasureLevel>,
+    erasure_levels: StoredMap<1, ErasureLevel>,
     /// An index of orders by email address: truncated address hash, truncated organisation id and order counter.
     /// Derived.
     by_address: BTreeSet<(u32, u32, u64)>,
     /// The number of orders per showtime that still have an email address. Derived.
-    addressed: BTreeMap<ShowtimeId, u64>,
+    orders_with_email: BTreeMap<ShowtimeId, u64>,
 }
 
 impl IdentityState {
@@ -53,7 +53,7 @@ impl IdentityState {
         self.claims.write_all(TABLE_CLAIMS, rows);
         self.passed.write_all(TABLE_PASSED, rows);
         self.merged_guests.write_all(TABLE_MERGED_GUESTS, rows);
-        self.forgotten.write_all(TABLE_FORGOTTEN, rows);
+        self.erasure_levels.write_all(TABLE_ERASURE_LEVELS, rows);
     }
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
@@ -62,7 +62,7 @@ impl IdentityState {
         self.claims.write_dirty(TABLE_CLAIMS, rows);
         self.passed.write_dirty(TABLE_PASSED, rows);
         self.merged_guests.write_dirty(TABLE_MERGED_GUESTS, rows);
-        self.forgotten.write_dirty(TABLE_FORGOTTEN, rows);
+        self.erasure_levels.write_dirty(TABLE_ERASURE_LEVELS, rows);
     }
 
     pub(super) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
@@ -77,7 +77,7 @@ impl IdentityState {
                 );
                 Ok(())
             }
-            TABLE_FORGOTTEN => self.forgotten.load(row),
+            TABLE_ERASURE_LEVELS => self.erasure_levels.load(row),
             _ => self.register.load(table, row),
         }
     }
@@ -118,7 +118,7 @@ impl Shard {
             PeopleQuery::Gate(id) => PeopleAnswer::Gate(people.gates.get(&[id.0]).cloned().unwrap_or_default()),
             PeopleQuery::Acting(user, thing) => PeopleAnswer::Acting(self.acting_user(user, thing)),
             PeopleQuery::Traces(user) => {
-                return self.traces(people.with_merged_guests(user).collect(), None, BTreeSet::new());
+                return self.find_user_showtimes(people.with_merged_guests(user).collect(), None, BTreeSet::new());
             }
             PeopleQuery::Orders(address) => {
                 let orders = self.orders_of_address(address).take(200);
@@ -126,7 +126,7 @@ impl Shard {
                     orders.map(|it| (it.clone(), self.link_generation(it.order).unwrap_or_default())).collect(),
                 )
             }
-            PeopleQuery::Unforgotten(ref organisations) => PeopleAnswer::Unforgotten(self.unforgotten(organisations)),
+            PeopleQuery::Unforgotten(ref organisations) => PeopleAnswer::Unforgotten(self.showtimes_pending_erasure(organisations)),
         }))
     }
 }

@@ -19,7 +19,7 @@ impl IdentityState {
     pub(crate) fn index_order(&mut self, order: &OrderView, organisation: OrganisationId, is_indexed: bool) {
         if order.email != ERASED_ADDRESS {
             let entry = (ExactAddress::of(&order.email).0 as u32, organisation.0 as u32, order.order.counter());
-            let count = self.addressed.entry(order.showtime).or_default();
+            let count = self.orders_with_email.entry(order.showtime).or_default();
             match is_indexed {
                 true => *count += u64::from(self.by_address.insert(entry)),
                 false => *count -= u64::from(self.by_address.remove(&entry)),
@@ -29,13 +29,13 @@ impl IdentityState {
 }
 
 /// Whether a payment or refund is outstanding, so that the buyer must remain reachable.
-fn is_open(order: &OrderView) -> bool {
-    order.state == OrderState::PendingPayment || crate::shard::order::owes(order)
+fn has_outstanding_money(order: &OrderView) -> bool {
+    order.state == OrderState::PendingPayment || crate::shard::order::has_refund_due(order)
 }
 
 fn should_anonymise(order: &OrderView, what: ErasureLevel) -> bool {
     let is_unpaid = matches!(order.state, OrderState::Canceled | OrderState::Expired) && order.captured.amount == 0;
-    !is_open(order) && (what == ErasureLevel::All || what == ErasureLevel::Unpaid && is_unpaid)
+    !has_outstanding_money(order) && (what == ErasureLevel::All || what == ErasureLevel::Unpaid && is_unpaid)
 }
 
 impl Shard {
@@ -60,8 +60,8 @@ impl Shard {
             if ExactAddress::of(&order.email) == address
                 && self.showtimes.is_of_organisation(order.showtime, organisation)
             {
-                has_more |= is_open(order);
-                found.extend((!is_open(order)).then_some(order.order));
+                has_more |= has_outstanding_money(order);
+                found.extend((!has_outstanding_money(order)).then_some(order.order));
             }
         }
         found.iter().for_each(|order| self.anonymise_order(*order));
@@ -91,11 +91,11 @@ impl Shard {
             orders.filter(is_personal).filter(|it| should_anonymise(it, what)).map(|it| it.order).collect();
         found.into_iter().for_each(|order| self.anonymise_order(order));
         // If an order was skipped or may still be placed, leave the showtime unmarked so that it is revisited.
-        let is_left = what == ErasureLevel::All && self.identity.addressed.get(&id).is_some_and(|count| *count > 0);
+        let is_left = what == ErasureLevel::All && self.identity.orders_with_email.get(&id).is_some_and(|count| *count > 0);
         if to == len && !is_left && (what == ErasureLevel::Entries || self.showtimes[&id].live_holds == 0) {
             self.identity
-                .forgotten
-                .insert([id.0], what.max(self.identity.forgotten.get(&[id.0]).copied().unwrap_or(what)));
+                .erasure_levels
+                .insert([id.0], what.max(self.identity.erasure_levels.get(&[id.0]).copied().unwrap_or(what)));
         }
         Ok(Outcome::Mended { count: to as u64, has_more: to < len })
     }
@@ -112,7 +112,7 @@ impl Shard {
         let _ = self.put_contact(&PutContact { showtime, user, contact: None });
     }
 
-    pub(super) fn unforgotten(
+    pub(super) fn showtimes_pending_erasure(
         &self,
         organisations: &[OrganisationId],
     ) -> Vec<(ShowtimeId, Option<OrganisationId>, Option<ErasureLevel>)> {
@@ -121,7 +121,7 @@ impl Shard {
             self.showtimes.of_organisation(organisation).map(move |id| (id, Some(organisation)))
         }));
         let all =
-            all.into_iter().map(|(id, organisation)| (id, organisation, self.identity.forgotten.get(&[id.0]).copied()));
+            all.into_iter().map(|(id, organisation)| (id, organisation, self.identity.erasure_levels.get(&[id.0]).copied()));
         all.filter(|(_, organisation, done)| {
             done.is_none() || organisation.is_some() && *done != Some(ErasureLevel::All)
         })

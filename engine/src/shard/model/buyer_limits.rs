@@ -1,17 +1,17 @@
 //! Model of session extensions and the seat limit per email address.
 
-use super::show::{ModelTicketState, Show};
-use super::{Model, size};
+use super::show::{ModelTicketState, ModelShowtime};
+use super::{Model, count_places};
 use crate::*;
 
 /// An email address in lower case, without its `+tag`.
-fn mailbox(email: &str) -> String {
+fn normalise_email(email: &str) -> String {
     let at = email.rfind('@').unwrap();
     let end = email[..at].find('+').filter(|end| *end > 0).unwrap_or(at);
     format!("{}{}", &email[..end], &email[at..]).to_ascii_lowercase()
 }
 
-impl Show {
+impl ModelShowtime {
     /// The remaining extension allowance of a session.
     fn time_left(&self, number: u64) -> u64 {
         let (hold, session) = (self.sale.hold_ttl.0, self.sale.admission.session_ttl.0);
@@ -22,16 +22,16 @@ impl Show {
 
 impl Model {
     /// Executes the command if this module handles it.
-    pub(super) fn execute_late(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
+    pub(super) fn execute_buyer_limits(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
-            ShardCommand::ExtendSession(ask) => self.extend_session(ask),
+            ShardCommand::ExtendSession(args) => self.extend_session(args),
             _ => return Ok(None),
         };
         result.map(Some)
     }
 
     /// Extends a session to `wanted`, or as far as allowed.
-    fn prolong(&mut self, id: ShowtimeId, number: u64, wanted: Timestamp) {
+    fn extend_session_to(&mut self, id: ShowtimeId, number: u64, wanted: Timestamp) {
         let show = self.show_mut(id);
         let left = show.time_left(number);
         let ticket = &mut show.tickets[number as usize - 1];
@@ -45,9 +45,9 @@ impl Model {
         }
     }
 
-    pub(super) fn extend_session(&mut self, ask: &ExtendSession) -> Result<Outcome, Refusal> {
-        let show = self.show(ask.showtime)?;
-        let index = show.ticket_of(ask.ticket, ask.user)?;
+    pub(super) fn extend_session(&mut self, args: &ExtendSession) -> Result<Outcome, Refusal> {
+        let show = self.show(args.showtime)?;
+        let index = show.ticket_of(args.ticket, args.user)?;
         if show.state == QueueState::Closed {
             return Err(show.wrong_state());
         }
@@ -58,22 +58,22 @@ impl Model {
             }
             _ => return Err(Refusal::NotAdmitted),
         }
-        if show.time_left(ask.ticket.0) == 0 {
+        if show.time_left(args.ticket.0) == 0 {
             return Err(Refusal::SessionTotalReached);
         }
         let wanted = self.now + show.sale.admission.session_ttl;
-        self.prolong(ask.showtime, ask.ticket.0, wanted);
-        let ticket = Box::new(self.ticket_view(ask.showtime, ask.ticket.0));
+        self.extend_session_to(args.showtime, args.ticket.0, wanted);
+        let ticket = Box::new(self.ticket_view(args.showtime, args.ticket.0));
         Ok(Outcome::Claimed { expires_at: ticket.session_expires_at.unwrap(), ticket })
     }
 
     /// Whether a session continues past its deadline because it has a hold.
-    pub(super) fn goes_on(&mut self, id: ShowtimeId, number: u64) -> bool {
+    pub(super) fn continues_for_hold(&mut self, id: ShowtimeId, number: u64) -> bool {
         let holds = self.holds.values().filter(|hold| hold.showtime == id && hold.order.is_none());
         let holds = holds.filter(|hold| hold.ticket == Some(TicketNumber(number)));
         let Some(until) = holds.map(|hold| hold.expires_at).max().filter(|_| self.level >= 3) else { return false };
         let before = self.shows[&id].tickets[number as usize - 1].extended;
-        self.prolong(id, number, until);
+        self.extend_session_to(id, number, until);
         self.shows[&id].tickets[number as usize - 1].extended > before
     }
 
@@ -81,15 +81,15 @@ impl Model {
     fn taken_by_address(&self, id: ShowtimeId, email: &str) -> u32 {
         let orders = self.orders.iter().filter(|order| {
             let counts = matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
-            order.showtime == id && counts && mailbox(&order.email) == mailbox(email)
+            order.showtime == id && counts && normalise_email(&order.email) == normalise_email(email)
         });
-        orders.map(|order| size(&order.places)).sum()
+        orders.map(|order| count_places(&order.places)).sum()
     }
 
     /// Refuses more places for an address than the sale allows.
-    pub(super) fn check_mailbox(&self, id: ShowtimeId, email: &str, places: &Places) -> Result<(), Refusal> {
+    pub(super) fn check_email_limit(&self, id: ShowtimeId, email: &str, places: &Places) -> Result<(), Refusal> {
         let (max, taken) = (self.shows[&id].sale.seats_per_buyer_max, self.taken_by_address(id, email));
-        if self.shows[&id].counts_addresses && taken + size(places) > max {
+        if self.shows[&id].counts_addresses && taken + count_places(places) > max {
             return Err(Refusal::AddressLimit { max, taken });
         }
         Ok(())

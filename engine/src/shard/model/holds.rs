@@ -1,8 +1,8 @@
 //! Model of seat ownership, holds and blocks.
 
-use super::layout::{Need, Wanted};
-use super::show::{ModelBlock, ModelTicketState, Show};
-use super::{Model, bounds, check_len, size};
+use super::layout::{AccessibleNeed, BestRequest};
+use super::show::{ModelBlock, ModelTicketState, ModelShowtime};
+use super::{Model, bounds, check_len, count_places};
 use crate::*;
 use std::collections::BTreeSet;
 
@@ -48,7 +48,7 @@ fn check_choice(part: &str, choice: &SeatChoice) -> Result<(), Refusal> {
 }
 
 /// The explicitly selected places. Empty for a best-available request.
-fn named(show: &Show, choice: &SeatChoice) -> Result<Places, Refusal> {
+fn selected_places(show: &ModelShowtime, choice: &SeatChoice) -> Result<Places, Refusal> {
     let mut places = Places::default();
     match choice {
         SeatChoice::Named(seats) => {
@@ -64,21 +64,21 @@ fn named(show: &Show, choice: &SeatChoice) -> Result<Places, Refusal> {
             places.areas = vec![(*area, *quantity)];
         }
         SeatChoice::Best(best) => {
-            show.best_named(best)?;
+            show.resolve_best_names(best)?;
         }
     }
     Ok(places)
 }
 
 /// Resolves the names in a best-available request to indices.
-fn wanted_of(show: &Show, best: &BestSeats) -> Result<Wanted, Refusal> {
-    let (category, section) = show.best_named(best)?;
+fn resolve_best_request(show: &ModelShowtime, best: &BestSeats) -> Result<BestRequest, Refusal> {
+    let (category, section) = show.resolve_best_names(best)?;
     let need = match best {
-        BestSeats { companion: true, .. } => Need::SpaceAndCompanion,
-        BestSeats { accessible: true, .. } => Need::Space,
-        _ => Need::Nothing,
+        BestSeats { companion: true, .. } => AccessibleNeed::SpaceAndCompanion,
+        BestSeats { accessible: true, .. } => AccessibleNeed::Space,
+        _ => AccessibleNeed::Nothing,
     };
-    Ok(Wanted { quantity: best.quantity, category, section, need, together: best.together })
+    Ok(BestRequest { quantity: best.quantity, category, section, need, together: best.together })
 }
 
 /// The areas of both lists, each with its two counts combined.
@@ -90,40 +90,40 @@ fn combined(one: &Places, other: &Places, combine: fn(u32, u32) -> u32) -> Vec<(
 }
 
 /// The places of both lists.
-fn with(one: &Places, other: &Places) -> Places {
+fn add_places(one: &Places, other: &Places) -> Places {
     let seats: BTreeSet<SeatId> = one.seats.iter().chain(&other.seats).copied().collect();
     Places { seats: seats.into_iter().collect(), areas: combined(one, other, |one, other| one + other) }
 }
 
 /// The places of the first list that are not in the second.
-fn without(one: &Places, other: &Places) -> Places {
+fn subtract_places(one: &Places, other: &Places) -> Places {
     let seats = one.seats.iter().copied().filter(|seat| !other.seats.contains(seat)).collect();
     Places { seats, areas: combined(one, other, |one, other| one - other) }
 }
 
 /// The places of the first list without the seats of the second.
 fn without_seats(one: &Places, other: &Places) -> Places {
-    without(one, &Places { seats: other.seats.clone(), areas: vec![] })
+    subtract_places(one, &Places { seats: other.seats.clone(), areas: vec![] })
 }
 
 impl Model {
     /// Executes the command if this module handles it.
     pub(super) fn execute_holds(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
-            ShardCommand::HoldSeats(ask) => self.hold(ask),
-            ShardCommand::ExtendHold(ask) => self.extend(ask),
-            ShardCommand::ReleaseHold(ask) => {
-                if self.hold_of(ask.hold, ask.user)?.order.is_some() {
+            ShardCommand::HoldSeats(args) => self.hold(args),
+            ShardCommand::ExtendHold(args) => self.extend(args),
+            ShardCommand::ReleaseHold(args) => {
+                if self.hold_of(args.hold, args.user)?.order.is_some() {
                     return Err(Refusal::HoldHasOrder);
                 }
-                self.give_back(ask.hold);
+                self.release_hold(args.hold);
                 Ok(Outcome::Done)
             }
-            ShardCommand::BlockSeats(ask) => self.block(ask, true).map(|_| Outcome::Done),
-            ShardCommand::BlockFreeSeats(ask) => self.block(ask, false).map(|taken| Outcome::SeatsBlocked { taken }),
-            ShardCommand::UnblockSeats(ask) => self.unblock(ask),
-            ShardCommand::ChangeHold(ask) => self.change(ask),
-            ShardCommand::SizeArea(ask) => self.size_area(ask),
+            ShardCommand::BlockSeats(args) => self.block(args, true).map(|_| Outcome::Done),
+            ShardCommand::BlockFreeSeats(args) => self.block(args, false).map(|taken| Outcome::SeatsBlocked { taken }),
+            ShardCommand::UnblockSeats(args) => self.unblock(args),
+            ShardCommand::ChangeHold(args) => self.change(args),
+            ShardCommand::SizeArea(args) => self.size_area(args),
             _ => return Ok(None),
         };
         result.map(Some)
@@ -150,11 +150,11 @@ impl Model {
     pub(super) fn area_size(&self, id: ShowtimeId, area: AreaId) -> AreaSize {
         let show = &self.shows[&id];
         let planned = AreaSize { capacity: show.created.seat_map.areas[usize::from(area.0)].capacity, kept_back: 0 };
-        show.sized.iter().rfind(|(of, _)| *of == area).map_or(planned, |(_, size)| *size)
+        show.area_changes.iter().rfind(|(of, _)| *of == area).map_or(planned, |(_, size)| *size)
     }
 
-    pub(super) fn size_area(&mut self, ask: &SizeArea) -> Result<Outcome, Refusal> {
-        let &SizeArea { showtime, area, capacity, kept_back: blocked } = ask;
+    pub(super) fn size_area(&mut self, args: &SizeArea) -> Result<Outcome, Refusal> {
+        let &SizeArea { showtime, area, capacity, kept_back: blocked } = args;
         if let Some(capacity @ 1_000_001..) = capacity {
             return Err(bounds("capacity", format!("{capacity} is more than 1000000")));
         }
@@ -169,7 +169,7 @@ impl Model {
             return Err(bounds("capacity", reason));
         }
         if size != before {
-            self.show_mut(showtime).sized.push((area, size));
+            self.show_mut(showtime).area_changes.push((area, size));
             self.emit_for(showtime, Event::AreaSized { area, size });
         }
         Ok(Outcome::Done)
@@ -187,8 +187,8 @@ impl Model {
     /// Seats and places of a buyer, held and bought.
     pub(super) fn taken(&self, id: ShowtimeId, user: UserId) -> u32 {
         let holds = self.holds.values().filter(|hold| hold.showtime == id && hold.user == user);
-        let held: u32 = holds.map(|hold| size(&hold.places)).sum();
-        held + self.sold(id).filter(|order| order.user == user).map(|order| size(&order.places)).sum::<u32>()
+        let held: u32 = holds.map(|hold| count_places(&hold.places)).sum();
+        held + self.sold(id).filter(|order| order.user == user).map(|order| count_places(&order.places)).sum::<u32>()
     }
 
     /// Whether a seat is free to a buyer with this channel.
@@ -203,20 +203,20 @@ impl Model {
     }
 
     /// The free seats that are reserved for this channel.
-    pub(crate) fn kept_for(&self, id: ShowtimeId, channel: &String) -> Vec<SeatId> {
+    pub(crate) fn channel_seats(&self, id: ShowtimeId, channel: &String) -> Vec<SeatId> {
         let seats = (0..self.shows[&id].layout.spots.len() as u32).map(SeatId);
         let is_kept = |seat: &SeatId| !self.is_free(id, *seat, None) && self.is_free(id, *seat, Some(channel));
         seats.filter(is_kept).collect()
     }
 
-    pub(super) fn in_the_way(&self, id: ShowtimeId, seats: &[SeatId], channel: Option<&String>) -> Vec<SeatId> {
-        let promised = self.promised(id);
-        let is_free = |seat| self.is_free(id, seat, channel) && !self.is_promised(id, &promised, seat);
+    pub(super) fn unavailable_seats(&self, id: ShowtimeId, seats: &[SeatId], channel: Option<&String>) -> Vec<SeatId> {
+        let promised = self.waitlist_categories(id);
+        let is_free = |seat| self.is_free(id, seat, channel) && !self.is_reserved_for_waitlist(id, &promised, seat);
         seats.iter().copied().filter(|seat| !is_free(*seat)).collect()
     }
 
     /// Whether a seat is reserved for the waitlist.
-    fn is_promised(&self, id: ShowtimeId, promised: &[Option<u16>], seat: SeatId) -> bool {
+    fn is_reserved_for_waitlist(&self, id: ShowtimeId, promised: &[Option<u16>], seat: SeatId) -> bool {
         let spot = &self.shows[&id].layout.spots[seat.0 as usize];
         let is_special = spot.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) != 0;
         (promised.contains(&None) || promised.contains(&Some(spot.category)))
@@ -226,44 +226,44 @@ impl Model {
 
     /// Places of an area that are free and not reserved for the waitlist.
     pub(super) fn free_places(&self, id: ShowtimeId, area: AreaId) -> u32 {
-        let promised = self.promised(id);
+        let promised = self.waitlist_categories(id);
         let category = self.shows[&id].created.seat_map.areas[usize::from(area.0)].category.0;
         let is_promised = promised.contains(&None) || promised.contains(&Some(category));
         if is_promised { 0 } else { self.area(id, area).available() }
     }
 
     /// The best seats for a request. The state of every seat is looked up once.
-    pub(super) fn best(&self, id: ShowtimeId, wanted: &Wanted, channel: Option<&String>) -> Option<Vec<SeatId>> {
+    pub(super) fn best(&self, id: ShowtimeId, wanted: &BestRequest, channel: Option<&String>) -> Option<Vec<SeatId>> {
         let layout = &self.shows[&id].layout;
         let open: Vec<bool> =
             (0..layout.spots.len() as u32).map(|seat| self.is_free(id, SeatId(seat), channel)).collect();
         layout.best(wanted, &|seat| open[seat as usize])
     }
 
-    pub(super) fn hold(&mut self, ask: &HoldSeats) -> Result<Outcome, Refusal> {
-        let id = ask.showtime;
-        check_choice("", &ask.choice)?;
+    pub(super) fn hold(&mut self, args: &HoldSeats) -> Result<Outcome, Refusal> {
+        let id = args.showtime;
+        check_choice("", &args.choice)?;
         let show = self.show(id)?;
-        if let Some(number) = ask.ticket
+        if let Some(number) = args.ticket
             && show.has_queue()
         {
-            show.ticket_of(number, ask.user)?;
+            show.ticket_of(number, args.user)?;
         }
-        let mut places = named(show, &ask.choice)?;
-        let ticket = self.admitted(id, ask.user, ask.ticket, ask.channel.is_some())?;
+        let mut places = selected_places(show, &args.choice)?;
+        let ticket = self.require_admitted(id, args.user, args.ticket, args.channel.is_some())?;
         let sale = &show.sale;
-        if !show.has_queue() && ask.channel.is_none() && !self.has_passed(id, ask.user) {
+        if !show.has_queue() && args.channel.is_none() && !self.is_eligible(id, args.user) {
             return Err(Denial::NotEligible.into());
         }
-        let wanted = if let SeatChoice::Best(best) = &ask.choice { best.quantity } else { size(&places) };
+        let wanted = if let SeatChoice::Best(best) = &args.choice { best.quantity } else { count_places(&places) };
         if wanted > sale.seats_per_hold_max {
             return Err(Refusal::TooManySeats { max: sale.seats_per_hold_max });
         }
-        let taken = self.taken_by_family(id, ask.user);
+        let taken = self.taken_by_linked_users(id, args.user);
         if taken + wanted > sale.seats_per_buyer_max {
             return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
         }
-        let seats = self.in_the_way(id, &places.seats, ask.channel.as_ref());
+        let seats = self.unavailable_seats(id, &places.seats, args.channel.as_ref());
         if !seats.is_empty() {
             return Err(Refusal::SeatsUnavailable { seats });
         }
@@ -273,38 +273,38 @@ impl Model {
                 return Err(Refusal::AreaFull { available });
             }
         }
-        match &ask.choice {
+        match &args.choice {
             SeatChoice::Best(best) => {
-                let seats = self.best(id, &wanted_of(show, best)?, ask.channel.as_ref()).ok_or(Refusal::NoSeatsFit)?;
-                let promised = self.promised(id);
-                if seats.iter().any(|seat| self.is_promised(id, &promised, *seat)) {
+                let seats = self.best(id, &resolve_best_request(show, best)?, args.channel.as_ref()).ok_or(Refusal::NoSeatsFit)?;
+                let promised = self.waitlist_categories(id);
+                if seats.iter().any(|seat| self.is_reserved_for_waitlist(id, &promised, *seat)) {
                     return Err(Refusal::NoSeatsFit);
                 }
                 places.seats = seats.into();
             }
             SeatChoice::Named(_) if sale.prevent_orphans => {
-                let is_open = |seat: u32| self.is_free(id, SeatId(seat), ask.channel.as_ref());
+                let is_open = |seat: u32| self.is_free(id, SeatId(seat), args.channel.as_ref());
                 let pick: Vec<u32> = places.seats.iter().map(|seat| seat.0).collect();
-                let alone = show.layout.alone_after(&pick, &is_open);
-                if !alone.is_empty() && show.layout.can_spare(pick.len(), &is_open) {
+                let alone = show.layout.orphans_after(&pick, &is_open);
+                if !alone.is_empty() && show.layout.can_avoid_orphans(pick.len(), &is_open) {
                     return Err(Refusal::LeavesOrphan { seats: alone });
                 }
             }
             SeatChoice::Named(_) | SeatChoice::Area { .. } => {}
         }
-        let hold = self.make_hold(id, ask.user, ticket, places);
-        self.holds.get_mut(&hold).unwrap().channel = ask.channel.clone();
+        let hold = self.create_hold(id, args.user, ticket, places);
+        self.holds.get_mut(&hold).unwrap().channel = args.channel.clone();
         Ok(Outcome::Held { hold: Box::new(self.hold_view(hold)) })
     }
 
-    pub(super) fn lets_codes_pass(&self, id: ShowtimeId) -> bool {
+    pub(super) fn codes_bypass_queue(&self, id: ShowtimeId) -> bool {
         let show = &self.shows[&id];
         let is_full = || self.showtime_view(id).availability.iter().all(|counts| counts.available == 0);
-        self.level >= 3 && show.sells_openly && show.state == QueueState::Open && is_full()
+        self.level >= 3 && show.had_public_sale && show.state == QueueState::Open && is_full()
     }
 
     /// Checks that the buyer may hold seats now, and returns the queue ticket to use.
-    fn admitted(
+    fn require_admitted(
         &self,
         id: ShowtimeId,
         user: UserId,
@@ -315,11 +315,11 @@ impl Model {
         match show.sale.method {
             Method::Reject => Err(Refusal::SaleRejects),
             Method::Passthrough if show.state == QueueState::Open => Ok(None),
-            Method::Draw | Method::Fifo if show.lets_hold(ticket) => {
+            Method::Draw | Method::Fifo if show.allows_hold(ticket) => {
                 let index = ticket.map(|number| show.ticket_of(number, user)).transpose()?;
                 match index.map(|index| &show.tickets[index].at) {
                     Some(ModelTicketState::Shopping(_)) => Ok(ticket),
-                    _ if has_code && self.lets_codes_pass(id) => Ok(None),
+                    _ if has_code && self.codes_bypass_queue(id) => Ok(None),
                     _ => Err(Refusal::NotAdmitted),
                 }
             }
@@ -327,7 +327,7 @@ impl Model {
         }
     }
 
-    pub(super) fn make_hold(
+    pub(super) fn create_hold(
         &mut self,
         showtime: ShowtimeId,
         user: UserId,
@@ -357,13 +357,13 @@ impl Model {
         id.group() == self.group && (1..=self.holds_made).contains(&id.counter())
     }
 
-    pub(super) fn extend(&mut self, ask: &ExtendHold) -> Result<Outcome, Refusal> {
-        let hold = self.hold_of(ask.hold, ask.user)?;
+    pub(super) fn extend(&mut self, args: &ExtendHold) -> Result<Outcome, Refusal> {
+        let hold = self.hold_of(args.hold, args.user)?;
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }
         // An offer has a deadline of its own.
-        if self.entries.iter().any(|entry| entry.hold == Some(ask.hold)) {
+        if self.entries.iter().any(|entry| entry.hold == Some(args.hold)) {
             return Err(Refusal::HoldTotalReached);
         }
         let sale = &self.shows[&hold.showtime].sale;
@@ -373,21 +373,21 @@ impl Model {
             return Err(Refusal::HoldTotalReached);
         }
         if expires_at != hold.expires_at {
-            self.holds.get_mut(&ask.hold).unwrap().expires_at = expires_at;
-            self.emit_for(hold.showtime, Event::HoldExtended { hold: ask.hold, expires_at });
+            self.holds.get_mut(&args.hold).unwrap().expires_at = expires_at;
+            self.emit_for(hold.showtime, Event::HoldExtended { hold: args.hold, expires_at });
         }
-        Ok(Outcome::Held { hold: Box::new(self.hold_view(ask.hold)) })
+        Ok(Outcome::Held { hold: Box::new(self.hold_view(args.hold)) })
     }
 
     /// Changes the places of a hold. Removed places are freed before the search for new ones.
-    pub(super) fn change(&mut self, ask: &ChangeHold) -> Result<Outcome, Refusal> {
-        for (part, choice) in [("add.", &ask.add), ("remove.", &ask.remove)] {
+    pub(super) fn change(&mut self, args: &ChangeHold) -> Result<Outcome, Refusal> {
+        for (part, choice) in [("add.", &args.add), ("remove.", &args.remove)] {
             if let Some(choice) = choice {
                 check_choice(part, choice)?;
             }
         }
         let mut back = Places::default();
-        let is_twice = match (&ask.add, &ask.remove) {
+        let is_twice = match (&args.add, &args.remove) {
             (None, None) => return Err(bounds("add", "nothing is to be added, and nothing removed")),
             (_, Some(SeatChoice::Best(_))) => {
                 return Err(bounds("remove.best", "say which seats are to be given back"));
@@ -401,16 +401,16 @@ impl Model {
         if is_twice {
             return Err(bounds("remove", "the same is to be added"));
         }
-        let hold = self.hold_of(ask.hold, ask.user)?;
+        let hold = self.hold_of(args.hold, args.user)?;
         let (id, before, channel) = (hold.showtime, hold.places.clone(), hold.channel.as_ref());
         let mut more = Places::default();
-        if let Some(choice) = &ask.add {
-            more = named(&self.shows[&id], choice).map_err(|refusal| match refusal {
+        if let Some(choice) = &args.add {
+            more = selected_places(&self.shows[&id], choice).map_err(|refusal| match refusal {
                 Refusal::OutOfBounds { field, reason } => bounds(&format!("add.{field}"), reason),
                 refusal => refusal,
             })?;
         }
-        match &ask.remove {
+        match &args.remove {
             Some(SeatChoice::Named(seats)) => {
                 back.seats = distinct(seats)?.into();
                 if let Some(seat) = back.seats.iter().find(|seat| !before.seats.contains(seat)) {
@@ -426,52 +426,52 @@ impl Model {
             }
             _ => {}
         }
-        let kept = without(&before, &back);
-        if ask.add.is_none() && size(&kept) == 0 {
+        let kept = subtract_places(&before, &back);
+        if args.add.is_none() && count_places(&kept) == 0 {
             return Err(bounds("remove", "nothing would be left: release the hold instead"));
         }
         let sale = self.shows[&id].sale.clone();
-        if let Some(choice) = &ask.add {
-            self.admitted(id, ask.user, hold.ticket, hold.channel.is_some())?;
-            let wanted = if let SeatChoice::Best(best) = choice { best.quantity } else { size(&more) };
-            if size(&kept) + wanted > sale.seats_per_hold_max {
+        if let Some(choice) = &args.add {
+            self.require_admitted(id, args.user, hold.ticket, hold.channel.is_some())?;
+            let wanted = if let SeatChoice::Best(best) = choice { best.quantity } else { count_places(&more) };
+            if count_places(&kept) + wanted > sale.seats_per_hold_max {
                 return Err(Refusal::TooManySeats { max: sale.seats_per_hold_max });
             }
-            let taken = self.taken_by_family(id, ask.user);
-            if taken - size(&back) + wanted > sale.seats_per_buyer_max {
+            let taken = self.taken_by_linked_users(id, args.user);
+            if taken - count_places(&back) + wanted > sale.seats_per_buyer_max {
                 return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
             }
         }
-        let seats = self.in_the_way(id, &more.seats, channel);
+        let seats = self.unavailable_seats(id, &more.seats, channel);
         if !seats.is_empty() {
             return Err(Refusal::SeatsUnavailable { seats });
         }
-        let were_alone = self.alone_now(id, channel);
-        let promised = self.promised(id);
+        let were_alone = self.orphan_seats(id, channel);
+        let promised = self.waitlist_categories(id);
         let free_places: Vec<u32> = more.areas.iter().map(|(area, _)| self.free_places(id, *area)).collect();
 
         // From here on the removed places count as free. If the change is refused, they are restored to the hold.
-        let set = |model: &mut Self, places: &Places| model.holds.get_mut(&ask.hold).unwrap().places = places.clone();
-        let named = with(&Places { seats: kept.seats.clone(), areas: vec![] }, &more).seats;
+        let set = |model: &mut Self, places: &Places| model.holds.get_mut(&args.hold).unwrap().places = places.clone();
+        let named = add_places(&Places { seats: kept.seats.clone(), areas: vec![] }, &more).seats;
         let pick: Vec<u32> = named.iter().map(|seat| seat.0).collect();
         set(self, &kept);
         let mut alone = {
             let is_open = |seat: u32| self.is_free(id, SeatId(seat), channel);
-            self.shows[&id].layout.alone_after(&pick, &is_open)
+            self.shows[&id].layout.orphans_after(&pick, &is_open)
         };
         alone.retain(|seat| !were_alone.contains(seat));
         set(self, &Places::default());
         let can_spare = || {
             let is_open = |seat: u32| self.is_free(id, SeatId(seat), channel);
-            self.shows[&id].layout.can_spare(pick.len(), &is_open)
+            self.shows[&id].layout.can_avoid_orphans(pick.len(), &is_open)
         };
         let leaves_alone = sale.prevent_orphans && !alone.is_empty() && can_spare();
         set(self, &kept);
         let mut best = None;
-        if let Some(SeatChoice::Best(wish)) = &ask.add {
-            let wanted = wanted_of(&self.shows[&id], wish)?;
+        if let Some(SeatChoice::Best(wish)) = &args.add {
+            let wanted = resolve_best_request(&self.shows[&id], wish)?;
             let found = self.best(id, &wanted, channel);
-            let is_kept = |seat: &SeatId| !before.seats.contains(seat) && self.is_promised(id, &promised, *seat);
+            let is_kept = |seat: &SeatId| !before.seats.contains(seat) && self.is_reserved_for_waitlist(id, &promised, *seat);
             best = found.filter(|seats| !seats.iter().any(is_kept));
         }
         set(self, &before);
@@ -479,7 +479,7 @@ impl Model {
         if leaves_alone {
             return Err(Refusal::LeavesOrphan { seats: alone });
         }
-        if matches!(ask.add, Some(SeatChoice::Best(_))) {
+        if matches!(args.add, Some(SeatChoice::Best(_))) {
             more.seats = best.ok_or(Refusal::NoSeatsFit)?.into();
         }
         for ((_, quantity), available) in more.areas.iter().zip(free_places) {
@@ -490,22 +490,22 @@ impl Model {
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }
-        if self.entries.iter().any(|entry| entry.hold == Some(ask.hold)) {
+        if self.entries.iter().any(|entry| entry.hold == Some(args.hold)) {
             return Err(Refusal::HoldIsOffer);
         }
-        let after = with(&kept, &more);
+        let after = add_places(&kept, &more);
         if after != before {
             set(self, &after);
             // Seats that were removed and then selected again count as neither added nor removed.
             let (added, removed) = (without_seats(&more, &back), without_seats(&back, &more));
-            self.emit_for(id, Event::HoldChanged { hold: ask.hold, user: ask.user, added, removed: removed.clone() });
-            self.blocked_again(id, &removed);
+            self.emit_for(id, Event::HoldChanged { hold: args.hold, user: args.user, added, removed: removed.clone() });
+            self.emit_reblocked(id, &removed);
         }
-        Ok(Outcome::Held { hold: Box::new(self.hold_view(ask.hold)) })
+        Ok(Outcome::Held { hold: Box::new(self.hold_view(args.hold)) })
     }
 
     /// Orphan seats: free seats without a free neighbour.
-    fn alone_now(&self, id: ShowtimeId, channel: Option<&String>) -> Vec<SeatId> {
+    fn orphan_seats(&self, id: ShowtimeId, channel: Option<&String>) -> Vec<SeatId> {
         let layout = &self.shows[&id].layout;
         let is_open = |seat: u32| self.is_free(id, SeatId(seat), channel);
         let seats = 0..layout.spots.len() as u32;
@@ -523,10 +523,10 @@ impl Model {
     }
 
     /// Releases a hold without an order.
-    pub(super) fn give_back(&mut self, id: HoldId) {
+    pub(super) fn release_hold(&mut self, id: HoldId) {
         let hold = self.end_hold(id);
         self.emit_for(hold.showtime, Event::HoldReleased { hold: id, places: hold.places.clone() });
-        self.blocked_again(hold.showtime, &hold.places);
+        self.emit_reblocked(hold.showtime, &hold.places);
         if let Some(entry) = self.take_offer(id) {
             self.emit_for(hold.showtime, Event::WaitlistLeft { entry: entry.id, user: entry.user });
         }
@@ -537,7 +537,7 @@ impl Model {
     pub(super) fn expire_hold(&mut self, id: HoldId) {
         let hold = self.end_hold(id);
         self.emit_for(hold.showtime, Event::HoldExpired { hold: id, places: hold.places.clone() });
-        self.blocked_again(hold.showtime, &hold.places);
+        self.emit_reblocked(hold.showtime, &hold.places);
         if let Some(entry) = self.take_offer(id) {
             self.emit_for(hold.showtime, Event::WaitlistExpired { entry: entry.id, user: entry.user });
         }
@@ -545,7 +545,7 @@ impl Model {
     }
 
     /// Emits events for the seats that are blocked again, one per block, ordered by first seat.
-    pub(super) fn blocked_again(&mut self, id: ShowtimeId, places: &Places) {
+    pub(super) fn emit_reblocked(&mut self, id: ShowtimeId, places: &Places) {
         let mut left = places.seats.clone();
         while !left.is_empty() {
             let first = left.remove(0);
@@ -558,43 +558,43 @@ impl Model {
     }
 
     /// Blocks seats, and returns those that are already taken. With `all`, any taken seat causes a refusal.
-    pub(super) fn block(&mut self, ask: &BlockSeats, all: bool) -> Result<Vec<SeatId>, Refusal> {
-        let mut seats = distinct(&ask.seats)?;
-        super::check_typed(self.level, "reason", &ask.reason, 1, 200)?;
-        if let Some(channel) = &ask.channel {
+    pub(super) fn block(&mut self, args: &BlockSeats, all: bool) -> Result<Vec<SeatId>, Refusal> {
+        let mut seats = distinct(&args.seats)?;
+        super::check_text_len(self.level, "reason", &args.reason, 1, 200)?;
+        if let Some(channel) = &args.channel {
             check_len("channel", channel, 1, 100)?;
         }
-        self.check_seats(ask.showtime, &seats)?;
+        self.check_seats(args.showtime, &seats)?;
         let is_taken =
-            |seat: &SeatId| matches!(self.seat_state(ask.showtime, *seat), SeatState::Held | SeatState::Sold);
+            |seat: &SeatId| matches!(self.seat_state(args.showtime, *seat), SeatState::Held | SeatState::Sold);
         let taken: Vec<SeatId> = seats.iter().copied().filter(is_taken).collect();
         if taken.len() == seats.len() || all && !taken.is_empty() {
             return Err(Refusal::SeatsUnavailable { seats: taken });
         }
         seats.retain(|seat| !taken.contains(seat));
-        let show = self.show_mut(ask.showtime);
-        show.lift(&seats);
-        let (channel, reason) = (ask.channel.clone(), ask.reason.clone());
+        let show = self.show_mut(args.showtime);
+        show.unblock_seats(&seats);
+        let (channel, reason) = (args.channel.clone(), args.reason.clone());
         show.blocks.push(ModelBlock { seats: seats.clone(), channel, reason: reason.clone() });
-        self.emit_for(ask.showtime, Event::SeatsBlocked { seats, reason });
+        self.emit_for(args.showtime, Event::SeatsBlocked { seats, reason });
         Ok(taken)
     }
 
-    pub(super) fn unblock(&mut self, ask: &UnblockSeats) -> Result<Outcome, Refusal> {
-        let mut seats = distinct(&ask.seats)?;
-        self.check_seats(ask.showtime, &seats)?;
+    pub(super) fn unblock(&mut self, args: &UnblockSeats) -> Result<Outcome, Refusal> {
+        let mut seats = distinct(&args.seats)?;
+        self.check_seats(args.showtime, &seats)?;
         let all = seats.clone();
-        let mut blocks = self.shows[&ask.showtime].blocks.clone();
+        let mut blocks = self.shows[&args.showtime].blocks.clone();
         blocks.iter_mut().for_each(|block| block.seats.retain(|seat| all.contains(seat)));
         blocks.retain(|block| !block.seats.is_empty());
         blocks.iter_mut().for_each(|block| block.seats.sort());
         blocks.sort_by_key(|block| block.seats[0]);
-        seats.retain(|seat| self.seat_state(ask.showtime, *seat) == SeatState::Blocked);
+        seats.retain(|seat| self.seat_state(args.showtime, *seat) == SeatState::Blocked);
         // Unblock held seats too, so that they are not blocked again on release.
-        self.show_mut(ask.showtime).lift(&all);
+        self.show_mut(args.showtime).unblock_seats(&all);
         if !seats.is_empty() {
             let places = Places { seats: seats.into(), areas: Vec::new() };
-            self.emit_for(ask.showtime, Event::SeatsReleased { places, reason: "unblocked".into() });
+            self.emit_for(args.showtime, Event::SeatsReleased { places, reason: "unblocked".into() });
         }
         if self.level < 3 {
             return Ok(Outcome::Done);

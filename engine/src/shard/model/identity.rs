@@ -1,17 +1,17 @@
 //! Model of eligibility, guest merging, erasure and retention. Accounts use the production store, which
 //! `identity/tests` covers.
 
-use super::show::{ModelTicketState, Show};
+use super::show::{ModelTicketState, ModelShowtime};
 use super::{Model, bounds, check_len};
 use crate::identity::account_store::AccountStore;
 use crate::*;
 use std::collections::BTreeMap;
 
 /// The most orders or rows that one command changes.
-const STEP: usize = 256;
+const BATCH_LEN_MAX: usize = 256;
 
 #[derive(Debug, Clone, Default)]
-pub(super) struct ModelPeople {
+pub(super) struct ModelIdentity {
     register: AccountStore,
     gates: BTreeMap<ShowtimeId, GateView>,
     /// The user who used each code, mailbox or login. `None` for an unused code.
@@ -19,33 +19,33 @@ pub(super) struct ModelPeople {
     /// The version of the eligibility rules that each user has met.
     passed: BTreeMap<(ShowtimeId, u128), u64>,
     /// Merged guests with their accounts, in merge order.
-    heirs: Vec<(UserId, UserId)>,
+    merged_guests: Vec<(UserId, UserId)>,
     /// All completed retention purges.
-    forgotten: Vec<(ShowtimeId, ErasureLevel)>,
+    purges: Vec<(ShowtimeId, ErasureLevel)>,
 }
 
 fn is_open(order: &OrderView) -> bool {
-    order.state == OrderState::PendingPayment || super::money::owes(order)
+    order.state == OrderState::PendingPayment || super::money::has_refund_due(order)
 }
 
-fn full(what: &str) -> Refusal {
+fn limit_refusal(what: &str) -> Refusal {
     Refusal::AtCapacity { what: what.into() }
 }
 
-impl Show {
+impl ModelShowtime {
     /// The number and state of a user's latest queue ticket.
     fn last_ticket(&self, user: UserId) -> Option<(u64, &ModelTicketState)> {
         let index = self.tickets.iter().rposition(|ticket| ticket.user == user)?;
         Some((index as u64 + 1, &self.tickets[index].at))
     }
 
-    pub(super) fn has_place(&self, user: UserId) -> bool {
+    pub(super) fn has_queue_position(&self, user: UserId) -> bool {
         matches!(
             self.last_ticket(user),
             Some((
                 _,
                 ModelTicketState::InLine
-                    | ModelTicketState::Back
+                    | ModelTicketState::Requeued
                     | ModelTicketState::Called(_)
                     | ModelTicketState::Shopping(_)
             ))
@@ -55,11 +55,11 @@ impl Show {
 
 impl Model {
     /// Executes the command if this module handles it.
-    pub(super) fn execute_people(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
-        let ShardCommand::People(ask) = command else { return Ok(None) };
-        let result = match **ask {
+    pub(super) fn execute_identity(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
+        let ShardCommand::People(args) = command else { return Ok(None) };
+        let result = match **args {
             PeopleCommand::Register(_) | PeopleCommand::Change(..) | PeopleCommand::Address(..) => {
-                let (outcome, mail) = self.people.register.execute(ask, self.now).unwrap()?;
+                let (outcome, mail) = self.people.register.execute(args, self.now).unwrap()?;
                 if let Some((user, mail)) = mail {
                     let job = Box::new(RelayJob::AccountMail(user, mail));
                     self.emit(None, Event::ErrandAsked { organisation: OrganisationId(0), errand: job });
@@ -71,9 +71,9 @@ impl Model {
             PeopleCommand::Qualify { showtime, user, ref credentials, joins } => {
                 self.qualify(showtime, user, credentials, joins)
             }
-            PeopleCommand::Adopt { former, heir, ref showtimes } => self.adopt(former, heir, showtimes),
+            PeopleCommand::Adopt { former, heir, ref showtimes } => self.merge_guest(former, heir, showtimes),
             PeopleCommand::Erase(organisation, address, until) => Ok(self.erase(organisation, address, until)),
-            PeopleCommand::Forget(id, what, from) => self.forget_show(id, what, from),
+            PeopleCommand::Forget(id, what, from) => self.purge_showtime(id, what, from),
         };
         result.map(Some)
     }
@@ -100,7 +100,7 @@ impl Model {
         }
         self.show(id)?;
         if self.gate(id).codes as usize + codes.len() > 200_000 {
-            return Err(full("invitation codes"));
+            return Err(limit_refusal("invitation codes"));
         }
         let before = self.people.claims.len();
         codes.iter().for_each(|code| _ = self.people.claims.entry((id, *code)).or_default());
@@ -108,15 +108,15 @@ impl Model {
         Ok(Outcome::Done)
     }
 
-    pub(super) fn has_passed(&self, id: ShowtimeId, user: UserId) -> bool {
+    pub(super) fn is_eligible(&self, id: ShowtimeId, user: UserId) -> bool {
         let GateView { gate, version, .. } = self.gate(id);
         gate == Gate::default()
-            || self.family(user).iter().any(|it| self.people.passed.get(&(id, it.0)) == Some(&version))
+            || self.linked_users(user).iter().any(|it| self.people.passed.get(&(id, it.0)) == Some(&version))
     }
 
     fn qualify(&mut self, id: ShowtimeId, user: UserId, shown: &Credentials, joins: bool) -> Result<Outcome, Refusal> {
         let (show, GateView { gate, version, .. }) = (self.show(id)?, self.gate(id));
-        let is_asked = !(self.has_passed(id, user) || joins && show.has_place(user));
+        let is_asked = !(self.is_eligible(id, user) || joins && show.has_queue_position(user));
         let (claim, is_enough) = match &gate.admits {
             SaleAudience::Anybody => (None, true),
             SaleAudience::Shop => (None, shown.shop == Some(show.created.organisation)),
@@ -134,7 +134,7 @@ impl Model {
             if gate.admits == SaleAudience::Invited && before.is_none() {
                 return Err(Denial::NoSuchCode.into());
             }
-            if before.flatten().is_some_and(|other| !self.family(user).contains(&other)) {
+            if before.flatten().is_some_and(|other| !self.linked_users(user).contains(&other)) {
                 return Err(Denial::Used.into());
             }
         }
@@ -147,27 +147,27 @@ impl Model {
         Ok(outcome)
     }
 
-    fn head(&self, user: UserId) -> UserId {
-        self.people.heirs.iter().find(|(former, _)| *former == user).map_or(user, |(_, heir)| *heir)
+    fn owning_account(&self, user: UserId) -> UserId {
+        self.people.merged_guests.iter().find(|(former, _)| *former == user).map_or(user, |(_, heir)| *heir)
     }
 
     /// A user and the guests merged into that user.
-    pub(super) fn selves(&self, user: UserId) -> Vec<UserId> {
-        let formers = self.people.heirs.iter().filter(|(_, heir)| *heir == user).map(|(former, _)| *former);
+    pub(super) fn with_merged_guests(&self, user: UserId) -> Vec<UserId> {
+        let formers = self.people.merged_guests.iter().filter(|(_, heir)| *heir == user).map(|(former, _)| *former);
         [user].into_iter().chain(formers).collect()
     }
 
-    pub(super) fn family(&self, user: UserId) -> Vec<UserId> {
-        self.selves(self.head(user))
+    pub(super) fn linked_users(&self, user: UserId) -> Vec<UserId> {
+        self.with_merged_guests(self.owning_account(user))
     }
 
-    pub(super) fn taken_by_family(&self, id: ShowtimeId, user: UserId) -> u32 {
-        self.family(user).into_iter().map(|user| self.taken(id, user)).sum()
+    pub(super) fn taken_by_linked_users(&self, id: ShowtimeId, user: UserId) -> u32 {
+        self.linked_users(user).into_iter().map(|user| self.taken(id, user)).sum()
     }
 
     /// An account's user ids, with the most relevant one for this showtime first.
-    fn by_urgency(&self, id: ShowtimeId, heir: UserId) -> Vec<UserId> {
-        let (show, mut selves) = (&self.shows[&id], self.selves(heir));
+    fn users_by_relevance(&self, id: ShowtimeId, heir: UserId) -> Vec<UserId> {
+        let (show, mut selves) = (&self.shows[&id], self.with_merged_guests(heir));
         selves.sort_by_key(|&user| {
             let (ticket, buyer) = (show.last_ticket(user), self.buyer_view(id, user));
             let at = ticket.map(|(_, at)| at);
@@ -175,33 +175,33 @@ impl Model {
                 matches!(at, Some(ModelTicketState::Shopping(_))),
                 matches!(at, Some(ModelTicketState::Called(_))),
                 !buyer.holds.is_empty(),
-                matches!(at, Some(ModelTicketState::InLine | ModelTicketState::Back)),
+                matches!(at, Some(ModelTicketState::InLine | ModelTicketState::Requeued)),
                 at == Some(&ModelTicketState::Missed),
                 !buyer.orders.is_empty(),
                 true,
             ];
-            let place = ticket.map(|(number, _)| show.place_of(number).map_or((1, number), |place| (0, place)));
+            let place = ticket.map(|(number, _)| show.position_of(number).map_or((1, number), |place| (0, place)));
             (reasons.iter().position(|reason| *reason), place)
         });
         selves
     }
 
-    fn adopt(&mut self, former: UserId, heir: UserId, showtimes: &[ShowtimeId]) -> Result<Outcome, Refusal> {
-        if former == heir || self.head(heir) != heir || showtimes.len() > 200 {
+    fn merge_guest(&mut self, former: UserId, heir: UserId, showtimes: &[ShowtimeId]) -> Result<Outcome, Refusal> {
+        if former == heir || self.owning_account(heir) != heir || showtimes.len() > 200 {
             return Err(bounds("heir", "it is a former self, or the showtimes are too many"));
         }
-        if self.head(former) == former {
-            let coming = self.selves(former);
-            if self.selves(heir).len() - 1 + coming.len() > 64 {
-                return Err(full("former selves of the account"));
+        if self.owning_account(former) == former {
+            let coming = self.with_merged_guests(former);
+            if self.with_merged_guests(heir).len() - 1 + coming.len() > 64 {
+                return Err(limit_refusal("former selves of the account"));
             }
-            self.people.heirs.retain(|(_, other)| *other != former);
-            self.people.heirs.extend(coming.into_iter().map(|user| (user, heir)));
+            self.people.merged_guests.retain(|(_, other)| *other != former);
+            self.people.merged_guests.extend(coming.into_iter().map(|user| (user, heir)));
         }
         for &id in showtimes {
-            let Some(show) = self.shows.get(&id).filter(|_| self.head(former) == heir).cloned() else { continue };
-            for user in self.by_urgency(id, heir).into_iter().filter(|user| show.has_place(*user)).skip(1) {
-                if let Some((number, ModelTicketState::InLine | ModelTicketState::Back)) = show.last_ticket(user) {
+            let Some(show) = self.shows.get(&id).filter(|_| self.owning_account(former) == heir).cloned() else { continue };
+            for user in self.users_by_relevance(id, heir).into_iter().filter(|user| show.has_queue_position(*user)).skip(1) {
+                if let Some((number, ModelTicketState::InLine | ModelTicketState::Requeued)) = show.last_ticket(user) {
                     self.leave(&LeaveQueue { showtime: id, user, ticket: TicketNumber(number) }).unwrap();
                 }
             }
@@ -209,11 +209,11 @@ impl Model {
         Ok(Outcome::Done)
     }
 
-    fn blank(&mut self, index: usize) {
+    fn anonymise_order(&mut self, index: usize) {
         let OrderView { order, showtime, user, .. } = self.orders[index];
         self.orders[index].email = ERASED_ADDRESS.into();
         self.names.remove(&order);
-        self.show_mut(showtime).post.contacts.remove(&user);
+        self.show_mut(showtime).notifications.contacts.remove(&user);
     }
 
     fn erase(&mut self, organisation: OrganisationId, address: ExactAddress, until: Timestamp) -> Outcome {
@@ -224,51 +224,51 @@ impl Model {
         };
         let all = 0..self.orders.len();
         let found =
-            Vec::from_iter(all.clone().filter(|&it| is_meant(self, it) && !is_open(&self.orders[it])).take(STEP));
-        found.iter().for_each(|index| self.blank(*index));
+            Vec::from_iter(all.clone().filter(|&it| is_meant(self, it) && !is_open(&self.orders[it])).take(BATCH_LEN_MAX));
+        found.iter().for_each(|index| self.anonymise_order(*index));
         Outcome::Mended { count: found.len() as u64, has_more: all.into_iter().any(|index| is_meant(self, index)) }
     }
 
-    fn forget_show(&mut self, id: ShowtimeId, what: ErasureLevel, from: u64) -> Result<Outcome, Refusal> {
+    fn purge_showtime(&mut self, id: ShowtimeId, what: ErasureLevel, from: u64) -> Result<Outcome, Refusal> {
         self.show(id)?;
-        let ModelPeople { claims, passed, .. } = &mut self.people;
-        let keys = Vec::from_iter(claims.keys().chain(passed.keys()).copied().filter(|key| key.0 == id).take(STEP));
+        let ModelIdentity { claims, passed, .. } = &mut self.people;
+        let keys = Vec::from_iter(claims.keys().chain(passed.keys()).copied().filter(|key| key.0 == id).take(BATCH_LEN_MAX));
         claims.retain(|key, _| !keys.contains(key));
         passed.retain(|key, _| !keys.contains(key));
-        if keys.len() == STEP {
+        if keys.len() == BATCH_LEN_MAX {
             return Ok(Outcome::Mended { count: from, has_more: true });
         }
         let is_of_show = |index: &usize| self.orders[*index].showtime == id && what > ErasureLevel::Entries;
         let all: Vec<usize> = (0..self.orders.len()).filter(is_of_show).collect();
-        for &index in all.iter().skip(from as usize).take(STEP) {
+        for &index in all.iter().skip(from as usize).take(BATCH_LEN_MAX) {
             let order = &self.orders[index];
             let is_unpaid =
                 matches!(order.state, OrderState::Canceled | OrderState::Expired) && order.captured.amount == 0;
             let is_personal = order.email != ERASED_ADDRESS || self.names.contains_key(&order.order);
             if is_personal && !is_open(order) && (is_unpaid || what == ErasureLevel::All) {
-                self.blank(index);
+                self.anonymise_order(index);
             }
         }
-        let count = from.saturating_add(STEP as u64).min(all.len() as u64);
+        let count = from.saturating_add(BATCH_LEN_MAX as u64).min(all.len() as u64);
         let has_more = count < all.len() as u64;
         let is_held = what > ErasureLevel::Entries && self.holds.values().any(|hold| hold.showtime == id);
         let is_left = what == ErasureLevel::All && all.iter().any(|index| self.orders[*index].email != ERASED_ADDRESS);
         if !has_more && !is_held && !is_left {
-            self.people.forgotten.push((id, what));
+            self.people.purges.push((id, what));
         }
         Ok(Outcome::Mended { count, has_more })
     }
 
     /// Tests never have enough traces or orders for an answer to be truncated.
-    pub(crate) fn answer_people(&self, query: &PeopleQuery) -> PeopleAnswer {
-        let ModelPeople { register, gates, passed, forgotten, .. } = &self.people;
+    pub(crate) fn answer_identity(&self, query: &PeopleQuery) -> PeopleAnswer {
+        let ModelIdentity { register, gates, passed, purges: forgotten, .. } = &self.people;
         match *query {
             PeopleQuery::Account(user) => PeopleAnswer::Account(register.account(user, self.now).map(Box::new)),
             PeopleQuery::Address(key) => PeopleAnswer::Address(register.address(key, self.now)),
             PeopleQuery::Gate(id) => PeopleAnswer::Gate(self.gate(id)),
             PeopleQuery::Acting(user, thing) => {
                 let owner = match thing {
-                    ResourceId::Showtime(id) => self.shows.get(&id).map(|_| self.by_urgency(id, user)[0]),
+                    ResourceId::Showtime(id) => self.shows.get(&id).map(|_| self.users_by_relevance(id, user)[0]),
                     ResourceId::Ticket(TicketId { showtime, number }) => {
                         let index = (number.0 as usize).wrapping_sub(1);
                         self.shows.get(&showtime).and_then(|show| show.tickets.get(index)).map(|ticket| ticket.user)
@@ -276,7 +276,7 @@ impl Model {
                     ResourceId::Hold(id) => self.holder(id).map(|holder| holder.user),
                     ResourceId::Order(id) => self.orders.iter().find(|order| order.order == id).map(|order| order.user),
                 };
-                PeopleAnswer::Acting(owner.filter(|owner| self.selves(user).contains(owner)).unwrap_or(user))
+                PeopleAnswer::Acting(owner.filter(|owner| self.with_merged_guests(user).contains(owner)).unwrap_or(user))
             }
             PeopleQuery::Traces(user) => {
                 let knows = |id: ShowtimeId, user: UserId| {
@@ -286,15 +286,15 @@ impl Model {
                         || passed.contains_key(&(id, user.0))
                         || self.entries.iter().any(|entry| (entry.showtime, entry.user) == (id, user))
                 };
-                let is_known = |id: &ShowtimeId| self.selves(user).into_iter().any(|user| knows(*id, user));
+                let is_known = |id: &ShowtimeId| self.with_merged_guests(user).into_iter().any(|user| knows(*id, user));
                 PeopleAnswer::Traces(self.shows.keys().copied().filter(is_known).collect())
             }
             PeopleQuery::Orders(address) => {
                 let orders = self.orders.iter().rev().filter(|order| has_address(order, address));
-                PeopleAnswer::Orders(orders.map(|order| (order.clone(), self.link_of(order.order))).collect())
+                PeopleAnswer::Orders(orders.map(|order| (order.clone(), self.link_generation(order.order))).collect())
             }
             PeopleQuery::Unforgotten(ref organisations) => {
-                let unforgotten = |(&id, show): (&ShowtimeId, &Show)| {
+                let unforgotten = |(&id, show): (&ShowtimeId, &ModelShowtime)| {
                     let organisation =
                         Some(show.created.organisation).filter(|organisation| organisations.contains(organisation));
                     let done = forgotten.iter().filter(|(of, _)| *of == id).map(|(_, what)| *what).max();

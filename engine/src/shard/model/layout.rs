@@ -5,7 +5,7 @@ use crate::*;
 
 /// The immutable attributes of a seat.
 #[derive(Debug, Clone)]
-pub(crate) struct Spot {
+pub(crate) struct SeatAttributes {
     section: usize,
     /// The row's index across all sections.
     row: usize,
@@ -22,32 +22,32 @@ pub(crate) struct Spot {
 #[derive(Debug, Clone)]
 pub(crate) struct Layout {
     /// Indexed by seat id.
-    pub(crate) spots: Vec<Spot>,
+    pub(crate) spots: Vec<SeatAttributes>,
     /// The seats in physical order.
     order: Vec<u32>,
 }
 
 /// The accessible seats that the result must include.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(super) enum Need {
+pub(super) enum AccessibleNeed {
     Nothing,
     Space,
     SpaceAndCompanion,
 }
 
 /// A best-available request, with names resolved to indices.
-pub(super) struct Wanted {
+pub(super) struct BestRequest {
     pub(super) quantity: u32,
     pub(super) category: Option<u16>,
     pub(super) section: Option<usize>,
-    pub(super) need: Need,
+    pub(super) need: AccessibleNeed,
     pub(super) together: bool,
 }
 
 impl Layout {
     /// With `seats_by_place`, adjacency follows the seats' coordinates; otherwise it follows their order in the plan.
     pub(super) fn new(map: &SeatMap, seats_by_place: bool) -> Self {
-        let mut standing: Vec<(u32, Spot)> = Vec::new();
+        let mut standing: Vec<(u32, SeatAttributes)> = Vec::new();
         let mut row = 0;
         for (listed, section) in map.sections.iter().zip(0..) {
             let rows: Vec<RowOfSeats<'_>> = map.rows().filter(|row| row.section.name == listed.name).collect();
@@ -57,7 +57,7 @@ impl Layout {
                     let seat = &listed.row.seats[number];
                     let (x, y, category, flags) = (i64::from(seat.x), i64::from(seat.y), seat.category.0, seat.flags);
                     let (place, has_next) = (standing.len(), !has_aisle);
-                    let spot = Spot { section, row, x, y, category, flags, place, has_next };
+                    let spot = SeatAttributes { section, row, x, y, category, flags, place, has_next };
                     standing.push((listed.ids.start + number as u32, spot));
                 }
                 standing.last_mut().unwrap().1.has_next = false;
@@ -75,14 +75,14 @@ impl Layout {
 
     /// The seats beside a seat.
     pub(super) fn neighbours(&self, seat: u32) -> Vec<u32> {
-        let Spot { place, has_next, .. } = self.spots[seat as usize];
+        let SeatAttributes { place, has_next, .. } = self.spots[seat as usize];
         let before = place.checked_sub(1).map(|place| self.order[place]);
         let before = before.filter(|before| self.spots[*before as usize].has_next);
         before.into_iter().chain(has_next.then(|| self.order[place + 1])).collect()
     }
 
     /// The available seats that this selection would orphan.
-    pub(super) fn alone_after(&self, pick: &[u32], is_open: &dyn Fn(u32) -> bool) -> Vec<SeatId> {
+    pub(super) fn orphans_after(&self, pick: &[u32], is_open: &dyn Fn(u32) -> bool) -> Vec<SeatId> {
         let stays_open = |seat: u32| is_open(seat) && !pick.contains(&seat);
         let is_alone = |seat: &u32| {
             let neighbours = self.neighbours(*seat);
@@ -94,12 +94,12 @@ impl Layout {
     }
 
     /// Whether any selection of `quantity` available seats avoids orphans. Tries every selection.
-    pub(super) fn can_spare(&self, quantity: usize, is_open: &dyn Fn(u32) -> bool) -> bool {
+    pub(super) fn can_avoid_orphans(&self, quantity: usize, is_open: &dyn Fn(u32) -> bool) -> bool {
         let open: Vec<u32> = self.ids().filter(|seat| is_open(*seat)).collect();
-        self.can_spare_from(&mut Vec::new(), &open, quantity, is_open)
+        self.can_avoid_orphans_from(&mut Vec::new(), &open, quantity, is_open)
     }
 
-    fn can_spare_from(
+    fn can_avoid_orphans_from(
         &self,
         pick: &mut Vec<u32>,
         rest: &[u32],
@@ -107,11 +107,11 @@ impl Layout {
         is_open: &dyn Fn(u32) -> bool,
     ) -> bool {
         if pick.len() == quantity {
-            return self.alone_after(pick, is_open).is_empty();
+            return self.orphans_after(pick, is_open).is_empty();
         }
         (0..rest.len()).any(|next| {
             pick.push(rest[next]);
-            let can = self.can_spare_from(pick, &rest[next + 1..], quantity, is_open);
+            let can = self.can_avoid_orphans_from(pick, &rest[next + 1..], quantity, is_open);
             pick.pop();
             can
         })
@@ -128,28 +128,28 @@ impl Layout {
     }
 
     /// Whether these seats include the required accessible seats.
-    fn serves(&self, seats: &[u32], need: Need) -> bool {
+    fn meets_need(&self, seats: &[u32], need: AccessibleNeed) -> bool {
         let has = |seat: &u32, flag: u8| self.spots[*seat as usize].flags & flag != 0;
         let beside = |seat: &u32| self.neighbours(*seat).into_iter().filter(|other| seats.contains(other));
         let spaces: Vec<&u32> = seats.iter().filter(|seat| has(seat, SEAT_WHEELCHAIR)).collect();
         match need {
-            Need::Nothing => true,
-            Need::Space => !spaces.is_empty(),
-            Need::SpaceAndCompanion => {
+            AccessibleNeed::Nothing => true,
+            AccessibleNeed::Space => !spaces.is_empty(),
+            AccessibleNeed::SpaceAndCompanion => {
                 spaces.into_iter().any(|space| beside(space).any(|seat| has(&seat, SEAT_COMPANION)))
             }
         }
     }
 
     /// The best seats for a request.
-    pub(super) fn best(&self, wanted: &Wanted, is_open: &dyn Fn(u32) -> bool) -> Option<Vec<SeatId>> {
-        let &Wanted { quantity, category, section, need, together } = wanted;
+    pub(super) fn best(&self, wanted: &BestRequest, is_open: &dyn Fn(u32) -> bool) -> Option<Vec<SeatId>> {
+        let &BestRequest { quantity, category, section, need, together } = wanted;
         let fits = |seat: u32| {
             let spot = &self.spots[seat as usize];
             is_open(seat)
                 && category.is_none_or(|category| category == spot.category)
                 && section.is_none_or(|section| section == spot.section)
-                && (need != Need::Nothing || spot.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) == 0)
+                && (need != AccessibleNeed::Nothing || spot.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) == 0)
         };
         let places = |seats: &[u32]| {
             let mut places: Vec<usize> = seats.iter().map(|seat| self.spots[*seat as usize].place).collect();
@@ -174,8 +174,8 @@ impl Layout {
             ids.sort();
             Some(ids)
         };
-        let whole: Vec<_> = runs(quantity).into_iter().filter(|(_, seats)| self.serves(seats, need)).collect();
-        let kind = whole.iter().find(|(_, seats)| self.alone_after(seats, is_open).is_empty());
+        let whole: Vec<_> = runs(quantity).into_iter().filter(|(_, seats)| self.meets_need(seats, need)).collect();
+        let kind = whole.iter().find(|(_, seats)| self.orphans_after(seats, is_open).is_empty());
         if let Some((_, seats)) = kind.or(whole.first()) {
             return ids(seats);
         }
@@ -190,7 +190,7 @@ impl Layout {
                     let spot = |seats: &[u32]| &self.spots[seats[0] as usize];
                     let (a, b) = (spot(&large.1), spot(&small.1));
                     let are_neighbours = a.section == b.section && a.row.abs_diff(b.row) == 1;
-                    if are_neighbours && (self.serves(&large.1, need) || self.serves(&small.1, need)) {
+                    if are_neighbours && (self.meets_need(&large.1, need) || self.meets_need(&small.1, need)) {
                         let seats = [large.1.clone(), small.1].concat();
                         splits.push((large.0 + small.0, places(&seats), seats));
                     }
@@ -202,9 +202,9 @@ impl Layout {
         }
         // Fall back to scattered seats: the required accessible seats, then the nearest others.
         let mut picked = match need {
-            Need::Nothing => Vec::new(),
-            Need::Space => runs(1).into_iter().find(|(_, seats)| self.serves(seats, need))?.1,
-            Need::SpaceAndCompanion => runs(2).into_iter().find(|(_, seats)| self.serves(seats, need))?.1,
+            AccessibleNeed::Nothing => Vec::new(),
+            AccessibleNeed::Space => runs(1).into_iter().find(|(_, seats)| self.meets_need(seats, need))?.1,
+            AccessibleNeed::SpaceAndCompanion => runs(2).into_iter().find(|(_, seats)| self.meets_need(seats, need))?.1,
         };
         let nearest = runs(1).into_iter().map(|(_, seats)| seats[0]);
         let others: Vec<u32> = nearest.filter(|seat| !picked.contains(seat)).collect();

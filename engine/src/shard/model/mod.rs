@@ -28,14 +28,14 @@ mod waitlist;
 
 use crate::bounds::Bounds;
 use crate::*;
-use group::{Answered, ModelSink};
+use group::{IdempotencyRecord, ModelSink};
 use holds::ModelHold;
 use relays::{ModelLane, ModelLease, ModelLog};
 use sha2::{Digest, Sha256};
 #[cfg(test)]
 pub(crate) use show::ModelTicket;
 pub(crate) use show::ModelTicketState;
-pub(crate) use show::Show;
+pub(crate) use show::ModelShowtime;
 use std::collections::{BTreeMap, BTreeSet};
 use waitlist::ModelEntry;
 
@@ -66,7 +66,7 @@ pub struct Model {
     /// The bounds of the state machine under comparison.
     bounds: Bounds,
     pub(crate) now: Timestamp,
-    pub(crate) shows: BTreeMap<ShowtimeId, Show>,
+    pub(crate) shows: BTreeMap<ShowtimeId, ModelShowtime>,
     pub(crate) holds: BTreeMap<HoldId, ModelHold>,
     holds_made: u64,
     /// All orders: number n is at index n - 1.
@@ -86,25 +86,25 @@ pub struct Model {
     /// Buyers of holds that have ended since level 2.
     pub(crate) past_holders: BTreeMap<HoldId, Holder>,
     /// Places that buyers keep although they were refunded: the seats, and the number of places in each area.
-    pub(crate) gifts: BTreeMap<OrderId, (BTreeSet<SeatId>, BTreeMap<AreaId, u32>)>,
+    pub(crate) kept_after_refund: BTreeMap<OrderId, (BTreeSet<SeatId>, BTreeMap<AreaId, u32>)>,
     /// Payments in progress, and when they began.
-    pub(crate) under_way: BTreeMap<OrderId, (PaymentId, Timestamp)>,
+    pub(crate) pending_payments: BTreeMap<OrderId, (PaymentId, Timestamp)>,
     /// The next refund of each order that owes money.
     pub(crate) due_refunds: BTreeMap<OrderId, DueRefund>,
     /// The transactions of each order that has any.
     pub(crate) payment_history: BTreeMap<OrderId, PaymentHistory>,
     /// The next polling time of each payment in progress or planned refund. The flag is `true` for a refund.
-    looks: BTreeMap<(OrderId, bool), Timestamp>,
+    next_polls: BTreeMap<(OrderId, bool), Timestamp>,
     /// The terms of sales that accept bank transfers.
     pub(crate) transfers: BTreeMap<ShowtimeId, TransferTerms>,
     /// How many events there were before the current command.
-    told_before: u64,
+    events_before_command: u64,
     entries: Vec<ModelEntry>,
     entries_made: u64,
     /// How many more offers the current step may make.
     offers_left: usize,
     /// Idempotency records, oldest first.
-    answered: Vec<Answered>,
+    idempotency_records: Vec<IdempotencyRecord>,
     requests_max: u64,
     request_age_max: Millis,
     event_age_min: Millis,
@@ -117,7 +117,7 @@ pub struct Model {
     pub(crate) logs: Vec<ModelLog>,
     /// The current language of each order.
     languages: BTreeMap<OrderId, LanguageCode>,
-    people: identity::ModelPeople,
+    people: identity::ModelIdentity,
     /// All events ever recorded: event n is at index n - 1.
     records: Vec<EventRecord>,
     /// The size of each event in bytes.
@@ -132,7 +132,7 @@ pub struct Model {
 
 /// A timer. Timers in the same millisecond fire in variant order, then by ascending id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum ModelDue {
+enum ModelTimer {
     Prequeue(ShowtimeId),
     Lots(ShowtimeId),
     Opening(ShowtimeId),
@@ -150,7 +150,7 @@ enum ModelDue {
 }
 
 /// Counts seats and standing places.
-fn size(places: &Places) -> u32 {
+fn count_places(places: &Places) -> u32 {
     places.seats.len() as u32 + places.areas.iter().map(|area| area.1).sum::<u32>()
 }
 
@@ -167,7 +167,7 @@ fn check_len(field: &str, text: &str, min: usize, max: usize) -> Result<(), Refu
     Ok(())
 }
 
-fn check_typed(level: Level, field: &str, text: &str, min: usize, max: usize) -> Result<(), Refusal> {
+fn check_text_len(level: Level, field: &str, text: &str, min: usize, max: usize) -> Result<(), Refusal> {
     let (len, unit) = if level < 3 { (text.len(), "bytes") } else { (text.chars().count(), "characters") };
     if len < min || len > max {
         return Err(bounds(field, format!("{len} {unit} are not between {min} and {max}")));
@@ -196,18 +196,18 @@ impl Model {
             hold_prices: BTreeMap::new(),
             renewed_links: Vec::new(),
             pictures: Vec::new(),
-            gifts: BTreeMap::new(),
+            kept_after_refund: BTreeMap::new(),
             past_holders: BTreeMap::new(),
-            under_way: BTreeMap::new(),
+            pending_payments: BTreeMap::new(),
             due_refunds: BTreeMap::new(),
             payment_history: BTreeMap::new(),
-            looks: BTreeMap::new(),
+            next_polls: BTreeMap::new(),
             transfers: BTreeMap::new(),
-            told_before: 0,
+            events_before_command: 0,
             entries: Vec::new(),
             entries_made: 0,
             offers_left: 0,
-            answered: Vec::new(),
+            idempotency_records: Vec::new(),
             requests_max: 1_000_000,
             request_age_max: Millis(24 * 60 * 60 * 1_000),
             event_age_min: Millis(60 * 60 * 1_000),
@@ -218,7 +218,7 @@ impl Model {
             lanes: Vec::new(),
             logs: Vec::new(),
             languages: BTreeMap::new(),
-            people: identity::ModelPeople::default(),
+            people: identity::ModelIdentity::default(),
             records: Vec::new(),
             record_lens: Vec::new(),
             forgotten: 0,
@@ -227,11 +227,11 @@ impl Model {
         }
     }
 
-    fn show(&self, id: ShowtimeId) -> Result<&Show, Refusal> {
+    fn show(&self, id: ShowtimeId) -> Result<&ModelShowtime, Refusal> {
         self.shows.get(&id).ok_or(Refusal::NoSuchShowtime)
     }
 
-    fn show_mut(&mut self, id: ShowtimeId) -> &mut Show {
+    fn show_mut(&mut self, id: ShowtimeId) -> &mut ModelShowtime {
         self.shows.get_mut(&id).unwrap()
     }
 
@@ -255,112 +255,112 @@ impl Model {
     pub(crate) fn apply(&mut self, at: Timestamp, envelope: &Envelope<ShardCommand>) -> Reply {
         self.advance(at);
         if let Some(reply) = self.replay_reply(envelope) {
-            self.forget_requests();
+            self.evict_requests();
             return reply;
         }
         self.offers_left = self.bounds.offers_per_step;
-        self.told_before = self.records.len() as u64;
+        self.events_before_command = self.records.len() as u64;
         let result = self.execute(&envelope.command);
         self.offer();
-        self.look_at_seats();
+        self.recount_availability();
         self.run_due();
         let reply = Reply { result, replayed: false };
-        self.remember(envelope, &reply);
-        self.forget_requests();
-        self.forget();
+        self.store_reply(envelope, &reply);
+        self.evict_requests();
+        self.prune_events();
         reply
     }
 
     fn advance(&mut self, at: Timestamp) {
         self.now = self.now.max(at);
-        self.bridge_outage();
+        self.compensate_for_outage();
         self.run_due();
-        self.forget();
+        self.prune_events();
     }
 
-    fn dues(&self) -> Vec<(Timestamp, ModelDue)> {
+    fn timers(&self) -> Vec<(Timestamp, ModelTimer)> {
         let mut dues = Vec::new();
         for (&id, show) in &self.shows {
             if show.state == QueueState::Scheduled {
-                dues.extend(show.sale.prequeue_at.map(|at| (at, ModelDue::Prequeue(id))));
+                dues.extend(show.sale.prequeue_at.map(|at| (at, ModelTimer::Prequeue(id))));
             }
-            dues.extend(show.lots_at(self.level).map(|at| (at, ModelDue::Lots(id))));
-            if show.is_ahead() && !show.awaits_beacon {
-                dues.extend(show.sale.opens_at.map(|at| (at, ModelDue::Opening(id))));
+            dues.extend(show.early_draw_at(self.level).map(|at| (at, ModelTimer::Lots(id))));
+            if show.is_before_opening() && !show.awaits_beacon {
+                dues.extend(show.sale.opens_at.map(|at| (at, ModelTimer::Opening(id))));
             }
             if show.state != QueueState::Closed {
-                dues.extend(show.sale.closes_at.map(|at| (at, ModelDue::Closing(id))));
+                dues.extend(show.sale.closes_at.map(|at| (at, ModelTimer::Closing(id))));
             }
-            if let Some(since) = show.still_since {
-                dues.push((since + Millis(30 * 60_000), ModelDue::Resumption(id)));
+            if let Some(since) = show.deadlines_paused_at {
+                dues.push((since + Millis(30 * 60_000), ModelTimer::Resumption(id)));
             } else {
                 for (ticket, number) in show.tickets.iter().zip(1..) {
                     if let ModelTicketState::Shopping(until) = ticket.at {
-                        dues.push((until, ModelDue::Session(id, number)));
+                        dues.push((until, ModelTimer::Session(id, number)));
                     }
                 }
-                dues.extend(show.calls.iter().map(|call| (call.claim_by, ModelDue::Claims(id, call.from))));
-                dues.extend(show.calls_again.iter().map(|(&number, &at)| (at, ModelDue::ClaimAgain(id, number))));
+                dues.extend(show.calls.iter().map(|call| (call.claim_by, ModelTimer::Claims(id, call.from))));
+                dues.extend(show.repeat_calls.iter().map(|(&number, &at)| (at, ModelTimer::ClaimAgain(id, number))));
             }
-            if show.state == QueueState::Closed && self.waits(id) {
-                dues.push((show.ended_at + Millis(20), ModelDue::Admission(id)));
+            if show.state == QueueState::Closed && self.has_waiting_entries(id) {
+                dues.push((show.ended_at + Millis(20), ModelTimer::Admission(id)));
             }
-            dues.extend(show.step_at().map(|at| (at, ModelDue::Admission(id))));
-            dues.extend(show.offers_due.map(|at| (at, ModelDue::Offers(id))));
-            let repaying = show.called_off.as_ref().filter(|called_off| !called_off.left.is_empty());
-            dues.extend(repaying.map(|called_off| (called_off.step_at, ModelDue::Repayment(id))));
-            dues.extend(show.post.dues().into_iter().map(|at| (at, ModelDue::Post(id))));
+            dues.extend(show.step_at().map(|at| (at, ModelTimer::Admission(id))));
+            dues.extend(show.offers_due.map(|at| (at, ModelTimer::Offers(id))));
+            let repaying = show.cancellation.as_ref().filter(|called_off| !called_off.remaining_orders.is_empty());
+            dues.extend(repaying.map(|called_off| (called_off.step_at, ModelTimer::Repayment(id))));
+            dues.extend(show.notifications.due_times().into_iter().map(|at| (at, ModelTimer::Post(id))));
         }
         for (&id, hold) in &self.holds {
-            dues.push((hold.expires_at, hold.order.map_or(ModelDue::Hold(id), ModelDue::Order)));
+            dues.push((hold.expires_at, hold.order.map_or(ModelTimer::Hold(id), ModelTimer::Order)));
         }
         dues
     }
 
     pub(crate) fn next_due(&self) -> Option<Timestamp> {
-        self.dues().into_iter().map(|due| due.0).min()
+        self.timers().into_iter().map(|due| due.0).min()
     }
 
     /// Executes everything that is due, one after the other.
     fn run_due(&mut self) {
         self.offers_left = self.bounds.offers_per_step;
-        while let Some((_, due)) = self.dues().into_iter().filter(|due| due.0 <= self.now).min() {
+        while let Some((_, due)) = self.timers().into_iter().filter(|due| due.0 <= self.now).min() {
             match due {
-                ModelDue::Prequeue(id) => self.start_prequeue(id),
-                ModelDue::Lots(id) => self.draw_places(id),
-                ModelDue::Opening(id) => self.open_on_time(id),
-                ModelDue::Closing(id) => self.close(id),
-                ModelDue::Order(id) if self.is_kept_still(self.orders[id.counter() as usize - 1].showtime) => {}
-                ModelDue::Hold(id) if self.is_kept_still(self.holds[&id].showtime) => {}
-                ModelDue::Order(id) => self.expire_order(id),
-                ModelDue::Hold(id) => self.expire_hold(id),
-                ModelDue::Session(id, number) if self.goes_on(id, number) => {}
-                ModelDue::Session(id, number) => {
+                ModelTimer::Prequeue(id) => self.start_prequeue(id),
+                ModelTimer::Lots(id) => self.draw_positions(id),
+                ModelTimer::Opening(id) => self.open_on_time(id),
+                ModelTimer::Closing(id) => self.close(id),
+                ModelTimer::Order(id) if self.preserve_holds_if_closed(self.orders[id.counter() as usize - 1].showtime) => {}
+                ModelTimer::Hold(id) if self.preserve_holds_if_closed(self.holds[&id].showtime) => {}
+                ModelTimer::Order(id) => self.expire_order(id),
+                ModelTimer::Hold(id) => self.expire_hold(id),
+                ModelTimer::Session(id, number) if self.continues_for_hold(id, number) => {}
+                ModelTimer::Session(id, number) => {
                     let ticket = &mut self.show_mut(id).tickets[number as usize - 1];
                     let number = TicketNumber(number);
                     if ticket.has_bought {
-                        ticket.put(ModelTicketState::Done);
+                        ticket.set_state(ModelTicketState::Done);
                         self.emit_for(id, Event::AdmissionDone { ticket: number });
                     } else {
-                        ticket.put(ModelTicketState::Expired);
+                        ticket.set_state(ModelTicketState::Expired);
                         self.emit_for(id, Event::AdmissionExpired { ticket: number });
                     }
                 }
-                ModelDue::Claims(id, from) => self.expire_claims(id, from),
-                ModelDue::ClaimAgain(id, number) => self.expire_call_again(id, number),
-                ModelDue::Admission(id) if self.shows[&id].state == QueueState::Closed => self.end_waiting(id),
-                ModelDue::Admission(id) => self.admit(id),
-                ModelDue::Offers(id) => self.show_mut(id).offers_due = None,
-                ModelDue::Repayment(id) => self.refund_batch(id),
-                ModelDue::Post(id) => self.notify_batch(id),
-                ModelDue::Resumption(id) => {
+                ModelTimer::Claims(id, from) => self.expire_claims(id, from),
+                ModelTimer::ClaimAgain(id, number) => self.expire_repeat_call(id, number),
+                ModelTimer::Admission(id) if self.shows[&id].state == QueueState::Closed => self.end_waiting(id),
+                ModelTimer::Admission(id) => self.admit(id),
+                ModelTimer::Offers(id) => self.show_mut(id).offers_due = None,
+                ModelTimer::Repayment(id) => self.refund_batch(id),
+                ModelTimer::Post(id) => self.notify_batch(id),
+                ModelTimer::Resumption(id) => {
                     let now = self.now;
-                    self.show_mut(id).still_since = None;
-                    self.show_mut(id).move_ends(|at| at.max(now));
+                    self.show_mut(id).deadlines_paused_at = None;
+                    self.show_mut(id).shift_deadlines(|at| at.max(now));
                 }
             }
             self.offer();
-            self.look_at_seats();
+            self.recount_availability();
         }
     }
 
@@ -368,17 +368,17 @@ impl Model {
         let topics = [
             Self::execute_group,
             Self::execute_sale,
-            Self::execute_line,
+            Self::execute_queue,
             Self::execute_holds,
             Self::execute_money,
             Self::execute_waitlist,
-            Self::execute_inside,
-            Self::execute_late,
+            Self::execute_presence,
+            Self::execute_buyer_limits,
             Self::execute_amend,
             Self::execute_transactions,
             Self::execute_notifications,
             Self::execute_relays,
-            Self::execute_people,
+            Self::execute_identity,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))

@@ -1,18 +1,18 @@
 //! Model of orders, payments and refunds.
 
 use super::show::ModelTicketState;
-use super::{Model, bounds, check_len, size};
+use super::{Model, bounds, check_len, count_places};
 use crate::shard::due_refunds::{refund_id, retry_backoff};
 use crate::*;
 
 /// Whether any money is due for refund.
-pub(super) fn owes(order: &OrderView) -> bool {
+pub(super) fn has_refund_due(order: &OrderView) -> bool {
     order.refund_due.amount > 0 || order.foreign.iter().any(|foreign| foreign.captured.amount > foreign.refunded.amount)
 }
 
 /// The state of an order that lost its seats.
-fn without_seats(order: &OrderView, otherwise: OrderState) -> OrderState {
-    if owes(order) { OrderState::RefundDue } else { otherwise }
+fn state_without_seats(order: &OrderView, otherwise: OrderState) -> OrderState {
+    if has_refund_due(order) { OrderState::RefundDue } else { otherwise }
 }
 
 pub(super) fn check_amount(amount: Money, least: i64) -> Result<(), Refusal> {
@@ -24,7 +24,7 @@ pub(super) fn check_amount(amount: Money, least: i64) -> Result<(), Refusal> {
 }
 
 /// The index at which to store a payment result, or `None` if it is already recorded.
-fn slot(
+fn payment_slot(
     order: &OrderView,
     older: &[(OrderId, PaymentView)],
     id: PaymentId,
@@ -63,7 +63,7 @@ fn is_ignored(order: &OrderView, slot: usize, outcome: PaymentOutcome) -> bool {
 }
 
 /// Records a bounced refund: permanently among the older payments, and in the order if there is room.
-fn keep_bounce(order: &mut OrderView, older: &mut Vec<(OrderId, PaymentView)>, slot: usize, refund: PaymentView) {
+fn store_bounced_refund(order: &mut OrderView, older: &mut Vec<(OrderId, PaymentView)>, slot: usize, refund: PaymentView) {
     older.retain(|(of, other)| (*of, other.payment) != (order.order, refund.payment));
     older.push((order.order, refund.clone()));
     if slot == OLDER {
@@ -76,7 +76,7 @@ fn keep_bounce(order: &mut OrderView, older: &mut Vec<(OrderId, PaymentView)>, s
 }
 
 /// Stores a reported payment. An order lists only its latest successful payments.
-fn keep(
+fn store_payment(
     order: &mut OrderView,
     older: &mut Vec<(OrderId, PaymentView)>,
     slot: usize,
@@ -100,7 +100,7 @@ fn check_address(email: &str) -> Result<(), Refusal> {
 }
 
 fn check_buyer(level: Level, name: &str) -> Result<(), Refusal> {
-    super::check_typed(level, "name", name, 1, 200)?;
+    super::check_text_len(level, "name", name, 1, 200)?;
     if name.contains(char::is_control) { Err(bounds("name", "it has a control character")) } else { Ok(()) }
 }
 
@@ -108,27 +108,27 @@ impl Model {
     /// Executes the command if this module handles it.
     pub(super) fn execute_money(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
-            ShardCommand::PlaceOrder(ask) => self.order(ask),
-            ShardCommand::CancelOrder(ask) => self.cancel(ask),
-            ShardCommand::RecordPayment(ask) => self.pay(ask, false),
-            ShardCommand::RefundOrder(ask) => {
-                let part = ask.seats.clone().map_or(OrderPart::Whole, OrderPart::Seats);
-                self.refund(ask.order, &part, false, &ask.reason)
+            ShardCommand::PlaceOrder(args) => self.order(args),
+            ShardCommand::CancelOrder(args) => self.cancel(args),
+            ShardCommand::RecordPayment(args) => self.pay(args, false),
+            ShardCommand::RefundOrder(args) => {
+                let part = args.seats.clone().map_or(OrderPart::Whole, OrderPart::Seats);
+                self.refund(args.order, &part, false, &args.reason)
             }
-            ShardCommand::RefundPart(ask) => self.refund(ask.order, &ask.part, ask.keeps_places, &ask.reason),
-            ShardCommand::RecordRefund(ask) => {
-                let outcome = self.repay(ask)?;
-                self.plan_refund(ask.order, Some(ask));
+            ShardCommand::RefundPart(args) => self.refund(args.order, &args.part, args.keeps_places, &args.reason),
+            ShardCommand::RecordRefund(args) => {
+                let outcome = self.record_refund(args)?;
+                self.plan_refund(args.order, Some(args));
                 Ok(outcome)
             }
-            ShardCommand::BeginPayment(ask) => self.begin_payment(ask),
-            ShardCommand::ReaddressOrder(ask) => self.readdress(ask),
-            ShardCommand::PlaceNamedOrder(ask) => self.order_by_name(ask),
-            ShardCommand::RenameOrder(ask) => self.rename(ask),
-            ShardCommand::GiveUpPayment(ask) => {
-                self.order_index(ask.order)?;
-                if self.may_give_up(ask.order, ask.payment) {
-                    self.end_payment(ask.order, ask.payment);
+            ShardCommand::BeginPayment(args) => self.begin_payment(args),
+            ShardCommand::ReaddressOrder(args) => self.readdress(args),
+            ShardCommand::PlaceNamedOrder(args) => self.place_named_order(args),
+            ShardCommand::RenameOrder(args) => self.rename(args),
+            ShardCommand::GiveUpPayment(args) => {
+                self.order_index(args.order)?;
+                if self.try_abandon_payment(args.order, args.payment) {
+                    self.end_payment(args.order, args.payment);
                 }
                 Ok(Outcome::Done)
             }
@@ -137,16 +137,16 @@ impl Model {
         result.map(Some)
     }
 
-    pub(super) fn order(&mut self, ask: &PlaceOrder) -> Result<Outcome, Refusal> {
-        check_address(&ask.email)?;
-        let hold = self.hold_of(ask.hold, ask.user)?;
+    pub(super) fn order(&mut self, args: &PlaceOrder) -> Result<Outcome, Refusal> {
+        check_address(&args.email)?;
+        let hold = self.hold_of(args.hold, args.user)?;
         self.require_not_cancelled(hold.showtime)?;
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }
-        self.check_mailbox(hold.showtime, &ask.email, &hold.places)?;
+        self.check_email_limit(hold.showtime, &args.email, &hold.places)?;
         let show = &self.shows[&hold.showtime];
-        let made = self.orders.iter().filter(|order| (order.showtime, order.user) == (hold.showtime, ask.user));
+        let made = self.orders.iter().filter(|order| (order.showtime, order.user) == (hold.showtime, args.user));
         // Allow one order per seat of the buyer's limit, plus a few that may end unpaid.
         if made.count() as u32 >= show.sale.seats_per_buyer_max + self.bounds.spare_orders_max as u32 {
             return Err(Refusal::AtCapacity { what: "orders of the buyer".into() });
@@ -154,13 +154,13 @@ impl Model {
         let id = OrderId::new(self.group, self.orders.len() as u64 + 1);
         let nothing = Money { amount: 0, currency: show.created.prices[0].currency };
         let (pay_by, total) =
-            (self.now + show.sale.payment_ttl, show.price(&hold.places, &self.hold_prices[&ask.hold]));
+            (self.now + show.sale.payment_ttl, show.price(&hold.places, &self.hold_prices[&args.hold]));
         let order = OrderView {
             order: id,
-            hold: ask.hold,
+            hold: args.hold,
             showtime: hold.showtime,
-            user: ask.user,
-            email: ask.email.clone(),
+            user: args.user,
+            email: args.email.clone(),
             places: hold.places.clone(),
             channel: hold.channel.clone(),
             ticket: hold.ticket,
@@ -175,38 +175,38 @@ impl Model {
             foreign: Vec::new(),
         };
         self.orders.push(order.clone());
-        let held = self.holds.get_mut(&ask.hold).unwrap();
+        let held = self.holds.get_mut(&args.hold).unwrap();
         held.order = Some(id);
         held.expires_at = pay_by;
-        let (user, places) = (ask.user, hold.places);
+        let (user, places) = (args.user, hold.places);
         self.emit_for(hold.showtime, Event::OrderPlaced { order: id, user, places, total, pay_by });
-        if let Some(entry) = self.take_offer(ask.hold) {
+        if let Some(entry) = self.take_offer(args.hold) {
             self.emit_for(hold.showtime, Event::WaitlistAccepted { entry: entry.id, user: entry.user });
         }
         Ok(Outcome::Ordered { order: Box::new(order) })
     }
 
     /// Changes the e-mail address of an order.
-    pub(super) fn readdress(&mut self, ask: &ReaddressOrder) -> Result<Outcome, Refusal> {
-        check_address(&ask.email)?;
-        let index = self.order_index(ask.order)?;
-        self.orders[index].email = ask.email.clone();
+    pub(super) fn readdress(&mut self, args: &ReaddressOrder) -> Result<Outcome, Refusal> {
+        check_address(&args.email)?;
+        let index = self.order_index(args.order)?;
+        self.orders[index].email = args.email.clone();
         Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) })
     }
 
-    pub(super) fn order_by_name(&mut self, ask: &PlaceNamedOrder) -> Result<Outcome, Refusal> {
-        check_address(&ask.order.email)?;
-        check_buyer(self.level, &ask.name)?;
-        let outcome = self.order(&ask.order)?;
+    pub(super) fn place_named_order(&mut self, args: &PlaceNamedOrder) -> Result<Outcome, Refusal> {
+        check_address(&args.order.email)?;
+        check_buyer(self.level, &args.name)?;
+        let outcome = self.order(&args.order)?;
         let order = self.orders.last().unwrap().order;
-        self.names.insert(order, ask.name.clone());
+        self.names.insert(order, args.name.clone());
         Ok(outcome)
     }
 
-    pub(super) fn rename(&mut self, ask: &RenameOrder) -> Result<Outcome, Refusal> {
-        check_buyer(self.level, &ask.name)?;
-        let order = self.orders[self.order_index(ask.order)?].clone();
-        self.names.insert(ask.order, ask.name.clone());
+    pub(super) fn rename(&mut self, args: &RenameOrder) -> Result<Outcome, Refusal> {
+        check_buyer(self.level, &args.name)?;
+        let order = self.orders[self.order_index(args.order)?].clone();
+        self.names.insert(args.order, args.name.clone());
         Ok(Outcome::Ordered { order: Box::new(order) })
     }
 
@@ -221,27 +221,27 @@ impl Model {
         id
     }
 
-    pub(super) fn begin_payment(&mut self, ask: &BeginPayment) -> Result<Outcome, Refusal> {
-        let order = self.orders[self.order_index(ask.order)?].clone();
-        if order.user != ask.user {
+    pub(super) fn begin_payment(&mut self, args: &BeginPayment) -> Result<Outcome, Refusal> {
+        let order = self.orders[self.order_index(args.order)?].clone();
+        if order.user != args.user {
             return Err(Refusal::NoSuchOrder);
         }
-        let older = self.older_payments.iter().filter(|(of, _)| *of == ask.order).map(|(_, payment)| payment);
-        if let Some(known) = order.payments.iter().chain(older).find(|known| known.payment == ask.payment) {
+        let older = self.older_payments.iter().filter(|(of, _)| *of == args.order).map(|(_, payment)| payment);
+        if let Some(known) = order.payments.iter().chain(older).find(|known| known.payment == args.payment) {
             return match known.refund {
                 true => Err(Refusal::PaymentIdReused),
-                false => Ok(Outcome::PaymentKnown { payment: ask.payment, order: Box::new(order.clone()) }),
+                false => Ok(Outcome::PaymentKnown { payment: args.payment, order: Box::new(order.clone()) }),
             };
         }
         if order.state != OrderState::PendingPayment {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
-        match self.under_way.get(&ask.order) {
-            Some(&(payment, begun_at)) if payment != ask.payment => {
+        match self.pending_payments.get(&args.order) {
+            Some(&(payment, begun_at)) if payment != args.payment => {
                 Err(Refusal::PaymentInProgress { payment, begun_at })
             }
             _ => {
-                self.under_way.insert(ask.order, (ask.payment, self.now));
+                self.pending_payments.insert(args.order, (args.payment, self.now));
                 Ok(Outcome::Done)
             }
         }
@@ -249,26 +249,26 @@ impl Model {
 
     /// Called when the result of a payment is known.
     pub(super) fn end_payment(&mut self, order: OrderId, payment: PaymentId) {
-        self.under_way.retain(|of, begun| (*of, begun.0) != (order, payment));
-        self.looks.retain(|(of, is_refund), _| *is_refund || self.under_way.contains_key(of));
+        self.pending_payments.retain(|of, begun| (*of, begun.0) != (order, payment));
+        self.next_polls.retain(|(of, is_refund), _| *is_refund || self.pending_payments.contains_key(of));
     }
 
     pub(super) fn expire_order(&mut self, id: OrderId) {
         let hold = self.drop_order_hold(id);
         let index = self.order_index(id).unwrap();
         let order = &mut self.orders[index];
-        order.state = without_seats(order, OrderState::Expired);
+        order.state = state_without_seats(order, OrderState::Expired);
         let (showtime, user, places, total) = (order.showtime, order.user, order.places.clone(), order.total);
         self.emit_for(showtime, Event::OrderExpired { order: id, user, places: places.clone(), total });
         self.emit_for(showtime, Event::HoldExpired { hold, places: places.clone() });
-        self.blocked_again(showtime, &places);
+        self.emit_reblocked(showtime, &places);
         self.end_admission(showtime, self.orders[index].ticket);
     }
 
-    pub(super) fn cancel(&mut self, ask: &CancelOrder) -> Result<Outcome, Refusal> {
-        let index = self.order_index(ask.order)?;
+    pub(super) fn cancel(&mut self, args: &CancelOrder) -> Result<Outcome, Refusal> {
+        let index = self.order_index(args.order)?;
         let order = self.orders[index].clone();
-        if order.user != ask.user {
+        if order.user != args.user {
             return Err(Refusal::NoSuchOrder);
         }
         match order.state {
@@ -276,84 +276,84 @@ impl Model {
             OrderState::PendingPayment => {}
             state => return Err(Refusal::WrongOrderState { state }),
         }
-        let hold = self.drop_order_hold(ask.order);
+        let hold = self.drop_order_hold(args.order);
         if self.level >= 3 {
-            self.payment_history.entry(ask.order).or_default().was_canceled = true;
+            self.payment_history.entry(args.order).or_default().was_canceled = true;
         }
         let order = &mut self.orders[index];
-        order.state = without_seats(order, OrderState::Canceled);
+        order.state = state_without_seats(order, OrderState::Canceled);
         let order = order.clone();
         let (showtime, user, places, total) = (order.showtime, order.user, order.places.clone(), order.total);
-        self.emit_for(showtime, Event::OrderCanceled { order: ask.order, user, places: places.clone(), total });
+        self.emit_for(showtime, Event::OrderCanceled { order: args.order, user, places: places.clone(), total });
         self.emit_for(showtime, Event::HoldReleased { hold, places: places.clone() });
-        self.blocked_again(showtime, &places);
+        self.emit_reblocked(showtime, &places);
         self.end_admission(showtime, order.ticket);
         Ok(Outcome::Ordered { order: Box::new(order) })
     }
 
-    pub(super) fn pay(&mut self, ask: &RecordPayment, adds_up: bool) -> Result<Outcome, Refusal> {
-        check_amount(ask.amount, 0)?;
-        let index = self.order_index(ask.order)?;
+    pub(super) fn pay(&mut self, args: &RecordPayment, adds_up: bool) -> Result<Outcome, Refusal> {
+        check_amount(args.amount, 0)?;
+        let index = self.order_index(args.order)?;
         let order = self.orders[index].clone();
-        let costs_nothing = order.total.amount == 0 && order.total.currency == ask.amount.currency;
-        if ask.outcome == PaymentOutcome::Succeeded && ask.amount.amount == 0 && !costs_nothing {
+        let costs_nothing = order.total.amount == 0 && order.total.currency == args.amount.currency;
+        if args.outcome == PaymentOutcome::Succeeded && args.amount.amount == 0 && !costs_nothing {
             return Err(bounds("amount", "0 pays for nothing but a free order, in its currency"));
         }
-        let Some(slot) = slot(&order, &self.older_payments, ask.payment, ask.outcome, ask.amount, false)? else {
-            return Ok(Outcome::PaymentKnown { payment: ask.payment, order: Box::new(order) });
+        let Some(slot) = payment_slot(&order, &self.older_payments, args.payment, args.outcome, args.amount, false)? else {
+            return Ok(Outcome::PaymentKnown { payment: args.payment, order: Box::new(order) });
         };
-        if is_ignored(&order, slot, ask.outcome) {
-            self.end_payment(ask.order, ask.payment);
-            self.conclude(ask.order, (ask.payment, false), ask.outcome, ask.amount);
+        if is_ignored(&order, slot, args.outcome) {
+            self.end_payment(args.order, args.payment);
+            self.apply_outcome(args.order, (args.payment, false), args.outcome, args.amount);
             return Ok(Outcome::Ordered { order: Box::new(order) });
         }
-        let is_nothing = ask.outcome == PaymentOutcome::Succeeded && ask.amount.amount == 0;
+        let is_nothing = args.outcome == PaymentOutcome::Succeeded && args.amount.amount == 0;
         let taken: i128 = self
             .successes(&order)
             .into_iter()
-            .filter(|known| !known.refund && known.amount.currency == ask.amount.currency)
+            .filter(|known| !known.refund && known.amount.currency == args.amount.currency)
             .map(|known| i128::from(known.amount.amount))
             .sum();
-        let is_too_much = taken + i128::from(ask.amount.amount) > 10_i128.pow(17);
-        if ask.outcome == PaymentOutcome::Succeeded && is_too_much {
+        let is_too_much = taken + i128::from(args.amount.amount) > 10_i128.pow(17);
+        if args.outcome == PaymentOutcome::Succeeded && is_too_much {
             return Err(Refusal::AtCapacity { what: "amounts of the order".into() });
         }
-        let is_new = order.foreign.iter().all(|foreign| foreign.captured.currency != ask.amount.currency);
-        let is_foreign = ask.amount.currency != order.total.currency;
-        if ask.outcome == PaymentOutcome::Succeeded && is_foreign && is_new && order.foreign.len() == 200 {
+        let is_new = order.foreign.iter().all(|foreign| foreign.captured.currency != args.amount.currency);
+        let is_foreign = args.amount.currency != order.total.currency;
+        if args.outcome == PaymentOutcome::Succeeded && is_foreign && is_new && order.foreign.len() == 200 {
             return Err(Refusal::AtCapacity { what: "currencies of the order".into() });
         }
         let count = self.successes(&order).iter().filter(|known| !known.refund).count();
-        if ask.outcome == PaymentOutcome::Succeeded && count as u64 == self.bounds.successes_max {
+        if args.outcome == PaymentOutcome::Succeeded && count as u64 == self.bounds.successes_max {
             return Err(Refusal::AtCapacity { what: "payments of the order".into() });
         }
         let showtime = order.showtime;
-        let there = ask.amount.amount + order.refund_due.amount;
-        let is_right = ask.amount == order.total || adds_up && !is_foreign && (1..=there).contains(&order.total.amount);
+        let there = args.amount.amount + order.refund_due.amount;
+        let is_right = args.amount == order.total || adds_up && !is_foreign && (1..=there).contains(&order.total.amount);
         let was_canceled =
-            self.payment_history.get(&ask.order).is_some_and(|payment_history| payment_history.was_canceled);
+            self.payment_history.get(&args.order).is_some_and(|payment_history| payment_history.was_canceled);
         let is_canceled = self.level >= 3 && (was_canceled || order.state == OrderState::Canceled);
         let is_closed = self.level >= 3 && self.shows[&showtime].state == QueueState::Closed;
         let is_lost = !matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
         let is_refunded = order.places.seats.is_empty() && order.places.areas.is_empty();
         let is_off = self.require_not_cancelled(showtime).is_err();
         let is_free = !is_refunded && !is_off && self.is_all_free(&order);
-        let has_room = self.may_have_more(&order);
-        let is_allowed = has_room && self.check_mailbox(showtime, &order.email, &order.places).is_ok();
+        let has_room = self.is_within_buyer_limit(&order);
+        let is_allowed = has_room && self.check_email_limit(showtime, &order.email, &order.places).is_ok();
         let rebooks = is_lost && is_free && is_allowed && !is_canceled && !is_closed;
         let completes = is_right && (order.state == OrderState::PendingPayment || rebooks);
         if is_nothing && !completes {
             return Ok(Outcome::Ordered { order: Box::new(order) });
         }
 
-        let (payment, outcome, amount) = (ask.payment, ask.outcome, ask.amount);
-        self.end_payment(ask.order, payment);
-        self.conclude(ask.order, (payment, false), outcome, amount);
+        let (payment, outcome, amount) = (args.payment, args.outcome, args.amount);
+        self.end_payment(args.order, payment);
+        self.apply_outcome(args.order, (payment, false), outcome, amount);
         let stored = &mut self.orders[index];
-        let told = PaymentView { payment, outcome, amount, at: self.now, refund: false };
-        keep(stored, &mut self.older_payments, slot, told, self.bounds.payments_listed_max);
-        if ask.outcome == PaymentOutcome::Failed {
-            self.emit_for(showtime, Event::PaymentFailed { order: ask.order, payment, amount });
+        let reported = PaymentView { payment, outcome, amount, at: self.now, refund: false };
+        store_payment(stored, &mut self.older_payments, slot, reported, self.bounds.payments_listed_max);
+        if args.outcome == PaymentOutcome::Failed {
+            self.emit_for(showtime, Event::PaymentFailed { order: args.order, payment, amount });
             return Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) });
         }
         if amount.currency == stored.total.currency {
@@ -364,21 +364,21 @@ impl Model {
         } else {
             stored.foreign.push(ForeignMoney { captured: amount, refunded: Money { amount: 0, ..amount } });
         }
-        self.emit_for(showtime, Event::PaymentSucceeded { order: ask.order, payment, amount });
+        self.emit_for(showtime, Event::PaymentSucceeded { order: args.order, payment, amount });
         if completes {
             self.complete(index);
             if amount.amount > order.total.amount {
                 let amount = Money { amount: amount.amount - order.total.amount, ..amount };
                 let reason = "the amount is more than that of the order".into();
-                self.emit_for(showtime, Event::RefundDue { order: ask.order, amount, reason });
+                self.emit_for(showtime, Event::RefundDue { order: args.order, amount, reason });
             }
             if amount != order.total {
-                self.plan_refund(ask.order, None);
+                self.plan_refund(args.order, None);
             }
         } else {
             let stored = &mut self.orders[index];
             if !matches!(stored.state, OrderState::PendingPayment | OrderState::Completed) {
-                stored.state = without_seats(stored, stored.state);
+                stored.state = state_without_seats(stored, stored.state);
             }
             let reason = match () {
                 _ if !is_right => "the amount is not that of the order",
@@ -391,8 +391,8 @@ impl Model {
                 _ if !has_room => "the buyer has as many seats as the sale allows",
                 _ => "the address has as many seats as the sale allows",
             };
-            self.emit_for(showtime, Event::RefundDue { order: ask.order, amount, reason: reason.into() });
-            self.plan_refund(ask.order, None);
+            self.emit_for(showtime, Event::RefundDue { order: args.order, amount, reason: reason.into() });
+            self.plan_refund(args.order, None);
         }
         Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) })
     }
@@ -407,14 +407,14 @@ impl Model {
     /// Whether an order's released seats are all still available to it.
     fn is_all_free(&self, order: &OrderView) -> bool {
         let id = order.showtime;
-        self.in_the_way(id, &order.places.seats, order.channel.as_ref()).is_empty()
+        self.unavailable_seats(id, &order.places.seats, order.channel.as_ref()).is_empty()
             && order.places.areas.iter().all(|(area, count)| *count <= self.free_places(id, *area))
     }
 
     /// Whether the order's seats fit within the buyer's limit.
-    fn may_have_more(&self, order: &OrderView) -> bool {
+    fn is_within_buyer_limit(&self, order: &OrderView) -> bool {
         let id = order.showtime;
-        self.taken_by_family(id, order.user) + size(&order.places) <= self.shows[&id].sale.seats_per_buyer_max
+        self.taken_by_linked_users(id, order.user) + count_places(&order.places) <= self.shows[&id].sale.seats_per_buyer_max
     }
 
     /// Sells the seats of an order.
@@ -425,7 +425,7 @@ impl Model {
         self.emit_for(showtime, Event::SeatsPurchased { order: id, places: before.places.clone() });
         self.emit_for(showtime, Event::OrderCompleted { order: id, user, places: before.places.clone(), total });
         // A seat that is bought through its channel is unblocked.
-        self.show_mut(showtime).lift(&before.places.seats);
+        self.show_mut(showtime).unblock_seats(&before.places.seats);
         if let Some(number) = before.ticket {
             // A late payment does not count towards a later session.
             let ticket = &mut self.show_mut(showtime).tickets[number.0 as usize - 1];
@@ -444,7 +444,7 @@ impl Model {
         let holds = self.holds.values().any(|hold| (hold.showtime, hold.ticket) == (id, ticket));
         let ticket = &mut self.show_mut(id).tickets[number.0 as usize - 1];
         if matches!(ticket.at, ModelTicketState::Shopping(_)) && ticket.has_bought && !holds {
-            ticket.put(ModelTicketState::Done);
+            ticket.set_state(ModelTicketState::Done);
             self.emit_for(id, Event::AdmissionDone { ticket: number });
         }
     }
@@ -457,7 +457,7 @@ impl Model {
         keeps_places: bool,
         reason: &str,
     ) -> Result<Outcome, Refusal> {
-        super::check_typed(self.level, "reason", reason, 0, 200)?;
+        super::check_text_len(self.level, "reason", reason, 0, 200)?;
         match part {
             OrderPart::Seats(seats) if seats.is_empty() => return Err(bounds("seats", "0 is not between 1 and 1000")),
             OrderPart::Area { quantity: 0, .. } => return Err(bounds("quantity", "it is 0")),
@@ -498,7 +498,7 @@ impl Model {
         let showtime = order.showtime;
         let paid = order.captured.amount - order.refund_due.amount - order.refunded.amount;
         // Places are not refunded twice. In an area, the places not yet refunded are taken first.
-        let gifts = self.gifts.get(&id).cloned().unwrap_or_default();
+        let gifts = self.kept_after_refund.get(&id).cloned().unwrap_or_default();
         let mut gifts_after = gifts.clone();
         let mut paid_for = back.clone();
         paid_for.seats.retain(|seat| !gifts.0.contains(seat));
@@ -530,14 +530,14 @@ impl Model {
                 *gifts_after.1.entry(area).or_default() -= count - paid;
             }
         }
-        self.gifts.insert(id, gifts_after);
+        self.kept_after_refund.insert(id, gifts_after);
         let order = &mut self.orders[index];
         order.refund_due.amount += amount.amount;
         if !keeps_places {
             order.places = left;
         }
         if order.places == Places::default() {
-            order.state = without_seats(order, OrderState::Refunded);
+            order.state = state_without_seats(order, OrderState::Refunded);
         }
         let order = order.clone();
         if !keeps_places {
@@ -563,7 +563,7 @@ impl Model {
     }
 
     /// Plans the next refund of an order that owes money.
-    pub(super) fn plan_refund(&mut self, id: OrderId, told: Option<&RecordRefund>) {
+    pub(super) fn plan_refund(&mut self, id: OrderId, reported: Option<&RecordRefund>) {
         if self.level < 2 {
             return;
         }
@@ -576,59 +576,59 @@ impl Model {
                 .map(|foreign| Money { amount: foreign.captured.amount - foreign.refunded.amount, ..foreign.captured }),
         );
         let before = self.due_refunds.get(&id).copied();
-        let has_ended = before.is_some_and(|before| told.is_some_and(|told| told.refund == before.refund));
+        let has_ended = before.is_some_and(|before| reported.is_some_and(|reported| reported.refund == before.refund));
         let is_owed = |planned: DueRefund| {
             due.iter().any(|due| due.currency == planned.amount.currency && due.amount >= planned.amount.amount)
         };
         if !has_ended && before.is_some_and(is_owed) {
             return;
         }
-        let has_failed = has_ended && told.is_some_and(|told| told.outcome == PaymentOutcome::Failed);
+        let has_failed = has_ended && reported.is_some_and(|reported| reported.outcome == PaymentOutcome::Failed);
         let failures = if has_failed { before.unwrap().failures + 1 } else { 0 };
         self.due_refunds.remove(&id);
-        self.looks.remove(&(id, true));
+        self.next_polls.remove(&(id, true));
         if let Some(&due) = due.iter().find(|due| due.amount > 0) {
             let amount = Money { amount: due.amount.min(1_000_000_000_000_000), ..due };
-            let refund = refund_id(id, self.told_before, amount, failures);
+            let refund = refund_id(id, self.events_before_command, amount, failures);
             let from = self.now + Millis(retry_backoff(failures));
             self.due_refunds.insert(id, DueRefund { refund, amount, from, failures });
         }
     }
 
-    pub(super) fn repay(&mut self, ask: &RecordRefund) -> Result<Outcome, Refusal> {
-        check_amount(ask.amount, 1)?;
-        let index = self.order_index(ask.order)?;
+    pub(super) fn record_refund(&mut self, args: &RecordRefund) -> Result<Outcome, Refusal> {
+        check_amount(args.amount, 1)?;
+        let index = self.order_index(args.order)?;
         let order = self.orders[index].clone();
-        let known = self.find(ask.order, ask.refund).filter(|known| known.kind == TransactionKind::Refund);
+        let known = self.find(args.order, args.refund).filter(|known| known.kind == TransactionKind::Refund);
         if known.is_some_and(|known| known.state == TransactionState::Failed) {
-            return Ok(Outcome::PaymentKnown { payment: ask.refund, order: Box::new(order) });
+            return Ok(Outcome::PaymentKnown { payment: args.refund, order: Box::new(order) });
         }
-        let Some(slot) = slot(&order, &self.older_payments, ask.refund, ask.outcome, ask.amount, true)? else {
-            return Ok(Outcome::PaymentKnown { payment: ask.refund, order: Box::new(order) });
+        let Some(slot) = payment_slot(&order, &self.older_payments, args.refund, args.outcome, args.amount, true)? else {
+            return Ok(Outcome::PaymentKnown { payment: args.refund, order: Box::new(order) });
         };
-        let foreign = order.foreign.iter().position(|f| f.captured.currency == ask.amount.currency);
+        let foreign = order.foreign.iter().position(|f| f.captured.currency == args.amount.currency);
         let due = match foreign {
-            _ if ask.amount.currency == order.total.currency => order.refund_due.amount,
+            _ if args.amount.currency == order.total.currency => order.refund_due.amount,
             Some(f) => order.foreign[f].captured.amount - order.foreign[f].refunded.amount,
             None => 0,
         };
-        if ask.outcome == PaymentOutcome::Succeeded && ask.amount.amount > due {
+        if args.outcome == PaymentOutcome::Succeeded && args.amount.amount > due {
             return Err(Refusal::MoreThanDue { due });
         }
         let count = self.successes(&order).iter().filter(|known| known.refund).count();
-        if ask.outcome == PaymentOutcome::Succeeded && count as u64 == self.bounds.successes_max {
+        if args.outcome == PaymentOutcome::Succeeded && count as u64 == self.bounds.successes_max {
             return Err(Refusal::AtCapacity { what: "refunds of the order".into() });
         }
-        self.conclude(ask.order, (ask.refund, true), ask.outcome, ask.amount);
-        if is_ignored(&order, slot, ask.outcome) {
+        self.apply_outcome(args.order, (args.refund, true), args.outcome, args.amount);
+        if is_ignored(&order, slot, args.outcome) {
             return Ok(Outcome::Ordered { order: Box::new(order) });
         }
-        let (refund, outcome, amount) = (ask.refund, ask.outcome, ask.amount);
+        let (refund, outcome, amount) = (args.refund, args.outcome, args.amount);
         let stored = &mut self.orders[index];
-        let told = PaymentView { payment: refund, outcome, amount, at: self.now, refund: true };
-        let is_bounce = slot != order.payments.len() && ask.outcome == PaymentOutcome::Failed;
+        let reported = PaymentView { payment: refund, outcome, amount, at: self.now, refund: true };
+        let is_bounce = slot != order.payments.len() && args.outcome == PaymentOutcome::Failed;
         if is_bounce {
-            keep_bounce(stored, &mut self.older_payments, slot, told);
+            store_bounced_refund(stored, &mut self.older_payments, slot, reported);
             match foreign.filter(|_| amount.currency != stored.total.currency) {
                 Some(f) => stored.foreign[f].refunded.amount -= amount.amount,
                 None => {
@@ -639,10 +639,10 @@ impl Model {
             let is_closed = !matches!(stored.state, OrderState::PendingPayment | OrderState::Completed);
             stored.state = if is_closed { OrderState::RefundDue } else { stored.state };
         } else {
-            keep(stored, &mut self.older_payments, slot, told, self.bounds.payments_listed_max);
+            store_payment(stored, &mut self.older_payments, slot, reported, self.bounds.payments_listed_max);
         }
-        if ask.outcome == PaymentOutcome::Failed {
-            self.emit_for(order.showtime, Event::RefundFailed { order: ask.order, refund, amount });
+        if args.outcome == PaymentOutcome::Failed {
+            self.emit_for(order.showtime, Event::RefundFailed { order: args.order, refund, amount });
         } else {
             if amount.currency == stored.total.currency {
                 stored.refund_due.amount -= amount.amount;
@@ -650,10 +650,10 @@ impl Model {
             } else if let Some(f) = foreign {
                 stored.foreign[f].refunded.amount += amount.amount;
             }
-            if stored.state == OrderState::RefundDue && !owes(stored) {
+            if stored.state == OrderState::RefundDue && !has_refund_due(stored) {
                 stored.state = OrderState::Refunded;
             }
-            self.emit_for(order.showtime, Event::PaymentRefunded { order: ask.order, refund, amount });
+            self.emit_for(order.showtime, Event::PaymentRefunded { order: args.order, refund, amount });
         }
         Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) })
     }

@@ -1,6 +1,6 @@
 //! Model of notifications: announcements, reminders, contacts and individual emails.
 
-use super::{Model, bounds, check_len, check_typed};
+use super::{Model, bounds, check_len, check_text_len};
 use crate::*;
 use std::collections::BTreeMap;
 
@@ -30,7 +30,7 @@ impl ModelNotifications {
     }
 
     /// The due times of pending work.
-    pub(super) fn dues(&self) -> Vec<Timestamp> {
+    pub(super) fn due_times(&self) -> Vec<Timestamp> {
         let mut dues = Vec::from_iter(self.remind_at());
         if !self.announcements.is_empty() {
             dues.push(self.step_at);
@@ -70,25 +70,25 @@ impl Model {
     /// Executes the command if this module handles it.
     pub(super) fn execute_notifications(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         match command {
-            ShardCommand::SetLanguage(ask) => {
-                check_language(ask.language)?;
-                self.order_index(ask.order)?;
-                self.languages.insert(ask.order, ask.language);
+            ShardCommand::SetLanguage(args) => {
+                check_language(args.language)?;
+                self.order_index(args.order)?;
+                self.languages.insert(args.order, args.language);
             }
-            ShardCommand::PutContact(ask) => self.put_contact(ask)?,
-            ShardCommand::SetStart(ask) => self.set_start(ask)?,
-            ShardCommand::WriteToHolders(ask) => self.write_to_holders(ask)?,
-            ShardCommand::ResendTickets(ask) => match self.orders[self.order_index(ask.order)?] {
+            ShardCommand::PutContact(args) => self.put_contact(args)?,
+            ShardCommand::SetStart(args) => self.set_start(args)?,
+            ShardCommand::WriteToHolders(args) => self.write_to_holders(args)?,
+            ShardCommand::ResendTickets(args) => match self.orders[self.order_index(args.order)?] {
                 OrderView { state: OrderState::Completed, showtime, order, .. } => {
                     self.emit_for(showtime, Event::TicketsRequested { order });
                 }
                 OrderView { state, .. } => return Err(Refusal::WrongOrderState { state }),
             },
             // The model does not store order notes.
-            ShardCommand::NoteMailBounce(ask) => {
-                ask.address.iter().try_for_each(|address| check_len("address", address, 1, 254))?;
-                check_len("why", &ask.why, 0, 300)?;
-                self.order_index(ask.order)?;
+            ShardCommand::NoteMailBounce(args) => {
+                args.address.iter().try_for_each(|address| check_len("address", address, 1, 254))?;
+                check_len("why", &args.why, 0, 300)?;
+                self.order_index(args.order)?;
             }
             ShardCommand::AskErrand(AskErrand { organisation, errand: job }) => {
                 if let RelayJob::TrialMail { kind, language, to } = job {
@@ -104,60 +104,60 @@ impl Model {
         Ok(Some(Outcome::Done))
     }
 
-    fn put_contact(&mut self, ask: &PutContact) -> Result<(), Refusal> {
-        ask.contact.iter().try_for_each(check_contact)?;
-        if self.show(ask.showtime)?.tickets.iter().all(|ticket| ticket.user != ask.user) {
+    fn put_contact(&mut self, args: &PutContact) -> Result<(), Refusal> {
+        args.contact.iter().try_for_each(check_contact)?;
+        if self.show(args.showtime)?.tickets.iter().all(|ticket| ticket.user != args.user) {
             return Err(Refusal::NoSuchTicket);
         }
-        let all = self.shows.values().flat_map(|show| &show.post.contacts).count();
+        let all = self.shows.values().flat_map(|show| &show.notifications.contacts).count();
         let is_full = all == self.bounds.contacts_max;
-        let contacts = &mut self.show_mut(ask.showtime).post.contacts;
-        let had_one = contacts.remove(&ask.user).is_some();
-        if ask.contact.is_some() && is_full && !had_one {
+        let contacts = &mut self.show_mut(args.showtime).notifications.contacts;
+        let had_one = contacts.remove(&args.user).is_some();
+        if args.contact.is_some() && is_full && !had_one {
             return Err(Refusal::AtCapacity { what: "contacts".into() });
         }
-        contacts.extend(ask.contact.clone().map(|contact| (ask.user, contact)));
+        contacts.extend(args.contact.clone().map(|contact| (args.user, contact)));
         Ok(())
     }
 
-    fn set_start(&mut self, ask: &SetStart) -> Result<(), Refusal> {
-        let (id, now, known) = (ask.showtime, self.now, self.show(ask.showtime)?.post.start.clone());
-        if known.as_ref().is_some_and(|known| ask.version <= known.version) {
+    fn set_start(&mut self, args: &SetStart) -> Result<(), Refusal> {
+        let (id, now, known) = (args.showtime, self.now, self.show(args.showtime)?.notifications.start.clone());
+        if known.as_ref().is_some_and(|known| args.version <= known.version) {
             return Ok(());
         }
-        let post = &mut self.show_mut(id).post;
-        post.start = Some(ask.clone());
-        if known.as_ref().is_some_and(|known| known.starts_at == ask.starts_at) {
+        let post = &mut self.show_mut(id).notifications;
+        post.start = Some(args.clone());
+        if known.as_ref().is_some_and(|known| known.starts_at == args.starts_at) {
             return Ok(());
         }
-        post.is_to_remind = now.0 + DAY < ask.starts_at.0;
+        post.is_to_remind = now.0 + DAY < args.starts_at.0;
         post.announcements.retain(|(news, _)| *news != News::Reminder);
         if let (Some(known), Ok(())) = (known, self.require_not_cancelled(id)) {
             self.begin_announcement(id, News::Moved);
-            self.emit_for(id, Event::StartChanged { starts_at: ask.starts_at, before: known.starts_at });
+            self.emit_for(id, Event::StartChanged { starts_at: args.starts_at, before: known.starts_at });
         }
         Ok(())
     }
 
-    fn write_to_holders(&mut self, ask: &WriteToHolders) -> Result<(), Refusal> {
-        check_typed(self.level, "subject", &ask.subject, 1, 150)?;
-        check_typed(self.level, "text", &ask.text, 1, 5_000)?;
-        self.show(ask.showtime)?;
-        let message = HolderMessage { at: self.now, subject: ask.subject.clone(), text: ask.text.clone() };
-        let messages = &mut self.show_mut(ask.showtime).post.messages;
+    fn write_to_holders(&mut self, args: &WriteToHolders) -> Result<(), Refusal> {
+        check_text_len(self.level, "subject", &args.subject, 1, 150)?;
+        check_text_len(self.level, "text", &args.text, 1, 5_000)?;
+        self.show(args.showtime)?;
+        let message = HolderMessage { at: self.now, subject: args.subject.clone(), text: args.text.clone() };
+        let messages = &mut self.show_mut(args.showtime).notifications.messages;
         let index = messages.len() as u32;
         if index == 20 {
             return Err(Refusal::AtCapacity { what: "messages to ticket holders".into() });
         }
         messages.push(message);
-        self.begin_announcement(ask.showtime, News::Message(index));
+        self.begin_announcement(args.showtime, News::Message(index));
         Ok(())
     }
 
     fn begin_announcement(&mut self, id: ShowtimeId, news: News) {
         let orders = self.orders.iter().filter(|order| order.showtime == id).map(|order| order.order).collect();
         let now = self.now;
-        let post = &mut self.show_mut(id).post;
+        let post = &mut self.show_mut(id).notifications;
         post.announcements.retain(|(other, _)| *other != news);
         post.announcements.push((news, orders));
         post.announcements.retain(|(_, left)| !left.is_empty());
@@ -167,7 +167,7 @@ impl Model {
     /// Runs one step: starts the reminder, continues the first announcement and removes expired contacts.
     pub(super) fn notify_batch(&mut self, id: ShowtimeId) {
         let (now, takes_place) = (self.now, self.require_not_cancelled(id).is_ok());
-        let post = &mut self.show_mut(id).post;
+        let post = &mut self.show_mut(id).notifications;
         if post.remind_at().is_some_and(|at| at <= now) {
             post.is_to_remind = false;
             let starts_at = post.start.as_ref().unwrap().starts_at;
@@ -176,7 +176,7 @@ impl Model {
                 self.emit_for(id, Event::ReminderDue { starts_at });
             }
         }
-        let mut post = self.shows[&id].post.clone();
+        let mut post = self.shows[&id].notifications.clone();
         post.announcements.retain(|(news, _)| takes_place || matches!(news, News::Message(_)));
         for _ in 0..self.bounds.notified_per_step {
             let Some((news, Some(order))) = post.announcements.first_mut().map(|(news, left)| (*news, left.pop()))
@@ -197,19 +197,19 @@ impl Model {
             post.contacts = post.contacts.into_iter().skip(self.bounds.ended_per_step).collect();
         }
         post.step_at = now + Millis(20);
-        self.show_mut(id).post = post;
+        self.show_mut(id).notifications = post;
     }
 
     pub(crate) fn addressee(&self, order: &OrderView) -> Addressee {
         let language = self.languages.get(&order.order).copied().unwrap_or(LanguageCode(*b"en"));
-        Addressee { bought: self.bought(order), language, link: self.link_of(order.order) }
+        Addressee { bought: self.bought_view(order), language, link: self.link_generation(order.order) }
     }
 
     /// The tickets in this range of queue positions whose buyers left contact details, ordered by position.
     pub(crate) fn reachable(&self, id: ShowtimeId, from: u64, to: u64) -> Vec<TicketNumber> {
         let mut views = self.ticket_views(id);
         views.retain(|view| view.place.is_some_and(|place| from <= place && place <= to));
-        views.retain(|view| self.shows[&id].post.contacts.contains_key(&view.user));
+        views.retain(|view| self.shows[&id].notifications.contacts.contains_key(&view.user));
         views.sort_by_key(|view| view.place);
         views.into_iter().map(|view| view.number).collect()
     }

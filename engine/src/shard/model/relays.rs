@@ -32,11 +32,11 @@ pub(crate) struct ModelLog {
     pub(crate) sink: String,
     pub(crate) receiver: u64,
     /// The delivery attempts, oldest first.
-    pub(crate) tries: Vec<DeliveryAttempt>,
+    pub(crate) attempts: Vec<DeliveryAttempt>,
 }
 
 impl ModelLane {
-    fn is_among(&self, sink: &str, lanes: Lanes) -> bool {
+    fn is_selected(&self, sink: &str, lanes: Lanes) -> bool {
         self.sink == sink
             && match lanes {
                 Lanes::All => true,
@@ -45,7 +45,7 @@ impl ModelLane {
             }
     }
 
-    fn make_due(&mut self, now: Timestamp) {
+    fn schedule_now(&mut self, now: Timestamp) {
         (self.failures, self.failure.next_at) = (0, Some(now));
     }
 
@@ -68,32 +68,32 @@ impl Model {
     /// Executes the command if this module handles it.
     pub(super) fn execute_relays(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
-            ShardCommand::LeaseSink(ask) => self.lease(ask),
-            ShardCommand::AcknowledgeLeased(ask) => self.acknowledge_leased(ask),
-            ShardCommand::ParkDeliveries(ask) => self.park_all(ask),
-            ShardCommand::MendLanes(ask) => self.resolve_dead_letters(ask),
-            ShardCommand::Redeliver(ask) => self.redeliver(ask),
+            ShardCommand::LeaseSink(args) => self.lease(args),
+            ShardCommand::AcknowledgeLeased(args) => self.acknowledge_leased(args),
+            ShardCommand::ParkDeliveries(args) => self.park_all(args),
+            ShardCommand::MendLanes(args) => self.resolve_dead_letters(args),
+            ShardCommand::Redeliver(args) => self.redeliver(args),
             _ => return Ok(None),
         };
         self.lanes.retain(|parked| !parked.messages.is_empty());
         result.map(Some)
     }
 
-    fn lease(&mut self, ask: &LeaseSink) -> Result<Outcome, Refusal> {
-        check_lease(&ask.sink, ask.seconds)?;
+    fn lease(&mut self, args: &LeaseSink) -> Result<Outcome, Refusal> {
+        check_lease(&args.sink, args.seconds)?;
         let number = (0..100).find(|number| self.leases.values().all(|other| other.number != *number));
         let (until, reached) = (Timestamp(0), Timestamp(0));
-        let first = ModelLease { owner: ask.owner, until, reached, gap: None, number: number.unwrap_or(100) };
-        let mut lease = self.leases.get(&ask.sink).cloned().unwrap_or(first);
-        if lease.owner != ask.owner && self.now < lease.until {
+        let first = ModelLease { owner: args.owner, until, reached, gap: None, number: number.unwrap_or(100) };
+        let mut lease = self.leases.get(&args.sink).cloned().unwrap_or(first);
+        if lease.owner != args.owner && self.now < lease.until {
             return Ok(Outcome::Busy { until: lease.until });
         }
-        let before = self.sinks.get(&ask.sink).cloned();
-        self.register_sink(&RegisterSink { sink: ask.sink.clone() })?;
+        let before = self.sinks.get(&args.sink).cloned();
+        self.register_sink(&RegisterSink { sink: args.sink.clone() })?;
         if before.is_none() {
             lease.reached = Timestamp(self.now.0.saturating_sub(3_600_000));
             let old = self.records.iter().filter(|record| record.at < lease.reached).count() as u64;
-            self.sinks.get_mut(&ask.sink).unwrap().acknowledged = old.max(self.forgotten);
+            self.sinks.get_mut(&args.sink).unwrap().acknowledged = old.max(self.forgotten);
         }
         if let Some(lapsed) = before.filter(|sink| sink.is_lapsed) {
             // Extend the gap if one is still open.
@@ -101,12 +101,12 @@ impl Model {
                 lease.gap.map_or((lapsed.acknowledged + 1, lease.reached), |it| (it.sequence, it.from));
             lease.gap = Some(Gap { sequence, from, to: self.time_after(self.forgotten).unwrap_or(self.now) });
         }
-        (lease.owner, lease.until) = (ask.owner, self.now + Millis(u64::from(ask.seconds) * 1_000));
+        (lease.owner, lease.until) = (args.owner, self.now + Millis(u64::from(args.seconds) * 1_000));
         let histories = if self.history == 0 { Vec::new() } else { vec![(1, self.history)] };
-        let acknowledged = self.sinks[&ask.sink].acknowledged;
-        let told = Lease { until: lease.until, acknowledged, gap: lease.gap, histories };
-        self.leases.insert(ask.sink.clone(), lease);
-        Ok(Outcome::Leased { lease: Box::new(told) })
+        let acknowledged = self.sinks[&args.sink].acknowledged;
+        let reported = Lease { until: lease.until, acknowledged, gap: lease.gap, histories };
+        self.leases.insert(args.sink.clone(), lease);
+        Ok(Outcome::Leased { lease: Box::new(reported) })
     }
 
     /// The time of the event that follows `sequence`.
@@ -118,90 +118,90 @@ impl Model {
         if self.leases.get(sink).ok_or(Refusal::NoSuchSink)?.owner == owner { Ok(()) } else { Err(Refusal::NotLeased) }
     }
 
-    fn acknowledge_leased(&mut self, ask: &AcknowledgeLeased) -> Result<Outcome, Refusal> {
-        check_lease(&ask.sink, ask.seconds)?;
-        let idle = ask.progress.iter().filter(|progress| progress.delivered.is_empty()).count();
-        check_count("progress", idle + ask.progress.iter().flat_map(|progress| &progress.delivered).count())?;
-        check_count("tries", ask.tries.len())?;
-        for failure in ask.progress.iter().flat_map(|progress| &progress.setback) {
+    fn acknowledge_leased(&mut self, args: &AcknowledgeLeased) -> Result<Outcome, Refusal> {
+        check_lease(&args.sink, args.seconds)?;
+        let idle = args.progress.iter().filter(|progress| progress.delivered.is_empty()).count();
+        check_count("progress", idle + args.progress.iter().flat_map(|progress| &progress.delivered).count())?;
+        check_count("tries", args.tries.len())?;
+        for failure in args.progress.iter().flat_map(|progress| &progress.setback) {
             check_len("why", &failure.why, 0, 300)?;
         }
-        for tried in &ask.tries {
+        for tried in &args.tries {
             check_len("said", &tried.said, 0, 300)?;
         }
-        self.check_sequence(ask.sequence)?;
-        self.require_lease_owner(&ask.sink, ask.owner)?;
-        self.acknowledge(&AcknowledgeEvents { sink: ask.sink.clone(), sequence: ask.sequence })?;
-        let (now, next) = (self.now, self.time_after(self.sinks[&ask.sink].acknowledged));
-        let lease = self.leases.get_mut(&ask.sink).unwrap();
-        (lease.until, lease.reached) = (now + Millis(u64::from(ask.seconds) * 1_000), next.unwrap_or(now));
-        if ask.closes_gap {
+        self.check_sequence(args.sequence)?;
+        self.require_lease_owner(&args.sink, args.owner)?;
+        self.acknowledge(&AcknowledgeEvents { sink: args.sink.clone(), sequence: args.sequence })?;
+        let (now, next) = (self.now, self.time_after(self.sinks[&args.sink].acknowledged));
+        let lease = self.leases.get_mut(&args.sink).unwrap();
+        (lease.until, lease.reached) = (now + Millis(u64::from(args.seconds) * 1_000), next.unwrap_or(now));
+        if args.closes_gap {
             lease.gap = None;
         }
-        for progress in &ask.progress {
-            for parked in self.lanes.iter_mut().filter(|it| it.is_among(&ask.sink, Lanes::One(progress.lane))) {
+        for progress in &args.progress {
+            for parked in self.lanes.iter_mut().filter(|it| it.is_selected(&args.sink, Lanes::One(progress.lane))) {
                 parked.messages.retain(|message| !progress.delivered.contains(&message.id()));
                 if !progress.delivered.is_empty() {
-                    parked.make_due(now);
+                    parked.schedule_now(now);
                 }
                 if let Some(failure) = &progress.setback {
                     (parked.failures, parked.failure) = (parked.failures + 1, failure.clone());
                 }
             }
         }
-        let receivers: std::collections::BTreeSet<u64> = ask.tries.iter().map(|tried| tried.receiver).collect();
+        let receivers: std::collections::BTreeSet<u64> = args.tries.iter().map(|tried| tried.receiver).collect();
         for receiver in receivers {
-            let mut tries = self.tries_of(&ask.sink, receiver);
-            tries.extend(ask.tries.iter().filter(|tried| tried.receiver == receiver).cloned());
-            self.keep_log(ModelLog { sink: ask.sink.clone(), receiver, tries });
+            let mut tries = self.attempts_of(&args.sink, receiver);
+            tries.extend(args.tries.iter().filter(|tried| tried.receiver == receiver).cloned());
+            self.store_log(ModelLog { sink: args.sink.clone(), receiver, attempts: tries });
         }
         Ok(Outcome::Done)
     }
 
-    fn keep_log(&mut self, mut log: ModelLog) {
+    fn store_log(&mut self, mut log: ModelLog) {
         let len = |tries: &[DeliveryAttempt]| tries.iter().map(|tried| codec::encode(tried).len()).sum::<usize>();
-        while log.tries.len() > self.bounds.delivery_attempts_max || log.tries.len() > 1 && len(&log.tries) > 65_536 {
-            log.tries.remove(0);
+        while log.attempts.len() > self.bounds.delivery_attempts_max || log.attempts.len() > 1 && len(&log.attempts) > 65_536 {
+            log.attempts.remove(0);
         }
         self.logs.retain(|other| (&other.sink, other.receiver) != (&log.sink, log.receiver));
-        self.logs.sort_by_key(|log| (log.tries.last().unwrap().at, self.leases[&log.sink].number, log.receiver));
+        self.logs.sort_by_key(|log| (log.attempts.last().unwrap().at, self.leases[&log.sink].number, log.receiver));
         if self.logs.len() == self.bounds.delivery_logs_max {
             self.logs.remove(0);
         }
         self.logs.push(log);
     }
 
-    fn park_all(&mut self, ask: &ParkDeliveries) -> Result<Outcome, Refusal> {
-        check_count("parcels", ask.lanes.iter().flat_map(|lane| &lane.parcels).count())?;
-        for lane in &ask.lanes {
+    fn park_all(&mut self, args: &ParkDeliveries) -> Result<Outcome, Refusal> {
+        check_count("parcels", args.lanes.iter().flat_map(|lane| &lane.parcels).count())?;
+        for lane in &args.lanes {
             check_len("why", &lane.setback.why, 0, 300)?;
             if lane.parcels.is_empty() || lane.lane.showtime == Some(ShowtimeId(0)) {
                 return Err(bounds("lanes", "one has no parcels, or an impossible showtime"));
             }
         }
-        self.require_lease_owner(&ask.sink, ask.owner)?;
-        Ok(Outcome::Parked { parked: ask.lanes.iter().map(|lane| self.park(&ask.sink, lane)).collect() })
+        self.require_lease_owner(&args.sink, args.owner)?;
+        Ok(Outcome::Parked { parked: args.lanes.iter().map(|lane| self.park(&args.sink, lane)).collect() })
     }
 
     /// Dead-letters all the messages. Rolls back if the receiver then uses more than half of the bytes or lanes left by
     /// other receivers.
-    fn park(&mut self, sink: &str, ask: &ParkDelivery) -> bool {
+    fn park(&mut self, sink: &str, args: &ParkDelivery) -> bool {
         let before = self.lanes.clone();
-        let is_it = |parked: &ModelLane| parked.is_among(sink, Lanes::One(ask.lane));
+        let is_it = |parked: &ModelLane| parked.is_selected(sink, Lanes::One(args.lane));
         if !self.lanes.iter().any(is_it) {
-            let (sink, failure) = (sink.to_owned(), ask.setback.clone());
-            self.lanes.push(ModelLane { sink, lane: ask.lane, messages: Vec::new(), failures: 0, failure });
+            let (sink, failure) = (sink.to_owned(), args.setback.clone());
+            self.lanes.push(ModelLane { sink, lane: args.lane, messages: Vec::new(), failures: 0, failure });
             self.lanes.sort_by_key(|parked| parked.lane);
         }
         let parked = self.lanes.iter_mut().find(|parked| is_it(parked)).unwrap();
-        for message in &ask.parcels {
+        for message in &args.parcels {
             if parked.messages.iter().all(|other| other.id() != message.id()) {
                 parked.messages.push(message.clone());
             }
         }
         parked.messages.sort_by_key(OutboxMessage::id);
         let takes_too_much = |size: fn(&ModelLane) -> usize, max: usize| {
-            let own = self.lanes.iter().filter(|parked| parked.is_among(sink, Lanes::Of(ask.lane.receiver)));
+            let own = self.lanes.iter().filter(|parked| parked.is_selected(sink, Lanes::Of(args.lane.receiver)));
             let (own, all) = (own.map(size).sum::<usize>(), self.lanes.iter().map(size).sum::<usize>());
             all > before.iter().map(size).sum() && own > (max - (all - own)) / 2
         };
@@ -212,50 +212,50 @@ impl Model {
         true
     }
 
-    fn resolve_dead_letters(&mut self, ask: &MendLanes) -> Result<Outcome, Refusal> {
-        self.leases.get(&ask.sink).ok_or(Refusal::NoSuchSink)?;
+    fn resolve_dead_letters(&mut self, args: &MendLanes) -> Result<Outcome, Refusal> {
+        self.leases.get(&args.sink).ok_or(Refusal::NoSuchSink)?;
         let (now, max, mut found) = (self.now, self.bounds.dead_letters_per_step as u64, 0);
         let mut is_in_time = || {
             found += 1;
             found <= max
         };
-        for parked in self.lanes.iter_mut().filter(|parked| parked.is_among(&ask.sink, ask.lanes)) {
+        for parked in self.lanes.iter_mut().filter(|parked| parked.is_selected(&args.sink, args.lanes)) {
             let is_fresh = parked.failures == 0 && parked.failure.next_at.is_some_and(|at| at <= now);
-            match ask.remedy {
-                DeadLetterAction::Retry if !is_fresh && is_in_time() => parked.make_due(now),
+            match args.remedy {
+                DeadLetterAction::Retry if !is_fresh && is_in_time() => parked.schedule_now(now),
                 DeadLetterAction::Skip(id)
                     if parked.messages.iter().any(|message| message.id() == id) && is_in_time() =>
                 {
                     parked.messages.retain(|message| message.id() != id);
-                    parked.make_due(now);
+                    parked.schedule_now(now);
                 }
                 DeadLetterAction::Drop => parked.messages.retain(|_| !is_in_time()),
                 DeadLetterAction::Retry | DeadLetterAction::Skip(_) => {}
             }
         }
         if found > 0 {
-            self.emit(None, Event::LanesMended { sink: ask.sink.clone() });
+            self.emit(None, Event::LanesMended { sink: args.sink.clone() });
         }
         Ok(Outcome::Mended { count: found.min(max), has_more: found > max })
     }
 
-    fn redeliver(&mut self, ask: &Redeliver) -> Result<Outcome, Refusal> {
-        self.leases.get(&ask.sink).ok_or(Refusal::NoSuchSink)?;
-        let tried = self.tries_of(&ask.sink, ask.receiver).into_iter().rfind(|tried| tried.parcel.id() == ask.parcel);
+    fn redeliver(&mut self, args: &Redeliver) -> Result<Outcome, Refusal> {
+        self.leases.get(&args.sink).ok_or(Refusal::NoSuchSink)?;
+        let tried = self.attempts_of(&args.sink, args.receiver).into_iter().rfind(|tried| tried.parcel.id() == args.parcel);
         let message = tried.ok_or(Refusal::NoSuchDelivery)?.parcel;
-        let lane = Lane { receiver: ask.receiver, showtime: message.record.showtime, key: 0 };
+        let lane = Lane { receiver: args.receiver, showtime: message.record.showtime, key: 0 };
         let failure = DeliveryFailure { next_at: None, why: String::new() };
-        if !self.park(&ask.sink, &ParkDelivery { lane, parcels: vec![message], setback: failure }) {
+        if !self.park(&args.sink, &ParkDelivery { lane, parcels: vec![message], setback: failure }) {
             return Err(Refusal::AtCapacity { what: "parked deliveries".into() });
         }
-        self.lanes.iter_mut().find(|parked| parked.is_among(&ask.sink, Lanes::One(lane))).unwrap().make_due(self.now);
-        self.emit(None, Event::LanesMended { sink: ask.sink.clone() });
+        self.lanes.iter_mut().find(|parked| parked.is_selected(&args.sink, Lanes::One(lane))).unwrap().schedule_now(self.now);
+        self.emit(None, Event::LanesMended { sink: args.sink.clone() });
         Ok(Outcome::Done)
     }
 
-    pub(crate) fn tries_of(&self, sink: &str, receiver: u64) -> Vec<DeliveryAttempt> {
+    pub(crate) fn attempts_of(&self, sink: &str, receiver: u64) -> Vec<DeliveryAttempt> {
         let log = self.logs.iter().filter(|log| log.sink == sink && log.receiver == receiver);
-        log.flat_map(|log| log.tries.clone()).collect()
+        log.flat_map(|log| log.attempts.clone()).collect()
     }
 
     pub(crate) fn sinks_view(&self, only: Option<&str>) -> SinksView {
@@ -281,7 +281,7 @@ impl Model {
     }
 
     pub(crate) fn lane_views(&self, filter: &LaneFilter) -> Vec<LaneView> {
-        let is_wanted = |it: &&ModelLane| it.is_among(&filter.sink, filter.lanes) && Some(it.lane) > filter.after;
+        let is_wanted = |it: &&ModelLane| it.is_selected(&filter.sink, filter.lanes) && Some(it.lane) > filter.after;
         let view = |parked: &ModelLane| LaneView {
             lane: parked.lane,
             len: parked.messages.len() as u64,
@@ -296,7 +296,7 @@ impl Model {
 
     /// The first messages of a lane. Test messages are too small for the answer to be truncated.
     pub(crate) fn parked_view(&self, sink: &str, lane: Lane, limit: u32) -> ParkedView {
-        let parked = self.lanes.iter().find(|parked| parked.is_among(sink, Lanes::One(lane)));
+        let parked = self.lanes.iter().find(|parked| parked.is_selected(sink, Lanes::One(lane)));
         parked.map_or_else(ParkedView::default, |parked| ParkedView {
             parcels: parked.messages.iter().take(limit.min(500) as usize).cloned().collect(),
             failures: parked.failures,

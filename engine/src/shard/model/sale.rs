@@ -1,7 +1,7 @@
 //! Model of showtime creation, sale settings, and opening and closing the queue.
 
 use super::show::ModelTicket;
-use super::{Model, ModelTicketState, Show, bounds};
+use super::{Model, ModelTicketState, ModelShowtime, bounds};
 use crate::*;
 use sha2::{Digest, Sha256};
 
@@ -9,18 +9,18 @@ impl Model {
     /// Executes the command if this module handles it.
     pub(super) fn execute_sale(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
-            ShardCommand::CreateShowtime(ask) => self.create(ask),
-            ShardCommand::UpdateSale(ask) => self.update_sale(ask),
-            ShardCommand::OpenQueue(ask) => self.open_now(ask.showtime),
-            ShardCommand::PauseQueue(ask) => {
-                self.switch(ask.showtime, QueueState::Open, QueueState::Paused, Event::QueuePaused)
+            ShardCommand::CreateShowtime(args) => self.create(args),
+            ShardCommand::UpdateSale(args) => self.update_sale(args),
+            ShardCommand::OpenQueue(args) => self.open_now(args.showtime),
+            ShardCommand::PauseQueue(args) => {
+                self.transition_queue(args.showtime, QueueState::Open, QueueState::Paused, Event::QueuePaused)
             }
-            ShardCommand::ResumeQueue(ask) => {
-                self.switch(ask.showtime, QueueState::Paused, QueueState::Open, Event::QueueResumed)
+            ShardCommand::ResumeQueue(args) => {
+                self.transition_queue(args.showtime, QueueState::Paused, QueueState::Open, Event::QueueResumed)
             }
-            ShardCommand::CloseQueue(ask) => {
-                if self.show(ask.showtime)?.state != QueueState::Closed {
-                    self.close(ask.showtime);
+            ShardCommand::CloseQueue(args) => {
+                if self.show(args.showtime)?.state != QueueState::Closed {
+                    self.close(args.showtime);
                 }
                 Ok(Outcome::Done)
             }
@@ -28,7 +28,7 @@ impl Model {
                 let show = self.show(*id)?;
                 let is_held = self.holds.values().any(|hold| hold.showtime == *id);
                 let is_ordered = self.orders.iter().any(|order| order.showtime == *id);
-                if !show.tickets.is_empty() || self.waits(*id) || is_held || is_ordered {
+                if !show.tickets.is_empty() || self.has_waiting_entries(*id) || is_held || is_ordered {
                     return Err(Refusal::InUse);
                 }
                 if matches!(show.state, QueueState::Paused | QueueState::Closed) {
@@ -37,21 +37,21 @@ impl Model {
                 self.close(*id);
                 Ok(Outcome::Done)
             }
-            ShardCommand::SetQueueMessage(ask) => self.set_message(ask),
-            ShardCommand::RecordBeacon(ask) => self.record_beacon(ask),
-            ShardCommand::KeepAccessible(ask) => {
-                if ask.hours.is_some_and(|hours| hours > 8_760) {
-                    let reason = format!("{} is not between 0 and 8760", ask.hours.unwrap());
+            ShardCommand::SetQueueMessage(args) => self.set_message(args),
+            ShardCommand::RecordBeacon(args) => self.record_beacon(args),
+            ShardCommand::KeepAccessible(args) => {
+                if args.hours.is_some_and(|hours| hours > 8_760) {
+                    let reason = format!("{} is not between 0 and 8760", args.hours.unwrap());
                     return Err(bounds("accessibleOpensHours", reason));
                 }
-                self.show(ask.showtime)?;
-                self.show_mut(ask.showtime).accessible_hours = ask.hours;
+                self.show(args.showtime)?;
+                self.show_mut(args.showtime).accessible_hours = args.hours;
                 Ok(Outcome::Done)
             }
-            ShardCommand::AwaitOpening(ask) => self.await_opening(ask.showtime),
-            ShardCommand::CountAddresses(ask) => {
-                self.show(ask.showtime)?;
-                self.show_mut(ask.showtime).counts_addresses = ask.counts;
+            ShardCommand::AwaitOpening(args) => self.await_opening(args.showtime),
+            ShardCommand::CountAddresses(args) => {
+                self.show(args.showtime)?;
+                self.show_mut(args.showtime).counts_addresses = args.counts;
                 Ok(Outcome::Done)
             }
             _ => return Ok(None),
@@ -59,48 +59,48 @@ impl Model {
         result.map(Some)
     }
 
-    pub(super) fn create(&mut self, ask: &CreateShowtime) -> Result<Outcome, Refusal> {
-        let id = ask.showtime;
+    pub(super) fn create(&mut self, args: &CreateShowtime) -> Result<Outcome, Refusal> {
+        let id = args.showtime;
         if id.group() != self.group {
             return Err(bounds("showtimeId", format!("it belongs to {}", id.group())));
         }
-        let commitment = Sha256::digest(ask.draw_secret).into();
-        if self.shows.get(&id).is_some_and(|show| show.created == *ask) {
+        let commitment = Sha256::digest(args.draw_secret).into();
+        if self.shows.get(&id).is_some_and(|show| show.created == *args) {
             return Ok(Outcome::ShowtimeCreated { showtime: id, commitment });
         }
-        let (prices, categories) = (ask.prices.len(), ask.seat_map.categories.len());
+        let (prices, categories) = (args.prices.len(), args.seat_map.categories.len());
         if prices != categories {
             return Err(bounds("prices", format!("{prices} prices for {categories} categories")));
         }
-        ask.sale.validate()?;
+        args.sale.validate()?;
         if self.shows.contains_key(&id) {
             return Err(Refusal::AlreadyExists);
         }
-        self.shows.insert(id, Show { skips_leavers: self.level >= 2, ..Show::new(ask, self.level) });
-        self.emit_for(id, Event::ShowtimeCreated { organisation: ask.organisation, commitment });
-        let seats = ask.seat_map.seats().zip(0..).filter(|(seat, _)| seat.flags & SEAT_BLOCKED != 0);
+        self.shows.insert(id, ModelShowtime { skips_leavers: self.level >= 2, ..ModelShowtime::new(args, self.level) });
+        self.emit_for(id, Event::ShowtimeCreated { organisation: args.organisation, commitment });
+        let seats = args.seat_map.seats().zip(0..).filter(|(seat, _)| seat.flags & SEAT_BLOCKED != 0);
         let seats: Vec<SeatId> = seats.map(|(_, id)| SeatId(id)).collect();
         if !seats.is_empty() {
             let reason = "kept back by the plan of the house".to_owned();
             self.block(&BlockSeats { showtime: id, seats, reason, channel: None }, true)?;
         }
-        self.join_at_once(id);
+        self.start_prequeue_now(id);
         Ok(Outcome::ShowtimeCreated { showtime: id, commitment })
     }
 
-    pub(super) fn update_sale(&mut self, ask: &UpdateSale) -> Result<Outcome, Refusal> {
+    pub(super) fn update_sale(&mut self, args: &UpdateSale) -> Result<Outcome, Refusal> {
         let (now, is_third) = (self.now, self.level >= 3);
-        ask.patch.validate()?;
-        let show = self.show(ask.showtime)?;
-        let (old, new) = (&show.sale, ask.patch.apply(&show.sale));
+        args.patch.validate()?;
+        let show = self.show(args.showtime)?;
+        let (old, new) = (&show.sale, args.patch.apply(&show.sale));
         new.validate()?;
-        let is_begun = !show.is_ahead() || !show.tickets.is_empty();
+        let is_begun = !show.is_before_opening() || !show.tickets.is_empty();
         let is_promised = !show.tickets.is_empty() && old.method == Method::Draw && old.beacon.is_some();
         for (field, changes, is_late) in [
             ("method", old.method != new.method, is_begun || show.awaits_beacon),
             ("beacon", old.beacon != new.beacon, is_begun || show.awaits_beacon || show.beacon.is_some()),
             ("prequeueAt", old.prequeue_at != new.prequeue_at, show.state != QueueState::Scheduled),
-            ("opensAt", old.opens_at != new.opens_at, !show.is_ahead() || show.awaits_beacon || is_promised),
+            ("opensAt", old.opens_at != new.opens_at, !show.is_before_opening() || show.awaits_beacon || is_promised),
             ("closesAt", old.closes_at != new.closes_at, show.state == QueueState::Closed),
         ] {
             if changes && is_late {
@@ -108,10 +108,10 @@ impl Model {
             }
         }
         if *old != new {
-            let show = self.show_mut(ask.showtime);
-            show.count_credit(now);
+            let show = self.show_mut(args.showtime);
+            show.accrue_credit(now);
             if show.sale.admission.rate_per_minute != new.admission.rate_per_minute {
-                show.count_anew(now);
+                show.restart_measurement(now);
             }
             if show.sale.opens_at != new.opens_at && is_third {
                 show.announced.extend(show.sale.opens_at);
@@ -119,40 +119,40 @@ impl Model {
             }
             show.sale = new.clone();
             show.clamp_credit();
-            self.emit_for(ask.showtime, Event::SaleUpdated);
-            self.join_at_once(ask.showtime);
+            self.emit_for(args.showtime, Event::SaleUpdated);
+            self.start_prequeue_now(args.showtime);
         }
         Ok(Outcome::SaleUpdated { sale: Box::new(new) })
     }
 
-    pub(super) fn set_message(&mut self, ask: &SetQueueMessage) -> Result<Outcome, Refusal> {
-        super::check_typed(self.level, "text", ask.text.as_deref().unwrap_or_default(), 0, 500)?;
-        if self.show(ask.showtime)?.message != ask.text {
-            self.show_mut(ask.showtime).message = ask.text.clone();
-            self.emit_for(ask.showtime, Event::QueueMessageSet { text: ask.text.clone() });
+    pub(super) fn set_message(&mut self, args: &SetQueueMessage) -> Result<Outcome, Refusal> {
+        super::check_text_len(self.level, "text", args.text.as_deref().unwrap_or_default(), 0, 500)?;
+        if self.show(args.showtime)?.message != args.text {
+            self.show_mut(args.showtime).message = args.text.clone();
+            self.emit_for(args.showtime, Event::QueueMessageSet { text: args.text.clone() });
         }
         Ok(Outcome::Done)
     }
 
-    pub(super) fn record_beacon(&mut self, ask: &RecordBeacon) -> Result<Outcome, Refusal> {
-        let len = ask.randomness.len();
+    pub(super) fn record_beacon(&mut self, args: &RecordBeacon) -> Result<Outcome, Refusal> {
+        let len = args.randomness.len();
         if len == 0 || len > 256 {
             return Err(bounds("randomness", format!("{len} bytes are not between 1 and 256")));
         }
-        let show = self.show(ask.showtime)?;
+        let show = self.show(args.showtime)?;
         let Some(plan) = &show.sale.beacon else { return Err(bounds("beacon", "the sale plans none")) };
-        if plan.round != ask.round {
+        if plan.round != args.round {
             return Err(bounds("round", format!("round {} is planned", plan.round)));
         }
         match &show.beacon {
-            Some(known) if *known == ask.randomness => return Ok(Outcome::Done),
+            Some(known) if *known == args.randomness => return Ok(Outcome::Done),
             Some(_) => return Err(Refusal::AlreadyExists),
             // If the randomness were known while buyers can still join, somebody could choose the order.
-            None if !show.is_ahead() || !show.awaits_beacon => return Err(show.wrong_state()),
+            None if !show.is_before_opening() || !show.awaits_beacon => return Err(show.wrong_state()),
             None => {}
         }
-        self.show_mut(ask.showtime).beacon = Some(ask.randomness.clone());
-        self.open(ask.showtime);
+        self.show_mut(args.showtime).beacon = Some(args.randomness.clone());
+        self.open(args.showtime);
         Ok(Outcome::Done)
     }
 
@@ -162,7 +162,7 @@ impl Model {
     }
 
     /// Starts the prequeue immediately for a draw that has no prequeue time.
-    fn join_at_once(&mut self, id: ShowtimeId) {
+    fn start_prequeue_now(&mut self, id: ShowtimeId) {
         let show = &self.shows[&id];
         let is_it = show.sale.method == Method::Draw && show.sale.prequeue_at.is_none();
         if self.level >= 2 && is_it && show.state == QueueState::Scheduled {
@@ -182,9 +182,9 @@ impl Model {
             self.emit_for(id, Event::SaleUpdated);
         }
         let show = self.show_mut(id);
-        let waits = std::mem::take(&mut show.closed_ahead) && show.sale.opens_at.is_some_and(|at| at > now);
-        if let Some(since) = show.still_since.take() {
-            self.stand_still(Some(id), since);
+        let waits = std::mem::take(&mut show.closed_before_opening) && show.sale.opens_at.is_some_and(|at| at > now);
+        if let Some(since) = show.deadlines_paused_at.take() {
+            self.extend_deadlines(Some(id), since);
         }
         let show = self.show_mut(id);
         if show.sale.method != Method::Draw || show.bundle.is_some() {
@@ -192,9 +192,9 @@ impl Model {
                 self.wait_for_opening(id);
                 return;
             }
-            show.line.extend(show.line.len() as u64 + 1..=show.tickets.len() as u64);
+            show.queue_order.extend(show.queue_order.len() as u64 + 1..=show.tickets.len() as u64);
             show.state = QueueState::Open;
-            show.count_anew(now);
+            show.restart_measurement(now);
             self.emit_for(id, Event::QueueOpened);
             return;
         }
@@ -233,7 +233,7 @@ impl Model {
         if show.state == QueueState::Scheduled {
             self.start_prequeue(id);
         }
-        if let Some(entrants) = self.shows[&id].fixed().filter(|_| self.level >= 2) {
+        if let Some(entrants) = self.shows[&id].final_entrants().filter(|_| self.level >= 2) {
             self.emit_for(id, Event::EntrantsFixed(entrants));
         }
     }
@@ -241,7 +241,7 @@ impl Model {
     pub(super) fn open_now(&mut self, id: ShowtimeId) -> Result<Outcome, Refusal> {
         self.require_not_cancelled(id)?;
         let show = self.show(id)?;
-        if show.is_ahead() {
+        if show.is_before_opening() {
             if show.awaits_beacon {
                 return Err(Refusal::BeaconMissing);
             }
@@ -260,7 +260,7 @@ impl Model {
 
     pub(super) fn await_opening(&mut self, id: ShowtimeId) -> Result<Outcome, Refusal> {
         let (show, now) = (self.show(id)?, self.now);
-        if show.is_ahead() && !show.awaits_beacon {
+        if show.is_before_opening() && !show.awaits_beacon {
             return Ok(Outcome::Done);
         }
         let is_open = matches!(show.state, QueueState::Open | QueueState::Paused);
@@ -268,7 +268,7 @@ impl Model {
             return Err(show.wrong_state());
         }
         if self.level >= 3 {
-            self.undo_calls(id);
+            self.revoke_calls(id);
         }
         let show = self.show_mut(id);
         show.state = QueueState::Prequeue;
@@ -284,7 +284,7 @@ impl Model {
     }
 
     /// Revokes calls and sessions, and releases unpaid seats.
-    fn undo_calls(&mut self, id: ShowtimeId) {
+    fn revoke_calls(&mut self, id: ShowtimeId) {
         let now = self.now;
         for hold in self.holds.keys().copied().collect::<Vec<_>>() {
             let found = &self.holds[&hold];
@@ -292,20 +292,20 @@ impl Model {
                 continue;
             }
             match (found.order, found.user) {
-                (None, _) => self.give_back(hold),
-                (Some(order), _) if self.under_way.contains_key(&order) => {}
+                (None, _) => self.release_hold(hold),
+                (Some(order), _) if self.pending_payments.contains_key(&order) => {}
                 (Some(order), user) => drop(self.cancel(&CancelOrder { order, user }).unwrap()),
             }
         }
         let paying: Vec<TicketNumber> =
             self.holds.values().filter(|hold| hold.showtime == id).filter_map(|hold| hold.ticket).collect();
         let show = self.show_mut(id);
-        let nobody_waits = show.count_at(ModelTicketState::InLine) + show.count_at(ModelTicketState::Back) == 0;
+        let nobody_waits = show.count_in_state(ModelTicketState::InLine) + show.count_in_state(ModelTicketState::Requeued) == 0;
         let mut tickets = Vec::new();
         for (ticket, number) in show.tickets.iter_mut().zip((1..).map(TicketNumber)) {
             let was_claimed = matches!(ticket.at, ModelTicketState::Shopping(_));
-            if ticket.is_inside() && !(was_claimed && paying.contains(&number)) {
-                ticket.put(ModelTicketState::Back);
+            if ticket.is_admitted() && !(was_claimed && paying.contains(&number)) {
+                ticket.set_state(ModelTicketState::Requeued);
                 ticket.extended = 0;
                 show.claimed -= u64::from(was_claimed);
                 show.missed += 1;
@@ -313,10 +313,10 @@ impl Model {
             }
         }
         show.calls.clear();
-        show.calls_again.clear();
+        show.repeat_calls.clear();
         if !tickets.is_empty() {
             if nobody_waits {
-                show.count_anew(now);
+                show.restart_measurement(now);
             }
             self.emit_for(id, Event::CallsUndone { tickets });
         }
@@ -325,21 +325,21 @@ impl Model {
     /// Assigns the queue positions and calls the first burst.
     fn open(&mut self, id: ShowtimeId) {
         let now = self.now;
-        let has_lots = self.shows[&id].lots_at(self.level).is_some();
+        let has_lots = self.shows[&id].early_draw_at(self.level).is_some();
         if self.shows[&id].sale.method == Method::Draw || has_lots {
-            self.draw_places(id);
+            self.draw_positions(id);
         }
         let show = self.show_mut(id);
         show.state = QueueState::Open;
         match show.bundle {
-            Some(_) => show.line.extend(show.line.len() as u64 + 1..=show.tickets.len() as u64),
+            Some(_) => show.queue_order.extend(show.queue_order.len() as u64 + 1..=show.tickets.len() as u64),
             None => {
                 show.entrants = show.tickets.len() as u64;
-                show.line = (1..=show.entrants).collect();
+                show.queue_order = (1..=show.entrants).collect();
             }
         }
         show.full_burst(now);
-        show.count_anew(now);
+        show.restart_measurement(now);
         if show.skips_leavers {
             show.counted_calls = Some((now, Vec::new()));
         }
@@ -359,7 +359,7 @@ impl Model {
     }
 
     /// Draws the entrants' queue positions.
-    pub(super) fn draw_places(&mut self, id: ShowtimeId) {
+    pub(super) fn draw_positions(&mut self, id: ShowtimeId) {
         let closed_at = self.closing_time(id);
         let show = self.show_mut(id);
         if !show.awaits_beacon {
@@ -369,27 +369,27 @@ impl Model {
         show.closed_at = show.closed_at.or(closed_at);
         let bundle = show.draw();
         let shuffle = draw::Shuffle::new(bundle.seed, bundle.entrants);
-        show.line = (1..=show.tickets.len() as u64).collect();
-        show.line[..bundle.entrants as usize].sort_by_key(|number| shuffle.position_of(number - 1));
+        show.queue_order = (1..=show.tickets.len() as u64).collect();
+        show.queue_order[..bundle.entrants as usize].sort_by_key(|number| shuffle.position_of(number - 1));
         show.bundle = Some(bundle.clone());
         self.emit_for(id, Event::DrawPublished(Box::new(bundle)));
     }
 
     pub(super) fn close(&mut self, id: ShowtimeId) {
-        if self.shows[&id].lots_at(self.level).is_some() {
-            self.draw_places(id);
+        if self.shows[&id].early_draw_at(self.level).is_some() {
+            self.draw_positions(id);
         }
         let (now, is_third) = (self.now, self.level >= 3);
         let show = self.show_mut(id);
-        show.closed_ahead = show.is_ahead() && is_third;
-        let has_calls = show.tickets.iter().any(ModelTicket::is_inside);
-        show.still_since = Some(now).filter(|_| has_calls && is_third);
+        show.closed_before_opening = show.is_before_opening() && is_third;
+        let has_calls = show.tickets.iter().any(ModelTicket::is_admitted);
+        show.deadlines_paused_at = Some(now).filter(|_| has_calls && is_third);
         show.state = QueueState::Closed;
         self.emit_for(id, Event::QueueClosed);
         self.end_waiting(id);
     }
 
-    pub(super) fn switch(
+    pub(super) fn transition_queue(
         &mut self,
         id: ShowtimeId,
         from: QueueState,
@@ -402,7 +402,7 @@ impl Model {
             let show = self.show_mut(id);
             show.state = to;
             if to == QueueState::Open {
-                show.count_anew(now);
+                show.restart_measurement(now);
             }
             self.emit_for(id, event);
         } else if show.state != to {
@@ -412,7 +412,7 @@ impl Model {
     }
 }
 
-impl Show {
+impl ModelShowtime {
     /// The Merkle leaf of the entrant at this zero-based index.
     pub(super) fn leaf(&self, index: u64) -> [u8; 32] {
         let subject = merkle::subject_hash(self.tickets[index as usize].user);
@@ -432,7 +432,7 @@ impl Show {
     }
 
     /// The entrants of the draw, once the list is final.
-    pub(crate) fn fixed(&self) -> Option<Entrants> {
+    pub(crate) fn final_entrants(&self) -> Option<Entrants> {
         let count = self.entrants;
         (self.awaits_beacon || self.bundle.is_some()).then(|| Entrants { count, merkle_root: self.root(0, count) })
     }

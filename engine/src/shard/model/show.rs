@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(crate) enum ModelTicketState {
     InLine,
     /// Queued again after a missed call.
-    Back,
+    Requeued,
     Called(Timestamp),
     Shopping(Timestamp),
     Done,
@@ -29,9 +29,9 @@ pub(crate) struct ModelTicket {
     /// The zero-based admission step that first called the ticket.
     pub(super) step: u64,
     /// When a gateway last reported activity of this admitted buyer.
-    pub(super) heard_at: Option<Timestamp>,
+    pub(super) last_active_at: Option<Timestamp>,
     /// Whether the buyer is admitted but no longer counts against capacity.
-    pub(super) is_gone: bool,
+    pub(super) is_idle: bool,
     /// Whether the ticket has a hold.
     pub(super) is_holding: bool,
     /// The total extension of the session, in milliseconds.
@@ -41,16 +41,16 @@ pub(crate) struct ModelTicket {
 impl ModelTicket {
     pub(super) fn new(user: UserId) -> Self {
         let (at, step) = (ModelTicketState::InLine, 0);
-        Self { user, at, has_bought: false, step, heard_at: None, is_gone: false, is_holding: false, extended: 0 }
+        Self { user, at, has_bought: false, step, last_active_at: None, is_idle: false, is_holding: false, extended: 0 }
     }
 
-    pub(super) fn is_inside(&self) -> bool {
+    pub(super) fn is_admitted(&self) -> bool {
         matches!(self.at, ModelTicketState::Called(_) | ModelTicketState::Shopping(_))
     }
 
     /// Sets the state when the buyer's admission ends or the buyer is called again.
-    pub(super) fn put(&mut self, at: ModelTicketState) {
-        (self.at, self.heard_at, self.is_gone) = (at, None, false);
+    pub(super) fn set_state(&mut self, at: ModelTicketState) {
+        (self.at, self.last_active_at, self.is_idle) = (at, None, false);
     }
 }
 
@@ -70,13 +70,13 @@ pub(super) struct ModelBlock {
 }
 
 #[derive(Debug, Clone)]
-pub(crate) struct Show {
+pub(crate) struct ModelShowtime {
     pub(super) created: CreateShowtime,
     /// The prices for new holds. `earlier_prices` has the prices before each change.
     pub(crate) prices: Vec<Money>,
     pub(super) earlier_prices: Vec<EarlierPrices>,
-    pub(super) called_off: Option<super::amend::ModelCancellation>,
-    pub(crate) post: super::notifications::ModelNotifications,
+    pub(super) cancellation: Option<super::amend::ModelCancellation>,
+    pub(crate) notifications: super::notifications::ModelNotifications,
     pub(crate) layout: Layout,
     pub(crate) sale: Sale,
     pub(crate) state: QueueState,
@@ -87,14 +87,14 @@ pub(crate) struct Show {
     pub(super) bundle: Option<DrawBundle>,
     pub(super) entrants: u64,
     /// Ticket numbers by queue position, once positions are assigned.
-    pub(super) line: Vec<u64>,
+    pub(super) queue_order: Vec<u64>,
     pub(crate) tickets: Vec<ModelTicket>,
     pub(super) cursor: u64,
     /// Entrants who left before the draw and whose positions have not been computed yet.
     pub(super) unplaced: BTreeSet<u64>,
     pub(super) calls: Vec<Call>,
     /// The claim deadlines of tickets that were called again.
-    pub(super) calls_again: BTreeMap<u64, Timestamp>,
+    pub(super) repeat_calls: BTreeMap<u64, Timestamp>,
     /// The number of steps that called a ticket for the first time.
     pub(super) steps_made: u64,
     pub(super) called: u64,
@@ -104,11 +104,11 @@ pub(crate) struct Show {
     /// The times of gateways' presence reports.
     pub(super) reports: Vec<Timestamp>,
     /// A sample of the presence reports since the last pause, each with the number of steps before it.
-    pub(super) marks: Vec<(Timestamp, u64)>,
+    pub(super) presence_samples: Vec<(Timestamp, u64)>,
     /// How many seats are free for those in the queue.
     pub(super) free: u64,
     /// Whether any seats have been on public sale since the queue opened.
-    pub(super) sells_openly: bool,
+    pub(super) had_public_sale: bool,
     pub(super) credit: u128,
     pub(super) credit_at: Timestamp,
     pub(super) stepped_at: Option<Timestamp>,
@@ -127,7 +127,7 @@ pub(crate) struct Show {
     /// Wheelchair spaces are reserved until this many hours before the show.
     pub(crate) accessible_hours: Option<u32>,
     /// The number of buyers who joined a FIFO queue in its first minute. Their positions are drawn.
-    pub(super) by_lot: u64,
+    pub(super) early_joiners: u64,
     /// When the draw's entrant list became final.
     pub(super) closed_at: Option<Timestamp>,
     /// The previously announced opening times, and when the opening time last changed.
@@ -136,24 +136,24 @@ pub(crate) struct Show {
     /// Whether the limit per buyer also applies per email address.
     pub(crate) counts_addresses: bool,
     /// Every change of an area, the newest last.
-    pub(crate) sized: Vec<(AreaId, AreaSize)>,
+    pub(crate) area_changes: Vec<(AreaId, AreaSize)>,
     /// Whether the queue was closed before its opening.
-    pub(super) closed_ahead: bool,
+    pub(super) closed_before_opening: bool,
     /// When closing the queue paused the deadlines of called and admitted buyers.
-    pub(super) still_since: Option<Timestamp>,
+    pub(super) deadlines_paused_at: Option<Timestamp>,
 }
 
 /// The credit that one call costs. Credit grows by the rate every millisecond.
-pub(super) const CALL: u128 = 60_000;
+pub(super) const CREDIT_PER_CALL: u128 = 60_000;
 
-impl Show {
+impl ModelShowtime {
     pub(super) fn new(created: &CreateShowtime, level: Level) -> Self {
         Self {
             created: created.clone(),
             prices: created.prices.clone(),
             earlier_prices: Vec::new(),
-            called_off: None,
-            post: super::notifications::ModelNotifications::default(),
+            cancellation: None,
+            notifications: super::notifications::ModelNotifications::default(),
             layout: Layout::new(&created.seat_map, level >= 2),
             sale: created.sale.clone(),
             state: QueueState::Scheduled,
@@ -162,20 +162,20 @@ impl Show {
             awaits_beacon: false,
             bundle: None,
             entrants: 0,
-            line: Vec::new(),
+            queue_order: Vec::new(),
             tickets: Vec::new(),
             cursor: 0,
             unplaced: BTreeSet::new(),
             calls: Vec::new(),
-            calls_again: BTreeMap::new(),
+            repeat_calls: BTreeMap::new(),
             steps_made: 0,
             called: 0,
             claimed: 0,
             missed: 0,
             reports: Vec::new(),
-            marks: Vec::new(),
+            presence_samples: Vec::new(),
             free: u64::MAX,
-            sells_openly: false,
+            had_public_sale: false,
             credit: 0,
             credit_at: Timestamp(0),
             stepped_at: None,
@@ -187,27 +187,27 @@ impl Show {
             blocks: Vec::new(),
             skips_leavers: false,
             accessible_hours: None,
-            by_lot: 0,
+            early_joiners: 0,
             closed_at: None,
             announced: Vec::new(),
             announced_at: Timestamp(0),
             counts_addresses: false,
-            sized: Vec::new(),
-            closed_ahead: false,
-            still_since: None,
+            area_changes: Vec::new(),
+            closed_before_opening: false,
+            deadlines_paused_at: None,
         }
     }
 
     /// Whether a buyer who joins now gets a random position although the queue is FIFO.
-    pub(super) fn joins_by_lot(&self, level: Level) -> bool {
-        let is_first = self.state == QueueState::Prequeue && self.by_lot == self.tickets.len() as u64;
+    pub(super) fn gets_random_position(&self, level: Level) -> bool {
+        let is_first = self.state == QueueState::Prequeue && self.early_joiners == self.tickets.len() as u64;
         let is_undrawn = self.sale.method == Method::Fifo && self.bundle.is_none();
         level >= 3 && is_first && is_undrawn && self.sale.prequeue_at.is_some()
     }
 
     /// When the positions of the earliest joiners are drawn.
-    pub(super) fn lots_at(&self, level: Level) -> Option<Timestamp> {
-        let is_wanted = self.joins_by_lot(level) && !self.tickets.is_empty();
+    pub(super) fn early_draw_at(&self, level: Level) -> Option<Timestamp> {
+        let is_wanted = self.gets_random_position(level) && !self.tickets.is_empty();
         self.sale.prequeue_at.filter(|_| is_wanted).map(|at| at + Millis(60_000))
     }
 
@@ -218,12 +218,12 @@ impl Show {
         DrawTimes { closed_at: self.closed_at, moved }
     }
 
-    pub(super) fn is_ahead(&self) -> bool {
+    pub(super) fn is_before_opening(&self) -> bool {
         matches!(self.state, QueueState::Scheduled | QueueState::Prequeue)
     }
 
     /// Whether the queue is open, or this ticket was admitted while it was open.
-    pub(super) fn lets_hold(&self, ticket: Option<TicketNumber>) -> bool {
+    pub(super) fn allows_hold(&self, ticket: Option<TicketNumber>) -> bool {
         let found = ticket.and_then(|ticket| self.tickets.get((ticket.0 as usize).wrapping_sub(1)));
         let is_inside = found.is_some_and(|ticket| matches!(ticket.at, ModelTicketState::Shopping(_)));
         matches!(self.state, QueueState::Open | QueueState::Paused) || self.state == QueueState::Prequeue && is_inside
@@ -238,7 +238,7 @@ impl Show {
     }
 
     pub(super) fn wrong_state(&self) -> Refusal {
-        Refusal::WrongQueueState { state: self.state, opens_at: self.sale.opens_at.filter(|_| self.is_ahead()) }
+        Refusal::WrongQueueState { state: self.state, opens_at: self.sale.opens_at.filter(|_| self.is_before_opening()) }
     }
 
     /// The price of these places.
@@ -255,7 +255,7 @@ impl Show {
     }
 
     /// Removes these seats from their blocks.
-    pub(super) fn lift(&mut self, seats: &[SeatId]) {
+    pub(super) fn unblock_seats(&mut self, seats: &[SeatId]) {
         for block in &mut self.blocks {
             block.seats.retain(|seat| !seats.contains(seat));
         }
@@ -270,7 +270,7 @@ impl Show {
     }
 
     /// The category and the section of a request.
-    pub(super) fn best_named(&self, best: &BestSeats) -> Result<(Option<u16>, Option<usize>), Refusal> {
+    pub(super) fn resolve_best_names(&self, best: &BestSeats) -> Result<(Option<u16>, Option<usize>), Refusal> {
         let missing = |field: &str| super::bounds(field, "there is none of this name");
         let (mut category, mut section) = (None, None);
         if let Some(name) = &best.category {
@@ -283,11 +283,11 @@ impl Show {
     }
 
     fn burst(&self) -> u128 {
-        u128::from(self.sale.admission.rate_per_minute / 60).max(1) * CALL
+        u128::from(self.sale.admission.rate_per_minute / 60).max(1) * CREDIT_PER_CALL
     }
 
     /// Accrues admission credit up to `now`.
-    pub(super) fn count_credit(&mut self, now: Timestamp) {
+    pub(super) fn accrue_credit(&mut self, now: Timestamp) {
         let grown = u128::from((now - self.credit_at).0) * u128::from(self.sale.admission.rate_per_minute);
         self.credit += grown;
         self.credit_at = now;
@@ -296,7 +296,7 @@ impl Show {
 
     /// Caps the credit just below one burst plus one call.
     pub(super) fn clamp_credit(&mut self) {
-        self.credit = self.credit.min(self.burst() + CALL - 1);
+        self.credit = self.credit.min(self.burst() + CREDIT_PER_CALL - 1);
     }
 
     pub(super) fn full_burst(&mut self, now: Timestamp) {
@@ -305,33 +305,33 @@ impl Show {
 
     /// The number of admitted buyers who count against capacity.
     pub(super) fn active(&self) -> u64 {
-        self.tickets.iter().filter(|ticket| ticket.is_inside() && !ticket.is_gone).count() as u64
+        self.tickets.iter().filter(|ticket| ticket.is_admitted() && !ticket.is_idle).count() as u64
     }
 
     /// How many more buyers can be admitted, given the capacity and the free seats.
-    pub(super) fn room(&self) -> u64 {
+    pub(super) fn free_capacity(&self) -> u64 {
         let holding = self.tickets.iter().filter(|ticket| ticket.is_holding).count() as u64;
         let room = u64::from(self.sale.admission.active_max).saturating_sub(self.active());
         room.min(self.free.saturating_sub(self.active() - holding))
     }
 
     /// Tickets waiting to be called again, ordered by position.
-    pub(super) fn back(&self) -> Vec<u64> {
-        self.line
+    pub(super) fn requeued_tickets(&self) -> Vec<u64> {
+        self.queue_order
             .iter()
             .copied()
-            .filter(|number| self.tickets[*number as usize - 1].at == ModelTicketState::Back)
+            .filter(|number| self.tickets[*number as usize - 1].at == ModelTicketState::Requeued)
             .collect()
     }
 
-    pub(super) fn count_at(&self, at: ModelTicketState) -> u64 {
+    pub(super) fn count_in_state(&self, at: ModelTicketState) -> u64 {
         self.tickets.iter().filter(|ticket| ticket.at == at).count() as u64
     }
 
     /// Queue positions waiting to be called, in order.
     pub(super) fn waiting(&self) -> Vec<u64> {
         let places = self
-            .line
+            .queue_order
             .iter()
             .zip(1..)
             .filter(|(number, _)| self.tickets[**number as usize - 1].at == ModelTicketState::InLine);
@@ -350,7 +350,7 @@ impl Show {
                 if called.len() == count || left == look_ups / 2 {
                     break;
                 }
-                let number = self.line[place as usize - 1];
+                let number = self.queue_order[place as usize - 1];
                 let is_waiting = self.tickets[number as usize - 1].at == ModelTicketState::InLine;
                 let is_news = self.unplaced.remove(&number);
                 if is_waiting {
@@ -370,19 +370,19 @@ impl Show {
 
     /// The number of tickets to be called before this position.
     pub(super) fn ahead(&self, place: u64) -> u64 {
-        let number = self.line.get(place as usize - 1).copied().unwrap_or(place);
-        if let Some(index) = self.back().iter().position(|other| *other == number) {
+        let number = self.queue_order.get(place as usize - 1).copied().unwrap_or(place);
+        if let Some(index) = self.requeued_tickets().iter().position(|other| *other == number) {
             return index as u64 + 1;
         }
         match self.ahead_of_new(place) {
             0 => 0,
-            ahead => ahead + self.back().len() as u64,
+            ahead => ahead + self.requeued_tickets().len() as u64,
         }
     }
 
     fn ahead_of_new(&self, place: u64) -> u64 {
         let has_left = |place: &u64| {
-            let number = self.line.get(*place as usize - 1).copied().unwrap_or(*place);
+            let number = self.queue_order.get(*place as usize - 1).copied().unwrap_or(*place);
             self.tickets[number as usize - 1].at == ModelTicketState::Left && !self.unplaced.contains(&number)
         };
         match self.skips_leavers {
@@ -392,32 +392,32 @@ impl Show {
     }
 
     /// The count from which the speed of the queue is measured.
-    pub(super) fn pace(&self) -> u64 {
+    pub(super) fn progress_count(&self) -> u64 {
         if self.skips_leavers { self.called } else { self.cursor }
     }
 
-    pub(super) fn at_place(&mut self, place: u64) -> &mut ModelTicket {
-        let number = self.line[place as usize - 1];
+    pub(super) fn ticket_at_position(&mut self, place: u64) -> &mut ModelTicket {
+        let number = self.queue_order[place as usize - 1];
         &mut self.tickets[number as usize - 1]
     }
 
     /// The time of the next admission step.
     pub(super) fn step_at(&self) -> Option<Timestamp> {
-        let nobody_waits = self.waiting().is_empty() && self.back().is_empty();
-        if !self.has_queue() || self.state != QueueState::Open || self.room() == 0 || nobody_waits {
+        let nobody_waits = self.waiting().is_empty() && self.requeued_tickets().is_empty();
+        if !self.has_queue() || self.state != QueueState::Open || self.free_capacity() == 0 || nobody_waits {
             return None;
         }
         // The first millisecond with enough credit.
-        let missing = CALL.saturating_sub(self.credit).div_ceil(u128::from(self.sale.admission.rate_per_minute));
+        let missing = CREDIT_PER_CALL.saturating_sub(self.credit).div_ceil(u128::from(self.sale.admission.rate_per_minute));
         let at = self.credit_at + Millis(missing as u64);
         Some(self.stepped_at.map_or(at, |stepped| at.max(stepped + Millis(20))))
     }
 
     /// A ticket's queue position, once positions are assigned.
-    pub(super) fn place_of(&self, number: u64) -> Option<u64> {
+    pub(super) fn position_of(&self, number: u64) -> Option<u64> {
         // A queue that closed without ever opening is in join order, unless it needed a draw: then it has no positions.
-        let place = self.line.iter().position(|other| *other == number).map_or(number, |index| index as u64 + 1);
-        (self.bundle.is_some() || !self.is_ahead() && self.sale.method != Method::Draw).then_some(place)
+        let place = self.queue_order.iter().position(|other| *other == number).map_or(number, |index| index as u64 + 1);
+        (self.bundle.is_some() || !self.is_before_opening() && self.sale.method != Method::Draw).then_some(place)
     }
 
     pub(super) fn ticket_of(&self, ticket: TicketNumber, user: UserId) -> Result<usize, Refusal> {
@@ -429,16 +429,16 @@ impl Show {
     }
 
     /// Restarts the measurement for wait estimates.
-    pub(super) fn count_anew(&mut self, now: Timestamp) {
+    pub(super) fn restart_measurement(&mut self, now: Timestamp) {
         self.counted_since = Some(now);
         self.steps.clear();
     }
 
     /// Samples of the queue's progress: one at the start of the measurement, and one before each step that is at least
     /// 5 s after the previous sample.
-    fn marks_of_pace(&self) -> Vec<(Timestamp, u64)> {
+    fn progress_samples(&self) -> Vec<(Timestamp, u64)> {
         let Some(since) = self.counted_since else { return Vec::new() };
-        let first = self.steps.first().map_or(self.pace(), |step| step.1);
+        let first = self.steps.first().map_or(self.progress_count(), |step| step.1);
         let mut marks = vec![(since, first)];
         for &step in &self.steps {
             if step.0.0 >= marks.last().unwrap().0.0 + 5_000 {
@@ -449,19 +449,19 @@ impl Show {
     }
 
     /// The seconds since the last sample, if at least 90.
-    pub(super) fn stood(&self, now: Timestamp, level: Level) -> Option<u64> {
-        self.marks_of_pace().last().map(|mark| (now.0 - mark.0.0) / 1_000).filter(|secs| level >= 3 && *secs >= 90)
+    pub(super) fn stalled_secs(&self, now: Timestamp, level: Level) -> Option<u64> {
+        self.progress_samples().last().map(|mark| (now.0 - mark.0.0) / 1_000).filter(|secs| level >= 3 && *secs >= 90)
     }
 
     /// The milliseconds since the thirteenth most recent sample, and the number of positions called in that time.
-    fn counted(&self, now: Timestamp) -> (u64, u64) {
-        let marks = self.marks_of_pace();
+    fn recent_progress(&self, now: Timestamp) -> (u64, u64) {
+        let marks = self.progress_samples();
         let Some(&(at, pace)) = marks.get(marks.len().saturating_sub(13)) else { return (0, 0) };
-        (now.0 - at.0, self.pace() - pace)
+        (now.0 - at.0, self.progress_count() - pace)
     }
 
     /// The call history in at most 120 intervals, and the calls of the last minute.
-    pub(crate) fn calls_counted(&self) -> Option<Calls> {
+    pub(crate) fn call_history(&self) -> Option<Calls> {
         let (since, calls) = self.counted_calls.as_ref()?;
         let last = calls.last().map_or(*since, |call| call.0);
         let step = (0..).map(|times| 60_000 << times).find(|step| (last.0 - since.0) / step < 120).unwrap();
@@ -481,14 +481,14 @@ impl Show {
 
     /// Positions called per minute, capped at the configured rate.
     pub(super) fn rate_achieved(&self, now: Timestamp) -> u32 {
-        let (millis, called) = self.counted(now);
+        let (millis, called) = self.recent_progress(now);
         (called * 60_000 / millis.max(1)).min(u64::from(self.sale.admission.rate_per_minute)) as u32
     }
 
     /// The whole seconds until `ahead` positions are called, at the measured speed and within the configured rate. If
     /// there has been no call yet, assumes one right now.
     pub(super) fn eta(&self, ahead: u64, now: Timestamp) -> u64 {
-        let (millis, called) = match self.counted(now) {
+        let (millis, called) = match self.recent_progress(now) {
             (millis, 0) => (millis, 1),
             counted => counted,
         };

@@ -2,7 +2,7 @@
 
 use super::money::check_amount;
 use super::show::ModelTicketState;
-use super::{Model, bounds, check_len, check_typed};
+use super::{Model, bounds, check_len, check_text_len};
 use crate::TransactionKind::{Dispute, OutsideRefund, Payment, Refund};
 use crate::TransactionState::{Done, Ended, Failed, Open, Pending};
 use crate::*;
@@ -14,16 +14,16 @@ impl Model {
     pub(super) fn execute_transactions(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let mut after = self.clone();
         let outcome = match command {
-            ShardCommand::OpenPayment(ask) => after.open_payment(ask),
-            ShardCommand::OpenRefund(ask) => after.open_refund(ask),
-            ShardCommand::NoteTransaction(ask) => after.note(ask),
-            ShardCommand::SwapMemo(ask) => after.swap_memo(ask),
-            ShardCommand::NoteWithdrawal(ask) => after.note_withdrawal(ask),
-            ShardCommand::TakeLook(ask) => after.take_look(ask),
-            ShardCommand::OfferTransfer(ask) => after.offer_transfer(ask),
-            ShardCommand::AwaitTransfer(ask) => after.await_transfer(ask),
-            ShardCommand::RecordTransfer(ask) => after.record_transfer(ask),
-            ShardCommand::RecordOwnRefund(ask) => after.record_own_refund(ask),
+            ShardCommand::OpenPayment(args) => after.open_payment(args),
+            ShardCommand::OpenRefund(args) => after.open_refund(args),
+            ShardCommand::NoteTransaction(args) => after.note_transaction(args),
+            ShardCommand::SwapMemo(args) => after.swap_memo(args),
+            ShardCommand::NoteWithdrawal(args) => after.note_withdrawal(args),
+            ShardCommand::TakeLook(args) => after.take_look(args),
+            ShardCommand::OfferTransfer(args) => after.offer_transfer(args),
+            ShardCommand::AwaitTransfer(args) => after.await_transfer(args),
+            ShardCommand::RecordTransfer(args) => after.record_transfer(args),
+            ShardCommand::RecordOwnRefund(args) => after.record_own_refund(args),
             _ => return Ok(None),
         }?;
         *self = after;
@@ -38,7 +38,7 @@ impl Model {
         self.transactions(order).into_iter().find(|transaction| transaction.id == id)
     }
 
-    fn named(&self, order: OrderId, id: PaymentId) -> Result<Transaction, Refusal> {
+    fn require_transaction(&self, order: OrderId, id: PaymentId) -> Result<Transaction, Refusal> {
         self.order_index(order)?;
         self.find(order, id).ok_or_else(|| bounds("id", "the order has no such transaction"))
     }
@@ -67,7 +67,7 @@ impl Model {
     }
 
     /// Ends the transaction of an abandoned payment. Returns whether abandoning it is allowed.
-    pub(super) fn may_give_up(&mut self, order: OrderId, id: PaymentId) -> bool {
+    pub(super) fn try_abandon_payment(&mut self, order: OrderId, id: PaymentId) -> bool {
         match self.find(order, id).filter(|known| known.kind == Payment && known.is_under_way()) {
             Some(known) if !known.reference.is_empty() => false,
             Some(known) => self.store(order, Transaction { state: Ended, ..known }).is_ok(),
@@ -76,7 +76,7 @@ impl Model {
     }
 
     /// Applies the recorded outcome to a transaction.
-    pub(super) fn conclude(&mut self, order: OrderId, of: (PaymentId, bool), outcome: PaymentOutcome, amount: Money) {
+    pub(super) fn apply_outcome(&mut self, order: OrderId, of: (PaymentId, bool), outcome: PaymentOutcome, amount: Money) {
         let kind = if of.1 { Refund } else { Payment };
         let Some(mut known) = self.find(order, of.0).filter(|known| known.kind == kind) else { return };
         if outcome == PaymentOutcome::Succeeded {
@@ -87,9 +87,9 @@ impl Model {
         self.store(order, known).unwrap();
     }
 
-    fn open_payment(&mut self, ask: &OpenPayment) -> Result<Outcome, Refusal> {
-        check_len("way", &ask.way, 1, 40)?;
-        let (order, user, payment) = (ask.order, ask.user, ask.payment);
+    fn open_payment(&mut self, args: &OpenPayment) -> Result<Outcome, Refusal> {
+        check_len("way", &args.way, 1, 40)?;
+        let (order, user, payment) = (args.order, args.user, args.payment);
         let OrderView { total, user: owner, .. } = self.orders[self.order_index(order)?];
         let known = self.find(order, payment);
         match known.clone().filter(|_| owner == user && !self.is_recorded(order, payment)) {
@@ -99,143 +99,143 @@ impl Model {
         }
         match self.begin_payment(&BeginPayment { order, user, payment })? {
             Outcome::Done => {
-                let fresh = Transaction::new(payment, Payment, &ask.way, total, self.now);
+                let fresh = Transaction::new(payment, Payment, &args.way, total, self.now);
                 self.store(order, known.filter(Transaction::is_under_way).unwrap_or(fresh))
             }
             recorded => Ok(recorded),
         }
     }
 
-    fn open_refund(&mut self, ask: &OpenRefund) -> Result<Outcome, Refusal> {
-        check_len("way", &ask.way, 1, 40)?;
-        check_amount(ask.amount, 1)?;
-        self.order_index(ask.order)?;
-        if let Some(known) = self.find(ask.order, ask.refund) {
-            return if known.kind == Refund { self.store(ask.order, known) } else { Err(Refusal::PaymentIdReused) };
+    fn open_refund(&mut self, args: &OpenRefund) -> Result<Outcome, Refusal> {
+        check_len("way", &args.way, 1, 40)?;
+        check_amount(args.amount, 1)?;
+        self.order_index(args.order)?;
+        if let Some(known) = self.find(args.order, args.refund) {
+            return if known.kind == Refund { self.store(args.order, known) } else { Err(Refusal::PaymentIdReused) };
         }
-        let due = match self.due_refunds.get(&ask.order) {
-            Some(due) if (due.refund, due.amount.currency) == (ask.refund, ask.amount.currency) => due.amount.amount,
+        let due = match self.due_refunds.get(&args.order) {
+            Some(due) if (due.refund, due.amount.currency) == (args.refund, args.amount.currency) => due.amount.amount,
             _ => 0,
         };
-        if due < ask.amount.amount {
+        if due < args.amount.amount {
             return Err(Refusal::MoreThanDue { due });
         }
-        let fresh = Transaction::new(ask.refund, Refund, &ask.way, ask.amount, self.now);
-        self.store(ask.order, Transaction { of: ask.of, ..fresh })
+        let fresh = Transaction::new(args.refund, Refund, &args.way, args.amount, self.now);
+        self.store(args.order, Transaction { of: args.of, ..fresh })
     }
 
     /// `Some` if the transaction needs polling: `true` for a refund.
-    fn is_asked_about(&self, order: OrderId, id: PaymentId) -> Option<bool> {
-        let payment = self.under_way.get(&order).filter(|begun| begun.0 == id).map(|_| false);
+    fn needs_polling(&self, order: OrderId, id: PaymentId) -> Option<bool> {
+        let payment = self.pending_payments.get(&order).filter(|begun| begun.0 == id).map(|_| false);
         payment.or(self.due_refunds.get(&order).filter(|due| due.refund == id).map(|_| true))
     }
 
-    fn note(&mut self, ask: &NoteTransaction) -> Result<Outcome, Refusal> {
-        check_len("reference", &ask.reference, 0, 255)?;
-        check_len("charge", &ask.charge, 0, 255)?;
-        check_len("url", &ask.url, 0, 2_000)?;
-        if [Some(Done), Some(Failed)].contains(&ask.state) {
+    fn note_transaction(&mut self, args: &NoteTransaction) -> Result<Outcome, Refusal> {
+        check_len("reference", &args.reference, 0, 255)?;
+        check_len("charge", &args.charge, 0, 255)?;
+        check_len("url", &args.url, 0, 2_000)?;
+        if [Some(Done), Some(Failed)].contains(&args.state) {
             return Err(bounds("state", "an outcome is recorded, not noted"));
         }
-        let mut known = self.named(ask.order, ask.id)?;
+        let mut known = self.require_transaction(args.order, args.id)?;
         let is_refund = known.kind == Refund;
         let is_live = [Payment, Refund].contains(&known.kind)
             && known.is_under_way()
-            && self.is_asked_about(ask.order, ask.id) == Some(is_refund);
+            && self.needs_polling(args.order, args.id) == Some(is_refund);
         if is_live && known.reference.is_empty() {
-            known.reference.clone_from(&ask.reference);
+            known.reference.clone_from(&args.reference);
         }
-        if known.reference != ask.reference {
-            return self.store(ask.order, known);
+        if known.reference != args.reference {
+            return self.store(args.order, known);
         }
-        known.charge = if known.charge.is_empty() { ask.charge.clone() } else { known.charge };
-        known.url = if known.url.is_empty() { ask.url.clone() } else { known.url };
+        known.charge = if known.charge.is_empty() { args.charge.clone() } else { known.charge };
+        known.url = if known.url.is_empty() { args.url.clone() } else { known.url };
         if is_live {
-            self.looks.extend(ask.look_at.map(|at| ((ask.order, is_refund), at)));
-            match ask.state {
+            self.next_polls.extend(args.look_at.map(|at| ((args.order, is_refund), at)));
+            match args.state {
                 Some(Ended) if !is_refund || known.reference.is_empty() => {
                     known.state = Ended;
-                    self.end_payment(ask.order, ask.id);
+                    self.end_payment(args.order, args.id);
                 }
                 Some(Ended) | None => {}
                 Some(state) => known.state = state,
             }
         }
-        self.store(ask.order, known)
+        self.store(args.order, known)
     }
 
-    fn swap_memo(&mut self, ask: &SwapMemo) -> Result<Outcome, Refusal> {
-        check_typed(self.level, "memo", &ask.to, 0, 200)?;
-        let known = self.named(ask.order, ask.id)?;
-        let memo = if known.memo == ask.from { ask.to.clone() } else { known.memo.clone() };
-        self.store(ask.order, Transaction { memo, ..known })
+    fn swap_memo(&mut self, args: &SwapMemo) -> Result<Outcome, Refusal> {
+        check_text_len(self.level, "memo", &args.to, 0, 200)?;
+        let known = self.require_transaction(args.order, args.id)?;
+        let memo = if known.memo == args.from { args.to.clone() } else { known.memo.clone() };
+        self.store(args.order, Transaction { memo, ..known })
     }
 
-    fn note_withdrawal(&mut self, ask: &NoteWithdrawal) -> Result<Outcome, Refusal> {
-        check_len("reference", &ask.reference, 1, 255)?;
-        check_amount(ask.amount, 1)?;
+    fn note_withdrawal(&mut self, args: &NoteWithdrawal) -> Result<Outcome, Refusal> {
+        check_len("reference", &args.reference, 1, 255)?;
+        check_amount(args.amount, 1)?;
         let rank = |state| [Pending, Done, Ended].iter().position(|other| *other == state);
-        if ![Dispute, OutsideRefund].contains(&ask.kind) || rank(ask.state).is_none() {
+        if ![Dispute, OutsideRefund].contains(&args.kind) || rank(args.state).is_none() {
             return Err(bounds("kind", "it is no withdrawal"));
         }
-        let mut fresh = Transaction::new(ask.id, ask.kind, &self.named(ask.order, ask.of)?.way, ask.amount, self.now);
-        (fresh.of, fresh.moved_at, fresh.reference) = (Some(ask.of), Some(self.now), ask.reference.clone());
-        let mut known = self.find(ask.order, ask.id).unwrap_or(fresh);
-        if known.kind != ask.kind {
+        let mut fresh = Transaction::new(args.id, args.kind, &self.require_transaction(args.order, args.of)?.way, args.amount, self.now);
+        (fresh.of, fresh.moved_at, fresh.reference) = (Some(args.of), Some(self.now), args.reference.clone());
+        let mut known = self.find(args.order, args.id).unwrap_or(fresh);
+        if known.kind != args.kind {
             return Err(Refusal::PaymentIdReused);
         }
-        if rank(ask.state) > rank(known.state) {
-            (known.state, known.returned_at) = (ask.state, Some(self.now).filter(|_| ask.state == Ended));
+        if rank(args.state) > rank(known.state) {
+            (known.state, known.returned_at) = (args.state, Some(self.now).filter(|_| args.state == Ended));
         }
-        self.store(ask.order, known)
+        self.store(args.order, known)
     }
 
-    fn take_look(&mut self, ask: &TakeLook) -> Result<Outcome, Refusal> {
-        self.order_index(ask.order)?;
-        let is_refund = self.is_asked_about(ask.order, ask.id).ok_or(Refusal::InUse)?;
-        let before = self.looks.insert((ask.order, is_refund), ask.until);
+    fn take_look(&mut self, args: &TakeLook) -> Result<Outcome, Refusal> {
+        self.order_index(args.order)?;
+        let is_refund = self.needs_polling(args.order, args.id).ok_or(Refusal::InUse)?;
+        let before = self.next_polls.insert((args.order, is_refund), args.until);
         if before > Some(self.now) { Err(Refusal::InUse) } else { Ok(Outcome::Done) }
     }
 
-    fn offer_transfer(&mut self, ask: &OfferTransfer) -> Result<Outcome, Refusal> {
-        if let Some(TransferTerms { days: days @ (0 | 91..), .. }) = ask.terms {
+    fn offer_transfer(&mut self, args: &OfferTransfer) -> Result<Outcome, Refusal> {
+        if let Some(TransferTerms { days: days @ (0 | 91..), .. }) = args.terms {
             return Err(bounds("days", format!("{days} is not between 1 and 90")));
         }
-        self.show(ask.showtime)?;
-        if self.transfers.remove(&ask.showtime) != ask.terms {
-            self.emit_for(ask.showtime, Event::TransferOffered { terms: ask.terms });
+        self.show(args.showtime)?;
+        if self.transfers.remove(&args.showtime) != args.terms {
+            self.emit_for(args.showtime, Event::TransferOffered { terms: args.terms });
         }
-        self.transfers.extend(ask.terms.map(|terms| (ask.showtime, terms)));
+        self.transfers.extend(args.terms.map(|terms| (args.showtime, terms)));
         Ok(Outcome::Done)
     }
 
-    fn await_transfer(&mut self, ask: &AwaitTransfer) -> Result<Outcome, Refusal> {
-        let index = self.order_index(ask.order)?;
+    fn await_transfer(&mut self, args: &AwaitTransfer) -> Result<Outcome, Refusal> {
+        let index = self.order_index(args.order)?;
         let OrderView { user, showtime, state, hold, ticket, pay_by, .. } = self.orders[index];
-        if user != ask.user {
+        if user != args.user {
             return Err(Refusal::NoSuchOrder);
         }
-        let waits = std::mem::replace(&mut self.payment_history.entry(ask.order).or_default().awaits_transfer, true);
+        let waits = std::mem::replace(&mut self.payment_history.entry(args.order).or_default().awaits_transfer, true);
         if !waits || state != OrderState::PendingPayment {
             let end = |terms: &TransferTerms| (self.now.0 + u64::from(terms.days) * DAY).min(terms.until.0);
-            let end = Timestamp(self.transfers.get(&showtime).map_or(0, end)).min(ask.latest);
+            let end = Timestamp(self.transfers.get(&showtime).map_or(0, end)).min(args.latest);
             if end <= self.now {
                 return Err(bounds("method", "this sale takes no transfers now"));
             }
             if state != OrderState::PendingPayment {
                 return Err(Refusal::WrongOrderState { state });
             }
-            if let Some(&(payment, begun_at)) = self.under_way.get(&ask.order) {
+            if let Some(&(payment, begun_at)) = self.pending_payments.get(&args.order) {
                 return Err(Refusal::PaymentInProgress { payment, begun_at });
             }
             let pay_by = pay_by.max(end);
             (self.orders[index].pay_by, self.holds.get_mut(&hold).unwrap().expires_at) = (pay_by, pay_by);
-            self.emit_for(showtime, Event::TransferAwaited { order: ask.order, hold, pay_by });
+            self.emit_for(showtime, Event::TransferAwaited { order: args.order, hold, pay_by });
             let chooses = self.holds.values().any(|it| (it.showtime, it.ticket, it.order) == (showtime, ticket, None));
             if let Some(number) = ticket.filter(|_| !chooses) {
                 let ticket = &mut self.show_mut(showtime).tickets[number.0 as usize - 1];
                 if matches!(ticket.at, ModelTicketState::Shopping(_)) {
-                    ticket.put(ModelTicketState::Done);
+                    ticket.set_state(ModelTicketState::Done);
                     self.emit_for(showtime, Event::AdmissionDone { ticket: number });
                 }
             }
@@ -244,72 +244,72 @@ impl Model {
     }
 
     /// The planned refund, if it was submitted to a provider.
-    fn asked_refund(&self, order: OrderId) -> Option<Transaction> {
+    fn submitted_refund(&self, order: OrderId) -> Option<Transaction> {
         self.find(order, self.due_refunds.get(&order)?.refund).filter(Transaction::is_under_way)
     }
 
-    fn record_transfer(&mut self, ask: &RecordTransfer) -> Result<Outcome, Refusal> {
-        check_amount(ask.amount, 1)?;
-        check_len("line", &ask.line, 0, 255)?;
-        check_typed(self.level, "memo", &ask.memo, 0, 200)?;
-        let RecordTransfer { order, payment, amount, .. } = *ask;
+    fn record_transfer(&mut self, args: &RecordTransfer) -> Result<Outcome, Refusal> {
+        check_amount(args.amount, 1)?;
+        check_len("line", &args.line, 0, 255)?;
+        check_text_len(self.level, "memo", &args.memo, 0, 200)?;
+        let RecordTransfer { order, payment, amount, .. } = *args;
         let before = Box::new(self.orders[self.order_index(order)?].clone());
         let mut transfers = self.transactions(order);
         transfers.retain(|it| it.kind == Payment && it.way == "transfer");
-        let by_hand = ask.line.is_empty();
-        if let Some(it) = transfers.iter().find(|it| it.id == payment || !by_hand && it.reference == ask.line) {
+        let by_hand = args.line.is_empty();
+        if let Some(it) = transfers.iter().find(|it| it.id == payment || !by_hand && it.reference == args.line) {
             return Ok(Outcome::PaymentKnown { payment: it.id, order: before });
         }
         if by_hand && before.state == OrderState::Completed {
             return Err(Refusal::WrongOrderState { state: before.state });
         }
         let is_used = self.is_recorded(order, payment) || self.find(order, payment).is_some();
-        if is_used || self.is_asked_about(order, payment) == Some(false) {
+        if is_used || self.needs_polling(order, payment) == Some(false) {
             return Err(Refusal::PaymentIdReused);
         }
         let confirmed = transfers.into_iter().find(|it| (it.state, &*it.reference, it.amount) == (Done, "", amount));
         if let Some(it) = confirmed.filter(|_| !by_hand) {
-            self.store(order, Transaction { reference: ask.line.clone(), ..it.clone() })?;
+            self.store(order, Transaction { reference: args.line.clone(), ..it.clone() })?;
             return Ok(Outcome::PaymentKnown { payment: it.id, order: before });
         }
         let mut booked = Transaction::new(payment, Payment, "transfer", amount, self.now);
-        (booked.state, booked.moved_at) = (Done, Some(ask.at.min(self.now)));
-        (booked.reference, booked.memo) = (ask.line.clone(), ask.memo.clone());
+        (booked.state, booked.moved_at) = (Done, Some(args.at.min(self.now)));
+        (booked.reference, booked.memo) = (args.line.clone(), args.memo.clone());
         self.store(order, booked.clone())?;
-        let adds_up = self.asked_refund(order).is_none();
+        let adds_up = self.submitted_refund(order).is_none();
         let outcome =
             self.pay(&RecordPayment { order, payment, outcome: PaymentOutcome::Succeeded, amount }, adds_up)?;
         self.store(order, booked)?;
         Ok(outcome)
     }
 
-    fn record_own_refund(&mut self, ask: &RecordOwnRefund) -> Result<Outcome, Refusal> {
-        check_amount(ask.amount, 1)?;
-        check_len("way", &ask.way, 1, 40)?;
-        check_typed(self.level, "memo", &ask.memo, 0, 200)?;
-        let RecordOwnRefund { order, refund, amount, .. } = *ask;
+    fn record_own_refund(&mut self, args: &RecordOwnRefund) -> Result<Outcome, Refusal> {
+        check_amount(args.amount, 1)?;
+        check_len("way", &args.way, 1, 40)?;
+        check_text_len(self.level, "memo", &args.memo, 0, 200)?;
+        let RecordOwnRefund { order, refund, amount, .. } = *args;
         let before = Box::new(self.orders[self.order_index(order)?].clone());
         let known = self.find(order, refund);
         if known.as_ref().is_some_and(|it| it.kind == Refund && it.state == Done && it.amount == amount) {
             return Ok(Outcome::PaymentKnown { payment: refund, order: before });
         }
-        let asked = self.asked_refund(order);
+        let asked = self.submitted_refund(order);
         if let Some(it) = asked.as_ref().filter(|it| it.state == Pending || self.now.0 < it.begun_at.0 + DAY) {
             return Err(Refusal::PaymentInProgress { payment: it.id, begun_at: it.begun_at });
         }
         if known.is_some() || self.is_recorded(order, refund) {
             return Err(Refusal::PaymentIdReused);
         }
-        let told = RecordRefund { order, refund, outcome: PaymentOutcome::Succeeded, amount };
-        let outcome = self.repay(&told)?;
-        let mut booked = Transaction::new(refund, Refund, &ask.way, amount, self.now);
-        (booked.state, booked.moved_at, booked.memo) = (Done, Some(ask.at.min(self.now)), ask.memo.clone());
+        let reported = RecordRefund { order, refund, outcome: PaymentOutcome::Succeeded, amount };
+        let outcome = self.record_refund(&reported)?;
+        let mut booked = Transaction::new(refund, Refund, &args.way, amount, self.now);
+        (booked.state, booked.moved_at, booked.memo) = (Done, Some(args.at.min(self.now)), args.memo.clone());
         self.store(order, booked)?;
         if let Some(asked) = asked {
             self.store(order, Transaction { state: Ended, ..asked })?;
             self.due_refunds.remove(&order);
         }
-        self.plan_refund(order, Some(&told));
+        self.plan_refund(order, Some(&reported));
         Ok(outcome)
     }
 
@@ -317,14 +317,14 @@ impl Model {
         MoneyView {
             order: order.clone(),
             dealings: self.payment_history.get(&order.order).cloned().unwrap_or_default(),
-            payment: self.under_way.get(&order.order).copied(),
+            payment: self.pending_payments.get(&order.order).copied(),
             refund: self.due_refunds.get(&order.order).copied(),
         }
     }
 
     /// The transactions that are due for polling.
     pub(crate) fn money_due(&self) -> Vec<MoneyView> {
-        let is_due = |order: &OrderView, is_refund| self.looks.get(&(order.order, is_refund)) <= Some(&self.now);
+        let is_due = |order: &OrderView, is_refund| self.next_polls.get(&(order.order, is_refund)) <= Some(&self.now);
         let due = self.orders.iter().map(|order| {
             let view = self.money_view(order);
             let payment = view.payment.filter(|_| is_due(order, false));

@@ -1,7 +1,7 @@
 //! The model's answers to all queries.
 
 use super::Model;
-use super::show::{ModelTicketState, Show};
+use super::show::{ModelTicketState, ModelShowtime};
 use crate::*;
 use std::collections::BTreeMap;
 
@@ -9,12 +9,12 @@ impl Model {
     pub(crate) fn ticket_view(&self, id: ShowtimeId, number: u64) -> TicketView {
         let show = &self.shows[&id];
         let ticket = &show.tickets[number as usize - 1];
-        let place = show.place_of(number);
+        let place = show.position_of(number);
         let is_closed = self.level >= 2
             && show.state == QueueState::Closed
-            && matches!(ticket.at, ModelTicketState::InLine | ModelTicketState::Back | ModelTicketState::Called(_));
+            && matches!(ticket.at, ModelTicketState::InLine | ModelTicketState::Requeued | ModelTicketState::Called(_));
         let ahead = place.filter(|_| !is_closed).map(|place| show.ahead(place));
-        let moves = matches!(ticket.at, ModelTicketState::InLine | ModelTicketState::Back)
+        let moves = matches!(ticket.at, ModelTicketState::InLine | ModelTicketState::Requeued)
             && show.state == QueueState::Open
             && show.free > 0;
         TicketView {
@@ -23,8 +23,8 @@ impl Model {
             user: ticket.user,
             state: match ticket.at {
                 _ if is_closed => TicketState::Closed,
-                ModelTicketState::InLine | ModelTicketState::Back if show.is_ahead() => TicketState::Prequeue,
-                ModelTicketState::InLine | ModelTicketState::Back => TicketState::Waiting,
+                ModelTicketState::InLine | ModelTicketState::Requeued if show.is_before_opening() => TicketState::Prequeue,
+                ModelTicketState::InLine | ModelTicketState::Requeued => TicketState::Waiting,
                 ModelTicketState::Called(_) => TicketState::Called,
                 ModelTicketState::Shopping(_) => TicketState::Shopping,
                 ModelTicketState::Done => TicketState::Done,
@@ -35,7 +35,7 @@ impl Model {
             ahead,
             eta_secs: ahead
                 .filter(|_| moves)
-                .map(|ahead| show.eta(ahead, self.now) + show.stood(self.now, self.level).unwrap_or(0)),
+                .map(|ahead| show.eta(ahead, self.now) + show.stalled_secs(self.now, self.level).unwrap_or(0)),
             claim_by: match ticket.at {
                 ModelTicketState::Called(by) if !is_closed => Some(by),
                 _ => None,
@@ -73,20 +73,20 @@ impl Model {
     pub(crate) fn payments_under_way(&self) -> Vec<MoneyUnderWay> {
         let views = self.orders.iter().map(|order| MoneyUnderWay {
             order: order.clone(),
-            payment: self.under_way.get(&order.order).copied(),
+            payment: self.pending_payments.get(&order.order).copied(),
             refund: self.due_refunds.get(&order.order).copied(),
         });
         views.filter(|view| view.payment.is_some() || view.refund.is_some()).collect()
     }
 
     /// An order with the data that is stored beside it.
-    pub(crate) fn bought(&self, order: &OrderView) -> BoughtView {
+    pub(crate) fn bought_view(&self, order: &OrderView) -> BoughtView {
         let refunded = self.refunded.get(&order.order).cloned().unwrap_or_default();
         BoughtView { order: order.clone(), refunded, name: self.names.get(&order.order).cloned() }
     }
 
     /// All matching orders, newest first, ignoring the limit.
-    pub(crate) fn orders_found(&self, filter: &OrderFilter) -> Vec<BoughtView> {
+    pub(crate) fn find_orders(&self, filter: &OrderFilter) -> Vec<BoughtView> {
         let is_wanted = |order: &&OrderView| {
             let has_seat =
                 filter.seats.iter().any(|(of, seat)| *of == order.showtime && order.places.seats.contains(seat));
@@ -99,7 +99,7 @@ impl Model {
                 && filter.state.is_none_or(|state| order.state == state)
                 && (filter.text.is_none() && filter.seats.is_empty() || has_text || has_seat)
         };
-        self.orders.iter().rev().filter(is_wanted).map(|order| self.bought(order)).collect()
+        self.orders.iter().rev().filter(is_wanted).map(|order| self.bought_view(order)).collect()
     }
 
     /// Sales, counted seat by seat, of the orders placed on each of these days.
@@ -164,7 +164,7 @@ impl Model {
     }
 
     /// The command that made a showtime.
-    pub(crate) fn creation(&self, id: ShowtimeId) -> CreateShowtime {
+    pub(crate) fn create_command(&self, id: ShowtimeId) -> CreateShowtime {
         self.shows[&id].created.clone()
     }
 
@@ -222,7 +222,7 @@ impl Model {
             let is_over = |state| matches!(state, TicketState::Done | TicketState::Left | TicketState::Expired);
             ticket.is_some_and(|ticket| !is_over(ticket.state)) || !self.buyer_view(id, user).holds.is_empty()
         };
-        let selves = self.selves(user);
+        let selves = self.with_merged_guests(user);
         let orders = selves.iter().rev().flat_map(|&user| self.shows.keys().map(move |&id| (id, user)));
         let orders = orders.flat_map(|key| self.orders.iter().filter(move |it| (it.showtime, it.user) == key));
         let places = self.shows.keys().copied().filter(|&id| selves.iter().any(|user| is_there(id, *user))).collect();
@@ -270,7 +270,7 @@ impl Model {
             joined: show.tickets.len() as u64,
             cursor: show.cursor,
             active: show.active(),
-            rate_achieved: if show.stood(self.now, self.level).is_some() { 0 } else { show.rate_achieved(self.now) },
+            rate_achieved: if show.stalled_secs(self.now, self.level).is_some() { 0 } else { show.rate_achieved(self.now) },
             message: show.message.clone(),
             availability: self.category_counts(id),
             sale: show.sale.clone(),
@@ -306,17 +306,17 @@ impl Model {
                 joined: show.tickets.len() as u64,
                 called: show.called,
                 claimed: show.claimed,
-                done: show.count_at(ModelTicketState::Done),
-                left: show.count_at(ModelTicketState::Left),
+                done: show.count_in_state(ModelTicketState::Done),
+                left: show.count_in_state(ModelTicketState::Left),
                 missed: show.missed,
-                expired: show.count_at(ModelTicketState::Expired),
+                expired: show.count_in_state(ModelTicketState::Expired),
             },
         }
     }
 
     /// The public randomness for draws of queues that have not opened yet.
     pub(crate) fn planned_beacons(&self) -> Vec<PlannedBeacon> {
-        let shows = self.shows.iter().filter(|(_, show)| show.is_ahead() && show.lacks_beacon());
+        let shows = self.shows.iter().filter(|(_, show)| show.is_before_opening() && show.lacks_beacon());
         let mut planned: Vec<_> = shows
             .map(|(&showtime, show)| PlannedBeacon {
                 showtime,
@@ -334,14 +334,14 @@ impl Model {
     }
 }
 
-impl Show {
+impl ModelShowtime {
     fn commitment(&self) -> [u8; 32] {
         <sha2::Sha256 as sha2::Digest>::digest(self.created.draw_secret).into()
     }
 
     /// Whether this is the correct inclusion proof for a ticket in the draw.
     pub(crate) fn check_inclusion(&self, number: TicketNumber, inclusion: Option<&Inclusion>) -> bool {
-        match (self.fixed().filter(|entrants| number.0 <= entrants.count), inclusion) {
+        match (self.final_entrants().filter(|entrants| number.0 <= entrants.count), inclusion) {
             (Some(Entrants { count, merkle_root }), Some(found)) => {
                 (found.number, found.leaf, found.merkle_root) == (number, self.leaf(number.0 - 1), merkle_root)
                     && merkle::verify(&found.leaf, number.0 - 1, count, &found.proof, &merkle_root)
@@ -358,7 +358,7 @@ impl Show {
                 let leaf = self.leaf(number.0 - 1);
                 number.0 <= bundle.entrants
                     && (receipt.number, receipt.leaf, receipt.merkle_root) == (number, leaf, bundle.merkle_root)
-                    && Some(receipt.place) == self.place_of(number.0)
+                    && Some(receipt.place) == self.position_of(number.0)
                     && merkle::verify(&leaf, number.0 - 1, bundle.entrants, &receipt.proof, &bundle.merkle_root)
             }
             (Some(bundle), None) => number.0 > bundle.entrants,

@@ -1,6 +1,6 @@
 //! Model of waitlist entries and offers.
 
-use super::layout::{Need, Wanted};
+use super::layout::{AccessibleNeed, BestRequest};
 use super::{Model, bounds};
 use crate::*;
 
@@ -9,13 +9,13 @@ pub(super) struct ModelEntry {
     pub(super) id: OfferId,
     pub(super) showtime: ShowtimeId,
     pub(super) user: UserId,
-    pub(super) wish: Wish,
+    pub(super) wish: SeatRequest,
     /// The hold offered.
     pub(super) hold: Option<HoldId>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(super) struct Wish {
+pub(super) struct SeatRequest {
     pub(super) quantity: u32,
     pub(super) category: Option<u16>,
     pub(super) together: bool,
@@ -25,8 +25,8 @@ impl Model {
     /// Executes the command if this module handles it.
     pub(super) fn execute_waitlist(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
-            ShardCommand::JoinWaitlist(ask) => self.join_waitlist(ask),
-            ShardCommand::LeaveWaitlist(ask) => self.leave_waitlist(ask),
+            ShardCommand::JoinWaitlist(args) => self.join_waitlist(args),
+            ShardCommand::LeaveWaitlist(args) => self.leave_waitlist(args),
             _ => return Ok(None),
         };
         result.map(Some)
@@ -39,16 +39,16 @@ impl Model {
     }
 
     /// Whether freed seats go to the waitlist now.
-    fn offers(&self, id: ShowtimeId) -> bool {
+    fn is_offering(&self, id: ShowtimeId) -> bool {
         let show = &self.shows[&id];
         let is_on = matches!(show.state, QueueState::Open | QueueState::Paused);
         show.sale.waitlist && show.sale.method != Method::Reject && is_on
     }
 
     /// Finds free seats for a request, or else standing places in the first area that has enough.
-    fn satisfy(&self, id: ShowtimeId, wish: Wish) -> Option<Places> {
-        let Wish { quantity, category, together } = wish;
-        let wanted = Wanted { quantity, category, section: None, need: Need::Nothing, together };
+    fn find_places_for(&self, id: ShowtimeId, wish: SeatRequest) -> Option<Places> {
+        let SeatRequest { quantity, category, together } = wish;
+        let wanted = BestRequest { quantity, category, section: None, need: AccessibleNeed::Nothing, together };
         if let Some(seats) = self.best(id, &wanted, None) {
             return Some(Places { seats: seats.into(), areas: Vec::new() });
         }
@@ -68,11 +68,11 @@ impl Model {
 
     /// Categories reserved for the waitlist because some free seats are still to be offered. `None` means all
     /// categories.
-    pub(super) fn promised(&self, id: ShowtimeId) -> Vec<Option<u16>> {
-        let is_due = self.shows[&id].offers_due.is_some() && self.offers(id);
+    pub(super) fn waitlist_categories(&self, id: ShowtimeId) -> Vec<Option<u16>> {
+        let is_due = self.shows[&id].offers_due.is_some() && self.is_offering(id);
         let waits = |entry: &&ModelEntry| is_due && entry.showtime == id && entry.hold.is_none();
         let could_have = |entry: &&ModelEntry| {
-            self.may_take(id, entry.user, entry.wish.quantity) && self.satisfy(id, entry.wish).is_some()
+            self.may_take(id, entry.user, entry.wish.quantity) && self.find_places_for(id, entry.wish).is_some()
         };
         self.entries.iter().filter(waits).filter(could_have).map(|entry| entry.wish.category).collect()
     }
@@ -82,9 +82,9 @@ impl Model {
         loop {
             let first = self.entries.iter().find_map(|entry| {
                 let is_due = self.shows[&entry.showtime].offers_due.is_some();
-                let waits = entry.hold.is_none() && self.offers(entry.showtime) && !is_due;
+                let waits = entry.hold.is_none() && self.is_offering(entry.showtime) && !is_due;
                 let may = waits && self.may_take(entry.showtime, entry.user, entry.wish.quantity);
-                let places = if may { self.satisfy(entry.showtime, entry.wish)? } else { return None };
+                let places = if may { self.find_places_for(entry.showtime, entry.wish)? } else { return None };
                 Some((entry.id, entry.showtime, entry.user, places))
             });
             let Some((id, showtime, user, places)) = first else { return };
@@ -93,14 +93,14 @@ impl Model {
                 continue;
             }
             self.offers_left -= 1;
-            if self.taken_by_family(showtime, user) + super::size(&places)
+            if self.taken_by_linked_users(showtime, user) + super::count_places(&places)
                 > self.shows[&showtime].sale.seats_per_buyer_max
             {
                 self.entries.retain(|entry| entry.id != id);
                 self.emit_for(showtime, Event::WaitlistExpired { entry: id, user });
                 continue;
             }
-            let hold = self.make_hold(showtime, user, None, places.clone());
+            let hold = self.create_hold(showtime, user, None, places.clone());
             self.entries.iter_mut().find(|entry| entry.id == id).unwrap().hold = Some(hold);
             let expires_at = self.now + self.shows[&showtime].sale.hold_ttl;
             self.emit_for(showtime, Event::WaitlistOffered { entry: id, user, hold, places, expires_at });
@@ -108,7 +108,7 @@ impl Model {
     }
 
     /// Whether any entry waits for an offer.
-    pub(super) fn waits(&self, id: ShowtimeId) -> bool {
+    pub(super) fn has_waiting_entries(&self, id: ShowtimeId) -> bool {
         self.entries.iter().any(|entry| entry.showtime == id && entry.hold.is_none())
     }
 
@@ -135,22 +135,22 @@ impl Model {
         self.entries.iter().filter(before).count() as u64
     }
 
-    pub(super) fn join_waitlist(&mut self, ask: &JoinWaitlist) -> Result<Outcome, Refusal> {
-        let id = ask.showtime;
+    pub(super) fn join_waitlist(&mut self, args: &JoinWaitlist) -> Result<Outcome, Refusal> {
+        let id = args.showtime;
         let show = self.show(id)?;
         let max = show.sale.seats_per_hold_max;
-        if ask.quantity == 0 || ask.quantity > max {
-            return Err(bounds("quantity", format!("{} is not between 1 and {max}", ask.quantity)));
+        if args.quantity == 0 || args.quantity > max {
+            return Err(bounds("quantity", format!("{} is not between 1 and {max}", args.quantity)));
         }
-        let category = match &ask.category {
+        let category = match &args.category {
             None => None,
             Some(name) => {
                 let found = show.category_named(name);
                 Some(found.ok_or_else(|| bounds("category", "there is none of this name"))?)
             }
         };
-        let wish = Wish { quantity: ask.quantity, category, together: ask.together };
-        if let Some(entry) = self.entries.iter().find(|entry| entry.showtime == id && entry.user == ask.user) {
+        let wish = SeatRequest { quantity: args.quantity, category, together: args.together };
+        if let Some(entry) = self.entries.iter().find(|entry| entry.showtime == id && entry.user == args.user) {
             if entry.wish != wish {
                 return Err(Refusal::AlreadyExists);
             }
@@ -162,34 +162,34 @@ impl Model {
         if !show.sale.waitlist {
             return Err(Refusal::NoWaitlist);
         }
-        if !self.offers(id) {
+        if !self.is_offering(id) {
             return Err(show.wrong_state());
         }
-        if !show.has_place(ask.user) && !self.has_passed(id, ask.user) {
+        if !show.has_queue_position(args.user) && !self.is_eligible(id, args.user) {
             return Err(Denial::NotEligible.into());
         }
-        if self.entries.iter().any(|entry| entry.showtime == id && self.family(ask.user).contains(&entry.user)) {
+        if self.entries.iter().any(|entry| entry.showtime == id && self.linked_users(args.user).contains(&entry.user)) {
             return Err(Denial::HasPlace.into());
         }
-        let (max, taken) = (show.sale.seats_per_buyer_max, self.taken_by_family(id, ask.user));
-        if taken + ask.quantity > max {
+        let (max, taken) = (show.sale.seats_per_buyer_max, self.taken_by_linked_users(id, args.user));
+        if taken + args.quantity > max {
             return Err(Refusal::BuyerLimit { max, taken });
         }
-        if show.offers_due.is_none() && self.satisfy(id, wish).is_some() {
+        if show.offers_due.is_none() && self.find_places_for(id, wish).is_some() {
             return Err(Refusal::SeatsFit);
         }
         self.entries_made += 1;
         let entry = OfferId::new(self.group, self.entries_made);
-        self.entries.push(ModelEntry { id: entry, showtime: id, user: ask.user, wish, hold: None });
-        self.emit_for(id, Event::WaitlistJoined { entry, user: ask.user });
+        self.entries.push(ModelEntry { id: entry, showtime: id, user: args.user, wish, hold: None });
+        self.emit_for(id, Event::WaitlistJoined { entry, user: args.user });
         Ok(Outcome::Waitlisted { entry, ahead: self.ahead(id, entry) })
     }
 
-    pub(super) fn leave_waitlist(&mut self, ask: &LeaveWaitlist) -> Result<Outcome, Refusal> {
-        let mine = |entry: &&ModelEntry| entry.id == ask.entry && entry.user == ask.user;
+    pub(super) fn leave_waitlist(&mut self, args: &LeaveWaitlist) -> Result<Outcome, Refusal> {
+        let mine = |entry: &&ModelEntry| entry.id == args.entry && entry.user == args.user;
         let entry = self.entries.iter().find(mine).cloned().ok_or(Refusal::NoSuchEntry)?;
         match entry.hold {
-            Some(hold) => self.give_back(hold),
+            Some(hold) => self.release_hold(hold),
             None => {
                 self.entries.retain(|other| other.id != entry.id);
                 self.emit_for(entry.showtime, Event::WaitlistLeft { entry: entry.id, user: entry.user });

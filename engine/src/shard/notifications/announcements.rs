@@ -58,15 +58,15 @@ impl Notifications {
 }
 
 impl Shard {
-    pub(crate) fn set_start(&mut self, ask: &SetStart, events: &mut Events) -> Result<Outcome, Refusal> {
-        let (id, now, starts_at) = (ask.showtime, self.state.now, ask.starts_at);
+    pub(crate) fn set_start(&mut self, args: &SetStart, events: &mut Events) -> Result<Outcome, Refusal> {
+        let (id, now, starts_at) = (args.showtime, self.state.now, args.starts_at);
         let showtime = self.showtime(id)?;
         let mut schedule = self.notifications.schedule(id);
-        if schedule.start.is_some_and(|(_, version)| version >= ask.version) {
+        if schedule.start.is_some_and(|(_, version)| version >= args.version) {
             return Ok(Outcome::Done);
         }
 
-        let before = schedule.start.replace((starts_at, ask.version)).map(|(before, _)| before);
+        let before = schedule.start.replace((starts_at, args.version)).map(|(before, _)| before);
         if before != Some(starts_at) {
             schedule.remind_at = starts_at.0.checked_sub(DAY.0).map(Timestamp).filter(|at| *at > now);
             // A reminder in progress refers to the old start time.
@@ -80,10 +80,10 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    pub(crate) fn write_to_holders(&mut self, ask: &WriteToHolders) -> Result<Outcome, Refusal> {
-        check_user_text(self.state.rules(), "subject", &ask.subject, 1, SUBJECT_LEN_MAX)?;
-        check_user_text(self.state.rules(), "text", &ask.text, 1, MESSAGE_LEN_MAX)?;
-        let (id, now) = (ask.showtime, self.state.now);
+    pub(crate) fn write_to_holders(&mut self, args: &WriteToHolders) -> Result<Outcome, Refusal> {
+        check_user_text(self.state.rules(), "subject", &args.subject, 1, SUBJECT_LEN_MAX)?;
+        check_user_text(self.state.rules(), "text", &args.text, 1, MESSAGE_LEN_MAX)?;
+        let (id, now) = (args.showtime, self.state.now);
         let showtime = self.showtime(id)?;
         let index = self.notifications.messages_of(id).count();
         if index >= MESSAGES_MAX {
@@ -92,7 +92,7 @@ impl Shard {
 
         let mut schedule = self.notifications.schedule(id);
         schedule.add(News::Message(index as u32), showtime.orders.len(), now);
-        let message = HolderMessage { at: now, subject: ask.subject.clone(), text: ask.text.clone() };
+        let message = HolderMessage { at: now, subject: args.subject.clone(), text: args.text.clone() };
         self.notifications.messages.insert([id.0, index as u64], message);
         self.update_notifications(id, |post| post.schedules.insert([id.0], schedule));
         Ok(Outcome::Done)

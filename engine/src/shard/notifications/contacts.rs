@@ -28,15 +28,15 @@ fn check(contact: &Contact) -> Result<(), Refusal> {
 }
 
 impl Shard {
-    pub(crate) fn put_contact(&mut self, ask: &PutContact) -> Result<Outcome, Refusal> {
-        ask.contact.as_ref().map(check).transpose()?;
-        self.showtime(ask.showtime)?.queue.ticket_of(ask.user).ok_or(Refusal::NoSuchTicket)?;
-        let (key, contacts) = (key(ask.showtime, ask.user), &self.notifications.contacts);
-        if ask.contact.is_some() && !contacts.contains_key(&key) && contacts.len() >= self.state.bounds.contacts_max {
+    pub(crate) fn put_contact(&mut self, args: &PutContact) -> Result<Outcome, Refusal> {
+        args.contact.as_ref().map(check).transpose()?;
+        self.showtime(args.showtime)?.queue.ticket_of(args.user).ok_or(Refusal::NoSuchTicket)?;
+        let (key, contacts) = (key(args.showtime, args.user), &self.notifications.contacts);
+        if args.contact.is_some() && !contacts.contains_key(&key) && contacts.len() >= self.state.bounds.contacts_max {
             return Err(Refusal::AtCapacity { what: "contacts".into() });
         }
 
-        self.update_notifications(ask.showtime, |post| match &ask.contact {
+        self.update_notifications(args.showtime, |post| match &args.contact {
             Some(contact) => post.contacts.insert(key, contact.clone()),
             None => _ = post.contacts.remove(key),
         });
@@ -68,7 +68,7 @@ impl Shard {
     }
 
     fn find_reachable(&self, id: ShowtimeId, mut places: RangeInclusive<u64>, mut found: Reachable) -> QueryStep<Self> {
-        let mut effort = QueryBudget::new(&self.state.bounds);
+        let mut budget = QueryBudget::new(&self.state.bounds);
         while let (Some(showtime), Some(place)) = (self.showtimes.get(&id), places.next()) {
             let has_contact = |number: &TicketNumber| {
                 showtime
@@ -77,8 +77,8 @@ impl Shard {
                     .is_some_and(|user| self.notifications.contacts.contains_key(&key(id, user)))
             };
             found.tickets.extend(showtime.queue.ticket_at(place, showtime.sale().method).filter(has_contact));
-            effort.spend(cost::DRAW_POSITION);
-            if effort.is_spent() {
+            budget.spend(cost::DRAW_POSITION);
+            if budget.is_spent() {
                 return QueryStep::More(Box::new(move |shard: &Self| shard.find_reachable(id, places, found)));
             }
         }

@@ -13,49 +13,49 @@ pub(super) fn check_language(language: LanguageCode) -> Result<(), Refusal> {
 }
 
 impl Shard {
-    pub(crate) fn set_language(&mut self, ask: &SetLanguage) -> Result<Outcome, Refusal> {
-        check_language(ask.language)?;
-        self.order(ask.order)?;
+    pub(crate) fn set_language(&mut self, args: &SetLanguage) -> Result<Outcome, Refusal> {
+        check_language(args.language)?;
+        self.order(args.order)?;
 
-        self.notifications.languages.remove(ask.order.counter());
-        if ask.language != LanguageCode::USUAL {
-            self.notifications.languages.insert(ask.order.counter(), ask.language);
+        self.notifications.languages.remove(args.order.counter());
+        if args.language != LanguageCode::USUAL {
+            self.notifications.languages.insert(args.order.counter(), args.language);
         }
         Ok(Outcome::Done)
     }
 
-    pub(crate) fn resend_tickets(&mut self, ask: &ResendTickets, events: &mut Events) -> Result<Outcome, Refusal> {
-        let order = self.order(ask.order)?;
+    pub(crate) fn resend_tickets(&mut self, args: &ResendTickets, events: &mut Events) -> Result<Outcome, Refusal> {
+        let order = self.order(args.order)?;
         if order.state != OrderState::Completed {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
 
-        events.push(order.showtime, Event::TicketsRequested { order: ask.order });
-        self.record_order_change(ask.order, OrderChanged::Resent { to: order.email.clone() });
+        events.push(order.showtime, Event::TicketsRequested { order: args.order });
+        self.record_order_change(args.order, OrderChanged::Resent { to: order.email.clone() });
         Ok(Outcome::Done)
     }
 
-    pub(crate) fn note_mail_bounce(&mut self, ask: &NoteMailBounce) -> Result<Outcome, Refusal> {
-        ask.address.as_deref().map(|address| check_text("address", address, 1, 254)).transpose()?;
-        check_response_text("why", &ask.why)?;
-        let order = self.order(ask.order)?;
+    pub(crate) fn note_mail_bounce(&mut self, args: &NoteMailBounce) -> Result<Outcome, Refusal> {
+        args.address.as_deref().map(|address| check_text("address", address, 1, 254)).transpose()?;
+        check_response_text("why", &args.why)?;
+        let order = self.order(args.order)?;
 
-        let address = ask.address.as_ref().unwrap_or(&order.email).clone();
-        let change = OrderChanged::Bounced { address, why: ask.why.clone() };
-        if self.order_notes(ask.order).last().is_none_or(|last| last.change != change) {
-            self.record_order_change(ask.order, change);
+        let address = args.address.as_ref().unwrap_or(&order.email).clone();
+        let change = OrderChanged::Bounced { address, why: args.why.clone() };
+        if self.order_notes(args.order).last().is_none_or(|last| last.change != change) {
+            self.record_order_change(args.order, change);
         }
         Ok(Outcome::Done)
     }
 
-    pub(crate) fn ask_job(&mut self, ask: &AskErrand, events: &mut Events) -> Result<Outcome, Refusal> {
-        if let RelayJob::TrialMail { kind, language, to } = &ask.errand {
+    pub(crate) fn enqueue_relay_job(&mut self, args: &AskErrand, events: &mut Events) -> Result<Outcome, Refusal> {
+        if let RelayJob::TrialMail { kind, language, to } = &args.errand {
             check_text("kind", kind, 1, 40)?;
             check_language(*language)?;
             check_email(to)?;
         }
 
-        events.push_group(Event::ErrandAsked { organisation: ask.organisation, errand: Box::new(ask.errand.clone()) });
+        events.push_group(Event::ErrandAsked { organisation: args.organisation, errand: Box::new(args.errand.clone()) });
         Ok(Outcome::Stored { version: self.state.journal.last_sequence() + 1 })
     }
 

@@ -15,7 +15,7 @@ const SAMPLE_EVERY: Millis = Millis(5_000);
 /// The maximum number of samples kept.
 const SAMPLES_MAX: usize = 13;
 /// A queue counts as stalled after this long without a call. The lowest rate is one call per minute.
-const STANDSTILL_MIN: Millis = Millis(90_000);
+const STALL_THRESHOLD: Millis = Millis(90_000);
 
 /// The credit cap: just under one call more than a burst, so that a late step does not lower the rate.
 pub(super) fn credit_max(sale: &Sale) -> u64 {
@@ -30,7 +30,7 @@ pub(super) fn burst(sale: &Sale) -> u64 {
 /// The buyers called by one admission step.
 pub(crate) struct Step {
     /// Tickets that had missed a call.
-    pub(crate) again: Vec<TicketNumber>,
+    pub(crate) recalled: Vec<TicketNumber>,
     /// The segment of the tickets called for the first time.
     pub(crate) segment: Option<u64>,
     /// The claim deadline for all of these tickets.
@@ -39,7 +39,7 @@ pub(crate) struct Step {
 
 impl Queue {
     /// Accrues credit up to `now`. Call this before changing the rate.
-    pub(crate) fn count_credit(&mut self, now: Timestamp, sale: &Sale) {
+    pub(crate) fn accrue_credit(&mut self, now: Timestamp, sale: &Sale) {
         let grown = u128::from((now - self.head.credit_at).0) * u128::from(sale.admission.rate_per_minute);
         let grown = u64::try_from(grown).unwrap_or(u64::MAX);
         self.head.credit = self.head.credit.saturating_add(grown).min(credit_max(sale));
@@ -54,15 +54,15 @@ impl Queue {
     }
 
     /// How many more buyers can be called, limited by `active_max` and so that each can get one of the `free` seats.
-    fn room(&self, sale: &Sale, free: u64) -> u64 {
+    fn admission_capacity(&self, sale: &Sale, free: u64) -> u64 {
         let room = u64::from(sale.admission.active_max).saturating_sub(self.present());
-        room.min(free.saturating_sub(self.empty_handed()))
+        room.min(free.saturating_sub(self.present_without_hold()))
     }
 
     /// When the next admission step can run, if at all. Depends only on the state.
     pub(crate) fn next_step(&self, sale: &Sale, free: u64) -> Option<Timestamp> {
         let head = &self.head;
-        if head.state != QueueState::Open || self.waiting() == 0 || self.room(sale, free) == 0 {
+        if head.state != QueueState::Open || self.waiting() == 0 || self.admission_capacity(sale, free) == 0 {
             return None;
         }
         let missing = CALL_COST.saturating_sub(head.credit);
@@ -75,10 +75,10 @@ impl Queue {
     pub(crate) fn step(&mut self, now: Timestamp, sale: &Sale, free: u64) -> Step {
         let claim_by = now + sale.admission.claim_ttl;
         if self.next_step(sale, free).is_none_or(|at| at > now) {
-            return Step { again: Vec::new(), segment: None, claim_by };
+            return Step { recalled: Vec::new(), segment: None, claim_by };
         }
-        self.count_credit(now, sale);
-        let wanted = (self.head.credit / CALL_COST).min(self.room(sale, free)).min(self.waiting());
+        self.accrue_credit(now, sale);
+        let wanted = (self.head.credit / CALL_COST).min(self.admission_capacity(sale, free)).min(self.waiting());
         assert!(wanted > 0, "a step was due and calls nobody");
         self.head.stepped_at = Some(now);
         self.head_dirty = true;
@@ -88,7 +88,7 @@ impl Queue {
             count = self.find_gaps(count);
         }
         if again_count + count == 0 {
-            return Step { again, segment: None, claim_by };
+            return Step { recalled: again, segment: None, claim_by };
         }
 
         self.head.credit -= (again_count + count) * CALL_COST;
@@ -96,14 +96,14 @@ impl Queue {
         self.head.report.called += again_count + count;
         self.count_calls(now, again_count + count);
         let segment = (count > 0).then(|| self.call_next(count, claim_by));
-        Step { again, segment, claim_by }
+        Step { recalled: again, segment, claim_by }
     }
 
     /// Calls the next `count` tickets as one segment, and returns the segment's number.
     fn call_next(&mut self, count: u64, claim_by: Timestamp) -> u64 {
         // The segment ends at the last ticket called and includes any gaps before it.
         let from = self.head.cursor + 1;
-        let to = self.gaps.pass(self.head.cursor, count);
+        let to = self.gaps.advance(self.head.cursor, count);
         self.head.cursor = to;
         self.head.active += count;
         let number = self.head.next_segment;
@@ -131,11 +131,11 @@ impl Queue {
             let mut place = self.head.cursor;
             known = 0;
             while known < wanted && left > self.look_ups_per_step / 2 {
-                place = self.gaps.next_taken(place);
+                place = self.gaps.next_occupied(place);
                 left -= 1;
                 let number = self.number_at(place);
                 if self.unplaced.remove(&number.0) {
-                    self.place_gap(number, place);
+                    self.record_gap(number, place);
                 } else {
                     known += 1;
                 }
@@ -143,13 +143,13 @@ impl Queue {
         }
         for _ in 0..left {
             let Some(number) = self.unplaced.pop_first().map(TicketNumber) else { break };
-            self.place_gap(number, self.place_of(number));
+            self.record_gap(number, self.position_of(number));
         }
         known
     }
 
     /// Records the position of a ticket that was abandoned before the draw.
-    fn place_gap(&mut self, number: TicketNumber, place: u64) {
+    fn record_gap(&mut self, number: TicketNumber, place: u64) {
         self.gaps.insert(place);
         self.ticket_mut(number).set(Flag::Left, place);
     }
@@ -167,25 +167,25 @@ impl Queue {
 
     /// Restarts the rate measurement, for when the past rate no longer predicts the next minutes.
     pub(crate) fn reset_rate_samples(&mut self, now: Timestamp) {
-        self.head.samples = vec![(now, self.counted())];
+        self.head.samples = vec![(now, self.progress_counter())];
         self.head_dirty = true;
     }
 
     /// The measure of progress: the number of calls or, without the `skips_leavers` rule, the cursor, which also counts
     /// abandoned tickets.
-    fn counted(&self) -> u64 {
+    fn progress_counter(&self) -> u64 {
         if self.rules.skips_leavers { self.head.report.called } else { self.head.cursor }
     }
 
     /// Restarts a running rate measurement after the rules change.
-    pub(crate) fn measure_by_rules(&mut self, now: Timestamp) {
+    pub(crate) fn restart_rate_measurement(&mut self, now: Timestamp) {
         if !self.head.samples.is_empty() {
             self.reset_rate_samples(now);
         }
     }
 
     fn sample(&mut self, now: Timestamp) {
-        let counted = self.counted();
+        let counted = self.progress_counter();
         let samples = &mut self.head.samples;
         if samples.last().is_none_or(|&(at, _)| (now - at).0 >= SAMPLE_EVERY.0) {
             samples.push((now, counted));
@@ -196,20 +196,20 @@ impl Queue {
     }
 
     /// The length of the measurement window in milliseconds, and the number of buyers called in it.
-    fn measured(&self, now: Timestamp) -> Option<(u64, u64)> {
+    fn measurement_window(&self, now: Timestamp) -> Option<(u64, u64)> {
         let &(from, counted) = self.head.samples.first()?;
-        Some(((now - from).0, self.counted().saturating_sub(counted)))
+        Some(((now - from).0, self.progress_counter().saturating_sub(counted)))
     }
 
     /// How many seconds the queue has been stalled, or `None` if it is not stalled.
-    fn standstill_secs(&self, now: Timestamp) -> Option<u64> {
+    fn stalled_secs(&self, now: Timestamp) -> Option<u64> {
         let stood = now - self.head.samples.last()?.0;
-        (self.rules.tells_standstill && stood >= STANDSTILL_MIN).then_some(stood.0 / 1_000)
+        (self.rules.tells_standstill && stood >= STALL_THRESHOLD).then_some(stood.0 / 1_000)
     }
 
     /// The recent number of calls per minute, capped at the configured rate. 0 if no buyer was called.
     pub(crate) fn rate_achieved(&self, now: Timestamp, sale: &Sale) -> u32 {
-        let Some((elapsed, called)) = self.measured(now).filter(|_| self.standstill_secs(now).is_none()) else {
+        let Some((elapsed, called)) = self.measurement_window(now).filter(|_| self.stalled_secs(now).is_none()) else {
             return 0;
         };
         let rate = u128::from(called) * 60_000 / u128::from(elapsed.max(1));
@@ -220,13 +220,13 @@ impl Queue {
     /// was called since measuring began, the next call is assumed to happen now, so the estimate grows until one does.
     /// `None` unless the queue is open.
     pub(crate) fn eta_secs(&self, ahead: u64, now: Timestamp, sale: &Sale) -> Option<u64> {
-        let (elapsed, called) = self.measured(now)?;
+        let (elapsed, called) = self.measurement_window(now)?;
         if self.head.state != QueueState::Open {
             return None;
         }
         let ahead = u128::from(ahead);
         let measured = (ahead * u128::from(elapsed)).div_ceil(u128::from(called.max(1)) * 1_000);
         let at_best = (ahead * 60).div_ceil(u128::from(sale.admission.rate_per_minute.max(1)));
-        u64::try_from(measured.max(at_best) + u128::from(self.standstill_secs(now).unwrap_or(0))).ok()
+        u64::try_from(measured.max(at_best) + u128::from(self.stalled_secs(now).unwrap_or(0))).ok()
     }
 }

@@ -48,7 +48,7 @@ impl Queue {
             if known != Some(number) && (known < Some(number) || !self.standing(number).is_over()) {
                 return Err(format!("ticket {number} is not found by its owner"));
             }
-            let place = self.place_of(number);
+            let place = self.position_of(number);
             match self.standing(number) {
                 TicketStanding::Prequeue | TicketStanding::Waiting => waiting += 1,
                 TicketStanding::Called { segment, .. } => {
@@ -136,7 +136,7 @@ impl Queue {
                 return Err(format!("the root over page {page} of the entrants is wrong"));
             }
         }
-        if !self.has_roots_above() {
+        if !self.upper_roots_are_valid() {
             return Err("the roots over several pages of the entrants are wrong".into());
         }
         let drawn_of = match sale.method {
@@ -157,9 +157,9 @@ impl Queue {
     }
 
     /// Checks the Merkle roots over 2, 4, … pages against the per-page roots.
-    fn has_roots_above(&self) -> bool {
+    fn upper_roots_are_valid(&self) -> bool {
         let mut below: Vec<Hash> = self.roots.iter().map(|(_, root)| *root).collect();
-        for above in &self.roots_above {
+        for above in &self.upper_roots {
             below = below.as_chunks().0.iter().map(|[left, right]| node_hash(left, right)).collect();
             if *above != below {
                 return false;

@@ -66,7 +66,7 @@ impl Queue {
     }
 
     /// Propagates the Merkle root of a newly filled page to the cached roots over 2, 4, … pages.
-    pub(super) fn add_root_above(&mut self, page: u64, root: Hash) {
+    pub(super) fn update_upper_roots(&mut self, page: u64, root: Hash) {
         let (mut node, mut index) = (root, page);
         for level in 0.. {
             if index & 1 == 0 {
@@ -74,14 +74,14 @@ impl Queue {
             }
             let left = match level {
                 0 => self.roots.get(index - 1),
-                _ => self.roots_above.get(level - 1).and_then(|roots| roots.get(index as usize - 1)),
+                _ => self.upper_roots.get(level - 1).and_then(|roots| roots.get(index as usize - 1)),
             };
             node = merkle::node_hash(left.expect("pages are filled in order"), &node);
             index >>= 1;
-            if level == self.roots_above.len() {
-                self.roots_above.push(Vec::new());
+            if level == self.upper_roots.len() {
+                self.upper_roots.push(Vec::new());
             }
-            self.roots_above[level].push(node);
+            self.upper_roots[level].push(node);
         }
     }
 
@@ -98,7 +98,7 @@ impl Queue {
         let index = from / count;
         match level.checked_sub(1) {
             None => self.roots.get(index).copied(),
-            Some(above) => self.roots_above.get(above)?.get(usize::try_from(index).ok()?).copied(),
+            Some(above) => self.upper_roots.get(above)?.get(usize::try_from(index).ok()?).copied(),
         }
     }
 
@@ -131,6 +131,6 @@ impl Queue {
     pub(crate) fn receipt(&self, number: TicketNumber) -> Option<Receipt> {
         self.head.draw.as_ref()?;
         let Inclusion { number, subject_hash, leaf, proof, merkle_root } = self.inclusion(number)?;
-        Some(Receipt { number, subject_hash, leaf, proof, merkle_root, place: self.place_of(number) })
+        Some(Receipt { number, subject_hash, leaf, proof, merkle_root, place: self.position_of(number) })
     }
 }

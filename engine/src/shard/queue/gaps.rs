@@ -71,7 +71,7 @@ impl Gaps {
     }
 
     /// The first position after `place` that is not a gap.
-    pub(super) fn next_taken(&self, place: u64) -> u64 {
+    pub(super) fn next_occupied(&self, place: u64) -> u64 {
         let mut next = place + 1;
         while let Some(page) = self.pages.get(&(next / PAGE_LEN)) {
             let from = next % PAGE_LEN;
@@ -90,7 +90,7 @@ impl Gaps {
 
     /// Advances over `count` occupied positions after `place`, removes the gaps in between, and returns the last
     /// position. There must be no gaps up to `place`, and `count` must be at least 1.
-    pub(super) fn pass(&mut self, place: u64, count: u64) -> u64 {
+    pub(super) fn advance(&mut self, place: u64, count: u64) -> u64 {
         let (mut place, mut left) = (place, count);
         while let Some(mut entry) = self.pages.first_entry() {
             let first = entry.key() * PAGE_LEN;
@@ -158,11 +158,11 @@ mod tests {
                 let most = [1, 3, 70, 3_000][roll(4) as usize];
                 let count = 1 + roll(most);
                 let next = (cursor + 1..).find(|place| !list.contains(place)).unwrap();
-                assert_eq!(gaps.next_taken(cursor), next);
+                assert_eq!(gaps.next_occupied(cursor), next);
                 let place = cursor + 1 + roll(5_000);
                 assert_eq!(gaps.before(place), list.range(..place).count() as u64, "before {place}");
                 let to = (cursor + 1..).filter(|place| !list.contains(place)).nth(count as usize - 1).unwrap();
-                assert_eq!(gaps.pass(cursor, count), to, "{count} from {cursor}");
+                assert_eq!(gaps.advance(cursor, count), to, "{count} from {cursor}");
                 list.retain(|&place| place > to);
                 cursor = to;
                 let mut same = Gaps::default();

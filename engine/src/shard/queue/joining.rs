@@ -35,7 +35,7 @@ impl Queue {
             let page = self.head.frontier.count() / PAGE_LEN as u64;
             if let Some(root) = self.head.frontier.push(leaf_of(number, user), PAGE_LEN.trailing_zeros()) {
                 self.roots.insert(page, root);
-                self.add_root_above(page, root);
+                self.update_upper_roots(page, root);
             }
         }
         number
@@ -65,7 +65,7 @@ impl Queue {
 
     /// Abandons a ticket. Returns the end of its session, if it had one.
     pub(crate) fn leave(&mut self, number: TicketNumber) -> Option<Timestamp> {
-        let mut place = self.place_of(number);
+        let mut place = self.position_of(number);
         let mut flag = Flag::Left;
         let mut session = None;
         match self.standing(number) {

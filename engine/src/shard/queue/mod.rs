@@ -111,7 +111,7 @@ pub(crate) struct Queue {
     /// The Merkle root of each full page of entrants.
     roots: Table<Hash>,
     /// Cached Merkle roots over 2, 4, … full pages, so that receipts need not rehash them. Derived.
-    roots_above: Vec<Vec<Hash>>,
+    upper_roots: Vec<Vec<Hash>>,
     /// The shuffle of the draw, ready to be used. Derived.
     shuffle: Option<Shuffle>,
     /// The call history since the queue opened.
@@ -120,7 +120,7 @@ pub(crate) struct Queue {
     presence: Presence,
     returned: Returned,
     /// Whether any seats have been on public sale, not only through a channel, since the queue opened.
-    sells_openly: bool,
+    has_public_sale: bool,
     attendance_dirty: bool,
     /// The group's rules up to level 3, because later level changes do not visit the queue. Newer rules must be read
     /// from the group's state. Derived.
@@ -171,7 +171,7 @@ impl TicketStanding {
 
 impl Queue {
     /// The latest timestamp that the queue has recorded.
-    pub(crate) fn last_moment(&self) -> Timestamp {
+    pub(crate) fn latest_timestamp(&self) -> Timestamp {
         let sampled = self.head.samples.iter().map(|&(at, _)| at);
         sampled.chain(self.head.stepped_at).fold(self.head.credit_at, Timestamp::max)
     }
@@ -203,13 +203,13 @@ impl Queue {
             gaps: Gaps::default(),
             unplaced: BTreeSet::new(),
             roots: Table::default(),
-            roots_above: Vec::new(),
+            upper_roots: Vec::new(),
             shuffle: None,
             calls: None,
             calls_dirty: false,
             presence: Presence::default(),
             returned: Returned::default(),
-            sells_openly: false,
+            has_public_sale: false,
             attendance_dirty: false,
             rules: Rules::at(1),
             look_ups_per_step: bounds.look_ups_per_step,
@@ -247,25 +247,25 @@ impl Queue {
 
     /// The position of a ticket, which must exist. Not final before the opening. A ticket outside the draw has its
     /// number as its position.
-    fn place_of(&self, number: TicketNumber) -> u64 {
+    fn position_of(&self, number: TicketNumber) -> u64 {
         let drawn = self.shuffle.as_ref().and_then(|shuffle| shuffle.position_of(number.0.checked_sub(1)?));
         drawn.map_or(number.0, |position| position + 1)
     }
 
     /// Whether positions may be shown. A queue that was closed before its draw has none.
-    fn has_places(&self, method: Method) -> bool {
+    fn has_positions(&self, method: Method) -> bool {
         self.head.draw.is_some() || self.is_drawn() && method != Method::Draw
     }
 
     /// A ticket's position, if it may be shown to its owner.
-    pub(crate) fn public_place(&self, number: TicketNumber, method: Method) -> Option<u64> {
-        self.has_places(method).then(|| self.place_of(number))
+    pub(crate) fn public_position(&self, number: TicketNumber, method: Method) -> Option<u64> {
+        self.has_positions(method).then(|| self.position_of(number))
     }
 
     /// How many tickets are called before this position. Tickets abandoned before the draw are included until a step
     /// has computed their positions.
     pub(crate) fn ahead(&self, place: u64) -> u64 {
-        if let Some(ahead) = self.returned_until(place) {
+        if let Some(ahead) = self.returned_rank(place) {
             return ahead;
         }
         match place.saturating_sub(self.head.cursor) {
@@ -282,7 +282,7 @@ impl Queue {
     /// The ticket at a position, once positions are known. Entrants are in drawn order, and later tickets in join
     /// order.
     pub(crate) fn ticket_at(&self, place: u64, method: Method) -> Option<TicketNumber> {
-        let is_known = self.has_places(method) && (1..=self.head.joined).contains(&place);
+        let is_known = self.has_positions(method) && (1..=self.head.joined).contains(&place);
         is_known.then(|| self.number_at(place))
     }
 
@@ -300,8 +300,8 @@ impl Queue {
             Flag::Done => TicketStanding::Done,
             Flag::Left | Flag::LeftCalled | Flag::LeftShopping => TicketStanding::Left,
             Flag::Expired => TicketStanding::Expired,
-            Flag::InLine => {
-                let place = self.place_of(number);
+            Flag::Queued => {
+                let place = self.position_of(number);
                 let in_line = if self.is_drawn() { TicketStanding::Waiting } else { TicketStanding::Prequeue };
                 if place > self.head.cursor {
                     return in_line;
@@ -340,8 +340,8 @@ impl Queue {
 
     /// Records that seats are on public sale, if the queue is open.
     pub(crate) fn record_public_sale(&mut self) {
-        if self.head.state == QueueState::Open && !self.sells_openly {
-            (self.sells_openly, self.attendance_dirty) = (true, true);
+        if self.head.state == QueueState::Open && !self.has_public_sale {
+            (self.has_public_sale, self.attendance_dirty) = (true, true);
         }
     }
 
@@ -350,12 +350,12 @@ impl Queue {
         self.rules.calls_for_free_seats
     }
 
-    pub(crate) fn may_be_passed(&self) -> bool {
-        self.rules.codes_pass_full_lines && self.sells_openly && self.head.state == QueueState::Open
+    pub(crate) fn allows_channel_bypass(&self) -> bool {
+        self.rules.codes_pass_full_lines && self.has_public_sale && self.head.state == QueueState::Open
     }
 
-    pub(crate) fn sells_openly(&self) -> bool {
-        self.sells_openly
+    pub(crate) fn has_public_sale(&self) -> bool {
+        self.has_public_sale
     }
 
     pub(crate) fn set_state(&mut self, state: QueueState) {

@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The idle timeout after which a buyer counts as absent.
 const IDLE_TIMEOUT: Millis = Millis(60_000);
 /// A longer gap between two reports restarts every buyer's idle timer.
-const PAUSE_MAX: Millis = Millis(45_000);
+const REPORT_GAP_MAX: Millis = Millis(45_000);
 /// The minimum interval between entries of `Reports::marks`.
 const MARK_EVERY: Millis = Millis(5_000);
 
@@ -41,7 +41,7 @@ pub(super) struct LastSeen {
 pub(super) struct Presence {
     pub(super) reports: Reports,
     /// By ticket number.
-    pub(super) heard: Table<LastSeen>,
+    pub(super) last_seen: Table<LastSeen>,
     counts: Counts,
     /// Admitted tickets that have a hold. Derived.
     holders: BTreeSet<u64>,
@@ -51,19 +51,19 @@ pub(super) struct Presence {
 #[derive(Debug, Default, PartialEq, Eq)]
 struct Counts {
     /// Seen buyers who count against capacity, ordered by when they were last seen.
-    there: BTreeSet<(Timestamp, u64)>,
+    present: BTreeSet<(Timestamp, u64)>,
     /// Seen buyers who have not claimed yet, by segment.
     called: BTreeMap<u64, BTreeSet<u64>>,
     /// The number of absent buyers.
-    gone: u64,
+    absent: u64,
 }
 
 impl Counts {
-    fn remove(&mut self, number: u64, heard: LastSeen) {
-        if heard.is_gone {
-            self.gone -= 1;
+    fn remove(&mut self, number: u64, seen: LastSeen) {
+        if seen.is_gone {
+            self.absent -= 1;
         } else {
-            self.there.remove(&(heard.at, number));
+            self.present.remove(&(seen.at, number));
         }
     }
 }
@@ -72,27 +72,27 @@ impl Presence {
     /// Marks a called or shopping buyer as seen. `segment` is set for a buyer's first call.
     fn mark_seen(&mut self, number: u64, segment: Option<u64>, now: Timestamp) {
         let fresh = LastSeen { at: now, is_gone: false };
-        match self.heard.get_mut(number) {
-            Some(heard) => {
-                let before = std::mem::replace(heard, fresh);
+        match self.last_seen.get_mut(number) {
+            Some(seen) => {
+                let before = std::mem::replace(seen, fresh);
                 self.counts.remove(number, before);
             }
             None => {
                 if let Some(segment) = segment {
-                    self.counts.gone -= u64::from(segment < self.reports.silent_before);
+                    self.counts.absent -= u64::from(segment < self.reports.silent_before);
                     self.counts.called.entry(segment).or_default().insert(number);
                 }
-                self.heard.insert(number, fresh);
+                self.last_seen.insert(number, fresh);
             }
         }
-        self.counts.there.insert((now, number));
+        self.counts.present.insert((now, number));
     }
 
     /// Updates the counts when a called ticket is claimed or abandoned.
     fn end_call(&mut self, number: u64, segment: u64) {
         let called = self.counts.called.get_mut(&segment);
         if called.is_none_or(|called| !called.remove(&number)) {
-            self.counts.gone -= u64::from(segment < self.reports.silent_before);
+            self.counts.absent -= u64::from(segment < self.reports.silent_before);
         } else if self.counts.called[&segment].is_empty() {
             self.counts.called.remove(&segment);
         }
@@ -101,8 +101,8 @@ impl Presence {
     /// Stops tracking a buyer who is no longer called or admitted.
     fn remove(&mut self, number: u64) {
         self.holders.remove(&number);
-        if let Some(heard) = self.heard.remove(number) {
-            self.counts.remove(number, heard);
+        if let Some(seen) = self.last_seen.remove(number) {
+            self.counts.remove(number, seen);
         }
     }
 }
@@ -110,11 +110,11 @@ impl Presence {
 impl Queue {
     /// The number of called and admitted buyers who count against capacity.
     pub(crate) fn present(&self) -> u64 {
-        self.head.active - self.presence.counts.gone
+        self.head.active - self.presence.counts.absent
     }
 
     /// The number of present buyers without a hold.
-    pub(super) fn empty_handed(&self) -> u64 {
+    pub(super) fn present_without_hold(&self) -> u64 {
         self.present() - self.presence.holders.len() as u64
     }
 
@@ -123,7 +123,7 @@ impl Queue {
         if !self.rules.notices_absence {
             return;
         }
-        let segment = match self.presence.heard.get(number.0) {
+        let segment = match self.presence.last_seen.get(number.0) {
             Some(_) => None,
             None => match self.standing(number) {
                 TicketStanding::Called { segment, .. } => segment,
@@ -140,7 +140,7 @@ impl Queue {
             return;
         }
         self.presence.holders.insert(number.0);
-        if self.presence.heard.get(number.0).is_some_and(|heard| heard.is_gone) {
+        if self.presence.last_seen.get(number.0).is_some_and(|seen| seen.is_gone) {
             self.mark_seen(number, now);
         }
     }
@@ -169,24 +169,24 @@ impl Queue {
 
     /// Stops tracking a segment's unclaimed tickets when its claim window closes.
     pub(super) fn untrack_calls(&mut self, segment: u64) {
-        let heard = self.presence.counts.called.remove(&segment).unwrap_or_default();
+        let seen = self.presence.counts.called.remove(&segment).unwrap_or_default();
         if segment < self.presence.reports.silent_before {
             let called = self.segments.get(segment).map_or(0, |segment| segment.called);
-            self.presence.counts.gone -= called - heard.len() as u64;
+            self.presence.counts.absent -= called - seen.len() as u64;
         }
-        heard.into_iter().for_each(|number| self.presence.remove(number));
+        seen.into_iter().for_each(|number| self.presence.remove(number));
     }
 
     /// Applies a gateway's report of the buyers seen since its previous report. Buyers unseen during a minute of
     /// continuous reporting become absent.
-    pub(crate) fn report(&mut self, heard: &[TicketNumber], now: Timestamp) {
-        for &number in heard {
+    pub(crate) fn report(&mut self, seen: &[TicketNumber], now: Timestamp) {
+        for &number in seen {
             if self.ticket(number).is_some() {
                 self.mark_seen(number, now);
             }
         }
         let reports = &mut self.presence.reports;
-        if now - reports.last > PAUSE_MAX {
+        if now - reports.last > REPORT_GAP_MAX {
             reports.marks.clear();
         }
         reports.last = now;
@@ -203,22 +203,22 @@ impl Queue {
         reports.silent_before = from.max(next_segment);
         let segments = self.segments.iter_from(from).take_while(|&(number, _)| number < next_segment);
         for (number, segment) in segments.filter(|(_, segment)| !segment.is_over) {
-            let heard = self.presence.counts.called.get(&number).map_or(0, |called| called.len() as u64);
-            self.presence.counts.gone += segment.called - heard;
+            let seen = self.presence.counts.called.get(&number).map_or(0, |called| called.len() as u64);
+            self.presence.counts.absent += segment.called - seen;
         }
-        let silent = self.presence.counts.there.range(..=(listened_at, u64::MAX));
+        let silent = self.presence.counts.present.range(..=(listened_at, u64::MAX));
         let silent: Vec<_> = silent.copied().filter(|(_, number)| !self.presence.holders.contains(number)).collect();
         for silent in silent {
-            self.presence.counts.there.remove(&silent);
-            self.presence.counts.gone += 1;
-            self.presence.heard.get_mut(silent.1).expect("somebody there was heard of").is_gone = true;
+            self.presence.counts.present.remove(&silent);
+            self.presence.counts.absent += 1;
+            self.presence.last_seen.get_mut(silent.1).expect("somebody there was heard of").is_gone = true;
         }
     }
 
     /// Computes the counts from the stored data.
     fn count_present(&self) -> Result<Counts, String> {
         let mut counts = Counts::default();
-        for (number, heard) in self.presence.heard.iter() {
+        for (number, seen) in self.presence.last_seen.iter() {
             let standing = self.ticket(TicketNumber(number)).map(|_| self.standing(TicketNumber(number)));
             match standing {
                 Some(TicketStanding::Called { segment: Some(segment), .. }) => {
@@ -227,18 +227,18 @@ impl Queue {
                 Some(TicketStanding::Called { .. } | TicketStanding::Shopping { .. }) => {}
                 _ => return Err(format!("ticket {number} has a presence record but is neither called nor admitted")),
             }
-            if heard.is_gone {
-                counts.gone += 1;
+            if seen.is_gone {
+                counts.absent += 1;
             } else {
-                counts.there.insert((heard.at, number));
+                counts.present.insert((seen.at, number));
             }
         }
         let silent = |&(number, _): &(u64, _)| number < self.presence.reports.silent_before;
         for (number, segment) in self.live_segments().take_while(silent) {
-            let heard = counts.called.get(&number).map_or(0, |called| called.len() as u64);
-            counts.gone += segment.called.checked_sub(heard).ok_or("more buyers were seen than were called")?;
+            let seen = counts.called.get(&number).map_or(0, |called| called.len() as u64);
+            counts.absent += segment.called.checked_sub(seen).ok_or("more buyers were seen than were called")?;
         }
-        if counts.gone > self.head.active {
+        if counts.absent > self.head.active {
             return Err("more buyers are absent than are active".into());
         }
         Ok(counts)

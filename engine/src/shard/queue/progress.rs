@@ -24,7 +24,7 @@ impl Queue {
         let ticket = self.ticket(number)?;
         let claimed = |is_inside| Progress::Claimed { by: ticket.user(), is_inside };
         Some(match ticket.flag() {
-            Flag::InLine => Progress::Unclaimed,
+            Flag::Queued => Progress::Unclaimed,
             Flag::Left => Progress::LeftWaiting,
             Flag::LeftCalled => Progress::LeftCalled,
             Flag::Shopping | Flag::ShoppingBought => claimed(true),

@@ -19,19 +19,19 @@ pub(super) struct Returned {
 impl Queue {
     /// Whether this ticket was called and not claimed in time. Such a ticket keeps its position.
     pub(crate) fn has_missed_call(&self, number: TicketNumber) -> bool {
-        let is_unclaimed = self.ticket(number).is_some_and(|ticket| ticket.flag() == super::Flag::InLine);
+        let is_unclaimed = self.ticket(number).is_some_and(|ticket| ticket.flag() == super::Flag::Queued);
         is_unclaimed && self.standing(number) == TicketStanding::Expired
     }
 
     /// Requeues a ticket that missed its call. The caller has validated the request.
-    pub(crate) fn come_back(&mut self, number: TicketNumber, now: Timestamp) {
+    pub(crate) fn requeue_after_missed_call(&mut self, number: TicketNumber, now: Timestamp) {
         if self.waiting() == 0 {
             self.reset_rate_samples(now);
         }
         self.returned.tickets.insert(number.0, None);
         self.returned.count += 1;
         self.attendance_dirty = true;
-        let place = self.place_of(number);
+        let place = self.position_of(number);
         self.returned.waiting.insert(place, number);
     }
 
@@ -41,7 +41,7 @@ impl Queue {
     }
 
     /// The 1-based rank of `place` among the waiting returned tickets, if it is one of them.
-    pub(super) fn returned_until(&self, place: u64) -> Option<u64> {
+    pub(super) fn returned_rank(&self, place: u64) -> Option<u64> {
         let is_one = self.returned.waiting.contains_key(&place);
         is_one.then(|| self.returned.waiting.range(..=place).count() as u64)
     }
@@ -63,19 +63,19 @@ impl Queue {
     /// Removes a returned ticket when it is claimed, missed again or abandoned.
     pub(super) fn end_return(&mut self, number: TicketNumber) {
         if self.returned.tickets.remove(number.0) == Some(None) {
-            let place = self.place_of(number);
+            let place = self.position_of(number);
             self.returned.waiting.remove(&place);
         }
     }
 
     /// Expires the claim window of a ticket that was called again. Returns its position.
-    pub(crate) fn miss_again(&mut self, number: TicketNumber) -> u64 {
+    pub(crate) fn mark_recall_missed(&mut self, number: TicketNumber) -> u64 {
         self.end_return(number);
         self.untrack_presence(number);
         self.head.active -= 1;
         self.head.report.missed += 1;
         self.head_dirty = true;
-        self.place_of(number)
+        self.position_of(number)
     }
 
     /// Reverts the calls of one segment. Returns the tickets, which now wait to be called again.
@@ -84,22 +84,22 @@ impl Queue {
         let is_called = |number: &TicketNumber| matches!(self.standing(*number), TicketStanding::Called { .. });
         let tickets: Vec<_> = called.map(|place| self.number_at(place)).filter(is_called).collect();
         self.end_segment(segment);
-        tickets.iter().for_each(|&ticket| self.come_back(ticket, now));
+        tickets.iter().for_each(|&ticket| self.requeue_after_missed_call(ticket, now));
         tickets
     }
 
     /// Undoes the call of a ticket that had been called again.
-    pub(crate) fn undo_call_again(&mut self, number: TicketNumber, now: Timestamp) {
-        self.miss_again(number);
-        self.come_back(number, now);
+    pub(crate) fn undo_recall(&mut self, number: TicketNumber, now: Timestamp) {
+        self.mark_recall_missed(number);
+        self.requeue_after_missed_call(number, now);
     }
 
     /// Reverts the call of a claimed ticket. Its segment must have ended already.
     pub(crate) fn undo_session(&mut self, number: TicketNumber, now: Timestamp) {
-        self.end_session(number, super::Flag::InLine);
+        self.end_session(number, super::Flag::Queued);
         self.head.report.claimed -= 1;
         self.head.report.missed += 1;
-        self.come_back(number, now);
+        self.requeue_after_missed_call(number, now);
     }
 
     /// Tickets that were called again, and until when they can be claimed.
@@ -109,20 +109,20 @@ impl Queue {
     }
 
     /// Moves the claim deadline of a ticket that was called again.
-    pub(crate) fn move_call_again(&mut self, number: TicketNumber, claim_by: Timestamp) {
+    pub(crate) fn move_recall_deadline(&mut self, number: TicketNumber, claim_by: Timestamp) {
         *self.returned.tickets.get_mut(number.0).expect("it was called again") = Some(claim_by);
     }
 
-    fn places_returned(&self) -> Result<BTreeMap<u64, TicketNumber>, String> {
+    fn index_returned_by_position(&self) -> Result<BTreeMap<u64, TicketNumber>, String> {
         let mut waiting = BTreeMap::new();
         for (number, claim_by) in self.returned.tickets.iter() {
             let number = TicketNumber(number);
-            let is_missed = self.ticket(number).is_some_and(|ticket| ticket.flag() == super::Flag::InLine);
-            if !is_missed || self.place_of(number) > self.head.cursor {
+            let is_missed = self.ticket(number).is_some_and(|ticket| ticket.flag() == super::Flag::Queued);
+            if !is_missed || self.position_of(number) > self.head.cursor {
                 return Err(format!("ticket {number} came back and never missed a call"));
             }
             if claim_by.is_none() {
-                waiting.insert(self.place_of(number), number);
+                waiting.insert(self.position_of(number), number);
             }
         }
         Ok(waiting)
@@ -130,13 +130,13 @@ impl Queue {
 
     /// Rebuilds the derived state.
     pub(super) fn load_returned(&mut self) -> Result<(), String> {
-        self.returned.waiting = self.places_returned()?;
+        self.returned.waiting = self.index_returned_by_position()?;
         Ok(())
     }
 
     /// Verifies the derived state.
     pub(super) fn audit_returned(&self) -> Result<(), String> {
-        match self.places_returned()? == self.returned.waiting {
+        match self.index_returned_by_position()? == self.returned.waiting {
             true => Ok(()),
             false => Err("the index of returned tickets does not match the stored tickets".into()),
         }

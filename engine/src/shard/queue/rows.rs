@@ -51,14 +51,14 @@ impl Queue {
         self.roots.write_all(tables.roots, &[showtime], rows);
         self.write_calls(tables, showtime, rows);
         self.write_attendance(tables, showtime, rows);
-        self.presence.heard.write_all(tables.heard, &[showtime], rows);
+        self.presence.last_seen.write_all(tables.heard, &[showtime], rows);
         self.returned.tickets.write_all(tables.returned, &[showtime], rows);
     }
 
     /// Omits the row if all fields have their defaults, as they do below level 3.
     fn write_attendance(&self, tables: QueueTables, showtime: u64, rows: &mut RowWriter) {
         let reports = self.presence.reports.clone();
-        let attendance = Attendance { reports, returned: self.returned.count, sells_openly: self.sells_openly };
+        let attendance = Attendance { reports, returned: self.returned.count, sells_openly: self.has_public_sale };
         if attendance != Attendance::default() {
             rows.put(row_key(tables.attendance, &[showtime]), row_value(&attendance));
         }
@@ -82,7 +82,7 @@ impl Queue {
         if std::mem::take(&mut self.attendance_dirty) {
             self.write_attendance(tables, showtime, rows);
         }
-        self.presence.heard.write_dirty(tables.heard, &[showtime], rows);
+        self.presence.last_seen.write_dirty(tables.heard, &[showtime], rows);
         self.returned.tickets.write_dirty(tables.returned, &[showtime], rows);
     }
 
@@ -118,12 +118,12 @@ impl Queue {
 
     pub(crate) fn load_attendance(&mut self, row: &Row) -> Result<(), CorruptRow> {
         let Attendance { reports, returned, sells_openly } = row.decode()?;
-        (self.presence.reports, self.returned.count, self.sells_openly) = (reports, returned, sells_openly);
+        (self.presence.reports, self.returned.count, self.has_public_sale) = (reports, returned, sells_openly);
         Ok(())
     }
 
-    pub(crate) fn load_heard(&mut self, page: u64, row: &Row) -> Result<(), CorruptRow> {
-        self.presence.heard.load_page(page, row)
+    pub(crate) fn load_last_seen(&mut self, page: u64, row: &Row) -> Result<(), CorruptRow> {
+        self.presence.last_seen.load_page(page, row)
     }
 
     pub(crate) fn load_returned_tickets(&mut self, page: u64, row: &Row) -> Result<(), CorruptRow> {
@@ -164,7 +164,7 @@ impl Queue {
         }
         for page in 0..self.roots.len() {
             let root = *self.roots.get(page).ok_or("a root over a page of entrants is missing")?;
-            self.add_root_above(page, root);
+            self.update_upper_roots(page, root);
         }
         self.check_segments()?;
         self.check_calls()?;

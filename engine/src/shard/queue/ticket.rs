@@ -15,7 +15,7 @@ pub(super) struct Ticket {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Flag {
     /// Waiting, called, or not claimed in time.
-    InLine = 0,
+    Queued = 0,
     Shopping = 1,
     Done = 2,
     /// Abandoned before the call.
@@ -40,7 +40,7 @@ impl Ticket {
 
     pub(super) fn flag(&self) -> Flag {
         match self.packed & 7 {
-            0 => Flag::InLine,
+            0 => Flag::Queued,
             1 => Flag::Shopping,
             2 => Flag::Done,
             3 => Flag::Left,

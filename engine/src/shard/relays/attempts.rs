@@ -41,11 +41,11 @@ impl Relays {
 }
 
 impl Shard {
-    pub(crate) fn redeliver(&mut self, ask: &Redeliver, events: &mut Events) -> Result<Outcome, Refusal> {
-        let sink = self.relays.number(&ask.sink).ok_or(Refusal::NoSuchSink)?;
-        let attempt = self.relays.attempts_of(&ask.sink, ask.receiver).iter().rfind(|it| it.parcel.id() == ask.parcel);
+    pub(crate) fn redeliver(&mut self, args: &Redeliver, events: &mut Events) -> Result<Outcome, Refusal> {
+        let sink = self.relays.number(&args.sink).ok_or(Refusal::NoSuchSink)?;
+        let attempt = self.relays.attempts_of(&args.sink, args.receiver).iter().rfind(|it| it.parcel.id() == args.parcel);
         let message = attempt.ok_or(Refusal::NoSuchDelivery)?.parcel.clone();
-        let (now, lane) = (self.state.now, Lane { receiver: ask.receiver, showtime: message.record.showtime, key: 0 });
+        let (now, lane) = (self.state.now, Lane { receiver: args.receiver, showtime: message.record.showtime, key: 0 });
         let failure = DeliveryFailure { next_at: Some(now), why: String::new() };
         if !self.relays.dead_letters.park(
             sink,
@@ -56,7 +56,7 @@ impl Shard {
         }
 
         self.relays.dead_letters.make_due(sink, lane, now);
-        events.push_group(Event::LanesMended { sink: ask.sink.clone() });
+        events.push_group(Event::LanesMended { sink: args.sink.clone() });
         Ok(Outcome::Done)
     }
 }

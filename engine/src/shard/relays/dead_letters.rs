@@ -93,10 +93,10 @@ fn quota_size(message: &OutboxMessage) -> usize {
 
 impl DeadLetterQueue {
     /// Dead-letters all of the messages, or none if they exceed a quota.
-    pub(super) fn park(&mut self, sink: u64, ask: &ParkDelivery, bounds: &Bounds) -> bool {
-        let lane = key_of(sink, ask.lane);
+    pub(super) fn park(&mut self, sink: u64, args: &ParkDelivery, bounds: &Bounds) -> bool {
+        let lane = key_of(sink, args.lane);
         // If two messages have the same id, the first wins.
-        let mut new: BTreeMap<_, _> = ask.parcels.iter().rev().map(|it| (message_key(lane, it.id()), it)).collect();
+        let mut new: BTreeMap<_, _> = args.parcels.iter().rev().map(|it| (message_key(lane, it.id()), it)).collect();
         new.retain(|key, _| !self.messages.contains_key(key));
         if new.is_empty() {
             return true;
@@ -110,7 +110,7 @@ impl DeadLetterQueue {
         }
 
         if is_new {
-            self.lanes.insert(lane, ParkedLane { len: 0, failures: 0, failure: ask.setback.clone() });
+            self.lanes.insert(lane, ParkedLane { len: 0, failures: 0, failure: args.setback.clone() });
             self.lane_counts.add(lane, 1);
         }
         self.lanes.get_mut(lane).expect("it is parked").len += new.len() as u64;
@@ -193,28 +193,28 @@ impl DeadLetterQueue {
 }
 
 impl Shard {
-    pub(crate) fn park_deliveries(&mut self, ask: &ParkDeliveries) -> Result<Outcome, Refusal> {
-        check_count("parcels", ask.lanes.iter().map(|lane| lane.parcels.len()).sum())?;
-        for lane in &ask.lanes {
+    pub(crate) fn park_deliveries(&mut self, args: &ParkDeliveries) -> Result<Outcome, Refusal> {
+        check_count("parcels", args.lanes.iter().map(|lane| lane.parcels.len()).sum())?;
+        for lane in &args.lanes {
             check_response_text("why", &lane.setback.why)?;
             if lane.parcels.is_empty() || lane.lane.showtime == Some(ShowtimeId(0)) {
                 return Err(Refusal::out_of_bounds("lanes", "one has no parcels, or an impossible showtime"));
             }
         }
-        let sink = self.leased_by(&ask.sink, ask.owner)?;
+        let sink = self.leased_by(&args.sink, args.owner)?;
 
-        let parked = ask.lanes.iter().map(|lane| self.relays.dead_letters.park(sink, lane, &self.state.bounds));
+        let parked = args.lanes.iter().map(|lane| self.relays.dead_letters.park(sink, lane, &self.state.bounds));
         Ok(Outcome::Parked { parked: parked.collect() })
     }
 
-    pub(crate) fn mend_lanes(&mut self, ask: &MendLanes, events: &mut Events) -> Result<Outcome, Refusal> {
-        let sink = self.relays.number(&ask.sink).ok_or(Refusal::NoSuchSink)?;
+    pub(crate) fn mend_lanes(&mut self, args: &MendLanes, events: &mut Events) -> Result<Outcome, Refusal> {
+        let sink = self.relays.number(&args.sink).ok_or(Refusal::NoSuchSink)?;
 
         let (now, max, dead_letters) =
             (self.state.now, self.state.bounds.dead_letters_per_step, &mut self.relays.dead_letters);
-        let prefix = prefix(sink, ask.lanes);
+        let prefix = prefix(sink, args.lanes);
         let lanes = dead_letters.lanes.with_prefix(&prefix);
-        let mut chosen: Vec<(LaneKey, Option<OutboxMessageId>)> = match ask.remedy {
+        let mut chosen: Vec<(LaneKey, Option<OutboxMessageId>)> = match args.remedy {
             DeadLetterAction::Retry => {
                 let waiting =
                     lanes.filter(|(_, parked)| parked.failures > 0 || parked.failure.next_at.is_none_or(|at| at > now));
@@ -233,12 +233,12 @@ impl Shard {
         chosen.truncate(max);
         for &(lane, message) in &chosen {
             message.into_iter().for_each(|id| _ = dead_letters.take(lane, id));
-            if ask.remedy != DeadLetterAction::Drop {
+            if args.remedy != DeadLetterAction::Drop {
                 dead_letters.make_due(sink, lane_of(&lane), now);
             }
         }
         if !chosen.is_empty() {
-            events.push_group(Event::LanesMended { sink: ask.sink.clone() });
+            events.push_group(Event::LanesMended { sink: args.sink.clone() });
         }
         Ok(Outcome::Mended { count: chosen.len() as u64, has_more })
     }

@@ -35,15 +35,15 @@ fn check_lease(sink: &str, seconds: u32) -> Result<(), Refusal> {
 }
 
 impl Shard {
-    pub(crate) fn lease_sink(&mut self, ask: &LeaseSink) -> Result<Outcome, Refusal> {
-        check_lease(&ask.sink, ask.seconds)?;
-        let (now, number) = (self.state.now, self.relays.number(&ask.sink));
+    pub(crate) fn lease_sink(&mut self, args: &LeaseSink) -> Result<Outcome, Refusal> {
+        check_lease(&args.sink, args.seconds)?;
+        let (now, number) = (self.state.now, self.relays.number(&args.sink));
         let before = number.map(|number| self.relays.leases[&[number]].clone());
-        if let Some(other) = before.as_ref().filter(|before| before.owner != ask.owner && before.until > now) {
+        if let Some(other) = before.as_ref().filter(|before| before.owner != args.owner && before.until > now) {
             return Ok(Outcome::Busy { until: other.until });
         }
-        let known = self.state.journal.sinks.get(&ask.sink).cloned();
-        self.state.register_sink(&RegisterSink { sink: ask.sink.clone() })?;
+        let known = self.state.journal.sinks.get(&args.sink).cloned();
+        self.state.register_sink(&RegisterSink { sink: args.sink.clone() })?;
 
         let journal = &mut self.state.journal;
         let (mut reached, mut gap) = before.map_or((Timestamp::default(), None), |it| (it.reached, it.gap));
@@ -51,7 +51,7 @@ impl Shard {
             None => {
                 reached = Timestamp(now.0.saturating_sub(LOOK_BACK.0));
                 let acknowledged = journal.last_before(reached);
-                journal.sinks.get_mut(&ask.sink).expect("it was registered").acknowledged = acknowledged;
+                journal.sinks.get_mut(&args.sink).expect("it was registered").acknowledged = acknowledged;
             }
             Some(sink) if sink.is_lapsed => {
                 let to = journal.time_of(journal.records().first() + 1).unwrap_or(now);
@@ -60,33 +60,33 @@ impl Shard {
             Some(_) => {}
         }
         let (until, acknowledged) =
-            (now + Millis::from_secs(ask.seconds.into()), journal.sinks[&ask.sink].acknowledged);
+            (now + Millis::from_secs(args.seconds.into()), journal.sinks[&args.sink].acknowledged);
         let free = || (0..).find(|number| !self.relays.leases.contains_key(&[*number]));
         let number = number.or_else(free).expect("sinks are few");
         self.relays
             .leases
-            .insert([number], SinkLease { sink: ask.sink.clone(), owner: ask.owner, until, reached, gap });
+            .insert([number], SinkLease { sink: args.sink.clone(), owner: args.owner, until, reached, gap });
         Ok(Outcome::Leased { lease: Box::new(Lease { until, acknowledged, gap, histories: self.state.histories() }) })
     }
 
-    pub(crate) fn acknowledge_leased(&mut self, ask: &AcknowledgeLeased) -> Result<Outcome, Refusal> {
-        check_lease(&ask.sink, ask.seconds)?;
-        check_count("progress", ask.progress.iter().map(|progress| progress.delivered.len().max(1)).sum())?;
-        check_count("tries", ask.tries.len())?;
-        let mut failures = ask.progress.iter().filter_map(|progress| progress.setback.as_ref());
+    pub(crate) fn acknowledge_leased(&mut self, args: &AcknowledgeLeased) -> Result<Outcome, Refusal> {
+        check_lease(&args.sink, args.seconds)?;
+        check_count("progress", args.progress.iter().map(|progress| progress.delivered.len().max(1)).sum())?;
+        check_count("tries", args.tries.len())?;
+        let mut failures = args.progress.iter().filter_map(|progress| progress.setback.as_ref());
         failures.try_for_each(|it| check_response_text("why", &it.why))?;
-        ask.tries.iter().try_for_each(|it| check_response_text("said", &it.said))?;
-        self.state.check_sequence(ask.sequence)?;
-        let number = self.leased_by(&ask.sink, ask.owner)?;
-        self.state.acknowledge_events(&AcknowledgeEvents { sink: ask.sink.clone(), sequence: ask.sequence })?;
+        args.tries.iter().try_for_each(|it| check_response_text("said", &it.said))?;
+        self.state.check_sequence(args.sequence)?;
+        let number = self.leased_by(&args.sink, args.owner)?;
+        self.state.acknowledge_events(&AcknowledgeEvents { sink: args.sink.clone(), sequence: args.sequence })?;
 
         let (now, journal) = (self.state.now, &self.state.journal);
         let leased = self.relays.leases.get_mut([number]).expect("it has a number");
-        leased.until = now + Millis::from_secs(ask.seconds.into());
-        leased.reached = journal.time_of(journal.sinks[&ask.sink].acknowledged + 1).unwrap_or(now);
-        leased.gap = leased.gap.filter(|_| !ask.closes_gap);
-        ask.progress.iter().for_each(|progress| self.relays.dead_letters.record_progress(number, progress, now));
-        self.relays.record_attempts(number, &ask.tries, &self.state.bounds);
+        leased.until = now + Millis::from_secs(args.seconds.into());
+        leased.reached = journal.time_of(journal.sinks[&args.sink].acknowledged + 1).unwrap_or(now);
+        leased.gap = leased.gap.filter(|_| !args.closes_gap);
+        args.progress.iter().for_each(|progress| self.relays.dead_letters.record_progress(number, progress, now));
+        self.relays.record_attempts(number, &args.tries, &self.state.bounds);
         Ok(Outcome::Done)
     }
 
@@ -98,10 +98,10 @@ impl Shard {
     }
 
     /// Acknowledges events for a sink that no relay serves.
-    pub(crate) fn acknowledge_unleased(&mut self, ask: &AcknowledgeEvents) -> Result<Outcome, Refusal> {
-        self.require_unleased(&ask.sink)
-            .or_else(|refusal| self.state.check_sequence(ask.sequence).and(Err(refusal)))?;
-        self.state.acknowledge_events(ask)
+    pub(crate) fn acknowledge_unleased(&mut self, args: &AcknowledgeEvents) -> Result<Outcome, Refusal> {
+        self.require_unleased(&args.sink)
+            .or_else(|refusal| self.state.check_sequence(args.sequence).and(Err(refusal)))?;
+        self.state.acknowledge_events(args)
     }
 
     /// Refuses a sink that relays serve.
@@ -110,12 +110,12 @@ impl Shard {
     }
 
     /// Removes a sink, unless it has dead letters.
-    pub(crate) fn remove_sink(&mut self, ask: &RemoveSink) -> Result<Outcome, Refusal> {
-        let number = self.relays.number(&ask.sink);
+    pub(crate) fn remove_sink(&mut self, args: &RemoveSink) -> Result<Outcome, Refusal> {
+        let number = self.relays.number(&args.sink);
         if number.is_some_and(|number| self.relays.dead_letters.lanes.with_prefix(&[number]).next().is_some()) {
             return Err(Refusal::InUse);
         }
-        let outcome = self.state.remove_sink(ask)?;
+        let outcome = self.state.remove_sink(args)?;
 
         if let Some(number) = number {
             self.relays.leases.remove([number]);

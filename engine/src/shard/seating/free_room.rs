@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 /// Counts of publicly available seats, in one category or in all. Derived.
 #[derive(Debug)]
-pub(crate) struct FreeRoom {
+pub(crate) struct FreeSeatCache {
     /// The free-seat count and longest free run of each stretch, nearest first.
     stretches: Vec<(u32, u32)>,
     seats: u32,
@@ -16,7 +16,7 @@ pub(crate) struct FreeRoom {
     is_stale: bool,
 }
 
-impl FreeRoom {
+impl FreeSeatCache {
     /// Creates a cache in which every stretch is stale.
     pub(crate) fn new(stretches: usize) -> Self {
         let mut room = Self {
@@ -38,7 +38,7 @@ impl FreeRoom {
     }
 
     /// Recomputes the stale stretches.
-    pub(crate) fn refresh(&mut self, look: impl Fn(usize) -> (u32, u32)) {
+    pub(crate) fn refresh(&mut self, count_free: impl Fn(usize) -> (u32, u32)) {
         if !std::mem::take(&mut self.is_stale) {
             return;
         }
@@ -47,7 +47,7 @@ impl FreeRoom {
             while bits != 0 {
                 let stretch = 64 * word + bits.trailing_zeros() as usize;
                 bits &= bits - 1;
-                let now = look(stretch);
+                let now = count_free(stretch);
                 let before = std::mem::replace(&mut self.stretches[stretch], now);
                 self.seats = self.seats - before.0 + now.0;
                 let of_before = self.runs.get_mut(&before.1).expect("every stretch is counted");

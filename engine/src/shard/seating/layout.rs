@@ -52,7 +52,7 @@ pub(crate) struct Layout {
     /// The stretches sorted by distance, then by spot.
     pub(crate) by_distance: Vec<Stretch>,
     /// Which seat is at which spot; `None` if spots are numbered like seats.
-    order: Option<Order>,
+    order: Option<SpotMapping>,
     /// Stretch of each spot.
     stretch_of: Vec<u32>,
     /// Category of each spot.
@@ -76,12 +76,12 @@ pub(crate) struct Layout {
 }
 
 #[derive(Debug)]
-struct Order {
+struct SpotMapping {
     seat_at: Vec<SeatId>,
     spot_of: Vec<u32>,
 }
 
-impl Order {
+impl SpotMapping {
     fn new(seat_at: Vec<SeatId>) -> Option<Self> {
         if seat_at.is_sorted() {
             return None;
@@ -155,7 +155,7 @@ impl Layout {
                 row_number += 1;
             }
         }
-        layout.order = Order::new(seat_at);
+        layout.order = SpotMapping::new(seat_at);
         let mut order: Vec<u32> = (0..layout.stretches.len() as u32).collect();
         order.sort_by_key(|&number| (layout.stretches[number as usize].nearest, number));
         // Store the bits in the order in which the search visits them.

@@ -15,7 +15,7 @@ pub(crate) mod layout;
 use crate::row::{CorruptRow, ROW_VERSION, Row, RowWriter, row_key};
 use crate::{SeatId, SeatMap, SeatState};
 use best_runs::BestRuns;
-use free_room::FreeRoom;
+use free_room::FreeSeatCache;
 use layout::Layout;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -79,7 +79,7 @@ impl Counts {
         *available = *available + after - before;
     }
 
-    pub(crate) fn move_some(&mut self, from: SeatState, to: SeatState, count: u32) {
+    pub(crate) fn move_count(&mut self, from: SeatState, to: SeatState, count: u32) {
         self.0[from as usize] -= count;
         self.0[to as usize] += count;
     }
@@ -98,7 +98,7 @@ pub(crate) struct Seats {
     /// The best runs of each quantity that was requested.
     best_runs: Vec<BestRuns>,
     /// Lazily built free-seat caches: first for all categories together, then one per category.
-    rooms: Vec<Option<Box<FreeRoom>>>,
+    free_seat_caches: Vec<Option<Box<FreeSeatCache>>>,
 }
 
 impl Seats {
@@ -114,20 +114,20 @@ impl Seats {
         let seats = vec![Seat::default(); layout.len()];
         let dirty = PageSet::full(seats.len().div_ceil(PAGE_LEN));
         let rooms = std::iter::repeat_with(|| None).take(1 + counts.len()).collect();
-        let mut seats = Self { seats, layout, free: Vec::new(), counts, dirty, best_runs: Vec::new(), rooms };
-        seats.find_free();
+        let mut seats = Self { seats, layout, free: Vec::new(), counts, dirty, best_runs: Vec::new(), free_seat_caches: rooms };
+        seats.rebuild_free_bitmap();
         seats
     }
 
     /// Replaces the layout with another for the same seats.
-    pub(crate) fn lay_out(&mut self, layout: Arc<Layout>) {
+    pub(crate) fn set_layout(&mut self, layout: Arc<Layout>) {
         self.layout = layout;
         self.best_runs.clear();
-        self.rooms.iter_mut().for_each(|room| *room = None);
-        self.find_free();
+        self.free_seat_caches.iter_mut().for_each(|room| *room = None);
+        self.rebuild_free_bitmap();
     }
 
-    fn find_free(&mut self) {
+    fn rebuild_free_bitmap(&mut self) {
         self.free = vec![0; self.layout.words];
         for spot in 0..self.seats.len() as u32 {
             let (word, bit) = self.layout.bit(spot);
@@ -181,12 +181,12 @@ impl Seats {
         let before = std::mem::replace(&mut self.seats[index], after);
         let spot = self.layout.spot(SeatId(index as u32));
         let category = usize::from(self.layout.categories[spot as usize]);
-        self.counts[category].move_some(before.state(), after.state(), 1);
+        self.counts[category].move_count(before.state(), after.state(), 1);
         let stretch = self.layout.stretch(spot);
         let (word, bit) = stretch.bit(spot);
         self.best_runs.iter_mut().for_each(|runs| runs.invalidate(stretch.rank as usize));
         for room in [0, 1 + category] {
-            if let Some(room) = &mut self.rooms[room] {
+            if let Some(room) = &mut self.free_seat_caches[room] {
                 room.invalidate(stretch.rank as usize);
             }
         }
@@ -223,17 +223,17 @@ impl Seats {
 
     /// The cached free-seat count and longest run of a category (`None` for all), if up to date.
     pub(super) fn free_room(&self, category: Option<u16>) -> Option<(u32, u32)> {
-        self.rooms[room_of(category)].as_ref()?.get()
+        self.free_seat_caches[free_seat_cache_index(category)].as_ref()?.get()
     }
 
     /// Takes a category's free-seat cache (`None` for all), for the caller to refresh and put back.
-    pub(super) fn take_free_room(&mut self, category: Option<u16>) -> Box<FreeRoom> {
-        let room = self.rooms[room_of(category)].take();
-        room.unwrap_or_else(|| Box::new(FreeRoom::new(self.layout.by_distance.len())))
+    pub(super) fn take_free_seat_cache(&mut self, category: Option<u16>) -> Box<FreeSeatCache> {
+        let room = self.free_seat_caches[free_seat_cache_index(category)].take();
+        room.unwrap_or_else(|| Box::new(FreeSeatCache::new(self.layout.by_distance.len())))
     }
 
-    pub(super) fn put_free_room(&mut self, category: Option<u16>, room: Box<FreeRoom>) {
-        self.rooms[room_of(category)] = Some(room);
+    pub(super) fn put_free_seat_cache(&mut self, category: Option<u16>, room: Box<FreeSeatCache>) {
+        self.free_seat_caches[free_seat_cache_index(category)] = Some(room);
     }
 
     /// Checks the bit map of available seats.
@@ -340,7 +340,7 @@ impl Seats {
 }
 
 /// The index in `rooms` of a category, or of all.
-fn room_of(category: Option<u16>) -> usize {
+fn free_seat_cache_index(category: Option<u16>) -> usize {
     category.map_or(0, |category| 1 + usize::from(category))
 }
 

@@ -30,7 +30,7 @@ impl Showtime {
             let number = crate::TicketNumber(number);
             self.queue.owner(number).is_some() && matches!(self.queue.standing(number), TicketStanding::Shopping { .. })
         };
-        if self.extended.iter().any(|(number, given)| given.0 == 0 || !is_inside(number)) {
+        if self.session_extensions.iter().any(|(number, given)| given.0 == 0 || !is_inside(number)) {
             return Err("a session extension is zero or belongs to an ended session".into());
         }
         if self.draw_times().closed_at.is_some() && self.queue.entrants().is_none() {

@@ -38,8 +38,8 @@ impl Showtime {
 
     /// The subset of `seats` that is unavailable through `channel` or reserved for the waitlist.
     pub(crate) fn unavailable_seats(&self, seats: &[SeatId], channel: Option<&str>) -> Vec<SeatId> {
-        let promised = self.promised();
-        let is_free = |&seat: &SeatId| self.is_free(seat, channel) && !self.is_promised(&promised, seat);
+        let promised = self.waitlist_reserved_categories();
+        let is_free = |&seat: &SeatId| self.is_free(seat, channel) && !self.is_reserved_for_waitlist(&promised, seat);
         seats.iter().copied().filter(|seat| !is_free(seat)).collect()
     }
 
@@ -60,7 +60,7 @@ impl Showtime {
                 (SeatState::Sold, SeatState::Available) => counts.sold -= count,
                 _ => unreachable!("places of an area go from available to held to sold and back"),
             }
-            self.seats.counts[category].move_some(from, to, count);
+            self.seats.counts[category].move_count(from, to, count);
             self.areas_dirty = true;
         }
     }
@@ -101,7 +101,7 @@ impl Showtime {
     }
 
     /// Removes a buyer's record if it has no holds or orders.
-    pub(crate) fn tidy_buyer(&mut self, user: UserId) {
+    pub(crate) fn remove_buyer_if_empty(&mut self, user: UserId) {
         if self.buyers.get(&user) == Some(&Buyer::default()) {
             self.buyers.remove(&user);
         }
@@ -117,7 +117,7 @@ impl Showtime {
     fn free_for_queue(&self) -> u64 {
         let count = |state| self.seats.counts.iter().map(|counts| u64::from(counts.of(state))).sum::<u64>();
         let available = count(SeatState::Available);
-        if available > 0 || self.queue.sells_openly() {
+        if available > 0 || self.queue.has_public_sale() {
             return available;
         }
         let of_nobody = self.blocks.values().filter(|block| block.channel.is_none());
@@ -125,7 +125,7 @@ impl Showtime {
     }
 
     /// The number of free seats that limits admission; unlimited without the `calls_for_free_seats` rule.
-    pub(crate) fn free_to_call(&self) -> u64 {
+    pub(crate) fn free_seats_for_admission(&self) -> u64 {
         if self.queue.calls_for_free_seats() { self.free_for_queue() } else { u64::MAX }
     }
 

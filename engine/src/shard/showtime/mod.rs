@@ -56,7 +56,7 @@ pub(crate) struct Showtime {
     /// deadlines.
     pub(crate) step_due: Option<Timestamp>,
     /// When the FIFO lottery is due. Matches the entry in the shard's deadlines.
-    pub(crate) lots_due: Option<Timestamp>,
+    pub(crate) lottery_due: Option<Timestamp>,
     offers_due: OptionalField<Timestamp>,
     accessible_hours: OptionalField<u32>,
     draw_times: OptionalField<DrawTimes>,
@@ -70,9 +70,9 @@ pub(crate) struct Showtime {
     /// Derived.
     pub(super) addresses: Addresses,
     /// The total extension granted to each session, by ticket number.
-    pub(crate) extended: Table<Millis>,
+    pub(crate) session_extensions: Table<Millis>,
     /// The queue tickets that ever had a hold, by number.
-    pub(super) chose: Table<bool>,
+    pub(super) tickets_that_held: Table<bool>,
     is_new: bool,
     settings_dirty: bool,
     areas_dirty: bool,
@@ -126,23 +126,23 @@ pub(crate) struct CancellationProgress {
 pub(super) type Addresses = BTreeMap<Mailbox, u32>;
 
 /// The SHA-256 of a `CreateShowtime` command, which distinguishes a retry from a different showtime with the same id.
-pub(crate) fn content_hash(ask: &CreateShowtime) -> [u8; 32] {
-    Sha256::digest(codec::encode(ask)).into()
+pub(crate) fn content_hash(args: &CreateShowtime) -> [u8; 32] {
+    Sha256::digest(codec::encode(args)).into()
 }
 
 impl Showtime {
     /// A new showtime. The caller has checked every bound.
-    pub(crate) fn new(ask: &CreateShowtime, laid_out: SharedLayout, bounds: &Bounds) -> Self {
+    pub(crate) fn new(args: &CreateShowtime, laid_out: SharedLayout, bounds: &Bounds) -> Self {
         let settings = Settings {
-            organisation: ask.organisation,
-            prices: ask.prices.clone(),
-            sale: ask.sale.clone(),
-            draw_secret: ask.draw_secret,
+            organisation: args.organisation,
+            prices: args.prices.clone(),
+            sale: args.sale.clone(),
+            draw_secret: args.draw_secret,
             message: None,
             beacon: None,
-            created_by: content_hash(ask),
+            created_by: content_hash(args),
         };
-        Self { is_new: true, ..Self::empty(ask.showtime, settings, laid_out, bounds) }
+        Self { is_new: true, ..Self::empty(args.showtime, settings, laid_out, bounds) }
     }
 
     fn empty(id: ShowtimeId, settings: Settings, laid_out: SharedLayout, bounds: &Bounds) -> Self {
@@ -164,7 +164,7 @@ impl Showtime {
             live_holds: 0,
             waitlist: Waitlist::default(),
             step_due: None,
-            lots_due: None,
+            lottery_due: None,
             offers_due: OptionalField::default(),
             accessible_hours: OptionalField::default(),
             draw_times: OptionalField::default(),
@@ -175,8 +175,8 @@ impl Showtime {
             transfer: OptionalField::default(),
             closing: OptionalField::default(),
             addresses: Addresses::new(),
-            extended: Table::default(),
-            chose: Table::default(),
+            session_extensions: Table::default(),
+            tickets_that_held: Table::default(),
             is_new: false,
             settings_dirty: true,
             areas_dirty: true,

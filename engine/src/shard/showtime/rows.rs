@@ -53,13 +53,13 @@ const TABLE_CALLS: u8 = 0x23;
 /// Gateways' presence reports, and the number of returns after a missed call.
 const TABLE_ATTENDANCE: u8 = 0x24;
 /// Pages of the last-seen times of called and admitted buyers.
-const TABLE_HEARD: u8 = 0x25;
+const TABLE_LAST_SEEN: u8 = 0x25;
 /// Pages of buyers who came back after a missed call.
 const TABLE_RETURNED: u8 = 0x26;
 /// How long orders wait for a bank transfer.
 const TABLE_TRANSFER: u8 = 0x27;
 /// Pages of the queue tickets that ever had a hold.
-const TABLE_CHOSE: u8 = 0x2f;
+const TABLE_TICKETS_THAT_HELD: u8 = 0x2f;
 
 /// The queue's tables.
 const QUEUE_TABLES: QueueTables = QueueTables {
@@ -68,12 +68,12 @@ const QUEUE_TABLES: QueueTables = QueueTables {
     roots: TABLE_ROOTS,
     calls: TABLE_CALLS,
     attendance: TABLE_ATTENDANCE,
-    heard: TABLE_HEARD,
+    heard: TABLE_LAST_SEEN,
     returned: TABLE_RETURNED,
 };
 
 /// Bytes of one piece of a seat map.
-const SEAT_MAP_PIECE_LEN: usize = 32 << 10;
+const SEAT_MAP_CHUNK_LEN: usize = 32 << 10;
 
 #[derive(Serialize, Deserialize)]
 struct Progress {
@@ -110,8 +110,8 @@ impl Showtime {
         self.earlier_prices.write_all(TABLE_EARLIER_PRICES, id, rows);
         self.cancellation.write_all(TABLE_CANCELLATION, id, rows);
         self.transfer.write_all(TABLE_TRANSFER, id, rows);
-        self.extended.write_all(TABLE_EXTENDED, &[id], rows);
-        self.chose.write_all(TABLE_CHOSE, &[id], rows);
+        self.session_extensions.write_all(TABLE_EXTENDED, &[id], rows);
+        self.tickets_that_held.write_all(TABLE_TICKETS_THAT_HELD, &[id], rows);
         self.queue.write_all(QUEUE_TABLES, id, rows);
     }
 
@@ -142,14 +142,14 @@ impl Showtime {
         self.earlier_prices.write_dirty(TABLE_EARLIER_PRICES, id, rows);
         self.cancellation.write_dirty(TABLE_CANCELLATION, id, rows);
         self.transfer.write_dirty(TABLE_TRANSFER, id, rows);
-        self.extended.write_dirty(TABLE_EXTENDED, &[id], rows);
-        self.chose.write_dirty(TABLE_CHOSE, &[id], rows);
+        self.session_extensions.write_dirty(TABLE_EXTENDED, &[id], rows);
+        self.tickets_that_held.write_dirty(TABLE_TICKETS_THAT_HELD, &[id], rows);
         self.queue.write_dirty(QUEUE_TABLES, id, rows);
     }
 }
 
 pub(in crate::shard) fn write_seat_map(id: ShowtimeId, map: &SeatMap, rows: &mut RowWriter) {
-    for (number, piece) in codec::encode(map).chunks(SEAT_MAP_PIECE_LEN).enumerate() {
+    for (number, piece) in codec::encode(map).chunks(SEAT_MAP_CHUNK_LEN).enumerate() {
         let mut value = vec![crate::row::ROW_VERSION];
         value.extend_from_slice(piece);
         rows.put(row_key(TABLE_SEAT_MAP, &[id.0, number as u64]), value);
@@ -158,14 +158,14 @@ pub(in crate::shard) fn write_seat_map(id: ShowtimeId, map: &SeatMap, rows: &mut
 
 /// A showtime that is being loaded from rows: settings first, then the pieces of its seat map, then the rest.
 #[derive(Debug)]
-pub(in crate::shard) struct Loading {
+pub(in crate::shard) struct ShowtimeLoader {
     id: ShowtimeId,
     settings: Settings,
     pieces: Vec<u8>,
     piece_count: u64,
 }
 
-impl Loading {
+impl ShowtimeLoader {
     pub(in crate::shard) fn begin(row: &Row) -> Result<(ShowtimeId, Self), CorruptRow> {
         let [id] = row.key_parts()?;
         let id = ShowtimeId(id);
@@ -188,7 +188,7 @@ impl Loading {
         Ok(showtime)
     }
 
-    pub(in crate::shard) fn add_piece(&mut self, number: u64, row: &Row) -> Result<(), CorruptRow> {
+    pub(in crate::shard) fn add_seat_map_chunk(&mut self, number: u64, row: &Row) -> Result<(), CorruptRow> {
         if number != self.piece_count {
             return Err(row.corrupt(format!("expected piece {}", self.piece_count)));
         }
@@ -217,8 +217,8 @@ pub(in crate::shard) fn parse_key(table: u8, row: &Row) -> Result<(ShowtimeId, u
         TABLE_PROGRESS | TABLE_AREAS | TABLE_BLOCKS | TABLE_OFFERS | TABLE_ACCESSIBLE | TABLE_DRAW_TIMES
         | TABLE_ADDRESSES | TABLE_CLOSING | TABLE_AREA_SIZES | TABLE_EARLIER_PRICES | TABLE_CANCELLATION
         | TABLE_TRANSFER | TABLE_CALLS | TABLE_ATTENDANCE => (row.key_parts::<1>()?[0], 0),
-        TABLE_SEATS | TABLE_EXTENDED | TABLE_TICKETS | TABLE_SEGMENTS | TABLE_ROOTS | TABLE_HEARD | TABLE_RETURNED
-        | TABLE_CHOSE => row.key_parts::<2>()?.into(),
+        TABLE_SEATS | TABLE_EXTENDED | TABLE_TICKETS | TABLE_SEGMENTS | TABLE_ROOTS | TABLE_LAST_SEEN | TABLE_RETURNED
+        | TABLE_TICKETS_THAT_HELD => row.key_parts::<2>()?.into(),
         _ => return Err(row.corrupt("an unknown table")),
     };
     Ok((ShowtimeId(id), page))
@@ -249,8 +249,8 @@ impl Showtime {
                 for (area, layout) in areas.iter().zip(&self.seat_map.areas) {
                     let counts = &mut self.seats.counts[usize::from(layout.category.0)];
                     counts.resize(layout.capacity, area.capacity);
-                    counts.move_some(SeatState::Available, SeatState::Held, area.held);
-                    counts.move_some(SeatState::Available, SeatState::Sold, area.sold);
+                    counts.move_count(SeatState::Available, SeatState::Held, area.held);
+                    counts.move_count(SeatState::Available, SeatState::Sold, area.sold);
                 }
                 self.areas = areas;
                 self.areas_dirty = false;
@@ -268,14 +268,14 @@ impl Showtime {
             TABLE_EARLIER_PRICES => self.earlier_prices.load(row)?,
             TABLE_CANCELLATION => self.cancellation.load(row)?,
             TABLE_TRANSFER => self.transfer.load(row)?,
-            TABLE_CHOSE => self.chose.load_page(page, row)?,
-            TABLE_EXTENDED => self.extended.load_page(page, row)?,
+            TABLE_TICKETS_THAT_HELD => self.tickets_that_held.load_page(page, row)?,
+            TABLE_EXTENDED => self.session_extensions.load_page(page, row)?,
             TABLE_TICKETS => self.queue.load_tickets(page, row)?,
             TABLE_SEGMENTS => self.queue.load_segments(page, row)?,
             TABLE_ROOTS => self.queue.load_roots(page, row)?,
             TABLE_CALLS => self.queue.load_calls(row)?,
             TABLE_ATTENDANCE => self.queue.load_attendance(row)?,
-            TABLE_HEARD => self.queue.load_heard(page, row)?,
+            TABLE_LAST_SEEN => self.queue.load_last_seen(page, row)?,
             TABLE_RETURNED => self.queue.load_returned_tickets(page, row)?,
             _ => return Err(row.corrupt("an unknown table")),
         }

@@ -403,19 +403,19 @@ fn admission_steps_have_a_minimum_interval() {
 /// The limits that [`Admission`](crate::Admission) documents, checked on the calls that were made.
 #[test]
 fn rate_and_capacity_are_never_exceeded() {
-    use super::commands::created;
+    use super::commands::create_showtime_command;
     use super::*;
     for (rate, room) in [(1, 5), (59, 3), (60, 1_000), (601, 50), (6_000, 7), (60_000, 400), (6_000_000, 100_000)] {
         let admission = Admission { rate_per_minute: rate, active_max: room, ..Admission::default() };
         let sale = Sale { method: Method::Fifo, opens_at: Some(Timestamp(0)), admission, ..Sale::default() };
         let mut shard = Shard::new(GROUP);
-        let ask = |shard: &mut Shard, at: u64, command: ShardCommand| {
+        let args = |shard: &mut Shard, at: u64, command: ShardCommand| {
             shard.apply(Timestamp(at), &[Envelope { request: None, command }]);
             let ShardAnswer::Showtime(Some(view)) = shard.query(&ShardQuery::Showtime(showtime_id())) else { panic!() };
             assert!(view.active <= u64::from(room));
             view.cursor
         };
-        ask(&mut shard, 0, created(sale));
+        args(&mut shard, 0, create_showtime_command(sale));
         let (mut at, mut state, mut called) = (0_u64, 7_u64, vec![(0_u64, 0_u64)]);
         for user in 1..700_u64 {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -425,14 +425,14 @@ fn rate_and_capacity_are_never_exceeded() {
             let cursor = match state >> 40 & 3 {
                 0 => {
                     let ticket = TicketNumber((state >> 20) % called.len() as u64);
-                    ask(
+                    args(
                         &mut shard,
                         at,
                         ShardCommand::LeaveQueue(LeaveQueue { showtime, user: UserId(ticket.0.into()), ticket }),
                     )
                 }
-                1 => ask(&mut shard, due, ShardCommand::Tick),
-                _ => ask(&mut shard, at, ShardCommand::JoinQueue(JoinQueue { showtime, user })),
+                1 => args(&mut shard, due, ShardCommand::Tick),
+                _ => args(&mut shard, at, ShardCommand::JoinQueue(JoinQueue { showtime, user })),
             };
             at = shard.now().0;
             called.push((at, cursor));

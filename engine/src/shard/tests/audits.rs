@@ -6,7 +6,7 @@ use crate::shard::showtime::Showtime;
 use crate::shard::showtime::rows::TABLE_PROGRESS;
 
 /// A drawn queue with waiting, called, missed, shopping, done and expired tickets, and tickets abandoned at each stage.
-fn busy() -> World {
+fn busy_world() -> World {
     let mut world = World::with_bounds(Bounds::SMALL);
     for line in [
         "0s org sale draw opens=10s prequeue=0s room=100 rate=6000 claim=20s session=30s beacon=7",
@@ -42,15 +42,15 @@ fn busy() -> World {
 
 const LATER: Timestamp = Timestamp(1 << 40);
 
-type Bend = fn(&mut Shard);
+type Corruption = fn(&mut Shard);
 
 /// Applies each corruption to a shard, and asserts that the audit detects it.
-fn assert_audit_detects(shard: &Shard, bends: &[(&str, Bend)]) {
+fn assert_audit_detects(shard: &Shard, corruptions: &[(&str, Corruption)]) {
     let mut unseen = Vec::new();
-    for (name, bend) in bends {
+    for (name, corrupt) in corruptions {
         let mut shard = load(Bounds::SMALL, shard.rows()).unwrap();
         shard.audit().unwrap();
-        bend(&mut shard);
+        corrupt(&mut shard);
         if shard.audit().is_ok() {
             unseen.push(name);
         }
@@ -60,13 +60,13 @@ fn assert_audit_detects(shard: &Shard, bends: &[(&str, Bend)]) {
 
 #[test]
 fn audit_checks_queue_and_draw() {
-    let world = busy();
+    let world = busy_world();
     let report = world.shard.showtimes[&showtime_id()].queue.head.report;
     let QueueReport { joined, called, claimed, done, left, missed, expired } = report;
     let counts = [joined, called, claimed, done, left, missed, expired];
     assert!(counts.iter().all(|count| *count > 0), "a count that is 0 is not tested: {report:?}");
-    type Bend = fn(&mut Showtime);
-    let bends: [(&str, Bend); 15] = [
+    type Corruption = fn(&mut Showtime);
+    let corruptions: [(&str, Corruption); 15] = [
         ("joined", |showtime| showtime.queue.head.report.joined += 1),
         ("called", |showtime| showtime.queue.head.report.called += 1),
         ("claimed", |showtime| showtime.queue.head.report.claimed += 1),
@@ -86,17 +86,17 @@ fn audit_checks_queue_and_draw() {
         ("beacon", |showtime| showtime.set_beacon(b"abd".to_vec())),
         ("draw", |showtime| showtime.queue.head.draw = None),
     ];
-    for (name, bend) in bends {
+    for (name, corrupt) in corruptions {
         let mut shard = load(Bounds::SMALL, world.shard.rows()).unwrap();
         shard.audit().unwrap();
-        bend(shard.showtimes.get_mut(&showtime_id()).unwrap());
+        corrupt(shard.showtimes.get_mut(&showtime_id()).unwrap());
         assert!(shard.audit().is_err(), "{name} was bent, and the audit says nothing");
     }
 }
 
 /// A showtime with a channel hold, a paid order with a foreign-currency payment, a pending order, standing places and a
 /// waiting buyer.
-pub(super) fn sold() -> World {
+pub(super) fn world_with_sales() -> World {
     let mut world = World::with_bounds(Bounds::SMALL);
     for line in [
         "0s org sale passthrough waitlist=yes perhold=8 perbuyer=100",
@@ -129,7 +129,7 @@ fn audit_checks_holdings_and_payments() {
     fn showtime(shard: &mut Shard) -> &mut Showtime {
         shard.showtimes.get_mut(&showtime_id()).unwrap()
     }
-    let bends: [(&str, Bend); 20] = [
+    let corruptions: [(&str, Corruption); 20] = [
         ("captured and owed", |shard| {
             order(shard).captured.amount += 1;
             order(shard).refund_due.amount += 1;
@@ -166,8 +166,8 @@ fn audit_checks_holdings_and_payments() {
         ("deadlines", |shard| shard.deadlines = Default::default()),
         ("limits", |shard| shard.state.limits.events_max = 1),
     ];
-    let world = sold();
-    assert_audit_detects(&world.shard, &bends);
+    let world = world_with_sales();
+    assert_audit_detects(&world.shard, &corruptions);
 }
 
 #[test]
@@ -178,7 +178,7 @@ fn audit_checks_totals_and_timestamps() {
     fn showtime(shard: &mut Shard) -> &mut Showtime {
         shard.showtimes.get_mut(&showtime_id()).unwrap()
     }
-    let mut world = sold();
+    let mut world = world_with_sales();
     for line in [
         "1s g hold A4 A5",
         "1s g order h6",
@@ -196,7 +196,7 @@ fn audit_checks_totals_and_timestamps() {
         let answer = world.run(line);
         assert!(!answer.starts_with("refused"), "{line}: {answer}");
     }
-    let bends: [(&str, Bend); 20] = [
+    let corruptions: [(&str, Corruption); 20] = [
         ("a pending order's total", |shard| order(shard, 2).total.amount += 1),
         ("a pending order's currency", |shard| order(shard, 2).total.currency = Currency(*b"USD")),
         ("a pending order's total and its hold's", |shard| {
@@ -211,7 +211,7 @@ fn audit_checks_totals_and_timestamps() {
         }),
         ("what no order was refunded", |shard| shard.refunded.insert(99, Places::default())),
         ("money back for what an order has not", |shard| {
-            shard.paid_back.insert(1, Places { seats: vec![SeatId(99)].into(), areas: Vec::new() });
+            shard.refunded_but_kept.insert(1, Places { seats: vec![SeatId(99)].into(), areas: Vec::new() });
         }),
         ("a canceled order's places", |shard| order(shard, 3).places.seats.push(SeatId(9))),
         ("a partly refunded order's total", |shard| order(shard, 4).total.amount -= 1),
@@ -225,7 +225,7 @@ fn audit_checks_totals_and_timestamps() {
         }),
         ("when it was held", |shard| shard.holds.get_mut(4).unwrap().held_at = LATER),
         ("when it was placed", |shard| order(shard, 1).placed_at = LATER),
-        ("when the credit was counted", |shard| showtime(shard).queue.count_credit(LATER, &Sale::default())),
+        ("when the credit was counted", |shard| showtime(shard).queue.accrue_credit(LATER, &Sale::default())),
         ("when the last step was", |shard| {
             showtime(shard).queue.record_step(LATER);
             shard.schedule_step(showtime_id());
@@ -239,7 +239,7 @@ fn audit_checks_totals_and_timestamps() {
             shard.deadlines.replace(None, at, due);
         }),
     ];
-    assert_audit_detects(&world.shard, &bends);
+    assert_audit_detects(&world.shard, &corruptions);
 }
 
 #[test]
@@ -259,7 +259,7 @@ fn spurious_or_missing_planned_refunds_are_detected() {
         let answer = world.run(line);
         assert!(!answer.starts_with("refused"), "{line}: {answer}");
     }
-    let bends: [(&str, Bend); 5] = [
+    let corruptions: [(&str, Corruption); 5] = [
         ("owed, and not planned", |shard| assert!(shard.due_refunds.remove(1).is_some())),
         ("planned, and not owed", |shard| {
             let planned = *shard.due_refunds.get(1).unwrap();
@@ -269,7 +269,7 @@ fn spurious_or_missing_planned_refunds_are_detected() {
         ("another currency", |shard| shard.due_refunds.get_mut(1).unwrap().amount.currency = Currency(*b"USD")),
         ("begun in a time to come", |shard| shard.pending_payments.get_mut(2).unwrap().begun_at = LATER),
     ];
-    assert_audit_detects(&world.shard, &bends);
+    assert_audit_detects(&world.shard, &corruptions);
 }
 
 #[test]
@@ -284,7 +284,7 @@ fn offers_cannot_be_due_before_the_queue_opens() {
 
 #[test]
 fn waitlist_entry_inconsistent_with_a_hold_fails_to_load() {
-    let mut world = sold();
+    let mut world = world_with_sales();
     world.shard.entries.get_mut(1).unwrap().hold = Some(HoldId::new(GROUP, 1));
     let error = load(Bounds::SMALL, world.shard.rows()).unwrap_err();
     assert_eq!(error.reason, format!("{} and its hold contradict each other", OfferId::new(GROUP, 1)));
@@ -306,7 +306,7 @@ fn order_with_two_holds_fails_to_load() {
 
 #[test]
 fn out_of_range_hold_number_fails_to_load() {
-    let mut shard = sold().shard;
+    let mut shard = world_with_sales().shard;
     let hold = shard.holds.iter().next().unwrap().1.clone();
     shard.holds.insert(1 << 48 | 1, hold);
     let error = load(Bounds::SMALL, shard.rows()).unwrap_err();
@@ -315,9 +315,9 @@ fn out_of_range_hold_number_fails_to_load() {
 
 #[test]
 fn invalid_waitlist_request_fails_to_load() {
-    let world = sold();
-    type Wish = (u32, Option<u16>);
-    let wishes: [Wish; 6] = [(0, None), (0, Some(2)), (101, None), (u32::MAX, None), (5, Some(3)), (0, Some(60_000))];
+    let world = world_with_sales();
+    type SeatRequest = (u32, Option<u16>);
+    let wishes: [SeatRequest; 6] = [(0, None), (0, Some(2)), (101, None), (u32::MAX, None), (5, Some(3)), (0, Some(60_000))];
     for ((quantity, category), together) in wishes.into_iter().flat_map(|wish| [(wish, true), (wish, false)]) {
         let mut shard = load(Bounds::SMALL, world.shard.rows()).unwrap();
         let wish = (quantity, category, together);
@@ -331,7 +331,7 @@ fn invalid_waitlist_request_fails_to_load() {
 
 #[test]
 fn draw_with_more_entrants_than_tickets_fails_to_load() {
-    let mut world = busy();
+    let mut world = busy_world();
     world.shard.showtimes.get_mut(&showtime_id()).unwrap().queue.head.entrants = 1 << 41;
     let error = load(Bounds::SMALL, world.shard.rows()).unwrap_err();
     assert!(error.reason.ends_with("there are more entrants than tickets"), "{error}");
@@ -339,18 +339,18 @@ fn draw_with_more_entrants_than_tickets_fails_to_load() {
 
 #[test]
 fn corrupt_queue_header_never_panics() {
-    let mut world = busy();
+    let mut world = busy_world();
     // Once all claims are over no segment is left, and only the count of segments shows the damage.
     world.run("200s org tick");
     let rows = world.shard.rows();
     let heads: Vec<usize> = (0..rows.len()).filter(|&row| rows[row].key[0] == TABLE_PROGRESS).collect();
     assert_eq!(heads.len(), 1);
     for byte in 1..rows[heads[0]].value.len() {
-        for bend in [0, 1, 7, 249, rows[heads[0]].value[byte] ^ 0x40] {
-            let mut bent = rows.clone();
-            bent[heads[0]].value[byte] = bend;
+        for corrupt in [0, 1, 7, 249, rows[heads[0]].value[byte] ^ 0x40] {
+            let mut corrupted = rows.clone();
+            corrupted[heads[0]].value[byte] = corrupt;
             // Corruption that still loads is detected by the storage layer's per-row checksum.
-            let _ = load(Bounds::SMALL, bent);
+            let _ = load(Bounds::SMALL, corrupted);
         }
     }
 }

@@ -5,7 +5,7 @@ use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{RngCore, SeedableRng};
 
 /// A seat in the exhaustive search. Adjacent seats are consecutive in the list.
-struct Place {
+struct OracleSeat {
     seat: SeatId,
     section: usize,
     row: usize,
@@ -18,10 +18,10 @@ struct Place {
     through_channel: bool,
 }
 
-type Dice<'a> = dyn FnMut(u64) -> u64 + 'a;
+type RandomSource<'a> = dyn FnMut(u64) -> u64 + 'a;
 
 /// Shuffles a list so that the first element stays before the last.
-fn shuffle<T>(things: &mut [T], dice: &mut Dice<'_>) {
+fn shuffle<T>(things: &mut [T], dice: &mut RandomSource<'_>) {
     let mut order: Vec<usize> = (0..things.len()).collect();
     for last in (1..things.len()).rev() {
         let other = dice(last as u64 + 1) as usize;
@@ -37,7 +37,7 @@ fn shuffle<T>(things: &mut [T], dice: &mut Dice<'_>) {
 
 /// A random seat map, and its seats in physical order. If adjacency follows plan order, the coordinates sometimes
 /// contradict it. If it follows coordinates, the plan shuffles some rows and seats and marks no aisles there.
-fn draw_venue(by_place: bool, dice: &mut Dice<'_>) -> (SeatMap, Vec<Place>) {
+fn random_venue(by_place: bool, dice: &mut RandomSource<'_>) -> (SeatMap, Vec<OracleSeat>) {
     let category = |name: &str| Category { name: name.into(), color: String::new() };
     let (mut places, mut guid, mut part) = (Vec::new(), 0, 0);
     let mut sections = Vec::new();
@@ -61,7 +61,7 @@ fn draw_venue(by_place: bool, dice: &mut Dice<'_>) -> (SeatMap, Vec<Place>) {
                     flags |= [SEAT_WHEELCHAIR, SEAT_COMPANION, SEAT_WHEELCHAIR | SEAT_COMPANION][dice(3) as usize];
                 }
                 let category = whole.unwrap_or_else(|| dice(2)) as u16;
-                places.push(Place {
+                places.push(OracleSeat {
                     seat: SeatId(0),
                     section,
                     row,
@@ -116,7 +116,7 @@ fn draw_venue(by_place: bool, dice: &mut Dice<'_>) -> (SeatMap, Vec<Place>) {
 }
 
 /// The documented rules, applied to every candidate.
-fn naive(places: &[Place], best: &BestSeats, with_channel: bool) -> Option<Vec<usize>> {
+fn exhaustive_best(places: &[OracleSeat], best: &BestSeats, with_channel: bool) -> Option<Vec<usize>> {
     let quantity = best.quantity as usize;
     let asks = best.accessible || best.companion;
     let is_free = |seat: usize| places[seat].free || with_channel && places[seat].through_channel;
@@ -198,7 +198,7 @@ fn naive(places: &[Place], best: &BestSeats, with_channel: bool) -> Option<Vec<u
 }
 
 /// A sale in which some seats are held, some blocked, and some blocked for all but one channel.
-fn sale_of(map: &SeatMap, places: &mut [Place], by_place: bool, dice: &mut Dice<'_>) -> Shard {
+fn random_sale(map: &SeatMap, places: &mut [OracleSeat], by_place: bool, dice: &mut RandomSource<'_>) -> Shard {
     let mut shard = Shard::new(GROUP);
     let showtime = showtime_id();
     let taken_of_ten = dice(7);
@@ -259,8 +259,8 @@ fn best_seats_match_exhaustive_search() {
     let (mut found, mut refused, mut scattered, mut reserved) = (0, 0, 0, 0);
     for venue in 0..400 {
         let by_place = venue % 2 == 0;
-        let (map, mut places) = draw_venue(by_place, &mut dice);
-        let shard = sale_of(&map, &mut places, by_place, &mut dice);
+        let (map, mut places) = random_venue(by_place, &mut dice);
+        let shard = random_sale(&map, &mut places, by_place, &mut dice);
         let showtime = &shard.showtimes[&showtime_id()];
         for quantity in [1, 2, 3, 4, 5, 6, 9, 14] {
             for wishes in 0..12 {
@@ -280,7 +280,7 @@ fn best_seats_match_exhaustive_search() {
                 // The second channel has no block.
                 let channel = [Some("press"), Some("club"), None][dice(3) as usize];
                 let got = showtime.best_seats(&best, channel, &[]).ok();
-                let found_seats = naive(&places, &best, channel == Some("press"));
+                let found_seats = exhaustive_best(&places, &best, channel == Some("press"));
                 let wanted = found_seats.as_ref().map(|found| {
                     let mut seats: Vec<SeatId> = found.iter().map(|&place| places[place].seat).collect();
                     seats.sort();
@@ -326,8 +326,8 @@ fn accessible_venue() -> SeatMap {
 fn accessible_seats_must_be_requested_or_selected() {
     let mut shard = Shard::new(GROUP);
     let showtime = showtime_id();
-    let mut ask = |command| shard.apply(Timestamp(1), &[Envelope { request: None, command }]).remove(0).result;
-    ask(ShardCommand::CreateShowtime(CreateShowtime {
+    let mut args = |command| shard.apply(Timestamp(1), &[Envelope { request: None, command }]).remove(0).result;
+    args(ShardCommand::CreateShowtime(CreateShowtime {
         showtime,
         organisation: OrganisationId(1),
         seat_map: Arc::new(accessible_venue()),
@@ -343,10 +343,10 @@ fn accessible_seats_must_be_requested_or_selected() {
     .unwrap();
     let mut hold = |choice| {
         let hold = HoldSeats { showtime, user: UserId(1), ticket: None, channel: None, choice };
-        match ask(ShardCommand::HoldSeats(hold)) {
+        match args(ShardCommand::HoldSeats(hold)) {
             Ok(Outcome::Held { hold }) => {
                 let seats: Vec<u32> = hold.places.seats.iter().map(|seat| seat.0).collect();
-                ask(ShardCommand::ReleaseHold(ReleaseHold { hold: hold.hold, user: UserId(1) })).unwrap();
+                args(ShardCommand::ReleaseHold(ReleaseHold { hold: hold.hold, user: UserId(1) })).unwrap();
                 Ok(seats)
             }
             Ok(other) => panic!("{other:?}"),

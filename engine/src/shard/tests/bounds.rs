@@ -4,12 +4,12 @@ use super::*;
 use crate::shard::model::Model;
 
 /// A machine, its model, and the time.
-struct Pair {
+struct MachineAndModel {
     shard: Shard,
     model: Model,
 }
 
-impl Pair {
+impl MachineAndModel {
     /// A group that retains 1,000 idempotency records and 1,000 events, with a showtime of 1,200 seats.
     fn new() -> Self {
         let seat = |n: usize| Seat {
@@ -33,7 +33,7 @@ impl Pair {
             ..Sale::default()
         };
         let (showtime, organisation, prices) = (showtime_id(), OrganisationId(1), vec![eur(1)]);
-        pair.done(ShardCommand::CreateShowtime(CreateShowtime {
+        pair.apply_ok(ShardCommand::CreateShowtime(CreateShowtime {
             showtime,
             organisation,
             seat_map,
@@ -41,7 +41,7 @@ impl Pair {
             sale,
             draw_secret: [1; 32],
         }));
-        pair.done(ShardCommand::SetLimits(SetLimits {
+        pair.apply_ok(ShardCommand::SetLimits(SetLimits {
             requests_max: Some(1_000),
             events_max: Some(1_000),
             ..SetLimits::default()
@@ -57,7 +57,7 @@ impl Pair {
         reply
     }
 
-    fn done(&mut self, command: ShardCommand) {
+    fn apply_ok(&mut self, command: ShardCommand) {
         self.apply(None, command).result.unwrap();
     }
 
@@ -73,48 +73,48 @@ fn block(seats: Vec<SeatId>) -> ShardCommand {
     ShardCommand::BlockSeats(BlockSeats { showtime: showtime_id(), seats, reason: "x".into(), channel: None })
 }
 
-fn first(count: u32) -> Vec<SeatId> {
+fn first_seats(count: u32) -> Vec<SeatId> {
     (0..count).map(SeatId).collect()
 }
 
 #[test]
 fn idempotency_records_are_limited_in_bytes() {
-    let mut pair = Pair::new();
+    let mut pair = MachineAndModel::new();
     for user in 0..5_u32 {
         let choice = SeatChoice::Named((user * 100..(user + 1) * 100).map(SeatId).collect());
         let (showtime, user) = (showtime_id(), UserId(user.into()));
-        pair.done(ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket: None, channel: None, choice }));
+        pair.apply_ok(ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket: None, channel: None, choice }));
     }
-    let reply = pair.apply(Some(0), block(first(500)));
+    let reply = pair.apply(Some(0), block(first_seats(500)));
     let fit = 512_000 / (40 + codec::encode(&reply.result).len() as u128);
     assert!((300..500).contains(&fit), "{fit}");
     for request in 1..900 {
         if request % 301 == 0 {
             pair.restart();
         }
-        assert!(!pair.apply(Some(request), block(first(500))).replayed);
+        assert!(!pair.apply(Some(request), block(first_seats(500))).replayed);
     }
     for request in 900 - fit..900 {
-        assert!(pair.apply(Some(request), block(first(500))).replayed, "{request} of 900, {fit} fit");
+        assert!(pair.apply(Some(request), block(first_seats(500))).replayed, "{request} of 900, {fit} fit");
     }
     // This request is recorded as new, which evicts the oldest record.
-    assert!(!pair.apply(Some(899 - fit), block(first(500))).replayed);
-    assert!(!pair.apply(Some(900 - fit), block(first(500))).replayed);
-    assert!(pair.apply(Some(902 - fit), block(first(500))).replayed);
+    assert!(!pair.apply(Some(899 - fit), block(first_seats(500))).replayed);
+    assert!(!pair.apply(Some(900 - fit), block(first_seats(500))).replayed);
+    assert!(pair.apply(Some(902 - fit), block(first_seats(500))).replayed);
     pair.shard.audit().unwrap();
 }
 
 #[test]
 fn retained_events_are_limited_in_bytes() {
-    let mut pair = Pair::new();
-    pair.done(ShardCommand::RegisterSink(RegisterSink { sink: "broker".into() }));
+    let mut pair = MachineAndModel::new();
+    pair.apply_ok(ShardCommand::RegisterSink(RegisterSink { sink: "broker".into() }));
     let mut dropped_at = Vec::new();
     for _ in 0..1_030 {
         let before = pair.shard.events(1, 1).err();
         if pair.shard.last_sequence().is_multiple_of(301) {
             pair.restart();
         }
-        pair.done(block(first(500)));
+        pair.apply_ok(block(first_seats(500)));
         if pair.shard.events(1, 1).err() != before {
             dropped_at.push(pair.shard.last_sequence());
         }
@@ -133,26 +133,26 @@ fn retained_events_are_limited_in_bytes() {
 
 #[test]
 fn partial_event_page_is_not_pruned() {
-    let mut pair = Pair::new();
-    pair.done(ShardCommand::RegisterSink(RegisterSink { sink: "broker".into() }));
+    let mut pair = MachineAndModel::new();
+    pair.apply_ok(ShardCommand::RegisterSink(RegisterSink { sink: "broker".into() }));
     // A block of 1,200 seats takes 3 kB: a page exceeds the limit when two thirds of it are written.
     while pair.shard.last_sequence() < 255 {
-        pair.done(block(first(1_200)));
+        pair.apply_ok(block(first_seats(1_200)));
     }
     let acknowledge = AcknowledgeEvents { sink: "broker".into(), sequence: 255 };
-    pair.done(ShardCommand::AcknowledgeEvents(acknowledge));
+    pair.apply_ok(ShardCommand::AcknowledgeEvents(acknowledge));
     assert_eq!(pair.shard.events(1, 1).unwrap().len(), 1);
     pair.restart();
-    pair.done(block(first(1_200)));
+    pair.apply_ok(block(first_seats(1_200)));
     assert_eq!(pair.shard.events(1, 1), Err(257));
-    let told = pair.shard.events(257, 9).unwrap().remove(0).event;
-    assert_eq!(told, Event::SinkLapsed { sink: "broker".into(), acknowledged: 255 });
+    let reported = pair.shard.events(257, 9).unwrap().remove(0).event;
+    assert_eq!(reported, Event::SinkLapsed { sink: "broker".into(), acknowledged: 255 });
     pair.restart();
 }
 
 #[test]
 fn seats_per_command_are_limited() {
-    let mut pair = Pair::new();
+    let mut pair = MachineAndModel::new();
     for count in [0, 10_001] {
         let seats = vec![SeatId(0); count];
         let refused = Err(Refusal::out_of_bounds("seats", format!("{count} is not between 1 and 10000")));
@@ -163,5 +163,5 @@ fn seats_per_command_are_limited() {
         assert_eq!(apply(&mut pair.shard, block(seats)), refused);
         assert_eq!(apply(&mut pair.shard, ShardCommand::UnblockSeats(unblock)), refused);
     }
-    pair.done(block(vec![SeatId(0); 10_000]));
+    pair.apply_ok(block(vec![SeatId(0); 10_000]));
 }

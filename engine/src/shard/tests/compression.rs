@@ -1,6 +1,6 @@
 //! Compression of old data has no observable effect.
 
-use super::random::log;
+use super::random::random_log;
 use super::*;
 
 const DAY: u64 = 86_400_000;
@@ -9,11 +9,11 @@ const ORDERS: u64 = 150;
 
 /// Compresses everything eligible, and drops the data that reads decompressed.
 pub(super) fn compress_all(shard: &mut Shard) {
-    tidy(shard, Timestamp(u64::MAX));
+    compress_before(shard, Timestamp(u64::MAX));
 }
 
 /// Runs two passes, because a recently read showtime is evicted only in the second.
-fn tidy(shard: &mut Shard, before: Timestamp) {
+fn compress_before(shard: &mut Shard, before: Timestamp) {
     (0..2).for_each(|_| while shard.tidy(before) {});
 }
 
@@ -71,45 +71,45 @@ fn old_show_at(level: crate::Level) -> Shard {
 }
 
 /// The number of uncompressed showtimes and order pages.
-fn unpacked(shard: &Shard) -> (usize, usize) {
-    (shard.showtimes.unpacked(), shard.orders.pages_uncompressed())
+fn uncompressed_counts(shard: &Shard) -> (usize, usize) {
+    (shard.showtimes.uncompressed_count(), shard.orders.pages_uncompressed())
 }
 
 #[test]
 fn old_data_is_compressed_and_decompressed_on_demand() {
     let mut shard = old_show();
-    tidy(&mut shard, Timestamp(9));
-    assert_eq!(unpacked(&shard), (1, 3));
-    tidy(&mut shard, Timestamp(DAY - 1));
-    assert_eq!(unpacked(&shard), (1, 1), "the last page is not full");
-    tidy(&mut shard, Timestamp(DAY));
-    assert_eq!(unpacked(&shard), (0, 1));
+    compress_before(&mut shard, Timestamp(9));
+    assert_eq!(uncompressed_counts(&shard), (1, 3));
+    compress_before(&mut shard, Timestamp(DAY - 1));
+    assert_eq!(uncompressed_counts(&shard), (1, 1), "the last page is not full");
+    compress_before(&mut shard, Timestamp(DAY));
+    assert_eq!(uncompressed_counts(&shard), (0, 1));
 
     let rows = shard.rows();
     shard.query(&ShardQuery::Belongings(UserId(9_999)));
     shard.query(&ShardQuery::Beacons);
-    assert_eq!(unpacked(&shard), (0, 1));
+    assert_eq!(uncompressed_counts(&shard), (0, 1));
     assert!(rows == old_show().rows() && shard.drain_dirty().is_empty());
     let theirs = ShardQuery::Belongings(UserId(70));
     assert_eq!(shard.query(&theirs), old_show().query(&theirs));
-    assert_eq!(unpacked(&shard), (1, 2));
-    tidy(&mut shard, Timestamp(DAY));
-    assert_eq!(unpacked(&shard), (0, 1));
+    assert_eq!(uncompressed_counts(&shard), (1, 2));
+    compress_before(&mut shard, Timestamp(DAY));
+    assert_eq!(uncompressed_counts(&shard), (0, 1));
     let report = ShardQuery::Report(showtime_id());
     assert_eq!(shard.query(&report), old_show().query(&report));
 }
 
 #[test]
 fn late_payment_is_independent_of_compression() {
-    let (mut packed, mut plain) = (old_show(), old_show());
-    compress_all(&mut packed);
-    let replies = [&mut packed, &mut plain].map(|shard| send(shard, 400 * DAY, pay(1)).unwrap());
+    let (mut compressed, mut plain) = (old_show(), old_show());
+    compress_all(&mut compressed);
+    let replies = [&mut compressed, &mut plain].map(|shard| send(shard, 400 * DAY, pay(1)).unwrap());
     assert_eq!(replies[0], replies[1]);
-    assert_eq!(unpacked(&packed), (1, 2));
-    assert_eq!(packed.drain_dirty(), plain.drain_dirty());
-    compress_all(&mut packed);
-    assert_eq!((unpacked(&packed), packed.digest()), ((0, 1), plain.digest()));
-    packed.audit().unwrap();
+    assert_eq!(uncompressed_counts(&compressed), (1, 2));
+    assert_eq!(compressed.drain_dirty(), plain.drain_dirty());
+    compress_all(&mut compressed);
+    assert_eq!((uncompressed_counts(&compressed), compressed.digest()), ((0, 1), plain.digest()));
+    compressed.audit().unwrap();
 }
 
 #[test]
@@ -117,10 +117,10 @@ fn raising_the_level_from_3_decompresses_nothing() {
     let raise = |from| {
         let mut shard = old_show_at(from);
         compress_all(&mut shard);
-        assert_eq!(unpacked(&shard), (0, 1));
+        assert_eq!(uncompressed_counts(&shard), (0, 1));
         send(&mut shard, DAY, ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })).unwrap();
         assert_eq!(StateMachine::level(&shard), LEVEL_MAX);
-        unpacked(&shard)
+        uncompressed_counts(&shard)
     };
     assert_eq!(raise(3), (0, 1));
     assert_eq!(raise(2), (1, 3), "level 3 migrates every showtime and order");
@@ -130,17 +130,17 @@ fn raising_the_level_from_3_decompresses_nothing() {
 fn compression_changes_no_reply_or_row() {
     let mut rested = 0;
     for seed in 0..30 {
-        let [mut packed, mut plain] = [(); 2].map(|()| Shard::with_bounds(GROUP, Bounds::SMALL));
-        for (at, envelope) in log(20_000 + seed, 500) {
+        let [mut compressed, mut plain] = [(); 2].map(|()| Shard::with_bounds(GROUP, Bounds::SMALL));
+        for (at, envelope) in random_log(20_000 + seed, 500) {
             let batch = std::slice::from_ref(&envelope);
-            assert_eq!(packed.apply(at, batch), plain.apply(at, batch), "seed {seed}: {envelope:?}");
-            assert!(packed.drain_dirty() == plain.drain_dirty(), "seed {seed}: other rows after {envelope:?}");
+            assert_eq!(compressed.apply(at, batch), plain.apply(at, batch), "seed {seed}: {envelope:?}");
+            assert!(compressed.drain_dirty() == plain.drain_dirty(), "seed {seed}: other rows after {envelope:?}");
             // Single steps leave showtimes half compressed.
-            (0..=seed % 3).for_each(|_| _ = packed.tidy(Timestamp(u64::MAX)));
-            rested += packed.showtimes.len() - packed.showtimes.unpacked();
+            (0..=seed % 3).for_each(|_| _ = compressed.tidy(Timestamp(u64::MAX)));
+            rested += compressed.showtimes.len() - compressed.showtimes.uncompressed_count();
         }
-        assert!(packed.rows() == plain.rows(), "seed {seed}");
-        packed.audit().unwrap();
+        assert!(compressed.rows() == plain.rows(), "seed {seed}");
+        compressed.audit().unwrap();
     }
     assert!(rested >= 1_000, "showtimes rested {rested} times");
 }

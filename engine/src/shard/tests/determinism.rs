@@ -1,13 +1,13 @@
 //! Determinism: machines that apply the same log are byte-identical, regardless of hash seeds and batching.
 
-use super::random::{Step, log};
+use super::random::{Step, random_log};
 use super::*;
 use crate::lookup::{hasher, with_other_seeds};
 use std::hash::BuildHasher;
 
 /// All output of applying a log.
 #[derive(Debug, PartialEq)]
-struct Given {
+struct RunOutput {
     replies: Vec<Reply>,
     events: Vec<EventRecord>,
     drained: Vec<Row>,
@@ -16,9 +16,9 @@ struct Given {
 }
 
 /// Applies a log in batches of at most `batch_max` commands. Returns the result, and the buyers in hash map order.
-fn play(steps: &[Step], batch_max: usize) -> (Given, Vec<UserId>) {
+fn apply_log(steps: &[Step], batch_max: usize) -> (RunOutput, Vec<UserId>) {
     let mut shard = Shard::with_bounds(GROUP, Bounds::SMALL);
-    let mut given = Given { replies: vec![], events: vec![], drained: vec![], rows: vec![], digest: [0; 32] };
+    let mut given = RunOutput { replies: vec![], events: vec![], drained: vec![], rows: vec![], digest: [0; 32] };
     let mut stored = DirtyRows::default();
     for same_time in steps.chunk_by(|a, b| a.0 == b.0) {
         for batch in same_time.chunks(batch_max) {
@@ -38,7 +38,7 @@ fn play(steps: &[Step], batch_max: usize) -> (Given, Vec<UserId>) {
     (given, buyers.unwrap_or_default())
 }
 
-fn assert_equal(got: &Given, wanted: &Given, what: &str) {
+fn assert_equal(got: &RunOutput, wanted: &RunOutput, what: &str) {
     assert!(got.replies == wanted.replies, "{what}: other replies");
     assert!(got.events == wanted.events, "{what}: other events");
     assert!(got.drained == wanted.drained, "{what}: other rows were drained");
@@ -50,12 +50,12 @@ fn assert_equal(got: &Given, wanted: &Given, what: &str) {
 fn state_is_independent_of_hash_seeds_and_batching() {
     let (mut reordered, mut replayed, mut kinds) = (0, 0, BTreeMap::<&str, u32>::new());
     for number in 0..60 {
-        let steps = log(10_000 + number, 500);
-        let (wanted, buyers) = play(&steps, 1);
+        let steps = random_log(10_000 + number, 500);
+        let (wanted, buyers) = apply_log(&steps, 1);
         replayed += wanted.replies.iter().filter(|reply| reply.replayed).count();
         wanted.events.iter().for_each(|record| *kinds.entry(record.event.kind()).or_default() += 1);
         for (other, batch_max) in [(0, 2), (0, 7), (0, usize::MAX), (1, 1), (u64::MAX, 1), (number + 2, 3)] {
-            let (got, got_buyers) = with_other_seeds(other, || play(&steps, batch_max));
+            let (got, got_buyers) = with_other_seeds(other, || apply_log(&steps, batch_max));
             assert_equal(&got, &wanted, &format!("log {number}, seed {other}, batches of {batch_max}"));
             reordered += u32::from(got_buyers != buyers);
         }

@@ -252,7 +252,7 @@ fn queue_without_entrants_is_fifo() {
 }
 
 /// Opens a queue of `count` entrants, of whom one in every `leaver` has already left.
-fn opened(count: u64, leaver: u64, bounds: Bounds) -> Shard {
+fn opened_queue(count: u64, leaver: u64, bounds: Bounds) -> Shard {
     let showtime = showtime_id();
     let mut shard = Shard::with_bounds(GROUP, bounds);
     let sale = Sale {
@@ -283,7 +283,7 @@ fn opened(count: u64, leaver: u64, bounds: Bounds) -> Shard {
 
 #[test]
 fn inclusion_proofs_span_pages() {
-    let mut shard = opened(3_000, 3_000, Bounds::PRODUCTION);
+    let mut shard = opened_queue(3_000, 3_000, Bounds::PRODUCTION);
     shard.apply(Timestamp(10_000), &[]);
     shard.audit().unwrap();
     let showtime = showtime_id();
@@ -310,7 +310,7 @@ fn a_receipt_hashes_no_more_than_the_leaves_of_its_page() {
     // 35 full pages and a partial one: this covers Merkle roots over 1, 2, 4 and up to 32 pages, and within the partial
     // page.
     let count = 35 * 1_024 + 300;
-    let mut shard = opened(count, count, Bounds::PRODUCTION);
+    let mut shard = opened_queue(count, count, Bounds::PRODUCTION);
     shard.apply(Timestamp(10_000), &[]);
     shard.audit().unwrap();
     let restarted = Shard::load(GROUP, shard.rows().into_iter()).unwrap();
@@ -345,7 +345,7 @@ fn a_receipt_hashes_no_more_than_the_leaves_of_its_page() {
 /// up the next positions.
 #[test]
 fn departed_entrants_are_located_incrementally() {
-    let mut shard = opened(300, 2, Bounds::SMALL);
+    let mut shard = opened_queue(300, 2, Bounds::SMALL);
     shard.apply(Timestamp(10_000), &[]);
     let active = |shard: &Shard| {
         let ShardAnswer::Showtime(Some(view)) = shard.query(&ShardQuery::Showtime(showtime_id())) else { panic!() };
@@ -411,7 +411,7 @@ fn ticket_lookup_by_position_needs_an_open_queue() {
 
 #[test]
 fn positions_and_tickets_agree_in_a_large_queue() {
-    let mut shard = opened(3_000, 700, Bounds::PRODUCTION);
+    let mut shard = opened_queue(3_000, 700, Bounds::PRODUCTION);
     let showtime = showtime_id();
     shard.apply(Timestamp(10_000), &[]);
     let joined: Vec<_> = (3_001..=3_005)

@@ -1,6 +1,6 @@
 //! Golden tests of the stored encoding: released bytes must stay readable.
 
-use super::commands::{created, samples};
+use super::commands::{create_showtime_command, samples};
 use super::*;
 use crate::golden::{self, command_line, row_line, rows_of, short_row_line};
 use std::collections::BTreeSet;
@@ -14,10 +14,10 @@ const STATE: &str = include_str!("../../../tests/fixtures/shard-state-v1.txt");
 const OFFERS: &str = include_str!("../../../tests/fixtures/shard-offers-v1.txt");
 
 /// A shard in which every table has rows.
-fn full() -> Shard {
+fn populated_shard() -> Shard {
     let sale = Sale { method: Method::Draw, prequeue_at: Some(Timestamp(0)), waitlist: true, ..Sale::default() };
     let mut shard = Shard::with_bounds(GROUP, Bounds::SMALL);
-    let mut commands = vec![created(sale)];
+    let mut commands = vec![create_showtime_command(sale)];
     let showtime = showtime_id();
     commands.extend((2..6).map(|user| ShardCommand::JoinQueue(JoinQueue { showtime, user: UserId(user) })));
     commands.extend((1..1_030).map(|user| ShardCommand::JoinQueue(JoinQueue { showtime, user: UserId(user + 10) })));
@@ -50,7 +50,7 @@ fn full() -> Shard {
 }
 
 /// A shard in which every table has a row, except for the roots over full pages of entrants: those need 1,024 entrants.
-fn small() -> Shard {
+fn small_shard() -> Shard {
     let mut world = World::with_bounds(Bounds::SMALL);
     for line in [
         "0s org register broker key=q1",
@@ -121,7 +121,7 @@ fn small() -> Shard {
 }
 
 /// A shard with more pending waitlist offers than one step can make.
-fn offering() -> Shard {
+fn shard_with_pending_offers() -> Shard {
     let mut world = World::with_bounds(Bounds::SMALL);
     for line in [
         "0s org sale passthrough waitlist=yes",
@@ -142,7 +142,7 @@ fn offering() -> Shard {
 #[test]
 fn row_encoding_matches_version_1() {
     let tables = |shard: &Shard| -> BTreeSet<u8> { shard.rows().iter().map(|row| row.key[0]).collect() };
-    let (full, small, offering) = (full(), small(), offering());
+    let (full, small, offering) = (populated_shard(), small_shard(), shard_with_pending_offers());
     let wanted =
         [0x01, 0x02, 0x10, 0x11, 0x12, 0x13, 0x14, 0x15, 0x16, 0x20, 0x21, 0x22, 0x30, 0x31, 0x32, 0x33, 0x70, 0x71];
     let all: BTreeSet<u8> = [&full, &small, &offering].into_iter().flat_map(tables).collect();
@@ -156,7 +156,7 @@ fn row_encoding_matches_version_1() {
 
 #[test]
 fn version_1_rows_load() {
-    for (rows, written) in [(STATE, small()), (OFFERS, offering())] {
+    for (rows, written) in [(STATE, small_shard()), (OFFERS, shard_with_pending_offers())] {
         let shard = load(Bounds::SMALL, rows_of(rows)).unwrap();
         shard.audit().unwrap();
         assert_eq!(shard.digest(), written.digest());

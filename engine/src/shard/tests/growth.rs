@@ -20,8 +20,8 @@ fn only_buyers_without_a_ticket_grow_the_queue() {
     for (command, adds) in
         [(create, false), (open, false), (join("ann"), true), (join("ann"), false), (join("bob"), true)]
     {
-        let ask = Envelope { request: None, command };
-        assert_eq!(shard.growth(&ask), adds.then_some(Growth::Line), "{ask:?}");
-        shard.apply(Timestamp(1), &[ask]).remove(0).result.expect("it is allowed");
+        let args = Envelope { request: None, command };
+        assert_eq!(shard.growth(&args), adds.then_some(Growth::Line), "{args:?}");
+        shard.apply(Timestamp(1), &[args]).remove(0).result.expect("it is allowed");
     }
 }

@@ -1,12 +1,12 @@
 //! Hostile input: no decodable command makes the machine panic or breaks an invariant.
 
-use super::commands::{created, samples};
+use super::commands::{create_showtime_command, samples};
 use super::*;
 
 fn shard(method: Method) -> Shard {
     let sale = Sale { method, opens_at: Some(Timestamp(0)), waitlist: true, prevent_orphans: true, ..Sale::default() };
     let mut shard = Shard::new(GROUP);
-    shard.apply(Timestamp(0), &[Envelope { request: None, command: created(sale) }]);
+    shard.apply(Timestamp(0), &[Envelope { request: None, command: create_showtime_command(sale) }]);
     shard
 }
 
@@ -63,7 +63,7 @@ fn extreme_times_and_numbers_are_bounded() {
         ..Sale::default()
     };
     let mut shard = Shard::new(GROUP);
-    shard.apply(Timestamp(0), &[Envelope { request: None, command: created(sale) }]);
+    shard.apply(Timestamp(0), &[Envelope { request: None, command: create_showtime_command(sale) }]);
     shard.apply(Timestamp(u64::MAX), &[]);
     shard.audit().unwrap();
     let ShardAnswer::Showtime(Some(view)) = shard.query(&ShardQuery::Showtime(showtime_id())) else { panic!() };

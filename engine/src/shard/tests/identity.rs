@@ -4,7 +4,7 @@ use super::*;
 use expect_test::expect;
 
 impl World {
-    pub(super) fn show_people(&self, what: &str, user: UserId) -> String {
+    pub(super) fn show_identity(&self, what: &str, user: UserId) -> String {
         let query = match what {
             "traces" => PeopleQuery::Traces(user),
             "acting" => PeopleQuery::Acting(user, ResourceId::Showtime(showtime_id())),

@@ -9,7 +9,7 @@ const ORDERS: u64 = 1_500;
 const COST_MAX: usize = 200;
 
 /// Two showtimes with many orders each.
-fn busy() -> Shard {
+fn busy_shard() -> Shard {
     let mut world = World::with_bounds(Bounds { query_step_cost_max: COST_MAX, ..Bounds::PRODUCTION });
     world.is_checked = false;
     for showtime in 1..=2 {
@@ -28,7 +28,7 @@ fn busy() -> Shard {
 }
 
 /// Runs a query. Returns the number of steps and the answer.
-fn looks(shard: &Shard, query: &ShardQuery) -> (usize, ShardAnswer) {
+fn run_query(shard: &Shard, query: &ShardQuery) -> (usize, ShardAnswer) {
     READS.set(0);
     let mut look = shard.look(query);
     for looks in 1.. {
@@ -44,7 +44,7 @@ fn looks(shard: &Shard, query: &ShardQuery) -> (usize, ShardAnswer) {
 
 #[test]
 fn no_query_reads_many_orders_at_once() {
-    let shard = busy();
+    let shard = busy_shard();
     let (showtime, organisation) = (showtime_id(), OrganisationId(1));
     let filter = OrderFilter { organisation, limit: 1_000, ..OrderFilter::default() };
     let long = [
@@ -56,7 +56,7 @@ fn no_query_reads_many_orders_at_once() {
         ShardQuery::Orders(OrderFilter { text: Some("nobody".into()), ..filter }),
     ];
     for query in long {
-        assert!(looks(&shard, &query).0 > 10, "{query:?}");
+        assert!(run_query(&shard, &query).0 > 10, "{query:?}");
     }
     let short = [
         ShardQuery::Showtime(showtime),
@@ -68,13 +68,13 @@ fn no_query_reads_many_orders_at_once() {
         ShardQuery::Beacons,
     ];
     for query in short {
-        assert_eq!(looks(&shard, &query).0, 1, "{query:?}");
+        assert_eq!(run_query(&shard, &query).0, 1, "{query:?}");
     }
 }
 
 #[test]
 fn orders_placed_during_a_query_are_counted_once() {
-    let mut shard = busy();
+    let mut shard = busy_shard();
     let QueryStep::More(rest) = shard.look(&ShardQuery::Report(showtime_id())) else { panic!("it is short") };
     let (user, choice) = (UserId(1), SeatChoice::Area { area: AreaId(0), quantity: 1 });
     let hold = HoldSeats { showtime: showtime_id(), user, ticket: None, channel: None, choice };

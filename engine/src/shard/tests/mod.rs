@@ -390,8 +390,8 @@ impl World {
             }
             "ledger" | "asked" => self.show_money(what),
             "sink" | "lanes" | "tries" => self.show_relays(what),
-            "news" | "contacts" | "mails" => self.show_post(what),
-            "forgotten" | "traces" | "acting" => self.show_people(what, user),
+            "news" | "contacts" | "mails" => self.show_notifications(what),
+            "forgotten" | "traces" | "acting" => self.show_identity(what, user),
             "last" => {
                 let from = self.shard.last_sequence().saturating_sub(2).max(1);
                 let events = self.shard.events(from, 3).unwrap();

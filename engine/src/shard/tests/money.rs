@@ -265,7 +265,7 @@ fn late_payment_rebooks_despite_earlier_mismatched_payments() {
 #[test]
 fn refund_records_its_reason() {
     let mut world = World::with_bounds(Bounds::SMALL);
-    let mut told = Vec::new();
+    let mut reported = Vec::new();
     for (line, reason) in [
         ("0s org sale passthrough perbuyer=2", ""),
         ("0s ann hold A1", ""),
@@ -294,8 +294,8 @@ fn refund_records_its_reason() {
             Event::RefundDue { reason, .. } => Some(reason),
             _ => None,
         });
-        told.extend((!reason.is_empty()).then_some(reason));
-        assert_eq!(reasons.collect::<Vec<_>>(), told, "{line}");
+        reported.extend((!reason.is_empty()).then_some(reason));
+        assert_eq!(reasons.collect::<Vec<_>>(), reported, "{line}");
     }
     let nothing = "refused: amount is out of bounds: 0 is not between 1 and 1000000000000000";
     assert_eq!(world.run("7s ann repay o1 r8 ok 0"), nothing);

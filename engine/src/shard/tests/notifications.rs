@@ -5,7 +5,7 @@ use expect_test::expect;
 
 impl World {
     /// Renders the notifications since the last call, the reachable buyers, or the email status of the first order.
-    pub(super) fn show_post(&mut self, what: &str) -> String {
+    pub(super) fn show_notifications(&mut self, what: &str) -> String {
         let order = OrderId::new(GROUP, 1);
         match what {
             "news" => {
@@ -40,7 +40,7 @@ impl World {
 
 /// Runs a transcript that starts with five orders, processed two per step. All but `o3` are paid.
 #[track_caller]
-fn check_sold(expect: Expect) {
+fn check_with_orders(expect: Expect) {
     let mut world = World::with_bounds(Bounds::SMALL);
     commands::script(
         &mut world,
@@ -52,7 +52,7 @@ fn check_sold(expect: Expect) {
 
 #[test]
 fn reminder_is_sent_a_day_ahead_and_again_after_rescheduling() {
-    check_sold(expect![[r#"
+    check_with_orders(expect![[r#"
         1s org start 86410s v2  => done
         9s org show news        => nothing
         10s org show news       => begins at 86410s, o5 Reminder, o4 Reminder
@@ -71,7 +71,7 @@ fn reminder_is_sent_a_day_ahead_and_again_after_rescheduling() {
 
 #[test]
 fn no_reminder_is_sent_for_an_outdated_start() {
-    check_sold(expect![[r#"
+    check_with_orders(expect![[r#"
         1s org start 86402s v1   => done
         2s org show news         => begins at 86402s, o5 Reminder, o4 Reminder
         2s org start 50000s v2   => done
@@ -86,7 +86,7 @@ fn no_reminder_is_sent_for_an_outdated_start() {
 
 #[test]
 fn reminder_is_skipped_after_the_start() {
-    check_sold(expect![[r#"
+    check_with_orders(expect![[r#"
         1s org start 86402s v1 => done
         86402s org show news   => nothing
     "#]]);
@@ -94,7 +94,7 @@ fn reminder_is_skipped_after_the_start() {
 
 #[test]
 fn announcement_resumes_after_reload() {
-    check_sold(expect![[r#"
+    check_with_orders(expect![[r#"
         1s org write Doors                   => refused: text is out of bounds: 0 characters are not between 1 and 5000
         1s org write Doors They open at six. => done
         1s org write Bar It stays shut.      => done
@@ -140,7 +140,7 @@ fn contacts_expire_a_day_after_the_start() {
 
 #[test]
 fn order_stores_its_language_and_email_status() {
-    check_sold(expect![[r#"
+    check_with_orders(expect![[r#"
         1s org show mails                           => in en: nothing
         1s u1 language o1 DE                        => refused: language is out of bounds: it is not two small letters
         1s u1 language o1 de                        => done
@@ -186,7 +186,7 @@ fn drawn_queue_search_is_incremental_and_paginated() {
 
 #[test]
 fn announcement_after_cancellation_reaches_buyers_who_paid() {
-    check_sold(expect![[r#"
+    check_with_orders(expect![[r#"
         1s org calloff Storm           => done
         2s org tick                    => done
         3s org show news               => o5 CalledOff, o4 CalledOff, o3 CalledOff, o2 CalledOff, o1 CalledOff

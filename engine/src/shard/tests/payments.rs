@@ -7,7 +7,7 @@ const TABLE: &str = include_str!("../../../../docs/engine/payments.md");
 
 /// The events in the table, plus one in which another buyer takes a free seat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum News {
+enum PaymentEvent {
     Success(u64),
     Failure(u64),
     WrongAmount,
@@ -26,37 +26,37 @@ enum News {
     Refund(u64, PaymentOutcome, i64),
 }
 
-const ALL: [News; 14] = [
-    News::Success(1),
-    News::Success(2),
-    News::Failure(1),
-    News::WrongAmount,
-    News::OtherCurrency,
-    News::TimeRunsOut,
-    News::BuyerCancels,
-    News::OrganiserRefunds,
-    News::OrganiserRefundsSeat,
-    News::RefundConfirmed,
-    News::RefundOfOtherCurrency,
-    News::RefundFailed,
-    News::RefundBounces,
-    News::SeatTaken,
+const ALL: [PaymentEvent; 14] = [
+    PaymentEvent::Success(1),
+    PaymentEvent::Success(2),
+    PaymentEvent::Failure(1),
+    PaymentEvent::WrongAmount,
+    PaymentEvent::OtherCurrency,
+    PaymentEvent::TimeRunsOut,
+    PaymentEvent::BuyerCancels,
+    PaymentEvent::OrganiserRefunds,
+    PaymentEvent::OrganiserRefundsSeat,
+    PaymentEvent::RefundConfirmed,
+    PaymentEvent::RefundOfOtherCurrency,
+    PaymentEvent::RefundFailed,
+    PaymentEvent::RefundBounces,
+    PaymentEvent::SeatTaken,
 ];
 
 /// Refund reports that reuse ids: one id with two amounts, the payment's own id, and an id that a later payment may
 /// use.
-const REFUNDS: [News; 11] = [
-    News::Refund(20, PaymentOutcome::Succeeded, SEAT_PRICE),
-    News::Refund(20, PaymentOutcome::Succeeded, PRICE),
-    News::Refund(20, PaymentOutcome::Failed, SEAT_PRICE),
-    News::Refund(20, PaymentOutcome::Failed, PRICE),
-    News::Refund(21, PaymentOutcome::Succeeded, SEAT_PRICE),
-    News::Refund(21, PaymentOutcome::Failed, SEAT_PRICE),
-    News::Refund(1, PaymentOutcome::Succeeded, SEAT_PRICE),
-    News::Success(2),
-    News::Success(20),
-    News::OrganiserRefunds,
-    News::OrganiserRefundsSeat,
+const REFUNDS: [PaymentEvent; 11] = [
+    PaymentEvent::Refund(20, PaymentOutcome::Succeeded, SEAT_PRICE),
+    PaymentEvent::Refund(20, PaymentOutcome::Succeeded, PRICE),
+    PaymentEvent::Refund(20, PaymentOutcome::Failed, SEAT_PRICE),
+    PaymentEvent::Refund(20, PaymentOutcome::Failed, PRICE),
+    PaymentEvent::Refund(21, PaymentOutcome::Succeeded, SEAT_PRICE),
+    PaymentEvent::Refund(21, PaymentOutcome::Failed, SEAT_PRICE),
+    PaymentEvent::Refund(1, PaymentOutcome::Succeeded, SEAT_PRICE),
+    PaymentEvent::Success(2),
+    PaymentEvent::Success(20),
+    PaymentEvent::OrganiserRefunds,
+    PaymentEvent::OrganiserRefundsSeat,
 ];
 
 /// The price of the whole order: two seats.
@@ -89,7 +89,7 @@ enum Reply {
     /// Accepted, leaving the order in this state.
     Order(String),
     /// The report is a duplicate.
-    Known,
+    Duplicate,
     Done,
     /// Refused because the order is in this state.
     WrongState(String),
@@ -98,14 +98,14 @@ enum Reply {
     /// The id was used for something else.
     IdReused,
     /// The table does not apply: the event concerns another buyer, or an order without seats.
-    OfNoConcern,
+    NotApplicable,
 }
 
 impl Reply {
     fn of(result: Result<Outcome, Refusal>) -> Self {
         match result {
             Ok(Outcome::Ordered { order }) => Self::Order(order.state.as_str().to_owned()),
-            Ok(Outcome::PaymentKnown { .. }) => Self::Known,
+            Ok(Outcome::PaymentKnown { .. }) => Self::Duplicate,
             Ok(Outcome::Done) => Self::Done,
             Err(Refusal::WrongOrderState { state }) => Self::WrongState(state.as_str().to_owned()),
             Err(Refusal::MoreThanDue { .. }) => Self::MoreThanDue,
@@ -159,7 +159,7 @@ impl Expected {
     }
 
     /// The reply to a refund report if the report changes nothing, otherwise `None`.
-    fn no_news(&self, id: u64, outcome: PaymentOutcome, amount: i64) -> Option<Reply> {
+    fn reply_if_unchanged(&self, id: u64, outcome: PaymentOutcome, amount: i64) -> Option<Reply> {
         if self.succeeded.contains(&id) || self.failed.contains(&id) {
             return Some(Reply::IdReused);
         }
@@ -167,22 +167,22 @@ impl Expected {
             (None, _) => None,
             (Some((PaymentOutcome::Failed, _)), PaymentOutcome::Succeeded) if !self.bounced.contains(&id) => None,
             (Some((PaymentOutcome::Succeeded, known)), PaymentOutcome::Failed) if *known == amount => None,
-            (Some((_, known)), _) if *known == amount => Some(Reply::Known),
+            (Some((_, known)), _) if *known == amount => Some(Reply::Duplicate),
             _ => Some(Reply::IdReused),
         }
     }
 
     /// Applies a report, and returns the expected answer.
-    fn tell(&mut self, table: &BTreeMap<(String, String), (String, String)>, news: News) -> Reply {
-        if news == News::TimeRunsOut {
+    fn apply_event(&mut self, table: &BTreeMap<(String, String), (String, String)>, news: PaymentEvent) -> Reply {
+        if news == PaymentEvent::TimeRunsOut {
             // The other buyer's hold expires too.
             self.seat_is_free |= std::mem::take(&mut self.other_has_it);
         }
         let is_lost = !matches!(self.state.as_str(), "pendingPayment" | "completed");
         let (text, amount) = match news {
-            News::Success(id) if self.succeeded.contains(&id) => return Reply::Known,
-            News::Success(id) if self.refunds.contains_key(&id) => return Reply::IdReused,
-            News::Success(id) => {
+            PaymentEvent::Success(id) if self.succeeded.contains(&id) => return Reply::Duplicate,
+            PaymentEvent::Success(id) if self.refunds.contains_key(&id) => return Reply::IdReused,
+            PaymentEvent::Success(id) => {
                 self.succeeded.push(id);
                 let text = match (is_lost, self.seat_is_free) {
                     (false, _) => "success",
@@ -192,48 +192,48 @@ impl Expected {
                 };
                 (text, PRICE)
             }
-            News::Failure(id) if self.succeeded.contains(&id) || self.failed.contains(&id) => return Reply::Known,
-            News::Failure(id) => {
+            PaymentEvent::Failure(id) if self.succeeded.contains(&id) || self.failed.contains(&id) => return Reply::Duplicate,
+            PaymentEvent::Failure(id) => {
                 self.failed.push(id);
                 ("failure", 0)
             }
-            News::WrongAmount if self.succeeded.contains(&3) => return Reply::Known,
-            News::WrongAmount => {
+            PaymentEvent::WrongAmount if self.succeeded.contains(&3) => return Reply::Duplicate,
+            PaymentEvent::WrongAmount => {
                 self.succeeded.push(3);
                 ("wrong amount", PRICE - 1)
             }
-            News::OtherCurrency if self.succeeded.contains(&4) => return Reply::Known,
-            News::OtherCurrency => {
+            PaymentEvent::OtherCurrency if self.succeeded.contains(&4) => return Reply::Duplicate,
+            PaymentEvent::OtherCurrency => {
                 self.succeeded.push(4);
                 ("other currency", 0)
             }
-            News::TimeRunsOut => ("time runs out", 0),
-            News::BuyerCancels => ("buyer cancels", 0),
-            News::OrganiserRefunds => ("organiser refunds all", self.seats_left * SEAT_PRICE),
-            News::OrganiserRefundsSeat if self.seats_left > 1 => ("organiser refunds one seat of several", SEAT_PRICE),
-            News::OrganiserRefundsSeat => ("organiser refunds the last seat", SEAT_PRICE),
+            PaymentEvent::TimeRunsOut => ("time runs out", 0),
+            PaymentEvent::BuyerCancels => ("buyer cancels", 0),
+            PaymentEvent::OrganiserRefunds => ("organiser refunds all", self.seats_left * SEAT_PRICE),
+            PaymentEvent::OrganiserRefundsSeat if self.seats_left > 1 => ("organiser refunds one seat of several", SEAT_PRICE),
+            PaymentEvent::OrganiserRefundsSeat => ("organiser refunds the last seat", SEAT_PRICE),
             // If nothing is due, there is nothing to confirm.
-            News::RefundConfirmed if self.owed == 0 => return Reply::MoreThanDue,
-            News::RefundConfirmed => {
+            PaymentEvent::RefundConfirmed if self.owed == 0 => return Reply::MoreThanDue,
+            PaymentEvent::RefundConfirmed => {
                 self.confirmed = Some((self.owed, false));
                 ("refund confirmed", self.owed)
             }
-            News::RefundOfOtherCurrency if self.foreign_owed == 0 => return Reply::MoreThanDue,
-            News::RefundOfOtherCurrency => {
+            PaymentEvent::RefundOfOtherCurrency if self.foreign_owed == 0 => return Reply::MoreThanDue,
+            PaymentEvent::RefundOfOtherCurrency => {
                 self.confirmed = Some((PRICE, true));
                 ("refund confirmed", 0)
             }
-            News::RefundFailed => ("refund failed", 0),
-            News::RefundBounces => match self.confirmed.take() {
+            PaymentEvent::RefundFailed => ("refund failed", 0),
+            PaymentEvent::RefundBounces => match self.confirmed.take() {
                 Some((_, true)) => {
                     self.foreign_owed = PRICE;
                     ("refund bounces", 0)
                 }
                 Some((amount, false)) => ("refund bounces", amount),
-                None => return Reply::OfNoConcern,
+                None => return Reply::NotApplicable,
             },
-            News::Refund(id, outcome, amount) => {
-                if let Some(reply) = self.no_news(id, outcome, amount) {
+            PaymentEvent::Refund(id, outcome, amount) => {
+                if let Some(reply) = self.reply_if_unchanged(id, outcome, amount) {
                     return reply;
                 }
                 if outcome == PaymentOutcome::Succeeded && amount > self.owed {
@@ -249,25 +249,25 @@ impl Expected {
                     _ => ("refund failed", 0),
                 }
             }
-            News::SeatTaken => {
+            PaymentEvent::SeatTaken => {
                 self.other_has_it |= std::mem::take(&mut self.seat_is_free);
-                return Reply::OfNoConcern;
+                return Reply::NotApplicable;
             }
         };
         let Some((then, money)) = table.get(&(self.state.clone(), text.to_owned())) else {
             return match news {
-                News::TimeRunsOut => Reply::Done,
-                News::BuyerCancels if self.state == "canceled" => Reply::Order(self.state.clone()),
-                News::OrganiserRefundsSeat if self.seats_left == 0 => Reply::OfNoConcern,
+                PaymentEvent::TimeRunsOut => Reply::Done,
+                PaymentEvent::BuyerCancels if self.state == "canceled" => Reply::Order(self.state.clone()),
+                PaymentEvent::OrganiserRefundsSeat if self.seats_left == 0 => Reply::NotApplicable,
                 _ => Reply::WrongState(self.state.clone()),
             };
         };
-        if matches!(news, News::Success(_) | News::WrongAmount) {
+        if matches!(news, PaymentEvent::Success(_) | PaymentEvent::WrongAmount) {
             self.captured += amount;
         }
         match (money.as_str(), news) {
-            ("owed", News::OtherCurrency) => self.foreign_owed += PRICE,
-            ("returned", News::RefundOfOtherCurrency) => self.foreign_owed = 0,
+            ("owed", PaymentEvent::OtherCurrency) => self.foreign_owed += PRICE,
+            ("returned", PaymentEvent::RefundOfOtherCurrency) => self.foreign_owed = 0,
             ("owed" | "price owed", _) => self.owed += amount,
             ("returned", _) => {
                 self.owed -= amount;
@@ -281,9 +281,9 @@ impl Expected {
             other => panic!("the table does not say {other:?}"),
         }
         match news {
-            News::BuyerCancels => self.was_canceled = true,
-            News::OrganiserRefunds => self.seats_left = 0,
-            News::OrganiserRefundsSeat => self.seats_left -= 1,
+            PaymentEvent::BuyerCancels => self.was_canceled = true,
+            PaymentEvent::OrganiserRefunds => self.seats_left = 0,
+            PaymentEvent::OrganiserRefundsSeat => self.seats_left -= 1,
             _ => {}
         }
         let then = match then.split_once(" / ") {
@@ -299,12 +299,12 @@ impl Expected {
         // An order that was refunded has no seats left that could be free.
         self.seat_is_free &= self.seats_left > 0;
         self.state = then.to_owned();
-        if news == News::TimeRunsOut { Reply::Done } else { Reply::Order(self.state.clone()) }
+        if news == PaymentEvent::TimeRunsOut { Reply::Done } else { Reply::Order(self.state.clone()) }
     }
 }
 
 /// One order for both seats of a venue, and the reports about it.
-struct Played {
+struct OrderUnderTest {
     shard: Shard,
     at: u64,
     /// The channel that all holds use. The seats are blocked for other channels.
@@ -313,9 +313,9 @@ struct Played {
     confirmed: Option<(PaymentId, Money)>,
 }
 
-impl Played {
+impl OrderUnderTest {
     fn new(channel: Option<&'static str>) -> Self {
-        let mut played = Self { shard: Shard::with_bounds(GROUP, Bounds::SMALL), at: 0, channel, confirmed: None };
+        let mut actual = Self { shard: Shard::with_bounds(GROUP, Bounds::SMALL), at: 0, channel, confirmed: None };
         let category = Category { name: "all".into(), color: String::new() };
         let seat = |number: i32| Seat {
             number: number.to_string(),
@@ -336,32 +336,32 @@ impl Played {
             sale: Sale { method: Method::Passthrough, opens_at: Some(Timestamp(0)), ..Sale::default() },
             draw_secret: [0; 32],
         });
-        played.ask(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })).unwrap();
-        played.ask(created).unwrap();
+        actual.submit(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })).unwrap();
+        actual.submit(created).unwrap();
         if let Some(channel) = channel {
-            played.block(channel);
+            actual.block(channel);
         }
-        played.hold(UserId(1), vec![SeatId(0), SeatId(1)]);
+        actual.hold(UserId(1), vec![SeatId(0), SeatId(1)]);
         let (hold, user) = (HoldId::new(GROUP, 1), UserId(1));
-        played.ask(ShardCommand::PlaceOrder(PlaceOrder { hold, user, email: "a@b".into() })).unwrap();
-        played
+        actual.submit(ShardCommand::PlaceOrder(PlaceOrder { hold, user, email: "a@b".into() })).unwrap();
+        actual
     }
 
-    fn ask(&mut self, command: ShardCommand) -> Result<Outcome, Refusal> {
+    fn submit(&mut self, command: ShardCommand) -> Result<Outcome, Refusal> {
         self.shard.apply(Timestamp(self.at), &[Envelope { request: None, command }]).remove(0).result
     }
 
     fn block(&mut self, channel: &str) {
         let (seats, channel) = (vec![SeatId(0), SeatId(1)], Some(channel.to_owned()));
         let block = BlockSeats { showtime: showtime_id(), seats, reason: "kept".into(), channel };
-        self.ask(ShardCommand::BlockSeats(block)).unwrap();
+        self.submit(ShardCommand::BlockSeats(block)).unwrap();
     }
 
     fn hold(&mut self, user: UserId, seats: Vec<SeatId>) {
         let channel = self.channel.map(str::to_owned);
         let choice = SeatChoice::Named(seats);
-        let ask = HoldSeats { showtime: showtime_id(), user, ticket: None, channel, choice };
-        let _ = self.ask(ShardCommand::HoldSeats(ask));
+        let args = HoldSeats { showtime: showtime_id(), user, ticket: None, channel, choice };
+        let _ = self.submit(ShardCommand::HoldSeats(args));
     }
 
     fn order(&self) -> OrderView {
@@ -371,7 +371,7 @@ impl Played {
         }
     }
 
-    fn tell(&mut self, news: News, step: u64) -> Reply {
+    fn apply_event(&mut self, news: PaymentEvent, step: u64) -> Reply {
         let order = OrderId::new(GROUP, 1);
         let pay = |payment, outcome, amount| {
             ShardCommand::RecordPayment(RecordPayment { order, payment: PaymentId(payment), outcome, amount })
@@ -382,11 +382,11 @@ impl Played {
         let usd = |amount| Money { amount, currency: Currency(*b"USD") };
         let before = self.order();
         let command = match news {
-            News::Success(id) => pay(id, PaymentOutcome::Succeeded, eur(PRICE)),
-            News::Failure(id) => pay(id, PaymentOutcome::Failed, eur(PRICE)),
-            News::WrongAmount => pay(3, PaymentOutcome::Succeeded, eur(PRICE - 1)),
-            News::OtherCurrency => pay(4, PaymentOutcome::Succeeded, usd(PRICE)),
-            News::TimeRunsOut => {
+            PaymentEvent::Success(id) => pay(id, PaymentOutcome::Succeeded, eur(PRICE)),
+            PaymentEvent::Failure(id) => pay(id, PaymentOutcome::Failed, eur(PRICE)),
+            PaymentEvent::WrongAmount => pay(3, PaymentOutcome::Succeeded, eur(PRICE - 1)),
+            PaymentEvent::OtherCurrency => pay(4, PaymentOutcome::Succeeded, usd(PRICE)),
+            PaymentEvent::TimeRunsOut => {
                 // Long enough for the order and for the other buyer's hold to expire. A leader ticks when something is due.
                 while let Some(due) = self.shard.next_due().filter(|due| due.0 <= self.at + 600_000) {
                     self.shard.apply(due, &[]);
@@ -394,40 +394,40 @@ impl Played {
                 self.at += 600_000;
                 ShardCommand::Tick
             }
-            News::BuyerCancels => ShardCommand::CancelOrder(CancelOrder { order, user: UserId(1) }),
-            News::OrganiserRefunds => {
+            PaymentEvent::BuyerCancels => ShardCommand::CancelOrder(CancelOrder { order, user: UserId(1) }),
+            PaymentEvent::OrganiserRefunds => {
                 ShardCommand::RefundOrder(RefundOrder { order, seats: None, reason: String::new() })
             }
-            News::OrganiserRefundsSeat => {
+            PaymentEvent::OrganiserRefundsSeat => {
                 let seats = before.places.seats.first().map(|&seat| vec![seat]);
                 if seats.is_none() {
-                    return Reply::OfNoConcern;
+                    return Reply::NotApplicable;
                 }
                 ShardCommand::RefundOrder(RefundOrder { order, seats, reason: String::new() })
             }
-            News::RefundConfirmed if before.refund_due.amount == 0 => {
+            PaymentEvent::RefundConfirmed if before.refund_due.amount == 0 => {
                 repay(20 + step, PaymentOutcome::Succeeded, eur(10))
             }
-            News::RefundConfirmed => repay(20 + step, PaymentOutcome::Succeeded, before.refund_due),
-            News::RefundOfOtherCurrency => repay(30 + step, PaymentOutcome::Succeeded, usd(PRICE)),
-            News::RefundFailed => repay(40 + step, PaymentOutcome::Failed, eur(PRICE)),
-            News::RefundBounces => match self.confirmed.take() {
+            PaymentEvent::RefundConfirmed => repay(20 + step, PaymentOutcome::Succeeded, before.refund_due),
+            PaymentEvent::RefundOfOtherCurrency => repay(30 + step, PaymentOutcome::Succeeded, usd(PRICE)),
+            PaymentEvent::RefundFailed => repay(40 + step, PaymentOutcome::Failed, eur(PRICE)),
+            PaymentEvent::RefundBounces => match self.confirmed.take() {
                 Some((PaymentId(refund), amount)) => repay(refund, PaymentOutcome::Failed, amount),
-                None => return Reply::OfNoConcern,
+                None => return Reply::NotApplicable,
             },
-            News::Refund(id, outcome, amount) => repay(id, outcome, eur(amount)),
-            News::SeatTaken => {
+            PaymentEvent::Refund(id, outcome, amount) => repay(id, outcome, eur(amount)),
+            PaymentEvent::SeatTaken => {
                 self.hold(UserId(2), vec![SeatId(0)]);
-                return Reply::OfNoConcern;
+                return Reply::NotApplicable;
             }
         };
         let confirmed = match (&command, news) {
-            (ShardCommand::RecordRefund(ask), News::RefundConfirmed | News::RefundOfOtherCurrency) => {
-                Some((ask.refund, ask.amount))
+            (ShardCommand::RecordRefund(args), PaymentEvent::RefundConfirmed | PaymentEvent::RefundOfOtherCurrency) => {
+                Some((args.refund, args.amount))
             }
             _ => None,
         };
-        let reply = Reply::of(self.ask(command));
+        let reply = Reply::of(self.submit(command));
         if let Reply::Order(_) = reply {
             self.confirmed = confirmed.or(self.confirmed);
         }
@@ -436,60 +436,60 @@ impl Played {
 }
 
 /// Runs one sequence, and compares only after its last step: each prefix is tested as a separate sequence.
-fn play(table: &BTreeMap<(String, String), (String, String)>, sequence: &[News], channel: Option<&'static str>) {
-    let mut played = Played::new(channel);
+fn run_sequence(table: &BTreeMap<(String, String), (String, String)>, sequence: &[PaymentEvent], channel: Option<&'static str>) {
+    let mut actual = OrderUnderTest::new(channel);
     let mut expected = Expected::new();
     for (news, step) in sequence.iter().zip(0..) {
-        let wanted = expected.tell(table, *news);
-        assert_eq!(played.tell(*news, step), wanted, "step {step} of {sequence:?} through {channel:?}");
+        let wanted = expected.apply_event(table, *news);
+        assert_eq!(actual.apply_event(*news, step), wanted, "step {step} of {sequence:?} through {channel:?}");
     }
-    let order = played.order();
+    let order = actual.order();
     let foreign: i64 = order.foreign.iter().map(|foreign| foreign.captured.amount - foreign.refunded.amount).sum();
     let got = (order.state.as_str(), order.captured.amount, order.refund_due.amount, order.refunded.amount, foreign);
     let Expected { state, captured, owed, refunded, foreign_owed, .. } = &expected;
     assert_eq!(got, (state.as_str(), *captured, *owed, *refunded, *foreign_owed), "{sequence:?} through {channel:?}");
-    played.shard.audit_showtimes().unwrap();
+    actual.shard.audit_showtimes().unwrap();
     // In every state a payment of 0 is refused.
-    let (id, sequence_len) = (PaymentId(50), played.shard.last_sequence());
+    let (id, sequence_len) = (PaymentId(50), actual.shard.last_sequence());
     let nothing = RecordPayment { order: order.order, payment: id, outcome: PaymentOutcome::Succeeded, amount: eur(0) };
-    let refusal = played.ask(ShardCommand::RecordPayment(nothing)).unwrap_err();
+    let refusal = actual.submit(ShardCommand::RecordPayment(nothing)).unwrap_err();
     assert!(matches!(refusal, Refusal::OutOfBounds { .. }), "{refusal} after {sequence:?}");
-    assert_eq!((played.order(), played.shard.last_sequence()), (order, sequence_len), "{sequence:?}");
+    assert_eq!((actual.order(), actual.shard.last_sequence()), (order, sequence_len), "{sequence:?}");
 }
 
 /// Runs every sequence of these events, each after the prefix `beginning`.
-fn play_all(beginning: &[News], news: &[News], len_max: u32, channel: Option<&'static str>) {
+fn run_all_sequences(beginning: &[PaymentEvent], news: &[PaymentEvent], len_max: u32, channel: Option<&'static str>) {
     let table = table();
     assert!(table.len() > 30, "the table was not found");
     for len in 1..=len_max {
         for code in 0..news.len().pow(len) {
             let rest = (0..len).map(|place| news[code / news.len().pow(place) % news.len()]);
-            let sequence: Vec<News> = beginning.iter().copied().chain(rest).collect();
-            play(&table, &sequence, channel);
+            let sequence: Vec<PaymentEvent> = beginning.iter().copied().chain(rest).collect();
+            run_sequence(&table, &sequence, channel);
         }
     }
 }
 
 #[test]
 fn sequences_of_up_to_four_match_the_state_table() {
-    play_all(&[], &ALL, 4, None);
-    play_all(&[News::Success(1)], &REFUNDS, 4, None);
+    run_all_sequences(&[], &ALL, 4, None);
+    run_all_sequences(&[PaymentEvent::Success(1)], &REFUNDS, 4, None);
 }
 
 #[test]
 #[ignore = "long: just long"]
 fn long_sequences_of_up_to_five_match_the_state_table() {
-    play_all(&[], &ALL, 5, None);
+    run_all_sequences(&[], &ALL, 5, None);
 }
 
 /// Seats that are blocked for all but one channel are free for the orders that were held through it.
 #[test]
 fn channel_sequences_of_up_to_four_match_the_state_table() {
-    play_all(&[], &ALL, 4, Some("press"));
+    run_all_sequences(&[], &ALL, 4, Some("press"));
 }
 
 #[test]
 #[ignore = "long: just long"]
 fn long_refund_sequences_of_up_to_five_match_the_state_table() {
-    play_all(&[News::Success(1)], &REFUNDS, 5, None);
+    run_all_sequences(&[PaymentEvent::Success(1)], &REFUNDS, 5, None);
 }

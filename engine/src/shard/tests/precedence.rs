@@ -1,6 +1,6 @@
 //! Refusal precedence: tests every refusal of every command, alone and in pairs.
 
-use super::commands::{ask, base, cases};
+use super::commands::{apply_request, base_state, cases};
 use crate::precedence::check as check_precedence;
 use crate::{RemoveSink, ShardCommand};
 
@@ -13,5 +13,5 @@ pub(super) fn reasons() -> Vec<(String, String)> {
 fn refusal_precedence_holds_for_every_pair() {
     let sink = RemoveSink { sink: "nobody".into() };
     let harmless = [ShardCommand::Tick, ShardCommand::RemoveSink(sink)];
-    check_precedence(cases(), harmless, base, ask);
+    check_precedence(cases(), harmless, base_state, apply_request);
 }

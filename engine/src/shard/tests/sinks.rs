@@ -1,6 +1,6 @@
 //! Event sinks: acknowledgement, retention, and the lapse of sinks that fall behind.
 
-use super::commands::created;
+use super::commands::create_showtime_command;
 use super::{GROUP, check, showtime_id};
 use crate::*;
 use expect_test::expect;
@@ -85,7 +85,7 @@ fn lagging_sink_lapses_and_is_notified() {
 fn sink_lapses_are_independent_of_batching() {
     let showtime = showtime_id();
     let mut commands = vec![
-        created(Sale { method: Method::Passthrough, opens_at: Some(Timestamp(0)), ..Sale::default() }),
+        create_showtime_command(Sale { method: Method::Passthrough, opens_at: Some(Timestamp(0)), ..Sale::default() }),
         ShardCommand::SetLimits(SetLimits { events_max: Some(1_000), ..SetLimits::default() }),
         ShardCommand::RegisterSink(RegisterSink { sink: "broker".into() }),
     ];
@@ -132,7 +132,7 @@ fn event_pruning_after_a_lapse_is_independent_of_batching() {
     let limits = SetLimits { events_max: Some(1_000), event_age_min: Some(Millis(0)), ..SetLimits::default() };
     let register = |sink: &str| ShardCommand::RegisterSink(RegisterSink { sink: sink.into() });
     let mut commands = vec![
-        created(Sale { method: Method::Passthrough, opens_at: Some(Timestamp(0)), ..Sale::default() }),
+        create_showtime_command(Sale { method: Method::Passthrough, opens_at: Some(Timestamp(0)), ..Sale::default() }),
         ShardCommand::SetLimits(limits),
         register("lazy"),
     ];

@@ -3,7 +3,7 @@
 use super::*;
 
 /// A long, varied sequence of timestamped commands.
-fn mixed() -> Vec<(Timestamp, Envelope<ShardCommand>)> {
+fn mixed_commands() -> Vec<(Timestamp, Envelope<ShardCommand>)> {
     let showtime = showtime_id();
     let mut commands = vec![(
         0,
@@ -34,7 +34,7 @@ fn mixed() -> Vec<(Timestamp, Envelope<ShardCommand>)> {
 
 #[test]
 fn state_is_independent_of_batching() {
-    let script = mixed();
+    let script = mixed_commands();
     let mut one_by_one = Shard::new(GROUP);
     let mut replies = Vec::new();
     for (at, envelope) in &script {
@@ -55,7 +55,7 @@ fn state_is_independent_of_batching() {
 fn incremental_drains_reproduce_all_rows() {
     let mut shard = Shard::new(GROUP);
     let mut stored = DirtyRows::default();
-    for (number, (at, envelope)) in mixed().iter().enumerate() {
+    for (number, (at, envelope)) in mixed_commands().iter().enumerate() {
         shard.apply(*at, std::slice::from_ref(envelope));
         if number % 7 == 0 {
             stored.merge(shard.drain_dirty());
@@ -70,7 +70,7 @@ fn incremental_drains_reproduce_all_rows() {
 #[test]
 fn corrupt_rows_are_detected() {
     let mut shard = Shard::new(GROUP);
-    for (at, envelope) in mixed() {
+    for (at, envelope) in mixed_commands() {
         shard.apply(at, &[envelope]);
     }
     let rows = shard.rows();
@@ -92,10 +92,10 @@ fn corrupt_rows_are_detected() {
 #[test]
 fn malformed_row_keys_are_detected() {
     let mut shard = Shard::with_bounds(GROUP, Bounds::SMALL);
-    for (at, envelope) in mixed() {
+    for (at, envelope) in mixed_commands() {
         shard.apply(at, &[envelope]);
     }
-    let mut sold = super::audits::sold().shard;
+    let mut sold = super::audits::world_with_sales().shard;
     sold.showtimes.get_mut(&showtime_id()).unwrap().set_offers_due(Some(Timestamp(1_010)));
     let mut tables = std::collections::BTreeSet::new();
     for rows in [shard.rows(), sold.rows()] {
@@ -108,10 +108,10 @@ fn malformed_row_keys_are_detected() {
             for key in longer.into_iter().chain(shorter).filter(|key| rows.iter().all(|other| other.key != *key)) {
                 for keep in [true, false] {
                     // The changed row is added beside the original, or replaces it.
-                    let mut bent: Vec<Row> = rows.iter().filter(|other| keep || *other != row).cloned().collect();
-                    bent.push(Row { key: key.clone(), value: row.value.clone() });
-                    bent.sort();
-                    assert!(load(Bounds::SMALL, bent).is_err(), "{key:02x?}, made of {:02x?}", row.key);
+                    let mut corrupted: Vec<Row> = rows.iter().filter(|other| keep || *other != row).cloned().collect();
+                    corrupted.push(Row { key: key.clone(), value: row.value.clone() });
+                    corrupted.sort();
+                    assert!(load(Bounds::SMALL, corrupted).is_err(), "{key:02x?}, made of {:02x?}", row.key);
                 }
             }
         }
@@ -122,7 +122,7 @@ fn malformed_row_keys_are_detected() {
 #[test]
 fn a_flipped_bit_never_panics() {
     let mut shard = Shard::new(GROUP);
-    for (at, envelope) in mixed() {
+    for (at, envelope) in mixed_commands() {
         shard.apply(at, &[envelope]);
     }
     let rows = shard.rows();
@@ -147,7 +147,7 @@ fn the_empty_machine_has_no_rows() {
 #[test]
 fn event_hash_chain_is_verifiable() {
     let mut shard = Shard::new(GROUP);
-    for (at, envelope) in mixed() {
+    for (at, envelope) in mixed_commands() {
         shard.apply(at, &[envelope]);
     }
     let mut chain = [0; 32];
@@ -163,7 +163,7 @@ fn event_hash_chain_is_verifiable() {
 
 #[test]
 fn event_retention_respects_sinks_age_and_limits() {
-    let ask = |shard: &mut Shard, at: u64, command: ShardCommand| {
+    let args = |shard: &mut Shard, at: u64, command: ShardCommand| {
         let reply = shard.apply(Timestamp(at), &[Envelope { request: None, command }]).remove(0);
         shard.audit().unwrap();
         reply.result
@@ -173,34 +173,34 @@ fn event_retention_respects_sinks_age_and_limits() {
         ShardCommand::SetQueueMessage(SetQueueMessage { showtime: showtime_id(), text })
     };
     let mut shard = Shard::new(GROUP);
-    for (at, envelope) in mixed().into_iter().take(1) {
+    for (at, envelope) in mixed_commands().into_iter().take(1) {
         shard.apply(at, &[envelope]);
     }
     let limits = SetLimits { event_age_min: Some(Millis(10_000)), events_max: Some(4_096), ..SetLimits::default() };
-    ask(&mut shard, 1, ShardCommand::SetLimits(limits)).unwrap();
+    args(&mut shard, 1, ShardCommand::SetLimits(limits)).unwrap();
     let sink = || "broker".to_owned();
     let acknowledge = |sequence| ShardCommand::AcknowledgeEvents(AcknowledgeEvents { sink: sink(), sequence });
-    assert!(ask(&mut shard, 1, acknowledge(1)).is_err(), "an unknown sink");
-    ask(&mut shard, 1, ShardCommand::RegisterSink(RegisterSink { sink: sink() })).unwrap();
+    assert!(args(&mut shard, 1, acknowledge(1)).is_err(), "an unknown sink");
+    args(&mut shard, 1, ShardCommand::RegisterSink(RegisterSink { sink: sink() })).unwrap();
     for number in 0..1_000 {
-        ask(&mut shard, 2, message(number)).unwrap();
+        args(&mut shard, 2, message(number)).unwrap();
     }
-    assert!(ask(&mut shard, 2, acknowledge(5_000)).is_err(), "events to come");
+    assert!(args(&mut shard, 2, acknowledge(5_000)).is_err(), "events to come");
     // Old enough, but not acknowledged.
-    ask(&mut shard, 20_000, ShardCommand::Tick).unwrap();
+    args(&mut shard, 20_000, ShardCommand::Tick).unwrap();
     assert_eq!(shard.events(1, 1).map(|events| events.len()), Ok(1));
     // Acknowledged in part: only whole pages are dropped.
-    ask(&mut shard, 20_000, acknowledge(600)).unwrap();
-    ask(&mut shard, 20_000, ShardCommand::Tick).unwrap();
+    args(&mut shard, 20_000, acknowledge(600)).unwrap();
+    args(&mut shard, 20_000, ShardCommand::Tick).unwrap();
     assert_eq!(shard.events(1, 1), Err(513));
     assert_eq!(shard.events(513, 2).map(|events| events.len()), Ok(2));
     let loaded = Shard::load(GROUP, shard.rows().into_iter()).unwrap();
     assert_eq!(loaded.events(1, 1), Err(513));
     // Acknowledged, but too recent.
-    ask(&mut shard, 20_001, message(1_000_000)).unwrap();
-    ask(&mut shard, 20_001, acknowledge(1_000)).unwrap();
+    args(&mut shard, 20_001, message(1_000_000)).unwrap();
+    args(&mut shard, 20_001, acknowledge(1_000)).unwrap();
     for number in 0..300 {
-        ask(&mut shard, 20_002, message(number)).unwrap();
+        args(&mut shard, 20_002, message(number)).unwrap();
     }
     assert_eq!(shard.events(769, 1).map(|events| events.len()), Ok(1));
     // A sink that never acknowledges cannot keep more events than the limit.
@@ -210,8 +210,8 @@ fn event_retention_respects_sinks_age_and_limits() {
     shard.audit().unwrap();
     let Err(oldest) = shard.events(1, 1) else { panic!() };
     assert!((3_800..=4_096).contains(&(shard.last_sequence() - oldest)));
-    ask(&mut shard, 20_003, ShardCommand::RemoveSink(RemoveSink { sink: sink() })).unwrap();
-    ask(&mut shard, 40_000, ShardCommand::Tick).unwrap();
+    args(&mut shard, 20_003, ShardCommand::RemoveSink(RemoveSink { sink: sink() })).unwrap();
+    args(&mut shard, 40_000, ShardCommand::Tick).unwrap();
     let Err(oldest) = shard.events(1, 1) else { panic!() };
     assert!(shard.last_sequence() - oldest < 256);
 }

@@ -129,9 +129,9 @@ pub(crate) async fn accept(Path(token): Path<String>, mut visit: Visit, headers:
 
 async fn render_invitation(visit: Visit, invited: &VerifiedInvitation, mut forms: Forms) -> PageResult {
     let (step, here, invitation) = (invitation_step(&visit, invited).await?, visit.path.clone(), &invited.invitation);
-    let told =
+    let reported =
         [("house", &*invited.organisation_name), ("email", &invitation.email), ("role", invitation.rank.as_str())];
-    forms.values.extend(form_with_values(&told).values);
+    forms.values.extend(form_with_values(&reported).values);
     let status = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
     visit.render_identity_page_with(status, Topic::Step { step }, forms, Some(&here)).await
 }

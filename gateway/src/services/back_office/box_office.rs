@@ -245,7 +245,7 @@ impl BackOfficeService {
         let organiser = caller.organiser()?;
         let OrderWithShowtime { order, showtime, .. } = self.ctx.get_organisation_order(caller, id).await?.0;
         tracing::info!(order = %id, by = %organiser.user, "ticket link created for order");
-        let owner = Caller::plain(order.user, caller.grant, false);
+        let owner = Caller::without_staff_role(order.user, caller.grant, false);
         let ticket = TicketId { showtime: order.showtime, number: order.ticket.unwrap_or_default() };
         Ok(PlaceGrant { owner, ticket, position: 0, starts_at: showtime.starts_at() })
     }

@@ -116,10 +116,10 @@ impl BankTransferService {
         {
             return Err(out_of_bounds("method", "this sale takes no transfers now"));
         }
-        let ask = AwaitTransfer { order: id, user: loaded.order.user, latest: loaded.showtime.starts_at() };
+        let request = AwaitTransfer { order: id, user: loaded.order.user, latest: loaded.showtime.starts_at() };
         // The command is idempotent, so it needs no idempotency key.
         let send = async || {
-            let command = ShardCommand::AwaitTransfer(ask.clone());
+            let command = ShardCommand::AwaitTransfer(request.clone());
             self.ctx
                 .cluster
                 .shard(id.group(), RequestId(self.ctx.ids.draw()), command)

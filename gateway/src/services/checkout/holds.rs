@@ -56,15 +56,15 @@ impl CheckoutService {
             Grant::Admission { .. } => {
                 return Err(ServiceError::NotAdmitted("this admission token is for another showtime"));
             }
-            Grant::Place { .. } if !caller.covers_showtime(id) => {
+            Grant::DeviceLink { .. } if !caller.covers_showtime(id) => {
                 return Err(ServiceError::NotAdmitted("this token is for another queue"));
             }
             // Pages send no admission token. The engine checks whether this ticket was admitted.
-            Grant::Access { .. } | Grant::Place { .. } if caller.by_cookie => {
+            Grant::Access { .. } | Grant::DeviceLink { .. } if caller.by_cookie => {
                 self.latest_ticket_number(caller.user, id).await?
             }
             // Without a queue ticket, the engine allows a hold only if the sale has no queue.
-            Grant::Access { .. } | Grant::Place { .. } => None,
+            Grant::Access { .. } | Grant::DeviceLink { .. } => None,
             Grant::Ticket { .. } => {
                 return Err(ServiceError::NotAdmitted("holding seats requires an admission token: claim it first"));
             }

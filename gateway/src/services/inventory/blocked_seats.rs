@@ -47,11 +47,11 @@ impl InventoryService {
     ) -> Result<WriteResult<BlocksChanged>, ServiceError> {
         check_line("reason", &reason)?;
         check_line("channel", channel.as_deref().unwrap_or_default())?;
-        let ask = BlockSeats { showtime: id, seats, reason, channel };
-        match self.send_block_command(caller, id, ShardCommand::BlockFreeSeats(ask.clone()), key).await {
+        let request = BlockSeats { showtime: id, seats, reason, channel };
+        match self.send_block_command(caller, id, ShardCommand::BlockFreeSeats(request.clone()), key).await {
             // During a cluster upgrade, fall back to the all-or-nothing command.
             Err(ServiceError::Cluster(CallError::Upgrading)) => {
-                self.send_block_command(caller, id, ShardCommand::BlockSeats(ask), key).await
+                self.send_block_command(caller, id, ShardCommand::BlockSeats(request), key).await
             }
             written => written,
         }

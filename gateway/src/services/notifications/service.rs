@@ -16,7 +16,7 @@ pub(crate) struct NotificationService {
     pub(super) reader: Arc<CachedReader>,
     /// Renders PDFs and images one at a time, so that a burst of downloads cannot slow the queue.
     pub(crate) render_pool: BlockingPool,
-    pub(crate) own_hosts: OnceLock<PrivateHostAllowlist>,
+    pub(crate) private_host_allowlist: OnceLock<PrivateHostAllowlist>,
     pub(crate) mailbox: OnceLock<Arc<Mailbox>>,
     /// Cached per group, with the time of the last query.
     pub(super) relay_capabilities: Mutex<BTreeMap<GroupId, (EnabledChannels, Instant)>>,
@@ -28,7 +28,7 @@ impl NotificationService {
             ctx: Arc::clone(ctx),
             reader: Arc::new(CachedReader::new(ctx.cluster.clone(), Arc::clone(&ctx.clock), Arc::clone(&ctx.ids))),
             render_pool: BlockingPool::serial(ctx.config.heavy_work),
-            own_hosts: OnceLock::new(),
+            private_host_allowlist: OnceLock::new(),
             mailbox: OnceLock::new(),
             relay_capabilities: Mutex::default(),
         })

@@ -70,7 +70,7 @@ async fn wait_for_relay_cache_expiry() {
 
 impl NotificationService {
     fn validate_webhook_url(&self, url: &str) -> Result<String, ServiceError> {
-        let address = self.own_hosts.get().cloned().unwrap_or_default().address(url.trim());
+        let address = self.private_host_allowlist.get().cloned().unwrap_or_default().address(url.trim());
         address.map(|_| url.trim().to_owned()).map_err(|error| out_of_bounds("url", error.to_string()))
     }
 
@@ -292,11 +292,11 @@ impl NotificationService {
         let Some(&[group, sequence, part]) = numbers.as_deref() else { return Err(missing()) };
         let group = GroupId(group.try_into().map_err(|_| missing())?);
         self.ctx.cache.check_group(group, || Refusal::NoSuchDelivery.into()).await?;
-        let ask = Redeliver { sink: WEBHOOKS.to_owned(), receiver: endpoint.id, parcel: (sequence, part) };
+        let request = Redeliver { sink: WEBHOOKS.to_owned(), receiver: endpoint.id, parcel: (sequence, part) };
         let applied = self
             .ctx
             .cluster
-            .shard(group, key.request_id(&*self.ctx.ids, caller.user), ShardCommand::Redeliver(ask))
+            .shard(group, key.request_id(&*self.ctx.ids, caller.user), ShardCommand::Redeliver(request))
             .await?;
         if applied.result == Err(Refusal::NoSuchSink) {
             Err(missing())

@@ -118,6 +118,6 @@ impl OrganisationService {
 fn shop_buyer(organisation: OrganisationId, user: UserId) -> Caller {
     Caller {
         via: AuthSource::Shop(organisation),
-        ..Caller::plain(user, Grant::Access { role: Role::Customer, organisation: None }, false)
+        ..Caller::without_staff_role(user, Grant::Access { role: Role::Customer, organisation: None }, false)
     }
 }

@@ -28,7 +28,7 @@ const RETRY_BACKOFF_MAX: Duration = Duration::from_secs(30);
 pub(crate) struct CardPaymentResult {
     pub(crate) payment: PaymentId,
     pub(crate) outcome: PaymentOutcome,
-    pub(crate) loaded: OrderWithShowtime,
+    pub(crate) order_with_showtime: OrderWithShowtime,
 }
 
 impl PaymentService {
@@ -58,11 +58,11 @@ impl PaymentService {
         let request = key.request_id(&*self.ctx.ids, caller.user);
         let WriteResult { value: order, replayed, index } =
             self.record_payment(id, payment, (outcome, order.total), request).await?;
-        let loaded = self.ctx.with_showtime(order, name).await?;
-        if !replayed && outcome == PaymentOutcome::Succeeded && loaded.order.state == OrderState::Completed {
-            loaded.showtime.record_write(SeatWrite::Purchased(id));
+        let order_with_showtime = self.ctx.with_showtime(order, name).await?;
+        if !replayed && outcome == PaymentOutcome::Succeeded && order_with_showtime.order.state == OrderState::Completed {
+            order_with_showtime.showtime.record_write(SeatWrite::Purchased(id));
         }
-        Ok(WriteResult { value: CardPaymentResult { payment, outcome, loaded }, replayed, index })
+        Ok(WriteResult { value: CardPaymentResult { payment, outcome, order_with_showtime }, replayed, index })
     }
 
     /// Charges a card unless another payment for the order is in progress. On timeout, the provider call continues in
@@ -206,8 +206,8 @@ impl PaymentService {
 
     /// Wakes the reconciler if the order has a refund due, instead of waiting for the next round.
     pub(in crate::services) fn expedite_refund(&self, order: &OrderView) {
-        let owes_foreign = order.foreign.iter().any(|foreign| foreign.captured.amount > foreign.refunded.amount);
-        if order.refund_due.amount > 0 || owes_foreign {
+        let owes_foreign_currency = order.foreign.iter().any(|foreign| foreign.captured.amount > foreign.refunded.amount);
+        if order.refund_due.amount > 0 || owes_foreign_currency {
             self.ctx.due_groups.add(order.order.group());
         }
     }

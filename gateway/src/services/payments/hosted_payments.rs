@@ -71,7 +71,7 @@ impl PaymentService {
             return Ok(HostedPayment {
                 payment: paid.payment,
                 stage: PaymentStage::Finished(paid.outcome),
-                loaded: paid.loaded,
+                loaded: paid.order_with_showtime,
             });
         }
         let loaded = self.ctx.with_showtime(Box::new(order), name).await?;

@@ -73,9 +73,9 @@ impl PaymentService {
                 OrderPart::Area { area, quantity } => places.areas.push((*area, *quantity)),
                 OrderPart::Amount(_) => {}
             }
-            let ask = RefundPart { order: id, part, keeps_places, reason: reason.to_owned() };
+            let request = RefundPart { order: id, part, keeps_places, reason: reason.to_owned() };
             let amount =
-                self.ctx.cluster.refund_of(ask).await?.map_err(|refusal| refund_error(refusal, layout, false))?;
+                self.ctx.cluster.refund_of(request).await?.map_err(|refusal| refund_error(refusal, layout, false))?;
             sum = sum.saturating_add(amount.amount);
         }
         let left = refundable_amount(&loaded.order);

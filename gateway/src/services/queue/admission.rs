@@ -72,7 +72,7 @@ impl QueueService {
         showtime: &Showtime,
     ) -> Result<PlaceGrant, ServiceError> {
         // The caller must already be allowed to buy: a token must not be exchanged for a more privileged one.
-        if !matches!(caller.grant, Grant::Access { .. } | Grant::Place { .. }) {
+        if !matches!(caller.grant, Grant::Access { .. } | Grant::DeviceLink { .. }) {
             return Err(ServiceError::WrongToken("an access token is required"));
         }
         let id = TicketId { showtime: ticket.showtime, number: ticket.number };
@@ -85,7 +85,7 @@ impl QueueService {
         let user = caller.holder_of(ticket)?;
         self.ctx.cache.check_group(ticket.showtime.group(), no_such_ticket).await?;
         let joined_at = match caller.grant {
-            Grant::Ticket { position, .. } | Grant::Place { position, .. } => position,
+            Grant::Ticket { log_index: position, .. } | Grant::DeviceLink { log_index: position, .. } => position,
             Grant::Access { .. } | Grant::Admission { .. } => 0,
         };
         let index = joined_at.max(self.ctx.cache.ticket_log_index(ticket));

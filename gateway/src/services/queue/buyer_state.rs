@@ -32,7 +32,7 @@ impl QueueService {
         }
         let user = caller.buyer()?;
         let index_min = match caller.grant {
-            Grant::Place { position, .. } => position.max(index_min),
+            Grant::DeviceLink { log_index: position, .. } => position.max(index_min),
             _ => index_min,
         };
         let key = (showtime.id(), user);

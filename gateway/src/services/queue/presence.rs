@@ -31,8 +31,8 @@ impl QueueService {
         loop {
             rounds.tick().await;
             let mut groups = BTreeMap::<GroupId, Vec<_>>::new();
-            for (showtime, heard) in self.presence.end_round() {
-                groups.entry(showtime.group()).or_default().push((showtime, heard));
+            for (showtime, received) in self.presence.end_round() {
+                groups.entry(showtime.group()).or_default().push((showtime, received));
             }
             join_all(groups.into_values().map(|showtimes| self.report_group_presence(showtimes))).await;
         }
@@ -42,40 +42,40 @@ impl QueueService {
     /// that other groups are not delayed.
     async fn report_group_presence(&self, showtimes: Vec<(ShowtimeId, Vec<ActiveBuyer>)>) {
         let mut is_down = false;
-        for (showtime, heard) in showtimes {
-            let result = if is_down { None } else { Some(self.report_showtime_presence(showtime, &heard).await) };
+        for (showtime, received) in showtimes {
+            let result = if is_down { None } else { Some(self.report_showtime_presence(showtime, &received).await) };
             if let Some(Err(error)) = &result {
                 // This also happens during a cluster upgrade.
                 tracing::debug!(%showtime, code = %error.code(), "failed to report presence");
                 is_down = error.is_server_error();
             }
             if is_down {
-                self.presence.requeue(showtime, &heard);
+                self.presence.requeue(showtime, &received);
             }
         }
     }
 
-    async fn report_showtime_presence(&self, showtime: ShowtimeId, heard: &[ActiveBuyer]) -> Result<(), ServiceError> {
+    async fn report_showtime_presence(&self, showtime: ShowtimeId, received: &[ActiveBuyer]) -> Result<(), ServiceError> {
         let status = self.ctx.cache.showtime(showtime).await?.status().await?.view;
         let has_queue = matches!(status.method(), Method::Draw | Method::Fifo);
         let is_inside = |buyer: &ActiveBuyer| matches!(buyer.ticket, KnownTicketState::Inside(_));
         // Send nothing when no buyer is admitted, so that idle groups can become quiescent.
-        if !has_queue || status.state == QueueState::Closed || status.active == 0 && !heard.iter().any(is_inside) {
+        if !has_queue || status.state == QueueState::Closed || status.active == 0 && !received.iter().any(is_inside) {
             return Ok(());
         }
-        let tickets = Vec::from_iter(self.admitted_tickets(&status, heard).await);
+        let tickets = Vec::from_iter(self.admitted_tickets(&status, received).await);
         // An empty list signals that this gateway is still tracking presence.
         let lists = if tickets.is_empty() { vec![&tickets[..]] } else { tickets.chunks(HEARD_MAX).collect() };
-        for heard in lists {
-            let command = ShardCommand::ReportPresence(ReportPresence { showtime, heard: heard.to_vec() });
+        for received in lists {
+            let command = ShardCommand::ReportPresence(ReportPresence { showtime, heard: received.to_vec() });
             self.ctx.cluster.tell_shard(showtime.group(), command).await?.outcome()?;
         }
         Ok(())
     }
 
     /// The queue tickets of the admitted buyers. Tickets whose state is uncertain are read from the shard.
-    async fn admitted_tickets(&self, status: &ShowtimeView, heard: &[ActiveBuyer]) -> BTreeSet<TicketNumber> {
-        let (unsure, sure): (Vec<ActiveBuyer>, Vec<ActiveBuyer>) = heard.iter().partition(|buyer| match buyer.ticket {
+    async fn admitted_tickets(&self, status: &ShowtimeView, received: &[ActiveBuyer]) -> BTreeSet<TicketNumber> {
+        let (unsure, sure): (Vec<ActiveBuyer>, Vec<ActiveBuyer>) = received.iter().partition(|buyer| match buyer.ticket {
             KnownTicketState::Unknown => true,
             KnownTicketState::Waiting(place) => place <= status.cursor,
             KnownTicketState::Inside(_) | KnownTicketState::Outside => buyer.is_stale,

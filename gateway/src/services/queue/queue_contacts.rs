@@ -81,11 +81,11 @@ impl QueueService {
                 place_code,
             });
         }
-        let ask = PutContact { showtime: ticket.showtime, user: caller.user, contact: contact.clone() };
+        let request = PutContact { showtime: ticket.showtime, user: caller.user, contact: contact.clone() };
         let applied = self
             .ctx
             .cluster
-            .shard(group, key.request_id(&*self.ctx.ids, caller.user), ShardCommand::PutContact(ask))
+            .shard(group, key.request_id(&*self.ctx.ids, caller.user), ShardCommand::PutContact(request))
             .await?;
         applied.into_write_result(None, |_| Ok(contact))
     }

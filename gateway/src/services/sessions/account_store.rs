@@ -167,11 +167,11 @@ impl SessionService {
         query: &PeopleQuery,
         consistency: Consistency,
     ) -> Result<ShardResponses, ServiceError> {
-        let ask = |group| async move {
+        let request = |group| async move {
             Some((group, self.ctx.cluster.ask_people(group, query.clone(), consistency).await.ok()?))
         };
         let answers: Vec<_> =
-            stream::iter(self.ctx.all_groups().await?).map(ask).buffer_unordered(GROUP_CONCURRENCY).collect().await;
+            stream::iter(self.ctx.all_groups().await?).map(request).buffer_unordered(GROUP_CONCURRENCY).collect().await;
         let is_complete = answers.iter().all(Option::is_some);
         Ok(ShardResponses { answers: answers.into_iter().flatten().collect(), is_complete })
     }

@@ -73,7 +73,7 @@ impl SessionService {
             Grant::Access { role: Role::Staff, organisation: Some(id.0) },
         );
         let caller =
-            Caller { via: AuthSource::Key(id.1), scopes: Scopes(key.scopes), ..Caller::plain(user, grant, false) };
+            Caller { via: AuthSource::Key(id.1), scopes: Scopes(key.scopes), ..Caller::without_staff_role(user, grant, false) };
         Ok(Verified {
             caller,
             issued_at: 0,

@@ -50,7 +50,7 @@ impl IssuedSession {
     /// The session's user, with a buyer's permissions.
     pub(crate) fn caller(&self) -> Caller {
         let grant = Grant::Access { role: Role::Customer, organisation: None };
-        Caller { via: AuthSource::Session(self.user, self.session), ..Caller::plain(self.user, grant, false) }
+        Caller { via: AuthSource::Session(self.user, self.session), ..Caller::without_staff_role(self.user, grant, false) }
     }
 }
 
@@ -289,7 +289,7 @@ impl SessionService {
         let account = self.read_account(user).await?.ok_or(Denial::SessionOver)?;
         let id = session_id_of_family(RawSecret::new(family));
         let session = account.session(id, self.ctx.clock.now()).ok_or(Denial::SessionOver)?;
-        Ok(Caller { via: AuthSource::Session(user, session.id), ..Caller::plain(user, grant, false) })
+        Ok(Caller { via: AuthSource::Session(user, session.id), ..Caller::without_staff_role(user, grant, false) })
     }
 
     /// Exchanges a refresh token for a new one. Reusing a token revokes its session, unless the idempotency key is the

@@ -82,7 +82,7 @@ impl SessionService {
         match self.ctx.cluster.directory(request, command).await?.outcome()? {
             Outcome::SignedIn { role: Role::Guest | Role::Customer, .. } => Err(ServiceError::SignInLinkExpired),
             Outcome::SignedIn { user, role, organisation } => {
-                let mut caller = Caller::plain(user, Grant::Access { role, organisation }, false);
+                let mut caller = Caller::without_staff_role(user, Grant::Access { role, organisation }, false);
                 // Links from older versions of `vestibule ctl` have no session. They work until operators have their
                 // own key.
                 if let (Ok(()), Some(secret)) = (caller.admin(), RawSecret::from_hex(code))
@@ -99,7 +99,7 @@ impl SessionService {
     /// Fails if an operator's session has ended. A cached session stays valid while the directory is unavailable,
     /// because that is when operators need the console most.
     pub(super) async fn require_operator_session(&self, secret: RawSecret) -> Result<(), ServiceError> {
-        let ask = async |consistency| {
+        let request = async |consistency| {
             let answer =
                 self.ctx.cluster.ask_staff(StaffQuery::OperatorSession(session_hash(secret)), consistency).await?;
             Ok::<_, ServiceError>(if let StaffAnswer::OperatorSession(ends_at) = answer { ends_at } else { None })
@@ -108,7 +108,7 @@ impl SessionService {
         let read = self.operator_sessions.get(
             secret,
             Option::is_some,
-            ask(known.map_or(Consistency::Linearizable, |_| Consistency::AppliedMin(0))),
+            request(known.map_or(Consistency::Linearizable, |_| Consistency::AppliedMin(0))),
         );
         let ends_at = match known {
             Some(_) => tokio::time::timeout(self.ctx.config.read_patience / 8, read)

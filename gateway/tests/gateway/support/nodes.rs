@@ -28,8 +28,8 @@ impl World {
             reply[0].result.as_ref().unwrap();
         };
         for node in (1..=count).map(NodeNumber) {
-            let ask = RegisterNode { node, expected_version: None, address: address(node.0), incarnation: 1 };
-            tell(DirectoryCommand::RegisterNode(ask));
+            let request = RegisterNode { node, expected_version: None, address: address(node.0), incarnation: 1 };
+            tell(DirectoryCommand::RegisterNode(request));
         }
         for group in (0..GROUPS).map(GroupId) {
             let voters = VOTERS.map(NodeNumber).to_vec();

@@ -28,11 +28,11 @@ struct Email {
 
 pub(super) async fn finish(provider: &Provider, grant: &[(&str, &str)]) -> Result<Identity, Failure> {
     let (url, form) = (&provider.issuer, [grant, &provider.credentials()].concat());
-    let token: Token = provider.call(&format!("{url}/login/oauth/access_token"), None, &form).await?;
+    let token: Token = provider.fetch_json(&format!("{url}/login/oauth/access_token"), None, &form).await?;
     let api = if url == URL { "https://api.github.com".to_owned() } else { format!("{url}/api/v3") };
     let bearer = || Some(format!("Bearer {}", token.access_token));
-    let user: User = provider.call(&format!("{api}/user"), bearer(), &[]).await?;
-    let emails: Vec<Email> = provider.call(&format!("{api}/user/emails?per_page=100"), bearer(), &[]).await?;
+    let user: User = provider.fetch_json(&format!("{api}/user"), bearer(), &[]).await?;
+    let emails: Vec<Email> = provider.fetch_json(&format!("{api}/user/emails?per_page=100"), bearer(), &[]).await?;
     let email = emails.into_iter().find(|email| email.primary && email.verified).map(|email| email.email);
     Ok(Identity { key: AddressKey::of_login(url, &user.id.to_string()), email, name: user.name.unwrap_or(user.login) })
 }

@@ -70,10 +70,10 @@ pub fn challenge_of(verifier: &str) -> String {
 
 /// Appends query parameters to a URL.
 pub fn with_query(url: &str, pairs: &[(&str, &str)]) -> String {
-    format!("{url}{}{}", if url.contains('?') { '&' } else { '?' }, form(pairs))
+    format!("{url}{}{}", if url.contains('?') { '&' } else { '?' }, encode_form(pairs))
 }
 
-fn form(pairs: &[(&str, &str)]) -> String {
+fn encode_form(pairs: &[(&str, &str)]) -> String {
     form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish()
 }
 
@@ -135,7 +135,7 @@ impl Provider {
 
     /// Fetches JSON, with a form POST if `posted` is not empty. To prevent SSRF, only the issuer's own origin may be on
     /// a private network: other URLs come from the issuer's responses, not from the operator.
-    async fn call<T: DeserializeOwned>(
+    async fn fetch_json<T: DeserializeOwned>(
         &self,
         url: &str,
         authorization: Option<String>,
@@ -157,7 +157,7 @@ impl Provider {
         let method = if posted.is_empty() { Method::GET } else { Method::POST };
         let named = |why: &dyn std::fmt::Display| fail(format_args!("{url}: {why}"));
         let answer =
-            self.outbound.send(method, &address.map_err(|why| named(&why))?, headers, form(posted).into()).await;
+            self.outbound.send(method, &address.map_err(|why| named(&why))?, headers, encode_form(posted).into()).await;
         let answer = answer.map_err(|why| named(&why))?;
         let body: serde_json::Value = serde_json::from_slice(&answer.body).unwrap_or_default();
         // GitHub answers a wrong code with 200.

@@ -65,7 +65,7 @@ impl Discovery {
         }
         let read = async {
             let url = format!("{}/.well-known/openid-configuration", provider.issuer.trim_end_matches('/'));
-            let issuer: Issuer = provider.call(&url, None, &[]).await?;
+            let issuer: Issuer = provider.fetch_json(&url, None, &[]).await?;
             if issuer.issuer != provider.issuer {
                 return Err(fail(format_args!(
                     "the discovery document's issuer {:.200} differs from the configured issuer",
@@ -73,7 +73,7 @@ impl Discovery {
                 )));
             }
             vestibule_outbound::Address::of_operator(&issuer.authorization_endpoint).map_err(fail)?;
-            let Keys { keys } = provider.call(&issuer.jwks_uri, None, &[]).await?;
+            let Keys { keys } = provider.fetch_json(&issuer.jwks_uri, None, &[]).await?;
             Ok(Arc::new(Issuer { keys, ..issuer }))
         };
         known.insert((read.await, Instant::now())).0.clone()
@@ -97,16 +97,16 @@ impl Discovery {
                 .credentials()
                 .map(|(_, it)| form_urlencoded::byte_serialize(it.as_bytes()).collect::<String>());
             let basic = format!("Basic {}", BASE64_STANDARD.encode(format!("{id}:{secret}")));
-            provider.call(&issuer.token_endpoint, Some(basic), grant).await?
+            provider.fetch_json(&issuer.token_endpoint, Some(basic), grant).await?
         } else {
-            provider.call(&issuer.token_endpoint, None, &[grant, &provider.credentials()].concat()).await?
+            provider.fetch_json(&issuer.token_endpoint, None, &[grant, &provider.credentials()].concat()).await?
         };
         let kid = jsonwebtoken::decode_header(&tokens.id_token).map_err(fail)?.kid;
         let mut claims = verify_signature(&tokens.id_token, &self.get(provider, kid.as_deref()).await?.keys)
             .ok_or_else(|| fail("the signature of the ID token is not valid"))?;
-        let subject = subject(&claims, provider, nonce, now_secs)?.to_owned();
+        let subject = validated_subject(&claims, provider, nonce, now_secs)?.to_owned();
         if let Some(url) = issuer.userinfo_endpoint.as_ref().filter(|_| claims["email"].is_null()) {
-            let more: Value = provider.call(url, Some(format!("Bearer {}", tokens.access_token)), &[]).await?;
+            let more: Value = provider.fetch_json(url, Some(format!("Bearer {}", tokens.access_token)), &[]).await?;
             claims = if more["sub"] == *subject { more } else { claims };
         }
         let is_verified = claims["email_verified"] == true || claims["email_verified"] == "true";
@@ -136,7 +136,7 @@ fn verify_signature(token: &str, keys: &[Value]) -> Option<Value> {
     serde_json::from_slice(&BASE64_URL_SAFE_NO_PAD.decode(message.split_once('.')?.1).ok()?).ok()
 }
 
-fn subject<'a>(claims: &'a Value, provider: &Provider, nonce: &str, now_secs: u64) -> Result<&'a str, Failure> {
+fn validated_subject<'a>(claims: &'a Value, provider: &Provider, nonce: &str, now_secs: u64) -> Result<&'a str, Failure> {
     let us = provider.client_id.as_str();
     let is_for_us = match claims["aud"].as_array() {
         Some(all) => all.iter().any(|one| one == us) && (all.len() == 1 || claims["azp"] == us),
@@ -165,7 +165,7 @@ mod tests {
         let settings = "[providers.id]\nissuer = 'https://id.example'\nclient_id = 'us'\nclient_secret = 's'";
         let provider = crate::provider::read(settings).unwrap().remove(0);
         let good = json!({"iss": "https://id.example", "aud": "us", "nonce": "n", "exp": 1_000, "sub": "ann"});
-        assert_eq!(subject(&good, &provider, "n", 999), Ok("ann"));
+        assert_eq!(validated_subject(&good, &provider, "n", 999), Ok("ann"));
         for (claim, wrong) in [
             ("iss", json!("https://id.example/")),
             ("aud", json!(["us", "them"])),
@@ -176,7 +176,7 @@ mod tests {
             for value in [wrong, Value::Null] {
                 let mut claims = good.clone();
                 claims[claim] = value;
-                assert!(subject(&claims, &provider, "n", 999).is_err(), "{claims}");
+                assert!(validated_subject(&claims, &provider, "n", 999).is_err(), "{claims}");
             }
         }
 

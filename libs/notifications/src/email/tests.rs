@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_engine::{OrganisationId, Profile};
 
-fn facts(language: Language) -> BookingDetails {
+fn sample_booking(language: Language) -> BookingDetails {
     let profile = Profile::from([("email".to_owned(), "box@house.example".to_owned())]);
     let organisation =
         OrganisationSettings::new(OrganisationId(1), "Tom & <Jerry>".to_owned(), profile, &BTreeMap::new());
@@ -21,7 +21,7 @@ fn every_kind_is_fully_translated() {
     for (kind, language) in
         EmailKind::ALL.into_iter().flat_map(|kind| Language::OFFERED.map(|language| (kind, language)))
     {
-        let letter = Email::sample(kind, facts(language), None, "ann@example.org".to_owned()).unwrap();
+        let letter = Email::sample(kind, sample_booking(language), None, "ann@example.org".to_owned()).unwrap();
         for part in [&letter.subject, &letter.text, &letter.html] {
             assert!(!part.contains("email-") && !part.contains(['{', '}']), "{kind:?} {language:?}: {part}");
         }
@@ -40,7 +40,7 @@ fn user_input_is_escaped() {
     let wording =
         EmailTemplate { subject: "{name} & co".to_owned(), text: "<b>Hi</b> {name}\n\nhttps://a.example".to_owned() };
     let facts =
-        BookingDetails { name: Some("<img src=\"cid:ticket-1.png\">{show}".to_owned()), ..facts(Language::English) };
+        BookingDetails { name: Some("<img src=\"cid:ticket-1.png\">{show}".to_owned()), ..sample_booking(Language::English) };
     let letter = Email::sample(EmailKind::Tickets, facts, Some(&wording), String::new()).unwrap();
     let html = letter.html_alone().unwrap();
     assert_eq!(letter.subject, "<img src=\"cid:ticket-1.png\">{show} & co");
@@ -52,7 +52,7 @@ fn user_input_is_escaped() {
 #[test]
 fn email_with_many_tickets_stays_small() {
     let sizes = [10, 11, 51].map(|count| {
-        let mut facts = facts(Language::English);
+        let mut facts = sample_booking(Language::English);
         facts.tickets = vec![facts.tickets[0].clone(); count];
         let letter = Email::sample(EmailKind::Tickets, facts, None, String::new()).unwrap();
         (letter.pictures, letter.has_pdf, letter.text.contains("https://tickets.example/t/A"))

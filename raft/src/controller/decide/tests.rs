@@ -2,22 +2,22 @@
 
 mod growth;
 
-use super::super::view::SeenNode;
+use super::super::view::ObservedNode;
 use super::*;
 
 fn nodes(ids: impl IntoIterator<Item = NodeId>) -> BTreeSet<NodeId> {
     ids.into_iter().collect()
 }
 
-fn node(state: NodeState) -> SeenNode {
-    SeenNode {
+fn node(state: NodeState) -> ObservedNode {
+    ObservedNode {
         state,
         version: 7,
         address: String::new(),
-        answers: true,
+        is_reachable: true,
         is_current: true,
-        is_fit: true,
-        is_full: false,
+        is_healthy: true,
+        is_disk_full: false,
         level_max: 1,
     }
 }
@@ -27,17 +27,17 @@ fn membership(index: u64) -> v1::LogId {
 }
 
 /// A group with this `leader` and these `voters`, which all have its whole log.
-fn group(wanted: &[NodeId], leader: NodeId, voters: &[NodeId]) -> SeenGroup {
-    SeenGroup {
-        wanted: nodes(wanted.iter().copied()),
+fn group(wanted: &[NodeId], leader: NodeId, voters: &[NodeId]) -> ObservedGroup {
+    ObservedGroup {
+        desired_voters: nodes(wanted.iter().copied()),
         version: 1,
-        led: Some(LeaderView {
+        leader_view: Some(LeaderView {
             leader,
             term: 1,
             voters: nodes(voters.iter().copied()),
             learners: BTreeSet::new(),
             is_joint: false,
-            is_agreed: true,
+            is_committed: true,
             membership: membership(5),
             last_log_index: 1_000,
             level: 1,
@@ -51,7 +51,7 @@ fn group(wanted: &[NodeId], leader: NodeId, voters: &[NodeId]) -> SeenGroup {
     }
 }
 
-fn view(states: &[(NodeId, NodeState)], groups: Vec<SeenGroup>) -> View {
+fn view(states: &[(NodeId, NodeState)], groups: Vec<ObservedGroup>) -> View {
     View {
         nodes: states.iter().map(|(id, state)| (*id, node(*state))).collect(),
         group_count: u32::try_from(groups.len()).expect("few") - 1,
@@ -73,19 +73,19 @@ fn groups_that_wait_for_a_silent_node_do_not_block_others() {
     let states = [(1, ACTIVE), (2, ACTIVE), (3, ACTIVE), (4, ACTIVE), (5, ACTIVE)];
     let to_silent = || {
         let mut group = group(&[1, 2, 4], 1, &[1, 2, 3]);
-        group.led.as_mut().expect("it is led").learners.insert(4);
+        group.leader_view.as_mut().expect("it is led").learners.insert(4);
         group
     };
     let directory = group(&[1, 2, 3], 1, &[1, 2, 3]);
     let to_other = group(&[1, 2, 5], 1, &[1, 2, 3]);
     let mut view = view(&states, vec![directory, to_silent(), to_silent(), to_silent(), to_other]);
-    view.groups.get_mut(&GroupId(0)).and_then(|group| group.led.as_mut()).expect("it is led").learners = nodes([4, 5]);
+    view.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("it is led").learners = nodes([4, 5]);
     let moves = |view: &View| {
         let steps = steps(view).into_iter();
         steps.filter(|step| !matches!(step, Step::Transfer { .. })).collect::<Vec<_>>()
     };
     assert_eq!(moves(&view), [], "two groups wait for a node that catches up");
-    view.nodes.get_mut(&4).expect("it is there").answers = false;
+    view.nodes.get_mut(&4).expect("it is there").is_reachable = false;
     assert_eq!(moves(&view), [Step::AddLearner { group: GroupId(4), leader: 1, node: 5, seen: membership(5) }]);
     assert_eq!(decide(&view, true).obstacles.len(), 3);
 }
@@ -94,14 +94,14 @@ fn groups_that_wait_for_a_silent_node_do_not_block_others() {
 fn a_new_cluster_is_placed_and_then_formed() {
     let mut directory = group(&[], 1, &[1, 2, 3]);
     directory.version = 0;
-    let mut young = view(&THREE, vec![directory, SeenGroup::default(), SeenGroup::default()]);
+    let mut young = view(&THREE, vec![directory, ObservedGroup::default(), ObservedGroup::default()]);
     assert_eq!(decide(&young, false).steps, []);
     let all = nodes([1, 2, 3]);
     let place = |group| Step::Place { group: GroupId(group), voters: all.clone(), expected: 0 };
     assert_eq!(steps(&young), [place(0), place(1), place(2)]);
 
     for group in young.groups.values_mut() {
-        group.wanted.clone_from(&all);
+        group.desired_voters.clone_from(&all);
     }
     assert_eq!(decide(&young, true).obstacles.len(), 2, "they are not ready");
     for id in [1, 2] {
@@ -127,7 +127,7 @@ fn absent_founder_is_skipped() {
     let young = |ids: &[NodeId]| {
         let mut directory = group(&[], 1, &[1, 2, 3]);
         directory.version = 0;
-        view(&states(ids), vec![directory, SeenGroup::default()])
+        view(&states(ids), vec![directory, ObservedGroup::default()])
     };
     assert_eq!(steps(&young(&[1, 3, 4, 5])), [place(0, &[1, 3, 4]), place(1, &[3, 4, 5])]);
     assert_eq!(steps(&young(&[1, 3])), [place(0, &[1, 3]), place(1, &[1, 3])]);
@@ -139,16 +139,16 @@ fn absent_founder_is_skipped() {
 fn reassigned_group_forms_once_all_nodes_have_its_placement() {
     let states = [(1, ACTIVE), (2, NodeState::Leaving), (3, ACTIVE), (4, ACTIVE)];
     let wanted = nodes([1, 3, 4]);
-    let unformed = |version| SeenGroup {
-        wanted: wanted.clone(),
+    let unformed = |version| ObservedGroup {
+        desired_voters: wanted.clone(),
         version,
-        led: None,
+        leader_view: None,
         hosts: wanted.iter().map(|node| (*node, false)).collect(),
         is_reserved: false,
     };
     let of = |version| {
         let mut directory = group(&[1, 3, 4], 1, &[1, 3, 4]);
-        directory.led.as_mut().expect("it is led").learners.insert(2);
+        directory.leader_view.as_mut().expect("it is led").learners.insert(2);
         view(&states, vec![directory, unformed(version)])
     };
     let form = |placement| Step::Form { group: GroupId(1), on: 3, voters: wanted.clone(), placement };
@@ -167,11 +167,11 @@ fn reassigned_group_forms_once_all_nodes_have_its_placement() {
 fn a_replica_moves_one_safe_step_at_a_time() {
     let states = [(1, ACTIVE), (2, ACTIVE), (3, ACTIVE), (4, ACTIVE)];
     let mut directory = group(&[1, 2, 3], 2, &[1, 2, 3]);
-    directory.led.as_mut().expect("led").learners.insert(4);
+    directory.leader_view.as_mut().expect("led").learners.insert(4);
     let mut moving = view(&states, vec![directory, group(&[1, 2, 4], 3, &[1, 2, 3])]);
     let id = GroupId(1);
     let led = |view: &mut View, change: &dyn Fn(&mut LeaderView)| {
-        change(view.groups.get_mut(&id).and_then(|group| group.led.as_mut()).expect("led"));
+        change(view.groups.get_mut(&id).and_then(|group| group.leader_view.as_mut()).expect("led"));
     };
     assert_eq!(steps(&moving), [Step::AddLearner { group: id, leader: 3, node: 4, seen: membership(5) }]);
     led(&mut moving, &|led| led.learners.extend([4]));
@@ -203,17 +203,17 @@ fn a_replica_moves_one_safe_step_at_a_time() {
 }
 
 #[test]
-fn no_change_leaves_too_few_voters_that_answer() {
+fn membership_changes_preserve_quorum() {
     let states = [(1, ACTIVE), (2, ACTIVE), (4, NodeState::Draining)];
     let mut thin = view(&states, vec![group(&[1, 2], 1, &[1, 2, 4])]);
     let set = |voters| Step::SetVoters { group: GroupId(0), leader: 1, voters, seen: membership(5) };
     assert_eq!(steps(&thin), [set(nodes([1, 2]))]);
     // With node 2 dead, nodes 1 and 4 are needed for a majority.
-    thin.nodes.get_mut(&2).expect("it is there").answers = false;
+    thin.nodes.get_mut(&2).expect("it is there").is_reachable = false;
     assert!(steps(&thin).is_empty());
     assert_eq!(decide(&thin, true).obstacles, ["g0 would have too few reachable voters for a quorum"]);
     // The node responds again, but has lost its data and is about to be rejected.
-    thin.nodes.get_mut(&2).expect("it is there").answers = true;
+    thin.nodes.get_mut(&2).expect("it is there").is_reachable = true;
     thin.groups.get_mut(&GroupId(0)).expect("it is there").hosts.insert(2, false);
     assert!(steps(&thin).is_empty());
     assert_eq!(decide(&thin, true).obstacles, ["g0 would have too few reachable voters for a quorum"]);
@@ -223,21 +223,21 @@ fn no_change_leaves_too_few_voters_that_answer() {
 fn a_dead_node_that_leaves_is_replaced_and_removed() {
     let states = [(1, ACTIVE), (2, ACTIVE), (3, NodeState::Leaving), (4, ACTIVE)];
     let mut directory = group(&[1, 2, 3], 1, &[1, 2, 3]);
-    directory.led.as_mut().expect("led").learners.insert(4);
+    directory.leader_view.as_mut().expect("led").learners.insert(4);
     let mut dying = view(&states, vec![directory]);
-    dying.nodes.get_mut(&3).expect("it is there").answers = false;
+    dying.nodes.get_mut(&3).expect("it is there").is_reachable = false;
     let place = Step::Place { group: GroupId(0), voters: nodes([1, 2, 4]), expected: 1 };
     assert_eq!(steps(&dying), [place]);
 
     let directory = dying.groups.get_mut(&GroupId(0)).expect("it is there");
-    directory.wanted = nodes([1, 2, 4]);
+    directory.desired_voters = nodes([1, 2, 4]);
     directory.hosts.insert(4, true);
-    directory.led.as_mut().expect("led").matched.insert(4, 1_000);
+    directory.leader_view.as_mut().expect("led").matched.insert(4, 1_000);
     let seen = membership(5);
     let swap = Step::SetVoters { group: GroupId(0), leader: 1, voters: nodes([1, 2, 4]), seen };
     assert_eq!(steps(&dying), [swap]);
 
-    let led = dying.groups.get_mut(&GroupId(0)).and_then(|group| group.led.as_mut()).expect("led");
+    let led = dying.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("led");
     led.voters = nodes([1, 2, 4]);
     led.learners = nodes([3]);
     assert_eq!(steps(&dying), [Step::Remove { node: 3, expected: 7 }]);
@@ -247,7 +247,7 @@ fn a_dead_node_that_leaves_is_replaced_and_removed() {
 }
 
 #[test]
-fn leaders_are_spread_and_leave_nodes_that_are_not_fit() {
+fn leaders_are_balanced_across_healthy_nodes() {
     let groups = |leaders: &[NodeId]| leaders.iter().map(|leader| group(&[1, 2, 3], *leader, &[1, 2, 3])).collect();
     let transfer = |group, leader, to| Step::Transfer { group: GroupId(group), leader, to };
     assert_eq!(steps(&view(&THREE, groups(&[1, 1, 1]))), [transfer(0, 1, 2)]);
@@ -255,10 +255,10 @@ fn leaders_are_spread_and_leave_nodes_that_are_not_fit() {
     assert_eq!(steps(&view(&THREE, groups(&[1, 1, 1, 2, 2, 3]))), [], "a difference of two is left alone");
     assert_eq!(steps(&view(&THREE, groups(&[1, 1, 1, 1, 2, 3]))), [transfer(0, 1, 2)]);
     let mut wild = view(&THREE, groups(&[1, 2, 3]));
-    wild.nodes.get_mut(&3).expect("it is there").is_fit = false;
+    wild.nodes.get_mut(&3).expect("it is there").is_healthy = false;
     assert_eq!(steps(&wild), [transfer(2, 3, 1)]);
     let mut silent = view(&THREE, groups(&[1, 1, 1]));
-    silent.nodes.get_mut(&2).expect("it is there").answers = false;
+    silent.nodes.get_mut(&2).expect("it is there").is_reachable = false;
     assert_eq!(steps(&silent), [transfer(0, 1, 3)]);
 }
 
@@ -266,14 +266,14 @@ fn leaders_are_spread_and_leave_nodes_that_are_not_fit() {
 fn full_disk_gets_no_new_replicas() {
     let four = [(1, ACTIVE), (2, ACTIVE), (3, ACTIVE), (4, ACTIVE)];
     let mut directory = group(&[1, 2, 3], 1, &[1, 2, 3]);
-    directory.led.as_mut().expect("led").learners.insert(4);
+    directory.leader_view.as_mut().expect("led").learners.insert(4);
     let fill = |view: &mut View, node| {
         let seen = view.nodes.get_mut(&node).expect("it is there");
-        (seen.is_full, seen.is_fit) = (true, false);
+        (seen.is_disk_full, seen.is_healthy) = (true, false);
     };
 
     // Groups without a placement.
-    let mut young = view(&four, vec![directory.clone(), SeenGroup::default(), SeenGroup::default()]);
+    let mut young = view(&four, vec![directory.clone(), ObservedGroup::default(), ObservedGroup::default()]);
     fill(&mut young, 2);
     let place = |group| Step::Place { group: GroupId(group), voters: nodes([1, 3, 4]), expected: 0 };
     assert_eq!(steps(&young), [place(1), place(2)]);
@@ -294,17 +294,17 @@ fn a_full_node_does_not_block_changes_of_other_nodes() {
     let mut directory = group(&[1, 2, 5], 1, &[1, 2, 3]);
     directory.hosts.insert(5, true);
     let mut mixed = view(&five, vec![directory]);
-    mixed.nodes.get_mut(&3).expect("it is there").answers = false;
-    mixed.nodes.get_mut(&4).expect("it is there").is_full = true;
+    mixed.nodes.get_mut(&3).expect("it is there").is_reachable = false;
+    mixed.nodes.get_mut(&4).expect("it is there").is_disk_full = true;
     // Node 5 has room, so it is added although node 4 comes first.
     assert_eq!(steps(&mixed), [Step::AddLearner { group: GroupId(0), leader: 1, node: 5, seen: membership(5) }]);
-    let led = mixed.groups.get_mut(&GroupId(0)).and_then(|group| group.led.as_mut()).expect("it is led");
+    let led = mixed.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("it is led");
     led.learners.insert(5);
     led.matched.insert(5, 1_000);
     // Then the dead voter can be replaced.
     let swap = Step::SetVoters { group: GroupId(0), leader: 1, voters: nodes([1, 2, 5]), seen: membership(5) };
     assert_eq!(steps(&mixed), [swap]);
-    let led = mixed.groups.get_mut(&GroupId(0)).and_then(|group| group.led.as_mut()).expect("it is led");
+    let led = mixed.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("it is led");
     (led.voters, led.learners) = (nodes([1, 2, 5]), nodes([3]));
     assert_eq!(decide(&mixed, true).obstacles, ["g0 waits for room on the disk of node 4"]);
 }
@@ -313,20 +313,20 @@ fn a_full_node_does_not_block_changes_of_other_nodes() {
 fn nothing_is_placed_on_a_node_that_does_not_answer() {
     let states = [(1, ACTIVE), (2, ACTIVE), (3, NodeState::Draining), (4, ACTIVE), (5, ACTIVE)];
     let mut directory = group(&[1, 2, 4], 1, &[1, 2, 4]);
-    directory.led.as_mut().expect("it is led").learners.extend([3, 5]);
+    directory.leader_view.as_mut().expect("it is led").learners.extend([3, 5]);
     let mut draining = view(&states, vec![directory, group(&[1, 2, 3], 1, &[1, 2, 3])]);
     let place = |node| Step::Place { group: GroupId(1), voters: nodes([1, 2, node]), expected: 1 };
     assert!(steps(&draining).contains(&place(5)), "node 5 has the fewest");
-    draining.nodes.get_mut(&5).expect("it is there").answers = false;
+    draining.nodes.get_mut(&5).expect("it is there").is_reachable = false;
     assert!(steps(&draining).contains(&place(4)));
-    draining.nodes.get_mut(&4).expect("it is there").answers = false;
+    draining.nodes.get_mut(&4).expect("it is there").is_reachable = false;
     let waits = decide(&draining, true);
     assert!(!waits.steps.iter().any(|step| matches!(step, Step::Place { .. })), "{waits:?}");
     assert_eq!(waits.obstacles, ["no other node can take g1 over from node 3"]);
     // This also applies to a group without a placement.
     let mut young = view(&[(1, ACTIVE), (2, ACTIVE), (4, ACTIVE), (5, ACTIVE)], vec![group(&[1, 2, 4], 1, &[1, 2, 4])]);
-    young.groups.insert(GroupId(1), SeenGroup::default());
-    young.nodes.get_mut(&2).expect("it is there").answers = false;
+    young.groups.insert(GroupId(1), ObservedGroup::default());
+    young.nodes.get_mut(&2).expect("it is there").is_reachable = false;
     let place = Step::Place { group: GroupId(1), voters: nodes([1, 4, 5]), expected: 0 };
     assert!(steps(&young).contains(&place), "{:?}", steps(&young));
 }
@@ -335,12 +335,12 @@ fn nothing_is_placed_on_a_node_that_does_not_answer() {
 fn a_node_that_cannot_remove_its_replica_blocks_nothing() {
     let four = [(1, ACTIVE), (2, ACTIVE), (3, ACTIVE), (4, ACTIVE)];
     let mut left = view(&four, (0..3).map(|_| group(&[1, 2, 3], 1, &[1, 2, 3])).collect());
-    left.groups.get_mut(&GroupId(0)).and_then(|group| group.led.as_mut()).expect("it is led").learners.insert(4);
+    left.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("it is led").learners.insert(4);
     left.groups.get_mut(&GroupId(1)).expect("it is there").hosts.insert(4, true);
     let drop = Step::Drop { group: GroupId(1), on: 4, seen: membership(5) };
     let transfer = Step::Transfer { group: GroupId(0), leader: 1, to: 2 };
     assert_eq!(steps(&left), [drop, transfer.clone()]);
-    left.nodes.get_mut(&4).expect("it is there").is_full = true;
+    left.nodes.get_mut(&4).expect("it is there").is_disk_full = true;
     assert_eq!(steps(&left), [transfer]);
     let waits = "g1 waits for room on the disk of node 4, which must remove its replica";
     assert_eq!(decide(&left, true).obstacles, [waits]);
@@ -353,7 +353,7 @@ fn no_replica_is_removed_before_the_membership_is_committed() {
     let moved = |is_agreed: bool| {
         let mut moved = group(&[1, 2, 4], 1, &[1, 2, 4]);
         moved.hosts.insert(3, true);
-        moved.led.as_mut().expect("it is led").is_agreed = is_agreed;
+        moved.leader_view.as_mut().expect("it is led").is_committed = is_agreed;
         decide(&view(&states, vec![group(&[1, 2, 4], 1, &[1, 2, 4]), moved]), true).steps
     };
     let gives_up = |step: &Step| matches!(step, Step::Drop { on: 3, .. } | Step::Remove { node: 3, .. });
@@ -370,7 +370,7 @@ fn obstacles_are_reported() {
     let none = decide(&view(&[(2, NodeState::Draining)], vec![group(&[2], 2, &[2])]), true);
     assert!(none.steps.is_empty());
     let mut leaderless = group(&[1, 2, 3], 1, &[1, 2, 3]);
-    leaderless.led = None;
+    leaderless.leader_view = None;
     let lost = decide(&view(&THREE, vec![leaderless]), true);
     assert_eq!(lost.obstacles, ["g0 has no leader that is reachable"]);
 }
@@ -388,12 +388,12 @@ fn level_is_raised_directory_first_once_all_support_it() {
     view.nodes.get_mut(&2).expect("it is there").level_max = 3;
     assert_eq!(raised(&view), [], "node 3 cannot follow");
     view.nodes.get_mut(&3).expect("it is there").level_max = 2;
-    view.nodes.get_mut(&2).expect("it is there").answers = false;
+    view.nodes.get_mut(&2).expect("it is there").is_reachable = false;
     assert_eq!(raised(&view), [], "node 2 may come back with an older program");
-    view.nodes.get_mut(&2).expect("it is there").answers = true;
+    view.nodes.get_mut(&2).expect("it is there").is_reachable = true;
     assert_eq!(raised(&view), [raise(0)]);
     let mut set = |group: u32, level, has_history| {
-        let led = view.groups.get_mut(&GroupId(group)).and_then(|group| group.led.as_mut()).expect("it is led");
+        let led = view.groups.get_mut(&GroupId(group)).and_then(|group| group.leader_view.as_mut()).expect("it is led");
         (led.level, led.has_history) = (level, has_history);
     };
     set(0, 2, true);

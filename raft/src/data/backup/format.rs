@@ -114,7 +114,7 @@ pub enum BackupError {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Kind {
+enum FrameKind {
     Head = 1,
     Group = 2,
     Rows = 3,
@@ -122,8 +122,8 @@ enum Kind {
     Trailer = 5,
 }
 
-impl Kind {
-    fn of(byte: u8) -> Option<Self> {
+impl FrameKind {
+    fn from_byte(byte: u8) -> Option<Self> {
         [Self::Head, Self::Group, Self::Rows, Self::End, Self::Trailer].into_iter().find(|kind| *kind as u8 == byte)
     }
 }
@@ -160,7 +160,7 @@ impl<W: Write> BackupWriter<W> {
         let mut writer = Self { out, state };
         writer.write(&MAGIC)?;
         writer.write(&VERSION.to_le_bytes())?;
-        writer.frame(Kind::Head, &codec::encode(head))?;
+        writer.write_frame(FrameKind::Head, &codec::encode(head))?;
         Ok(writer)
     }
 
@@ -170,11 +170,11 @@ impl<W: Write> BackupWriter<W> {
         self.out.write_all(bytes)
     }
 
-    fn frame(&mut self, kind: Kind, payload: &[u8]) -> io::Result<()> {
+    fn write_frame(&mut self, kind: FrameKind, payload: &[u8]) -> io::Result<()> {
         if payload.len() > PAYLOAD_LEN_MAX {
             return Err(io::Error::other(format!("{} bytes are too many for one frame", payload.len())));
         }
-        let head = frame_head(kind, payload.len(), self.state.frames);
+        let head = encode_frame_header(kind, payload.len(), self.state.frames);
         self.write(&head)?;
         self.write(payload)?;
         self.write(&crc32c::crc32c(payload).to_le_bytes())?;
@@ -199,7 +199,7 @@ impl<W: Write> BackupWriter<W> {
         (self.state.group_rows, self.state.group_digest) = (0, RowDigest::default());
         let last = head.last.map(|last| (last.term, last.node, last.index));
         let stored = StoredGroup { group: head.group.0, last };
-        self.frame(Kind::Group, &codec::encode(&stored))
+        self.write_frame(FrameKind::Group, &codec::encode(&stored))
     }
 
     /// Writes rows of the group. They must come in key order.
@@ -220,14 +220,14 @@ impl<W: Write> BackupWriter<W> {
                 payload.extend_from_slice(bytes);
             }
         }
-        self.frame(Kind::Rows, &payload)
+        self.write_frame(FrameKind::Rows, &payload)
     }
 
     /// Ends the group.
     pub fn end_group(&mut self) -> io::Result<GroupEnd> {
         let digest = std::mem::take(&mut self.state.group_digest).finish();
         let end = GroupEnd { row_count: self.state.group_rows, digest };
-        self.frame(Kind::End, &codec::encode(&end))?;
+        self.write_frame(FrameKind::End, &codec::encode(&end))?;
         Ok(end)
     }
 
@@ -235,13 +235,13 @@ impl<W: Write> BackupWriter<W> {
     pub fn finish(mut self) -> io::Result<W> {
         let Written { rows, frames, hash, .. } = self.state.clone();
         let trailer = Trailer { row_count: rows, frame_count: frames, sha256: hash.finalize().into() };
-        self.frame(Kind::Trailer, &codec::encode(&trailer))?;
+        self.write_frame(FrameKind::Trailer, &codec::encode(&trailer))?;
         self.out.flush()?;
         Ok(self.out)
     }
 }
 
-fn frame_head(kind: Kind, len: usize, number: u64) -> [u8; FRAME_HEAD_LEN] {
+fn encode_frame_header(kind: FrameKind, len: usize, number: u64) -> [u8; FRAME_HEAD_LEN] {
     let mut head = [0; FRAME_HEAD_LEN];
     head[0] = kind as u8;
     head[1..5].copy_from_slice(&u32::try_from(len).unwrap_or(u32::MAX).to_le_bytes());
@@ -264,7 +264,7 @@ pub enum Part {
 
 /// The part expected next.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Due {
+enum ExpectedPart {
     /// This group, or the trailer if there are no more groups.
     Group(u32),
     /// Rows of this group, or its end.
@@ -272,7 +272,7 @@ enum Due {
     Nothing,
 }
 
-impl fmt::Display for Due {
+impl fmt::Display for ExpectedPart {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Group(group) => write!(out, "the beginning of {}", GroupId(*group)),
@@ -286,7 +286,7 @@ impl fmt::Display for Due {
 pub struct BackupReader<R> {
     input: R,
     head: BackupHead,
-    due: Due,
+    expected: ExpectedPart,
     state: Written,
 }
 
@@ -302,7 +302,7 @@ impl<R: Read> BackupReader<R> {
             group_digest: RowDigest::default(),
         };
         let head = BackupHead { cluster: String::new(), begun_at: Timestamp(0), groups: 0 };
-        let mut reader = Self { input, head, due: Due::Group(0), state };
+        let mut reader = Self { input, head, expected: ExpectedPart::Group(0), state };
         let mut magic = [0; 8];
         reader.read(&mut magic, "the first bytes", 0)?;
         if magic != MAGIC {
@@ -313,8 +313,8 @@ impl<R: Read> BackupReader<R> {
         if u32::from_le_bytes(version) != VERSION {
             return Err(BackupError::Version(u32::from_le_bytes(version)));
         }
-        let frame = reader.frame("the head")?;
-        if frame.kind != Kind::Head {
+        let frame = reader.read_frame("the head")?;
+        if frame.kind != FrameKind::Head {
             return Err(frame.damaged("it is missing"));
         }
         reader.head = frame.decode()?;
@@ -328,33 +328,33 @@ impl<R: Read> BackupReader<R> {
 
     /// The next part. `None` after the end, when the whole backup has been checked.
     pub fn next_part(&mut self) -> Result<Option<Part>, BackupError> {
-        let due = self.due;
+        let due = self.expected;
         match due {
-            Due::Nothing => return Ok(None),
-            Due::Group(group) if group > self.head.groups => return self.trailer(),
-            Due::Group(_) | Due::Rows(_) => {}
+            ExpectedPart::Nothing => return Ok(None),
+            ExpectedPart::Group(group) if group > self.head.groups => return self.read_trailer(),
+            ExpectedPart::Group(_) | ExpectedPart::Rows(_) => {}
         }
-        let frame = self.frame(&due.to_string())?;
+        let frame = self.read_frame(&due.to_string())?;
         match (due, frame.kind) {
-            (Due::Group(group), Kind::Group) => {
+            (ExpectedPart::Group(group), FrameKind::Group) => {
                 let stored: StoredGroup = frame.decode()?;
                 if stored.group != group {
                     return Err(frame.damaged(format!("found {} instead", GroupId(stored.group))));
                 }
                 (self.state.group_rows, self.state.group_digest) = (0, RowDigest::default());
-                self.due = Due::Rows(group);
+                self.expected = ExpectedPart::Rows(group);
                 let last = stored.last.map(|(term, node, index)| LogPosition { term, node, index });
                 Ok(Some(Part::Group(GroupHead { group: GroupId(group), last })))
             }
-            (Due::Rows(_), Kind::Rows) => {
+            (ExpectedPart::Rows(_), FrameKind::Rows) => {
                 let rows =
-                    unpack_rows(&frame.payload).ok_or_else(|| frame.damaged("the lengths of its rows are wrong"))?;
+                    decode_rows(&frame.payload).ok_or_else(|| frame.damaged("the lengths of its rows are wrong"))?;
                 rows.iter().for_each(|row| self.state.group_digest.add(row));
                 self.state.group_rows += rows.len() as u64;
                 self.state.rows += rows.len() as u64;
                 Ok(Some(Part::Rows(rows)))
             }
-            (Due::Rows(group), Kind::End) => {
+            (ExpectedPart::Rows(group), FrameKind::End) => {
                 let end: GroupEnd = frame.decode()?;
                 let digest = std::mem::take(&mut self.state.group_digest).finish();
                 let found = GroupEnd { row_count: self.state.group_rows, digest };
@@ -364,17 +364,17 @@ impl<R: Read> BackupReader<R> {
                         frame.damaged(format!("its {found} rows do not match the {written} rows that were written"))
                     );
                 }
-                self.due = Due::Group(group + 1);
+                self.expected = ExpectedPart::Group(group + 1);
                 Ok(Some(Part::End(end)))
             }
             (_, kind) => Err(frame.damaged(format!("found {kind:?} instead"))),
         }
     }
 
-    fn trailer(&mut self) -> Result<Option<Part>, BackupError> {
+    fn read_trailer(&mut self) -> Result<Option<Part>, BackupError> {
         let Written { rows, frames, hash, .. } = self.state.clone();
-        let frame = self.frame("the trailer")?;
-        if frame.kind != Kind::Trailer {
+        let frame = self.read_frame("the trailer")?;
+        if frame.kind != FrameKind::Trailer {
             return Err(frame.damaged("it is missing"));
         }
         let found = Trailer { row_count: rows, frame_count: frames, sha256: hash.finalize().into() };
@@ -382,14 +382,14 @@ impl<R: Read> BackupReader<R> {
             return Err(frame.damaged("the data before it has changed"));
         }
         let at = self.state.len;
-        self.due = Due::Nothing;
+        self.expected = ExpectedPart::Nothing;
         let mut byte = [0];
         loop {
             match self.input.read(&mut byte) {
                 Ok(0) => return Ok(None),
                 Ok(_) => {
                     let reason = "there is data after the end".to_owned();
-                    return Err(BackupError::Damaged { part: Due::Nothing.to_string(), at, reason });
+                    return Err(BackupError::Damaged { part: ExpectedPart::Nothing.to_string(), at, reason });
                 }
                 Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
                 Err(error) => return Err(error.into()),
@@ -410,14 +410,14 @@ impl<R: Read> BackupReader<R> {
         Ok(())
     }
 
-    fn frame(&mut self, part: &str) -> Result<Frame, BackupError> {
+    fn read_frame(&mut self, part: &str) -> Result<Frame, BackupError> {
         let at = self.state.len;
         let damaged = |reason: &str| BackupError::Damaged { part: part.to_owned(), at, reason: reason.to_owned() };
         let mut head = [0; FRAME_HEAD_LEN];
         self.read(&mut head, part, at)?;
-        let kind = Kind::of(head[0]).ok_or_else(|| damaged("header checksum mismatch"))?;
+        let kind = FrameKind::from_byte(head[0]).ok_or_else(|| damaged("header checksum mismatch"))?;
         let len = u32::from_le_bytes([head[1], head[2], head[3], head[4]]) as usize;
-        let expected = frame_head(kind, len, self.state.frames);
+        let expected = encode_frame_header(kind, len, self.state.frames);
         if head[13..] != crc32c::crc32c(&head[..13]).to_le_bytes() || len > PAYLOAD_LEN_MAX {
             return Err(damaged("header checksum mismatch"));
         }
@@ -437,7 +437,7 @@ impl<R: Read> BackupReader<R> {
 }
 
 struct Frame {
-    kind: Kind,
+    kind: FrameKind,
     payload: Vec<u8>,
     part: String,
     at: u64,
@@ -453,7 +453,7 @@ impl Frame {
     }
 }
 
-fn unpack_rows(mut bytes: &[u8]) -> Option<Vec<Row>> {
+fn decode_rows(mut bytes: &[u8]) -> Option<Vec<Row>> {
     fn take<'a>(bytes: &mut &'a [u8]) -> Option<&'a [u8]> {
         let (len, rest) = bytes.split_first_chunk::<4>()?;
         let (taken, rest) = rest.split_at_checked(u32::from_le_bytes(*len) as usize)?;

@@ -145,7 +145,7 @@ pub enum RestoreError {
 ///
 /// Term 0 is before any election, so every leader of the new cluster comes later. The index continues from the backup,
 /// so that positions which clients remember are not ahead of the new group.
-fn beginning(head: &GroupHead) -> LogPosition {
+fn restored_log_position(head: &GroupHead) -> LogPosition {
     LogPosition { term: 0, node: 0, index: head.last.map_or(0, |last| last.index) }
 }
 
@@ -171,7 +171,7 @@ pub async fn restore<R: Read>(
     while let Some(part) = reader.next_part()? {
         let Part::Group(head) = part else { continue };
         if hosted.contains(&head.group) {
-            put_group(&mut reader, &head, verified, config, &checkpoints).await?;
+            restore_group(&mut reader, &head, verified, config, &checkpoints).await?;
         }
     }
     checkpoints.close().await?;
@@ -181,14 +181,14 @@ pub async fn restore<R: Read>(
         .await
         .map_err(|error| io::Error::other(error.to_string()))?;
     for group in verified.groups.iter().filter(|group| hosted.contains(&group.head.group)) {
-        wal.group(group.head.group).purge(beginning(&group.head)).await?;
+        wal.group(group.head.group).purge(restored_log_position(&group.head)).await?;
     }
     wal.close().await;
     Ok(())
 }
 
 /// Writes the group whose rows come next into its checkpoint.
-async fn put_group<R: Read>(
+async fn restore_group<R: Read>(
     reader: &mut BackupReader<R>,
     head: &GroupHead,
     verified: &Verified,
@@ -213,7 +213,7 @@ async fn put_group<R: Read>(
         .into_iter()
         .filter_map(|node| Some((node, BasicNode::new(config.peers.get(&node)?))))
         .collect();
-    let last = to_log_id(beginning(head));
+    let last = to_log_id(restored_log_position(head));
     let voters: BTreeSet<u64> = nodes.keys().copied().collect();
     let membership = Membership::new(vec![voters], nodes).map_err(|error| io::Error::other(error.to_string()))?;
     let membership = StoredMembership::new(Some(last), membership);

@@ -18,7 +18,7 @@ fn directory() -> Directory {
     directory
 }
 
-fn put(writer: &mut BackupWriter<Vec<u8>>, group: u32, rows: &[Row]) {
+fn write_group(writer: &mut BackupWriter<Vec<u8>>, group: u32, rows: &[Row]) {
     let last = Some(LogPosition { term: 3, node: 2, index: 40 + u64::from(group) });
     writer.begin_group(&GroupHead { group: GroupId(group), last }).expect("memory takes all");
     rows.chunks(2).for_each(|rows| writer.rows(rows).expect("memory takes all"));
@@ -29,24 +29,24 @@ fn head() -> BackupHead {
     BackupHead { cluster: "north".to_owned(), begun_at: Timestamp(9), groups: 1 }
 }
 
-fn written() -> Vec<u8> {
+fn sample_backup() -> Vec<u8> {
     let mut writer = BackupWriter::new(Vec::new(), &head()).expect("memory takes all");
-    put(&mut writer, 0, &directory().rows());
+    write_group(&mut writer, 0, &directory().rows());
     // As when a leader fails in the middle of a group.
     let mark = writer.mark();
-    put(&mut writer, 1, &directory().rows());
+    write_group(&mut writer, 1, &directory().rows());
     let cut = |out: &mut Vec<u8>, len: u64| {
         out.truncate(usize::try_from(len).expect("it fits"));
         Ok(())
     };
     writer.rewind(mark, cut).expect("memory can be cut");
-    put(&mut writer, 1, &Shard::new(GroupId(1)).rows());
+    write_group(&mut writer, 1, &Shard::new(GroupId(1)).rows());
     writer.finish().expect("memory takes all")
 }
 
 #[test]
 fn backup_round_trips() {
-    let verified = verify(&*written()).expect("it is whole");
+    let verified = verify(&*sample_backup()).expect("it is whole");
     assert_eq!(verified.head, head());
     assert_eq!(verified.groups.len(), 2);
     let group = &verified.groups[0];
@@ -58,7 +58,7 @@ fn backup_round_trips() {
 
 #[test]
 fn every_flipped_bit_and_every_missing_byte_is_noticed() {
-    let whole = written();
+    let whole = sample_backup();
     let mut parts = BTreeSet::new();
     for at in 0..whole.len() {
         let mut bytes = whole.clone();
@@ -85,7 +85,7 @@ fn every_flipped_bit_and_every_missing_byte_is_noticed() {
 }
 
 /// The offset of each frame.
-fn frames(whole: &[u8]) -> Vec<usize> {
+fn frame_offsets(whole: &[u8]) -> Vec<usize> {
     let mut at = 12;
     let mut frames = Vec::new();
     while at < whole.len() {
@@ -98,8 +98,8 @@ fn frames(whole: &[u8]) -> Vec<usize> {
 
 #[test]
 fn misplaced_frames_are_detected() {
-    let whole = written();
-    let frames = frames(&whole);
+    let whole = sample_backup();
+    let frames = frame_offsets(&whole);
     for pair in frames.windows(2) {
         let frame = pair[0]..pair[1];
         let without = [&whole[..frame.start], &whole[frame.end..]].concat();
@@ -112,9 +112,9 @@ fn misplaced_frames_are_detected() {
 #[test]
 fn invalid_state_is_rejected() {
     let mut writer = BackupWriter::new(Vec::new(), &head()).expect("memory takes all");
-    put(&mut writer, 0, &directory().rows());
+    write_group(&mut writer, 0, &directory().rows());
     // All checksums are right, but these are not the rows of a shard.
-    put(&mut writer, 1, &directory().rows());
+    write_group(&mut writer, 1, &directory().rows());
     let error = verify(&*writer.finish().expect("memory takes all")).expect_err("they make no sense");
     assert!(matches!(error, BackupError::Unsound { group: GroupId(1), .. }), "{error}");
 }

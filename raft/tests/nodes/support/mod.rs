@@ -2,7 +2,7 @@
 
 mod slow_disk;
 
-use slow_disk::{Delay, IsDead, Room, SlowDisk};
+use slow_disk::{Delay, IsDead, FreeSpace, SlowDisk};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -27,7 +27,7 @@ pub(crate) const TIMEOUT: Duration = Duration::from_secs(60);
 pub(crate) const GROUPS: u32 = 4;
 
 /// A running node, and its locked data directory.
-pub(crate) struct Running {
+pub(crate) struct RunningNode {
     pub(crate) node: Node,
     is_disk_dead: IsDead,
     _data: DataDir,
@@ -49,57 +49,57 @@ impl Clock for SkewedClock {
 
 /// The memory of a node: how much of it is used, in percent.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Memory(pub(crate) Arc<AtomicU64>);
+pub(crate) struct FakeMemoryMeter(pub(crate) Arc<AtomicU64>);
 
-impl MemoryMeter for Memory {
+impl MemoryMeter for FakeMemoryMeter {
     fn read(&self) -> MemoryUse {
         MemoryUse { used_bytes: self.0.load(Ordering::SeqCst) << 20, limit_bytes: 100 << 20 }
     }
 }
 
 /// A cluster: its nodes by number, their addresses, and the directory for all their data.
-pub(crate) struct World {
+pub(crate) struct TestCluster {
     pub(crate) root: tempfile::TempDir,
     pub(crate) addresses: BTreeMap<u64, String>,
-    pub(crate) nodes: BTreeMap<u64, Running>,
+    pub(crate) nodes: BTreeMap<u64, RunningNode>,
     pub(crate) clocks: BTreeMap<u64, SkewedClock>,
     /// How much longer each node's syncs take.
     pub(crate) delays: BTreeMap<u64, Delay>,
     /// The most free space that each node's disk reports.
-    pub(crate) rooms: BTreeMap<u64, Room>,
-    pub(crate) memories: BTreeMap<u64, Memory>,
+    pub(crate) free_space: BTreeMap<u64, FreeSpace>,
+    pub(crate) memories: BTreeMap<u64, FakeMemoryMeter>,
     /// The level that the nodes support.
     level: Level,
     /// Changes the settings of every node.
     tune: fn(&mut NodeConfig),
 }
 
-impl World {
+impl TestCluster {
     /// A cluster of nodes 1 to `count`, started.
-    pub(crate) async fn of(count: u64) -> Self {
-        Self::tuned(count, |_| {}).await
+    pub(crate) async fn with_nodes(count: u64) -> Self {
+        Self::with_config(count, |_| {}).await
     }
 
     /// Starts a cluster with custom settings.
-    pub(crate) async fn tuned(count: u64, tune: fn(&mut NodeConfig)) -> Self {
-        Self::founded(count, &[], tune).await
+    pub(crate) async fn with_config(count: u64, tune: fn(&mut NodeConfig)) -> Self {
+        Self::bootstrap(count, &[], tune).await
     }
 
     /// Starts a cluster without the `absent` founding nodes.
-    pub(crate) async fn without(count: u64, absent: &[u64]) -> Self {
-        Self::founded(count, absent, |_| {}).await
+    pub(crate) async fn with_absent_nodes(count: u64, absent: &[u64]) -> Self {
+        Self::bootstrap(count, absent, |_| {}).await
     }
 
     /// Starts a cluster whose nodes support only levels up to `level`.
-    pub(crate) async fn of_level(count: u64, level: Level) -> Self {
-        Self::founded_at(level, count, &[], |_| {}).await
+    pub(crate) async fn with_level(count: u64, level: Level) -> Self {
+        Self::bootstrap_at_level(level, count, &[], |_| {}).await
     }
 
-    async fn founded(count: u64, absent: &[u64], tune: fn(&mut NodeConfig)) -> Self {
-        Self::founded_at(LEVEL_MAX, count, absent, tune).await
+    async fn bootstrap(count: u64, absent: &[u64], tune: fn(&mut NodeConfig)) -> Self {
+        Self::bootstrap_at_level(LEVEL_MAX, count, absent, tune).await
     }
 
-    async fn founded_at(level: Level, count: u64, absent: &[u64], tune: fn(&mut NodeConfig)) -> Self {
+    async fn bootstrap_at_level(level: Level, count: u64, absent: &[u64], tune: fn(&mut NodeConfig)) -> Self {
         // `RUST_LOG=info cargo test …` shows the logs of the nodes.
         let _ = tracing_subscriber::fmt().with_env_filter(tracing_subscriber::EnvFilter::from_default_env()).try_init();
         let mut world = Self {
@@ -108,7 +108,7 @@ impl World {
             nodes: BTreeMap::new(),
             clocks: BTreeMap::new(),
             delays: BTreeMap::new(),
-            rooms: BTreeMap::new(),
+            free_space: BTreeMap::new(),
             memories: BTreeMap::new(),
             level,
             tune,
@@ -135,7 +135,7 @@ impl World {
         let id = config.id;
         let clock = self.clocks.entry(id).or_default().clone();
         let delay = self.delays.entry(id).or_default().clone();
-        let room = self.rooms.entry(id).or_insert_with(|| Arc::new(AtomicU64::new(u64::MAX))).clone();
+        let room = self.free_space.entry(id).or_insert_with(|| Arc::new(AtomicU64::new(u64::MAX))).clone();
         let memory = self.memories.entry(id).or_default().clone();
         let (directory, clock) = (self.directory_of(id), Arc::new(clock));
         let version = Version { level: self.level, ..Version::default() };
@@ -145,7 +145,7 @@ impl World {
     }
 
     /// Starts one of the first nodes again.
-    pub(crate) async fn start_again(&mut self, id: u64) {
+    pub(crate) async fn restart(&mut self, id: u64) {
         let listener = TcpListener::bind(&self.addresses[&id]).await.expect("the port is free");
         let first = (1..=3).filter_map(|id| Some((id, self.addresses.get(&id)?.clone()))).collect();
         self.start(NodeConfig::new(id, "test", first, GROUPS), listener).await;
@@ -153,15 +153,15 @@ impl World {
 
     /// Starts a node that asks the others to let it join.
     pub(crate) async fn join(&mut self, id: u64) {
-        self.join_by(id, self.addresses.values().cloned().collect()).await;
+        self.join_via(id, self.addresses.values().cloned().collect()).await;
     }
 
     /// Starts a node that knows no others, and waits to be added.
     pub(crate) async fn wait_to_be_added(&mut self, id: u64) {
-        self.join_by(id, Vec::new()).await;
+        self.join_via(id, Vec::new()).await;
     }
 
-    async fn join_by(&mut self, id: u64, others: Vec<String>) {
+    async fn join_via(&mut self, id: u64, others: Vec<String>) {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
         let address = listener.local_addr().expect("it is bound").to_string();
         self.addresses.insert(id, address.clone());
@@ -194,12 +194,12 @@ impl World {
     }
 
     /// A client that knows all nodes.
-    pub(crate) fn client_of_all(&self) -> Arc<GrpcCluster> {
+    pub(crate) fn client_with_all_seeds(&self) -> Arc<GrpcCluster> {
         GrpcCluster::new(self.addresses.values().cloned().collect(), Arc::new(TcpConnector))
     }
 
     pub(crate) fn admin(&self) -> Admin {
-        Admin::new(self.client_of_all(), Arc::new(SystemIds))
+        Admin::new(self.client_with_all_seeds(), Arc::new(SystemIds))
     }
 
     /// The leader of a group, once all running nodes agree on one of them.
@@ -220,8 +220,8 @@ pub(crate) async fn start(
     tune: fn(&mut NodeConfig),
     listener: TcpListener,
     clock: Arc<dyn Clock>,
-    (delay, room, memory, version): (Delay, Room, Memory, Version),
-) -> Running {
+    (delay, room, memory, version): (Delay, FreeSpace, FakeMemoryMeter, Version),
+) -> RunningNode {
     let deadline = std::time::Instant::now() + TIMEOUT;
     let data = loop {
         match DataDir::open(directory, &config.cluster, config.id, &SystemIds) {
@@ -249,7 +249,7 @@ pub(crate) async fn start(
     (options.meter, options.version) = (Arc::new(memory), version);
     let node = Node::start_with(options, config, seams, incoming).await;
     let node = node.expect("the node starts");
-    Running { node, is_disk_dead, _data: data }
+    RunningNode { node, is_disk_dead, _data: data }
 }
 
 /// Copies a directory with its content.
@@ -278,12 +278,12 @@ pub(crate) async fn eventually<T, F: Future<Output = Option<T>>>(what: &str, mut
 }
 
 /// Creates an organisation in the directory, under a request id.
-pub(crate) async fn create(cluster: &dyn Cluster, request: u128) -> Reply {
-    try_create(cluster, request).await.expect("a reply comes")
+pub(crate) async fn create_organisation(cluster: &dyn Cluster, request: u128) -> Reply {
+    try_create_organisation(cluster, request).await.expect("a reply comes")
 }
 
 /// Like [`create`], but returns errors.
-pub(crate) async fn try_create(cluster: &dyn Cluster, request: u128) -> Result<Reply, ProposeError> {
+pub(crate) async fn try_create_organisation(cluster: &dyn Cluster, request: u128) -> Result<Reply, ProposeError> {
     let command =
         DirectoryCommand::CreateOrganisation(CreateOrganisation { by: UserId(7), name: format!("House {request}") });
     let envelope = Envelope { request: Some(RequestId(request)), command };

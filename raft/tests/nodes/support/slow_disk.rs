@@ -12,14 +12,14 @@ use vestibule_raft::seams::{Disk, DiskFile};
 pub(crate) type Delay = Arc<AtomicU64>;
 
 /// The most free space that it reports, in bytes.
-pub(crate) type Room = Arc<AtomicU64>;
+pub(crate) type FreeSpace = Arc<AtomicU64>;
 
 /// Once this is set, nothing more is written, and no sync is confirmed.
 pub(crate) type IsDead = Arc<AtomicBool>;
 
 pub(crate) struct SlowDisk {
     pub(crate) disk: Arc<dyn Disk>,
-    pub(crate) room: Room,
+    pub(crate) room: FreeSpace,
     pub(crate) delay: Delay,
     pub(crate) is_dead: IsDead,
 }

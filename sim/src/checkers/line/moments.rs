@@ -1,12 +1,12 @@
 //! Detects the queue's coverage probes.
 
-use super::{Line, is_inside};
+use super::{QueueModel, is_inside};
 use crate::moment::Moment;
 use vestibule_engine::{Event, QueueState, TicketState};
 
-impl Line {
+impl QueueModel {
     /// Notes whether somebody waits while no seat is free.
-    pub(super) fn note_sold_out(&mut self, free: Option<u64>) {
+    pub(super) fn record_sold_out(&mut self, free: Option<u64>) {
         let waits = self.tickets.iter().any(|ticket| ticket.state == TicketState::Waiting);
         self.was_sold_out |= self.state == QueueState::Open && waits && free == Some(0);
     }

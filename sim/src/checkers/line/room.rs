@@ -2,14 +2,14 @@
 //!
 //! Idle time is computed independently of the engine and less precisely, so occupancy has a lower and an upper bound.
 
-use super::{Line, Ticket, is_inside};
+use super::{QueueModel, Ticket, is_inside};
 use std::collections::BTreeSet;
 use vestibule_engine::{Millis, QueueState, TicketNumber, TicketState, Timestamp};
 
 /// How long admitted buyers may be idle before they stop using capacity.
-const SILENCE_MIN: Millis = Millis(60_000);
+const IDLE_MIN: Millis = Millis(60_000);
 /// After this idle time, capacity must have been released. It allows for one late report at each end of the interval.
-const SILENCE_MAX: Millis = Millis(150_000);
+const IDLE_MAX: Millis = Millis(150_000);
 /// After a longer pause between two reports, everybody's silence is counted anew.
 const PAUSE_MAX: Millis = Millis(45_000);
 /// How long a line may stand still beyond the time that its rate asks for.
@@ -17,7 +17,7 @@ const STILL_MAX: u64 = 1_000;
 
 /// The reported activity of an admitted buyer.
 #[derive(Debug, Clone, Copy, Default)]
-pub(super) struct Heard {
+pub(super) struct BuyerActivity {
     /// Lower and upper bounds on the buyer's last activity. `None` for buyers admitted under older rules, who may use
     /// capacity until they leave.
     earliest: Timestamp,
@@ -37,7 +37,7 @@ pub(super) struct Reports {
 
 /// Lower and upper bounds on the buyers who use capacity.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(super) struct Room {
+pub(super) struct Occupancy {
     pub(super) taken_min: u64,
     pub(super) taken_max: u64,
     /// Those of them who hold nothing.
@@ -47,26 +47,26 @@ pub(super) struct Room {
 
 impl Ticket {
     /// The buyer was called, has claimed, or was heard.
-    pub(super) fn hear(&mut self, at: Timestamp, notices_absence: bool) {
+    pub(super) fn record_activity(&mut self, at: Timestamp, notices_absence: bool) {
         let latest = notices_absence.then_some(at);
-        self.heard = Heard { earliest: at, latest, may_be_gone: false, is_gone: false };
+        self.heard = BuyerActivity { earliest: at, latest, may_be_gone: false, is_gone: false };
     }
 
     /// The buyer holds something from now on.
-    pub(super) fn note_hold(&mut self, at: Timestamp) {
+    pub(super) fn record_hold(&mut self, at: Timestamp) {
         self.heard.latest = self.heard.latest.map(|latest| latest.max(at));
         (self.heard.may_be_gone, self.heard.is_gone) = (false, false);
     }
 }
 
-impl Line {
+impl QueueModel {
     /// Takes a report of a gateway.
-    pub(super) fn report(&mut self, heard: &[TicketNumber], now: Timestamp, holders: &BTreeSet<TicketNumber>) {
-        for &number in heard {
+    pub(super) fn report(&mut self, received: &[TicketNumber], now: Timestamp, holders: &BTreeSet<TicketNumber>) {
+        for &number in received {
             if let Ok(ticket) = self.ticket(number)
                 && is_inside(ticket.state)
             {
-                ticket.hear(now, true);
+                ticket.record_activity(now, true);
             }
         }
         let Reports { since, last } = &mut self.reports;
@@ -74,24 +74,24 @@ impl Line {
             *since = now;
         }
         let since = *since;
-        let silence = |heard: Timestamp| Millis(now.0 - heard.max(since).0);
+        let silence = |received: Timestamp| Millis(now.0 - received.max(since).0);
         for (ticket, number) in self.tickets.iter_mut().zip(1..).filter(|(ticket, _)| is_inside(ticket.state)) {
             if holders.contains(&TicketNumber(number)) {
                 continue;
             }
-            let Heard { earliest, latest, may_be_gone, is_gone } = &mut ticket.heard;
-            *may_be_gone |= silence(*earliest) >= SILENCE_MIN;
-            *is_gone |= latest.is_some_and(|latest| silence(latest) >= SILENCE_MAX);
+            let BuyerActivity { earliest, latest, may_be_gone, is_gone } = &mut ticket.heard;
+            *may_be_gone |= silence(*earliest) >= IDLE_MIN;
+            *is_gone |= latest.is_some_and(|latest| silence(latest) >= IDLE_MAX);
         }
     }
 
     /// Counts who takes room. `holders` are the tickets with which something is held.
-    pub(super) fn room(&self, holders: &BTreeSet<TicketNumber>) -> Room {
-        let mut room = Room::default();
-        for (Ticket { heard, .. }, number) in self.tickets.iter().zip(1..).filter(|(ticket, _)| is_inside(ticket.state))
+    pub(super) fn room(&self, holders: &BTreeSet<TicketNumber>) -> Occupancy {
+        let mut room = Occupancy::default();
+        for (Ticket { heard: received, .. }, number) in self.tickets.iter().zip(1..).filter(|(ticket, _)| is_inside(ticket.state))
         {
             let has_seats = holders.contains(&TicketNumber(number));
-            let (is_there, may_be_there) = (has_seats || !heard.may_be_gone, has_seats || !heard.is_gone);
+            let (is_there, may_be_there) = (has_seats || !received.may_be_gone, has_seats || !received.is_gone);
             room.taken_min += u64::from(is_there);
             room.taken_max += u64::from(may_be_there);
             room.empty_min += u64::from(is_there && !has_seats);
@@ -101,7 +101,7 @@ impl Line {
     }
 
     /// Checks, after somebody was called, that there was room, and that everybody called can find a seat.
-    pub(super) fn check_room(&self, free: Option<u64>, holders: &BTreeSet<TicketNumber>) -> Result<(), String> {
+    pub(super) fn check_capacity(&self, free: Option<u64>, holders: &BTreeSet<TicketNumber>) -> Result<(), String> {
         let (room, max) = (self.room(holders), u64::from(self.sale.admission.active_max));
         if room.taken_min > max {
             return Err(format!("{} are inside, of at most {max}", room.taken_min));
@@ -126,10 +126,10 @@ impl Line {
         let waiting = self.tickets.iter().filter(|ticket| ticket.state == TicketState::Waiting).count();
         let has_room = room.taken_max < max && free.is_none_or(|free| room.empty_max < free);
         if self.state != QueueState::Open || waiting == 0 || !has_room {
-            self.still_since = None;
+            self.stalled_since = None;
             return Ok(());
         }
-        let since = *self.still_since.get_or_insert(now);
+        let since = *self.stalled_since.get_or_insert(now);
         let timeout = 60_000 / u64::from(self.sale.admission.rate_per_minute.max(1)) + STILL_MAX;
         if now.0 - since.0 <= timeout {
             return Ok(());
@@ -170,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_that_waits_for_those_who_have_gone_is_noticed() {
+    fn detects_queue_stalled_by_idle_buyer() {
         let look = run_sale(true, admission(1), silence);
         Lines::default().observe(&look).expect("as it was");
         let mut still = look;
@@ -178,7 +178,7 @@ mod tests {
             let is_second =
                 |event: &Event| matches!(event, Event::QueueAdmitted { from: 2, .. } | Event::ClaimsMissed { .. });
             played.due.retain(|record| !is_second(&record.event));
-            played.commands.iter_mut().for_each(|told| told.events.retain(|record| !is_second(&record.event)));
+            played.commands.iter_mut().for_each(|reported| reported.events.retain(|record| !is_second(&record.event)));
         }
         let still = Lines::default().observe(&still).expect_err("the second waits for ever");
         assert!(still.contains("nobody was called"), "{still}");
@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn a_call_to_no_seat_is_noticed() {
+    fn detects_call_while_sold_out() {
         Lines::default().observe(&run_sale(true, admission(5), sold_out)).expect("the second waits");
         let called = Lines::default().observe(&run_sale(false, admission(5), sold_out)).expect_err("there is no seat");
         assert!(called.contains("0 seats are free"), "{called}");

@@ -37,7 +37,7 @@ mod tests {
     use crate::clock::EPOCH;
 
     #[test]
-    fn what_a_healthy_leader_leaves_undone_is_noticed() {
+    fn detects_overdue_deadline_under_healthy_leader() {
         let due = BTreeMap::from([(GroupId(1), Timestamp(EPOCH.as_millis() as u64 + 10_000))]);
         let check = |now, led_since: Option<u64>| {
             let led_since = led_since.map(|since| (GroupId(1), Duration::from_millis(since))).into_iter().collect();

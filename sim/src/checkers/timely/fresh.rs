@@ -12,7 +12,7 @@ use vestibule_gateway::GatewayConfig;
 /// How long gateways may take after a fault to notice connections that are dead, and to open new ones.
 const SETTLING: Duration = Duration::from_secs(5);
 /// How long an event may take from the leader to a gateway.
-const WAY_MAX: Duration = Duration::from_millis(750);
+const PROPAGATION_MAX: Duration = Duration::from_millis(750);
 /// While a gateway fetches a new status, it shows one of up to this many times the age that is set.
 const STALE_FACTOR: u32 = 4;
 
@@ -37,8 +37,8 @@ fn last_before(list: Option<&Vec<(Duration, Sequence)>>, time: Duration) -> Opti
 impl Fresh {
     pub(super) fn new(config: &GatewayConfig) -> Self {
         Self {
-            line_age_max: config.status_age_max * STALE_FACTOR + WAY_MAX,
-            seats_age_max: config.seats_age_max + WAY_MAX,
+            line_age_max: config.status_age_max * STALE_FACTOR + PROPAGATION_MAX,
+            seats_age_max: config.seats_age_max + PROPAGATION_MAX,
             events: BTreeMap::new(),
             shown: BTreeMap::new(),
         }
@@ -91,8 +91,8 @@ mod tests {
     }
 
     #[test]
-    fn an_old_line_is_noticed_while_all_is_well() {
-        let mut stage = Stage::without_line();
+    fn detects_stale_queue_in_healthy_cluster() {
+        let mut stage = Stage::without_queue();
         let made = Look { at: Duration::from_secs(9), ..stage.open() };
         let see = |seconds, sequence, calm_since: Option<u64>| {
             let health = Health { calm_since: calm_since.map(Duration::from_secs), ..Health::default() };
@@ -108,8 +108,8 @@ mod tests {
     }
 
     #[test]
-    fn a_line_that_goes_back_is_noticed() {
-        let (showtime, mut checker) = (Stage::without_line().showtime(), Fresh::new(&GatewayConfig::default()));
+    fn detects_queue_moving_back() {
+        let (showtime, mut checker) = (Stage::without_queue().showtime(), Fresh::new(&GatewayConfig::default()));
         let mut see =
             |seconds, life, sequence| checker.observe(&seen(showtime, seconds, life, sequence), &Health::default());
         see(1, 1, 7).expect("the first");

@@ -11,9 +11,9 @@ use vestibule_engine::{GroupId, MoneyUnderWay, OrderId, PaymentOutcome, ShardAns
 /// A gateway may still wait half a minute for a call to the provider from before, and makes a round every five seconds.
 const LATE_MAX: Duration = Duration::from_secs(40);
 /// How long gateways wait before they give up a payment that the provider has not heard of.
-const UNHEARD_AFTER: Duration = Duration::from_secs(60);
+const UNKNOWN_PAYMENT_TIMEOUT: Duration = Duration::from_secs(60);
 /// How often the groups are asked.
-const LOOK_EVERY: Duration = Duration::from_millis(200);
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 #[derive(Default)]
 pub(crate) struct Refunds {
@@ -40,9 +40,9 @@ impl Refunds {
         self.well_since = is_well.then(|| self.well_since.unwrap_or(look.at));
         self.is_done &= is_well;
         let Some(since) = self.well_since.filter(|_| look.at >= self.next) else { return Ok(()) };
-        (self.next, self.is_done) = (look.at + LOOK_EVERY, true);
+        (self.next, self.is_done) = (look.at + POLL_INTERVAL, true);
         for MoneyUnderWay { order, payment, refund } in under_way(look) {
-            let payment = payment.map(|(id, begun)| (id, time_of(begun) + UNHEARD_AFTER, "has had no outcome"));
+            let payment = payment.map(|(id, begun)| (id, time_of(begun) + UNKNOWN_PAYMENT_TIMEOUT, "has had no outcome"));
             let refund = refund.filter(|_| self.charged.contains(&order.order));
             let refund = refund.map(|due| (due.refund, time_of(due.from), "has not been paid back"));
             for (id, due, what) in payment.into_iter().chain(refund) {
@@ -78,7 +78,7 @@ mod tests {
 
     #[test]
     fn a_refund_that_stalls_is_noticed() {
-        let mut stage = Stage::without_line();
+        let mut stage = Stage::without_queue();
         stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
         stage.open();
         stage.hold(UserId(7), &[SeatId(0)]);

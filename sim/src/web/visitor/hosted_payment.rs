@@ -3,7 +3,7 @@
 use super::Visitor;
 use crate::ledger::Choice;
 use crate::visits::{HttpAction, ON_PAGE, Said};
-use crate::web::browser::Way;
+use crate::web::browser::GatewayChoice;
 use crate::web::provider::PAGES;
 use crate::web::raw_http::Request;
 use serde_json::{Value, json};
@@ -23,7 +23,7 @@ struct Tab {
 
 impl Visitor<'_> {
     /// Goes to the provider's page, does one of many things there, and may come back.
-    pub(super) async fn pay_away(&mut self, access: &Token, order: OrderId) {
+    pub(super) async fn pay_on_hosted_page(&mut self, access: &Token, order: OrderId) {
         let Some(tab) = self.open_tab(access, order).await else {
             // A group at an older level has no pages.
             return self.pay(access, order, "tok_ok").await;
@@ -47,7 +47,7 @@ impl Visitor<'_> {
                 }
             }
             55..=61 => {
-                self.look_away(self.options.payment_ttl).await;
+                self.stay_idle(self.options.payment_ttl).await;
                 books.choose(&tab.page, paid);
             }
             62..=73 => {
@@ -71,7 +71,7 @@ impl Visitor<'_> {
             _ => {}
         }
         if self.percent(60) {
-            self.ask_for_page(access, order, &tab.key).await;
+            self.request_payment_page(access, order, &tab.key).await;
             if self.percent(30) {
                 // The page may have taken a wrong sum, so that the order is still unpaid.
                 self.pay_once(access, order, "tok_ok").await;
@@ -80,12 +80,12 @@ impl Visitor<'_> {
     }
 
     async fn open_tab(&mut self, access: &Token, order: OrderId) -> Option<Tab> {
-        let key = self.browser.client(Way::Any).new_key();
-        self.ask_for_page(access, order, &key).await.map(|page| Tab { key, page })
+        let key = self.browser.client(GatewayChoice::Any).new_key();
+        self.request_payment_page(access, order, &key).await.map(|page| Tab { key, page })
     }
 
     /// Opens a payment, or asks how the one under this key stands. Gives its page, if that can be paid.
-    async fn ask_for_page(&mut self, access: &Token, order: OrderId, key: &IdempotencyKey) -> Option<String> {
+    async fn request_payment_page(&mut self, access: &Token, order: OrderId, key: &IdempotencyKey) -> Option<String> {
         for _ in 0..TRIES_MAX {
             let headers = vec![
                 ("authorization", format!("Bearer {}", access.as_str())),
@@ -94,7 +94,7 @@ impl Visitor<'_> {
             ];
             let body = json!({"method": {"type": "card"}}).to_string();
             let request = Request { method: "POST", path: format!("/orders/{order}/payments"), headers, body };
-            let (gateway, browser, mut page) = (self.browser.some_gateway(), &self.browser, None);
+            let (gateway, browser, mut page) = (self.browser.random_gateway(), &self.browser, None);
             let read = |body: &Value| {
                 let payment: vestibule_client::Payment = serde_json::from_value(body.clone()).ok()?;
                 let Said::Payment(id, status, order) = browser.read_payment(&payment)? else { return None };
@@ -106,7 +106,7 @@ impl Visitor<'_> {
             match browser.send(gateway, Some(key), HttpAction::Pay(order, ON_PAGE.to_owned()), request, read).await {
                 Said::Unknown(_) => self.browser.pause(10..=300).await,
                 said => {
-                    self.note_paid(&said);
+                    self.record_paid(&said);
                     return page;
                 }
             }

@@ -2,7 +2,7 @@
 
 pub(crate) mod objects;
 
-use crate::books::{Books, Flow, Outflow, Payment, Stage};
+use crate::books::{Books, OutflowState, Outflow, Payment, Stage};
 use crate::middleware::{Answer, Call, Refusal};
 use crate::text::{decimal, is_url};
 use serde_json::{Value, json};
@@ -27,10 +27,10 @@ pub(crate) fn answer(books: &mut Books, call: &Call<'_>) -> Answer {
     match (call.method.as_str(), rest) {
         ("GET", []) => Ok((200, objects::payment(books, payment))),
         ("DELETE", []) if payment.is_cancelable && payment.stage == Stage::Open => {
-            books.enter(index, Stage::Canceled);
+            books.set_stage(index, Stage::Canceled);
             Ok((200, objects::payment(books, &books.payments[index])))
         }
-        ("DELETE", []) => Err(unfit("", "The payment cannot be canceled.")),
+        ("DELETE", []) => Err(invalid_field("", "The payment cannot be canceled.")),
         ("POST", ["refunds"]) => refund(books, call, index),
         ("GET", ["refunds"]) => list(books, call, &payment.refunds, |it| objects::refund(payment, it)),
         ("GET", ["chargebacks"]) => list(books, call, &payment.disputes, |it| objects::chargeback(payment, it)),
@@ -41,16 +41,16 @@ pub(crate) fn answer(books: &mut Books, call: &Call<'_>) -> Answer {
 fn create(books: &mut Books, call: &Call<'_>) -> Answer {
     let known = ["amount", "description", "redirectUrl", "cancelUrl", "webhookUrl", "method", "locale", "metadata"];
     let body = body(call, &known)?;
-    let (amount, currency) = money(&body["amount"])?;
+    let (amount, currency) = parse_money(&body["amount"])?;
     let title = body["description"].as_str().filter(|it| !it.trim().is_empty());
     let title: String =
-        title.ok_or_else(|| unfit("description", "The description is invalid."))?.chars().take(255).collect();
+        title.ok_or_else(|| invalid_field("description", "The description is invalid."))?.chars().take(255).collect();
     let url = |field: &'static str| match &body[field] {
         Value::Null => Ok(None),
         Value::String(url) if is_url(url) => Ok(Some(url.clone())),
-        _ => Err(unfit(field, format!("The {field} is invalid."))),
+        _ => Err(invalid_field(field, format!("The {field} is invalid."))),
     };
-    let success_url = url("redirectUrl")?.ok_or_else(|| unfit("redirectUrl", "No redirect URL was provided."))?;
+    let success_url = url("redirectUrl")?.ok_or_else(|| invalid_field("redirectUrl", "No redirect URL was provided."))?;
     let (cancel_url, notice_url) = (url("cancelUrl")?.unwrap_or_else(|| success_url.clone()), url("webhookUrl")?);
     let methods = match &body["method"] {
         Value::Null => &[][..],
@@ -58,7 +58,7 @@ fn create(books: &mut Books, call: &Call<'_>) -> Answer {
         one => std::slice::from_ref(one),
     };
     if !methods.iter().all(|method| METHODS.split(' ').any(|known| method == known)) {
-        return Err(unfit("method", "The payment method is invalid."));
+        return Err(invalid_field("method", "The payment method is invalid."));
     }
     let index = books.open(Payment {
         amount,
@@ -78,21 +78,21 @@ fn create(books: &mut Books, call: &Call<'_>) -> Answer {
 
 fn refund(books: &mut Books, call: &Call<'_>, index: usize) -> Answer {
     let body = body(call, &["amount", "description", "metadata"])?;
-    let ((amount, currency), payment) = (money(&body["amount"])?, &books.payments[index]);
+    let ((amount, currency), payment) = (parse_money(&body["amount"])?, &books.payments[index]);
     let description = body["description"].as_str().unwrap_or_default().to_owned();
     if description.chars().count() > 255 {
-        return Err(unfit("description", "The description is too long."));
+        return Err(invalid_field("description", "The description is too long."));
     }
     if payment.stage != Stage::Paid {
-        return Err(unfit("", "The payment is not paid, and cannot be refunded."));
+        return Err(invalid_field("", "The payment is not paid, and cannot be refunded."));
     }
     if currency != payment.currency {
-        return Err(unfit("amount.currency", "The currency is not that of the payment."));
+        return Err(invalid_field("amount.currency", "The currency is not that of the payment."));
     }
-    if amount > payment.left() {
-        return Err(unfit("amount.value", "The amount is higher than what remains of the payment."));
+    if amount > payment.remaining() {
+        return Err(invalid_field("amount.value", "The amount is higher than what remains of the payment."));
     }
-    let is_recent = |other: &&Outflow| other.flow != Flow::Undone && books.now < other.created_at + DUPLICATE_MILLIS;
+    let is_recent = |other: &&Outflow| other.flow != OutflowState::Undone && books.now < other.created_at + DUPLICATE_MILLIS;
     if payment.refunds.iter().filter(is_recent).any(|other| other.amount == amount) {
         return Err(Refusal::new(409, "", "A duplicate refund has been detected"));
     }
@@ -131,28 +131,28 @@ fn body(call: &Call<'_>, known: &[&str]) -> Result<Value, Refusal> {
     let body: Value = serde_json::from_slice(call.body).unwrap_or_default();
     let fields = body.as_object().ok_or_else(|| Refusal::new(400, "", "The body is no JSON object."))?;
     if let Some(name) = fields.keys().find(|name| !known.contains(&name.as_str())) {
-        return Err(unfit("", format!("Non-existent body parameter \"{name}\" for this API call.")));
+        return Err(invalid_field("", format!("Non-existent body parameter \"{name}\" for this API call.")));
     }
     let metadata = body["metadata"].to_string();
     if metadata.len() > 1_024 {
-        return Err(unfit("metadata", "The metadata is larger than 1 kB."));
+        return Err(invalid_field("metadata", "The metadata is larger than 1 kB."));
     }
     Ok(body)
 }
 
 /// Parses an amount into minor units and currency. The value must be a string with exactly the currency's number of
 /// decimals.
-fn money(amount: &Value) -> Result<(i64, String), Refusal> {
+fn parse_money(amount: &Value) -> Result<(i64, String), Refusal> {
     let currency = CURRENCIES.split(' ').find(|known| amount["currency"] == *known);
-    let currency = currency.ok_or_else(|| unfit("amount.currency", "The currency is not supported."))?;
+    let currency = currency.ok_or_else(|| invalid_field("amount.currency", "The currency is not supported."))?;
     let value = amount["value"].as_str().unwrap_or_default();
     match value.replace('.', "").parse().ok().filter(|&minor| decimal(minor, currency) == value) {
         Some(minor @ 1..) => Ok((minor, currency.to_owned())),
-        Some(_) => Err(unfit("amount", "The amount is lower than the minimum.")),
-        None => Err(unfit("amount.value", "The amount contains an invalid value.")),
+        Some(_) => Err(invalid_field("amount", "The amount is lower than the minimum.")),
+        None => Err(invalid_field("amount.value", "The amount contains an invalid value.")),
     }
 }
 
-fn unfit(field: &'static str, detail: impl Into<String>) -> Refusal {
+fn invalid_field(field: &'static str, detail: impl Into<String>) -> Refusal {
     Refusal::new(422, field, detail)
 }

@@ -1,6 +1,6 @@
 //! Mollie's resources, as JSON.
 
-use crate::books::{Books, Flow, Outflow, Payment, Stage, standing};
+use crate::books::{Books, OutflowState, Outflow, Payment, Stage, unreversed_total};
 use crate::middleware::Refusal;
 use crate::text;
 use serde_json::{Value, json};
@@ -39,17 +39,17 @@ pub(super) fn payment(books: &Books, payment: &Payment) -> Value {
         _ => object[format!("{status}At")] = time(payment.changed_at).into(),
     }
     if payment.stage == Stage::Paid {
-        object["amountRefunded"] = money(payment, standing(&payment.refunds));
-        object["amountRemaining"] = money(payment, payment.left());
+        object["amountRefunded"] = money(payment, unreversed_total(&payment.refunds));
+        object["amountRemaining"] = money(payment, payment.remaining());
     }
     object
 }
 
 pub(super) fn refund(of: &Payment, refund: &Outflow) -> Value {
     let status = match refund.flow {
-        Flow::Pending => "pending",
-        Flow::Gone => "refunded",
-        Flow::Undone => "failed",
+        OutflowState::Pending => "pending",
+        OutflowState::Gone => "refunded",
+        OutflowState::Undone => "failed",
     };
     json!({
         "resource": "refund",

@@ -61,7 +61,7 @@ impl Form {
         Ok(all.into_iter().map(|(key, value)| (key, value.into())).collect::<Map<_, _>>().into())
     }
 
-    pub(super) fn end(self) -> Result<(), Refusal> {
+    pub(super) fn reject_unknown(self) -> Result<(), Refusal> {
         let unknown = |name| invalid("parameter_unknown", format!("Received unknown parameter: {name}"));
         self.0.into_iter().next().map_or(Ok(()), |(name, _)| Err(unknown(name)))
     }

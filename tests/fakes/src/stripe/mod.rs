@@ -3,7 +3,7 @@
 mod form;
 pub(crate) mod objects;
 
-use crate::books::{Books, Outflow, Payment, Stage, standing};
+use crate::books::{Books, Outflow, Payment, Stage, unreversed_total};
 use crate::middleware::{Answer, Call, Refusal};
 use crate::text::is_url;
 use form::{Form, invalid, missing};
@@ -67,7 +67,7 @@ fn create(books: &mut Books, mut form: Form) -> Result<Value, Refusal> {
         "metadata": form.metadata("metadata")?,
         "intent_metadata": form.metadata("payment_intent_data[metadata]")?,
     });
-    form.end()?;
+    form.reject_unknown()?;
     let expires_at = expires_secs * 1_000;
     let payment = Payment {
         amount,
@@ -104,12 +104,12 @@ fn price(form: &mut Form) -> Result<(i64, String), Refusal> {
     match total {
         _ if total < least => Err(invalid("amount_too_small", "The total amount is below the least charge.")),
         100_000_000.. => Err(invalid("amount_too_large", "The total amount has more than eight digits.")),
-        _ => Ok((minor(total, &currency)?, currency)),
+        _ => Ok((to_minor_units(total, &currency)?, currency)),
     }
 }
 
 /// Converts Stripe's units to ISO 4217 minor units.
-fn minor(amount: i64, currency: &str) -> Result<i64, Refusal> {
+fn to_minor_units(amount: i64, currency: &str) -> Result<i64, Refusal> {
     match currency {
         "ISK" | "UGX" if amount % 100 != 0 => Err(invalid("", "The amount must be divisible by 100.")),
         "BHD" | "JOD" | "KWD" | "OMR" | "TND" if amount % 10 != 0 => Err(invalid("", "The last digit must be 0.")),
@@ -132,7 +132,7 @@ fn intent(books: &Books, id: &str) -> Result<usize, Refusal> {
 
 fn retrieve(books: &Books, mut form: Form, id: &str) -> Result<Value, Refusal> {
     let expand = form.nested("expand");
-    form.end()?;
+    form.reject_unknown()?;
     if let Some((_, other)) = expand.iter().find(|(_, name)| name != "payment_intent") {
         return Err(invalid("", format!("This property cannot be expanded ({other}).")));
     }
@@ -140,12 +140,12 @@ fn retrieve(books: &Books, mut form: Form, id: &str) -> Result<Value, Refusal> {
 }
 
 fn expire(books: &mut Books, form: Form, id: &str) -> Result<Value, Refusal> {
-    form.end()?;
+    form.reject_unknown()?;
     let index = session(books, id)?;
     if books.payments[index].stage != Stage::Open {
         return Err(invalid("", "Only Checkout Sessions with a status of open can be expired.").stored());
     }
-    books.enter(index, Stage::Expired);
+    books.set_stage(index, Stage::Expired);
     Ok(objects::session(books, &books.payments[index], false))
 }
 
@@ -156,16 +156,16 @@ fn refund(books: &mut Books, mut form: Form) -> Result<Value, Refusal> {
     {
         return Err(invalid("", "Invalid reason."));
     }
-    form.end()?;
+    form.reject_unknown()?;
     if asked == Some(0) {
         return Err(invalid("parameter_invalid_integer", "The amount must be at least 1."));
     }
     let index = intent(books, &id)?;
     let payment = &books.payments[index];
-    let amount = asked.map_or(Ok(payment.left()), |asked| minor(asked, &payment.currency))?;
-    let objection = match payment.left() {
+    let amount = asked.map_or(Ok(payment.remaining()), |asked| to_minor_units(asked, &payment.currency))?;
+    let objection = match payment.remaining() {
         _ if payment.stage != Stage::Paid => Some(("", "This PaymentIntent has no successful charge to refund.")),
-        _ if standing(&payment.disputes) > 0 => Some(("charge_disputed", "The charge has been charged back.")),
+        _ if unreversed_total(&payment.disputes) > 0 => Some(("charge_disputed", "The charge has been charged back.")),
         0 => Some(("charge_already_refunded", "The charge has already been refunded.")),
         left if amount > left => Some(("amount_too_large", "The amount is greater than the unrefunded amount.")),
         _ => None,
@@ -187,7 +187,7 @@ fn list(
 ) -> Result<Value, Refusal> {
     let (only, after) = (form.text("payment_intent", 255)?, form.text("starting_after", 255)?);
     let limit = form.number("limit")?.unwrap_or(10).clamp(1, 100) as usize;
-    form.end()?;
+    form.reject_unknown()?;
     let payments = match only {
         Some(id) => std::slice::from_ref(&books.payments[intent(books, &id)?]),
         None => &books.payments[..],

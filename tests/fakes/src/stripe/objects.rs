@@ -1,6 +1,6 @@
 //! Stripe's objects, as JSON.
 
-use crate::books::{Books, Flow, Outflow, Payment, Stage};
+use crate::books::{Books, OutflowState, Outflow, Payment, Stage};
 use crate::middleware::Refusal;
 use serde_json::{Value, json};
 
@@ -19,7 +19,7 @@ pub(crate) fn session(books: &Books, payment: &Payment, expands_intent: bool) ->
         "status": status,
         "payment_status": if payment.stage == Stage::Paid { "paid" } else { "unpaid" },
         "payment_intent": payment.was_tried.then(intent),
-        "amount_total": counted(payment, payment.amount),
+        "amount_total": to_stripe_units(payment, payment.amount),
         "currency": payment.currency.to_lowercase(),
         "url": (payment.stage == Stage::Open).then(|| books.page_url(payment)),
         "success_url": payment.success_url,
@@ -35,18 +35,18 @@ pub(crate) fn session(books: &Books, payment: &Payment, expands_intent: bool) ->
 
 pub(crate) fn refund(of: &Payment, refund: &Outflow) -> Value {
     let status = match refund.flow {
-        Flow::Pending => "pending",
-        Flow::Gone => "succeeded",
-        Flow::Undone => "failed",
+        OutflowState::Pending => "pending",
+        OutflowState::Gone => "succeeded",
+        OutflowState::Undone => "failed",
     };
     outflow("refund", status, of, refund)
 }
 
 pub(crate) fn dispute(of: &Payment, dispute: &Outflow) -> Value {
     let status = match dispute.flow {
-        Flow::Pending => "needs_response",
-        Flow::Gone => "lost",
-        Flow::Undone => "won",
+        OutflowState::Pending => "needs_response",
+        OutflowState::Gone => "lost",
+        OutflowState::Undone => "won",
     };
     outflow("dispute", status, of, dispute)
 }
@@ -83,8 +83,8 @@ fn intent(payment: &Payment) -> Value {
         "id": payment.intent,
         "object": "payment_intent",
         "status": status,
-        "amount": counted(payment, payment.amount),
-        "amount_received": counted(payment, payment.taken()),
+        "amount": to_stripe_units(payment, payment.amount),
+        "amount_received": to_stripe_units(payment, payment.captured()),
         "currency": payment.currency.to_lowercase(),
         "description": payment.description,
         "latest_charge": payment.charge,
@@ -97,7 +97,7 @@ fn outflow(object: &str, status: &str, of: &Payment, outflow: &Outflow) -> Value
         "id": outflow.id,
         "object": object,
         "status": status,
-        "amount": counted(of, outflow.amount),
+        "amount": to_stripe_units(of, outflow.amount),
         "currency": of.currency.to_lowercase(),
         "charge": of.charge,
         "payment_intent": of.intent,
@@ -107,7 +107,7 @@ fn outflow(object: &str, status: &str, of: &Payment, outflow: &Outflow) -> Value
 }
 
 /// Converts ISO 4217 minor units to Stripe's units.
-fn counted(of: &Payment, amount: i64) -> i64 {
+fn to_stripe_units(of: &Payment, amount: i64) -> i64 {
     match &*of.currency {
         "ISK" | "UGX" => amount * 100,
         "MGA" => amount / 100,

@@ -76,7 +76,7 @@ async fn serve(
             // No error, and a list of one mechanism.
             [&request[4..8], b"\0\0\0\0\0\x01\0\x05PLAIN"].concat()
         } else if request.starts_with(&SASL_AUTHENTICATE_V2) {
-            verdict(&request)
+            login_response(&request)
         } else {
             write(&mut server, &request).await?;
             read(&mut server).await?
@@ -103,7 +103,7 @@ fn refusal(request: &[u8], code: u16) -> Vec<u8> {
 }
 
 /// The answer to a PLAIN login.
-fn verdict(request: &[u8]) -> Vec<u8> {
+fn login_response(request: &[u8]) -> Vec<u8> {
     let code = if request.ends_with(b"\0vestibule\0sesame\0") { 0 } else { AUTHENTICATION_FAILED };
     let (no_tags, no_words_and_bytes, no_lifetime) = ([0], [0, 1], [0; 8]);
     [&request[4..8], &no_tags, &code.to_be_bytes(), &no_words_and_bytes, &no_lifetime, &no_tags].concat()

@@ -79,7 +79,7 @@ impl Nats {
         while context.publish(BALLAST, "".into()).await.expect("ballast can be sent").await.is_ok() {}
     }
 
-    async fn make_room(&self) {
+    async fn free_space(&self) {
         self.connect().await.update_stream(stream(-1)).await.expect("the limit can be lifted");
     }
 }
@@ -98,7 +98,7 @@ impl BrokerServer for Nats {
             self.run().await;
         }
         if std::mem::replace(&mut self.is_full, trouble == Some(Trouble::Full)) {
-            self.make_room().await;
+            self.free_space().await;
         }
         match trouble {
             Some(Trouble::Killed) => self.process = None,

@@ -8,7 +8,7 @@ pub(super) fn entries() -> Vec<Entry> {
 
 const FIRST: ShowtimeId = ShowtimeId::new(GroupId(1), 1);
 
-fn moved(showtime: ShowtimeId, starts_at: u64, reason: String, may_overlap: bool) -> DirectoryCommand {
+fn move_showtime_command(showtime: ShowtimeId, starts_at: u64, reason: String, may_overlap: bool) -> DirectoryCommand {
     DirectoryCommand::MoveShowtime(MoveShowtime {
         by: ADMIN,
         showtime,
@@ -23,17 +23,17 @@ fn move_showtime_entry() -> Entry {
         verb: "move",
         read: |words| {
             let (showtime, at) = (script::showtime_id(&words.name()), script::millis(&words.option("to").unwrap()));
-            moved(showtime, at, words.option("why").unwrap_or_default(), words.option("beside").is_some())
+            move_showtime_command(showtime, at, words.option("why").unwrap_or_default(), words.option("beside").is_some())
         },
-        samples: vec![(390, moved(ShowtimeId::new(GroupId(1), 3), 900_000_000, "Storm".into(), true))],
-        granted: vec![(moved(FIRST, 6_000, String::new(), false), |directory| {
+        samples: vec![(390, move_showtime_command(ShowtimeId::new(GroupId(1), 3), 900_000_000, "Storm".into(), true))],
+        valid_cases: vec![(move_showtime_command(FIRST, 6_000, String::new(), false), |directory| {
             let activate = ActivateShowtime { showtime: FIRST, expected_version: None };
             run(directory, DirectoryCommand::ActivateShowtime(activate)).unwrap();
         })],
-        refused: || {
+        refusal_cases: || {
             vec![
-                row!(MoveShowtime, "OutOfBounds", |ask| ask.reason = long(201)),
-                row!(MoveShowtime, "NoSuchShowtime", |ask| ask.showtime = ShowtimeId(9)),
+                row!(MoveShowtime, "OutOfBounds", |args| args.reason = text_of_len(201)),
+                row!(MoveShowtime, "NoSuchShowtime", |args| args.showtime = ShowtimeId(9)),
                 row!(MoveShowtime, "VenueTaken", |world| run(world, schedule(2, 100, 1)).unwrap(), |_ask| {}),
                 row!(
                     MoveShowtime,
@@ -46,14 +46,14 @@ fn move_showtime_entry() -> Entry {
                 ),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let starts_at = dice.pick(&[0, 2, 3_600_000, 9_000_000]);
-            moved(any::showtime(dice, model).0, starts_at, dice.text(0, 200), dice.one_in(2))
+            move_showtime_command(any::showtime(dice, model).0, starts_at, dice.text(0, 200), dice.one_in(2))
         },
     }
 }
 
-fn told(of: ProfileOf, texts: impl IntoIterator<Item = (String, String)>) -> DirectoryCommand {
+fn change_profile_command(of: ProfileOf, texts: impl IntoIterator<Item = (String, String)>) -> DirectoryCommand {
     DirectoryCommand::ChangeProfile(ChangeProfile { by: ADMIN, of, texts: texts.into_iter().collect() })
 }
 
@@ -68,32 +68,32 @@ fn change_profile_entry() -> Entry {
                 _ => ProfileOf::Event(words.event()),
             };
             let text = words.option("text").unwrap_or_default();
-            told(of, (0..words.number("count").unwrap_or(1)).map(|number: u32| (format!("t{number}"), text.clone())))
+            change_profile_command(of, (0..words.number("count").unwrap_or(1)).map(|number: u32| (format!("t{number}"), text.clone())))
         },
-        samples: vec![(391, told(ProfileOf::Venue(VenueId(1)), age()))],
-        granted: vec![(told(ProfileOf::Event(EventId(1)), age()), nothing)],
-        refused: || {
+        samples: vec![(391, change_profile_command(ProfileOf::Venue(VenueId(1)), age()))],
+        valid_cases: vec![(change_profile_command(ProfileOf::Event(EventId(1)), age()), no_setup)],
+        refusal_cases: || {
             let others = &["NoSuchOrganisation", "NoSuchVenue", "NoSuchEvent"];
             vec![
-                row!(ChangeProfile, "OutOfBounds", |ask| ask.texts.insert("age".into(), long(1_001))),
-                apart(
-                    row!(ChangeProfile, "NoSuchOrganisation", |ask| ask.of =
+                row!(ChangeProfile, "OutOfBounds", |args| args.texts.insert("age".into(), text_of_len(1_001))),
+                exclusive_with(
+                    row!(ChangeProfile, "NoSuchOrganisation", |args| args.of =
                         ProfileOf::Organisation(OrganisationId(9))),
                     others,
                 ),
-                apart(row!(ChangeProfile, "NoSuchVenue", |ask| ask.of = ProfileOf::Venue(VenueId(9))), others),
-                apart(row!(ChangeProfile, "NoSuchEvent", |ask| ask.of = ProfileOf::Event(EventId(9))), others),
-                row!(ChangeProfile, "AtCapacity", |ask| ask.texts.extend((0..16).map(|it| (it.to_string(), long(1))))),
+                exclusive_with(row!(ChangeProfile, "NoSuchVenue", |args| args.of = ProfileOf::Venue(VenueId(9))), others),
+                exclusive_with(row!(ChangeProfile, "NoSuchEvent", |args| args.of = ProfileOf::Event(EventId(9))), others),
+                row!(ChangeProfile, "AtCapacity", |args| args.texts.extend((0..16).map(|it| (it.to_string(), text_of_len(1))))),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let of = match dice.below(3) {
                 0 => ProfileOf::Organisation(OrganisationId(dice.number(model.organisations.len() as u64))),
                 1 => ProfileOf::Venue(VenueId(dice.number(model.venues.len() as u64))),
-                _ => ProfileOf::Event(EventId(dice.number(model.events_made))),
+                _ => ProfileOf::Event(EventId(dice.number(model.last_event_number))),
             };
             let count = dice.pick(&[1, 2, 3, 17]);
-            told(of, (0..count).map(|number| (number.to_string(), dice.text(0, 1_000))).collect::<Vec<_>>())
+            change_profile_command(of, (0..count).map(|number| (number.to_string(), dice.text(0, 1_000))).collect::<Vec<_>>())
         },
     }
 }

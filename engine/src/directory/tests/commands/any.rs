@@ -114,7 +114,7 @@ pub(super) fn performers(dice: &mut SeededRng) -> Vec<String> {
 }
 
 /// A random start time, often one that is taken: from level 3 a venue has only one showtime at a time.
-fn start(dice: &mut SeededRng, model: &Model) -> Timestamp {
+fn random_start(dice: &mut SeededRng, model: &Model) -> Timestamp {
     if !model.showtimes.is_empty() && dice.one_in(2) {
         return dice.pick(&model.showtimes).starts_at;
     }
@@ -123,7 +123,7 @@ fn start(dice: &mut SeededRng, model: &Model) -> Timestamp {
 
 pub(super) fn schedule(dice: &mut SeededRng, model: &Model) -> ScheduleShowtime {
     let event = match dice.one_in(10) {
-        true => EventId(dice.number(model.events_made)),
+        true => EventId(dice.number(model.last_event_number)),
         false => {
             let events: Vec<EventId> = model.events.keys().copied().chain([EventId(1)]).collect();
             dice.pick(&events)
@@ -163,7 +163,7 @@ pub(super) fn schedule(dice: &mut SeededRng, model: &Model) -> ScheduleShowtime 
         seat_map_version: dice
             .version(record.map(|record| record.seat_map_version.into()))
             .map(|version| version as u32),
-        starts_at: start(dice, model),
+        starts_at: random_start(dice, model),
         prices,
         sale,
         draw_secret: [dice.below(3) as u8; 32],
@@ -185,7 +185,7 @@ pub(super) fn put_draft(dice: &mut SeededRng, model: &Model) -> PutDraft {
     let theirs = model.events.values().filter(|entry| entry.organisation == organisation);
     let theirs: Vec<EventId> = theirs.map(|entry| entry.event).collect();
     let event = match dice.below(12) {
-        0 => Some(EventId(dice.number(model.events_made))),
+        0 => Some(EventId(dice.number(model.last_event_number))),
         1..8 if !theirs.is_empty() => Some(dice.pick(&theirs)),
         _ => None,
     };
@@ -222,7 +222,7 @@ pub(super) fn publish_draft(dice: &mut SeededRng, model: &Model) -> PublishDraft
     let event = known.as_ref().and_then(|draft| draft.event);
     let twin = model.showtimes.iter().rfind(|it| Some(it.event) == event && it.venue == venue).filter(|_| dates == 1);
     let date = |dice: &mut SeededRng| PlannedDate {
-        starts_at: twin.map_or_else(|| start(dice, model), |twin| twin.starts_at),
+        starts_at: twin.map_or_else(|| random_start(dice, model), |twin| twin.starts_at),
         sale: sale.clone(),
         draw_secret: [dice.below(3) as u8; 32],
     };

@@ -23,14 +23,14 @@ fn create_organisation_entry() -> Entry {
             108,
             DirectoryCommand::CreateOrganisation(CreateOrganisation { by: ADMIN, name: "Opera".into() }),
         )],
-        granted: vec![(organisation(), nothing)],
-        refused: || {
+        valid_cases: vec![(organisation(), no_setup)],
+        refusal_cases: || {
             vec![
-                row!(CreateOrganisation, "OutOfBounds", |ask| ask.name.clear()),
-                row!(CreateOrganisation, "AtCapacity", |world| fill(world, |_| organisation()), |_ask| {}),
+                row!(CreateOrganisation, "OutOfBounds", |args| args.name.clear()),
+                row!(CreateOrganisation, "AtCapacity", |world| fill_to_limit(world, |_| organisation()), |_ask| {}),
             ]
         },
-        draw: |dice, _| DirectoryCommand::CreateOrganisation(CreateOrganisation { by: ADMIN, name: dice.text(1, 200) }),
+        generate: |dice, _| DirectoryCommand::CreateOrganisation(CreateOrganisation { by: ADMIN, name: dice.text(1, 200) }),
     }
 }
 
@@ -54,23 +54,23 @@ fn update_organisation_entry() -> Entry {
                 name: "Old opera".into(),
             }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             DirectoryCommand::UpdateOrganisation(UpdateOrganisation {
                 by: ADMIN,
                 organisation: OrganisationId(1),
                 expected_version: Some(1),
                 name: "House".into(),
             }),
-            nothing,
+            no_setup,
         )],
-        refused: || {
+        refusal_cases: || {
             vec![
-                row!(UpdateOrganisation, "OutOfBounds", |ask| ask.name = long(201)),
-                row!(UpdateOrganisation, "NoSuchOrganisation", |ask| ask.organisation = OrganisationId(9)),
-                row!(UpdateOrganisation, "VersionMismatch", |ask| ask.expected_version = Some(9)),
+                row!(UpdateOrganisation, "OutOfBounds", |args| args.name = text_of_len(201)),
+                row!(UpdateOrganisation, "NoSuchOrganisation", |args| args.organisation = OrganisationId(9)),
+                row!(UpdateOrganisation, "VersionMismatch", |args| args.expected_version = Some(9)),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let organisation = OrganisationId(dice.number(model.organisations.len() as u64));
             let actual = model.organisations.iter().find(|record| record.organisation == organisation);
             let expected_version = dice.version(actual.map(|record| record.version));
@@ -94,15 +94,15 @@ fn create_venue_entry() -> Entry {
             })
         },
         samples: vec![(110, create_venue(OrganisationId(1)))],
-        granted: vec![(create_venue(OrganisationId(1)), nothing)],
-        refused: || {
+        valid_cases: vec![(create_venue(OrganisationId(1)), no_setup)],
+        refusal_cases: || {
             vec![
-                row!(CreateVenue, "OutOfBounds", |ask| ask.country = long(201)),
-                row!(CreateVenue, "NoSuchOrganisation", |ask| ask.organisation = OrganisationId(9)),
-                row!(CreateVenue, "AtCapacity", |world| fill(world, |_| create_venue(OrganisationId(1))), |_ask| {}),
+                row!(CreateVenue, "OutOfBounds", |args| args.country = text_of_len(201)),
+                row!(CreateVenue, "NoSuchOrganisation", |args| args.organisation = OrganisationId(9)),
+                row!(CreateVenue, "AtCapacity", |world| fill_to_limit(world, |_| create_venue(OrganisationId(1))), |_ask| {}),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             DirectoryCommand::CreateVenue(CreateVenue {
                 by: ADMIN,
                 organisation: OrganisationId(dice.number(model.organisations.len() as u64)),
@@ -141,21 +141,21 @@ fn update_venue_entry() -> Entry {
                 map: Some(Arc::new((*map()).clone().with_area("balcony", 5, "all").unwrap())),
             }),
         )],
-        granted: vec![(update_venue(Some(new_map(5))), nothing)],
-        refused: || {
+        valid_cases: vec![(update_venue(Some(new_map(5))), no_setup)],
+        refusal_cases: || {
             vec![
-                row!(UpdateVenue, "OutOfBounds", |ask| ask.name = Some(String::new())),
-                row!(UpdateVenue, "NoSuchVenue", |ask| ask.venue = VenueId(9)),
-                row!(UpdateVenue, "VersionMismatch", |ask| ask.expected_version = Some(9)),
+                row!(UpdateVenue, "OutOfBounds", |args| args.name = Some(String::new())),
+                row!(UpdateVenue, "NoSuchVenue", |args| args.venue = VenueId(9)),
+                row!(UpdateVenue, "VersionMismatch", |args| args.expected_version = Some(9)),
                 row!(
                     UpdateVenue,
                     "AtCapacity",
-                    |world| fill(world, |number| update_venue(Some(new_map(number as u32)))),
+                    |world| fill_to_limit(world, |number| update_venue(Some(new_map(number as u32)))),
                     |_ask| {}
                 ),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let venue = VenueId(dice.number(model.venues.len() as u64));
             DirectoryCommand::UpdateVenue(UpdateVenue {
                 by: ADMIN,
@@ -188,17 +188,17 @@ fn describe_venue_entry() -> Entry {
                 time_zone: "Europe/Vienna".into(),
             }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             DirectoryCommand::DescribeVenue(DescribeVenue { by: ADMIN, venue: VenueId(1), time_zone: "UTC".into() }),
-            nothing,
+            no_setup,
         )],
-        refused: || {
+        refusal_cases: || {
             vec![
-                row!(DescribeVenue, "OutOfBounds", |ask| ask.time_zone.clear()),
-                row!(DescribeVenue, "NoSuchVenue", |ask| ask.venue = VenueId(9)),
+                row!(DescribeVenue, "OutOfBounds", |args| args.time_zone.clear()),
+                row!(DescribeVenue, "NoSuchVenue", |args| args.venue = VenueId(9)),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let venue = VenueId(dice.number(model.venues.len() as u64));
             DirectoryCommand::DescribeVenue(DescribeVenue { by: ADMIN, venue, time_zone: dice.text(1, 64) })
         },
@@ -222,20 +222,20 @@ fn create_event_entry() -> Entry {
             })
         },
         samples: vec![(111, create_event(OrganisationId(1), "Aida")), (112, create_event(OrganisationId(1), "Tosca"))],
-        granted: vec![(create_event(OrganisationId(1), "Norma"), nothing)],
-        refused: || {
+        valid_cases: vec![(create_event(OrganisationId(1), "Norma"), no_setup)],
+        refusal_cases: || {
             vec![
-                row!(CreateEvent, "OutOfBounds", |ask| ask.details.performers = vec![String::new()]),
-                row!(CreateEvent, "NoSuchOrganisation", |ask| ask.organisation = OrganisationId(9)),
+                row!(CreateEvent, "OutOfBounds", |args| args.details.performers = vec![String::new()]),
+                row!(CreateEvent, "NoSuchOrganisation", |args| args.organisation = OrganisationId(9)),
                 row!(
                     CreateEvent,
                     "AtCapacity",
-                    |world| fill(world, |_| create_event(OrganisationId(1), "x")),
+                    |world| fill_to_limit(world, |_| create_event(OrganisationId(1), "x")),
                     |_ask| {}
                 ),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let organisation = OrganisationId(dice.number(model.organisations.len() as u64));
             DirectoryCommand::CreateEvent(CreateEvent { by: ADMIN, organisation, details: any::details(dice) })
         },
@@ -270,7 +270,7 @@ fn update_event_entry() -> Entry {
                 performers: Some(vec!["Ann".into(), "Bob".into()]),
             }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             DirectoryCommand::UpdateEvent(UpdateEvent {
                 by: ADMIN,
                 event: EventId(1),
@@ -281,17 +281,17 @@ fn update_event_entry() -> Entry {
                 city: None,
                 performers: None,
             }),
-            nothing,
+            no_setup,
         )],
-        refused: || {
+        refusal_cases: || {
             vec![
-                row!(UpdateEvent, "OutOfBounds", |ask| ask.category = Some(long(101))),
-                row!(UpdateEvent, "NoSuchEvent", |ask| ask.event = EventId(9)),
-                row!(UpdateEvent, "VersionMismatch", |ask| ask.expected_version = Some(9)),
+                row!(UpdateEvent, "OutOfBounds", |args| args.category = Some(text_of_len(101))),
+                row!(UpdateEvent, "NoSuchEvent", |args| args.event = EventId(9)),
+                row!(UpdateEvent, "VersionMismatch", |args| args.expected_version = Some(9)),
             ]
         },
-        draw: |dice, model| {
-            let event = EventId(dice.number(model.events_made));
+        generate: |dice, model| {
+            let event = EventId(dice.number(model.last_event_number));
             DirectoryCommand::UpdateEvent(UpdateEvent {
                 by: ADMIN,
                 event,
@@ -320,19 +320,19 @@ fn delete_event_entry() -> Entry {
             114,
             DirectoryCommand::DeleteEvent(DeleteEvent { by: ADMIN, event: EventId(2), expected_version: None }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             DirectoryCommand::DeleteEvent(DeleteEvent { by: ADMIN, event: EventId(2), expected_version: Some(1) }),
-            nothing,
+            no_setup,
         )],
-        refused: || {
+        refusal_cases: || {
             vec![
-                apart(row!(DeleteEvent, "NoSuchEvent", |ask| ask.event = EventId(9)), &["InUse"]),
-                row!(DeleteEvent, "VersionMismatch", |ask| ask.expected_version = Some(9)),
-                row!(DeleteEvent, "InUse", |ask| ask.event = EventId(1)),
+                exclusive_with(row!(DeleteEvent, "NoSuchEvent", |args| args.event = EventId(9)), &["InUse"]),
+                row!(DeleteEvent, "VersionMismatch", |args| args.expected_version = Some(9)),
+                row!(DeleteEvent, "InUse", |args| args.event = EventId(1)),
             ]
         },
-        draw: |dice, model| {
-            let event = EventId(dice.number(model.events_made));
+        generate: |dice, model| {
+            let event = EventId(dice.number(model.last_event_number));
             let expected_version = dice.version(model.events.get(&event).map(|entry| entry.version));
             DirectoryCommand::DeleteEvent(DeleteEvent { by: ADMIN, event, expected_version })
         },

@@ -25,14 +25,14 @@ fn set_groups_entry() -> Entry {
             })
         },
         samples: vec![(102, DirectoryCommand::SetGroups(SetGroups { expected_version: Some(0), count: 2 }))],
-        granted: vec![(DirectoryCommand::SetGroups(SetGroups { expected_version: Some(2), count: 3 }), nothing)],
-        refused: || {
+        valid_cases: vec![(DirectoryCommand::SetGroups(SetGroups { expected_version: Some(2), count: 3 }), no_setup)],
+        refusal_cases: || {
             vec![
-                row!(SetGroups, "OutOfBounds", |ask| ask.count = 1),
-                row!(SetGroups, "VersionMismatch", |ask| ask.expected_version = Some(1)),
+                row!(SetGroups, "OutOfBounds", |args| args.count = 1),
+                row!(SetGroups, "VersionMismatch", |args| args.expected_version = Some(1)),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let count = match dice.below(40) {
                 0 => dice.pick(&[0, 1_025, 1_024]),
                 1..5 => dice.below(4) as u32,
@@ -58,12 +58,12 @@ fn put_token_keys_entry() -> Entry {
                 keys: vec![sample_key("r1", KeyAlgorithm::Rs256), sample_key("e1", KeyAlgorithm::Ed25519)],
             }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             DirectoryCommand::PutTokenKeys(PutTokenKeys { keys: vec![key("a", KeyAlgorithm::Rs256)] }),
-            nothing,
+            no_setup,
         )],
-        refused: || vec![row!(PutTokenKeys, "OutOfBounds", |ask| ask.keys.clear())],
-        draw: |dice, _| {
+        refusal_cases: || vec![row!(PutTokenKeys, "OutOfBounds", |args| args.keys.clear())],
+        generate: |dice, _| {
             let count = dice.pick(&[0, 1, 2, 2, 2, 3, 16, 16, 17]);
             let mut keys: Vec<TokenKey> = (0..count).map(|_| dice.key()).collect();
             if !dice.one_in(8) {
@@ -92,29 +92,29 @@ fn rotate_token_key_entry() -> Entry {
                 retire: Some("e1".into()),
             }),
         )],
-        granted: vec![(rotate(Some(key("r2", KeyAlgorithm::Rs256))), put_keys)],
-        refused: || {
+        valid_cases: vec![(rotate(Some(key("r2", KeyAlgorithm::Rs256))), put_keys)],
+        refusal_cases: || {
             vec![
-                row!(RotateTokenKey, "OutOfBounds", |ask| ask.add.as_mut().unwrap().der.clear()),
-                row!(RotateTokenKey, "AlreadyExists", |ask| {
-                    let key = ask.add.as_mut().unwrap();
+                row!(RotateTokenKey, "OutOfBounds", |args| args.add.as_mut().unwrap().der.clear()),
+                row!(RotateTokenKey, "AlreadyExists", |args| {
+                    let key = args.add.as_mut().unwrap();
                     (key.kid, key.algorithm) = ("r1".into(), KeyAlgorithm::Ed25519);
                 }),
-                row!(RotateTokenKey, "VersionMismatch", |ask| ask.expected_version = Some(99)),
+                row!(RotateTokenKey, "VersionMismatch", |args| args.expected_version = Some(99)),
                 // Retires the only key of its algorithm while the other keys fill the limit.
-                row!(RotateTokenKey, "InUse", |ask| ask.retire = Some("e1".into())),
-                apart(
+                row!(RotateTokenKey, "InUse", |args| args.retire = Some("e1".into())),
+                exclusive_with(
                     row!(
                         RotateTokenKey,
                         "AtCapacity",
-                        |world| fill(world, |number| rotate(Some(key(&number.to_string(), KeyAlgorithm::Rs256)))),
+                        |world| fill_to_limit(world, |number| rotate(Some(key(&number.to_string(), KeyAlgorithm::Rs256)))),
                         |_ask| {}
                     ),
                     &[],
                 ),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let known = |dice: &mut SeededRng| (!model.keys.is_empty()).then(|| dice.pick(&model.keys));
             let add = match dice.below(8) {
                 0 => known(dice),
@@ -149,14 +149,14 @@ fn put_pass_keys_entry() -> Entry {
                 keys: vec![PassKey { number: 1, seed: [7; 32], created_at: Timestamp(9) }],
             }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             DirectoryCommand::PutPassKeys(PutPassKeys {
                 keys: vec![PassKey { number: 1, seed: [1; 32], created_at: Timestamp(1) }],
             }),
-            nothing,
+            no_setup,
         )],
-        refused: || vec![row!(PutPassKeys, "OutOfBounds", |ask| ask.keys.clear())],
-        draw: |dice, _| {
+        refusal_cases: || vec![row!(PutPassKeys, "OutOfBounds", |args| args.keys.clear())],
+        generate: |dice, _| {
             let count = dice.pick(&[0, 1, 1, 1, 1, 2, 2, 16, 17]);
             let first = if count <= 2 { dice.below(9) as u8 } else { 1 };
             let mut keys: Vec<PassKey> = (first..first + count)
@@ -182,24 +182,24 @@ fn register_node_entry() -> Entry {
             })
         },
         samples: vec![(125, sample_node(1, "a:1")), (126, sample_node(2, "b:1"))],
-        granted: vec![(node(4), nothing)],
-        refused: || {
+        valid_cases: vec![(node(4), no_setup)],
+        refusal_cases: || {
             vec![
-                row!(RegisterNode, "OutOfBounds", |ask| ask.address.clear()),
-                apart(
+                row!(RegisterNode, "OutOfBounds", |args| args.address.clear()),
+                exclusive_with(
                     row!(
                         RegisterNode,
                         "AlreadyExists",
                         |world| run(world, node_state(3, NodeState::Removed)).unwrap(),
-                        |ask| ask.node = NodeNumber(3)
+                        |args| args.node = NodeNumber(3)
                     ),
                     &["AtCapacity"],
                 ),
-                row!(RegisterNode, "VersionMismatch", |ask| ask.expected_version = Some(9)),
-                row!(RegisterNode, "AtCapacity", |world| fill(world, node), |_ask| {}),
+                row!(RegisterNode, "VersionMismatch", |args| args.expected_version = Some(9)),
+                row!(RegisterNode, "AtCapacity", |world| fill_to_limit(world, node), |_ask| {}),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let node = dice.node(model);
             let actual = model.nodes.get(&node);
             DirectoryCommand::RegisterNode(RegisterNode {
@@ -230,28 +230,28 @@ fn set_node_state_entry() -> Entry {
                 state: NodeState::Draining,
             }),
         )],
-        granted: vec![(node_state(2, NodeState::Draining), nothing)],
-        refused: || {
+        valid_cases: vec![(node_state(2, NodeState::Draining), no_setup)],
+        refusal_cases: || {
             vec![
-                row!(SetNodeState, "NoSuchNode", |ask| ask.node = NodeNumber(9)),
+                row!(SetNodeState, "NoSuchNode", |args| args.node = NodeNumber(9)),
                 // A node that is removed is in no placement.
-                apart(
+                exclusive_with(
                     row!(
                         SetNodeState,
                         "AlreadyExists",
                         |world| run(world, node_state(3, NodeState::Removed)).unwrap(),
-                        |ask| ask.node = NodeNumber(3)
+                        |args| args.node = NodeNumber(3)
                     ),
                     &["InUse", "NoSuchNode"],
                 ),
-                row!(SetNodeState, "VersionMismatch", |ask| ask.expected_version = Some(9)),
-                apart(
-                    row!(SetNodeState, "InUse", |ask| (ask.node, ask.state) = (NodeNumber(1), NodeState::Removed)),
+                row!(SetNodeState, "VersionMismatch", |args| args.expected_version = Some(9)),
+                exclusive_with(
+                    row!(SetNodeState, "InUse", |args| (args.node, args.state) = (NodeNumber(1), NodeState::Removed)),
                     &["NoSuchNode"],
                 ),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let node = dice.node(model);
             let expected_version = dice.version(model.nodes.get(&node).map(|record| record.version));
             let states = [NodeState::Active, NodeState::Active, NodeState::Draining, NodeState::Leaving];
@@ -281,34 +281,34 @@ fn retire_node_entry() -> Entry {
                 active_min: 3,
             }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             DirectoryCommand::RetireNode(RetireNode {
                 node: NodeNumber(2),
                 expected_version: Some(1),
                 state: NodeState::Draining,
                 active_min: 1,
             }),
-            nothing,
+            no_setup,
         )],
-        refused: || {
+        refusal_cases: || {
             vec![
-                row!(RetireNode, "OutOfBounds", |ask| ask.state = NodeState::Removed),
-                row!(RetireNode, "NoSuchNode", |ask| ask.node = NodeNumber(9)),
+                row!(RetireNode, "OutOfBounds", |args| args.state = NodeState::Removed),
+                row!(RetireNode, "NoSuchNode", |args| args.node = NodeNumber(9)),
                 // A node that is removed is not active.
-                apart(
+                exclusive_with(
                     row!(
                         RetireNode,
                         "AlreadyExists",
                         |world| run(world, node_state(3, NodeState::Removed)).unwrap(),
-                        |ask| ask.node = NodeNumber(3)
+                        |args| args.node = NodeNumber(3)
                     ),
                     &["NoSuchNode"],
                 ),
-                row!(RetireNode, "VersionMismatch", |ask| ask.expected_version = Some(9)),
-                row!(RetireNode, "TooFewNodes", |ask| ask.active_min = 9),
+                row!(RetireNode, "VersionMismatch", |args| args.expected_version = Some(9)),
+                row!(RetireNode, "TooFewNodes", |args| args.active_min = 9),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let node = dice.node(model);
             let expected_version = dice.version(model.nodes.get(&node).map(|record| record.version));
             let states = [NodeState::Draining, NodeState::Leaving];
@@ -338,22 +338,22 @@ fn set_placement_entry() -> Entry {
                 voters: vec![NodeNumber(1)],
             }),
         )],
-        granted: vec![(place(1, &[1, 2]), nothing)],
-        refused: || {
+        valid_cases: vec![(placement_command(1, &[1, 2]), no_setup)],
+        refusal_cases: || {
             vec![
-                row!(SetPlacement, "OutOfBounds", |ask| ask.voters.push(ask.voters[0])),
-                row!(SetPlacement, "NoSuchNode", |ask| ask.voters.push(NodeNumber(9))),
-                row!(SetPlacement, "NoSuchGroup", |ask| ask.group = GroupId(9)),
+                row!(SetPlacement, "OutOfBounds", |args| args.voters.push(args.voters[0])),
+                row!(SetPlacement, "NoSuchNode", |args| args.voters.push(NodeNumber(9))),
+                row!(SetPlacement, "NoSuchGroup", |args| args.group = GroupId(9)),
                 dependent(row!(
                     SetPlacement,
                     "OutOfBounds",
                     |world| run(world, node_state(3, NodeState::Draining)).unwrap(),
-                    |ask| ask.voters.push(NodeNumber(3))
+                    |args| args.voters.push(NodeNumber(3))
                 )),
-                row!(SetPlacement, "VersionMismatch", |ask| ask.expected_version = Some(9)),
+                row!(SetPlacement, "VersionMismatch", |args| args.expected_version = Some(9)),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let group = GroupId(dice.below(u64::from(model.groups) + 2) as u32);
             let nodes: Vec<NodeNumber> = match dice.one_in(4) {
                 true => (1..=14).map(NodeNumber).collect(),

@@ -18,9 +18,9 @@ fn tick_entry() -> Entry {
         verb: "tick",
         read: |_| DirectoryCommand::Tick,
         samples: vec![(101, DirectoryCommand::Tick)],
-        granted: vec![(DirectoryCommand::Tick, nothing)],
-        refused: || Vec::new(),
-        draw: |_, _| DirectoryCommand::Tick,
+        valid_cases: vec![(DirectoryCommand::Tick, no_setup)],
+        refusal_cases: || Vec::new(),
+        generate: |_, _| DirectoryCommand::Tick,
     }
 }
 
@@ -40,12 +40,12 @@ fn set_limits_entry() -> Entry {
             103,
             DirectoryCommand::SetLimits(SetLimits { requests_max: Some(5_000), ..SetLimits::default() }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             DirectoryCommand::SetLimits(SetLimits { requests_max: Some(5_000), ..SetLimits::default() }),
-            nothing,
+            no_setup,
         )],
-        refused: || vec![row!(SetLimits, "OutOfBounds", |ask| ask.requests_max = Some(1))],
-        draw: |dice, _| {
+        refusal_cases: || vec![row!(SetLimits, "OutOfBounds", |args| args.requests_max = Some(1))],
+        generate: |dice, _| {
             DirectoryCommand::SetLimits(SetLimits {
                 requests_max: dice.pick(&[None, None, Some(999), Some(1_000), Some(100_000_000), Some(100_000_001)]),
                 request_age_max: dice.pick(&[None, None, Some(999), Some(1_000), Some(60_000)]).map(Millis),
@@ -62,14 +62,14 @@ fn register_sink_entry() -> Entry {
         verb: "follow",
         read: |words| DirectoryCommand::RegisterSink(RegisterSink { sink: words.name() }),
         samples: vec![(104, sink("broker")), (105, sink("archive"))],
-        granted: vec![(sink("archive"), nothing)],
-        refused: || {
+        valid_cases: vec![(sink("archive"), no_setup)],
+        refusal_cases: || {
             vec![
-                row!(RegisterSink, "OutOfBounds", |ask| ask.sink.clear()),
-                row!(RegisterSink, "AtCapacity", |world| fill(world, |number| sink(&number.to_string())), |_ask| {}),
+                row!(RegisterSink, "OutOfBounds", |args| args.sink.clear()),
+                row!(RegisterSink, "AtCapacity", |world| fill_to_limit(world, |number| sink(&number.to_string())), |_ask| {}),
             ]
         },
-        draw: |dice, _| DirectoryCommand::RegisterSink(RegisterSink { sink: dice.sink() }),
+        generate: |dice, _| DirectoryCommand::RegisterSink(RegisterSink { sink: dice.sink() }),
     }
 }
 
@@ -84,14 +84,14 @@ fn acknowledge_events_entry() -> Entry {
             129,
             DirectoryCommand::AcknowledgeEvents(AcknowledgeEvents { sink: "broker".into(), sequence: 3 }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             DirectoryCommand::AcknowledgeEvents(AcknowledgeEvents { sink: "broker".into(), sequence: 1 }),
-            nothing,
+            no_setup,
         )],
-        refused: || {
+        refusal_cases: || {
             vec![
-                row!(AcknowledgeEvents, "OutOfBounds", |ask| ask.sequence = 1_000_000),
-                row!(AcknowledgeEvents, "NoSuchSink", |ask| ask.sink = "other".into()),
+                row!(AcknowledgeEvents, "OutOfBounds", |args| args.sequence = 1_000_000),
+                row!(AcknowledgeEvents, "NoSuchSink", |args| args.sink = "other".into()),
                 row!(
                     AcknowledgeEvents,
                     "SinkLapsed",
@@ -100,7 +100,7 @@ fn acknowledge_events_entry() -> Entry {
                 ),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let sequence = dice.below(model.last_sequence() + 2);
             DirectoryCommand::AcknowledgeEvents(AcknowledgeEvents { sink: dice.sink(), sequence })
         },
@@ -112,9 +112,9 @@ fn remove_sink_entry() -> Entry {
         verb: "unfollow",
         read: |words| DirectoryCommand::RemoveSink(RemoveSink { sink: words.name() }),
         samples: vec![(130, DirectoryCommand::RemoveSink(RemoveSink { sink: "archive".into() }))],
-        granted: vec![(DirectoryCommand::RemoveSink(RemoveSink { sink: "broker".into() }), nothing)],
-        refused: || vec![row!(RemoveSink, "OutOfBounds", |ask| ask.sink = long(101))],
-        draw: |dice, _| DirectoryCommand::RemoveSink(RemoveSink { sink: dice.sink() }),
+        valid_cases: vec![(DirectoryCommand::RemoveSink(RemoveSink { sink: "broker".into() }), no_setup)],
+        refusal_cases: || vec![row!(RemoveSink, "OutOfBounds", |args| args.sink = text_of_len(101))],
+        generate: |dice, _| DirectoryCommand::RemoveSink(RemoveSink { sink: dice.sink() }),
     }
 }
 
@@ -131,9 +131,9 @@ fn raise_level_entry() -> Entry {
             (201, DirectoryCommand::RaiseLevel(RaiseLevel { to: 2, history: 1 << 40 })),
             (301, DirectoryCommand::RaiseLevel(RaiseLevel { to: 3, history: 1 << 40 })),
         ],
-        granted: vec![(DirectoryCommand::RaiseLevel(RaiseLevel { to: 2, history: 1 }), nothing)],
-        refused: || vec![row!(RaiseLevel, "OutOfBounds", |ask| ask.to = 9)],
-        draw: |dice, _| {
+        valid_cases: vec![(DirectoryCommand::RaiseLevel(RaiseLevel { to: 2, history: 1 }), no_setup)],
+        refusal_cases: || vec![row!(RaiseLevel, "OutOfBounds", |args| args.to = 9)],
+        generate: |dice, _| {
             DirectoryCommand::RaiseLevel(RaiseLevel {
                 to: dice.pick(&[0, 1, 2, 2, 2, 2, 3, 4, 4, 5]),
                 history: dice.below(5),

@@ -33,15 +33,15 @@ fn create_user_entry() -> Entry {
                 name: "Ann".into(),
             }),
         )],
-        granted: vec![(user(12), nothing)],
-        refused: || {
+        valid_cases: vec![(user(12), no_setup)],
+        refusal_cases: || {
             vec![
-                row!(CreateUser, "OutOfBounds", |ask| ask.name = long(201)),
-                row!(CreateUser, "AlreadyExists", |ask| ask.email = "U10@example.org".into()),
-                row!(CreateUser, "AtCapacity", |world| fill(world, |number| user(number.into())), |_ask| {}),
+                row!(CreateUser, "OutOfBounds", |args| args.name = text_of_len(201)),
+                row!(CreateUser, "AlreadyExists", |args| args.email = "U10@example.org".into()),
+                row!(CreateUser, "AtCapacity", |world| fill_to_limit(world, |number| user(number.into())), |_ask| {}),
             ]
         },
-        draw: |dice, _| {
+        generate: |dice, _| {
             DirectoryCommand::CreateUser(CreateUser {
                 user: UserId(dice.below(9).into()),
                 email: dice.email(),
@@ -76,7 +76,7 @@ fn update_user_entry() -> Entry {
                 is_active: Some(false),
             }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             DirectoryCommand::UpdateUser(UpdateUser {
                 user: UserId(10),
                 expected_version: Some(1),
@@ -85,17 +85,17 @@ fn update_user_entry() -> Entry {
                 name: Some("Ann".into()),
                 is_active: None,
             }),
-            nothing,
+            no_setup,
         )],
-        refused: || {
+        refusal_cases: || {
             vec![
-                row!(UpdateUser, "OutOfBounds", |ask| ask.password_hash = Some(long(501))),
-                row!(UpdateUser, "NoSuchUser", |ask| ask.user = UserId(9)),
-                row!(UpdateUser, "AlreadyExists", |ask| ask.email = Some("u11@EXAMPLE.org".into())),
-                row!(UpdateUser, "VersionMismatch", |ask| ask.expected_version = Some(9)),
+                row!(UpdateUser, "OutOfBounds", |args| args.password_hash = Some(text_of_len(501))),
+                row!(UpdateUser, "NoSuchUser", |args| args.user = UserId(9)),
+                row!(UpdateUser, "AlreadyExists", |args| args.email = Some("u11@EXAMPLE.org".into())),
+                row!(UpdateUser, "VersionMismatch", |args| args.expected_version = Some(9)),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let user = dice.user(model);
             let actual = model.users.iter().find(|record| record.user == user);
             DirectoryCommand::UpdateUser(UpdateUser {
@@ -144,7 +144,7 @@ fn grant_role_entry() -> Entry {
                 }),
             ),
         ],
-        granted: vec![(
+        valid_cases: vec![(
             DirectoryCommand::GrantRole(GrantRole {
                 by: ADMIN,
                 user: UserId(10),
@@ -152,14 +152,14 @@ fn grant_role_entry() -> Entry {
                 organisation: None,
                 role: Role::Admin,
             }),
-            nothing,
+            no_setup,
         )],
-        refused: || {
+        refusal_cases: || {
             vec![
-                row!(GrantRole, "OutOfBounds", |ask| ask.role = Role::Guest),
-                apart(row!(GrantRole, "NoSuchOrganisation", |ask| ask.organisation = Some(OrganisationId(99))), &[]),
-                row!(GrantRole, "NoSuchUser", |ask| ask.user = UserId(9)),
-                row!(GrantRole, "VersionMismatch", |ask| ask.expected_version = Some(9)),
+                row!(GrantRole, "OutOfBounds", |args| args.role = Role::Guest),
+                exclusive_with(row!(GrantRole, "NoSuchOrganisation", |args| args.organisation = Some(OrganisationId(99))), &[]),
+                row!(GrantRole, "NoSuchUser", |args| args.user = UserId(9)),
+                row!(GrantRole, "VersionMismatch", |args| args.expected_version = Some(9)),
                 row!(
                     GrantRole,
                     "AtCapacity",
@@ -171,7 +171,7 @@ fn grant_role_entry() -> Entry {
                 ),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let user = dice.user(model);
             let actual = model.users.iter().find(|record| record.user == user);
             DirectoryCommand::GrantRole(GrantRole {
@@ -208,22 +208,22 @@ fn revoke_role_entry() -> Entry {
                 organisation: None,
             }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             DirectoryCommand::RevokeRole(RevokeRole {
                 by: ADMIN,
                 user: UserId(10),
                 expected_version: Some(1),
                 organisation: None,
             }),
-            nothing,
+            no_setup,
         )],
-        refused: || {
+        refusal_cases: || {
             vec![
-                row!(RevokeRole, "NoSuchUser", |ask| ask.user = UserId(9)),
-                row!(RevokeRole, "VersionMismatch", |ask| ask.expected_version = Some(9)),
+                row!(RevokeRole, "NoSuchUser", |args| args.user = UserId(9)),
+                row!(RevokeRole, "VersionMismatch", |args| args.expected_version = Some(9)),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let user = dice.user(model);
             let actual = model.users.iter().find(|record| record.user == user);
             let roles: Vec<_> = actual.into_iter().flat_map(|record| record.roles.keys().copied()).collect();
@@ -254,18 +254,18 @@ fn put_sign_in_entry() -> Entry {
             })
         },
         samples: vec![(204, put_sign_in(7)), (205, put_sign_in(8))],
-        granted: vec![(put_sign_in(7), nothing)],
-        refused: || {
+        valid_cases: vec![(put_sign_in(7), no_setup)],
+        refusal_cases: || {
             vec![
-                row!(PutSignIn, "OutOfBounds", |ask| ask.role = Role::Guest),
-                row!(PutSignIn, "NoSuchOrganisation", |ask| ask.organisation = Some(OrganisationId(9))),
-                row!(PutSignIn, "AlreadyExists", |world| run(world, put_sign_in(1_000)), |ask| {
-                    (ask.secret_hash, ask.user) = (1_000, UserId(99));
+                row!(PutSignIn, "OutOfBounds", |args| args.role = Role::Guest),
+                row!(PutSignIn, "NoSuchOrganisation", |args| args.organisation = Some(OrganisationId(9))),
+                row!(PutSignIn, "AlreadyExists", |world| run(world, put_sign_in(1_000)), |args| {
+                    (args.secret_hash, args.user) = (1_000, UserId(99));
                 }),
-                row!(PutSignIn, "AtCapacity", |world| fill(world, |number| put_sign_in(number.into())), |_ask| {}),
+                row!(PutSignIn, "AtCapacity", |world| fill_to_limit(world, |number| put_sign_in(number.into())), |_ask| {}),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             DirectoryCommand::PutSignIn(PutSignIn {
                 secret_hash: dice.below(6).into(),
                 user: UserId(dice.below(2).into()),
@@ -283,11 +283,11 @@ fn take_sign_in_entry() -> Entry {
         verb: "enter",
         read: |words| DirectoryCommand::TakeSignIn(TakeSignIn { secret_hash: words.name().parse().unwrap() }),
         samples: vec![(206, DirectoryCommand::TakeSignIn(TakeSignIn { secret_hash: 8 }))],
-        granted: vec![(DirectoryCommand::TakeSignIn(TakeSignIn { secret_hash: 7 }), |directory| {
+        valid_cases: vec![(DirectoryCommand::TakeSignIn(TakeSignIn { secret_hash: 7 }), |directory| {
             run(directory, put_sign_in(7)).unwrap();
         })],
-        refused: || vec![row!(TakeSignIn, "NoSuchSignIn", |ask| ask.secret_hash = 9)],
-        draw: |dice, model| {
+        refusal_cases: || vec![row!(TakeSignIn, "NoSuchSignIn", |args| args.secret_hash = 9)],
+        generate: |dice, model| {
             // Usually pick an unexpired sign-in link.
             let good = model.sign_ins.values().filter(|sign_in| sign_in.ends_at > model.now);
             let good: Vec<u128> = good.map(|sign_in| sign_in.secret_hash).collect();

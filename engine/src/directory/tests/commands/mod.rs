@@ -34,7 +34,7 @@ mod settings;
 mod showtimes;
 mod staff;
 
-use super::script::{self, Words};
+use super::script::{self, LineArgs};
 use super::*;
 use crate::directory::model::Model;
 use crate::precedence::{Case, Row, in_order, sorted_samples};
@@ -47,16 +47,16 @@ pub(super) struct Entry {
     /// The command's verb in transcripts.
     pub(super) verb: &'static str,
     /// Parses the command from a transcript line.
-    read: fn(&Words) -> DirectoryCommand,
+    read: fn(&LineArgs) -> DirectoryCommand,
     /// Golden samples, whose bytes must never change. The samples of all commands are applied in order of their
     /// numbers, and all succeed. The hundreds digit is the level that introduced the sample.
     samples: Vec<(u32, DirectoryCommand)>,
     /// Instances that succeed in the state of [`base`], each with its extra setup.
-    granted: Vec<(DirectoryCommand, Prepare)>,
+    valid_cases: Vec<(DirectoryCommand, Prepare)>,
     /// Every refusal case for those instances.
-    refused: fn() -> Vec<DirectoryRow>,
+    refusal_cases: fn() -> Vec<DirectoryRow>,
     /// Generates a random instance.
-    draw: fn(&mut SeededRng, &Model) -> DirectoryCommand,
+    generate: fn(&mut SeededRng, &Model) -> DirectoryCommand,
 }
 
 type Prepare = fn(&mut Directory);
@@ -79,7 +79,7 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
 });
 
 /// Parses a command from a transcript line.
-pub(super) fn read(verb: &str, words: &Words) -> DirectoryCommand {
+pub(super) fn read(verb: &str, words: &LineArgs) -> DirectoryCommand {
     let (_, entry) =
         ENTRIES.iter().find(|(_, entry)| entry.verb == verb).unwrap_or_else(|| panic!("no such verb: {verb}"));
     (entry.read)(words)
@@ -97,25 +97,25 @@ pub(super) fn samples_of_level(level: u32) -> Vec<DirectoryCommand> {
 
 /// Valid instances of every command, with all their refusal cases.
 pub(super) fn cases() -> Vec<Case<Directory, DirectoryCommand>> {
-    let forms = ENTRIES.iter().flat_map(|(_, entry)| entry.granted.iter().cloned().map(move |form| (entry, form)));
-    forms.map(|(entry, (command, prepare))| Case { rows: (entry.refused)(), command, prepare }).collect()
+    let forms = ENTRIES.iter().flat_map(|(_, entry)| entry.valid_cases.iter().cloned().map(move |form| (entry, form)));
+    forms.map(|(entry, (command, prepare))| Case { rows: (entry.refusal_cases)(), command, prepare }).collect()
 }
 
 /// A random command of the same kind as this one.
 pub(in crate::directory) fn random(like: &DirectoryCommand, dice: &mut SeededRng, model: &Model) -> DirectoryCommand {
     let is_like = |(_, entry): &&(&str, Entry)| discriminant(&entry.samples[0].1) == discriminant(like);
     let (_, entry) = ENTRIES.iter().find(is_like).expect("every command has an entry");
-    (entry.draw)(dice, model)
+    (entry.generate)(dice, model)
 }
 
 /// Two organisations, the first with a venue, two events and a showtime; two users; three nodes.
-pub(super) fn base() -> Directory {
+pub(super) fn base_state() -> Directory {
     let mut directory = Directory::with_bounds(GroupId::DIRECTORY, Bounds::SMALL);
     let groups = DirectoryCommand::SetGroups(SetGroups { expected_version: Some(0), count: 2 });
     let (first, second) = (OrganisationId(1), OrganisationId(2));
     let commands = [groups, organisation(), organisation(), create_venue(first), create_venue(second)];
     let events = [create_event(first, "Aida"), create_event(first, "Tosca"), schedule(1, 100, 1)];
-    let rest = [user(10), user(11), node(1), node(2), node(3), place(1, &[1]), sink("broker")];
+    let rest = [user(10), user(11), node(1), node(2), node(3), placement_command(1, &[1]), sink("broker")];
     for command in commands.into_iter().chain(events).chain(rest) {
         run(&mut directory, command).unwrap();
     }
@@ -126,11 +126,11 @@ fn dependent(row: DirectoryRow) -> DirectoryRow {
     DirectoryRow { is_dependent: true, ..row }
 }
 
-fn apart(row: DirectoryRow, incompatible_with: &'static [&'static str]) -> DirectoryRow {
+fn exclusive_with(row: DirectoryRow, incompatible_with: &'static [&'static str]) -> DirectoryRow {
     DirectoryRow { incompatible_with, ..row }
 }
 
-pub(super) fn ask(
+pub(super) fn apply_request(
     directory: &mut Directory,
     request: Option<RequestId>,
     command: DirectoryCommand,
@@ -139,7 +139,7 @@ pub(super) fn ask(
 }
 
 fn run(directory: &mut Directory, command: DirectoryCommand) -> Result<Outcome, Refusal> {
-    ask(directory, None, command)
+    apply_request(directory, None, command)
 }
 
 fn organisation() -> DirectoryCommand {
@@ -156,7 +156,7 @@ fn node(id: u64) -> DirectoryCommand {
     DirectoryCommand::RegisterNode(RegisterNode { node, expected_version: None, address: "a:1".into(), incarnation: 1 })
 }
 
-fn place(group: u32, voters: &[u64]) -> DirectoryCommand {
+fn placement_command(group: u32, voters: &[u64]) -> DirectoryCommand {
     let voters = voters.iter().copied().map(NodeNumber).collect();
     DirectoryCommand::SetPlacement(SetPlacement { group: GroupId(group), expected_version: None, voters })
 }
@@ -166,7 +166,7 @@ fn sink(name: &str) -> DirectoryCommand {
 }
 
 /// Runs commands until one is refused because a limit is reached.
-fn fill(directory: &mut Directory, command: impl Fn(u64) -> DirectoryCommand) {
+fn fill_to_limit(directory: &mut Directory, command: impl Fn(u64) -> DirectoryCommand) {
     for number in 1_000..1_200 {
         if let Err(refusal) = run(directory, command(number)) {
             assert!(matches!(refusal, Refusal::AtCapacity { .. }), "{refusal:?}");
@@ -176,8 +176,8 @@ fn fill(directory: &mut Directory, command: impl Fn(u64) -> DirectoryCommand) {
     panic!("there is no end to {:?}", command(0));
 }
 
-fn long(len: usize) -> String {
+fn text_of_len(len: usize) -> String {
     "x".repeat(len)
 }
 
-fn nothing(_: &mut Directory) {}
+fn no_setup(_: &mut Directory) {}

@@ -16,25 +16,25 @@ fn put_setting_entry() -> Entry {
         verb: "set",
         read: |words| put(words.id("org"), &words.plain[1], words.version(), words.option("to")),
         samples: vec![(392, put(1, "sender", Some(0), Some("Opera".into())))],
-        granted: vec![(put(1, "sender", Some(0), Some("Opera".into())), nothing)],
-        refused: || {
+        valid_cases: vec![(put(1, "sender", Some(0), Some("Opera".into())), no_setup)],
+        refusal_cases: || {
             vec![
-                row!(PutSetting, "OutOfBounds", |ask| ask.name = long(41)),
-                row!(PutSetting, "OutOfBounds", |ask| ask.value = Some(Secret(long(SETTING_LEN_MAX + 1)))),
-                row!(PutSetting, "NoSuchOrganisation", |ask| ask.organisation = OrganisationId(9)),
-                row!(PutSetting, "VersionMismatch", |ask| ask.expected_version = Some(9)),
+                row!(PutSetting, "OutOfBounds", |args| args.name = text_of_len(41)),
+                row!(PutSetting, "OutOfBounds", |args| args.value = Some(Secret(text_of_len(SETTING_LEN_MAX + 1)))),
+                row!(PutSetting, "NoSuchOrganisation", |args| args.organisation = OrganisationId(9)),
+                row!(PutSetting, "VersionMismatch", |args| args.expected_version = Some(9)),
                 row!(
                     PutSetting,
                     "AtCapacity",
-                    |world| fill(world, |number| put(1, &number.to_string(), None, Some(long(1)))),
+                    |world| fill_to_limit(world, |number| put(1, &number.to_string(), None, Some(text_of_len(1)))),
                     |_ask| {}
                 ),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             // Occasionally fill the first organisation's settings to the limit.
             if dice.one_in(2) {
-                return put(1, &dice.below(40).to_string(), None, Some(long(SETTING_LEN_MAX)));
+                return put(1, &dice.below(40).to_string(), None, Some(text_of_len(SETTING_LEN_MAX)));
             }
             let (organisation, name) = (dice.number(model.organisations.len() as u64), dice.text(1, 40));
             let version = model.settings(OrganisationId(organisation)).get(&name).map_or(0, |setting| setting.version);

@@ -34,21 +34,21 @@ fn schedule_showtime_entry() -> Entry {
             })
         },
         samples: vec![(115, schedule(1, 12_345, 7)), (116, schedule(1, 100, 8))],
-        granted: vec![(schedule(1, 100, 1), nothing)],
-        refused: || {
+        valid_cases: vec![(schedule(1, 100, 1), no_setup)],
+        refusal_cases: || {
             vec![
-                row!(ScheduleShowtime, "OutOfBounds", |ask| ask.sale.admission.rate_per_minute = 0),
-                row!(ScheduleShowtime, "OutOfBounds", |ask| ask.prices[0].amount = -1),
-                row!(ScheduleShowtime, "NoSuchVenue", |ask| ask.venue = VenueId(9)),
-                row!(ScheduleShowtime, "NoSuchEvent", |ask| ask.event = EventId(9)),
-                dependent(row!(ScheduleShowtime, "OutOfBounds", |ask| ask.prices.push(ask.prices[0]))),
-                row!(ScheduleShowtime, "VersionMismatch", |ask| ask.seat_map_version = Some(9)),
+                row!(ScheduleShowtime, "OutOfBounds", |args| args.sale.admission.rate_per_minute = 0),
+                row!(ScheduleShowtime, "OutOfBounds", |args| args.prices[0].amount = -1),
+                row!(ScheduleShowtime, "NoSuchVenue", |args| args.venue = VenueId(9)),
+                row!(ScheduleShowtime, "NoSuchEvent", |args| args.event = EventId(9)),
+                dependent(row!(ScheduleShowtime, "OutOfBounds", |args| args.prices.push(args.prices[0]))),
+                row!(ScheduleShowtime, "VersionMismatch", |args| args.seat_map_version = Some(9)),
                 row!(ScheduleShowtime, "VenueTaken", |world| raise_to_3(world), |_ask| {}),
-                apart(row!(ScheduleShowtime, "NoGroups", |world| world.group_count = 0, |_ask| {}), &[]),
+                exclusive_with(row!(ScheduleShowtime, "NoGroups", |world| world.group_count = 0, |_ask| {}), &[]),
                 row!(ScheduleShowtime, "AtCapacity", |world| fill_with_showtimes(world), |_ask| {}),
             ]
         },
-        draw: |dice, model| DirectoryCommand::ScheduleShowtime(any::schedule(dice, model)),
+        generate: |dice, model| DirectoryCommand::ScheduleShowtime(any::schedule(dice, model)),
     }
 }
 
@@ -59,38 +59,38 @@ fn schedule_accessible_entry() -> Entry {
         read: |words| {
             let is_draft = words.plain.iter().any(|word| word.contains('/'));
             let planned = match read(if is_draft { "publish" } else { "schedule" }, words) {
-                DirectoryCommand::PublishDraft(ask) => Planned::Draft(ask),
-                DirectoryCommand::ScheduleShowtime(ask) => Planned::Showtime(ask),
+                DirectoryCommand::PublishDraft(args) => Planned::Draft(args),
+                DirectoryCommand::ScheduleShowtime(args) => Planned::Showtime(args),
                 other => unreachable!("{other:?} schedules nothing"),
             };
             let hours = words.number("hours").unwrap_or(24);
             DirectoryCommand::ScheduleAccessible(ScheduleAccessible { hours, planned })
         },
         samples: vec![(213, schedule_accessible(schedule(1, 7_000, 10)))],
-        granted: vec![(schedule_accessible(schedule(1, 100, 1)), nothing)],
-        refused: || {
+        valid_cases: vec![(schedule_accessible(schedule(1, 100, 1)), no_setup)],
+        refusal_cases: || {
             vec![
-                row!(ScheduleAccessible, "OutOfBounds", |ask| ask.hours = 9_000),
+                row!(ScheduleAccessible, "OutOfBounds", |args| args.hours = 9_000),
                 // When publishing a draft, no other showtime refusal can apply.
-                apart(
-                    row!(ScheduleAccessible, "NoSuchShowtime", |ask| {
+                exclusive_with(
+                    row!(ScheduleAccessible, "NoSuchShowtime", |args| {
                         let DirectoryCommand::PublishDraft(draft) = publish_draft(ShowtimeId(9)) else {
                             unreachable!("another command")
                         };
-                        ask.planned = Planned::Draft(draft);
+                        args.planned = Planned::Draft(draft);
                     }),
                     &["NoSuchVenue", "NoSuchEvent", "VersionMismatch", "NoGroups", "AtCapacity"],
                 ),
-                row!(ScheduleAccessible, "NoSuchVenue", |ask| planned_showtime(&mut ask.planned).venue = VenueId(9)),
-                row!(ScheduleAccessible, "NoSuchEvent", |ask| planned_showtime(&mut ask.planned).event = EventId(9)),
-                row!(ScheduleAccessible, "VersionMismatch", |ask| planned_showtime(&mut ask.planned)
+                row!(ScheduleAccessible, "NoSuchVenue", |args| planned_showtime(&mut args.planned).venue = VenueId(9)),
+                row!(ScheduleAccessible, "NoSuchEvent", |args| planned_showtime(&mut args.planned).event = EventId(9)),
+                row!(ScheduleAccessible, "VersionMismatch", |args| planned_showtime(&mut args.planned)
                     .seat_map_version = Some(9)),
                 row!(ScheduleAccessible, "VenueTaken", |world| raise_to_3(world), |_ask| {}),
                 row!(ScheduleAccessible, "NoGroups", |world| world.group_count = 0, |_ask| {}),
                 row!(ScheduleAccessible, "AtCapacity", |world| fill_with_showtimes(world), |_ask| {}),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let hours = dice.pick(&[0, 24, 48, 8_760, 8_760, 8_761]);
             let planned = match dice.one_in(2) {
                 true => Planned::Showtime(any::schedule(dice, model)),
@@ -123,45 +123,45 @@ fn schedule_overlapping_entry() -> Entry {
             })
         },
         samples: vec![
-            (302, schedule_overlapping(at(86_400_000), Vec::new())),
-            (304, schedule_overlapping(at(86_400_001), vec![ShowtimeId::new(GroupId(2), 8)])),
+            (302, schedule_overlapping(schedule_at(86_400_000), Vec::new())),
+            (304, schedule_overlapping(schedule_at(86_400_001), vec![ShowtimeId::new(GroupId(2), 8)])),
         ],
-        granted: vec![(schedule_overlapping(schedule(1, 100, 1), Vec::new()), nothing)],
-        refused: || {
+        valid_cases: vec![(schedule_overlapping(schedule(1, 100, 1), Vec::new()), no_setup)],
+        refusal_cases: || {
             vec![
-                row!(ScheduleOverlapping, "OutOfBounds", |ask| ask.hours = Some(9_000)),
-                row!(ScheduleOverlapping, "OutOfBounds", |ask| ask.replaced = vec![ShowtimeId(1); 1_001]),
+                row!(ScheduleOverlapping, "OutOfBounds", |args| args.hours = Some(9_000)),
+                row!(ScheduleOverlapping, "OutOfBounds", |args| args.replaced = vec![ShowtimeId(1); 1_001]),
                 // When publishing a draft, no other showtime refusal can apply.
-                apart(
-                    row!(ScheduleOverlapping, "NoSuchShowtime", |ask| {
+                exclusive_with(
+                    row!(ScheduleOverlapping, "NoSuchShowtime", |args| {
                         let DirectoryCommand::PublishDraft(draft) = publish_draft(ShowtimeId(9)) else {
                             unreachable!("another command")
                         };
-                        ask.planned = Planned::Draft(draft);
+                        args.planned = Planned::Draft(draft);
                     }),
                     &["NoSuchVenue", "NoSuchEvent", "VersionMismatch", "NoGroups", "AtCapacity"],
                 ),
-                row!(ScheduleOverlapping, "NoSuchVenue", |ask| planned_showtime(&mut ask.planned).venue = VenueId(9)),
-                row!(ScheduleOverlapping, "NoSuchEvent", |ask| planned_showtime(&mut ask.planned).event = EventId(9)),
-                row!(ScheduleOverlapping, "VersionMismatch", |ask| planned_showtime(&mut ask.planned)
+                row!(ScheduleOverlapping, "NoSuchVenue", |args| planned_showtime(&mut args.planned).venue = VenueId(9)),
+                row!(ScheduleOverlapping, "NoSuchEvent", |args| planned_showtime(&mut args.planned).event = EventId(9)),
+                row!(ScheduleOverlapping, "VersionMismatch", |args| planned_showtime(&mut args.planned)
                     .seat_map_version = Some(9)),
                 row!(ScheduleOverlapping, "VenueTaken", |world| raise_to_3(world), |_ask| {}),
                 row!(ScheduleOverlapping, "NoGroups", |world| world.group_count = 0, |_ask| {}),
                 row!(ScheduleOverlapping, "AtCapacity", |world| fill_with_showtimes(world), |_ask| {}),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let planned = match dice.one_in(2) {
                 true => Planned::Showtime(any::schedule(dice, model)),
                 false => Planned::Draft(any::publish_draft(dice, model)),
             };
             let (venue, starts): (_, Vec<Timestamp>) = match &planned {
-                Planned::Showtime(ask) => (ask.venue, vec![ask.starts_at]),
-                Planned::Draft(ask) => (ask.venue, ask.dates.iter().map(|date| date.starts_at).collect()),
+                Planned::Showtime(args) => (args.venue, vec![args.starts_at]),
+                Planned::Draft(args) => (args.venue, args.dates.iter().map(|date| date.starts_at).collect()),
             };
             // Usually name the conflicting showtimes.
             let (mut beside, mut replaced) = (Vec::new(), Vec::new());
-            for record in model.at_that_time(venue, &starts) {
+            for record in model.overlapping_showtimes(venue, &starts) {
                 match dice.below(12) {
                     0 => {}
                     1..5 => beside.push(record.showtime),
@@ -219,20 +219,20 @@ fn activate_showtime_entry() -> Entry {
                 }),
             ),
         ],
-        granted: vec![(
+        valid_cases: vec![(
             DirectoryCommand::ActivateShowtime(ActivateShowtime {
                 showtime: ShowtimeId::new(GroupId(1), 1),
                 expected_version: Some(1),
             }),
-            nothing,
+            no_setup,
         )],
-        refused: || {
+        refusal_cases: || {
             vec![
-                row!(ActivateShowtime, "NoSuchShowtime", |ask| ask.showtime = ShowtimeId(9)),
-                row!(ActivateShowtime, "VersionMismatch", |ask| ask.expected_version = Some(9)),
+                row!(ActivateShowtime, "NoSuchShowtime", |args| args.showtime = ShowtimeId(9)),
+                row!(ActivateShowtime, "VersionMismatch", |args| args.expected_version = Some(9)),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let mut waiting = model.showtimes.iter().filter(|record| record.state == ShowtimeState::Provisioning);
             let (showtime, version) = match waiting.next() {
                 Some(record) if dice.one_in(2) => (record.showtime, Some(record.version)),
@@ -258,7 +258,7 @@ fn archive_showtime_entry() -> Entry {
                 showtime: ShowtimeId::new(GroupId(1), 1),
             }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             DirectoryCommand::ArchiveShowtime(ArchiveShowtime {
                 showtime: ShowtimeId::new(GroupId(1), 1),
                 expected_version: None,
@@ -269,15 +269,15 @@ fn archive_showtime_entry() -> Entry {
                 run(directory, DirectoryCommand::ActivateShowtime(activate)).unwrap();
             },
         )],
-        refused: || {
+        refusal_cases: || {
             vec![
-                apart(row!(ArchiveShowtime, "NoSuchShowtime", |ask| ask.showtime = ShowtimeId(9)), &["InUse"]),
-                row!(ArchiveShowtime, "VersionMismatch", |ask| ask.expected_version = Some(9)),
-                row!(ArchiveShowtime, "InUse", |world| run(world, schedule(1, 100, 1)).unwrap(), |ask| ask.showtime =
+                exclusive_with(row!(ArchiveShowtime, "NoSuchShowtime", |args| args.showtime = ShowtimeId(9)), &["InUse"]),
+                row!(ArchiveShowtime, "VersionMismatch", |args| args.expected_version = Some(9)),
+                row!(ArchiveShowtime, "InUse", |world| run(world, schedule(1, 100, 1)).unwrap(), |args| args.showtime =
                     ShowtimeId::new(GroupId(2), 2)),
             ]
         },
-        draw: |dice, model| {
+        generate: |dice, model| {
             let mut active = model.showtimes.iter().filter(|record| record.state == ShowtimeState::Active);
             let (showtime, version) = match active.next() {
                 Some(record) if !dice.one_in(4) => (record.showtime, Some(record.version)),
@@ -309,28 +309,28 @@ fn put_draft_entry() -> Entry {
             (209, put_draft(Some(ShowtimeId::new(GroupId(1), 3)))),
             (210, put_draft(None)),
         ],
-        granted: vec![(put_draft(None), nothing)],
-        refused: || {
+        valid_cases: vec![(put_draft(None), no_setup)],
+        refusal_cases: || {
             vec![
-                row!(PutDraft, "OutOfBounds", |ask| ask.plan.clear()),
-                row!(PutDraft, "NoSuchShowtime", |ask| ask.draft = Some(ShowtimeId(9))),
-                row!(PutDraft, "NoSuchOrganisation", |ask| ask.organisation = OrganisationId(9)),
-                row!(PutDraft, "NoSuchEvent", |ask| ask.event = Some(EventId(9))),
-                row!(PutDraft, "VersionMismatch", |ask| ask.expected_version = Some(9)),
+                row!(PutDraft, "OutOfBounds", |args| args.plan.clear()),
+                row!(PutDraft, "NoSuchShowtime", |args| args.draft = Some(ShowtimeId(9))),
+                row!(PutDraft, "NoSuchOrganisation", |args| args.organisation = OrganisationId(9)),
+                row!(PutDraft, "NoSuchEvent", |args| args.event = Some(EventId(9))),
+                row!(PutDraft, "VersionMismatch", |args| args.expected_version = Some(9)),
                 row!(PutDraft, "NoGroups", |world| world.group_count = 0, |_ask| {}),
                 row!(
                     PutDraft,
                     "AtCapacity",
                     |world| {
                         let groups = std::mem::replace(&mut world.group_count, 2);
-                        fill(world, |_| put_draft(None));
+                        fill_to_limit(world, |_| put_draft(None));
                         world.group_count = groups;
                     },
                     |_ask| {}
                 ),
             ]
         },
-        draw: |dice, model| DirectoryCommand::PutDraft(any::put_draft(dice, model)),
+        generate: |dice, model| DirectoryCommand::PutDraft(any::put_draft(dice, model)),
     }
 }
 
@@ -357,30 +357,30 @@ fn publish_draft_entry() -> Entry {
             })
         },
         samples: vec![(211, publish_draft(ShowtimeId::new(GroupId(1), 3)))],
-        granted: vec![(publish_draft(DRAFT), draft_an_event)],
-        refused: || {
+        valid_cases: vec![(publish_draft(DRAFT), draft_an_event)],
+        refusal_cases: || {
             vec![
-                row!(PublishDraft, "OutOfBounds", |ask| ask.dates.clear()),
-                row!(PublishDraft, "OutOfBounds", |ask| ask.prices[0].amount = -1),
-                row!(PublishDraft, "NoSuchShowtime", |ask| ask.draft = ShowtimeId(9)),
-                row!(PublishDraft, "NoSuchVenue", |ask| ask.venue = VenueId(9)),
-                row!(PublishDraft, "NoSuchEvent", |ask| ask.event = None),
-                dependent(row!(PublishDraft, "OutOfBounds", |ask| ask.prices.push(ask.prices[0]))),
-                row!(PublishDraft, "VersionMismatch", |ask| ask.seat_map_version = Some(9)),
+                row!(PublishDraft, "OutOfBounds", |args| args.dates.clear()),
+                row!(PublishDraft, "OutOfBounds", |args| args.prices[0].amount = -1),
+                row!(PublishDraft, "NoSuchShowtime", |args| args.draft = ShowtimeId(9)),
+                row!(PublishDraft, "NoSuchVenue", |args| args.venue = VenueId(9)),
+                row!(PublishDraft, "NoSuchEvent", |args| args.event = None),
+                dependent(row!(PublishDraft, "OutOfBounds", |args| args.prices.push(args.prices[0]))),
+                row!(PublishDraft, "VersionMismatch", |args| args.seat_map_version = Some(9)),
                 // Only a draft of a known event can be on sale already.
-                apart(
-                    row!(PublishDraft, "VenueTaken", |world| plan_a_twin(world), |_ask| {}),
+                exclusive_with(
+                    row!(PublishDraft, "VenueTaken", |world| draft_duplicate_showtime(world), |_ask| {}),
                     &["NoSuchEvent", "AtCapacity"],
                 ),
                 row!(
                     PublishDraft,
                     "AtCapacity",
-                    |world| fill(world, |_| create_event(OrganisationId(1), "x")),
+                    |world| fill_to_limit(world, |_| create_event(OrganisationId(1), "x")),
                     |_ask| {}
                 ),
             ]
         },
-        draw: |dice, model| DirectoryCommand::PublishDraft(any::publish_draft(dice, model)),
+        generate: |dice, model| DirectoryCommand::PublishDraft(any::publish_draft(dice, model)),
     }
 }
 
@@ -392,9 +392,9 @@ fn drop_draft_entry() -> Entry {
             212,
             DirectoryCommand::DropDraft(DropDraft { by: ADMIN, draft: ShowtimeId::new(GroupId(1), 4) }),
         )],
-        granted: vec![(DirectoryCommand::DropDraft(DropDraft { by: ADMIN, draft: DRAFT }), draft_an_event)],
-        refused: || vec![row!(DropDraft, "NoSuchShowtime", |ask| ask.draft = ShowtimeId(9))],
-        draw: |dice, model| {
+        valid_cases: vec![(DirectoryCommand::DropDraft(DropDraft { by: ADMIN, draft: DRAFT }), draft_an_event)],
+        refusal_cases: || vec![row!(DropDraft, "NoSuchShowtime", |args| args.draft = ShowtimeId(9))],
+        generate: |dice, model| {
             let draft = any::draft(dice, model).map_or(ShowtimeId::new(GroupId(1), 99), |draft| draft.showtime);
             DirectoryCommand::DropDraft(DropDraft { by: ADMIN, draft })
         },
@@ -402,12 +402,12 @@ fn drop_draft_entry() -> Entry {
 }
 
 fn planned_showtime(planned: &mut Planned) -> &mut ScheduleShowtime {
-    let Planned::Showtime(ask) = planned else { unreachable!("a draft") };
-    ask
+    let Planned::Showtime(args) = planned else { unreachable!("a draft") };
+    args
 }
 
 /// Makes the draft duplicate a showtime that is on sale, with the same event and start time.
-fn plan_a_twin(directory: &mut Directory) {
+fn draft_duplicate_showtime(directory: &mut Directory) {
     raise_to_3(directory);
     let draft = directory.drafts.keys().next().copied();
     run(directory, put_draft(draft)).unwrap();
@@ -416,10 +416,10 @@ fn plan_a_twin(directory: &mut Directory) {
 /// Schedules showtimes at different times until the limit is reached.
 fn fill_with_showtimes(directory: &mut Directory) {
     let groups = std::mem::replace(&mut directory.group_count, 2);
-    fill(directory, |number| {
-        let DirectoryCommand::ScheduleShowtime(ask) = schedule(1, 100, 1) else { unreachable!("another command") };
+    fill_to_limit(directory, |number| {
+        let DirectoryCommand::ScheduleShowtime(args) = schedule(1, 100, 1) else { unreachable!("another command") };
         let starts_at = Timestamp(number * 86_400_000);
-        DirectoryCommand::ScheduleShowtime(ScheduleShowtime { starts_at, ..ask })
+        DirectoryCommand::ScheduleShowtime(ScheduleShowtime { starts_at, ..args })
     });
     directory.group_count = groups;
 }
@@ -430,15 +430,15 @@ const DRAFT: ShowtimeId = ShowtimeId::new(GroupId(2), 2);
 /// Drafts a showtime together with its event.
 fn draft_an_event(directory: &mut Directory) {
     let mut command = put_draft(None);
-    let DirectoryCommand::PutDraft(ask) = &mut command else { unreachable!("another command") };
-    ask.event = None;
+    let DirectoryCommand::PutDraft(args) = &mut command else { unreachable!("another command") };
+    args.event = None;
     run(directory, command).unwrap();
 }
 
 /// A showtime at this time.
-fn at(starts_at: u64) -> DirectoryCommand {
-    let DirectoryCommand::ScheduleShowtime(ask) = schedule(1, 100, 11) else { unreachable!("another command") };
-    DirectoryCommand::ScheduleShowtime(ScheduleShowtime { starts_at: Timestamp(starts_at), ..ask })
+fn schedule_at(starts_at: u64) -> DirectoryCommand {
+    let DirectoryCommand::ScheduleShowtime(args) = schedule(1, 100, 11) else { unreachable!("another command") };
+    DirectoryCommand::ScheduleShowtime(ScheduleShowtime { starts_at: Timestamp(starts_at), ..args })
 }
 
 fn put_draft(draft: Option<ShowtimeId>) -> DirectoryCommand {
@@ -490,8 +490,8 @@ fn raise_to_3(directory: &mut Directory) {
 
 fn planned(planned: DirectoryCommand) -> Planned {
     match planned {
-        DirectoryCommand::ScheduleShowtime(ask) => Planned::Showtime(ask),
-        DirectoryCommand::PublishDraft(ask) => Planned::Draft(ask),
+        DirectoryCommand::ScheduleShowtime(args) => Planned::Showtime(args),
+        DirectoryCommand::PublishDraft(args) => Planned::Draft(args),
         other => unreachable!("{other:?} schedules nothing"),
     }
 }

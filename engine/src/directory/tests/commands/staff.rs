@@ -1,7 +1,7 @@
 //! The command about teams and keys.
 
 use super::*;
-use crate::identity::tests::{api_key, turn};
+use crate::identity::tests::{api_key, key_rotation};
 
 pub(super) fn entries() -> Vec<Entry> {
     let (erasure, begin) = (Erasure::Account(ADMIN), TeamChange::Begin("refund".into(), vec!["o1".into()]));
@@ -17,18 +17,18 @@ pub(super) fn entries() -> Vec<Entry> {
             (397, staff(StaffCommand::FixAccountGroups)),
             (397, staff(StaffCommand::NoteErasure(erasure, Timestamp(5), false))),
         ],
-        granted: vec![(team(1, TeamChange::SetRetention(Some(6))), nothing)],
-        refused: || {
-            let bound = row!(Staff, "OutOfBounds", |ask| if let StaffCommand::Team(.., change) = &mut **ask {
+        valid_cases: vec![(team(1, TeamChange::SetRetention(Some(6))), no_setup)],
+        refusal_cases: || {
+            let bound = row!(Staff, "OutOfBounds", |args| if let StaffCommand::Team(.., change) = &mut **args {
                 *change = TeamChange::SetRetention(Some(0));
             });
             let organisation =
-                row!(Staff, "NoSuchOrganisation", |ask| if let StaffCommand::Team(organisation, ..) = &mut **ask {
+                row!(Staff, "NoSuchOrganisation", |args| if let StaffCommand::Team(organisation, ..) = &mut **args {
                     organisation.0 = 9;
                 });
             vec![dependent(bound), organisation]
         },
-        draw,
+        generate: draw,
     }]
 }
 
@@ -40,7 +40,7 @@ fn team(organisation: u64, change: TeamChange) -> DirectoryCommand {
     staff(StaffCommand::Team(OrganisationId(organisation), Actor::Operator, change))
 }
 
-fn draw(dice: &mut SeededRng, model: &Model) -> DirectoryCommand {
+fn random_staff_command(dice: &mut SeededRng, model: &Model) -> DirectoryCommand {
     let (id, user, rank) =
         (dice.below(2), UserId(dice.below(2).into()), dice.pick(&[MemberRole::Door, MemberRole::Admin]));
     let email = format!("u{id}@example.org");
@@ -49,8 +49,8 @@ fn draw(dice: &mut SeededRng, model: &Model) -> DirectoryCommand {
         1 => return staff(StaffCommand::NoteErasure(Erasure::Account(user), Timestamp(id), dice.one_in(2))),
         2 | 3 => {
             let overlap = dice.pick(&[None, Some(Millis(1_000))]);
-            let ask = turn(dice.below(6), overlap);
-            return staff(StaffCommand::TurnKeys(TurnKeys { expected_version: model.keys_version + id, ..ask }));
+            let args = key_rotation(dice.below(6), overlap);
+            return staff(StaffCommand::TurnKeys(TurnKeys { expected_version: model.keys_version + id, ..args }));
         }
         4..7 => TeamChange::Invite(id, email, rank, LanguageCode::USUAL),
         7..10 => TeamChange::Seal(id, 1),

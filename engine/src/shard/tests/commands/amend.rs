@@ -15,52 +15,52 @@ fn cancel_showtime() -> Entry {
         verb: "calloff",
         read: |Line { words, showtime, .. }| cancel_command(showtime, &words.join(" ")),
         samples: vec![(9_000, cancel_command(SHOWTIME, "some text"))],
-        granted: vec![(cancel_command(SHOWTIME, "Storm"), nothing)],
-        refused: |_| {
+        valid_cases: vec![(cancel_command(SHOWTIME, "Storm"), no_setup)],
+        refusal_cases: |_| {
             vec![
-                row!(CancelShowtime, "OutOfBounds", |ask| ask.reason.clear()),
-                row!(CancelShowtime, "NoSuchShowtime", |ask| ask.showtime = another()),
+                row!(CancelShowtime, "OutOfBounds", |args| args.reason.clear()),
+                row!(CancelShowtime, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
             ]
         },
         weight: 7,
         // Nothing is sold after a cancellation, so generate it late in the run.
-        may_matter: |model, _| model.orders.len() > 3,
-        draw: |dice, model, of| {
+        may_have_effect: |model, _| model.orders.len() > 3,
+        generate: |dice, model, of| {
             let is_early = model.orders.len() < 2 || dice.one_in(10);
             cancel_command(of.showtime, if is_early { "" } else { "Storm" })
         },
     }
 }
 
-fn priced(showtime: ShowtimeId, amounts: impl IntoIterator<Item = Option<i64>>) -> ShardCommand {
+fn set_prices_command(showtime: ShowtimeId, amounts: impl IntoIterator<Item = Option<i64>>) -> ShardCommand {
     ShardCommand::SetPrices(SetPrices { showtime, prices: amounts.into_iter().map(|it| it.map(eur)).collect() })
 }
 
 fn set_prices() -> Entry {
     Entry {
         verb: "prices",
-        read: |Line { words, showtime, .. }| priced(showtime, words.iter().map(|word| word.parse().ok())),
-        samples: vec![(8_000, priced(SHOWTIME, [Some(6_000), None, None]))],
-        granted: vec![(priced(SHOWTIME, [None, Some(1), None]), nothing)],
-        refused: |_| {
+        read: |Line { words, showtime, .. }| set_prices_command(showtime, words.iter().map(|word| word.parse().ok())),
+        samples: vec![(8_000, set_prices_command(SHOWTIME, [Some(6_000), None, None]))],
+        valid_cases: vec![(set_prices_command(SHOWTIME, [None, Some(1), None]), no_setup)],
+        refusal_cases: |_| {
             vec![
-                row!(SetPrices, "OutOfBounds", |ask| ask.prices[0] = Some(eur(-1))),
-                row!(SetPrices, "NoSuchShowtime", |ask| ask.showtime = another()),
-                dependent(row!(SetPrices, "OutOfBounds", |ask| ask.prices.push(None))),
+                row!(SetPrices, "OutOfBounds", |args| args.prices[0] = Some(eur(-1))),
+                row!(SetPrices, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
+                dependent(row!(SetPrices, "OutOfBounds", |args| args.prices.push(None))),
                 row!(SetPrices, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
-                apart(
+                exclusive_with(
                     row!(SetPrices, "AtCapacity", "5s repeat 100 org prices {} - -", |_ask| {}),
                     &["ShowtimeCanceled"],
                 ),
             ]
         },
         weight: 6,
-        may_matter: |_, _| true,
-        draw: |dice, model, of| {
+        may_have_effect: |_, _| true,
+        generate: |dice, model, of| {
             let count =
                 model.shows.get(&of.showtime).map_or(3, |show| show.prices.len()) + usize::from(dice.one_in(15));
             let amounts = [None, None, None, Some(0), Some(700), Some(2_500), Some(5_000), Some(9_900), Some(-1)];
-            priced(of.showtime, (0..count).map(|_| dice.pick(&amounts)).collect::<Vec<_>>())
+            set_prices_command(of.showtime, (0..count).map(|_| dice.pick(&amounts)).collect::<Vec<_>>())
         },
     }
 }
@@ -72,21 +72,21 @@ fn renew_link() -> Entry {
             ShardCommand::RenewLink(RenewLink { order: OrderId::new(GROUP, words[0][1..].parse().unwrap()) })
         },
         samples: vec![(8_010, ShardCommand::RenewLink(RenewLink { order: ORDER }))],
-        granted: vec![(ShardCommand::RenewLink(RenewLink { order: ORDER }), nothing)],
-        refused: |_| {
+        valid_cases: vec![(ShardCommand::RenewLink(RenewLink { order: ORDER }), no_setup)],
+        refusal_cases: |_| {
             vec![
-                row!(RenewLink, "NoSuchOrder", |ask| ask.order = OrderId::new(GROUP, 9)),
+                row!(RenewLink, "NoSuchOrder", |args| args.order = OrderId::new(GROUP, 9)),
                 row!(RenewLink, "AtCapacity", "5s repeat 31 org relink o1", |_ask| {}),
             ]
         },
         weight: 2,
-        may_matter: |model, _| !model.orders.is_empty(),
-        draw: |_, _, of| ShardCommand::RenewLink(RenewLink { order: of.order.0 }),
+        may_have_effect: |model, _| !model.orders.is_empty(),
+        generate: |_, _, of| ShardCommand::RenewLink(RenewLink { order: of.order.0 }),
     }
 }
 
 /// Stores a picture of this size. Size 0 removes the picture.
-fn pictured(organisation: u64, event: u64, size: usize) -> ShardCommand {
+fn put_picture_command(organisation: u64, event: u64, size: usize) -> ShardCommand {
     let picture = (size > 0).then(|| Picture { small: vec![1], large: vec![2; size - 1] });
     ShardCommand::PutPicture(PutPicture { organisation: OrganisationId(organisation), event: EventId(event), picture })
 }
@@ -96,18 +96,18 @@ fn put_picture() -> Entry {
         verb: "picture",
         read: |Line { words, .. }| {
             let [organisation, event, size] = [0, 1, 2].map(|at| words[at].parse().unwrap());
-            pictured(organisation, event, size as usize)
+            put_picture_command(organisation, event, size as usize)
         },
-        samples: vec![(8_020, pictured(1, 1, 3))],
-        granted: vec![(pictured(1, 1, 2_000), nothing)],
-        refused: |_| {
+        samples: vec![(8_020, put_picture_command(1, 1, 3))],
+        valid_cases: vec![(put_picture_command(1, 1, 2_000), no_setup)],
+        refusal_cases: |_| {
             vec![
-                row!(PutPicture, "OutOfBounds", |ask| ask.picture.as_mut().unwrap().small = vec![0; PICTURE_LEN_MAX]),
+                row!(PutPicture, "OutOfBounds", |args| args.picture.as_mut().unwrap().small = vec![0; PICTURE_LEN_MAX]),
                 row!(PutPicture, "AtCapacity", "5s org picture 1 2 3000", |_ask| {}),
             ]
         },
         weight: 3,
-        may_matter: |_, _| true,
-        draw: |dice, _, _| pictured(dice.below(3), dice.below(3), dice.pick(&[0, 1, 1_500, 2_500, 4_000])),
+        may_have_effect: |_, _| true,
+        generate: |dice, _, _| put_picture_command(dice.below(3), dice.below(3), dice.pick(&[0, 1, 1_500, 2_500, 4_000])),
     }
 }

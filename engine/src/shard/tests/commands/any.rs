@@ -129,7 +129,7 @@ pub(super) fn name(dice: &mut SeededRng) -> String {
 }
 
 /// The entities that a random command may refer to.
-pub(super) struct Subject {
+pub(super) struct Targets {
     pub(super) showtime: ShowtimeId,
     seats: u64,
     pub(super) user: UserId,
@@ -148,9 +148,9 @@ pub(super) struct Subject {
     pub(super) entry: (OfferId, UserId),
 }
 
-impl Subject {
+impl Targets {
     /// Picks entities, usually existing ones: active tickets, active holds and recent orders.
-    pub(super) fn draw(dice: &mut SeededRng, model: &Model, command: &str, showtime: ShowtimeId) -> Self {
+    pub(super) fn pick(dice: &mut SeededRng, model: &Model, command: &str, showtime: ShowtimeId) -> Self {
         let seats = model.shows.get(&showtime).map_or(16, |show| show.layout.spots.len() as u64);
         let tickets = model.shows.get(&showtime).map_or(&[][..], |show| &show.tickets);
         let mut user = UserId(u128::from(1 + dice.below(tickets.len() as u64 + 3)));
@@ -164,7 +164,7 @@ impl Subject {
                 _ => matches!(
                     at,
                     ModelTicketState::InLine
-                        | ModelTicketState::Back
+                        | ModelTicketState::Requeued
                         | ModelTicketState::Called(_)
                         | ModelTicketState::Shopping(_)
                 ),

@@ -11,11 +11,11 @@ fn tick() -> Entry {
         verb: "tick",
         read: |_| ShardCommand::Tick,
         samples: vec![(480, ShardCommand::Tick)],
-        granted: vec![(ShardCommand::Tick, nothing)],
-        refused: |_| Vec::new(),
+        valid_cases: vec![(ShardCommand::Tick, no_setup)],
+        refusal_cases: |_| Vec::new(),
         weight: 30,
-        may_matter: |_, _| true,
-        draw: |_, _, _| ShardCommand::Tick,
+        may_have_effect: |_, _| true,
+        generate: |_, _, _| ShardCommand::Tick,
     }
 }
 
@@ -32,14 +32,14 @@ fn set_limits() -> Entry {
             })
         },
         samples: vec![(320, ShardCommand::SetLimits(SetLimits { requests_max: Some(5_000), ..SetLimits::default() }))],
-        granted: vec![(
+        valid_cases: vec![(
             ShardCommand::SetLimits(SetLimits { requests_max: Some(5_000), ..SetLimits::default() }),
-            nothing,
+            no_setup,
         )],
-        refused: |_| vec![row!(SetLimits, "OutOfBounds", |ask| ask.requests_max = Some(1))],
+        refusal_cases: |_| vec![row!(SetLimits, "OutOfBounds", |args| args.requests_max = Some(1))],
         weight: 6,
-        may_matter: |_, _| true,
-        draw: |dice, _, _| {
+        may_have_effect: |_, _| true,
+        generate: |dice, _, _| {
             ShardCommand::SetLimits(SetLimits {
                 requests_max: dice.pick(&[None, None, Some(1_000), Some(1)]),
                 request_age_max: dice.pick(&[None, Some(Millis(1_000)), Some(Millis(60_000))]),
@@ -56,22 +56,22 @@ fn register_sink() -> Entry {
         verb: "register",
         read: |Line { words, .. }| ShardCommand::RegisterSink(RegisterSink { sink: words.concat() }),
         samples: vec![(330, ShardCommand::RegisterSink(RegisterSink { sink: text() }))],
-        granted: vec![(ShardCommand::RegisterSink(RegisterSink { sink: "broker".into() }), nothing)],
-        refused: |_| {
+        valid_cases: vec![(ShardCommand::RegisterSink(RegisterSink { sink: "broker".into() }), no_setup)],
+        refusal_cases: |_| {
             vec![
-                row!(RegisterSink, "OutOfBounds", |ask| ask.sink.clear()),
-                apart(row!(RegisterSink, "NotLeased", "5s one lease broker 30s", |_ask| {}), &["AtCapacity"]),
-                prepared(row!(RegisterSink, "AtCapacity", |_ask| {}), |world| {
+                row!(RegisterSink, "OutOfBounds", |args| args.sink.clear()),
+                exclusive_with(row!(RegisterSink, "NotLeased", "5s one lease broker 30s", |_ask| {}), &["AtCapacity"]),
+                with_setup(row!(RegisterSink, "AtCapacity", |_ask| {}), |world| {
                     for number in 0..100 {
                         let sink = format!("sink{number}");
-                        let _ = ask(world, None, ShardCommand::RegisterSink(RegisterSink { sink }));
+                        let _ = apply_request(world, None, ShardCommand::RegisterSink(RegisterSink { sink }));
                     }
                 }),
             ]
         },
         weight: 6,
-        may_matter: |_, _| true,
-        draw: |dice, _, _| ShardCommand::RegisterSink(RegisterSink { sink: any::sink(dice) }),
+        may_have_effect: |_, _| true,
+        generate: |dice, _, _| ShardCommand::RegisterSink(RegisterSink { sink: any::sink(dice) }),
     }
 }
 
@@ -85,25 +85,25 @@ fn acknowledge_events() -> Entry {
             })
         },
         samples: vec![(340, ShardCommand::AcknowledgeEvents(AcknowledgeEvents { sink: text(), sequence: 1 }))],
-        granted: vec![(
+        valid_cases: vec![(
             ShardCommand::AcknowledgeEvents(AcknowledgeEvents { sink: "broker".into(), sequence: 1 }),
             |world| {
-                ask(world, None, ShardCommand::RegisterSink(RegisterSink { sink: "broker".into() })).unwrap();
+                apply_request(world, None, ShardCommand::RegisterSink(RegisterSink { sink: "broker".into() })).unwrap();
             },
         )],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(AcknowledgeEvents, "OutOfBounds", |ask| ask.sequence = 1_000_000),
-                row!(AcknowledgeEvents, "NoSuchSink", |ask| ask.sink = "other".into()),
+                row!(AcknowledgeEvents, "OutOfBounds", |args| args.sequence = 1_000_000),
+                row!(AcknowledgeEvents, "NoSuchSink", |args| args.sink = "other".into()),
                 row!(AcknowledgeEvents, "NotLeased", "5s one lease broker 30s", |_ask| {}),
-                prepared(row!(AcknowledgeEvents, "SinkLapsed", |_ask| {}), |world| {
+                with_setup(row!(AcknowledgeEvents, "SinkLapsed", |_ask| {}), |world| {
                     world.shard.state.journal.sinks.get_mut("broker").unwrap().is_lapsed = true;
                 }),
             ]
         },
         weight: 14,
-        may_matter: |model, _| !model.sinks.is_empty(),
-        draw: |dice, model, _| {
+        may_have_effect: |model, _| !model.sinks.is_empty(),
+        generate: |dice, model, _| {
             let sequence = (model.last_sequence() + 1).saturating_sub(dice.below(40));
             ShardCommand::AcknowledgeEvents(AcknowledgeEvents { sink: any::sink(dice), sequence })
         },
@@ -115,16 +115,16 @@ fn remove_sink() -> Entry {
         verb: "unregister",
         read: |Line { words, .. }| ShardCommand::RemoveSink(RemoveSink { sink: words.concat() }),
         samples: vec![(350, ShardCommand::RemoveSink(RemoveSink { sink: text() }))],
-        granted: vec![(ShardCommand::RemoveSink(RemoveSink { sink: "broker".into() }), nothing)],
-        refused: |_| {
+        valid_cases: vec![(ShardCommand::RemoveSink(RemoveSink { sink: "broker".into() }), no_setup)],
+        refusal_cases: |_| {
             vec![
-                row!(RemoveSink, "OutOfBounds", |ask| ask.sink = long(101)),
+                row!(RemoveSink, "OutOfBounds", |args| args.sink = text_of_len(101)),
                 row!(RemoveSink, "InUse", "5s one lease broker 30s; 5s one park broker r1:1", |_ask| {}),
             ]
         },
         weight: 6,
-        may_matter: |_, _| true,
-        draw: |dice, _, _| ShardCommand::RemoveSink(RemoveSink { sink: any::sink(dice) }),
+        may_have_effect: |_, _| true,
+        generate: |dice, _, _| ShardCommand::RemoveSink(RemoveSink { sink: any::sink(dice) }),
     }
 }
 
@@ -136,11 +136,11 @@ fn raise_level() -> Entry {
             ShardCommand::RaiseLevel(RaiseLevel { to, history })
         },
         samples: vec![(360, ShardCommand::RaiseLevel(RaiseLevel { to: 2, history: 1 << 40 }))],
-        granted: vec![(ShardCommand::RaiseLevel(RaiseLevel { to: 2, history: 1 }), nothing)],
-        refused: |_| vec![row!(RaiseLevel, "OutOfBounds", |ask| ask.to = 9)],
+        valid_cases: vec![(ShardCommand::RaiseLevel(RaiseLevel { to: 2, history: 1 }), no_setup)],
+        refusal_cases: |_| vec![row!(RaiseLevel, "OutOfBounds", |args| args.to = 9)],
         weight: 4,
-        may_matter: |_, _| true,
-        draw: |dice, _, _| {
+        may_have_effect: |_, _| true,
+        generate: |dice, _, _| {
             let (to, history) = (dice.pick(&[0, 1, 1, 2, 3, 4, 5]), dice.pick(&[0, 1, 2, 3]));
             ShardCommand::RaiseLevel(RaiseLevel { to, history })
         },

@@ -23,34 +23,34 @@ fn hold_seats() -> Entry {
             ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket, channel, choice })
         },
         samples: vec![
-            (30, hold_of(USER, SeatChoice::Named(vec![SeatId(1), SeatId(2)]))),
-            (40, hold_of(USER, SeatChoice::Best(best(2)))),
-            (50, hold_of(USER, SeatChoice::Area { area: AreaId(0), quantity: 2 })),
+            (30, hold_command(USER, SeatChoice::Named(vec![SeatId(1), SeatId(2)]))),
+            (40, hold_command(USER, SeatChoice::Best(best(2)))),
+            (50, hold_command(USER, SeatChoice::Area { area: AreaId(0), quantity: 2 })),
         ],
-        granted: vec![
-            (hold_of(user_id("ann"), SeatChoice::Named(seats(&["B1"]))), nothing),
-            (hold_of(user_id("ann"), SeatChoice::Best(best(2))), nothing),
-            (hold_of(user_id("ann"), SeatChoice::Area { area: AreaId(0), quantity: 2 }), nothing),
+        valid_cases: vec![
+            (hold_command(user_id("ann"), SeatChoice::Named(seats(&["B1"]))), no_setup),
+            (hold_command(user_id("ann"), SeatChoice::Best(best(2))), no_setup),
+            (hold_command(user_id("ann"), SeatChoice::Area { area: AreaId(0), quantity: 2 }), no_setup),
         ],
-        refused: |command| match command {
+        refusal_cases: |command| match command {
             ShardCommand::HoldSeats(HoldSeats { choice: SeatChoice::Named(_), .. }) => {
-                let mut rows = hold_rows();
+                let mut rows = hold_refusal_cases();
                 rows.extend([
-                    row!(HoldSeats, "OutOfBounds", |ask| ask.choice = SeatChoice::Named(vec![])),
-                    row!(HoldSeats, "NoSuchSeat", |ask| {
-                        let SeatChoice::Named(seats) = &mut ask.choice else { return };
+                    row!(HoldSeats, "OutOfBounds", |args| args.choice = SeatChoice::Named(vec![])),
+                    row!(HoldSeats, "NoSuchSeat", |args| {
+                        let SeatChoice::Named(seats) = &mut args.choice else { return };
                         seats.push(SeatId(999));
                     }),
-                    row!(HoldSeats, "TooManySeats", |ask| {
-                        let SeatChoice::Named(named) = &mut ask.choice else { return };
+                    row!(HoldSeats, "TooManySeats", |args| {
+                        let SeatChoice::Named(named) = &mut args.choice else { return };
                         named.extend(seats(&["B1", "B2", "B3", "B4", "B5"]));
                     }),
-                    row!(HoldSeats, "SeatsUnavailable", |ask| {
-                        let SeatChoice::Named(named) = &mut ask.choice else { return };
+                    row!(HoldSeats, "SeatsUnavailable", |args| {
+                        let SeatChoice::Named(named) = &mut args.choice else { return };
                         named.push(seat_id("A3"));
                     }),
-                    row!(HoldSeats, "LeavesOrphan", "5s org update orphans=refused", |ask| {
-                        let SeatChoice::Named(named) = &mut ask.choice else { return };
+                    row!(HoldSeats, "LeavesOrphan", "5s org update orphans=refused", |args| {
+                        let SeatChoice::Named(named) = &mut args.choice else { return };
                         named.push(seat_id("A7"));
                     }),
                 ]);
@@ -63,36 +63,36 @@ fn hold_seats() -> Entry {
                 rows
             }
             ShardCommand::HoldSeats(HoldSeats { choice: SeatChoice::Best(_), .. }) => {
-                let mut rows = hold_rows();
+                let mut rows = hold_refusal_cases();
                 rows.extend([
-                    row!(HoldSeats, "OutOfBounds", |ask| ask.channel = Some(long(101))),
-                    dependent(row!(HoldSeats, "OutOfBounds", |ask| {
-                        let SeatChoice::Best(best) = &mut ask.choice else { return };
+                    row!(HoldSeats, "OutOfBounds", |args| args.channel = Some(text_of_len(101))),
+                    dependent(row!(HoldSeats, "OutOfBounds", |args| {
+                        let SeatChoice::Best(best) = &mut args.choice else { return };
                         best.section = Some("Balcony".into());
                     })),
-                    row!(HoldSeats, "TooManySeats", |ask| {
-                        let SeatChoice::Best(best) = &mut ask.choice else { return };
+                    row!(HoldSeats, "TooManySeats", |args| {
+                        let SeatChoice::Best(best) = &mut args.choice else { return };
                         best.quantity = 5;
                     }),
-                    prepared(row!(HoldSeats, "NoSeatsFit", |_ask| {}), |world| {
+                    with_setup(row!(HoldSeats, "NoSeatsFit", |_ask| {}), |world| {
                         script(world, "5s org block A2 A5 A6 A7 A8 B1 B2 B3 B4 B5 B6 B7 B8");
                     }),
                 ]);
                 rows
             }
             ShardCommand::HoldSeats(HoldSeats { choice: SeatChoice::Area { .. }, .. }) => {
-                let mut rows = hold_rows();
+                let mut rows = hold_refusal_cases();
                 rows.extend([
-                    row!(HoldSeats, "OutOfBounds", |ask| ask.channel = Some(long(101))),
-                    row!(HoldSeats, "NoSuchArea", |ask| {
-                        let SeatChoice::Area { area, .. } = &mut ask.choice else { return };
+                    row!(HoldSeats, "OutOfBounds", |args| args.channel = Some(text_of_len(101))),
+                    row!(HoldSeats, "NoSuchArea", |args| {
+                        let SeatChoice::Area { area, .. } = &mut args.choice else { return };
                         *area = AreaId(9);
                     }),
-                    row!(HoldSeats, "TooManySeats", |ask| {
-                        let SeatChoice::Area { quantity, .. } = &mut ask.choice else { return };
+                    row!(HoldSeats, "TooManySeats", |args| {
+                        let SeatChoice::Area { quantity, .. } = &mut args.choice else { return };
                         *quantity = 5;
                     }),
-                    prepared(row!(HoldSeats, "AreaFull", |_ask| {}), |world| {
+                    with_setup(row!(HoldSeats, "AreaFull", |_ask| {}), |world| {
                         world.shard.showtimes.get_mut(&showtime_id()).unwrap().areas[0].sold = 10;
                     }),
                 ]);
@@ -101,10 +101,10 @@ fn hold_seats() -> Entry {
             _ => unreachable!("another command"),
         },
         weight: 160,
-        may_matter: |_, show| {
+        may_have_effect: |_, show| {
             has_shopper(show) || show.sale.method == Method::Passthrough && show.state == QueueState::Open
         },
-        draw: |dice, _, of @ &Subject { showtime, user, ticket, .. }| {
+        generate: |dice, _, of @ &Targets { showtime, user, ticket, .. }| {
             let ticket = (!dice.one_in(12)).then_some(ticket);
             let (channel, choice) = (any::channel(dice), of.choice(dice));
             ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket, channel, choice })
@@ -123,7 +123,7 @@ fn change_hold() -> Entry {
                 Some(choice(&words[from..from + len], area))
             };
             ShardCommand::ChangeHold(ChangeHold {
-                hold: hold_in(words),
+                hold: parse_hold(words),
                 user,
                 add: part("add"),
                 remove: part("remove"),
@@ -138,61 +138,61 @@ fn change_hold() -> Entry {
                 remove: Some(SeatChoice::Area { area: AreaId(0), quantity: 1 }),
             }),
         )],
-        granted: vec![
-            (change_of(Some(SeatChoice::Named(seats(&["B1"]))), None), nothing),
-            (change_of(Some(SeatChoice::Best(best(2))), None), nothing),
-            (change_of(Some(SeatChoice::Area { area: AreaId(0), quantity: 2 }), None), nothing),
-            (change_of(None, Some(SeatChoice::Named(seats(&["A2"])))), |world| {
+        valid_cases: vec![
+            (change_hold_command(Some(SeatChoice::Named(seats(&["B1"]))), None), no_setup),
+            (change_hold_command(Some(SeatChoice::Best(best(2))), None), no_setup),
+            (change_hold_command(Some(SeatChoice::Area { area: AreaId(0), quantity: 2 }), None), no_setup),
+            (change_hold_command(None, Some(SeatChoice::Named(seats(&["A2"])))), |world| {
                 script(world, "5s ann change h1 add A2")
             }),
         ],
-        refused: |command| match command {
+        refusal_cases: |command| match command {
             ShardCommand::ChangeHold(ChangeHold { add: Some(SeatChoice::Named(_)), .. }) => {
-                let mut rows = change_rows();
+                let mut rows = change_refusal_cases();
                 rows.extend([
-                    row!(ChangeHold, "OutOfBounds", |ask| ask.remove = Some(SeatChoice::Best(best(1)))),
-                    row!(ChangeHold, "NoSuchHold", |ask| ask.hold = nobody()),
-                    apart(
+                    row!(ChangeHold, "OutOfBounds", |args| args.remove = Some(SeatChoice::Best(best(1)))),
+                    row!(ChangeHold, "NoSuchHold", |args| args.hold = unknown_hold()),
+                    exclusive_with(
                         row!(ChangeHold, "HoldGone", "5s ann release h1", |_ask| {}),
                         &["HoldHasOrder", "HoldIsOffer"],
                     ),
-                    row!(ChangeHold, "NoSuchSeat", |ask| {
-                        let Some(SeatChoice::Named(named)) = &mut ask.add else { return };
+                    row!(ChangeHold, "NoSuchSeat", |args| {
+                        let Some(SeatChoice::Named(named)) = &mut args.add else { return };
                         named.push(SeatId(999));
                     }),
-                    prepared(row!(ChangeHold, "SaleRejects", |_ask| {}), |world| set_method(world, Method::Reject)),
+                    with_setup(row!(ChangeHold, "SaleRejects", |_ask| {}), |world| set_method(world, Method::Reject)),
                     row!(ChangeHold, "WrongQueueState", "5s org close", |_ask| {}),
-                    prepared(row!(ChangeHold, "NotAdmitted", |_ask| {}), |world| {
+                    with_setup(row!(ChangeHold, "NotAdmitted", |_ask| {}), |world| {
                         world.shard.holds.get_mut(1).into_iter().for_each(|hold| hold.ticket = None);
                     }),
-                    row!(ChangeHold, "TooManySeats", |ask| {
-                        let Some(SeatChoice::Named(named)) = &mut ask.add else { return };
+                    row!(ChangeHold, "TooManySeats", |args| {
+                        let Some(SeatChoice::Named(named)) = &mut args.add else { return };
                         named.extend(seats(&["B2", "B3", "B4", "B5"]));
                     }),
-                    prepared(row!(ChangeHold, "BuyerLimit", |_ask| {}), |world| {
+                    with_setup(row!(ChangeHold, "BuyerLimit", |_ask| {}), |world| {
                         let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
                         showtime.buyers.entry(user_id("ann")).or_default().taken = 6;
                     }),
-                    row!(ChangeHold, "SeatsUnavailable", |ask| {
-                        let Some(SeatChoice::Named(named)) = &mut ask.add else { return };
+                    row!(ChangeHold, "SeatsUnavailable", |args| {
+                        let Some(SeatChoice::Named(named)) = &mut args.add else { return };
                         named.push(seat_id("A3"));
                     }),
-                    row!(ChangeHold, "LeavesOrphan", "5s org update orphans=refused", |ask| {
-                        let Some(SeatChoice::Named(named)) = &mut ask.add else { return };
+                    row!(ChangeHold, "LeavesOrphan", "5s org update orphans=refused", |args| {
+                        let Some(SeatChoice::Named(named)) = &mut args.add else { return };
                         named.push(seat_id("A7"));
                     }),
                 ]);
                 rows
             }
             ShardCommand::ChangeHold(ChangeHold { add: Some(SeatChoice::Best(_)), .. }) => {
-                let mut rows = change_rows();
+                let mut rows = change_refusal_cases();
                 rows.extend([
-                    dependent(row!(ChangeHold, "OutOfBounds", |ask| {
-                        let Some(SeatChoice::Best(best)) = &mut ask.add else { return };
+                    dependent(row!(ChangeHold, "OutOfBounds", |args| {
+                        let Some(SeatChoice::Best(best)) = &mut args.add else { return };
                         best.section = Some("Balcony".into());
                     })),
-                    row!(ChangeHold, "TooManySeats", |ask| {
-                        let Some(SeatChoice::Best(best)) = &mut ask.add else { return };
+                    row!(ChangeHold, "TooManySeats", |args| {
+                        let Some(SeatChoice::Best(best)) = &mut args.add else { return };
                         best.quantity = 4;
                     }),
                     row!(ChangeHold, "NoSeatsFit", "5s org block A2 A5 A6 A7 A8 B1 B2 B3 B4 B5 B6 B7 B8", |_ask| {}),
@@ -200,27 +200,27 @@ fn change_hold() -> Entry {
                 rows
             }
             ShardCommand::ChangeHold(ChangeHold { add: Some(SeatChoice::Area { .. }), .. }) => {
-                let mut rows = change_rows();
+                let mut rows = change_refusal_cases();
                 rows.extend([
-                    row!(ChangeHold, "NoSuchArea", |ask| {
-                        let Some(SeatChoice::Area { area, .. }) = &mut ask.add else { return };
+                    row!(ChangeHold, "NoSuchArea", |args| {
+                        let Some(SeatChoice::Area { area, .. }) = &mut args.add else { return };
                         *area = AreaId(9);
                     }),
-                    prepared(row!(ChangeHold, "AreaFull", |_ask| {}), |world| {
+                    with_setup(row!(ChangeHold, "AreaFull", |_ask| {}), |world| {
                         world.shard.showtimes.get_mut(&showtime_id()).unwrap().areas[0].sold = 10;
                     }),
                 ]);
                 rows
             }
             ShardCommand::ChangeHold(ChangeHold { add: None, .. }) => {
-                let mut rows = change_rows();
+                let mut rows = change_refusal_cases();
                 rows.extend([
-                    row!(ChangeHold, "NoSuchSeat", |ask| {
-                        let Some(SeatChoice::Named(named)) = &mut ask.remove else { return };
+                    row!(ChangeHold, "NoSuchSeat", |args| {
+                        let Some(SeatChoice::Named(named)) = &mut args.remove else { return };
                         named.push(seat_id("B8"));
                     }),
-                    dependent(row!(ChangeHold, "OutOfBounds", |ask| {
-                        let Some(SeatChoice::Named(named)) = &mut ask.remove else { return };
+                    dependent(row!(ChangeHold, "OutOfBounds", |args| {
+                        let Some(SeatChoice::Named(named)) = &mut args.remove else { return };
                         named.push(seat_id("A1"));
                     })),
                 ]);
@@ -229,8 +229,8 @@ fn change_hold() -> Entry {
             _ => unreachable!("another command"),
         },
         weight: 76,
-        may_matter: |model, _| model.holds.values().any(|hold| hold.order.is_none()),
-        draw: |dice, model, of| {
+        may_have_effect: |model, _| model.holds.values().any(|hold| hold.order.is_none()),
+        generate: |dice, model, of| {
             let add = (!dice.one_in(3)).then(|| of.choice(dice));
             let remove = (add.is_none() && !dice.one_in(10) || dice.one_in(2)).then(|| of.part(dice, model));
             // Offers are rare, so prefer one in order to cover the refusal to change it.
@@ -244,42 +244,42 @@ fn change_hold() -> Entry {
 fn extend_hold() -> Entry {
     Entry {
         verb: "extend",
-        read: |Line { words, user, .. }| ShardCommand::ExtendHold(ExtendHold { hold: hold_in(words), user }),
+        read: |Line { words, user, .. }| ShardCommand::ExtendHold(ExtendHold { hold: parse_hold(words), user }),
         samples: vec![(60, ShardCommand::ExtendHold(ExtendHold { hold: HOLD, user: USER }))],
-        granted: vec![(ShardCommand::ExtendHold(ExtendHold { hold: HOLD, user: user_id("ann") }), nothing)],
-        refused: |_| {
+        valid_cases: vec![(ShardCommand::ExtendHold(ExtendHold { hold: HOLD, user: user_id("ann") }), no_setup)],
+        refusal_cases: |_| {
             vec![
                 // These refusals are mutually exclusive: a hold exists or not, and either has an order or can be
                 // extended.
-                apart(row!(ExtendHold, "NoSuchHold", |ask| ask.hold = nobody()), &["HoldGone", "HoldHasOrder"]),
-                apart(row!(ExtendHold, "NoSuchHold", |ask| ask.user = user_id("bob")), &["HoldGone"]),
+                exclusive_with(row!(ExtendHold, "NoSuchHold", |args| args.hold = unknown_hold()), &["HoldGone", "HoldHasOrder"]),
+                exclusive_with(row!(ExtendHold, "NoSuchHold", |args| args.user = user_id("bob")), &["HoldGone"]),
                 row!(ExtendHold, "HoldGone", "5s ann release h1", |_ask| {}),
-                apart(row!(ExtendHold, "HoldHasOrder", "5s ann order h1", |_ask| {}), &["HoldGone"]),
+                exclusive_with(row!(ExtendHold, "HoldHasOrder", "5s ann order h1", |_ask| {}), &["HoldGone"]),
                 row!(ExtendHold, "HoldTotalReached", "5s org update hold=4s total=4s; 5s ann tick", |_ask| {}),
             ]
         },
         weight: 20,
-        may_matter: |model, _| model.holds.values().any(|hold| hold.order.is_none()),
-        draw: |_, _, of| ShardCommand::ExtendHold(ExtendHold { hold: of.hold.0, user: of.hold.1 }),
+        may_have_effect: |model, _| model.holds.values().any(|hold| hold.order.is_none()),
+        generate: |_, _, of| ShardCommand::ExtendHold(ExtendHold { hold: of.hold.0, user: of.hold.1 }),
     }
 }
 
 fn release_hold() -> Entry {
     Entry {
         verb: "release",
-        read: |Line { words, user, .. }| ShardCommand::ReleaseHold(ReleaseHold { hold: hold_in(words), user }),
+        read: |Line { words, user, .. }| ShardCommand::ReleaseHold(ReleaseHold { hold: parse_hold(words), user }),
         samples: vec![(240, ShardCommand::ReleaseHold(ReleaseHold { hold: HoldId::new(GROUP, 2), user: USER }))],
-        granted: vec![(ShardCommand::ReleaseHold(ReleaseHold { hold: HOLD, user: user_id("ann") }), nothing)],
-        refused: |_| {
+        valid_cases: vec![(ShardCommand::ReleaseHold(ReleaseHold { hold: HOLD, user: user_id("ann") }), no_setup)],
+        refusal_cases: |_| {
             vec![
-                apart(row!(ReleaseHold, "NoSuchHold", |ask| ask.user = user_id("bob")), &["HoldGone"]),
+                exclusive_with(row!(ReleaseHold, "NoSuchHold", |args| args.user = user_id("bob")), &["HoldGone"]),
                 row!(ReleaseHold, "HoldGone", "5s ann release h1", |_ask| {}),
-                apart(row!(ReleaseHold, "HoldHasOrder", "5s ann order h1", |_ask| {}), &["HoldGone"]),
+                exclusive_with(row!(ReleaseHold, "HoldHasOrder", "5s ann order h1", |_ask| {}), &["HoldGone"]),
             ]
         },
         weight: 20,
-        may_matter: |model, _| model.holds.values().any(|hold| hold.order.is_none()),
-        draw: |_, _, of| ShardCommand::ReleaseHold(ReleaseHold { hold: of.hold.0, user: of.hold.1 }),
+        may_have_effect: |model, _| model.holds.values().any(|hold| hold.order.is_none()),
+        generate: |_, _, of| ShardCommand::ReleaseHold(ReleaseHold { hold: of.hold.0, user: of.hold.1 }),
     }
 }
 
@@ -298,27 +298,27 @@ fn block_seats() -> Entry {
                 channel: Some(text()),
             }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             ShardCommand::BlockSeats(BlockSeats {
                 showtime: SHOWTIME,
                 seats: seats(&["B1"]),
                 reason: "camera".into(),
                 channel: None,
             }),
-            nothing,
+            no_setup,
         )],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(BlockSeats, "OutOfBounds", |ask| ask.reason.clear()),
-                row!(BlockSeats, "NoSuchShowtime", |ask| ask.showtime = another()),
-                row!(BlockSeats, "NoSuchSeat", |ask| ask.seats.push(SeatId(999))),
-                row!(BlockSeats, "SeatsUnavailable", |ask| ask.seats.push(seat_id("A1"))),
-                prepared(row!(BlockSeats, "AtCapacity", |_ask| {}), fill_blocks),
+                row!(BlockSeats, "OutOfBounds", |args| args.reason.clear()),
+                row!(BlockSeats, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
+                row!(BlockSeats, "NoSuchSeat", |args| args.seats.push(SeatId(999))),
+                row!(BlockSeats, "SeatsUnavailable", |args| args.seats.push(seat_id("A1"))),
+                with_setup(row!(BlockSeats, "AtCapacity", |_ask| {}), fill_blocks),
             ]
         },
         weight: 10,
-        may_matter: |_, _| true,
-        draw: |dice, _, of| ShardCommand::BlockSeats(any_block(dice, of)),
+        may_have_effect: |_, _| true,
+        generate: |dice, _, of| ShardCommand::BlockSeats(any_block(dice, of)),
     }
 }
 
@@ -337,30 +337,30 @@ fn block_free_seats() -> Entry {
                 channel: None,
             }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             ShardCommand::BlockFreeSeats(BlockSeats {
                 showtime: SHOWTIME,
                 seats: seats(&["B1"]),
                 reason: "camera".into(),
                 channel: None,
             }),
-            nothing,
+            no_setup,
         )],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(BlockFreeSeats, "OutOfBounds", |ask| ask.reason.clear()),
-                row!(BlockFreeSeats, "NoSuchShowtime", |ask| ask.showtime = another()),
-                row!(BlockFreeSeats, "NoSuchSeat", |ask| ask.seats.push(SeatId(999))),
-                apart(
-                    row!(BlockFreeSeats, "SeatsUnavailable", |ask| ask.seats = seats(&["A1", "A3"])),
+                row!(BlockFreeSeats, "OutOfBounds", |args| args.reason.clear()),
+                row!(BlockFreeSeats, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
+                row!(BlockFreeSeats, "NoSuchSeat", |args| args.seats.push(SeatId(999))),
+                exclusive_with(
+                    row!(BlockFreeSeats, "SeatsUnavailable", |args| args.seats = seats(&["A1", "A3"])),
                     &["NoSuchSeat"],
                 ),
-                prepared(row!(BlockFreeSeats, "AtCapacity", |_ask| {}), fill_blocks),
+                with_setup(row!(BlockFreeSeats, "AtCapacity", |_ask| {}), fill_blocks),
             ]
         },
         weight: 10,
-        may_matter: |_, _| true,
-        draw: |dice, _, of| ShardCommand::BlockFreeSeats(any_block(dice, of)),
+        may_have_effect: |_, _| true,
+        generate: |dice, _, of| ShardCommand::BlockFreeSeats(any_block(dice, of)),
     }
 }
 
@@ -375,20 +375,20 @@ fn unblock_seats() -> Entry {
             260,
             ShardCommand::UnblockSeats(UnblockSeats { showtime: SHOWTIME, seats: vec![SeatId(1), SeatId(2)] }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             ShardCommand::UnblockSeats(UnblockSeats { showtime: SHOWTIME, seats: seats(&["B1"]) }),
-            nothing,
+            no_setup,
         )],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(UnblockSeats, "OutOfBounds", |ask| ask.seats = vec![SeatId(999); 10_001]),
-                row!(UnblockSeats, "NoSuchShowtime", |ask| ask.showtime = another()),
-                row!(UnblockSeats, "NoSuchSeat", |ask| ask.seats.push(SeatId(999))),
+                row!(UnblockSeats, "OutOfBounds", |args| args.seats = vec![SeatId(999); 10_001]),
+                row!(UnblockSeats, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
+                row!(UnblockSeats, "NoSuchSeat", |args| args.seats.push(SeatId(999))),
             ]
         },
         weight: 20,
-        may_matter: |_, _| true,
-        draw: |dice, _, of @ &Subject { showtime, .. }| {
+        may_have_effect: |_, _| true,
+        generate: |dice, _, of @ &Targets { showtime, .. }| {
             let mut seats = of.seats(dice);
             if dice.one_in(20) {
                 seats.clear();
@@ -413,26 +413,26 @@ fn size_area() -> Entry {
                 kept_back: Some(3),
             }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             ShardCommand::SizeArea(SizeArea {
                 showtime: SHOWTIME,
                 area: AreaId(0),
                 capacity: Some(20),
                 kept_back: None,
             }),
-            nothing,
+            no_setup,
         )],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(SizeArea, "OutOfBounds", |ask| ask.capacity = Some(u32::MAX)),
-                row!(SizeArea, "NoSuchShowtime", |ask| ask.showtime = another()),
-                row!(SizeArea, "NoSuchArea", |ask| ask.area = AreaId(9)),
-                dependent(row!(SizeArea, "OutOfBounds", |ask| ask.kept_back = Some(99))),
+                row!(SizeArea, "OutOfBounds", |args| args.capacity = Some(u32::MAX)),
+                row!(SizeArea, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
+                row!(SizeArea, "NoSuchArea", |args| args.area = AreaId(9)),
+                dependent(row!(SizeArea, "OutOfBounds", |args| args.kept_back = Some(99))),
             ]
         },
         weight: 6,
-        may_matter: |_, _| true,
-        draw: |dice, _, &Subject { showtime, .. }| {
+        may_have_effect: |_, _| true,
+        generate: |dice, _, &Targets { showtime, .. }| {
             let (capacity, blocked) =
                 ((!dice.one_in(3)).then(|| dice.below(14) as u32), dice.one_in(2).then(|| dice.below(4) as u32));
             ShardCommand::SizeArea(SizeArea {
@@ -455,7 +455,7 @@ fn fill_blocks(world: &mut World) {
     }
 }
 
-fn nobody() -> HoldId {
+fn unknown_hold() -> HoldId {
     HoldId::new(GROUP, 99)
 }
 
@@ -464,48 +464,48 @@ fn best(quantity: u32) -> BestSeats {
 }
 
 /// Every refusal case for changing a hold.
-fn change_rows() -> Vec<ShardRow> {
+fn change_refusal_cases() -> Vec<ShardRow> {
     vec![
-        prepared(row!(ChangeHold, "HoldHasOrder", |_ask| {}), |world| {
+        with_setup(row!(ChangeHold, "HoldHasOrder", |_ask| {}), |world| {
             world.shard.holds.get_mut(1).into_iter().for_each(|hold| hold.order = Some(OrderId::new(GROUP, 9)));
         }),
-        prepared(row!(ChangeHold, "HoldIsOffer", |_ask| {}), |world| {
+        with_setup(row!(ChangeHold, "HoldIsOffer", |_ask| {}), |world| {
             world.shard.holds.get_mut(1).into_iter().for_each(|hold| hold.offer = Some(OfferId::new(GROUP, 9)));
         }),
     ]
 }
 
 /// Every refusal case for creating a hold.
-fn hold_rows() -> Vec<ShardRow> {
+fn hold_refusal_cases() -> Vec<ShardRow> {
     vec![
-        row!(HoldSeats, "NoSuchShowtime", |ask| ask.showtime = another()),
+        row!(HoldSeats, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
         // The state of another buyer's ticket is not checked, and a sale without a queue ignores tickets.
-        apart(
-            row!(HoldSeats, "NoSuchTicket", |ask| ask.ticket = Some(TicketNumber(3))),
+        exclusive_with(
+            row!(HoldSeats, "NoSuchTicket", |args| args.ticket = Some(TicketNumber(3))),
             &["SaleRejects", "NotAdmitted"],
         ),
-        apart(
-            prepared(row!(HoldSeats, "SaleRejects", |_ask| {}), |world| set_method(world, Method::Reject)),
+        exclusive_with(
+            with_setup(row!(HoldSeats, "SaleRejects", |_ask| {}), |world| set_method(world, Method::Reject)),
             &["NoSuchTicket"],
         ),
         row!(HoldSeats, "WrongQueueState", "5s org close", |_ask| {}),
-        row!(HoldSeats, "NotAdmitted", |ask| ask.ticket = None),
-        prepared(row!(HoldSeats, "BuyerLimit", |_ask| {}), |world| {
+        row!(HoldSeats, "NotAdmitted", |args| args.ticket = None),
+        with_setup(row!(HoldSeats, "BuyerLimit", |_ask| {}), |world| {
             let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
             showtime.buyers.get_mut(&user_id("ann")).unwrap().taken = 6;
         }),
     ]
 }
 
-fn hold_of(user: UserId, choice: SeatChoice) -> ShardCommand {
+fn hold_command(user: UserId, choice: SeatChoice) -> ShardCommand {
     ShardCommand::HoldSeats(HoldSeats { showtime: SHOWTIME, user, ticket: Some(TICKET), channel: None, choice })
 }
 
-fn change_of(add: Option<SeatChoice>, remove: Option<SeatChoice>) -> ShardCommand {
+fn change_hold_command(add: Option<SeatChoice>, remove: Option<SeatChoice>) -> ShardCommand {
     ShardCommand::ChangeHold(ChangeHold { hold: HOLD, user: user_id("ann"), add, remove })
 }
 
-fn any_block(dice: &mut SeededRng, of: &Subject) -> BlockSeats {
+fn any_block(dice: &mut SeededRng, of: &Targets) -> BlockSeats {
     let reason = if dice.one_in(20) { "" } else { "camera" }.into();
     let (seats, channel) = (of.seats(dice), any::channel(dice));
     BlockSeats { showtime: of.showtime, seats, reason, channel }

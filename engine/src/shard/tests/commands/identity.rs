@@ -9,37 +9,37 @@ pub(super) fn entries() -> Vec<Entry> {
     vec![Entry {
         verb: "people",
         read,
-        samples: vec![(9_900, people(qualify.clone()))],
-        granted: vec![(people(qualify), nothing)],
-        refused: |_| {
+        samples: vec![(9_900, identity_command(qualify.clone()))],
+        valid_cases: vec![(identity_command(qualify), no_setup)],
+        refusal_cases: |_| {
             let elsewhere =
-                row!(People, "NoSuchShowtime", |ask| if let PeopleCommand::Qualify { showtime, .. } = &mut **ask {
-                    *showtime = another();
+                row!(People, "NoSuchShowtime", |args| if let PeopleCommand::Qualify { showtime, .. } = &mut **args {
+                    *showtime = unknown_showtime();
                 });
             vec![elsewhere, row!(People, "Denied", "5s org people gate invited", |_ask| {})]
         },
         weight: 0,
-        may_matter: |_, _| true,
-        draw,
+        may_have_effect: |_, _| true,
+        generate: draw,
     }]
 }
 
 /// A random command about identity, mostly for a showtime that exists.
 pub(in crate::shard::tests) fn random(dice: &mut SeededRng, model: &Model) -> ShardCommand {
-    let showtime = if dice.one_in(40) { another() } else { ShowtimeId::new(GROUP, 1 + dice.below(2)) };
-    let of = Subject::draw(dice, model, "", showtime);
-    draw(dice, model, &of)
+    let showtime = if dice.one_in(40) { unknown_showtime() } else { ShowtimeId::new(GROUP, 1 + dice.below(2)) };
+    let of = Targets::pick(dice, model, "", showtime);
+    random_identity_command(dice, model, &of)
 }
 
-fn people(command: PeopleCommand) -> ShardCommand {
+fn identity_command(command: PeopleCommand) -> ShardCommand {
     ShardCommand::People(Box::new(command))
 }
 
-fn read(Line { words, who, user, showtime, .. }: Line<'_>) -> ShardCommand {
+fn parse_identity_command(Line { words, who, user, showtime, .. }: Line<'_>) -> ShardCommand {
     let gate = |admits| PeopleCommand::SetGate(showtime, Gate { admits, needs_work: words.contains(&"work") });
     let forget =
         |what| PeopleCommand::Forget(showtime, what, value_of(words, "from").map_or(0, |it| it.parse().unwrap()));
-    people(match *words {
+    identity_command(match *words {
         ["register"] => PeopleCommand::Register(registration(1, &format!("{who}@example.org"))),
         ["gate", "invited", ..] => gate(SaleAudience::Invited),
         ["gate", "confirmed", ..] => gate(SaleAudience::Confirmed),
@@ -66,12 +66,12 @@ fn read(Line { words, who, user, showtime, .. }: Line<'_>) -> ShardCommand {
     })
 }
 
-fn draw(dice: &mut SeededRng, model: &Model, &Subject { showtime, user, .. }: &Subject) -> ShardCommand {
+fn random_identity_command(dice: &mut SeededRng, model: &Model, &Targets { showtime, user, .. }: &Targets) -> ShardCommand {
     let (other, organisation) =
         (UserId(1 + u128::from(dice.below(6))), OrganisationId(if dice.one_in(6) { 2 } else { 1 }));
     let (email, number) = (dice.pick(&["a@b.example", "A+x@b.example", "b@c.example"]), u128::from(dice.below(4)));
     let key = AddressKey::of_mail(email);
-    people(match dice.below(32) {
+    identity_command(match dice.below(32) {
         0 => PeopleCommand::Register(registration(number, email)),
         1 => PeopleCommand::Address(key, dice.pick(&[AddressStep::Try, AddressStep::Mail(Purpose::Reset)])),
         2 => PeopleCommand::Change(account_id(number), dice.pick(&[AccountChange::SignOut(1), AccountChange::Close])),

@@ -34,9 +34,9 @@ mod transactions;
 
 use super::*;
 use crate::precedence::{Case, Row, in_order, sorted_samples};
-use crate::shard::model::{Model, ModelTicketState, Show};
+use crate::shard::model::{Model, ModelTicketState, ModelShowtime};
 use crate::test_rng::SeededRng;
-use any::Subject;
+use any::Targets;
 use std::sync::LazyLock;
 
 /// The test specification of one command.
@@ -49,15 +49,15 @@ pub(super) struct Entry {
     /// numbers, and most are valid at that point.
     samples: Vec<(u32, ShardCommand)>,
     /// Instances that succeed in the state of [`base`], each with its extra setup.
-    granted: Vec<(ShardCommand, Prepare)>,
+    valid_cases: Vec<(ShardCommand, Prepare)>,
     /// Every refusal case for one of those instances.
-    refused: fn(&ShardCommand) -> Vec<ShardRow>,
+    refusal_cases: fn(&ShardCommand) -> Vec<ShardRow>,
     /// The command's relative frequency in random runs. A command with weight 0 is tested in separate runs.
     pub(super) weight: u64,
     /// Whether the command could have an effect now. If not, it is rarely generated.
-    may_matter: fn(&Model, &Show) -> bool,
+    may_have_effect: fn(&Model, &ModelShowtime) -> bool,
     /// Generates a random instance.
-    draw: fn(&mut SeededRng, &Model, &Subject) -> ShardCommand,
+    generate: fn(&mut SeededRng, &Model, &Targets) -> ShardCommand,
 }
 
 /// A line of a transcript, without its time and verb.
@@ -118,8 +118,8 @@ pub(super) fn samples() -> Vec<ShardCommand> {
 
 /// Valid instances of every command, with all their refusal cases.
 pub(super) fn cases() -> Vec<Case<World, ShardCommand>> {
-    let forms = ENTRIES.iter().flat_map(|(_, entry)| entry.granted.iter().cloned().map(move |form| (entry, form)));
-    forms.map(|(entry, (command, prepare))| Case { rows: (entry.refused)(&command), command, prepare }).collect()
+    let forms = ENTRIES.iter().flat_map(|(_, entry)| entry.valid_cases.iter().cloned().map(move |form| (entry, form)));
+    forms.map(|(entry, (command, prepare))| Case { rows: (entry.refusal_cases)(&command), command, prepare }).collect()
 }
 
 /// A random command, usually one that can have an effect on an existing showtime.
@@ -129,9 +129,9 @@ pub(super) fn random(dice: &mut SeededRng, model: &Model) -> ShardCommand {
     loop {
         let showtime = if known.is_empty() || dice.one_in(100) { unknown } else { dice.pick(&known) };
         let (name, entry) = any_entry(dice);
-        if model.shows.get(&showtime).is_some_and(|show| (entry.may_matter)(model, show)) || dice.one_in(12) {
-            let of = Subject::draw(dice, model, name, showtime);
-            return (entry.draw)(dice, model, &of);
+        if model.shows.get(&showtime).is_some_and(|show| (entry.may_have_effect)(model, show)) || dice.one_in(12) {
+            let of = Targets::pick(dice, model, name, showtime);
+            return (entry.generate)(dice, model, &of);
         }
     }
 }
@@ -142,8 +142,8 @@ pub(super) fn random_of_topic(dice: &mut SeededRng, model: &Model, is_of_relays:
     let topic = &TOPICS[usize::from(is_of_relays)];
     let entry = dice.pick(&Vec::from_iter(topic.iter().flat_map(|entry| vec![entry; entry.weight as usize])));
     let showtime = ShowtimeId::new(GROUP, 1 + dice.below(2));
-    let of = Subject::draw(dice, model, "", showtime);
-    (entry.draw)(dice, model, &of)
+    let of = Targets::pick(dice, model, "", showtime);
+    (entry.generate)(dice, model, &of)
 }
 
 fn any_entry(dice: &mut SeededRng) -> &'static (&'static str, Entry) {
@@ -157,7 +157,7 @@ fn any_entry(dice: &mut SeededRng) -> &'static (&'static str, Entry) {
     unreachable!("what was drawn is below the sum of the weights")
 }
 
-pub(super) fn created(sale: Sale) -> ShardCommand {
+pub(super) fn create_showtime_command(sale: Sale) -> ShardCommand {
     ShardCommand::CreateShowtime(CreateShowtime {
         showtime: showtime_id(),
         organisation: OrganisationId(1),
@@ -170,7 +170,7 @@ pub(super) fn created(sale: Sale) -> ShardCommand {
 
 /// A queue with a waitlist. Ann is admitted and holds A1; Bob is waiting; Dan's ticket has ended; Eve is admitted and
 /// has ordered A3 and A4.
-pub(super) fn base() -> World {
+pub(super) fn base_state() -> World {
     let mut world = World { is_checked: false, ..World::with_bounds(Bounds::SMALL) };
     script(
         &mut world,
@@ -185,12 +185,12 @@ fn dependent(row: ShardRow) -> ShardRow {
     ShardRow { is_dependent: true, ..row }
 }
 
-fn apart(row: ShardRow, incompatible_with: &'static [&'static str]) -> ShardRow {
+fn exclusive_with(row: ShardRow, incompatible_with: &'static [&'static str]) -> ShardRow {
     ShardRow { incompatible_with, ..row }
 }
 
 /// A refusal case that needs a setup function as well as a script.
-fn prepared(row: ShardRow, setup: fn(&mut World)) -> ShardRow {
+fn with_setup(row: ShardRow, setup: fn(&mut World)) -> ShardRow {
     ShardRow { setup, ..row }
 }
 
@@ -201,11 +201,11 @@ pub(super) fn script(world: &mut World, lines: &str) {
     }
 }
 
-pub(super) fn ask(world: &mut World, request: Option<RequestId>, command: ShardCommand) -> Result<Outcome, Refusal> {
+pub(super) fn apply_request(world: &mut World, request: Option<RequestId>, command: ShardCommand) -> Result<Outcome, Refusal> {
     world.shard.apply(world.shard.now(), &[Envelope { request, command }]).remove(0).result
 }
 
-fn another() -> ShowtimeId {
+fn unknown_showtime() -> ShowtimeId {
     ShowtimeId::new(GROUP, 9)
 }
 
@@ -213,7 +213,7 @@ fn seats(labels: &[&str]) -> Vec<SeatId> {
     labels.iter().map(|label| seat_id(label)).collect()
 }
 
-fn long(len: usize) -> String {
+fn text_of_len(len: usize) -> String {
     "x".repeat(len)
 }
 
@@ -223,14 +223,14 @@ fn set_method(world: &mut World, method: Method) {
     showtime.set_sale(sale);
 }
 
-fn nothing(_: &mut World) {}
+fn no_setup(_: &mut World) {}
 
 fn text() -> String {
     "some text".to_owned()
 }
 
 /// The hold that a line names first, such as `h1`.
-fn hold_in(words: &[&str]) -> HoldId {
+fn parse_hold(words: &[&str]) -> HoldId {
     HoldId::new(GROUP, words[0][1..].parse().unwrap())
 }
 
@@ -239,15 +239,15 @@ fn value_of<'a>(words: &[&'a str], name: &str) -> Option<&'a str> {
     words.iter().find_map(|word| word.strip_prefix(name)?.strip_prefix('='))
 }
 
-fn has_ticket(show: &Show, is_wanted: fn(&ModelTicketState) -> bool) -> bool {
+fn has_ticket(show: &ModelShowtime, is_wanted: fn(&ModelTicketState) -> bool) -> bool {
     show.tickets.iter().any(|ticket| is_wanted(&ticket.at))
 }
 
-fn has_shopper(show: &Show) -> bool {
+fn has_shopper(show: &ModelShowtime) -> bool {
     has_ticket(show, |at| matches!(at, ModelTicketState::Shopping(_)))
 }
 
 /// Whether the showtime's queue has yet to open.
-fn is_ahead(show: &Show) -> bool {
+fn is_before_opening(show: &ModelShowtime) -> bool {
     matches!(show.state, QueueState::Scheduled | QueueState::Prequeue)
 }

@@ -23,39 +23,39 @@ fn place_order() -> Entry {
         verb: "order",
         read: |Line { words, who, user, .. }| {
             let email = words.get(1).map_or(format!("{who}@example.org"), |email| (*email).to_owned());
-            ShardCommand::PlaceOrder(PlaceOrder { hold: hold_in(words), user, email })
+            ShardCommand::PlaceOrder(PlaceOrder { hold: parse_hold(words), user, email })
         },
         samples: vec![(
             80,
             ShardCommand::PlaceOrder(PlaceOrder { hold: HOLD, user: USER, email: "a@b.example".into() }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             ShardCommand::PlaceOrder(PlaceOrder { hold: HOLD, user: user_id("ann"), email: "a@b.example".into() }),
-            nothing,
+            no_setup,
         )],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(PlaceOrder, "OutOfBounds", |ask| ask.email = "nobody".into()),
-                apart(row!(PlaceOrder, "NoSuchHold", |ask| ask.user = user_id("bob")), &["HoldGone"]),
+                row!(PlaceOrder, "OutOfBounds", |args| args.email = "nobody".into()),
+                exclusive_with(row!(PlaceOrder, "NoSuchHold", |args| args.user = user_id("bob")), &["HoldGone"]),
                 row!(PlaceOrder, "HoldGone", "5s ann release h1", |_ask| {}),
-                apart(row!(PlaceOrder, "HoldHasOrder", "5s ann order h1", |_ask| {}), &["HoldGone", "AtCapacity"]),
-                prepared(row!(PlaceOrder, "AtCapacity", |_ask| {}), order_often),
-                apart(
+                exclusive_with(row!(PlaceOrder, "HoldHasOrder", "5s ann order h1", |_ask| {}), &["HoldGone", "AtCapacity"]),
+                with_setup(row!(PlaceOrder, "AtCapacity", |_ask| {}), order_up_to_limit),
+                exclusive_with(
                     row!(PlaceOrder, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
                     &["HoldHasOrder", "AtCapacity"],
                 ),
                 // Eve has ordered two seats.
-                apart(
-                    row!(PlaceOrder, "AddressLimit", "5s org addresses count; 5s org update perbuyer=2", |ask| {
-                        ask.email = "eve@example.org".into()
+                exclusive_with(
+                    row!(PlaceOrder, "AddressLimit", "5s org addresses count; 5s org update perbuyer=2", |args| {
+                        args.email = "eve@example.org".into()
                     }),
                     &["OutOfBounds", "HoldGone"],
                 ),
             ]
         },
         weight: 35,
-        may_matter: |model, _| model.holds.values().any(|hold| hold.order.is_none()),
-        draw: |dice, _, of| {
+        may_have_effect: |model, _| model.holds.values().any(|hold| hold.order.is_none()),
+        generate: |dice, _, of| {
             let email = if dice.one_in(30) { "nobody" } else { dice.pick(&["a@b.example", "A+x@b.example"]) }.into();
             ShardCommand::PlaceOrder(PlaceOrder { hold: of.hold.0, user: of.hold.1, email })
         },
@@ -67,7 +67,7 @@ fn place_named_order() -> Entry {
         verb: "buy",
         read: |Line { words, who, user, .. }| {
             // `buy h1 Ann Byrne`
-            let order = PlaceOrder { hold: hold_in(words), user, email: format!("{who}@example.org") };
+            let order = PlaceOrder { hold: parse_hold(words), user, email: format!("{who}@example.org") };
             ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order, name: words[1..].join(" ") })
         },
         samples: vec![(
@@ -77,35 +77,35 @@ fn place_named_order() -> Entry {
                 name: text(),
             }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             ShardCommand::PlaceNamedOrder(PlaceNamedOrder {
                 order: PlaceOrder { hold: HOLD, user: user_id("ann"), email: "a@b.example".into() },
                 name: "Ann Byrne".into(),
             }),
-            nothing,
+            no_setup,
         )],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(PlaceNamedOrder, "OutOfBounds", |ask| ask.name = long(201)),
-                apart(row!(PlaceNamedOrder, "NoSuchHold", |ask| ask.order.user = user_id("bob")), &["HoldGone"]),
+                row!(PlaceNamedOrder, "OutOfBounds", |args| args.name = text_of_len(201)),
+                exclusive_with(row!(PlaceNamedOrder, "NoSuchHold", |args| args.order.user = user_id("bob")), &["HoldGone"]),
                 row!(PlaceNamedOrder, "HoldGone", "5s ann release h1", |_ask| {}),
-                apart(row!(PlaceNamedOrder, "HoldHasOrder", "5s ann order h1", |_ask| {}), &["HoldGone", "AtCapacity"]),
-                prepared(row!(PlaceNamedOrder, "AtCapacity", |_ask| {}), order_often),
-                apart(
+                exclusive_with(row!(PlaceNamedOrder, "HoldHasOrder", "5s ann order h1", |_ask| {}), &["HoldGone", "AtCapacity"]),
+                with_setup(row!(PlaceNamedOrder, "AtCapacity", |_ask| {}), order_up_to_limit),
+                exclusive_with(
                     row!(PlaceNamedOrder, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
                     &["HoldHasOrder", "AtCapacity"],
                 ),
-                apart(
-                    row!(PlaceNamedOrder, "AddressLimit", "5s org addresses count; 5s org update perbuyer=2", |ask| {
-                        ask.order.email = "eve@example.org".into()
+                exclusive_with(
+                    row!(PlaceNamedOrder, "AddressLimit", "5s org addresses count; 5s org update perbuyer=2", |args| {
+                        args.order.email = "eve@example.org".into()
                     }),
                     &["HoldGone"],
                 ),
             ]
         },
         weight: 35,
-        may_matter: |model, _| model.holds.values().any(|hold| hold.order.is_none()),
-        draw: |dice, _, of| {
+        may_have_effect: |model, _| model.holds.values().any(|hold| hold.order.is_none()),
+        generate: |dice, _, of| {
             let order = PlaceOrder { hold: of.hold.0, user: of.hold.1, email: "a@b.example".into() };
             ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order, name: any::name(dice) })
         },
@@ -116,19 +116,19 @@ fn rename_order() -> Entry {
     Entry {
         verb: "rename",
         read: |Line { words, .. }| {
-            ShardCommand::RenameOrder(RenameOrder { order: order_in(words), name: words[1..].join(" ") })
+            ShardCommand::RenameOrder(RenameOrder { order: parse_order(words), name: words[1..].join(" ") })
         },
         samples: vec![(140, ShardCommand::RenameOrder(RenameOrder { order: ORDER, name: text() }))],
-        granted: vec![(ShardCommand::RenameOrder(RenameOrder { order: ORDER, name: "Ann Byrne".into() }), nothing)],
-        refused: |_| {
+        valid_cases: vec![(ShardCommand::RenameOrder(RenameOrder { order: ORDER, name: "Ann Byrne".into() }), no_setup)],
+        refusal_cases: |_| {
             vec![
-                row!(RenameOrder, "OutOfBounds", |ask| ask.name = "\u{7}".into()),
-                row!(RenameOrder, "NoSuchOrder", |ask| ask.order = OrderId::new(GROUP, 9)),
+                row!(RenameOrder, "OutOfBounds", |args| args.name = "\u{7}".into()),
+                row!(RenameOrder, "NoSuchOrder", |args| args.order = OrderId::new(GROUP, 9)),
             ]
         },
         weight: 4,
-        may_matter: |model, _| !model.orders.is_empty(),
-        draw: |dice, _, of| ShardCommand::RenameOrder(RenameOrder { order: of.order.0, name: any::name(dice) }),
+        may_have_effect: |model, _| !model.orders.is_empty(),
+        generate: |dice, _, of| ShardCommand::RenameOrder(RenameOrder { order: of.order.0, name: any::name(dice) }),
     }
 }
 
@@ -136,25 +136,25 @@ fn readdress_order() -> Entry {
     Entry {
         verb: "readdress",
         read: |Line { words, .. }| {
-            ShardCommand::ReaddressOrder(ReaddressOrder { order: order_in(words), email: words[1].into() })
+            ShardCommand::ReaddressOrder(ReaddressOrder { order: parse_order(words), email: words[1].into() })
         },
         samples: vec![(
             120,
             ShardCommand::ReaddressOrder(ReaddressOrder { order: ORDER, email: "c@d.example".into() }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             ShardCommand::ReaddressOrder(ReaddressOrder { order: ORDER, email: "c@d.example".into() }),
-            nothing,
+            no_setup,
         )],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(ReaddressOrder, "OutOfBounds", |ask| ask.email = "nobody".into()),
-                row!(ReaddressOrder, "NoSuchOrder", |ask| ask.order = OrderId::new(GROUP, 9)),
+                row!(ReaddressOrder, "OutOfBounds", |args| args.email = "nobody".into()),
+                row!(ReaddressOrder, "NoSuchOrder", |args| args.order = OrderId::new(GROUP, 9)),
             ]
         },
         weight: 4,
-        may_matter: |model, _| !model.orders.is_empty(),
-        draw: |dice, _, of| {
+        may_have_effect: |model, _| !model.orders.is_empty(),
+        generate: |dice, _, of| {
             let email = if dice.one_in(10) { "nobody" } else { "b@c.example" }.into();
             ShardCommand::ReaddressOrder(ReaddressOrder { order: of.order.0, email })
         },
@@ -164,18 +164,18 @@ fn readdress_order() -> Entry {
 fn cancel_order() -> Entry {
     Entry {
         verb: "cancel",
-        read: |Line { words, user, .. }| ShardCommand::CancelOrder(CancelOrder { order: order_in(words), user }),
+        read: |Line { words, user, .. }| ShardCommand::CancelOrder(CancelOrder { order: parse_order(words), user }),
         samples: vec![(230, ShardCommand::CancelOrder(CancelOrder { order: ORDER, user: USER }))],
-        granted: vec![(ShardCommand::CancelOrder(CancelOrder { order: ORDER, user: user_id("eve") }), nothing)],
-        refused: |_| {
+        valid_cases: vec![(ShardCommand::CancelOrder(CancelOrder { order: ORDER, user: user_id("eve") }), no_setup)],
+        refusal_cases: |_| {
             vec![
-                row!(CancelOrder, "NoSuchOrder", |ask| ask.user = user_id("bob")),
+                row!(CancelOrder, "NoSuchOrder", |args| args.user = user_id("bob")),
                 row!(CancelOrder, "WrongOrderState", "5s eve pay o1 p1 ok 10000", |_ask| {}),
             ]
         },
         weight: 20,
-        may_matter: |model, _| has_order(model, OrderState::PendingPayment),
-        draw: |_, _, of| ShardCommand::CancelOrder(CancelOrder { order: of.order.0, user: of.order.1 }),
+        may_have_effect: |model, _| has_order(model, OrderState::PendingPayment),
+        generate: |_, _, of| ShardCommand::CancelOrder(CancelOrder { order: of.order.0, user: of.order.1 }),
     }
 }
 
@@ -184,26 +184,26 @@ fn begin_payment() -> Entry {
         verb: "begin",
         read: |Line { words, user, .. }| {
             let payment = PaymentId(words[1][1..].parse().unwrap());
-            ShardCommand::BeginPayment(BeginPayment { order: order_in(words), user, payment })
+            ShardCommand::BeginPayment(BeginPayment { order: parse_order(words), user, payment })
         },
         samples: vec![
             (90, ShardCommand::BeginPayment(BeginPayment { order: ORDER, user: USER, payment: PaymentId(3) })),
             (150, ShardCommand::BeginPayment(BeginPayment { order: ORDER, user: USER, payment: PaymentId(1) })),
         ],
-        granted: vec![(
+        valid_cases: vec![(
             ShardCommand::BeginPayment(BeginPayment { order: ORDER, user: user_id("eve"), payment: PaymentId(7) }),
-            nothing,
+            no_setup,
         )],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(BeginPayment, "NoSuchOrder", |ask| ask.user = user_id("bob")),
-                apart(
+                row!(BeginPayment, "NoSuchOrder", |args| args.user = user_id("bob")),
+                exclusive_with(
                     row!(BeginPayment, "WrongOrderState", "5s eve cancel o1", |_ask| {}),
                     // An order that has ended cannot start another payment.
                     &["PaymentInProgress"],
                 ),
                 row!(BeginPayment, "PaymentInProgress", "5s eve begin o1 p1", |_ask| {}),
-                apart(
+                exclusive_with(
                     row!(
                         BeginPayment,
                         "PaymentIdReused",
@@ -216,8 +216,8 @@ fn begin_payment() -> Entry {
             ]
         },
         weight: 20,
-        may_matter: |model, _| has_order(model, OrderState::PendingPayment),
-        draw: |dice, _, of| {
+        may_have_effect: |model, _| has_order(model, OrderState::PendingPayment),
+        generate: |dice, _, of| {
             let payment = PaymentId(dice.below(6));
             ShardCommand::BeginPayment(BeginPayment { order: of.order.0, user: of.order.1, payment })
         },
@@ -229,14 +229,14 @@ fn give_up_payment() -> Entry {
         verb: "giveup",
         read: |Line { words, .. }| {
             let payment = PaymentId(words[1][1..].parse().unwrap());
-            ShardCommand::GiveUpPayment(GiveUpPayment { order: order_in(words), payment })
+            ShardCommand::GiveUpPayment(GiveUpPayment { order: parse_order(words), payment })
         },
         samples: vec![(100, ShardCommand::GiveUpPayment(GiveUpPayment { order: ORDER, payment: PaymentId(3) }))],
-        granted: vec![(ShardCommand::GiveUpPayment(GiveUpPayment { order: ORDER, payment: PaymentId(7) }), nothing)],
-        refused: |_| vec![row!(GiveUpPayment, "NoSuchOrder", |ask| ask.order = OrderId::new(GROUP, 9))],
+        valid_cases: vec![(ShardCommand::GiveUpPayment(GiveUpPayment { order: ORDER, payment: PaymentId(7) }), no_setup)],
+        refusal_cases: |_| vec![row!(GiveUpPayment, "NoSuchOrder", |args| args.order = OrderId::new(GROUP, 9))],
         weight: 6,
-        may_matter: |model, _| has_order(model, OrderState::PendingPayment),
-        draw: |dice, _, of| {
+        may_have_effect: |model, _| has_order(model, OrderState::PendingPayment),
+        generate: |dice, _, of| {
             let payment = PaymentId(dice.below(6));
             ShardCommand::GiveUpPayment(GiveUpPayment { order: of.order.0, payment })
         },
@@ -247,8 +247,8 @@ fn record_payment() -> Entry {
     Entry {
         verb: "pay",
         read: |Line { words, .. }| {
-            let (payment, outcome, amount) = payment_in(words);
-            ShardCommand::RecordPayment(RecordPayment { order: order_in(words), payment, outcome, amount })
+            let (payment, outcome, amount) = parse_payment(words);
+            ShardCommand::RecordPayment(RecordPayment { order: parse_order(words), payment, outcome, amount })
         },
         samples: vec![(
             160,
@@ -259,28 +259,28 @@ fn record_payment() -> Entry {
                 amount: eur(10_000),
             }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             ShardCommand::RecordPayment(RecordPayment {
                 order: ORDER,
                 payment: PaymentId(7),
                 outcome: PaymentOutcome::Succeeded,
                 amount: eur(10_000),
             }),
-            nothing,
+            no_setup,
         )],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(RecordPayment, "OutOfBounds", |ask| ask.amount.amount = -1),
-                row!(RecordPayment, "NoSuchOrder", |ask| ask.order = OrderId::new(GROUP, 9)),
-                dependent(row!(RecordPayment, "OutOfBounds", |ask| ask.amount.amount = 0)),
+                row!(RecordPayment, "OutOfBounds", |args| args.amount.amount = -1),
+                row!(RecordPayment, "NoSuchOrder", |args| args.order = OrderId::new(GROUP, 9)),
+                dependent(row!(RecordPayment, "OutOfBounds", |args| args.amount.amount = 0)),
                 // An already recorded payment cannot exceed the limit.
-                apart(
-                    row!(RecordPayment, "PaymentIdReused", "5s eve pay o1 p500 ok 4000", |ask| {
-                        ask.payment = PaymentId(500)
+                exclusive_with(
+                    row!(RecordPayment, "PaymentIdReused", "5s eve pay o1 p500 ok 4000", |args| {
+                        args.payment = PaymentId(500)
                     }),
                     &["AtCapacity"],
                 ),
-                prepared(row!(RecordPayment, "AtCapacity", |_ask| {}), |world| {
+                with_setup(row!(RecordPayment, "AtCapacity", |_ask| {}), |world| {
                     for payment in 1_000..1_100 {
                         world.run(&format!("5s eve pay o1 p{payment} ok 1000000000000000"));
                     }
@@ -288,8 +288,8 @@ fn record_payment() -> Entry {
             ]
         },
         weight: 90,
-        may_matter: |model, _| !model.orders.is_empty(),
-        draw: |dice, _, of| {
+        may_have_effect: |model, _| !model.orders.is_empty(),
+        generate: |dice, _, of| {
             let payment = PaymentId(dice.below(6));
             let (order, outcome, amount) = (of.order.0, any::outcome(dice), of.amount(dice));
             ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount })
@@ -302,27 +302,27 @@ fn refund_order() -> Entry {
         verb: "refund",
         read: |Line { words, .. }| {
             let seats = (words.len() > 1).then(|| words[1..].iter().map(|label| seat_id(label)).collect());
-            ShardCommand::RefundOrder(RefundOrder { order: order_in(words), seats, reason: "asked".into() })
+            ShardCommand::RefundOrder(RefundOrder { order: parse_order(words), seats, reason: "asked".into() })
         },
         samples: vec![(
             170,
             ShardCommand::RefundOrder(RefundOrder { order: ORDER, seats: Some(vec![SeatId(1)]), reason: text() }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             ShardCommand::RefundOrder(RefundOrder { order: ORDER, seats: None, reason: "asked".into() }),
             |world| script(world, "5s eve pay o1 p1 ok 10000"),
         )],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(RefundOrder, "OutOfBounds", |ask| ask.reason = long(201)),
-                row!(RefundOrder, "NoSuchOrder", |ask| ask.order = OrderId::new(GROUP, 9)),
-                row!(RefundOrder, "NoSuchSeat", |ask| ask.seats = Some(seats(&["B8"]))),
+                row!(RefundOrder, "OutOfBounds", |args| args.reason = text_of_len(201)),
+                row!(RefundOrder, "NoSuchOrder", |args| args.order = OrderId::new(GROUP, 9)),
+                row!(RefundOrder, "NoSuchSeat", |args| args.seats = Some(seats(&["B8"]))),
                 row!(RefundOrder, "WrongOrderState", "5s org refund o1", |_ask| {}),
             ]
         },
         weight: 20,
-        may_matter: |model, _| has_order(model, OrderState::Completed),
-        draw: |dice, _, of| {
+        may_have_effect: |model, _| has_order(model, OrderState::Completed),
+        generate: |dice, _, of| {
             let seats = match dice.below(8) {
                 0..4 => None,
                 4 => Some(Vec::new()),
@@ -352,58 +352,58 @@ fn refund_part() -> Entry {
                     SeatChoice::Best(_) => panic!("an order has no best seats"),
                 },
             };
-            ShardCommand::RefundPart(RefundPart { order: order_in(&words), part, keeps_places, reason: "asked".into() })
+            ShardCommand::RefundPart(RefundPart { order: parse_order(&words), part, keeps_places, reason: "asked".into() })
         },
         samples: vec![
-            (190, refund_of(ORDER, OrderPart::Amount(eur(700)), true, "some text")),
-            (200, refund_of(ORDER, OrderPart::Area { area: AreaId(0), quantity: 1 }, false, "some text")),
-            (210, refund_of(ORDER, OrderPart::Seats(vec![SeatId(2)]), true, "some text")),
-            (220, refund_of(ORDER, OrderPart::Whole, false, "some text")),
+            (190, refund_part_command(ORDER, OrderPart::Amount(eur(700)), true, "some text")),
+            (200, refund_part_command(ORDER, OrderPart::Area { area: AreaId(0), quantity: 1 }, false, "some text")),
+            (210, refund_part_command(ORDER, OrderPart::Seats(vec![SeatId(2)]), true, "some text")),
+            (220, refund_part_command(ORDER, OrderPart::Whole, false, "some text")),
         ],
-        granted: vec![
-            (refund_of(ORDER, OrderPart::Whole, false, "asked"), |world| script(world, "5s eve pay o1 p1 ok 10000")),
-            (refund_of(ORDER, OrderPart::Seats(seats(&["A3"])), false, "asked"), |world| {
+        valid_cases: vec![
+            (refund_part_command(ORDER, OrderPart::Whole, false, "asked"), |world| script(world, "5s eve pay o1 p1 ok 10000")),
+            (refund_part_command(ORDER, OrderPart::Seats(seats(&["A3"])), false, "asked"), |world| {
                 script(world, "5s eve pay o1 p1 ok 10000")
             }),
-            (refund_of(ORDER, OrderPart::Amount(eur(700)), false, "asked"), |world| {
+            (refund_part_command(ORDER, OrderPart::Amount(eur(700)), false, "asked"), |world| {
                 script(world, "5s eve pay o1 p1 ok 10000")
             }),
-            (refund_of(OrderId::new(GROUP, 2), places(0, 1), false, "asked"), |world| {
+            (refund_part_command(OrderId::new(GROUP, 2), places(0, 1), false, "asked"), |world| {
                 script(world, "5s eve hold floor x3; 5s eve order h3; 5s eve pay o2 p2 ok 3000")
             }),
         ],
-        refused: |command| {
-            let ShardCommand::RefundPart(ask) = command else { unreachable!("another command") };
+        refusal_cases: |command| {
+            let ShardCommand::RefundPart(args) = command else { unreachable!("another command") };
             let mut rows = vec![
-                row!(RefundPart, "OutOfBounds", |ask| ask.reason = long(201)),
-                row!(RefundPart, "NoSuchOrder", |ask| ask.order = OrderId::new(GROUP, 9)),
+                row!(RefundPart, "OutOfBounds", |args| args.reason = text_of_len(201)),
+                row!(RefundPart, "NoSuchOrder", |args| args.order = OrderId::new(GROUP, 9)),
             ];
             let over = row!(RefundPart, "WrongOrderState", "5s org refund o1", |_ask| {});
-            match ask.part {
+            match args.part {
                 OrderPart::Whole => {
                     let all_back =
-                        row!(RefundPart, "MoreThanDue", "5s org return o1 10000", |ask| ask.keeps_places = true);
-                    rows.extend([apart(over, &["MoreThanDue"]), all_back]);
+                        row!(RefundPart, "MoreThanDue", "5s org return o1 10000", |args| args.keeps_places = true);
+                    rows.extend([exclusive_with(over, &["MoreThanDue"]), all_back]);
                 }
                 // A refunded order has no places left to select.
                 OrderPart::Seats(_) => {
-                    rows.push(row!(RefundPart, "NoSuchSeat", |ask| ask.part = OrderPart::Seats(seats(&["B8"]))))
+                    rows.push(row!(RefundPart, "NoSuchSeat", |args| args.part = OrderPart::Seats(seats(&["B8"]))))
                 }
                 OrderPart::Area { .. } => {
-                    let too_many = dependent(row!(RefundPart, "OutOfBounds", |ask| ask.part = places(0, 4)));
-                    let elsewhere = row!(RefundPart, "NoSuchArea", |ask| ask.part = places(1, 1));
-                    rows.extend([apart(too_many, &["NoSuchArea"]), elsewhere]);
+                    let too_many = dependent(row!(RefundPart, "OutOfBounds", |args| args.part = places(0, 4)));
+                    let elsewhere = row!(RefundPart, "NoSuchArea", |args| args.part = places(1, 1));
+                    rows.extend([exclusive_with(too_many, &["NoSuchArea"]), elsewhere]);
                 }
                 OrderPart::Amount(_) => {
-                    let too_much = row!(RefundPart, "MoreThanDue", |ask| ask.part = OrderPart::Amount(eur(10_001)));
+                    let too_much = row!(RefundPart, "MoreThanDue", |args| args.part = OrderPart::Amount(eur(10_001)));
                     rows.extend([over, too_much]);
                 }
             }
             rows
         },
         weight: 20,
-        may_matter: |model, _| has_order(model, OrderState::Completed),
-        draw: |dice, _, of| {
+        may_have_effect: |model, _| has_order(model, OrderState::Completed),
+        generate: |dice, _, of| {
             let part = match dice.below(8) {
                 0 => OrderPart::Whole,
                 1 => OrderPart::Seats(dice.pick(&[Vec::new(), of.order_seats.clone(), vec![SeatId(3)]])),
@@ -426,8 +426,8 @@ fn record_refund() -> Entry {
     Entry {
         verb: "repay",
         read: |Line { words, .. }| {
-            let (refund, outcome, amount) = payment_in(words);
-            ShardCommand::RecordRefund(RecordRefund { order: order_in(words), refund, outcome, amount })
+            let (refund, outcome, amount) = parse_payment(words);
+            ShardCommand::RecordRefund(RecordRefund { order: parse_order(words), refund, outcome, amount })
         },
         samples: vec![(
             180,
@@ -438,7 +438,7 @@ fn record_refund() -> Entry {
                 amount: eur(5_000),
             }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             ShardCommand::RecordRefund(RecordRefund {
                 order: ORDER,
                 refund: PaymentId(7),
@@ -447,15 +447,15 @@ fn record_refund() -> Entry {
             }),
             |world| script(world, "5s eve pay o1 p1 ok 10000; 5s org refund o1 A3"),
         )],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(RecordRefund, "OutOfBounds", |ask| ask.amount.currency = Currency(*b"eur")),
-                row!(RecordRefund, "NoSuchOrder", |ask| ask.order = OrderId::new(GROUP, 9)),
-                row!(RecordRefund, "PaymentIdReused", |ask| ask.refund = PaymentId(1)),
-                row!(RecordRefund, "MoreThanDue", |ask| ask.amount.amount = 100_000),
+                row!(RecordRefund, "OutOfBounds", |args| args.amount.currency = Currency(*b"eur")),
+                row!(RecordRefund, "NoSuchOrder", |args| args.order = OrderId::new(GROUP, 9)),
+                row!(RecordRefund, "PaymentIdReused", |args| args.refund = PaymentId(1)),
+                row!(RecordRefund, "MoreThanDue", |args| args.amount.amount = 100_000),
                 // An already recorded refund cannot exceed the limit.
-                apart(
-                    prepared(row!(RecordRefund, "AtCapacity", |_ask| {}), |world| {
+                exclusive_with(
+                    with_setup(row!(RecordRefund, "AtCapacity", |_ask| {}), |world| {
                         script(world, "5s eve pay o1 p900 ok 10000; 5s org repeat 250 repay o1 p1000{} ok 1");
                     }),
                     &["PaymentIdReused"],
@@ -463,10 +463,10 @@ fn record_refund() -> Entry {
             ]
         },
         weight: 20,
-        may_matter: |model, _| {
+        may_have_effect: |model, _| {
             model.orders.iter().any(|order| order.refund_due.amount > 0 || !order.foreign.is_empty())
         },
-        draw: |dice, _, of| {
+        generate: |dice, _, of| {
             let order = of.order.0;
             if let Some(DueRefund { refund, amount, .. }) = of.planned.filter(|_| dice.one_in(2)) {
                 return ShardCommand::RecordRefund(RecordRefund { order, refund, outcome: any::outcome(dice), amount });
@@ -483,7 +483,7 @@ fn record_refund() -> Entry {
 }
 
 /// Places orders for Ann up to the limit per buyer.
-fn order_often(world: &mut World) {
+fn order_up_to_limit(world: &mut World) {
     let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
     let orders = (100..200).map(|counter| OrderId::new(GROUP, counter));
     showtime.buyers.entry(user_id("ann")).or_default().orders.extend(orders);
@@ -494,18 +494,18 @@ fn places(area: u16, quantity: u32) -> OrderPart {
 }
 
 /// The order that a line names first, such as `o1`.
-pub(super) fn order_in(words: &[&str]) -> OrderId {
+pub(super) fn parse_order(words: &[&str]) -> OrderId {
     OrderId::new(GROUP, words[0][1..].parse().unwrap())
 }
 
 /// `o1 p1 ok 5000`, with a currency at the end if it is not the euro.
-fn payment_in(words: &[&str]) -> (PaymentId, PaymentOutcome, Money) {
+fn parse_payment(words: &[&str]) -> (PaymentId, PaymentOutcome, Money) {
     let outcome = if words[2] == "ok" { PaymentOutcome::Succeeded } else { PaymentOutcome::Failed };
     let currency = Currency::new(words.get(4).copied().unwrap_or("EUR")).unwrap_or(Currency(*b"???"));
     (PaymentId(words[1][1..].parse().unwrap()), outcome, Money { amount: words[3].parse().unwrap(), currency })
 }
 
-fn refund_of(order: OrderId, part: OrderPart, keeps_places: bool, reason: &str) -> ShardCommand {
+fn refund_part_command(order: OrderId, part: OrderPart, keeps_places: bool, reason: &str) -> ShardCommand {
     ShardCommand::RefundPart(RefundPart { order, part, keeps_places, reason: reason.into() })
 }
 

@@ -18,12 +18,12 @@ fn failure(next_at: Option<Timestamp>) -> DeliveryFailure {
     DeliveryFailure { next_at, why: "down".into() }
 }
 
-fn tried(receiver: u64, message: OutboxMessage, at: Timestamp) -> DeliveryAttempt {
+fn delivery_attempt(receiver: u64, message: OutboxMessage, at: Timestamp) -> DeliveryAttempt {
     DeliveryAttempt { receiver, parcel: message, at, took: 300, is_delivered: true, said: "200".into() }
 }
 
 /// Parses a lane and its messages from a word like `r1/5:7,8`.
-fn lane_in(word: &str) -> (Lane, Vec<OutboxMessage>) {
+fn parse_lane(word: &str) -> (Lane, Vec<OutboxMessage>) {
     let (lane, messages) = word.split_once(':').unwrap_or((word, ""));
     let (receiver, key) = lane[1..].split_once('/').unwrap_or((&lane[1..], "0"));
     let messages = messages.split_terminator(',').map(|sequence| message(sequence.parse().unwrap()));
@@ -31,7 +31,7 @@ fn lane_in(word: &str) -> (Lane, Vec<OutboxMessage>) {
 }
 
 /// Parses a delivery failure from `again=10s` or `again=never`.
-fn failure_in(words: &[&str]) -> Option<DeliveryFailure> {
+fn parse_failure(words: &[&str]) -> Option<DeliveryFailure> {
     value_of(words, "again").map(|at| failure((at != "never").then(|| Timestamp(parse_time(at)))))
 }
 
@@ -68,43 +68,43 @@ fn any_lane(dice: &mut SeededRng, model: &Model) -> Lane {
 fn any_message(dice: &mut SeededRng) -> OutboxMessage {
     let mut outbox_message = OutboxMessage { part: u64::from(dice.one_in(6)), ..message(1 + dice.below(5)) };
     if dice.one_in(6) {
-        outbox_message.record.event = Event::QueueMessageSet { text: Some(long(dice.pick(&[300, 1_500, 40_000]))) };
+        outbox_message.record.event = Event::QueueMessageSet { text: Some(text_of_len(dice.pick(&[300, 1_500, 40_000]))) };
     }
     outbox_message
 }
 
-fn any_said(dice: &mut SeededRng) -> String {
-    long(if dice.one_in(40) { 301 } else { dice.pick(&[0, 3, 300]) })
+fn any_response(dice: &mut SeededRng) -> String {
+    text_of_len(if dice.one_in(40) { 301 } else { dice.pick(&[0, 3, 300]) })
 }
 
 fn any_failure(dice: &mut SeededRng, model: &Model) -> DeliveryFailure {
-    DeliveryFailure { next_at: dice.pick(&[None, Some(model.now), Some(model.now + Millis(900))]), why: any_said(dice) }
+    DeliveryFailure { next_at: dice.pick(&[None, Some(model.now), Some(model.now + Millis(900))]), why: any_response(dice) }
 }
 
-fn leased(sink: &str, owner: u128, seconds: u32) -> ShardCommand {
+fn lease_command(sink: &str, owner: u128, seconds: u32) -> ShardCommand {
     ShardCommand::LeaseSink(LeaseSink { sink: sink.into(), owner, seconds })
 }
 
 fn lease_mail(world: &mut World) {
-    ask(world, None, leased("mail", 1, 30)).unwrap();
+    apply_request(world, None, lease_command("mail", 1, 30)).unwrap();
 }
 
 fn lease_sink() -> Entry {
     Entry {
         verb: "lease",
-        read: |Line { words, user, .. }| leased(words[0], user.0, (parse_time(words[1]) / 1_000) as u32),
-        samples: vec![(8_200, leased("mail", 1, 30))],
-        granted: vec![(leased("mail", 1, 30), nothing)],
-        refused: |_| {
+        read: |Line { words, user, .. }| lease_command(words[0], user.0, (parse_time(words[1]) / 1_000) as u32),
+        samples: vec![(8_200, lease_command("mail", 1, 30))],
+        valid_cases: vec![(lease_command("mail", 1, 30), no_setup)],
+        refusal_cases: |_| {
             vec![
-                row!(LeaseSink, "OutOfBounds", |ask| ask.sink.clear()),
-                row!(LeaseSink, "OutOfBounds", |ask| ask.seconds = 301),
+                row!(LeaseSink, "OutOfBounds", |args| args.sink.clear()),
+                row!(LeaseSink, "OutOfBounds", |args| args.seconds = 301),
                 row!(LeaseSink, "AtCapacity", "5s repeat 100 org register sink{}", |_ask| {}),
             ]
         },
         weight: 5,
-        may_matter: |_, _| true,
-        draw: |dice, model, _| leased(&any_sink(dice, model), dice.below(3).into(), any_seconds(dice)),
+        may_have_effect: |_, _| true,
+        generate: |dice, model, _| lease_command(&any_sink(dice, model), dice.below(3).into(), any_seconds(dice)),
     }
 }
 
@@ -116,20 +116,20 @@ fn acknowledge_leased() -> Entry {
         sequence: 2,
         closes_gap: true,
         progress: vec![LaneProgress { lane: LANE, delivered: vec![(1, 0)], setback: Some(failure(None)) }],
-        tries: vec![tried(1, message(1), Timestamp(7))],
+        tries: vec![delivery_attempt(1, message(1), Timestamp(7))],
     });
     Entry {
         verb: "reached",
         read: |Line { words, user, .. }| {
-            let progress = value_of(words, "sent").map(lane_in).map(|(lane, messages)| LaneProgress {
+            let progress = value_of(words, "sent").map(parse_lane).map(|(lane, messages)| LaneProgress {
                 lane,
                 delivered: messages.iter().map(OutboxMessage::id).collect(),
-                setback: failure_in(words),
+                setback: parse_failure(words),
             });
-            let (lane, logged) = value_of(words, "tried").map(lane_in).unwrap_or_default();
+            let (lane, logged) = value_of(words, "tried").map(parse_lane).unwrap_or_default();
             let logged = logged
                 .into_iter()
-                .map(|outbox_message| tried(lane.receiver, outbox_message.clone(), outbox_message.record.at));
+                .map(|outbox_message| delivery_attempt(lane.receiver, outbox_message.clone(), outbox_message.record.at));
             ShardCommand::AcknowledgeLeased(AcknowledgeLeased {
                 sink: words[0].into(),
                 owner: user.0,
@@ -141,24 +141,24 @@ fn acknowledge_leased() -> Entry {
             })
         },
         samples: vec![(8_220, sample.clone())],
-        granted: vec![(sample, lease_mail)],
-        refused: |_| {
+        valid_cases: vec![(sample, lease_mail)],
+        refusal_cases: |_| {
             vec![
-                row!(AcknowledgeLeased, "OutOfBounds", |ask| ask.seconds = 301),
-                row!(AcknowledgeLeased, "OutOfBounds", |ask| ask.sequence = 1_000_000),
-                row!(AcknowledgeLeased, "OutOfBounds", |ask| ask.progress[0].delivered = vec![(1, 0); 1_001]),
-                row!(AcknowledgeLeased, "OutOfBounds", |ask| ask.tries = vec![ask.tries[0].clone(); 1_001]),
-                row!(AcknowledgeLeased, "OutOfBounds", |ask| ask.tries[0].said = long(301)),
-                row!(AcknowledgeLeased, "NoSuchSink", |ask| ask.sink = "other".into()),
-                row!(AcknowledgeLeased, "NotLeased", |ask| ask.owner = 2),
-                prepared(row!(AcknowledgeLeased, "SinkLapsed", |_ask| {}), |world| {
+                row!(AcknowledgeLeased, "OutOfBounds", |args| args.seconds = 301),
+                row!(AcknowledgeLeased, "OutOfBounds", |args| args.sequence = 1_000_000),
+                row!(AcknowledgeLeased, "OutOfBounds", |args| args.progress[0].delivered = vec![(1, 0); 1_001]),
+                row!(AcknowledgeLeased, "OutOfBounds", |args| args.tries = vec![args.tries[0].clone(); 1_001]),
+                row!(AcknowledgeLeased, "OutOfBounds", |args| args.tries[0].said = text_of_len(301)),
+                row!(AcknowledgeLeased, "NoSuchSink", |args| args.sink = "other".into()),
+                row!(AcknowledgeLeased, "NotLeased", |args| args.owner = 2),
+                with_setup(row!(AcknowledgeLeased, "SinkLapsed", |_ask| {}), |world| {
                     world.shard.state.journal.sinks.get_mut("mail").unwrap().is_lapsed = true;
                 }),
             ]
         },
         weight: 8,
-        may_matter: |model, _| !model.leases.is_empty(),
-        draw: |dice, model, _| {
+        may_have_effect: |model, _| !model.leases.is_empty(),
+        generate: |dice, model, _| {
             let (sink, owner) = any_lease(dice, model);
             let progress = (0..dice.below(3)).map(|_| LaneProgress {
                 lane: any_lane(dice, model),
@@ -167,14 +167,14 @@ fn acknowledge_leased() -> Entry {
             });
             let progress = progress.collect();
             let tries = (0..dice.below(4)).map(|_| DeliveryAttempt {
-                said: any_said(dice),
-                ..tried(dice.below(3), any_message(dice), model.now)
+                said: any_response(dice),
+                ..delivery_attempt(dice.below(3), any_message(dice), model.now)
             });
             let tries = tries.collect();
             let (seconds, closes_gap) = (any_seconds(dice), dice.one_in(4));
             let sequence = (model.last_sequence() + 1).saturating_sub(dice.below(30));
-            let ask = AcknowledgeLeased { sink, owner, seconds, sequence, closes_gap, progress, tries };
-            ShardCommand::AcknowledgeLeased(ask)
+            let args = AcknowledgeLeased { sink, owner, seconds, sequence, closes_gap, progress, tries };
+            ShardCommand::AcknowledgeLeased(args)
         },
     }
 }
@@ -185,8 +185,8 @@ fn park_deliveries() -> Entry {
     Entry {
         verb: "park",
         read: |Line { words, user, .. }| {
-            let delivery_failure = failure_in(words).unwrap_or(failure(None));
-            let lanes = words[1..].iter().filter(|word| !word.contains('=')).map(|word| lane_in(word));
+            let delivery_failure = parse_failure(words).unwrap_or(failure(None));
+            let lanes = words[1..].iter().filter(|word| !word.contains('=')).map(|word| parse_lane(word));
             let lanes = lanes.map(|(lane, messages)| ParkDelivery {
                 lane,
                 parcels: messages,
@@ -199,20 +199,20 @@ fn park_deliveries() -> Entry {
             })
         },
         samples: vec![(8_210, sample.clone())],
-        granted: vec![(sample, lease_mail)],
-        refused: |_| {
+        valid_cases: vec![(sample, lease_mail)],
+        refusal_cases: |_| {
             vec![
-                row!(ParkDeliveries, "OutOfBounds", |ask| ask.lanes[0].parcels.clear()),
-                row!(ParkDeliveries, "OutOfBounds", |ask| ask.lanes[0].parcels = vec![message(1); 1_001]),
-                row!(ParkDeliveries, "OutOfBounds", |ask| ask.lanes[0].lane.showtime = Some(ShowtimeId(0))),
-                row!(ParkDeliveries, "OutOfBounds", |ask| ask.lanes[0].setback.why = long(301)),
-                row!(ParkDeliveries, "NoSuchSink", |ask| ask.sink = "other".into()),
-                row!(ParkDeliveries, "NotLeased", |ask| ask.owner = 2),
+                row!(ParkDeliveries, "OutOfBounds", |args| args.lanes[0].parcels.clear()),
+                row!(ParkDeliveries, "OutOfBounds", |args| args.lanes[0].parcels = vec![message(1); 1_001]),
+                row!(ParkDeliveries, "OutOfBounds", |args| args.lanes[0].lane.showtime = Some(ShowtimeId(0))),
+                row!(ParkDeliveries, "OutOfBounds", |args| args.lanes[0].setback.why = text_of_len(301)),
+                row!(ParkDeliveries, "NoSuchSink", |args| args.sink = "other".into()),
+                row!(ParkDeliveries, "NotLeased", |args| args.owner = 2),
             ]
         },
         weight: 8,
-        may_matter: |model, _| !model.leases.is_empty(),
-        draw: |dice, model, _| {
+        may_have_effect: |model, _| !model.leases.is_empty(),
+        generate: |dice, model, _| {
             let (sink, owner) = any_lease(dice, model);
             let lanes = (0..=dice.below(3)).map(|_| {
                 let count = if dice.one_in(40) { 0 } else { 1 + dice.below(4) };
@@ -234,8 +234,8 @@ fn mend_lanes() -> Entry {
         read: |Line { words, .. }| {
             let lanes = match words[1] {
                 "all" => Lanes::All,
-                one if one.contains('/') => Lanes::One(lane_in(one).0),
-                receiver => Lanes::Of(lane_in(receiver).0.receiver),
+                one if one.contains('/') => Lanes::One(parse_lane(one).0),
+                receiver => Lanes::Of(parse_lane(receiver).0.receiver),
             };
             let remedy = match words[2] {
                 "retry" => DeadLetterAction::Retry,
@@ -249,11 +249,11 @@ fn mend_lanes() -> Entry {
             (8_241, dead_letter_command("mail", Lanes::One(LANE), DeadLetterAction::Skip((1, 0)))),
             (8_242, dead_letter_command("mail", Lanes::Of(1), DeadLetterAction::Drop)),
         ],
-        granted: vec![(dead_letter_command("mail", Lanes::All, DeadLetterAction::Retry), lease_mail)],
-        refused: |_| vec![row!(MendLanes, "NoSuchSink", |ask| ask.sink = "other".into())],
+        valid_cases: vec![(dead_letter_command("mail", Lanes::All, DeadLetterAction::Retry), lease_mail)],
+        refusal_cases: |_| vec![row!(MendLanes, "NoSuchSink", |args| args.sink = "other".into())],
         weight: 4,
-        may_matter: |model, _| !model.lanes.is_empty(),
-        draw: |dice, model, _| {
+        may_have_effect: |model, _| !model.lanes.is_empty(),
+        generate: |dice, model, _| {
             let (lane, id) = (any_lane(dice, model), any_message(dice).id());
             let lanes = dice.pick(&[Lanes::All, Lanes::Of(lane.receiver), Lanes::One(lane)]);
             dead_letter_command(
@@ -265,7 +265,7 @@ fn mend_lanes() -> Entry {
     }
 }
 
-fn again(sink: &str, receiver: u64, message: OutboxMessageId) -> ShardCommand {
+fn redeliver_command(sink: &str, receiver: u64, message: OutboxMessageId) -> ShardCommand {
     ShardCommand::Redeliver(Redeliver { sink: sink.into(), receiver, parcel: message })
 }
 
@@ -273,28 +273,28 @@ fn redeliver() -> Entry {
     Entry {
         verb: "redeliver",
         read: |Line { words, .. }| {
-            let (lane, messages) = lane_in(words[1]);
-            again(words[0], lane.receiver, messages[0].id())
+            let (lane, messages) = parse_lane(words[1]);
+            redeliver_command(words[0], lane.receiver, messages[0].id())
         },
-        samples: vec![(8_230, again("mail", 1, (1, 0)))],
-        granted: vec![(again("mail", 1, (1, 0)), |world| {
+        samples: vec![(8_230, redeliver_command("mail", 1, (1, 0)))],
+        valid_cases: vec![(redeliver_command("mail", 1, (1, 0)), |world| {
             script(world, "5s one lease mail 30s; 5s one reached mail 1 tried=r1:1");
         })],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(Redeliver, "NoSuchSink", |ask| ask.sink = "other".into()),
-                row!(Redeliver, "NoSuchDelivery", |ask| ask.parcel = (2, 0)),
+                row!(Redeliver, "NoSuchSink", |args| args.sink = "other".into()),
+                row!(Redeliver, "NoSuchDelivery", |args| args.parcel = (2, 0)),
                 row!(Redeliver, "AtCapacity", "5s one park mail r1/1:1 r1/2:1", |_ask| {}),
             ]
         },
         weight: 3,
-        may_matter: |model, _| !model.logs.is_empty(),
-        draw: |dice, model, _| {
+        may_have_effect: |model, _| !model.logs.is_empty(),
+        generate: |dice, model, _| {
             if model.logs.is_empty() || dice.one_in(5) {
-                return again(&any_sink(dice, model), dice.below(3), any_message(dice).id());
+                return redeliver_command(&any_sink(dice, model), dice.below(3), any_message(dice).id());
             }
             let log = dice.pick(&model.logs);
-            again(&log.sink, log.receiver, dice.pick(&log.tries).parcel.id())
+            redeliver_command(&log.sink, log.receiver, dice.pick(&log.attempts).parcel.id())
         },
     }
 }

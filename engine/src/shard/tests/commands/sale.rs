@@ -36,8 +36,8 @@ fn create_showtime() -> Entry {
                 draw_secret: [9; 32],
             })
         },
-        samples: vec![(1_000, created(crate::golden::sale()))],
-        granted: vec![(
+        samples: vec![(1_000, create_showtime_command(crate::golden::sale()))],
+        valid_cases: vec![(
             ShardCommand::CreateShowtime(CreateShowtime {
                 showtime: ShowtimeId::new(GROUP, 2),
                 organisation: OrganisationId(1),
@@ -46,13 +46,13 @@ fn create_showtime() -> Entry {
                 sale: Sale::default(),
                 draw_secret: [1; 32],
             }),
-            nothing,
+            no_setup,
         )],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(CreateShowtime, "OutOfBounds", |ask| ask.prices[0].amount = -1),
-                row!(CreateShowtime, "AlreadyExists", |ask| ask.showtime = showtime_id()),
-                prepared(row!(CreateShowtime, "AtCapacity", |_ask| {}), |world| {
+                row!(CreateShowtime, "OutOfBounds", |args| args.prices[0].amount = -1),
+                row!(CreateShowtime, "AlreadyExists", |args| args.showtime = showtime_id()),
+                with_setup(row!(CreateShowtime, "AtCapacity", |_ask| {}), |world| {
                     for counter in 100..200 {
                         script(world, &format!("5s org sale fifo showtime={counter}"));
                         if world.shard.showtimes.len() == 7 {
@@ -63,22 +63,22 @@ fn create_showtime() -> Entry {
             ]
         },
         weight: 6,
-        may_matter: |model, _| model.shows.len() < 3,
-        draw: |dice, model, _| {
+        may_have_effect: |model, _| model.shows.len() < 3,
+        generate: |dice, model, _| {
             let known: Vec<u64> = model.shows.keys().map(|id| id.counter()).collect();
             let number = 1 + dice.below(3);
-            let mut ask = any::create(dice, number);
+            let mut args = any::create(dice, number);
             if !known.is_empty() && dice.one_in(3) {
                 // Repeat the command that created an existing showtime.
-                ask = model.creation(ShowtimeId::new(GROUP, dice.pick(&known)));
+                args = model.create_command(ShowtimeId::new(GROUP, dice.pick(&known)));
             }
             match dice.below(12) {
-                0 => ask.showtime = ShowtimeId::new(GroupId(8), 1),
-                1 => drop(ask.prices.pop()),
-                2 => ask.sale.hold_ttl = Millis(1),
+                0 => args.showtime = ShowtimeId::new(GroupId(8), 1),
+                1 => drop(args.prices.pop()),
+                2 => args.sale.hold_ttl = Millis(1),
                 _ => {}
             }
-            ShardCommand::CreateShowtime(ask)
+            ShardCommand::CreateShowtime(args)
         },
     }
 }
@@ -101,20 +101,20 @@ fn update_sale() -> Entry {
                 },
             }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             ShardCommand::UpdateSale(UpdateSale { showtime: SHOWTIME, patch: patch(&["rate=60"]) }),
-            nothing,
+            no_setup,
         )],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(UpdateSale, "OutOfBounds", |ask| ask.patch.rate_per_minute = Some(0)),
-                row!(UpdateSale, "NoSuchShowtime", |ask| ask.showtime = another()),
-                dependent(row!(UpdateSale, "OutOfBounds", |ask| ask.patch.method = Some(Method::Draw))),
+                row!(UpdateSale, "OutOfBounds", |args| args.patch.rate_per_minute = Some(0)),
+                row!(UpdateSale, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
+                dependent(row!(UpdateSale, "OutOfBounds", |args| args.patch.method = Some(Method::Draw))),
             ]
         },
         weight: 14,
-        may_matter: |_, _| true,
-        draw: |dice, model, &Subject { showtime, .. }| {
+        may_have_effect: |_, _| true,
+        generate: |dice, model, &Targets { showtime, .. }| {
             let patch = any::patch(dice, model.now);
             ShardCommand::UpdateSale(UpdateSale { showtime, patch })
         },
@@ -126,26 +126,26 @@ fn open_queue() -> Entry {
         verb: "open",
         read: |Line { showtime, .. }| ShardCommand::OpenQueue(OpenQueue { showtime }),
         samples: vec![(450, ShardCommand::OpenQueue(OpenQueue { showtime: SHOWTIME }))],
-        granted: vec![(ShardCommand::OpenQueue(OpenQueue { showtime: ShowtimeId::new(GROUP, 2) }), |world| {
+        valid_cases: vec![(ShardCommand::OpenQueue(OpenQueue { showtime: ShowtimeId::new(GROUP, 2) }), |world| {
             script(world, "5s org sale fifo opens=never showtime=2")
         })],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(OpenQueue, "NoSuchShowtime", |ask| ask.showtime = another()),
-                apart(
+                row!(OpenQueue, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
+                exclusive_with(
                     row!(OpenQueue, "ShowtimeCanceled", "5s org calloff Storm showtime=2", |_ask| {}),
                     &["BeaconMissing", "DrawAnnounced"],
                 ),
                 row!(OpenQueue, "WrongQueueState", "5s org close showtime=2", |_ask| {}),
                 // A closed queue never receives its beacon.
-                prepared(row!(OpenQueue, "BeaconMissing", |_ask| {}), |world| {
+                with_setup(row!(OpenQueue, "BeaconMissing", |_ask| {}), |world| {
                     let showtime = world.shard.showtimes.get_mut(&ShowtimeId::new(GROUP, 2)).unwrap();
                     showtime.queue.await_beacon();
                 }),
                 // A queue awaits its beacon only from its opening time.
-                apart(
-                    prepared(
-                        row!(OpenQueue, "DrawAnnounced", |ask| ask.showtime = ShowtimeId::new(GROUP, 4)),
+                exclusive_with(
+                    with_setup(
+                        row!(OpenQueue, "DrawAnnounced", |args| args.showtime = ShowtimeId::new(GROUP, 4)),
                         |world| {
                             script(world, "5s org raise 3; 5s org sale draw showtime=4 opens=99s");
                         },
@@ -155,8 +155,8 @@ fn open_queue() -> Entry {
             ]
         },
         weight: 14,
-        may_matter: |_, show| is_ahead(show) || show.state == QueueState::Closed,
-        draw: |_, _, &Subject { showtime, .. }| ShardCommand::OpenQueue(OpenQueue { showtime }),
+        may_have_effect: |_, show| is_before_opening(show) || show.state == QueueState::Closed,
+        generate: |_, _, &Targets { showtime, .. }| ShardCommand::OpenQueue(OpenQueue { showtime }),
     }
 }
 
@@ -165,16 +165,16 @@ fn pause_queue() -> Entry {
         verb: "pause",
         read: |Line { showtime, .. }| ShardCommand::PauseQueue(PauseQueue { showtime }),
         samples: vec![(370, ShardCommand::PauseQueue(PauseQueue { showtime: SHOWTIME }))],
-        granted: vec![(ShardCommand::PauseQueue(PauseQueue { showtime: SHOWTIME }), nothing)],
-        refused: |_| {
+        valid_cases: vec![(ShardCommand::PauseQueue(PauseQueue { showtime: SHOWTIME }), no_setup)],
+        refusal_cases: |_| {
             vec![
-                row!(PauseQueue, "NoSuchShowtime", |ask| ask.showtime = another()),
+                row!(PauseQueue, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
                 row!(PauseQueue, "WrongQueueState", "5s org close", |_ask| {}),
             ]
         },
         weight: 10,
-        may_matter: |_, _| true,
-        draw: |_, _, &Subject { showtime, .. }| ShardCommand::PauseQueue(PauseQueue { showtime }),
+        may_have_effect: |_, _| true,
+        generate: |_, _, &Targets { showtime, .. }| ShardCommand::PauseQueue(PauseQueue { showtime }),
     }
 }
 
@@ -183,16 +183,16 @@ fn resume_queue() -> Entry {
         verb: "resume",
         read: |Line { showtime, .. }| ShardCommand::ResumeQueue(ResumeQueue { showtime }),
         samples: vec![(380, ShardCommand::ResumeQueue(ResumeQueue { showtime: SHOWTIME }))],
-        granted: vec![(ShardCommand::ResumeQueue(ResumeQueue { showtime: SHOWTIME }), nothing)],
-        refused: |_| {
+        valid_cases: vec![(ShardCommand::ResumeQueue(ResumeQueue { showtime: SHOWTIME }), no_setup)],
+        refusal_cases: |_| {
             vec![
-                row!(ResumeQueue, "NoSuchShowtime", |ask| ask.showtime = another()),
+                row!(ResumeQueue, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
                 row!(ResumeQueue, "WrongQueueState", "5s org close", |_ask| {}),
             ]
         },
         weight: 14,
-        may_matter: |_, show| show.state == QueueState::Paused,
-        draw: |_, _, &Subject { showtime, .. }| ShardCommand::ResumeQueue(ResumeQueue { showtime }),
+        may_have_effect: |_, show| show.state == QueueState::Paused,
+        generate: |_, _, &Targets { showtime, .. }| ShardCommand::ResumeQueue(ResumeQueue { showtime }),
     }
 }
 
@@ -201,11 +201,11 @@ fn close_queue() -> Entry {
         verb: "close",
         read: |Line { showtime, .. }| ShardCommand::CloseQueue(CloseQueue { showtime }),
         samples: vec![(470, ShardCommand::CloseQueue(CloseQueue { showtime: SHOWTIME }))],
-        granted: vec![(ShardCommand::CloseQueue(CloseQueue { showtime: SHOWTIME }), nothing)],
-        refused: |_| vec![row!(CloseQueue, "NoSuchShowtime", |ask| ask.showtime = another())],
+        valid_cases: vec![(ShardCommand::CloseQueue(CloseQueue { showtime: SHOWTIME }), no_setup)],
+        refusal_cases: |_| vec![row!(CloseQueue, "NoSuchShowtime", |args| args.showtime = unknown_showtime())],
         weight: 2,
-        may_matter: |_, _| true,
-        draw: |_, _, &Subject { showtime, .. }| ShardCommand::CloseQueue(CloseQueue { showtime }),
+        may_have_effect: |_, _| true,
+        generate: |_, _, &Targets { showtime, .. }| ShardCommand::CloseQueue(CloseQueue { showtime }),
     }
 }
 
@@ -214,19 +214,19 @@ fn close_unused() -> Entry {
         verb: "unused",
         read: |Line { showtime, .. }| ShardCommand::CloseUnused(CloseUnused { showtime }),
         samples: vec![(465, ShardCommand::CloseUnused(CloseUnused { showtime: SHOWTIME }))],
-        granted: vec![(ShardCommand::CloseUnused(CloseUnused { showtime: ShowtimeId::new(GROUP, 2) }), |world| {
+        valid_cases: vec![(ShardCommand::CloseUnused(CloseUnused { showtime: ShowtimeId::new(GROUP, 2) }), |world| {
             script(world, "5s org sale fifo showtime=2")
         })],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(CloseUnused, "NoSuchShowtime", |ask| ask.showtime = another()),
+                row!(CloseUnused, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
                 row!(CloseUnused, "InUse", "5s ann join showtime=2", |_ask| {}),
                 row!(CloseUnused, "WrongQueueState", "5s org pause showtime=2", |_ask| {}),
             ]
         },
         weight: 1,
-        may_matter: |_, _| true,
-        draw: |_, _, &Subject { showtime, .. }| ShardCommand::CloseUnused(CloseUnused { showtime }),
+        may_have_effect: |_, _| true,
+        generate: |_, _, &Targets { showtime, .. }| ShardCommand::CloseUnused(CloseUnused { showtime }),
     }
 }
 
@@ -235,18 +235,18 @@ fn await_opening() -> Entry {
         verb: "await",
         read: |Line { showtime, .. }| ShardCommand::AwaitOpening(AwaitOpening { showtime }),
         samples: vec![(390, ShardCommand::AwaitOpening(AwaitOpening { showtime: SHOWTIME }))],
-        granted: vec![(ShardCommand::AwaitOpening(AwaitOpening { showtime: ShowtimeId::new(GROUP, 2) }), |world| {
+        valid_cases: vec![(ShardCommand::AwaitOpening(AwaitOpening { showtime: ShowtimeId::new(GROUP, 2) }), |world| {
             script(world, "5s org sale fifo opens=never showtime=2; 5s org open showtime=2")
         })],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(AwaitOpening, "NoSuchShowtime", |ask| ask.showtime = another()),
+                row!(AwaitOpening, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
                 row!(AwaitOpening, "WrongQueueState", "5s org close showtime=2", |_ask| {}),
             ]
         },
         weight: 30,
-        may_matter: |model, show| !is_ahead(show) && show.sale.opens_at.is_none_or(|at| at > model.now),
-        draw: |_, _, &Subject { showtime, .. }| ShardCommand::AwaitOpening(AwaitOpening { showtime }),
+        may_have_effect: |model, show| !is_before_opening(show) && show.sale.opens_at.is_none_or(|at| at > model.now),
+        generate: |_, _, &Targets { showtime, .. }| ShardCommand::AwaitOpening(AwaitOpening { showtime }),
     }
 }
 
@@ -258,19 +258,19 @@ fn set_queue_message() -> Entry {
             ShardCommand::SetQueueMessage(SetQueueMessage { showtime, text })
         },
         samples: vec![(290, ShardCommand::SetQueueMessage(SetQueueMessage { showtime: SHOWTIME, text: Some(text()) }))],
-        granted: vec![(
+        valid_cases: vec![(
             ShardCommand::SetQueueMessage(SetQueueMessage { showtime: SHOWTIME, text: Some("soon".into()) }),
-            nothing,
+            no_setup,
         )],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(SetQueueMessage, "OutOfBounds", |ask| ask.text = Some(long(501))),
-                row!(SetQueueMessage, "NoSuchShowtime", |ask| ask.showtime = another()),
+                row!(SetQueueMessage, "OutOfBounds", |args| args.text = Some(text_of_len(501))),
+                row!(SetQueueMessage, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
             ]
         },
         weight: 6,
-        may_matter: |_, _| true,
-        draw: |dice, _, &Subject { showtime, .. }| {
+        may_have_effect: |_, _| true,
+        generate: |dice, _, &Targets { showtime, .. }| {
             let long = "x".repeat(501);
             let text = dice.pick(&[None, Some("soon"), Some("sorry"), Some(&*long)]).map(str::to_owned);
             ShardCommand::SetQueueMessage(SetQueueMessage { showtime, text })
@@ -292,7 +292,7 @@ fn record_beacon() -> Entry {
             310,
             ShardCommand::RecordBeacon(RecordBeacon { showtime: SHOWTIME, round: 7, randomness: vec![1, 2, 3] }),
         )],
-        granted: vec![(
+        valid_cases: vec![(
             ShardCommand::RecordBeacon(RecordBeacon {
                 showtime: ShowtimeId::new(GROUP, 3),
                 round: 7,
@@ -300,12 +300,12 @@ fn record_beacon() -> Entry {
             }),
             |world| script(world, "5s org sale draw showtime=3 opens=5s beacon=7"),
         )],
-        refused: |_| {
+        refusal_cases: |_| {
             vec![
-                row!(RecordBeacon, "OutOfBounds", |ask| ask.randomness.clear()),
-                row!(RecordBeacon, "NoSuchShowtime", |ask| ask.showtime = another()),
-                dependent(row!(RecordBeacon, "OutOfBounds", |ask| ask.round = 8)),
-                prepared(row!(RecordBeacon, "AlreadyExists", |_ask| {}), |world| {
+                row!(RecordBeacon, "OutOfBounds", |args| args.randomness.clear()),
+                row!(RecordBeacon, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
+                dependent(row!(RecordBeacon, "OutOfBounds", |args| args.round = 8)),
+                with_setup(row!(RecordBeacon, "AlreadyExists", |_ask| {}), |world| {
                     let showtime = world.shard.showtimes.get_mut(&ShowtimeId::new(GROUP, 3)).unwrap();
                     showtime.set_beacon(b"other".to_vec());
                 }),
@@ -313,8 +313,8 @@ fn record_beacon() -> Entry {
             ]
         },
         weight: 10,
-        may_matter: |_, show| show.sale.beacon.is_some() && is_ahead(show),
-        draw: |dice, _, &Subject { showtime, .. }| {
+        may_have_effect: |_, show| show.sale.beacon.is_some() && is_before_opening(show),
+        generate: |dice, _, &Targets { showtime, .. }| {
             let randomness = dice.pick(&[vec![1; 8], vec![1; 8], vec![1; 8], vec![2; 32], vec![]]);
             ShardCommand::RecordBeacon(RecordBeacon { showtime, round: 7 + dice.below(2), randomness })
         },
@@ -328,16 +328,16 @@ fn keep_accessible() -> Entry {
             ShardCommand::KeepAccessible(KeepAccessible { showtime, hours: words[0].parse().ok() })
         },
         samples: vec![(110, ShardCommand::KeepAccessible(KeepAccessible { showtime: SHOWTIME, hours: Some(24) }))],
-        granted: vec![(ShardCommand::KeepAccessible(KeepAccessible { showtime: SHOWTIME, hours: Some(24) }), nothing)],
-        refused: |_| {
+        valid_cases: vec![(ShardCommand::KeepAccessible(KeepAccessible { showtime: SHOWTIME, hours: Some(24) }), no_setup)],
+        refusal_cases: |_| {
             vec![
-                row!(KeepAccessible, "OutOfBounds", |ask| ask.hours = Some(9_000)),
-                row!(KeepAccessible, "NoSuchShowtime", |ask| ask.showtime = another()),
+                row!(KeepAccessible, "OutOfBounds", |args| args.hours = Some(9_000)),
+                row!(KeepAccessible, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
             ]
         },
         weight: 4,
-        may_matter: |_, _| true,
-        draw: |dice, _, &Subject { showtime, .. }| {
+        may_have_effect: |_, _| true,
+        generate: |dice, _, &Targets { showtime, .. }| {
             let hours = dice.pick(&[None, Some(0), Some(24), Some(24), Some(9_000)]);
             ShardCommand::KeepAccessible(KeepAccessible { showtime, hours })
         },
@@ -351,11 +351,11 @@ fn count_addresses() -> Entry {
             ShardCommand::CountAddresses(CountAddresses { showtime, counts: words[0] == "count" })
         },
         samples: vec![(430, ShardCommand::CountAddresses(CountAddresses { showtime: SHOWTIME, counts: true }))],
-        granted: vec![(ShardCommand::CountAddresses(CountAddresses { showtime: SHOWTIME, counts: true }), nothing)],
-        refused: |_| vec![row!(CountAddresses, "NoSuchShowtime", |ask| ask.showtime = another())],
+        valid_cases: vec![(ShardCommand::CountAddresses(CountAddresses { showtime: SHOWTIME, counts: true }), no_setup)],
+        refusal_cases: |_| vec![row!(CountAddresses, "NoSuchShowtime", |args| args.showtime = unknown_showtime())],
         weight: 10,
-        may_matter: |_, _| true,
-        draw: |dice, _, &Subject { showtime, .. }| {
+        may_have_effect: |_, _| true,
+        generate: |dice, _, &Targets { showtime, .. }| {
             ShardCommand::CountAddresses(CountAddresses { showtime, counts: !dice.one_in(3) })
         },
     }

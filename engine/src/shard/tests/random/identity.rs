@@ -1,23 +1,23 @@
 //! Random runs with identity commands and queries.
 
-use super::{CommandGenerator, GROUP, Pair, Tally, run};
+use super::{CommandGenerator, GROUP, MachineAndModel, Coverage, run};
 use crate::identity::tests::account_id;
 use crate::precedence::name_of;
 use crate::*;
 
-impl Pair {
-    pub(super) fn compare_people(
+impl MachineAndModel {
+    pub(super) fn compare_identity(
         &mut self,
         command: &ShardCommand,
         reply: &Reply,
-        tally: &mut Tally,
+        tally: &mut Coverage,
     ) -> Result<(), String> {
-        let name = if let ShardCommand::People(ask) = command { name_of(ask) } else { name_of(command) };
-        self.has_people |= matches!(command, ShardCommand::People(_));
-        if !self.has_people {
+        let name = if let ShardCommand::People(args) = command { name_of(args) } else { name_of(command) };
+        self.has_identity |= matches!(command, ShardCommand::People(_));
+        if !self.has_identity {
             return Ok(());
         }
-        tally.people.insert(match &reply.result {
+        tally.identity_outcomes.insert(match &reply.result {
             Err(Refusal::Denied(denial)) => format!("{name} {}", name_of(denial)),
             Ok(Outcome::Mended { count: 1.., .. }) => format!("{name} some"),
             Ok(Outcome::Mended { has_more: true, .. }) => format!("{name} later"),
@@ -44,25 +44,25 @@ impl Pair {
             );
         }
         queries.into_iter().try_for_each(|query| {
-            let wanted = ShardAnswer::People(self.model.answer_people(&query));
-            self.ask(ShardQuery::People(query), wanted)
+            let wanted = ShardAnswer::People(self.model.answer_identity(&query));
+            self.compare_query(ShardQuery::People(query), wanted)
         })
     }
 }
 
 #[test]
 fn machine_and_model_agree_on_identity() {
-    let mut tally = Tally::default();
+    let mut tally = Coverage::default();
     // The skipped seeds start with long lists of unrelated commands.
     for seed in
-        (0..).filter(|seed| (2..198).contains(&(seed % 200))).take(super::commands_wanted(20_000) as usize / 400)
+        (0..).filter(|seed| (2..198).contains(&(seed % 200))).take(super::command_count(20_000) as usize / 400)
     {
-        let mut maker = CommandGenerator { favours_people: true, favours_relays: None, ..CommandGenerator::new(seed) };
+        let mut maker = CommandGenerator { favours_identity: true, favours_relays: None, ..CommandGenerator::new(seed) };
         maker.planned.push(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
         run(maker, seed, 250, &mut tally);
     }
     let wanted = "Register,Change,Address,Adopt,Qualify,Qualify NotEligible,Qualify NoSuchCode,Qualify Used,Qualify HasPlace,\
         JoinQueue NotEligible,JoinQueue HasPlace,HoldSeats NotEligible,JoinWaitlist NotEligible,Erase some,Erase later,Forget some";
-    let missing: Vec<_> = wanted.split(',').filter(|it| !tally.people.contains(*it)).collect();
-    assert!(missing.is_empty() || super::commands_wanted(20_000) < 20_000, "these never came: {missing:?}");
+    let missing: Vec<_> = wanted.split(',').filter(|it| !tally.identity_outcomes.contains(*it)).collect();
+    assert!(missing.is_empty() || super::command_count(20_000) < 20_000, "these never came: {missing:?}");
 }

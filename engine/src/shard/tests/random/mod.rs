@@ -24,7 +24,7 @@ pub(super) type Step = (Timestamp, Envelope<ShardCommand>);
 
 /// One step of a run.
 #[derive(Debug, Clone)]
-enum Move {
+enum RunStep {
     Apply(Timestamp, Box<Envelope<ShardCommand>>),
     /// The changes are written to the store.
     Drain,
@@ -34,7 +34,7 @@ enum Move {
 
 /// Coverage counters for commands, refusals and events. A case that never occurred was not tested.
 #[derive(Debug, Default)]
-struct Tally {
+struct Coverage {
     commands: BTreeMap<String, u64>,
     done: BTreeMap<String, u64>,
     refusals: BTreeMap<RefusalKind, u64>,
@@ -42,70 +42,70 @@ struct Tally {
     reasons: BTreeSet<(String, String)>,
     events: BTreeMap<EventKind, u64>,
     /// The outcomes of identity commands, and eligibility refusals.
-    people: BTreeSet<String>,
+    identity_outcomes: BTreeSet<String>,
     replayed: u64,
     restarts: u64,
     forgotten: u64,
 }
 
 /// A machine and a model side by side.
-struct Pair {
+struct MachineAndModel {
     shard: Shard,
     model: Model,
     /// The drained rows, and the commands since the last drain.
     stored: DirtyRows,
     since: Vec<Step>,
     /// Whether an identity command has been applied.
-    has_people: bool,
+    has_identity: bool,
 }
 
-fn same<T: PartialEq + Debug>(what: &str, machine: &T, model: &T) -> Result<(), String> {
+fn require_equal<T: PartialEq + Debug>(what: &str, machine: &T, model: &T) -> Result<(), String> {
     if machine == model { Ok(()) } else { Err(format!("{what}\n  machine {machine:?}\n  model   {model:?}")) }
 }
 
-impl Pair {
+impl MachineAndModel {
     fn new(bounds: Bounds) -> Self {
         let (shard, model) = (Shard::with_bounds(GROUP, bounds), Model::with_bounds(GROUP, bounds));
-        Self { shard, model, stored: DirtyRows::default(), since: Vec::new(), has_people: false }
+        Self { shard, model, stored: DirtyRows::default(), since: Vec::new(), has_identity: false }
     }
 
-    fn play(&mut self, step: &Move, tally: &mut Tally) -> Result<(), String> {
+    fn run_step(&mut self, step: &RunStep, tally: &mut Coverage) -> Result<(), String> {
         match step {
-            Move::Apply(at, envelope) => self.apply(*at, envelope, tally),
-            Move::Drain => {
+            RunStep::Apply(at, envelope) => self.apply(*at, envelope, tally),
+            RunStep::Drain => {
                 self.stored.merge(self.shard.drain_dirty());
                 self.since.clear();
                 super::compression::compress_all(&mut self.shard);
                 Ok(())
             }
-            Move::Restart => {
+            RunStep::Restart => {
                 tally.restarts += 1;
                 self.restart()
             }
         }
     }
 
-    fn apply(&mut self, at: Timestamp, envelope: &Envelope<ShardCommand>, tally: &mut Tally) -> Result<(), String> {
+    fn apply(&mut self, at: Timestamp, envelope: &Envelope<ShardCommand>, tally: &mut Coverage) -> Result<(), String> {
         let from = self.model.last_sequence() + 1;
-        let refund = self.refund_told(at, &envelope.command);
+        let refund = self.predict_refund(at, &envelope.command);
         let reply = self.shard.apply(at, std::slice::from_ref(envelope)).remove(0);
         let wanted = self.model.apply(at, envelope);
-        if let (Some(told), false, false) = (refund, reply.replayed, reply.result == Err(Refusal::RequestIdReused)) {
+        if let (Some(reported), false, false) = (refund, reply.replayed, reply.result == Err(Refusal::RequestIdReused)) {
             let due = |order: &OrderView| order.refund_due.amount;
             let done = reply.result.clone().map(|outcome| match outcome {
                 Outcome::Ordered { order } => due(&order),
                 other => panic!("a refund gave {other:?}"),
             });
-            same("refund", &done, &told)?;
+            require_equal("refund", &done, &reported)?;
         }
         self.since.push((at, envelope.clone()));
-        same("reply", &reply, &wanted)?;
-        same("facts", &self.shard.events(from, usize::MAX).as_deref(), &self.model.events(from).as_ref().map(|e| *e))?;
-        same("oldest fact", &self.shard.events(1, 1).err(), &self.model.events(1).err())?;
+        require_equal("reply", &reply, &wanted)?;
+        require_equal("facts", &self.shard.events(from, usize::MAX).as_deref(), &self.model.events(from).as_ref().map(|e| *e))?;
+        require_equal("oldest fact", &self.shard.events(1, 1).err(), &self.model.events(1).err())?;
         self.shard.audit()?;
         self.compare_state()?;
 
-        self.compare_people(&envelope.command, &reply, tally)?;
+        self.compare_identity(&envelope.command, &reply, tally)?;
 
         let kind = name_of(&envelope.command);
         *tally.commands.entry(kind.clone()).or_default() += 1;
@@ -125,46 +125,46 @@ impl Pair {
     }
 
     /// The query's prediction for this refund: the amount owed afterwards, or the refusal.
-    fn refund_told(&mut self, at: Timestamp, command: &ShardCommand) -> Option<Result<i64, Refusal>> {
-        let ShardCommand::RefundPart(ask) = command else { return None };
+    fn predict_refund(&mut self, at: Timestamp, command: &ShardCommand) -> Option<Result<i64, Refusal>> {
+        let ShardCommand::RefundPart(args) = command else { return None };
         // Everything that is due happens first. Applying an empty batch changes nothing else.
         self.shard.apply(at, &[]);
-        let ShardAnswer::RefundOf(told) = self.shard.query(&ShardQuery::RefundOf(ask.clone())) else { return None };
-        let due = self.shard.orders.get(ask.order.counter()).map_or(0, |order| order.refund_due.amount);
-        Some(told.map(|amount| due + amount.amount))
+        let ShardAnswer::RefundOf(reported) = self.shard.query(&ShardQuery::RefundOf(args.clone())) else { return None };
+        let due = self.shard.orders.get(args.order.counter()).map_or(0, |order| order.refund_due.amount);
+        Some(reported.map(|amount| due + amount.amount))
     }
 
     /// Compares the answers to all queries.
     fn compare_state(&self) -> Result<(), String> {
-        let ask = |query: ShardQuery, wanted: ShardAnswer| {
+        let args = |query: ShardQuery, wanted: ShardAnswer| {
             let answer = self.shard.query(&query);
-            if answer == wanted { Ok(()) } else { same(&format!("{query:?}"), &answer, &wanted) }
+            if answer == wanted { Ok(()) } else { require_equal(&format!("{query:?}"), &answer, &wanted) }
         };
         let model = &self.model;
-        same("due", &self.shard.next_due(), &model.next_due())?;
-        same("level", &self.shard.level(), &model.level)?;
+        require_equal("due", &self.shard.next_due(), &model.next_due())?;
+        require_equal("level", &self.shard.level(), &model.level)?;
         let sequence = self.shard.last_sequence();
-        ask(ShardQuery::History, ShardAnswer::History { history: model.history, sequence })?;
-        ask(ShardQuery::Beacons, ShardAnswer::Beacons(model.planned_beacons()))?;
-        ask(ShardQuery::Showtimes, ShardAnswer::Showtimes(model.shows.keys().copied().collect()))?;
+        args(ShardQuery::History, ShardAnswer::History { history: model.history, sequence })?;
+        args(ShardQuery::Beacons, ShardAnswer::Beacons(model.planned_beacons()))?;
+        args(ShardQuery::Showtimes, ShardAnswer::Showtimes(model.shows.keys().copied().collect()))?;
         for (&showtime, show) in &model.shows {
             let view = Some(Box::new(model.showtime_view(showtime)));
-            ask(ShardQuery::Showtime(showtime), ShardAnswer::Showtime(view))?;
+            args(ShardQuery::Showtime(showtime), ShardAnswer::Showtime(view))?;
             let seats = Some(Box::new(model.seats_view(showtime)));
-            ask(ShardQuery::Seats(showtime), ShardAnswer::Seats(seats))?;
+            args(ShardQuery::Seats(showtime), ShardAnswer::Seats(seats))?;
             let report = Some(Box::new(model.report(showtime)));
-            ask(ShardQuery::Report(showtime), ShardAnswer::Report(report))?;
+            args(ShardQuery::Report(showtime), ShardAnswer::Report(report))?;
             let terms = Some(Box::new(model.terms(showtime)));
-            ask(ShardQuery::Particulars(showtime), ShardAnswer::Particulars(terms))?;
-            ask(ShardQuery::Draw(showtime), ShardAnswer::Draw(Some(model.draw_view(showtime))))?;
-            ask(ShardQuery::Entrants(showtime), ShardAnswer::Entrants(show.fixed()))?;
+            args(ShardQuery::Particulars(showtime), ShardAnswer::Particulars(terms))?;
+            args(ShardQuery::Draw(showtime), ShardAnswer::Draw(Some(model.draw_view(showtime))))?;
+            args(ShardQuery::Entrants(showtime), ShardAnswer::Entrants(show.final_entrants()))?;
             let views = model.ticket_views(showtime);
             for view in &views {
                 let (number, user) = (view.number, view.user);
                 let last = views.iter().rfind(|other| other.user == user).cloned();
-                ask(ShardQuery::TicketOf { showtime, user }, ShardAnswer::Ticket(last))?;
+                args(ShardQuery::TicketOf { showtime, user }, ShardAnswer::Ticket(last))?;
                 let is_kept = model.level >= 3 && show.tickets[number.0 as usize - 1].at == ModelTicketState::Missed;
-                ask(ShardQuery::KeepsPlace { showtime, number }, ShardAnswer::KeepsPlace(is_kept))?;
+                args(ShardQuery::KeepsPlace { showtime, number }, ShardAnswer::KeepsPlace(is_kept))?;
                 let ShardAnswer::Receipt(receipt) = self.shard.query(&ShardQuery::Receipt { showtime, number }) else {
                     return Err("a receipt was asked for".into());
                 };
@@ -182,41 +182,41 @@ impl Pair {
             for place in 0..=show.tickets.len() as u64 + 1 {
                 let views = model.ticket_views(showtime);
                 let wanted = views.into_iter().find(|view| view.place == Some(place));
-                ask(ShardQuery::TicketAt { showtime, place }, ShardAnswer::Ticket(wanted))?;
+                args(ShardQuery::TicketAt { showtime, place }, ShardAnswer::Ticket(wanted))?;
             }
-            ask(ShardQuery::Calls(showtime), ShardAnswer::Calls(show.calls_counted()))?;
-            ask(ShardQuery::AccessibleHours(showtime), ShardAnswer::AccessibleHours(show.accessible_hours))?;
-            ask(ShardQuery::DrawTimes(showtime), ShardAnswer::DrawTimes(show.draw_times()))?;
-            ask(ShardQuery::CountsAddresses(showtime), ShardAnswer::CountsAddresses(show.counts_addresses))?;
+            args(ShardQuery::Calls(showtime), ShardAnswer::Calls(show.call_history()))?;
+            args(ShardQuery::AccessibleHours(showtime), ShardAnswer::AccessibleHours(show.accessible_hours))?;
+            args(ShardQuery::DrawTimes(showtime), ShardAnswer::DrawTimes(show.draw_times()))?;
+            args(ShardQuery::CountsAddresses(showtime), ShardAnswer::CountsAddresses(show.counts_addresses))?;
             for channel in ["press", "nobody"].map(String::from) {
-                let kept = model.kept_for(showtime, &channel);
-                ask(ShardQuery::KeptSeats { showtime, channel }, ShardAnswer::KeptSeats(kept))?;
+                let kept = model.channel_seats(showtime, &channel);
+                args(ShardQuery::KeptSeats { showtime, channel }, ShardAnswer::KeptSeats(kept))?;
             }
             let days = [10_000, 20_000, 40_000].map(Timestamp).to_vec();
             let sales = model.sales(showtime, &days);
-            ask(ShardQuery::Sales { showtime, days }, ShardAnswer::Sales(Some(sales)))?;
+            args(ShardQuery::Sales { showtime, days }, ShardAnswer::Sales(Some(sales)))?;
             let ShardAnswer::Blocks(Some(mut blocks)) = self.shard.query(&ShardQuery::Blocks(showtime)) else {
                 return Err("blocked seats were requested".into());
             };
             blocks.sort_by_key(|block| block.seats[0]);
-            same("blocks", &blocks, &model.block_views(showtime))?;
+            require_equal("blocks", &blocks, &model.block_views(showtime))?;
             for user in (1..=3).map(UserId) {
                 let view = model.buyer_view(showtime, user);
-                ask(ShardQuery::Buyer { showtime, user }, ShardAnswer::Buyer(Some(view)))?;
+                args(ShardQuery::Buyer { showtime, user }, ShardAnswer::Buyer(Some(view)))?;
             }
         }
         for user in (1..=3).map(UserId) {
             let wanted = Box::new(model.holdings(user));
-            ask(ShardQuery::Belongings(user), ShardAnswer::Belongings(wanted))?;
+            args(ShardQuery::Belongings(user), ShardAnswer::Belongings(wanted))?;
         }
         for PutPicture { organisation, event, picture } in &model.pictures {
-            ask(ShardQuery::Picture(*organisation, *event), ShardAnswer::Picture(picture.clone().map(Into::into)))?;
+            args(ShardQuery::Picture(*organisation, *event), ShardAnswer::Picture(picture.clone().map(Into::into)))?;
         }
         for wanted in &model.orders {
-            ask(ShardQuery::Link(wanted.order), ShardAnswer::Link(Some(model.link_of(wanted.order))))?;
-            ask(ShardQuery::Order(wanted.order), ShardAnswer::Order(Some(Box::new(wanted.clone()))))?;
-            ask(ShardQuery::Money(wanted.order), ShardAnswer::Money(Some(Box::new(model.money_view(wanted)))))?;
-            ask(ShardQuery::Bought(wanted.order), ShardAnswer::Bought(Some(Box::new(model.bought(wanted)))))?;
+            args(ShardQuery::Link(wanted.order), ShardAnswer::Link(Some(model.link_generation(wanted.order))))?;
+            args(ShardQuery::Order(wanted.order), ShardAnswer::Order(Some(Box::new(wanted.clone()))))?;
+            args(ShardQuery::Money(wanted.order), ShardAnswer::Money(Some(Box::new(model.money_view(wanted)))))?;
+            args(ShardQuery::Bought(wanted.order), ShardAnswer::Bought(Some(Box::new(model.bought_view(wanted)))))?;
         }
         let showtime = model.shows.keys().next().copied();
         let seats = showtime.map(|showtime| (showtime, SeatId(1)));
@@ -239,24 +239,24 @@ impl Pair {
                 ..OrderFilter::default()
             },
         ] {
-            same("orders", &self.all_pages(&filter)?, &model.orders_found(&filter))?;
+            require_equal("orders", &self.all_pages(&filter)?, &model.find_orders(&filter))?;
         }
         self.compare_money()?;
-        self.compare_post()?;
+        self.compare_notifications()?;
         self.compare_relays()?;
         let mut under_way = model.payments_under_way();
         let (after, limit) = (under_way.first().map(|view| view.order.order), 2);
         under_way.truncate(100);
         let first = ShardQuery::PaymentsUnderWay { after: None, limit: 1_000 };
-        ask(first, ShardAnswer::PaymentsUnderWay(under_way.clone()))?;
+        args(first, ShardAnswer::PaymentsUnderWay(under_way.clone()))?;
         let next = ShardAnswer::PaymentsUnderWay(under_way.into_iter().skip(1).take(2).collect());
-        ask(ShardQuery::PaymentsUnderWay { after, limit }, next)?;
+        args(ShardQuery::PaymentsUnderWay { after, limit }, next)?;
         for hold in (0..=model.holds_made() + 1).map(|counter| HoldId::new(GROUP, counter)) {
-            ask(ShardQuery::Hold(hold), ShardAnswer::Hold(model.hold_answer(hold)))?;
-            ask(ShardQuery::Holder(hold), ShardAnswer::Holder(model.holder(hold)))?;
+            args(ShardQuery::Hold(hold), ShardAnswer::Hold(model.hold_answer(hold)))?;
+            args(ShardQuery::Holder(hold), ShardAnswer::Holder(model.holder(hold)))?;
         }
         for wanted in model.entry_views() {
-            ask(ShardQuery::Waitlist(wanted.entry), ShardAnswer::Waitlist(Some(wanted)))?;
+            args(ShardQuery::Waitlist(wanted.entry), ShardAnswer::Waitlist(Some(wanted)))?;
         }
         Ok(())
     }
@@ -265,7 +265,7 @@ impl Pair {
     fn compare_money(&self) -> Result<(), String> {
         let (model, filter) = (&self.model, MoneyFilter { due_at: Some(self.model.now), ..MoneyFilter::default() });
         let ShardAnswer::MoneyDue(page) = self.shard.query(&ShardQuery::MoneyDue(filter)) else { panic!() };
-        same("due", &page.orders, &model.money_due().into_iter().take(50).collect())?;
+        require_equal("due", &page.orders, &model.money_due().into_iter().take(50).collect())?;
         let mut kept: BTreeMap<OrderId, i64> = BTreeMap::new();
         let mut filter =
             LedgerFilter { organisation: OrganisationId(1), until: Timestamp(u64::MAX), ..Default::default() };
@@ -285,7 +285,7 @@ impl Pair {
         let mut ours =
             model.orders.iter().filter(|it| self.shard.showtimes[&it.showtime].organisation() == OrganisationId(1));
         ours.try_for_each(|order| {
-            same(
+            require_equal(
                 "ledger",
                 &kept.get(&order.order).copied().unwrap_or(0),
                 &(order.captured.amount - order.refunded.amount),
@@ -331,23 +331,23 @@ impl Pair {
 }
 
 /// Runs a list of steps. Returns the index of the first one that fails.
-fn play(moves: &[Move], bounds: Bounds) -> Result<(), (usize, String)> {
-    let mut pair = Pair::new(bounds);
+fn run_steps(moves: &[RunStep], bounds: Bounds) -> Result<(), (usize, String)> {
+    let mut pair = MachineAndModel::new(bounds);
     for (index, step) in moves.iter().enumerate() {
-        pair.play(step, &mut Tally::default()).map_err(|reason| (index, reason))?;
+        pair.run_step(step, &mut Coverage::default()).map_err(|reason| (index, reason))?;
     }
     Ok(())
 }
 
 /// Shrinks a failing run by removing steps while it still fails.
-fn shrink(mut moves: Vec<Move>, mut reason: String, bounds: Bounds) -> (Vec<Move>, String) {
+fn shrink(mut moves: Vec<RunStep>, mut reason: String, bounds: Bounds) -> (Vec<RunStep>, String) {
     let mut chunk = moves.len().div_ceil(2);
     loop {
         let mut from = 0;
         while from < moves.len() {
             let mut fewer = moves.clone();
             fewer.drain(from..(from + chunk).min(moves.len()));
-            match play(&fewer, bounds) {
+            match run_steps(&fewer, bounds) {
                 Err((index, why)) => {
                     fewer.truncate(index + 1);
                     (moves, reason) = (fewer, why);
@@ -363,14 +363,14 @@ fn shrink(mut moves: Vec<Move>, mut reason: String, bounds: Bounds) -> (Vec<Move
 }
 
 /// Formats a step briefly for a failure report.
-fn describe(step: &Move) -> String {
-    let Move::Apply(at, envelope) = step else { return format!("{step:?}") };
+fn describe(step: &RunStep) -> String {
+    let RunStep::Apply(at, envelope) = step else { return format!("{step:?}") };
     let command = match &envelope.command {
         ShardCommand::HoldSeats(HoldSeats { user, showtime, choice: SeatChoice::Named(seats), .. }) => {
             format!("{user} holds {} of {}", seat_names(seats), showtime.counter())
         }
-        ShardCommand::CreateShowtime(ask) => {
-            format!("creates {} in the venue {:?}: {:?}", ask.showtime, ask.seat_map.name, ask.sale)
+        ShardCommand::CreateShowtime(args) => {
+            format!("creates {} in the venue {:?}: {:?}", args.showtime, args.seat_map.name, args.sale)
         }
         other => format!("{other:?}"),
     };
@@ -388,7 +388,7 @@ struct CommandGenerator {
     /// notifications.
     favours_relays: Option<bool>,
     /// Identity commands are generated only if this is set.
-    favours_people: bool,
+    favours_identity: bool,
 }
 
 impl CommandGenerator {
@@ -398,9 +398,9 @@ impl CommandGenerator {
         // Scarce seats exercise orphans, waitlists and splits.
         let is_scarce = dice.one_in(2);
         let creations = [1, 2].map(|number| any::create(&mut dice, number));
-        for ask in creations {
-            let (showtime, seats) = (ask.showtime, ask.seat_map.seat_count() as u64);
-            planned.push(ShardCommand::CreateShowtime(ask));
+        for args in creations {
+            let (showtime, seats) = (args.showtime, args.seat_map.seat_count() as u64);
+            planned.push(ShardCommand::CreateShowtime(args));
             if is_scarce {
                 let seats = (0..dice.pick(&[12, 40])).map(|_| SeatId(dice.below(seats) as u32)).collect();
                 let (reason, channel) = ("scarce".into(), None);
@@ -438,7 +438,7 @@ impl CommandGenerator {
             2 | 3 => Some(true),
             _ => None,
         };
-        Self { dice, at: 0, made: Vec::new(), planned, favours_relays, favours_people: false }
+        Self { dice, at: 0, made: Vec::new(), planned, favours_relays, favours_identity: false }
     }
 
     fn next(&mut self, model: &Model) -> Step {
@@ -461,7 +461,7 @@ impl CommandGenerator {
         let request = dice.one_in(2).then(|| RequestId(u128::from(dice.below(1 << 40))));
         let command = match self.favours_relays.filter(|_| dice.one_in(3)) {
             Some(is_of_relays) => commands::random_of_topic(dice, model, is_of_relays),
-            None if self.favours_people && dice.one_in(4) => commands::identity::random(dice, model),
+            None if self.favours_identity && dice.one_in(4) => commands::identity::random(dice, model),
             None => commands::random(dice, model),
         };
         let fresh = Envelope { request, command };
@@ -488,11 +488,11 @@ impl CommandGenerator {
 }
 
 /// A log of random commands from one seed, for a machine with small bounds.
-pub(super) fn log(seed: u64, count: usize) -> Vec<Step> {
-    let mut maker = CommandGenerator::new(seed);
+pub(super) fn random_log(seed: u64, count: usize) -> Vec<Step> {
+    let mut generator = CommandGenerator::new(seed);
     let mut model = Model::with_bounds(GROUP, Bounds::SMALL);
     let step = |_| {
-        let (at, envelope) = maker.next(&model);
+        let (at, envelope) = generator.next(&model);
         model.apply(at, &envelope);
         (at, envelope)
     };
@@ -500,23 +500,23 @@ pub(super) fn log(seed: u64, count: usize) -> Vec<Step> {
 }
 
 /// Runs random commands from one seed. On failure, panics with the shortest failing sequence.
-fn run(mut maker: CommandGenerator, seed: u64, count: u64, tally: &mut Tally) {
+fn run(mut generator: CommandGenerator, seed: u64, count: u64, tally: &mut Coverage) {
     // Some runs use the production bounds. The others use bounds small enough to reach.
     let bounds = if seed % 50 >= 48 { Bounds::PRODUCTION } else { Bounds::SMALL };
-    let mut pair = Pair::new(bounds);
+    let mut pair = MachineAndModel::new(bounds);
     let mut moves = Vec::new();
     for _ in 0..count {
-        let (at, envelope) = maker.next(&pair.model);
+        let (at, envelope) = generator.next(&pair.model);
         let from = moves.len();
-        moves.push(Move::Apply(at, Box::new(envelope)));
-        if maker.dice.one_in(9) {
-            moves.push(Move::Drain);
+        moves.push(RunStep::Apply(at, Box::new(envelope)));
+        if generator.dice.one_in(9) {
+            moves.push(RunStep::Drain);
         }
-        if maker.dice.one_in(25) {
-            moves.push(Move::Restart);
+        if generator.dice.one_in(25) {
+            moves.push(RunStep::Restart);
         }
         for index in from..moves.len() {
-            if let Err(reason) = pair.play(&moves[index], tally) {
+            if let Err(reason) = pair.run_step(&moves[index], tally) {
                 moves.truncate(index + 1);
                 let (moves, reason) = shrink(moves, reason, bounds);
                 let list: Vec<String> = moves.iter().map(describe).collect();
@@ -528,7 +528,7 @@ fn run(mut maker: CommandGenerator, seed: u64, count: u64, tally: &mut Tally) {
 
 /// The total number of commands. `VESTIBULE_RANDOM_COMMANDS` overrides it.
 #[expect(clippy::disallowed_methods, reason = "how long the test plays is no matter of the engine")]
-fn commands_wanted(usual: u64) -> u64 {
+fn command_count(usual: u64) -> u64 {
     let wanted = std::env::var("VESTIBULE_RANDOM_COMMANDS").ok();
     wanted.map_or(usual, |wanted| wanted.parse().expect("VESTIBULE_RANDOM_COMMANDS is a number"))
 }
@@ -539,9 +539,9 @@ const SHORT: u64 = 20_000;
 const LONG: u64 = 1_000_000;
 
 /// Runs half of the seeds, so that two tests can run in parallel.
-fn half(number: u64, usual: u64) {
-    let mut tally = Tally::default();
-    let wanted = commands_wanted(usual) / 2;
+fn run_half_of_seeds(number: u64, usual: u64) {
+    let mut tally = Coverage::default();
+    let wanted = command_count(usual) / 2;
     let (mut seed, mut played) = (number, 0);
     while played < wanted {
         // Occasionally a long run, in which pages fill.
@@ -578,22 +578,22 @@ fn half(number: u64, usual: u64) {
 
 #[test]
 fn machine_and_model_agree_1() {
-    half(0, SHORT);
+    run_half_of_seeds(0, SHORT);
 }
 
 #[test]
 fn machine_and_model_agree_2() {
-    half(1, SHORT);
+    run_half_of_seeds(1, SHORT);
 }
 
 #[test]
 #[ignore = "long: just long"]
 fn long_machine_and_model_agree_1() {
-    half(0, LONG);
+    run_half_of_seeds(0, LONG);
 }
 
 #[test]
 #[ignore = "long: just long"]
 fn long_machine_and_model_agree_2() {
-    half(1, LONG);
+    run_half_of_seeds(1, LONG);
 }

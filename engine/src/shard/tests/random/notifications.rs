@@ -1,42 +1,42 @@
 //! Compares the results of relay queries.
 
-use super::{Pair, same};
+use super::{MachineAndModel, require_equal};
 use crate::*;
 
-impl Pair {
-    pub(super) fn ask(&self, query: ShardQuery, wanted: ShardAnswer) -> Result<(), String> {
+impl MachineAndModel {
+    pub(super) fn compare_query(&self, query: ShardQuery, wanted: ShardAnswer) -> Result<(), String> {
         let answer = self.shard.query(&query);
-        if answer == wanted { Ok(()) } else { same(&format!("{query:?}"), &answer, &wanted) }
+        if answer == wanted { Ok(()) } else { require_equal(&format!("{query:?}"), &answer, &wanted) }
     }
 
-    pub(super) fn compare_post(&self) -> Result<(), String> {
+    pub(super) fn compare_notifications(&self) -> Result<(), String> {
         let model = &self.model;
         for (&showtime, show) in &model.shows {
-            self.ask(ShardQuery::Messages(showtime), ShardAnswer::Messages(show.post.messages.clone()))?;
+            self.compare_query(ShardQuery::Messages(showtime), ShardAnswer::Messages(show.notifications.messages.clone()))?;
             for (from, to) in [(0, u64::MAX), (2, 3), (u64::MAX, 1)] {
                 let wanted = Reachable { tickets: model.reachable(showtime, from, to), next: None };
-                self.ask(ShardQuery::Reachable { showtime, from, to }, ShardAnswer::Reachable(wanted))?;
+                self.compare_query(ShardQuery::Reachable { showtime, from, to }, ShardAnswer::Reachable(wanted))?;
             }
             for number in 0..=show.tickets.len() as u64 + 1 {
                 let ticket = show.tickets.get((number as usize).wrapping_sub(1));
-                let contact = ticket.and_then(|ticket| show.post.contacts.get(&ticket.user));
+                let contact = ticket.and_then(|ticket| show.notifications.contacts.get(&ticket.user));
                 let wanted = contact.map(|contact| Box::new((model.ticket_view(showtime, number), contact.clone())));
-                self.ask(ShardQuery::Contact { showtime, number: TicketNumber(number) }, ShardAnswer::Contact(wanted))?;
+                self.compare_query(ShardQuery::Contact { showtime, number: TicketNumber(number) }, ShardAnswer::Contact(wanted))?;
             }
         }
         model.orders.iter().try_for_each(|order| {
-            self.ask(ShardQuery::Addressee(order.order), ShardAnswer::Addressee(Some(Box::new(model.addressee(order)))))
+            self.compare_query(ShardQuery::Addressee(order.order), ShardAnswer::Addressee(Some(Box::new(model.addressee(order)))))
         })
     }
 
     pub(super) fn compare_relays(&self) -> Result<(), String> {
         let model = &self.model;
-        self.ask(ShardQuery::Sinks(None), ShardAnswer::Sinks(model.sinks_view(None)))?;
+        self.compare_query(ShardQuery::Sinks(None), ShardAnswer::Sinks(model.sinks_view(None)))?;
         for sink in model.leases.keys().map(String::as_str).chain(["nobody"]) {
-            self.ask(ShardQuery::Sinks(Some(sink.into())), ShardAnswer::Sinks(model.sinks_view(Some(sink))))?;
+            self.compare_query(ShardQuery::Sinks(Some(sink.into())), ShardAnswer::Sinks(model.sinks_view(Some(sink))))?;
             for receiver in 0..3 {
-                let wanted = ShardAnswer::Tries(model.tries_of(sink, receiver));
-                self.ask(ShardQuery::Tries { sink: sink.into(), receiver }, wanted)?;
+                let wanted = ShardAnswer::Tries(model.attempts_of(sink, receiver));
+                self.compare_query(ShardQuery::Tries { sink: sink.into(), receiver }, wanted)?;
             }
             let mut filters = vec![(Lanes::All, None, u32::MAX), (Lanes::Of(1), None, 1)];
             for lane in model.lanes.iter().map(|parked| parked.lane) {
@@ -46,11 +46,11 @@ impl Pair {
                     (Lanes::One(lane), None, 9),
                 ]);
                 let wanted = ShardAnswer::Parked(model.parked_view(sink, lane, 5));
-                self.ask(ShardQuery::Parked { sink: sink.into(), lane, limit: 5 }, wanted)?;
+                self.compare_query(ShardQuery::Parked { sink: sink.into(), lane, limit: 5 }, wanted)?;
             }
             for (lanes, after, limit) in filters {
                 let filter = LaneFilter { sink: sink.into(), lanes, after, limit };
-                self.ask(ShardQuery::Lanes(filter.clone()), ShardAnswer::Lanes(model.lane_views(&filter)))?;
+                self.compare_query(ShardQuery::Lanes(filter.clone()), ShardAnswer::Lanes(model.lane_views(&filter)))?;
             }
         }
         Ok(())

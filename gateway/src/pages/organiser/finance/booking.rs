@@ -70,9 +70,9 @@ async fn book(id: OrderId, caller: Caller, visit: Visit, form: &Form, kind: Book
     let found = with_retry(|| app.bank_transfers.get_order_payment_status(&here, false)).await?;
     let currency =
         outstanding_refund(&found).filter(|_| kind == BookingKind::Refund).unwrap_or(here.order.total).currency;
-    let (mut wrong, mut told, mut refused) = (FieldErrors::new(), None, None);
+    let (mut wrong, mut reported, mut refused) = (FieldErrors::new(), None, None);
     match parse_booking(form, kind, currency) {
-        _ if form.text("booked") != booking_fingerprint(&found) => told = Some("outdated"),
+        _ if form.text("booked") != booking_fingerprint(&found) => reported = Some("outdated"),
         Err(fields) => wrong = fields,
         Ok(moved) => {
             let back_by = if form.text("way") == "cash" { "cash" } else { BY_TRANSFER };
@@ -98,7 +98,7 @@ async fn book(id: OrderId, caller: Caller, visit: Visit, form: &Form, kind: Book
                     );
                 }
                 Err(problem) => match (problem.code(), field_of(&problem)) {
-                    (Code::PaymentInProgress, _) => told = Some("busy"),
+                    (Code::PaymentInProgress, _) => reported = Some("busy"),
                     (Code::MoreThanDue, _) => wrong.extend([(amount.to_owned(), "more")]),
                     (_, "day") => wrong.extend([(day.to_owned(), "day")]),
                     (_, "note" | "reference" | "memo") => wrong.extend([(note.to_owned(), "text")]),
@@ -107,7 +107,7 @@ async fn book(id: OrderId, caller: Caller, visit: Visit, form: &Form, kind: Book
             }
         }
     }
-    render_order(id, caller, visit, Extras::of_booking(RejectedForm { form, errors: wrong }, told, refused)).await
+    render_order(id, caller, visit, Extras::of_booking(RejectedForm { form, errors: wrong }, reported, refused)).await
 }
 
 fn parse_booking(form: &Form, kind: BookingKind, currency: Currency) -> Result<ManualTransaction, FieldErrors> {

@@ -9,9 +9,9 @@ const ALL: [NodeId; 3] = [1, 2, 3];
 const FOUR: [(NodeId, NodeState); 4] = [(1, ACTIVE), (2, ACTIVE), (3, ACTIVE), (4, ACTIVE)];
 
 /// A group on nodes 1 to 3 that uses this percentage of a core.
-fn costing(leader: NodeId, percent: u64) -> SeenGroup {
+fn group_with_cost(leader: NodeId, percent: u64) -> ObservedGroup {
     let mut group = group(&ALL, leader, &ALL);
-    group.led.iter_mut().for_each(|led| (led.cost, led.has_history) = (percent * 10_000, true));
+    group.leader_view.iter_mut().for_each(|led| (led.cost, led.has_history) = (percent * 10_000, true));
     group
 }
 
@@ -19,46 +19,46 @@ fn explanations(view: &View) -> Vec<String> {
     steps(view).iter().filter_map(|step| explain(view, step)).map(|(what, why)| format!("{what}: {why}")).collect()
 }
 
-fn change(view: &mut View, group: u32, change: impl FnOnce(&mut SeenGroup)) {
+fn update_group(view: &mut View, group: u32, change: impl FnOnce(&mut ObservedGroup)) {
     change(view.groups.get_mut(&GroupId(group)).expect("it is there"));
 }
 
-fn silence(view: &mut View, node: NodeId) {
-    view.nodes.get_mut(&node).expect("it is there").answers = false;
+fn set_unreachable(view: &mut View, node: NodeId) {
+    view.nodes.get_mut(&node).expect("it is there").is_reachable = false;
     view.groups.values_mut().for_each(|group| _ = group.hosts.remove(&node));
 }
 
 #[test]
 fn planned_groups_activate_in_order_once_formed_and_upgraded() {
-    let mut grown = view(&THREE, [1, 2, 1, 2, 1].map(|leader| costing(leader, 0)).into());
+    let mut grown = view(&THREE, [1, 2, 1, 2, 1].map(|leader| group_with_cost(leader, 0)).into());
     grown.group_count = 1;
     for id in [0, 1, 2, 4] {
-        change(&mut grown, id, |group| group.led.iter_mut().for_each(|led| led.level = 3));
+        update_group(&mut grown, id, |group| group.leader_view.iter_mut().for_each(|led| led.level = 3));
     }
-    silence(&mut grown, 3);
-    assert_eq!(steps(&grown), [Step::CountIn { from: 1, to: 2 }, Step::Raise { group: GroupId(3), to: 3 }]);
-    change(&mut grown, 2, |group| group.led = None);
-    assert!(!steps(&grown).iter().any(|step| matches!(step, Step::CountIn { .. })));
+    set_unreachable(&mut grown, 3);
+    assert_eq!(steps(&grown), [Step::ActivateGroups { from: 1, to: 2 }, Step::Raise { group: GroupId(3), to: 3 }]);
+    update_group(&mut grown, 2, |group| group.leader_view = None);
+    assert!(!steps(&grown).iter().any(|step| matches!(step, Step::ActivateGroups { .. })));
 }
 
 #[test]
 fn planned_group_forms_despite_dead_node() {
     let mut directory = group(&[1, 2, 4], 1, &[1, 2, 4]);
-    directory.led.iter_mut().for_each(|led| led.learners = nodes([3]));
+    directory.leader_view.iter_mut().for_each(|led| led.learners = nodes([3]));
     let planned =
-        SeenGroup { wanted: nodes(ALL), version: 1, hosts: ALL.map(|it| (it, false)).into(), ..Default::default() };
+        ObservedGroup { desired_voters: nodes(ALL), version: 1, hosts: ALL.map(|it| (it, false)).into(), ..Default::default() };
     let mut grown = view(&[(1, ACTIVE), (2, ACTIVE), (3, NodeState::Leaving), (4, ACTIVE)], vec![directory, planned]);
     grown.group_count = 0;
-    silence(&mut grown, 3);
+    set_unreachable(&mut grown, 3);
     assert_eq!(steps(&grown), [Step::Form { group: GroupId(1), on: 2, voters: nodes(ALL), placement: 1 }]);
-    silence(&mut grown, 2);
+    set_unreachable(&mut grown, 2);
     assert_eq!(steps(&grown), []);
 }
 
 #[test]
 fn busy_groups_are_separated_and_busiest_stays() {
     let led =
-        |costs: &[(NodeId, u64)]| view(&THREE, costs.iter().map(|&(leader, cost)| costing(leader, cost)).collect());
+        |costs: &[(NodeId, u64)]| view(&THREE, costs.iter().map(|&(leader, cost)| group_with_cost(leader, cost)).collect());
     let crowded = led(&[(2, 0), (2, 0), (3, 30), (3, 0), (1, 90), (1, 20)]);
     assert_eq!(
         explanations(&crowded),
@@ -75,38 +75,38 @@ fn busy_groups_are_separated_and_busiest_stays() {
 
     let mut planned = led(&[(2, 0), (3, 0), (1, 0), (1, 0)]);
     assert_eq!(steps(&planned), []);
-    [2, 3].into_iter().for_each(|id| change(&mut planned, id, |group| group.is_reserved = true));
+    [2, 3].into_iter().for_each(|id| update_group(&mut planned, id, |group| group.is_reserved = true));
     assert_eq!(steps(&planned), [Step::Transfer { group: GroupId(2), leader: 1, to: 2 }]);
 }
 
 #[test]
 fn nothing_moves_around_an_opening_unless_a_node_is_lost() {
-    let mut opening = view(&FOUR, vec![costing(1, 0), costing(1, 90), costing(1, 90)]);
+    let mut opening = view(&FOUR, vec![group_with_cost(1, 0), group_with_cost(1, 90), group_with_cost(1, 90)]);
     opening.freeze = Some((GroupId(1), Duration::from_secs(400)));
     let joins = Step::AddLearner { group: GroupId(0), leader: 1, node: 4, seen: membership(5) };
     assert_eq!(steps(&opening), [joins]);
-    change(&mut opening, 0, |group| group.led.iter_mut().for_each(|led| led.learners = nodes([4])));
+    update_group(&mut opening, 0, |group| group.leader_view.iter_mut().for_each(|led| led.learners = nodes([4])));
     assert_eq!(decide(&opening, true), Decision::default());
 
-    change(&mut opening, 2, |group| group.wanted = nodes([1, 2, 4]));
+    update_group(&mut opening, 2, |group| group.desired_voters = nodes([1, 2, 4]));
     let obstacles = vec!["rebalancing is frozen for 7 min more, around the opening of a sale in g1".to_owned()];
     assert_eq!(decide(&opening, true), Decision { steps: Vec::new(), obstacles });
     let moves = [Step::AddLearner { group: GroupId(2), leader: 1, node: 4, seen: membership(5) }];
     assert_eq!(steps(&View { freeze: None, ..opening.clone() }), moves);
-    silence(&mut opening, 3);
+    set_unreachable(&mut opening, 3);
     assert_eq!(steps(&opening), moves);
 }
 
 #[test]
 fn second_replica_in_a_zone_is_moved_with_reason() {
     let report = |(node, zone): (u64, &str)| v1::StatusResponse { node, zone: zone.to_owned(), ..Default::default() };
-    let mut zoned = view(&FOUR, vec![costing(1, 0)]);
+    let mut zoned = view(&FOUR, vec![group_with_cost(1, 0)]);
     zoned.zones = Zones::of(&[(1, "a"), (2, "a"), (3, "b"), (4, "c")].map(report));
-    change(&mut zoned, 0, |group| group.led.iter_mut().for_each(|led| led.learners = nodes([4])));
+    update_group(&mut zoned, 0, |group| group.leader_view.iter_mut().for_each(|led| led.learners = nodes([4])));
     assert_eq!(steps(&zoned), [Step::Place { group: GroupId(0), voters: nodes([1, 3, 4]), expected: 1 }]);
-    change(&mut zoned, 0, |group| {
-        (group.wanted, _) = (nodes([1, 3, 4]), group.hosts.insert(4, true));
-        group.led.iter_mut().for_each(|led| _ = led.matched.insert(4, 1_000));
+    update_group(&mut zoned, 0, |group| {
+        (group.desired_voters, _) = (nodes([1, 3, 4]), group.hosts.insert(4, true));
+        group.leader_view.iter_mut().for_each(|led| _ = led.matched.insert(4, 1_000));
     });
     assert_eq!(explanations(&zoned), ["g0 moves from node 2 to node 4: it had two replicas in one zone"]);
 }
