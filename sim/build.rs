@@ -1,4 +1,4 @@
-//! Compiles the scenarios into the program, and the commit's name: a seed replays the same run only with the same build.
+//! Embeds the scenarios and the commit id in the binary. A seed reproduces a run only with the same build.
 
 use std::path::Path;
 use std::process::Command;

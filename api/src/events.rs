@@ -65,7 +65,7 @@ pub struct EventEnvelope<'a> {
     r#type: &'static str,
     at: Time,
     showtime_id: String,
-    /// Its link in the hash chain of the showtime.
+    /// The event's hash in the showtime's hash chain.
     chain: String,
     data: Data<'a>,
 }
@@ -79,9 +79,9 @@ pub struct CloudEvent<'a> {
     r#type: String,
     time: Time,
     datacontenttype: &'static str,
-    /// The showtime.
+    /// The showtime id.
     partitionkey: String,
-    /// Zero-padded, because the CloudEvents `sequence` extension compares strings.
+    /// The sequence number, zero-padded because the CloudEvents `sequence` extension compares strings.
     sequence: String,
     organisation: String,
     chain: String,
@@ -130,7 +130,7 @@ struct PrivateData {
     amount: Option<i64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     currency: Option<String>,
-    /// Entered by organisers for their own records.
+    /// The reason that an organiser entered for their own records.
     #[serde(skip_serializing_if = "Option::is_none")]
     reason: Option<String>,
 }
@@ -155,7 +155,7 @@ struct AreaQuantity<'a> {
 enum QueueData {
     /// The inclusive range of queue positions called.
     Called { from: u64, to: u64 },
-    /// Field names match `GET …/queue/draw`.
+    /// The result of the draw. Field names match `GET …/queue/draw`.
     Drawn {
         commitment: String,
         entrants: u64,

@@ -3,9 +3,9 @@
 /// The media type of a body, for `Content-Type`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Media {
-    /// JSON that has no other form.
+    /// JSON for a resource that has only one representation.
     Json,
-    /// Full JSON that has a compact form too.
+    /// The full JSON representation of a resource that also has a compact one.
     FullJson,
     /// The compact form of a layout.
     CompactSeatMap,

@@ -45,13 +45,13 @@ pub fn amounts(prices: Prices<MoneyInput>) -> Prices<Money> {
     prices.into_iter().map(|(category, price)| (category, price.into())).collect()
 }
 
-/// Keys `prices`, given in the order of the map's categories, by category name.
+/// Builds a map from category name to price. `prices` must be in the order of the seat map's categories.
 pub fn price_list(map: &SeatMap, prices: &[Money]) -> Prices<MoneyBody> {
     let names = map.categories.iter().map(|category| category.name.clone());
     names.zip(prices.iter().map(|&price| price.into())).collect()
 }
 
-/// The codes of the currencies in use, in alphabetical order. Without metals, funds and test codes.
+/// The codes of the currencies in use, in alphabetical order. Excludes precious metals, funds and test codes.
 pub fn currencies() -> impl Iterator<Item = &'static str> {
     let in_use = (0..1_000).filter_map(Iso::from_numeric).filter(|currency| is_in_use(*currency));
     in_use.map(|currency| currency.code()).collect::<BTreeSet<_>>().into_iter()
@@ -63,7 +63,7 @@ fn is_in_use(currency: Iso) -> bool {
     !(is_withdrawn || currency.is_fund() || currency.is_special())
 }
 
-/// Reads a currency that is in use.
+/// Deserialises a currency code, rejecting currencies that are not in use.
 fn currency<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Currency, D::Error> {
     let code = String::deserialize(deserializer)?;
     let known = Currency::new(&code).filter(|_| Iso::from_code(&code).is_some_and(is_in_use));

@@ -23,9 +23,8 @@ pub(crate) fn refresh_after_secs(view: &ShowtimeView) -> u64 {
     }
 }
 
-/// The polling interval for a queue ticket, 1 to 90 seconds. Tickets near the front poll more often, and jitter keeps
-/// clients from polling at once. `wait` is the time during which the ticket cannot change, if the caller knows more
-/// than the ticket's own ETA.
+/// The polling interval for a queue ticket, 1 to 90 seconds. Clients near the front poll more often, and jitter keeps
+/// them from polling simultaneously. `wait` is the time until the queue opens, if known.
 pub fn poll_after_secs(ticket: &TicketView, wait: Option<Millis>) -> u64 {
     let before = spread_secs(ticket.ahead.unwrap_or(ticket.number.0));
     let secs = match ticket.state {

@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 pub struct ProblemBody {
     /// The code as a URN.
     r#type: String,
-    /// The code in words.
+    /// A human-readable form of the error code.
     title: String,
     status: u16,
     /// A human-readable explanation.
@@ -23,7 +23,7 @@ pub struct ProblemBody {
 }
 
 impl ProblemBody {
-    /// The problem of the request with this id.
+    /// Creates the error body for the request with this id.
     pub fn new(code: Code, status: u16, detail: &str, request_id: &str) -> Self {
         Self {
             r#type: format!("urn:vestibule:problem:{code}"),
@@ -45,7 +45,7 @@ impl ProblemBody {
     }
 }
 
-/// A code in words: `seats_unavailable` is "Seats unavailable".
+/// Converts an error code to a title: `seats_unavailable` becomes "Seats unavailable".
 fn title(code: &str) -> String {
     let mut title = code.replace('_', " ");
     if let Some(first) = title.get_mut(..1) {

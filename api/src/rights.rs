@@ -35,34 +35,34 @@ pub struct Right {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Scope {
-    /// Lists showtimes. Every member has this scope.
+    /// Allows listing showtimes. Every member has this scope.
     Shows,
-    /// Sees the guest lists.
+    /// Allows viewing guest lists.
     Door,
-    /// Finds orders, corrects them, and sends their tickets again.
+    /// Allows searching and editing orders, and resending their tickets.
     Orders,
-    /// Refunds, books transfers, and sets the bank account.
+    /// Allows issuing refunds, recording bank transfers and setting the bank account.
     Money,
-    /// Reads statistics and reports.
+    /// Allows reading statistics and reports.
     Reports,
-    /// Prepares and runs sales.
+    /// Allows preparing and running sales.
     Sales,
-    /// Configures emails and webhooks.
+    /// Allows configuring emails and webhooks.
     Post,
-    /// Reads the audit log.
+    /// Allows reading the audit log.
     Audit,
-    /// Erases personal data and sets its retention period.
+    /// Allows erasing personal data and setting its retention period.
     Privacy,
-    /// Manages members and API keys. Never granted to an API key.
+    /// Allows managing members and API keys. Never granted to an API key.
     Team,
-    /// Signs in buyers from the organisation's own shop. API keys only.
+    /// Allows signing in buyers from the organisation's own shop. API keys only.
     Buyers,
-    /// Acts as an OpenID Connect client that users can sign in to. API keys only.
+    /// Allows acting as an OpenID Connect client that users can sign in to. API keys only.
     SignIn,
 }
 
 impl Scope {
-    /// All scopes. Append new ones: API keys store scopes by position.
+    /// All scopes. Add new scopes at the end, because API keys store scopes by position.
     pub const ALL: [Self; 12] = {
         use Scope::*;
         [Shows, Door, Orders, Money, Reports, Sales, Post, Audit, Privacy, Team, Buyers, SignIn]

@@ -10,20 +10,20 @@ use vestibule_engine::Sequence;
 /// and after the restore. The history id distinguishes them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Since {
-    /// `None` if the client sends the sequence alone.
+    /// The history id. `None` if the client sent only a sequence number.
     history: Option<u64>,
-    /// The number of the event.
+    /// The event's sequence number.
     pub sequence: Sequence,
 }
 
 impl Since {
-    /// An event of this history.
+    /// Creates a cursor from a history id and a sequence number.
     pub fn new(history: u64, sequence: Sequence) -> Self {
         Self { history: Some(history), sequence }
     }
 
-    /// Whether the cursor is valid in `history`. A bare sequence always is; an explicit history id of 0 (unknown) never
-    /// is.
+    /// Whether the cursor is valid in `history`. A cursor without a history id is always valid. A cursor with the
+    /// history id 0 (unknown) is never valid.
     pub fn is_of(&self, history: u64) -> bool {
         self.history.is_none_or(|named| named == history && history != 0)
     }

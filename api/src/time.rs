@@ -6,12 +6,13 @@ use serde::{Deserialize, Deserializer, Serialize, de};
 use utoipa::ToSchema;
 use vestibule_engine::Timestamp;
 
-/// Civil times are used throughout, since jiff's own timestamps end a day before RFC 3339 does.
+/// The Unix epoch. This module uses civil times, because the range of jiff's timestamps ends a day before that of RFC
+/// 3339.
 const EPOCH: DateTime = date(1970, 1, 1).at(0, 0, 0, 0);
 /// The last time that RFC 3339 can express: the end of the year 9999.
 const TIME_MAX_MS: u64 = 253_402_300_799_999;
 
-/// A time in RFC 3339, UTC. Later times are written as the last one that can be expressed.
+/// Formats a time as RFC 3339 in UTC. Times after the year 9999 are clamped to the end of that year.
 pub fn time_text(at: Timestamp) -> String {
     let time = EPOCH.saturating_add(SignedDuration::from_millis(at.0.min(TIME_MAX_MS).cast_signed()));
     let mut text = String::with_capacity(24);
@@ -21,9 +22,10 @@ pub fn time_text(at: Timestamp) -> String {
     text
 }
 
-/// Reads a time in RFC 3339, with any offset, from 1970 on, truncated to milliseconds.
+/// Parses an RFC 3339 time with any offset and truncates it to milliseconds. Times before 1970 are rejected.
 ///
-/// jiff reads all of ISO 8601, such as times without seconds. So the shape is checked here, and jiff checks the calendar.
+/// jiff also accepts other ISO 8601 formats, such as times without seconds. This function therefore checks the format,
+/// and jiff validates the date.
 pub fn parse_time(text: &str) -> Option<Timestamp> {
     // The RFC allows any separator between the day and the time.
     let (day, clock, rest) = (text.get(..10)?, text.get(11..19)?, text.get(19..)?);

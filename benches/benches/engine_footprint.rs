@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use vestibule_engine::*;
 
-/// The binary's allocator, so that the figures hold for the binary.
+/// The production allocator, so that the results apply to the real binary.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
@@ -55,7 +55,7 @@ fn create(seat_map: Arc<SeatMap>, sale: Sale) -> Shard {
         sale,
         draw_secret: [7; 32],
     });
-    // Events are dropped at once: this measures the line, not its history.
+    // Evict events immediately, to measure the queue without its history.
     let limits = SetLimits { event_age_min: Some(Millis(0)), ..SetLimits::default() };
     apply_commands(&mut shard, 0, vec![command, ShardCommand::SetLimits(limits)]);
     shard
@@ -83,7 +83,7 @@ fn measure_queue() {
     println!("joined: {BUYERS} in {joined:?}, {:.0} ns each", joined.as_nanos() as f64 / BUYERS as f64);
     println!("memory: {:.1} bytes a place, all told", (resident() - before) as f64 / BUYERS as f64);
 
-    // Opening and calling are measured separately. In between, room is made for the first burst.
+    // Opening and admission are measured separately. In between, the concurrency limit is raised for the first burst.
     let update = |active_max: u32| {
         let patch = SalePatch { active_max: Some(active_max), ..SalePatch::default() };
         ShardCommand::UpdateSale(UpdateSale { showtime: SHOWTIME, patch })
@@ -104,7 +104,7 @@ fn measure_queue() {
     assert_eq!(cursor(&shard), 100_000);
     println!("made room and called 99,999 at once: {:?}, {} ns on the processor", called.0, called.1);
     for step in 1..=3 {
-        // All of them miss their claim, and the next 100,000 are called.
+        // All called buyers miss their claim deadline, and the next 100,000 are called.
         let started = Instant::now();
         apply_commands(&mut shard, 2_000_000 + step * 120_000, vec![ShardCommand::Tick]);
         println!("ended 100,000 claims and called 100,000: {:?}", started.elapsed());
@@ -144,7 +144,7 @@ fn best() {
     for seat in (0..60_000).filter(|_| coin()) {
         apply_commands(&mut shard, 1, vec![hold(1 + u64::from(seat), SeatChoice::Named(vec![SeatId(seat)]))]);
     }
-    // The near seats go one wish after the other, so the search reaches further and further.
+    // Each request takes the nearest seats, so later searches have to go further.
     let mut times: Vec<Duration> = Vec::new();
     for user in 0..2_500 {
         let wish = BestSeats {
@@ -174,7 +174,7 @@ fn best() {
     );
 }
 
-/// Nanoseconds that this thread has spent on a processor, so that other processes do not count.
+/// This thread's CPU time in nanoseconds, which excludes other processes.
 fn thread_cpu_nanos() -> u64 {
     let text = std::fs::read_to_string("/proc/thread-self/schedstat").unwrap_or_default();
     text.split_whitespace().next().and_then(|nanos| nanos.parse().ok()).unwrap_or(0)
@@ -235,14 +235,14 @@ fn commands() {
     }
 }
 
-/// The memory that venues, shows and orders take.
+/// Measures the memory used by venues, showtimes and orders.
 fn venue_memory() {
     const SHOWS: u64 = 20;
     const SEATS: u64 = 20_000;
     let layout = codec::encode(&*layout(200, 100));
-    // A node decodes the layout from each command, so that no two share it.
+    // A node decodes the layout from each command, so commands never share one.
     let map = || Arc::new(codec::decode::<SeatMap>(&layout).expect("it was encoded"));
-    // Equal maps would be shared.
+    // Use distinct names, because identical seat maps are deduplicated.
     let map_of = |show: u64| Arc::new(SeatMap { name: format!("House {show}"), ..Arc::unwrap_or_clone(map()) });
     let tell = |of: &str, count: u64, before: u64| {
         println!("memory: {:.0} bytes {of}", (resident() - before) as f64 / count as f64);
@@ -360,7 +360,7 @@ fn sell_out(shard: &mut Shard, map: &Arc<SeatMap>, show: u64, day: u64) {
     for number in 1..=1_500 {
         send(shard, ShardCommand::JoinQueue(JoinQueue { showtime, user: UserId(mix(number)) }));
     }
-    // Places are drawn after the first minute, and everybody is called.
+    // Queue positions are drawn after the first minute, and all buyers are called.
     let called = shard.now() + Millis(70_000);
     advance_time(shard, called);
     for number in 1..=ORDERS {
@@ -378,7 +378,7 @@ fn sell_out(shard: &mut Shard, map: &Arc<SeatMap>, show: u64, day: u64) {
     send(shard, ShardCommand::CloseQueue(CloseQueue { showtime }));
 }
 
-/// Lets time pass as a leader does: with an entry whenever something is due.
+/// Advances time as a leader does, by applying an entry at each deadline.
 fn advance_time(shard: &mut Shard, until: Timestamp) {
     while let Some(due) = shard.next_due().filter(|due| *due <= until) {
         apply_commands(shard, due.0, vec![ShardCommand::Tick]);
@@ -386,8 +386,8 @@ fn advance_time(shard: &mut Shard, until: Timestamp) {
     apply_commands(shard, until.0, vec![ShardCommand::Tick]);
 }
 
-/// The memory that each further show adds for good. The smallest figure comes first, and no shard is dropped, since memory
-/// that is free again would hide the growth.
+/// Measures the memory that each past showtime retains permanently. The smallest case runs first and no shard is
+/// dropped, because reuse of freed memory would hide the growth.
 fn old_shows() {
     const SHOWS: u64 = 200;
     const FIRST: u64 = 20;
@@ -422,7 +422,7 @@ fn old_shows() {
     }
 }
 
-/// The memory and the rows of an account that is confirmed, and has a password and one session.
+/// Measures the memory and rows of a confirmed account with a password and one session.
 fn accounts() {
     let mut shard = create(layout(1, 1), Sale::default());
     let (before, mut made) = (resident(), 0);
@@ -445,7 +445,7 @@ fn accounts() {
     for count in [100_000, 1_000_000] {
         while made < count {
             let commands = (made..made + 1_000).flat_map(of).map(|command| ShardCommand::People(Box::new(command)));
-            // Small times would take fewer bytes than real ones.
+            // Use realistic timestamps, because small ones encode to fewer bytes.
             apply_commands(&mut shard, 20_000 * DAY + made, commands.collect());
             shard.drain_dirty();
             made += 1_000;

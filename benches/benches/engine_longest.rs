@@ -1,13 +1,15 @@
-//! The longest single commands, by wall time. A command that affects many waiting users, or a search that finds
-//! nothing, must not hold up its group. `cargo bench -p vestibule-benches --bench engine_longest [-- waitlist | joins |
-//! wheelchair | requests]`; all of them without a name. Prints one line each; other processes lengthen the longest
-//! times, so use real-time priority (`chrt -f 1`).
+//! Worst-case latency of single commands, by wall time. A command that affects many waiting users, or a search that
+//! finds nothing, must not block its group.
+//!
+//! Run `cargo bench -p vestibule-benches --bench engine_longest [-- waitlist | joins | wheelchair | requests]`. Without
+//! a name, all cases run. Each prints one line. Other processes inflate the results, so use real-time priority (`chrt
+//! -f 1`).
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use vestibule_engine::*;
 
-/// The binary's allocator, so that the figures hold for the binary.
+/// The production allocator, so that the results apply to the real binary.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
@@ -22,7 +24,7 @@ const SEATS_A_COMMAND: usize = 10_000;
 const JOINS: u128 = 4_000_000;
 const REQUESTS: u128 = 1_000_000;
 
-/// Rows of 40 in sections of 75, the sections in a grid; the first seat of each row has `flags`.
+/// A grid of sections, each with 75 rows of 40 seats. The first seat of each row has `flags`.
 fn layout(seats: u32, flags: u8) -> Arc<SeatMap> {
     let seat = |section: u32, row: u32, number: u32| Seat {
         number: number.to_string(),
@@ -46,7 +48,7 @@ fn layout(seats: u32, flags: u8) -> Arc<SeatMap> {
     Arc::new(SeatMap::new("Bench".into(), categories, sections, Vec::new()).expect("a sound plan"))
 }
 
-/// A sale to anybody, with a waitlist.
+/// A public sale with a waitlist.
 fn sale() -> Sale {
     Sale {
         method: Method::Passthrough,
@@ -89,7 +91,7 @@ impl Group {
         took
     }
 
-    /// Does what falls due, step by step, until nothing does within a second of log time. Returns the times as text.
+    /// Processes deadlines step by step until none is due within a second of log time. Returns the timings as text.
     fn process_deadlines(&mut self) -> String {
         let mut steps = Vec::new();
         while let Some(due) = self.shard.next_due().filter(|due| due.0 <= self.now.0 + 1_000) {
@@ -105,7 +107,7 @@ impl Group {
     }
 }
 
-/// Blocks seats, as many as a command takes at a time.
+/// Blocks seats in batches of the maximum command size.
 fn block(group: &mut Group, seats: impl Iterator<Item = u32>) {
     let seats: Vec<SeatId> = seats.map(SeatId).collect();
     for some in seats.chunks(SEATS_A_COMMAND) {

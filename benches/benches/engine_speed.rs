@@ -1,6 +1,6 @@
-//! How fast the engine is on one core: commands applied (events, chains, remembered requests and dirty rows included),
-//! the best seats found, the draw, the line. What a mean does not tell (a 99th percentile, memory, ten million tickets)
-//! is in `engine_footprint`.
+//! Single-core engine benchmarks: best-seat search, the draw, the queue, and applying commands (including events, hash
+//! chains, request deduplication and dirty rows). See `engine_footprint` for p99 latency, memory and a queue of ten
+//! million.
 
 use criterion::{BatchSize, Criterion, SamplingMode, Throughput, criterion_group, criterion_main};
 use std::hint::black_box;
@@ -9,7 +9,7 @@ use std::time::Duration;
 use vestibule_engine::draw::Shuffle;
 use vestibule_engine::*;
 
-/// The binary's allocator, so that the figures hold for the binary.
+/// The production allocator, so that the results apply to the real binary.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
@@ -74,7 +74,7 @@ fn envelope(request: u128, command: ShardCommand) -> Envelope<ShardCommand> {
     Envelope { request: Some(RequestId(request.wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835))), command }
 }
 
-/// Commands by the batch of 64, as they come out of the log; dirty rows are drained once at the end.
+/// Applies commands in batches of 64, as they arrive from the log. Dirty rows are drained once at the end.
 fn commands(criterion: &mut Criterion) {
     const COUNT: usize = 60_000;
     const BATCH: usize = 64;
@@ -94,7 +94,7 @@ fn commands(criterion: &mut Criterion) {
         bencher.iter_batched(setup, routine, BatchSize::PerIteration);
     });
 
-    // Hold, order, pay: three commands a seat.
+    // Three commands per seat: hold, order and pay.
     let buys: Vec<_> = (0..COUNT / 3)
         .flat_map(|n| {
             let (user, number) = (UserId(n as u128 + 1), n as u64 + 1);
@@ -182,8 +182,8 @@ fn draw(criterion: &mut Criterion) {
     });
 }
 
-/// The best 100 of 200,000 seats, every second of them taken, through a channel: four steps of the search fail before
-/// the last one finds them.
+/// Finds the best 100 of 200,000 seats through a channel, with every other seat taken. Four search stages fail before
+/// the last one succeeds.
 fn scattered(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("best 100 of 200,000, every second taken");
     group.sample_size(10);
@@ -220,7 +220,7 @@ fn scattered(criterion: &mut Criterion) {
     group.finish();
 }
 
-/// Opening a draw of a million, and calling 100,000 of them at once: neither depends on how many there are.
+/// Opens a draw with a million entrants and calls 100,000 at once. Neither cost depends on the number of buyers.
 fn measure_queue(criterion: &mut Criterion) {
     const ENTRANTS: u64 = 1_000_000;
     let update = |active_max: u32| {
@@ -267,8 +267,8 @@ fn measure_queue(criterion: &mut Criterion) {
     group.finish();
 }
 
-/// Places whose tickets were given up: 400,000 in a row, and 100,000 given up before the draw whose places are not
-/// known when the line opens.
+/// Measures queues with abandoned tickets: 400,000 consecutive ones, and 100,000 abandoned before the draw, whose
+/// positions are unknown when the queue opens.
 fn gaps(criterion: &mut Criterion) {
     let joined = |method: Method, count: u64, left: std::ops::Range<u64>, step: usize| {
         let admission = Admission { rate_per_minute: 60_000_000, active_max: 1, ..Admission::default() };
@@ -315,7 +315,7 @@ fn gaps(criterion: &mut Criterion) {
     group.finish();
 }
 
-/// A seat comes free and is held again, while 100,000 users wait who cannot have it.
+/// Releases and holds a seat while the waitlist has 100,000 entries that the seat cannot satisfy.
 fn waitlist(criterion: &mut Criterion) {
     let sale = Sale { waitlist: true, ..open_sale(Method::Passthrough) };
     let mut shard = shard(layout(10, 100), sale);

@@ -1,5 +1,5 @@
-//! Measures a durable append to the log against the bare write and `fdatasync` that it needs. First the two take turns,
-//! so that both meet the same disk, and the medians and their ratio are printed; then criterion measures each.
+//! Compares a durable WAL append with a bare write plus `fdatasync`. The two first alternate, so that they see the same
+//! disk conditions, and their medians and ratio are printed. Criterion then measures each separately.
 
 use bytes::Bytes;
 use criterion::{BenchmarkId, Criterion, Throughput, criterion_group};
@@ -15,11 +15,11 @@ use vestibule_raft::seams::ThreadSpawner;
 use vestibule_raft::seams::std_disk::StdDisk;
 use vestibule_raft::wal::{EntryBody, LogPosition, Owner, Wal, WalConfig, WalGroup};
 
-/// Bytes of an entry: about one hold in a batch of its own.
+/// The entry size in bytes: roughly a batch with one hold.
 const ENTRY_LEN: usize = 160;
-/// Bytes written before the bare sync: what such an entry takes in the log.
+/// The size of a bare write, equal to the size of one entry in the log.
 const FRAME_LEN: usize = 240;
-/// How often the two take turns, and how many of either there are in a turn.
+/// The number of alternating rounds, and the number of writes of each kind per round.
 const TURNS: usize = 100;
 const IN_A_TURN: usize = 20;
 
@@ -67,13 +67,13 @@ fn open() -> (Wal, tokio::runtime::Runtime, tempfile::TempDir) {
     (wal, runtime, dir)
 }
 
-/// The smallest time that is not below the given share of `sorted`, in milliseconds.
+/// The quantile `share` (0 to 1) of the sorted durations, in milliseconds.
 fn quantile(sorted: &[Duration], share: f64) -> f64 {
     let rank = (sorted.len() as f64 * share).ceil() as usize;
     sorted[rank.max(1) - 1].as_secs_f64() * 1_000.0
 }
 
-/// Bare syncs and appends in turn, a few of either at a time.
+/// Alternates between short runs of bare syncs and of appends.
 fn side_by_side() {
     let (mut bare, (wal, runtime, _dir)) = (Bare::new(), open());
     let (mut of_bare, mut of_append) = (Vec::new(), Vec::new());
@@ -102,8 +102,7 @@ fn side_by_side() {
     runtime.block_on(wal.close());
 }
 
-/// How many entries share a sync when each of several groups has one in flight all the time. Commit points do not count
-/// as entries.
+/// Measures entries per sync when several groups each keep one entry in flight. Commit points do not count as entries.
 fn entries_per_sync() {
     for groups in [1, 8, 64] {
         let (wal, runtime, _dir) = open();
@@ -163,7 +162,7 @@ fn append(criterion: &mut Criterion) {
     runtime.block_on(wal.close());
 }
 
-/// One entry in each of `groups` groups at once, as concurrent groups do; returns when all are durable.
+/// Appends one entry to each of `groups` groups concurrently, and waits until all are durable.
 async fn append_and_wait(wal: &Wal, groups: u64) {
     let mut waiting = Vec::new();
     for number in 0..groups {

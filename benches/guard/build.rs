@@ -1,4 +1,4 @@
-//! Tells the guard how it is built: counts of different builds cannot be compared.
+//! Embeds build information in the guard, because instruction counts of different builds are not comparable.
 
 use std::env;
 use std::error::Error;

@@ -10,7 +10,7 @@ use std::str::FromStr;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BaseUrl {
     authority: Authority,
-    /// Empty, or begins with a slash and ends without one.
+    /// The path prefix. Unless empty, it has a leading slash and no trailing slash.
     prefix: String,
 }
 

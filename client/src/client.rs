@@ -1,4 +1,4 @@
-//! Sends a call: deadline, retries, failover, and reading the response.
+//! The HTTP client core: timeouts, retries, failover and response parsing.
 
 use crate::path::segment;
 use crate::{BadUrl, BaseUrl, Error, Problem, Token};
@@ -91,7 +91,7 @@ pub struct ClientStats {
     pub attempts: u64,
     /// Responses with status 429 or 503.
     pub turned_away: u64,
-    /// Attempts without a response: no connection, a broken one, or a timeout.
+    /// Attempts that got no response because the connection failed, broke or timed out.
     pub unanswered: u64,
     /// Failovers to another gateway.
     pub failovers: u64,
@@ -208,7 +208,7 @@ impl<C: Connector> Client<C> {
         self.send(call).await.map(|_| ())
     }
 
-    /// Sends a call and retries it while that may help. Returns the first response that is neither 429 nor 5xx.
+    /// Sends a call, retrying transient errors. Returns the first response that is neither 429 nor 5xx.
     pub(crate) async fn send(&self, call: Call<'_>) -> Result<RawResponse, Error> {
         let settings = &self.shared.settings;
         let counters = &self.shared.counters;
@@ -253,7 +253,8 @@ impl<C: Connector> Client<C> {
             } else {
                 self.backoff(attempt, error.problem().and_then(|problem| problem.retry_after))
             };
-            // An attempt that the deadline cuts short would turn a clear refusal into an unknown outcome.
+            // Retry only if the attempt has time to finish. Otherwise its timeout would turn a definite refusal into an
+            // unknown outcome.
             let needed = if unanswered { pause } else { pause + begun.elapsed() * 5 / 4 };
             let again =
                 error.is_worth_repeating() && attempt < settings.attempts_max && Instant::now() + needed < deadline;
@@ -441,12 +442,12 @@ impl RawResponse {
 
     fn into_error(self) -> Error {
         let status = self.status.as_u16();
-        // Only seconds are read: our servers send no dates.
+        // Only the seconds form of `Retry-After` is parsed, because gateways never send the date form.
         let retry_after = self.headers.get(header::RETRY_AFTER).and_then(|value| value.to_str().ok());
         let retry_after = retry_after.and_then(|text| text.parse().ok()).map(Duration::from_secs);
         let mut problem = match serde_json::from_slice::<Problem>(&self.body) {
             Ok(problem) => problem,
-            // A proxy in between reports overload in its own format.
+            // A reverse proxy may report overload in its own format.
             Err(_) if matches!(status, 429 | 502 | 503 | 504) => Problem {
                 kind: String::new(),
                 title: String::new(),
@@ -465,7 +466,7 @@ impl RawResponse {
     }
 }
 
-/// An error with all its causes: the text of hyper's error alone is "client error (Connect)".
+/// Formats an error with all its causes, because hyper's own message is only "client error (Connect)".
 fn format_error_chain(error: &dyn std::error::Error) -> String {
     let mut text = error.to_string();
     let mut cause = error.source();

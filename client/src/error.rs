@@ -24,7 +24,7 @@ pub enum Error {
         /// The deadline.
         after: Duration,
     },
-    /// No connection: nothing was sent.
+    /// The connection could not be established, so nothing was sent.
     #[error("{gateway} cannot be reached: {reason}")]
     Unreachable {
         /// The gateway's URL.
@@ -74,10 +74,11 @@ impl Error {
         self.problem().map(|problem| problem.code.as_str())
     }
 
-    /// Whether the call may have been carried out nevertheless.
+    /// Whether the server may have executed the call despite this error.
     pub fn is_outcome_unknown(&self) -> bool {
         match self {
-            // Only 503 guarantees that nothing was done, unless its code says otherwise.
+            // Among server errors, only a 503 guarantees that nothing was executed, and only if its code is not
+            // `outcome_unknown`.
             Self::Refused(problem) => {
                 problem.code == "outcome_unknown" || (problem.status >= 500 && problem.status != 503)
             }
@@ -106,7 +107,7 @@ pub struct Problem {
     /// A URI for the kind of problem.
     #[serde(rename = "type", default)]
     pub kind: String,
-    /// The kind of problem, in words.
+    /// A human-readable name for the kind of problem.
     #[serde(default)]
     pub title: String,
     /// The HTTP status.

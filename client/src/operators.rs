@@ -22,15 +22,15 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post("/admin/nodes").token(token).json(&json!({"id": node, "address": address}))).await
     }
 
-    /// Moves all groups off a node, then removes it. `force` proceeds even if fewer active nodes remain than a group
-    /// needs.
+    /// Moves all groups off a node, then removes the node. With `force`, proceeds even if too few active nodes remain
+    /// to host all replicas.
     pub async fn remove_node(&self, token: &Token, node: u64, force: bool) -> Result<Node, Error> {
         let call = Call::new(Method::DELETE, segments!["admin", "nodes", node]);
         self.fetch_json(call.query("force", force.then_some("true")).token(token)).await
     }
 
-    /// Moves all groups off a node without removing it. `force` proceeds even if fewer active nodes remain than a group
-    /// needs.
+    /// Moves all groups off a node without removing the node. With `force`, proceeds even if too few active nodes
+    /// remain to host all replicas.
     pub async fn drain_node(&self, token: &Token, node: u64, force: bool) -> Result<Node, Error> {
         let call = Call::post(segments!["admin", "nodes", node, "drain"]);
         self.fetch_json(call.query("force", force.then_some("true")).token(token)).await

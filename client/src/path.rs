@@ -5,9 +5,9 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 /// All characters except those that RFC 3986 calls unreserved.
 const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
 
-/// Encodes a text as one segment of a path, or as a value in a query.
+/// Percent-encodes a string for use as a path segment or query value.
 pub(crate) fn segment(text: &str) -> String {
-    // A segment of dots would lead to a parent directory.
+    // Prevent path traversal: `..` would refer to the parent path.
     if text.bytes().all(|byte| byte == b'.') {
         return text.replace('.', "%2E");
     }

@@ -53,7 +53,7 @@ pub enum AdminError {
     /// The directory refused the command.
     #[error("refused by the metadata group: {0}")]
     Refused(Refusal),
-    /// The directory gave no answer. The command may still take effect; sending it again is safe.
+    /// The directory did not respond. The command may still take effect; sending it again is safe.
     #[error(transparent)]
     NotProposed(#[from] ProposeError),
     /// The directory could not be read.
@@ -84,7 +84,7 @@ pub enum AdminError {
 /// The desired state in the directory, and the actual state that the nodes report.
 #[derive(Debug, Clone)]
 pub struct Overview {
-    /// The nodes in the directory, removed ones included. Empty when the directory gives no answer.
+    /// The nodes in the directory, removed ones included. Empty when the directory does not respond.
     pub nodes: BTreeMap<NodeId, NodeRecord>,
     /// The desired voters of each group.
     pub placements: BTreeMap<GroupId, PlacementRecord>,
@@ -106,7 +106,7 @@ pub struct Admin {
 pub struct Rebalanced {
     /// The placements that were changed.
     pub changed: Vec<PlacementRecord>,
-    /// Active nodes that got no replicas, because they gave no answer or their disks are full.
+    /// Active nodes that got no replicas, because they did not respond or their disks are full.
     pub left_out: BTreeSet<NodeId>,
 }
 
@@ -133,7 +133,7 @@ impl Admin {
 
     async fn propose_to_directory(&self, command: DirectoryCommand) -> Result<Outcome, AdminError> {
         let cluster: &dyn Cluster = &*self.cluster;
-        // With a request id a command can be sent again when its answer is lost: it then returns its first result.
+        // The request id makes retries idempotent: a repeated command returns its first result.
         let envelope = Envelope { request: Some(RequestId(self.ids.draw())), command };
         let reported = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await;
         let (reply, _) = reported.map_err(|error| self.with_isolation_error(error.into()))?;
@@ -177,8 +177,7 @@ impl Admin {
         overview
     }
 
-    /// Like [`Self::overview`], but returns within about two seconds even if nodes do not respond. For callers that
-    /// poll.
+    /// Like [`Self::overview`], but returns within about two seconds even if nodes do not respond, which suits polling.
     pub async fn quick_overview(&self) -> Overview {
         let addresses = self.cluster.addresses();
         let (mut overview, reports) = join(
@@ -207,8 +206,8 @@ impl Admin {
         join_all(asked).await
     }
 
-    /// Asks the nodes that have not been asked yet, and sorts the reports: the directory's nodes first, then other
-    /// known addresses. Removed nodes are left out.
+    /// Queries the remaining nodes and sorts the reports: registered nodes first, then other known addresses. Removed
+    /// nodes are omitted.
     async fn fetch_remaining_reports(&self, overview: &mut Overview, timeout: Duration) {
         let (gone, present): (Vec<&NodeRecord>, Vec<&NodeRecord>) =
             overview.nodes.values().partition(|node| node.state == NodeState::Removed);
@@ -238,8 +237,8 @@ impl Admin {
         }
     }
 
-    /// Adds the running node `node`, which listens at `address`, to the cluster. Waits up to 15 s for it. The address
-    /// must be the one that the node advertises.
+    /// Adds a running node to the cluster, waiting up to 15 s for it to respond. `address` must be the node's
+    /// advertised address.
     pub async fn add_node(&self, node: NodeId, address: &str) -> Result<NodeRecord, AdminError> {
         let status = self.wait_for_status(address).await?;
         if status.node != node {
@@ -279,7 +278,7 @@ impl Admin {
         self.node(node).await
     }
 
-    /// The level of the directory, as the nodes that answer report it; 1 if none does.
+    /// The directory's level (cluster version) according to the reachable nodes, or 1 if no node responds.
     async fn level(&self) -> Level {
         let reports = self.fetch_reports(self.cluster.addresses(), STATUS_TIMEOUT).await;
         let groups = reports.into_iter().filter_map(|(_, report)| report.ok()).flat_map(|status| status.groups);
@@ -329,7 +328,7 @@ impl Admin {
         self.node(record.node.0).await
     }
 
-    /// Spreads the groups evenly over the active nodes that answer and whose disk has room.
+    /// Spreads the groups evenly over the active nodes that are reachable and have free disk space.
     pub async fn rebalance(&self) -> Result<Rebalanced, AdminError> {
         let nodes = self.nodes().await?;
         let active: BTreeSet<NodeId> =
@@ -347,7 +346,7 @@ impl Admin {
         let DirectoryAnswer::Groups(formed) = self.query_directory(DirectoryQuery::Groups, TIMEOUT).await? else {
             return Err(AdminError::Failed("the metadata group did not return the list of groups".to_owned()));
         };
-        // A group is formed on the nodes that it was placed on first.
+        // Skip unformed groups, which must keep their initial placement.
         let wanted = wanted.into_iter().filter(|(group, _)| group.0 as usize <= formed.len()).collect();
         for (group, voters) in Zones::of(&reports).balance(&wanted, &active, &open) {
             if !voters.is_subset(&active) {

@@ -7,10 +7,10 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{Envelope, EventRecord, GroupId, Reply, Sequence, StateMachine, codec};
 
-/// The client interface of a cluster. Requests find the leader and follow leader changes. While it is safe, they are
-/// retried with the same request id until `timeout` has passed.
+/// The client interface of a cluster. Requests are routed to the current leader. When a retry is safe, they are retried
+/// with the same request id until `timeout` has passed.
 pub trait Cluster: Send + Sync + 'static {
-    /// Asks the group to apply an encoded envelope. Returns the reply and the position at which it was applied.
+    /// Proposes an encoded command envelope to the group. Returns the reply and the command's log position.
     fn propose_bytes(
         &self,
         group: GroupId,
@@ -27,10 +27,11 @@ pub trait Cluster: Send + Sync + 'static {
         timeout: Duration,
     ) -> BoxFuture<'_, Result<(Vec<u8>, Position), QueryError>>;
 
-    /// The events of the group from `from` on, in order. The stream ends only with an error, which is its last item.
+    /// Streams the group's events in order, starting at `from`. The stream ends only with an error, which is its last
+    /// item.
     fn watch(&self, group: GroupId, from: Sequence) -> BoxStream<'static, Result<EventRecord, WatchError>>;
 
-    /// Why no node can be reached, if none can.
+    /// The connection errors, if all nodes are unreachable.
     fn isolation(&self) -> Option<Isolation> {
         None
     }
@@ -46,8 +47,8 @@ tokio::task_local! {
     static REQUEST_ID: Arc<str>;
 }
 
-/// Runs `work` for the gateway's request `id`. Calls to the cluster made meanwhile carry the id, so that the logs of
-/// gateway and nodes name the same request.
+/// Runs `work` with the gateway's request `id` attached to all its cluster calls, so that gateway and node logs can be
+/// correlated.
 pub async fn on_behalf_of<F: Future>(id: Arc<str>, work: F) -> F::Output {
     REQUEST_ID.scope(id, work).await
 }
@@ -58,7 +59,7 @@ pub(crate) fn request_id() -> String {
 }
 
 impl dyn Cluster {
-    /// Asks the group to apply a command. Returns the reply and the position at which it was applied.
+    /// Proposes a command to the group. Returns the reply and the command's log position.
     pub async fn propose<M: StateMachine>(
         &self,
         group: GroupId,
@@ -91,12 +92,12 @@ pub struct Position {
     pub index: u64,
 }
 
-/// How fresh an answer must be.
+/// The consistency level of a read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Consistency {
     /// The latest state: the leader confirms its leadership before it answers.
     Linearizable,
-    /// From any replica that has applied at least this index; with 0, from any replica. Reads through one [`Cluster`]
+    /// A read from any replica that has applied at least this index; 0 sets no minimum. Reads through one [`Cluster`]
     /// are monotonic, whichever replica serves them. They reflect earlier linearizable reads and the caller's own
     /// commands (read-your-writes).
     AppliedMin(u64),
@@ -126,7 +127,7 @@ pub enum ProposeError {
     /// Not applied: the node and the caller disagree about the encoding. This is a bug.
     #[error("malformed command or query: {0}")]
     Malformed(String),
-    /// Not applied: a node has too little memory for new permanent state. Retrying does not help until it has more.
+    /// Not applied: a node has too little memory for new permanent state. Retries fail until more memory is available.
     #[error("the cluster is short of memory: {0}")]
     ShortOfMemory(String),
 }

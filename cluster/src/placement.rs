@@ -18,7 +18,7 @@ pub fn replicas(active: usize) -> usize {
     REPLICAS.min(active).max(1)
 }
 
-/// The voters of a new group: [`REPLICAS`] of the nodes, chosen in turn so that groups spread evenly.
+/// Chooses [`REPLICAS`] voters for a new group, round-robin so that groups spread evenly.
 pub fn first_voters(group: GroupId, nodes: &BTreeSet<NodeId>) -> BTreeSet<NodeId> {
     let start = group.0 as usize % nodes.len().max(1);
     nodes.iter().cycle().skip(start).take(replicas(nodes.len()).min(nodes.len())).copied().collect()
@@ -143,7 +143,7 @@ impl Zones {
     /// that change.
     pub fn spread(&self, wanted: &Voters, open: &BTreeSet<NodeId>) -> Voters {
         let mut next = wanted.clone();
-        // A voter that gives no answer may be in any zone.
+        // Skip groups with an unreachable voter, whose zone is unknown.
         for (group, voters) in wanted.iter().filter(|(_, it)| it.is_subset(open) && self.count(it) < it.len()) {
             let loads = replica_counts(&next, open);
             let to = self.least_loaded(&loads, open, voters).filter(|to| self.count_in_same_zone(*to, voters) == 0);
@@ -156,8 +156,8 @@ impl Zones {
         next
     }
 
-    /// Moves replicas between active nodes until no `open` node has two fewer than another, without reducing any
-    /// group's zone count. Moves as few as possible. Returns the groups that change.
+    /// Moves as few replicas as possible between active nodes, until no `open` node has two replicas fewer than another
+    /// node. Never reduces the number of zones that a group spans. Returns the groups that change.
     pub fn balance(&self, wanted: &Voters, active: &BTreeSet<NodeId>, open: &BTreeSet<NodeId>) -> Voters {
         let mut next = wanted.clone();
         next.extend(self.repair(wanted, active, open));
@@ -272,7 +272,7 @@ mod tests {
         assert!(balance(&next, &active, &active).is_empty());
     }
 
-    /// Node 1 is in the zone of the first letter, and so on.
+    /// Builds zones from one letter per node, starting with node 1.
     fn zones(letters: &str) -> Zones {
         Zones((1..).zip(letters.chars().map(String::from)).collect())
     }

@@ -1,7 +1,7 @@
-//! A digest of a group's rows, independent of their order. The receiver of a copy checks it against the sender's.
+//! An order-independent digest of a group's rows, used to verify snapshot and backup transfers.
 //!
-//! Rows are hashed in their stored form. So a node can update the digest with every write, and has it ready when a copy
-//! is requested.
+//! Rows are hashed in their stored form, so a node can update the digest with every write and has it ready when a
+//! transfer is requested.
 
 use sha2::{Digest, Sha256};
 use tonic::Status;
@@ -43,7 +43,7 @@ impl RowDigest {
         self.sum.to_le_bytes()
     }
 
-    /// Fails unless the received rows are the sent ones: `count` rows with this `digest`.
+    /// Checks the received rows against the sender's `count` and `digest`.
     pub fn check(&self, count: u64, digest: Option<&[u8]>) -> Result<(), Status> {
         if self.count != count {
             return Err(Status::data_loss(format!("{} of {count} rows arrived", self.count)));

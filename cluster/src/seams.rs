@@ -13,7 +13,7 @@ use vestibule_engine::Timestamp;
 
 /// A wall clock.
 pub trait Clock: Send + Sync + 'static {
-    /// Now, as milliseconds since the Unix epoch.
+    /// The current time, in milliseconds since the Unix epoch.
     fn now(&self) -> Timestamp;
 
     /// Whether a jump of this clock is an error. A node then stops using the clock, even if all other clocks jumped
@@ -58,7 +58,7 @@ impl IdSource for SystemIds {
     }
 }
 
-/// Makes connections to nodes.
+/// Creates connections to nodes.
 pub trait Connector: Send + Sync + 'static {
     /// A channel to any node at `address` (host and port). It connects on first use, and again after it breaks.
     fn channel(&self, address: &str) -> io::Result<Channel>;
@@ -123,13 +123,14 @@ pub fn check_address(address: &str) -> Result<(), String> {
     }
 }
 
-/// How long a connection may take to be made.
+/// The timeout for establishing a connection.
 pub(crate) const CONNECT_TIMEOUT: Duration = Duration::from_millis(500);
 /// How often an idle connection is probed, and how long the reply may take.
 const KEEP_ALIVE: Duration = Duration::from_secs(2);
-/// The most bytes in flight on a stream. Large, so that bulk transfers do not wait for window updates.
+/// The maximum number of bytes in flight on a stream. Large, so that bulk transfers do not wait for window updates.
 pub const STREAM_WINDOW_LEN: u32 = 8 << 20;
-/// The most bytes in flight on a connection. Large enough that a few slow receivers do not block the other streams.
+/// The maximum number of bytes in flight on a connection. Large enough that a few slow receivers do not block the other
+/// streams.
 pub const CONNECTION_WINDOW_LEN: u32 = 4 * STREAM_WINDOW_LEN;
 
 /// How many calls each group may cancel on a connection before the peer reads any of them: two per deadline, until
@@ -144,8 +145,8 @@ pub const CALLS_GIVEN_UP_MAX: usize = (GROUPS_MAX as usize + 1) * CANCELLED_CALL
 pub fn endpoint(scheme: &str, address: &str) -> io::Result<Endpoint> {
     let endpoint = Endpoint::from_shared(format!("{scheme}://{address}")).map_err(io::Error::other)?;
     Ok(endpoint
-        // A late answer to a cancelled call is no protocol error of the other side. By default such answers are counted
-        // over the whole life of a connection, and too many would end it.
+        // A late response to a cancelled call is not a protocol error. By default such responses are counted over a
+        // connection's lifetime, and too many would close the connection.
         .http2_max_concurrent_reset_streams(CALLS_GIVEN_UP_MAX)
         .http2_max_local_error_reset_streams(None)
         .connect_timeout(CONNECT_TIMEOUT)

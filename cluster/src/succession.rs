@@ -16,9 +16,9 @@ use vestibule_engine::{
 
 /// The block reason for seats that were sold in the replaced sale.
 pub const SOLD_BEFORE: &str = "sold in the sale that this one replaced";
-/// The most seats that one command blocks.
+/// The maximum number of seats that one command blocks.
 const SEATS_MAX: usize = 10_000;
-/// The byte of a held seat and of a sold one: see [`SeatsView`](vestibule_engine::SeatsView).
+/// The state bytes that mark a seat as held or sold: see [`SeatsView`](vestibule_engine::SeatsView).
 const TAKEN_STATES: [u8; 2] = [1, 2];
 
 /// The blocked and taken seats that a showtime inherits from the showtimes it replaces.
@@ -80,8 +80,8 @@ async fn query_origins(
     }
 }
 
-/// The inheritance of a copy. Seats that the original lost to a replaced sale were sold for another date, so the copy
-/// offers them.
+/// Returns the inheritance of a copied showtime. Seats that the original blocks because a replaced sale had sold them
+/// are free in the copy, which has a different date.
 async fn inherit_from_original(cluster: &dyn Cluster, id: ShowtimeId, timeout: Duration) -> Result<Inheritance, AdminError> {
     let request =
         |group, query| async move { cluster.query::<Shard>(group, &query, Consistency::Linearizable, timeout).await };
@@ -145,8 +145,8 @@ impl Inheritance {
         Arc::new(map)
     }
 
-    /// Whether the new showtime exists after this reply to its creation. Another caller may have created it with a
-    /// lower capacity, while the old sale had more holds.
+    /// Whether the reply to the creation command means that the showtime exists. Another caller may already have
+    /// created it with a lower capacity, at a time when the old sale had more holds.
     pub fn is_created(&self, reply: &Result<Outcome, Refusal>) -> bool {
         let by_others = matches!(reply, Err(Refusal::AlreadyExists | Refusal::RequestIdReused));
         reply.is_ok() || by_others && !self.areas.is_empty()

@@ -29,7 +29,7 @@ pub enum Unreached {
 }
 
 impl Unreached {
-    /// Finds the reason in a status or in its causes.
+    /// Classifies a gRPC status, using its chain of source errors.
     pub fn of(status: &Status) -> Self {
         let mut texts = Vec::new();
         let mut cause = status.source();
@@ -59,7 +59,7 @@ impl Unreached {
         }
     }
 
-    /// Errors that libraries only report as text.
+    /// Classifies errors that libraries report only as text.
     fn from_error_text(text: &str) -> Option<Self> {
         let has = |part: &str| text.contains(part);
         if has("failed to lookup address") || has("dns error") {
@@ -145,7 +145,7 @@ mod tests {
         assert_eq!(status_error(&TcpConnector, &address).await, Unreached::AsksForCertificates);
         drop(server.await);
         assert_eq!(status_error(&TcpConnector, &address).await, Unreached::Refused);
-        // Longer than a DNS label may be, so no name server is asked.
+        // This name exceeds the DNS label limit, so the lookup fails without contacting a name server.
         let nowhere = format!("{}:1", "x".repeat(64));
         assert_eq!(status_error(&InsecureConnector, &nowhere).await, Unreached::NoSuchHost);
     }

@@ -19,7 +19,7 @@ pub fn level_of<T>(request: &Request<T>) -> Level {
     said.unwrap_or(1)
 }
 
-/// Adds to a call the newest level that this program supports.
+/// Builds a request whose metadata carries the highest level that this program supports.
 pub fn with_level<T>(message: T) -> Request<T> {
     let mut request = Request::new(message);
     request.metadata_mut().insert(LEVEL_KEY, LEVEL_MAX.into());

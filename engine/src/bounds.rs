@@ -11,7 +11,7 @@
 pub(crate) struct Bounds {
     /// The maximum number of expired replies that one command evicts from the idempotency cache. This bounds latency.
     pub(crate) requests_evicted_max: u64,
-    /// From this many entries on, an index is split into many tables.
+    /// The number of entries at which a hash index is split into many tables.
     pub(crate) index_split_at: usize,
     /// The number of tables in a split index. Must be a power of two.
     pub(crate) index_tables: usize,
@@ -20,13 +20,14 @@ pub(crate) struct Bounds {
 
     /// The number of recent holds whose buyer is retained after the hold ends.
     pub(crate) past_holders_max: u64,
-    /// How many orders a buyer may place per showtime beyond the seat limit, to allow for unpaid orders. All orders are
-    /// retained, because any of them may receive a late payment.
+    /// A buyer may place as many orders per showtime as the per-buyer seat limit, plus this allowance for unpaid
+    /// orders. All orders are retained, because any of them may receive a late payment.
     pub(crate) spare_orders_max: usize,
     /// The maximum number of successful payments and refunds listed on an order.
     pub(crate) payments_listed_max: usize,
-    /// The maximum number of successful payments per order, and of refunds. Each must be stored so that duplicate
-    /// reports are recognised. Reaching this limit means that the provider is malfunctioning and needs investigation.
+    /// The maximum number of successful payments per order. Refunds have the same limit. Each success must be stored so
+    /// that duplicate reports are recognised. Reaching this limit means that the provider is malfunctioning and needs
+    /// investigation.
     pub(crate) successes_max: u64,
     /// The maximum number of transactions per order.
     pub(crate) transactions_max: usize,
@@ -36,8 +37,8 @@ pub(crate) struct Bounds {
     pub(crate) waitlist_len_max: usize,
     /// The maximum number of waitlist offers per step. This bounds latency.
     pub(crate) offers_per_step: usize,
-    /// The maximum number of waitlist entries expired per step after the queue closes, and of contacts removed per
-    /// step. This bounds latency.
+    /// The batch size for expiring waitlist entries after the queue closes, and for removing contact details. This
+    /// bounds latency.
     pub(crate) ended_per_step: usize,
     /// The number of orders refunded per step after a showtime is cancelled. This bounds latency.
     pub(crate) refunded_per_step: u64,
@@ -59,7 +60,8 @@ pub(crate) struct Bounds {
     pub(crate) organisation_pictures_len_max: usize,
     /// The maximum size in bytes of all pictures of a group.
     pub(crate) pictures_len_max: usize,
-    /// How many orders are searched for one page of the box office: some milliseconds of work.
+    /// The maximum number of orders scanned for one page of box office search results. The scan takes a few
+    /// milliseconds.
     pub(crate) orders_scanned_max: usize,
     /// The work budget of one query step, in units of [`cost`](crate::incremental::cost): about half a millisecond,
     /// during which commands wait. The budget does not affect answers.
@@ -83,7 +85,7 @@ pub(crate) struct Bounds {
     pub(crate) users_max: usize,
     /// The maximum number of roles per user.
     pub(crate) roles_max: usize,
-    /// The maximum number of unused sign-ins.
+    /// The maximum number of unused sign-in secrets.
     pub(crate) sign_ins_max: usize,
     /// The maximum number of nodes, removed ones included.
     pub(crate) nodes_max: usize,

@@ -3,9 +3,9 @@
 use crate::{Millis, Timestamp};
 use serde::{Deserialize, Serialize};
 
-/// The maximum number of steps in a record.
+/// The maximum number of steps (time buckets) in the series.
 const STEPS_MAX: usize = 120;
-/// The first steps are a minute long.
+/// The initial step length, in milliseconds.
 const MINUTE: u64 = 60_000;
 /// Calls of the last minute are counted in intervals of this many milliseconds.
 const INTERVAL: u64 = 5_000;
@@ -17,7 +17,8 @@ const INTERVALS_MAX: usize = 13;
 pub struct Calls {
     /// When the queue opened, or the time of the first recorded call if the queue opened before recording began.
     pub since: Timestamp,
-    /// The length of a step: a minute, doubled each time the record would exceed 120 steps.
+    /// The length of a step (time bucket). It starts at a minute and doubles whenever the series would exceed 120
+    /// steps.
     pub step: Millis,
     /// Buyers called in each step. The first step begins at `since`; the last is the latest with a call.
     pub counts: Vec<u64>,
@@ -30,7 +31,7 @@ impl Calls {
         Self { since, step: Millis(MINUTE), counts: Vec::new(), late: Vec::new() }
     }
 
-    /// Counts buyers called now.
+    /// Records that `count` buyers were called at `now`.
     pub(crate) fn add(&mut self, now: Timestamp, count: u64) {
         let mut index = (now - self.since).0 / self.step.0;
         while index >= STEPS_MAX as u64 {

@@ -23,7 +23,7 @@ pub fn encode<T: Serialize>(value: &T) -> Vec<u8> {
     bytes
 }
 
-/// Encodes a value at the end of `bytes`.
+/// Appends the encoding of a value to `bytes`.
 pub fn encode_into<T: Serialize>(value: &T, bytes: &mut Vec<u8>) {
     value.serialize(&mut Encoder(bytes)).expect("types of the engine have no unserialisable parts");
 }

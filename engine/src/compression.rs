@@ -1,6 +1,7 @@
 //! In-memory compression of cold state. Compressed bytes never leave the node, so they need not match across replicas.
 
-/// The fastest level that searches for the best match. Higher levels save little more on rows.
+/// The DEFLATE compression level. Level 2 is the fastest that searches for the best match, and higher levels barely
+/// improve the compression ratio of stored rows.
 const LEVEL: u8 = 2;
 
 pub(crate) fn compress(bytes: &[u8]) -> Box<[u8]> {

@@ -15,7 +15,7 @@ pub const ROUNDS: u8 = 90;
 pub struct Shuffle {
     seed: [u8; 32],
     count: u64,
-    /// One pivot a round: they depend on seed and count alone.
+    /// The pivot of each round. Pivots depend only on the seed and the count.
     pivots: Vec<u64>,
 }
 
@@ -40,7 +40,7 @@ impl Shuffle {
         Self { seed, count, pivots: (0..ROUNDS).map(pivot).collect() }
     }
 
-    /// How many entrants.
+    /// The number of entrants.
     pub fn count(&self) -> u64 {
         self.count
     }

@@ -1,4 +1,4 @@
-//! Events: facts that every subscriber can read.
+//! Domain events, which commands emit and subscribers read.
 
 use crate::{AreaId, codec};
 use crate::{
@@ -28,7 +28,7 @@ pub struct EventRecord {
 }
 
 impl EventRecord {
-    /// The link of this record, if `previous` is the link before it.
+    /// Computes this record's hash chain link from the previous link.
     pub fn link(&self, previous: &[u8; 32]) -> [u8; 32] {
         let bytes = codec::encode(&(self.sequence, self.at, self.showtime, &self.event));
         Sha256::new().chain_update(previous).chain_update(bytes).finalize().into()
@@ -64,8 +64,8 @@ pub struct Places {
     pub areas: Vec<(AreaId, u32)>,
 }
 
-/// Written by hand for speed, because every event, reply and row of a purchase has a copy: it copies the seats as one
-/// block, and the derived `clone` would copy them one by one.
+/// Copies the seats as one block, whereas the derived `clone` would copy them one by one. Speed matters because every
+/// event, reply and row of a purchase has a copy.
 impl Clone for Places {
     fn clone(&self) -> Self {
         Self { seats: SeatList::from_slice(&self.seats), areas: self.areas.clone() }
@@ -83,7 +83,7 @@ pub struct DrawBundle {
     pub secret: [u8; 32],
     /// RFC 6962 root over the entrants.
     pub merkle_root: [u8; 32],
-    /// Public randomness, where planned.
+    /// The randomness beacon value, if the draw uses one.
     pub beacon: Option<Vec<u8>>,
     /// `SHA-256(secret ‖ merkle root ‖ beacon)`.
     pub seed: [u8; 32],
@@ -91,7 +91,7 @@ pub struct DrawBundle {
     pub rounds: u8,
 }
 
-/// Something that happened. The list only grows at its end.
+/// A domain event. New variants go at the end.
 ///
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -150,7 +150,7 @@ pub enum Event {
         /// The session expiry.
         expires_at: Timestamp,
     },
-    /// `queue.expired`: a session ran out in which nothing was bought.
+    /// `queue.expired`: a session expired without a purchase.
     AdmissionExpired {
         /// The ticket.
         ticket: TicketNumber,
@@ -164,7 +164,7 @@ pub enum Event {
         /// The number of unclaimed positions.
         count: u64,
     },
-    /// `queue.done`: a session ended in which something was bought.
+    /// `queue.done`: a session ended with a purchase.
     AdmissionDone {
         /// The ticket.
         ticket: TicketNumber,
@@ -283,7 +283,7 @@ pub enum Event {
         order: OrderId,
         /// The payment.
         payment: PaymentId,
-        /// How much was to be taken.
+        /// The amount of the attempted charge.
         amount: Money,
     },
     /// `payments.refund.due`: more money has to be refunded.
@@ -310,7 +310,7 @@ pub enum Event {
         order: OrderId,
         /// The refund.
         refund: PaymentId,
-        /// How much was to be refunded.
+        /// The amount of the attempted refund.
         amount: Money,
     },
     /// `waitlist.joined`
@@ -326,7 +326,7 @@ pub enum Event {
         entry: OfferId,
         /// The buyer.
         user: UserId,
-        /// The hold made for it.
+        /// The hold created for the offer.
         hold: HoldId,
         /// The seats and standing places.
         places: Places,
@@ -340,7 +340,7 @@ pub enum Event {
         /// The buyer.
         user: UserId,
     },
-    /// `waitlist.expired`: the offer was not taken in time, or the sale closed before there was one.
+    /// `waitlist.expired`: the offer was not accepted in time, or the sale closed before an offer was made.
     WaitlistExpired {
         /// The entry.
         entry: OfferId,
@@ -404,9 +404,9 @@ pub enum Event {
         requests_max: u64,
         /// The TTL of the idempotency cache.
         request_age_max: Millis,
-        /// How long events are kept at least.
+        /// The minimum event retention period.
         event_age_min: Millis,
-        /// How many events are kept at most.
+        /// The maximum number of retained events.
         events_max: u64,
         /// The maximum number of tickets per queue.
         tickets_max: u64,
@@ -444,7 +444,7 @@ pub enum Event {
     PlacementChanged {
         /// The group.
         group: GroupId,
-        /// The nodes that are to vote.
+        /// The desired voters.
         voters: Vec<NodeNumber>,
     },
     /// `showtimes.archived`
@@ -452,7 +452,7 @@ pub enum Event {
         /// The showtime.
         showtime: ShowtimeId,
     },
-    /// `sinks.lapsed`: a sink fell behind by more than the group keeps. Events that it has not acknowledged are gone.
+    /// `sinks.lapsed`: a sink fell behind the group's retention limit and lost unacknowledged events.
     SinkLapsed {
         /// The sink.
         sink: String,
@@ -506,7 +506,7 @@ pub enum Event {
         /// Their tickets.
         tickets: Vec<TicketNumber>,
     },
-    /// `inventory.area.sized`: an area has more or fewer places on sale.
+    /// `inventory.area.sized`: the number of places on sale in a standing area changed.
     AreaSized {
         /// The area.
         area: crate::AreaId,
@@ -518,7 +518,7 @@ pub enum Event {
         /// The reason.
         reason: String,
     },
-    /// `showtimes.prices.changed`: new holds have other prices.
+    /// `showtimes.prices.changed`: the prices for new holds changed.
     PricesChanged {
         /// One for each category.
         prices: Vec<Money>,

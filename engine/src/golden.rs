@@ -20,12 +20,12 @@ fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// A row as text, which [`rows_of`] reads again.
+/// Formats a row as a fixture line that [`rows_of`] can parse.
 pub(crate) fn row_line(row: &Row) -> String {
     format!("{} = {}", hex(&row.key), hex(&row.value))
 }
 
-/// A row as text. A long value is given by its length and its hash alone.
+/// Formats a row as a fixture line, abbreviating a long value to its length and hash.
 pub(crate) fn short_row_line(row: &Row) -> String {
     if row.value.len() <= 400 {
         return row_line(row);
@@ -46,7 +46,7 @@ pub(crate) fn rows_of(fixture: &str) -> Vec<Row> {
     fixture.lines().map(row).collect()
 }
 
-/// The name and the bytes of a command, which must decode again.
+/// Formats a command's name and encoding, and asserts that the encoding round-trips.
 pub(crate) fn command_line<C>(command: C) -> String
 where
     C: Serialize + DeserializeOwned + Debug,
@@ -56,7 +56,7 @@ where
     format!("{} = {}", name_of(&decoded.command), hex(&bytes))
 }
 
-/// The name and the bytes of a value, which must decode again.
+/// Formats a value's name and encoding, and asserts that the encoding round-trips.
 pub(crate) fn value_line<T: Serialize + DeserializeOwned + Debug + PartialEq>(value: T) -> String {
     let bytes = codec::encode(&value);
     assert_eq!(codec::decode::<T>(&bytes).as_ref(), Ok(&value));

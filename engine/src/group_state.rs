@@ -13,9 +13,10 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 
-/// The header: clock, limits, sinks and the ends of both logs. Sorts before every other table.
+/// The header row: log time, limits, sinks, and the bounds of the event log and the idempotency cache. It sorts before
+/// every other table.
 const TABLE_HEADER: u8 = 0x01;
-/// The level and the histories of events. A group of level 1 has no such row.
+/// The rules level and the event history ids. A group at level 1 has no such row.
 const TABLE_LEVEL: u8 = 0x03;
 /// Pages of the event log.
 const TABLE_EVENTS: u8 = 0x70;
@@ -56,7 +57,7 @@ impl Limits {
         self.requests_max * RECORD_LEN_MEAN
     }
 
-    /// The maximum size in bytes of events. A page that is not full yet may exceed it.
+    /// The maximum size of the event log, in bytes. A page that is not full yet may exceed this limit.
     fn event_bytes_max(&self) -> u64 {
         self.events_max * RECORD_LEN_MEAN
     }
@@ -79,7 +80,8 @@ impl Limits {
     }
 }
 
-/// The latest log time, in two million years. However wrong a leader's clock is, adding a span to it cannot overflow.
+/// The upper limit on log time, about two million years from now. It keeps deadlines from overflowing even if a
+/// leader's clock is badly wrong.
 const TIME_MAX: Timestamp = Timestamp(1 << 56);
 
 /// The maximum number of sinks per group.
@@ -101,7 +103,7 @@ impl Events {
     }
 }
 
-/// The level and the histories of a group that was raised at least once.
+/// The rules level and event history ids of a group that has applied `RaiseLevel`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 struct LevelRecord {
     level: Level,
@@ -154,7 +156,7 @@ pub(crate) struct GroupState {
     pub(crate) limits: Limits,
     /// Whether anything was ever applied; the empty state has no rows.
     started: bool,
-    /// The chain over events without a showtime.
+    /// The hash chain of events that belong to no showtime.
     pub(crate) chain: [u8; 32],
     pub(crate) journal: Journal,
     pub(crate) idempotency: IdempotencyCache,
@@ -471,7 +473,8 @@ impl GroupState {
         self.idempotency.finish_load().map_err(whole)
     }
 
-    /// Checks both logs. Returns the last link of each hash chain that has retained events.
+    /// Checks the event log and the idempotency cache. Returns the last link of each hash chain that has retained
+    /// events.
     pub(crate) fn audit(&self) -> Result<BTreeMap<Option<ShowtimeId>, [u8; 32]>, String> {
         self.idempotency.audit()?;
         if self.journal.exceeds_limits(self.limits.events_max, self.limits.event_bytes_max()) {
@@ -494,7 +497,8 @@ pub(crate) fn check_text(field: &str, text: &str, min: usize, max: usize) -> Res
     }
 }
 
-/// Checks the length of user-entered text: in characters if the rules say so, otherwise in bytes.
+/// Checks the length of user-entered text. The unit is characters under [`Rules::counts_characters`], and bytes
+/// otherwise.
 pub(crate) fn check_user_text(rules: Rules, field: &str, text: &str, min: usize, max: usize) -> Result<(), Refusal> {
     match text.chars().count() {
         _ if !rules.counts_characters => check_text(field, text, min, max),

@@ -8,7 +8,7 @@ use crate::{Millis, Refusal, Reply, RequestId, Timestamp, codec};
 use std::collections::BTreeMap;
 use std::hash::BuildHasher;
 
-/// Bytes in front of the encoded result: request id, fingerprint of the body, log time.
+/// The length of a record's header, which holds the request id, the body fingerprint and the log time.
 const HEAD_LEN: usize = 16 + 16 + 8;
 
 /// Recent replies, oldest first, with an index by request id.
@@ -154,7 +154,7 @@ impl IdempotencyCache {
         self.records.load_page(page, row)
     }
 
-    /// Builds the index anew and checks every record.
+    /// Rebuilds the index and checks every record.
     pub(crate) fn finish_load(&mut self) -> Result<(), String> {
         if !self.records.is_complete() {
             return Err("pages of remembered requests are missing".into());
@@ -181,7 +181,7 @@ impl IdempotencyCache {
         Ok(())
     }
 
-    /// Checks the index: it has the last record of every id, and nothing else.
+    /// Checks that the index contains exactly the latest record of each request id.
     pub(crate) fn audit(&self) -> Result<(), String> {
         let mut last = BTreeMap::new();
         for number in self.records.first()..self.records.next() {

@@ -10,7 +10,7 @@ use std::str::FromStr;
 
 const ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 
-/// Bits of the counter below the group number.
+/// The number of low bits of an id that hold the counter.
 const COUNTER_BITS: u32 = 48;
 
 /// The highest group number that fits into an id.
@@ -49,7 +49,7 @@ fn write_base32(f: &mut fmt::Formatter<'_>, value: u128, width: u32) -> fmt::Res
     Ok(())
 }
 
-/// The number spelled by exactly `width` digits, if it fits into `bits`.
+/// Parses exactly `width` base32 digits. Returns `None` if the number does not fit in `bits` bits.
 fn parse_base32(text: &str, width: usize, bits: u32) -> Option<u128> {
     if text.len() != width {
         return None;
@@ -136,8 +136,8 @@ public_id! {
     VenueId, u64, "venue", 13
 }
 public_id! {
-    /// An event of the catalogue (a play, a concert), with one or more showtimes. Not to be confused with
-    /// [`Event`](crate::Event), a fact that happened.
+    /// An event in the catalogue, such as a concert, with one or more showtimes. Not to be confused with
+    /// [`Event`](crate::Event), an entry in the event log.
     EventId, u64, "event", 13
 }
 public_id! {

@@ -46,13 +46,13 @@ pub(crate) mod cost {
     pub(crate) const READ_COMPRESSED: usize = 32;
     /// Decompressing a showtime of typical size.
     pub(crate) const DECOMPRESS_SHOWTIME: usize = 4_096;
-    /// Computing the ticket at a position of a drawn queue.
+    /// Reversing the draw's shuffle to find which ticket has a given queue position.
     pub(crate) const DRAW_POSITION: usize = 90;
-    /// Bytes of text that are searched for a word in one unit.
+    /// The number of bytes of text searched for one word per cost unit.
     pub(crate) const SEARCH_BYTES_PER_UNIT: usize = 128;
-    /// Bytes of text that are normalised in one unit.
+    /// The number of bytes of text normalised per cost unit.
     pub(crate) const NORMALISE_BYTES_PER_UNIT: usize = 16;
-    /// Bytes of text that are copied in one unit.
+    /// The number of bytes of text copied per cost unit.
     pub(crate) const COPY_BYTES_PER_UNIT: usize = 256;
 }
 
@@ -65,7 +65,7 @@ impl QueryBudget {
         Self(bounds.query_step_cost_max)
     }
 
-    /// Counts work that was done.
+    /// Deducts `cost` from the budget.
     pub(crate) fn spend(&mut self, cost: usize) {
         self.0 = self.0.saturating_sub(cost);
     }

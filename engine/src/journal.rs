@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 /// A reader of a group's events.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Sink {
-    /// The last event that it has acknowledged.
+    /// The last event that the sink has acknowledged.
     pub(crate) acknowledged: Sequence,
     /// Whether the sink fell so far behind that events are no longer retained for it.
     pub(crate) is_lapsed: bool,
@@ -22,7 +22,7 @@ pub(crate) struct Journal {
     records: RecordLog,
     /// Sinks by name.
     pub(crate) sinks: BTreeMap<String, Sink>,
-    /// The time of the last event of the oldest page, cached while that page stays.
+    /// The time of the oldest page's last event, cached until that page is dropped.
     oldest_page_at: Option<Timestamp>,
 }
 
@@ -62,7 +62,7 @@ impl Journal {
         is_kept.then(|| self.record(sequence - 1)).flatten().map(|record| record.at)
     }
 
-    /// The last event that is no longer kept, or happened before this time.
+    /// The sequence number of the last event that either happened before `at` or has been evicted.
     pub(crate) fn last_before(&self, at: Timestamp) -> Sequence {
         let (mut low, mut high) = (self.records.first(), self.records.next());
         while low < high {
@@ -152,9 +152,9 @@ impl Journal {
         self.audit(now).map(|_| ())
     }
 
-    /// Checks the log. Every event is stored under its number, in order of time up to `now`, and follows the one before
-    /// it in its chain. No event is gone that a sink has yet to acknowledge, unless the sink lapsed. Returns the last
-    /// link of each chain that has events retained.
+    /// Checks that events are correctly numbered, are in time order up to `now`, and form valid hash chains. Also
+    /// checks that no unacknowledged event was dropped, except for lapsed sinks. Returns the last link of each chain
+    /// that has retained events.
     pub(crate) fn audit(&self, now: Timestamp) -> Result<BTreeMap<Option<ShowtimeId>, [u8; 32]>, String> {
         if !self.records.is_complete() {
             return Err("pages of events are missing".into());
@@ -184,10 +184,10 @@ impl Journal {
     }
 }
 
-/// Bytes of the link at the end of each record.
+/// The length of the hash chain link at the end of each record, in bytes.
 const LINK_LEN: usize = 32;
 
-/// The link of a record. `record` is its encoding without the link.
+/// Computes a record's hash chain link. `record` is the encoding without the link.
 fn link(previous: &[u8; LINK_LEN], record: &[u8]) -> [u8; LINK_LEN] {
     Sha256::new().chain_update(previous).chain_update(record).finalize().into()
 }

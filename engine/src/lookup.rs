@@ -10,7 +10,7 @@ use std::hash::BuildHasher;
 /// independently. Rehashing a single table of four million entries at once would cause a latency spike.
 #[derive(Debug)]
 pub(crate) struct Index<T> {
-    /// One, or `tables_max`.
+    /// A single table, or `tables_max` tables once the index is split.
     tables: Vec<HashTable<T>>,
     len: usize,
     /// See [`Bounds::index_split_at`].
@@ -37,7 +37,7 @@ impl<T> Index<T> {
         self.len
     }
 
-    /// The table for a hash. The tables themselves use other bits of it.
+    /// Selects the table for a hash, using bits that the tables do not use internally.
     fn table(&self, hash: u64) -> usize {
         (hash >> 44) as usize & (self.tables.len() - 1)
     }
@@ -72,7 +72,7 @@ impl<T> Index<T> {
         }
     }
 
-    /// Takes an entry out, if it is there.
+    /// Removes and returns an entry, if present.
     pub(crate) fn remove(&mut self, hash: u64, same: impl FnMut(&T) -> bool) -> Option<T> {
         let table = self.table(hash);
         let (entry, _) = self.tables[table].find_entry(hash, same).ok()?.remove();
@@ -81,7 +81,7 @@ impl<T> Index<T> {
     }
 }
 
-/// The hasher of one kind of map.
+/// Creates a hasher with a fixed seed.
 pub(crate) fn hasher(seed: u64) -> FixedState {
     #[cfg(test)]
     let seed = seed ^ OTHER.get();
@@ -93,7 +93,7 @@ thread_local! {
     static OTHER: std::cell::Cell<u64> = const { std::cell::Cell::new(0) };
 }
 
-/// Runs `work` with other seeds than the fixed ones. A machine must only be used with the seeds it was made with.
+/// Runs `work` with different hash seeds. A state machine must only be used with the seeds it was created with.
 #[cfg(test)]
 pub(crate) fn with_other_seeds<T>(other: u64, work: impl FnOnce() -> T) -> T {
     let before = OTHER.replace(other);

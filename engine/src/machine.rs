@@ -11,11 +11,11 @@ use std::sync::Arc;
 /// Two machines that applied the same commands in the same order are equal, byte for byte, however the commands were
 /// cut into batches.
 pub trait StateMachine: Sized + Send + Sync + 'static {
-    /// Its commands.
+    /// The command type.
     type Command: serde::Serialize + serde::de::DeserializeOwned + Send + Sync + 'static;
-    /// Its queries.
+    /// The query type.
     type Query: serde::Serialize + serde::de::DeserializeOwned + Send + 'static;
-    /// Its answers to queries.
+    /// The query result type.
     type Answer: serde::Serialize + serde::de::DeserializeOwned + Send + 'static;
 
     /// The empty state of a group.
@@ -28,7 +28,8 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
     /// Answers a query from the state as of the last batch applied, without changing anything.
     fn query(&self, query: &Self::Query) -> Self::Answer;
 
-    /// Answers a query as of a time. It may be later than that of the last batch, if nothing could be applied since.
+    /// Answers a query as of `at`, which may be later than the last batch if the group has been unable to apply
+    /// commands.
     fn query_at(&self, at: Timestamp, query: &Self::Query) -> Self::Answer {
         self.as_of(at, self.query(query))
     }
@@ -78,10 +79,10 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
     /// `from` is older than that.
     fn events(&self, from: Sequence, count_max: usize) -> Result<Vec<EventRecord>, Sequence>;
 
-    /// Rows changed since the last call, for the storage shell to write.
+    /// Returns the rows changed since the last call, for the storage layer to write.
     fn drain_dirty(&mut self) -> DirtyRows;
 
-    /// Every row of the whole state, in key order: what [`load`](StateMachine::load) needs.
+    /// Returns all rows of the state in key order, as [`load`](StateMachine::load) expects them.
     fn rows(&self) -> Vec<Row>;
 
     /// Rebuilds the state from rows, given in key order; no rows give the empty state.
@@ -89,7 +90,7 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
         load_all(Self::loader(group), rows)
     }
 
-    /// Rebuilds the state from rows that come one by one: [`load`](StateMachine::load) uses it.
+    /// Returns a loader that rebuilds the state one row at a time. [`load`](StateMachine::load) uses this loader.
     fn loader(group: GroupId) -> impl Loader<Self> + Send + 'static;
 
     /// SHA-256 over the whole state: equal states have equal digests.
@@ -115,10 +116,10 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
         None
     }
 
-    /// From now on, keeps the seat maps that `share` returns instead of its own.
+    /// Deduplicates seat maps by replacing each current and future map with the instance that `share` returns.
     fn share_seat_maps(&mut self, _share: ShareSeatMap) {}
 
-    /// The level that a command needs.
+    /// The minimum rules level that a command requires.
     fn needs(_command: &Self::Command) -> Needs {
         Needs::level(1)
     }
@@ -141,7 +142,7 @@ pub trait Loader<M> {
     /// Takes the next row in key order. After an error the loader must not be used any more.
     fn take(&mut self, row: Row) -> Result<(), CorruptRow>;
 
-    /// The state, once all rows are taken.
+    /// Returns the state after the last row has been loaded.
     fn finish(self) -> Result<M, CorruptRow>;
 }
 

@@ -4,7 +4,7 @@ use crate::{TicketNumber, UserId};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-/// A hash of the tree.
+/// The hash of a leaf or node.
 pub type Hash = [u8; 32];
 
 /// The hash of a leaf: `SHA-256(0x00 ‖ data)`.
@@ -44,7 +44,7 @@ pub struct Frontier {
 }
 
 impl Frontier {
-    /// Leaves so far.
+    /// The number of leaves appended so far.
     pub fn count(&self) -> u64 {
         self.count
     }
@@ -74,7 +74,7 @@ impl Frontier {
         }
     }
 
-    /// The root over `count` leaves from `from` on, if it is one of those kept.
+    /// The root of the `count` leaves starting at `from`, if the frontier contains that subtree.
     pub(crate) fn subtree(&self, from: u64, count: u64) -> Option<Hash> {
         let mut start = 0;
         for (size, root) in
@@ -94,7 +94,7 @@ impl Frontier {
     }
 }
 
-/// Where a tree of n > 1 leaves divides: the largest power of two below n.
+/// The size of the left subtree in a tree of `count` > 1 leaves: the largest power of two below `count`.
 fn split(count: u64) -> u64 {
     1 << (u64::BITS - 1 - (count - 1).leading_zeros())
 }
@@ -136,7 +136,7 @@ pub fn proof(index: u64, count: u64, perfect: &mut impl FnMut(u64, u64) -> Optio
     path
 }
 
-/// Whether a leaf stands at `index` of the tree with `count` leaves and this root.
+/// Verifies an inclusion proof that `leaf` is at `index` in a tree with `count` leaves and this root.
 pub fn verify(leaf: &Hash, index: u64, count: u64, path: &[Hash], root: &Hash) -> bool {
     if index >= count {
         return false;

@@ -14,7 +14,7 @@ impl Currency {
         Some(Self(code)).filter(|currency| currency.is_valid())
     }
 
-    /// Whether it is three upper-case ASCII letters; a decoded one may be anything.
+    /// Whether the code is three upper-case ASCII letters. Deserialisation does not check this.
     pub fn is_valid(self) -> bool {
         self.0.iter().all(u8::is_ascii_uppercase)
     }

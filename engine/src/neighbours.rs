@@ -6,8 +6,8 @@
 use crate::{SEAT_GAP_AFTER, Seat, SeatMap, SeatRow, Section};
 use std::sync::Arc;
 
-/// A distance of more than 7/4 of the usual one is an aisle, or leaves room for another seat. Two wheelchair spaces
-/// side by side stay below that.
+/// A gap wider than 7/4 of the typical seat spacing counts as an aisle or a missing seat. Adjacent wheelchair spaces
+/// are closer than that.
 const AISLE_RATIO: (u128, u128) = (7, 4);
 
 /// The minimum number of seat distances needed to estimate a row's typical spacing.
@@ -89,8 +89,8 @@ pub(crate) fn sort_seats_by_position(section: &mut Section) {
 }
 
 impl SeatMap {
-    /// The same map, with an aisle marked after each seat that does not stand beside the next one in the list. Seats
-    /// keep their ids.
+    /// Returns the map with an aisle marked after each seat that is not adjacent to the next seat in the list. Seat ids
+    /// are unchanged.
     pub fn with_aisles(self: &Arc<Self>) -> Arc<Self> {
         let mut marked = Arc::clone(self);
         for (number, section) in self.sections.iter().enumerate() {
@@ -128,7 +128,7 @@ fn neighbour_distances(points: &[Point], order: &[usize]) -> Vec<u64> {
     order.windows(2).map(|pair| points[pair[0]].distance(points[pair[1]])).collect()
 }
 
-/// The usual distance: the lower quartile, so that a few aisles do not change it.
+/// The typical seat spacing. Using the lower quartile keeps a few aisles from affecting it.
 fn typical_spacing(mut steps: Vec<u64>) -> u64 {
     let quarter = steps.len() / 4;
     if steps.is_empty() { 0 } else { *steps.select_nth_unstable(quarter).1 }
@@ -154,7 +154,7 @@ fn rows_in_order(rows: &[Vec<Point>], orders: &[Vec<usize>]) -> Vec<usize> {
     let Some((first, last)) = longest.map(ends) else { return Vec::new() };
     let along = last.from(first);
     let middle = along.dot(along) / 2;
-    // Rows may curve, and some are short: each is measured where it is nearest to that middle.
+    // Rows may be curved or short, so measure each row at its seat nearest to the middle of the longest row.
     let seat = |row: &Vec<Point>| {
         let along = |seat: &&Point| seat.from(first).dot(along);
         row.iter().min_by_key(|seat| (along(seat).abs_diff(middle), along(seat))).copied().unwrap_or(first)
@@ -172,7 +172,7 @@ mod tests {
     use super::*;
     use crate::{CategoryId, plan};
 
-    /// Each row: its name, and its seats as listed.
+    /// Builds a section from row names and seat coordinates.
     fn section(rows: &[(&str, Vec<(i32, i32)>)]) -> Section {
         let seat = |((x, y), number): ((i32, i32), usize)| {
             let (number, category) = (number.to_string(), CategoryId(0));
@@ -185,7 +185,7 @@ mod tests {
         Section { name: "S".into(), rows: rows.iter().map(row).collect() }
     }
 
-    /// Rows by name and seats by number, in physical order.
+    /// Formats the row names and seat numbers in physical order.
     fn format_rows(section: &Section, placed: &[PlacedRow]) -> String {
         let row = |placed: &PlacedRow| {
             let row = &section.rows[placed.row];
@@ -221,7 +221,7 @@ mod tests {
         // Odd numbers on the left, even ones on the right.
         check(&[("A", straight(&[0, 10, -10, 20, -20, 30, -30]))], "A 6 4 2 1 3 5 7");
         check(&[("A", straight(&[90, 60, 30, 0]))], "A 1 2 3 4");
-        // A wheelchair space is wider than a seat. The gap of a missing seat parts its neighbours.
+        // A wheelchair space is wider than a seat. A missing seat separates its neighbours.
         check(&[("A", straight(&[0, 50, 117, 200, 250, 300, 400]))], "A 1 2 3 4 5 6 | 7");
         check(&[("A", vec![(0, 0), (30, 40), (90, 120), (60, 80)])], "A 1 2 4 3");
     }

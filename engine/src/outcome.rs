@@ -34,7 +34,7 @@ pub enum Outcome {
         /// Whether the ticket is new.
         joined: bool,
     },
-    /// Admitted.
+    /// The buyer was admitted.
     Claimed {
         /// The ticket, now in the shopping state.
         ticket: Box<TicketView>,
@@ -51,11 +51,11 @@ pub enum Outcome {
         /// The order.
         order: Box<OrderView>,
     },
-    /// On the waitlist.
+    /// The buyer is on the waitlist.
     Waitlisted {
         /// The entry.
         entry: OfferId,
-        /// How many entries are before it.
+        /// The number of entries ahead of this one.
         ahead: u64,
     },
     /// The payment or refund was recorded before, and this changed nothing.
@@ -93,7 +93,7 @@ pub enum Outcome {
     },
     /// The showtime is scheduled, or activated.
     ShowtimeStored {
-        /// The record, with its group inside its id.
+        /// The showtime record. The showtime id encodes the group.
         showtime: Box<ShowtimeRecord>,
     },
     /// An organisation, venue, user, node or placement is stored.
@@ -129,7 +129,7 @@ pub enum Outcome {
     },
     /// The showtimes of a draft are scheduled.
     DraftPublished {
-        /// Their records, the one with the id of the draft first.
+        /// The showtime records. The first is the showtime that the draft became.
         showtimes: Vec<ShowtimeRecord>,
     },
     /// Some of the seats are blocked.
@@ -167,7 +167,7 @@ pub enum Outcome {
     Mended {
         /// How many lanes were retried, or how many messages dropped.
         count: u64,
-        /// Whether the same command would find more.
+        /// Whether repeating the command would process more.
         has_more: bool,
     },
 }

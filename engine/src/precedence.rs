@@ -17,13 +17,13 @@ pub(crate) struct Row<W, C> {
     pub(crate) setup: fn(&mut W),
     /// Sets up the cause in the command.
     pub(crate) mutate: fn(&mut C),
-    /// Whether this is a limit that depends on an entity that the command refers to.
+    /// Whether the limit can be checked only after a referenced entity has been looked up.
     pub(crate) is_dependent: bool,
     /// Rows that cannot be true at the same time.
     pub(crate) incompatible_with: &'static [&'static str],
 }
 
-/// A command that succeeds as it stands, and every reason to refuse it.
+/// A valid command, and every way to make it fail.
 pub(crate) struct Case<W, C> {
     pub(crate) command: C,
     /// Sets up the state that the command needs to succeed.
@@ -85,7 +85,7 @@ pub(crate) fn sorted_samples<'a, C: Clone + 'a>(samples: impl Iterator<Item = &'
     samples.into_iter().map(|(_, command)| command.clone()).collect()
 }
 
-/// A deserializer that takes the names of a type's variants, and then fails.
+/// A deserializer that captures an enum's variant names and then fails.
 #[derive(Default)]
 struct VariantNames(&'static [&'static str]);
 
@@ -112,10 +112,10 @@ impl<'de> Deserializer<'de> for &mut VariantNames {
     }
 }
 
-/// Sends a command to a machine, at the machine's own time.
+/// Applies a command to a state machine at its current log time.
 type ApplyFn<W, C> = fn(&mut W, Option<RequestId>, C) -> Result<Outcome, Refusal>;
 
-/// Checks every row alone, and every two of a command together. The harmless commands change nothing.
+/// Checks each row on its own, and each pair of rows for the same command. The `harmless` commands must change nothing.
 pub(crate) fn check<W, C>(cases: Vec<Case<W, C>>, harmless: [C; 2], base: fn() -> W, apply_command: ApplyFn<W, C>)
 where
     C: Clone + Debug + DeserializeOwned,

@@ -57,7 +57,7 @@ pub enum ShardQuery {
     SeatMap(ShowtimeId),
     /// Ids of all showtimes of the group, in order: [`ShardAnswer::Showtimes`].
     Showtimes,
-    /// The draw, as far as it is published: [`ShardAnswer::Draw`].
+    /// The draw data published so far: [`ShardAnswer::Draw`].
     Draw(ShowtimeId),
     /// The proof that a ticket was in the draw: [`ShardAnswer::Receipt`].
     Receipt {
@@ -88,7 +88,7 @@ pub enum ShardQuery {
     /// The orders and tickets of a buyer in all showtimes of the group: [`ShardAnswer::Belongings`].
     #[doc(alias = "holdings")]
     Belongings(UserId),
-    /// An order, and what was refunded of it: [`ShardAnswer::Bought`].
+    /// An order with its refunded places: [`ShardAnswer::Bought`].
     Bought(OrderId),
     /// Free seats that are blocked for everybody but one channel: [`ShardAnswer::KeptSeats`].
     #[doc(alias = "blocked_seats")]
@@ -110,17 +110,17 @@ pub enum ShardQuery {
         /// Its number.
         number: TicketNumber,
     },
-    /// The public randomness that queues wait for, now or later: [`ShardAnswer::Beacons`].
+    /// The randomness beacon rounds that pending draws need: [`ShardAnswer::Beacons`].
     Beacons,
-    /// Orders with a payment or refund in progress, in order of id: those that are being charged, and those whose
-    /// refund became due since the group reached level 2: [`ShardAnswer::PaymentsUnderWay`].
+    /// Orders with a payment or refund in progress, sorted by id: [`ShardAnswer::PaymentsUnderWay`]. Refunds are
+    /// tracked from level 2.
     PaymentsUnderWay {
         /// The pagination cursor: only results after this one.
         after: Option<OrderId>,
         /// The maximum number of orders to return; never more than 100.
         limit: u32,
     },
-    /// The buyer of a hold, also for a while after the hold has ended: [`ShardAnswer::Holder`].
+    /// The buyer of an active or recently ended hold: [`ShardAnswer::Holder`].
     Holder(HoldId),
     /// Orders of an organisation, the newest first: [`ShardAnswer::Orders`].
     Orders(OrderFilter),
@@ -128,8 +128,8 @@ pub enum ShardQuery {
     Sales {
         /// The showtime.
         showtime: ShowtimeId,
-        /// When each day begins, in order, because the engine knows no time zones. Earlier orders count for the first
-        /// day.
+        /// The start of each day, ascending. The caller supplies these because the engine has no time zone data.
+        /// Earlier orders count towards the first day.
         days: Vec<Timestamp>,
     },
     /// The blocked seats of a showtime, and why they are blocked: [`ShardAnswer::Blocks`].
@@ -151,7 +151,8 @@ pub enum ShardQuery {
     },
     /// The size of each standing area: [`ShardAnswer::AreaSizes`].
     AreaSizes(ShowtimeId),
-    /// The seats that were sold through channels, and so have lost their blocks: [`ShardAnswer::Blocks`], one for each channel.
+    /// The seats sold through each sales channel, which are no longer blocked: [`ShardAnswer::Blocks`], with one entry
+    /// per channel.
     SoldByChannel(ShowtimeId),
     /// Whether a request is in the idempotency cache: [`ShardAnswer::Remembers`].
     Remembers(RequestId),
@@ -234,15 +235,15 @@ pub enum ShardQuery {
 /// A filter for orders. All conditions must hold.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OrderFilter {
-    /// Of showtimes of this organisation.
+    /// The organisation whose orders are searched.
     pub organisation: OrganisationId,
-    /// Only of this showtime.
+    /// Only orders for this showtime.
     pub showtime: Option<ShowtimeId>,
-    /// Only in this state.
+    /// Only orders in this state.
     pub state: Option<OrderState>,
     /// Text to find in the email address or name, ignoring case and accents.
     pub text: Option<String>,
-    /// Orders that have one of these seats are found as well, whatever the text.
+    /// Orders containing any of these seats also match, regardless of `text`.
     pub seats: Vec<(ShowtimeId, SeatId)>,
     /// The pagination cursor: only orders placed before this one.
     pub before: Option<OrderId>,
@@ -294,8 +295,8 @@ pub enum ShardAnswer {
     /// The answer to [`ShardQuery::KeptSeats`], in order.
     #[doc(alias = "blocked_seats")]
     KeptSeats(Vec<SeatId>),
-    /// The answer to [`ShardQuery::AccessibleHours`]: until this many hours before the showtime. `None`: anybody may
-    /// pick them at any time.
+    /// The answer to [`ShardQuery::AccessibleHours`]: how many hours before the showtime the reservation ends. `None`
+    /// if the seats are not reserved.
     AccessibleHours(Option<u32>),
     /// The answer to [`ShardQuery::Entrants`]: `None` until they are fixed, and for a queue without a draw.
     Entrants(Option<Entrants>),
@@ -311,7 +312,7 @@ pub enum ShardAnswer {
     Holder(Option<Holder>),
     /// The answer to [`ShardQuery::Orders`].
     Orders {
-        /// The newest first.
+        /// The matching orders, newest first.
         orders: Vec<BoughtView>,
         /// The cursor for the next page, if any. The group searches a limited number of orders per page, so a page that
         /// is not full can still have a next one.
@@ -321,12 +322,12 @@ pub enum ShardAnswer {
     Sales(Option<SalesView>),
     /// The answer to [`ShardQuery::Blocks`], in the order in which they are numbered.
     Blocks(Option<Vec<BlockView>>),
-    /// The answer to [`ShardQuery::RefundOf`]: the money, or why there can be no refund.
+    /// The answer to [`ShardQuery::RefundOf`]: the amount, or the reason why the refund would be refused.
     RefundOf(Result<Money, Refusal>),
     /// The answer to [`ShardQuery::Calls`]: `None` before the queue opens. For a queue that opened below level 2,
     /// `None` until somebody is called.
     Calls(Option<Calls>),
-    /// The answer to [`ShardQuery::DrawTimes`]. Nothing is known of what happened below level 3.
+    /// The answer to [`ShardQuery::DrawTimes`]. These times are recorded from level 3.
     DrawTimes(DrawTimes),
     /// The answer to [`ShardQuery::CountsAddresses`].
     CountsAddresses(bool),
@@ -362,7 +363,7 @@ pub enum ShardAnswer {
     Ledger {
         /// The ledger entries, newest order first.
         lines: Vec<LedgerLine>,
-        /// The cursor for the next page, if any. An empty page can have a next one too.
+        /// The cursor for the next page, if any. It may be set even if this page is empty.
         next: Option<OrderId>,
     },
     /// The answer to [`ShardQuery::Sinks`].
@@ -376,7 +377,7 @@ pub enum ShardAnswer {
     Tries(Vec<DeliveryAttempt>),
     /// The answer to [`ShardQuery::Reachable`].
     Reachable(Reachable),
-    /// The answer to [`ShardQuery::Contact`]: `None` also if the buyer has left none.
+    /// The answer to [`ShardQuery::Contact`]. `None` if the ticket is unknown or its buyer gave no contact details.
     Contact(Option<Box<(TicketView, Contact)>>),
     /// The answer to [`ShardQuery::Addressee`].
     Addressee(Option<Box<Addressee>>),
@@ -387,19 +388,19 @@ pub enum ShardAnswer {
     People(crate::PeopleAnswer),
 }
 
-/// The sales of a showtime, by the day of the order.
+/// A showtime's sales, grouped by order date.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SalesView {
-    /// By day, then by channel, then by category.
+    /// Sales, sorted by day, channel and category.
     pub sold: Vec<SoldOnDay>,
-    /// By day, then by channel.
+    /// Refunds, sorted by day and channel.
     pub returned: Vec<ReturnedOnDay>,
 }
 
-/// Money refunded or due for refund, of orders that were placed on one day and held through one channel.
+/// The amount refunded or due for refund, for one order date and sales channel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReturnedOnDay {
-    /// The index of the day in the list of the query.
+    /// The index into the query's `days`.
     pub day: u32,
     /// The channel, by name.
     pub channel: Option<String>,
@@ -407,10 +408,10 @@ pub struct ReturnedOnDay {
     pub amount: Money,
 }
 
-/// Places sold of one category, ordered on one day and held through one channel. Returned places do not count.
+/// The places sold for one order date, sales channel and category. Returned places are excluded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SoldOnDay {
-    /// The index of the day in the list of the query.
+    /// The index into the query's `days`.
     pub day: u32,
     /// The channel, by name.
     pub channel: Option<String>,
@@ -442,7 +443,7 @@ impl AreaSize {
 pub struct BlockView {
     /// The reason.
     pub reason: String,
-    /// The channel that may take them, by name.
+    /// The name of the sales channel that may sell the seats.
     pub channel: Option<String>,
     /// The seats, in order, including those that are held through the channel.
     pub seats: Vec<SeatId>,

@@ -6,8 +6,8 @@ use std::collections::{BTreeSet, VecDeque};
 /// Records per page.
 pub(crate) const PAGE_LEN: u64 = 256;
 
-/// An append-only log of byte records, numbered from 0. A page exists while any of its records is kept or still to
-/// come.
+/// An append-only log of byte records, numbered from 0. A page is kept until it is full and all of its records have
+/// been dropped.
 #[derive(Debug, Default)]
 pub(crate) struct RecordLog {
     first: u64,
@@ -27,7 +27,7 @@ struct Page {
 }
 
 impl Page {
-    /// Where the record of this slot begins, or where the last ends.
+    /// The byte offset of the record in `slot`. For the slot after the last record, this is the end of the data.
     fn start(&self, slot: usize) -> usize {
         if slot == 0 { 0 } else { self.ends[slot - 1] as usize }
     }
@@ -43,7 +43,7 @@ impl Page {
 }
 
 impl RecordLog {
-    /// The oldest record that is still there; equal to `next` when there is none.
+    /// The number of the oldest retained record. Equal to `next` if the log is empty.
     pub(crate) fn first(&self) -> u64 {
         self.first
     }
@@ -57,7 +57,7 @@ impl RecordLog {
     pub(crate) fn push(&mut self, write: impl FnOnce(&mut Vec<u8>)) -> u64 {
         let number = self.next;
         if number.is_multiple_of(PAGE_LEN) {
-            // About as large as the page before, so that it seldom has to grow.
+            // Preallocate about the size of the previous page, so that reallocation is rare.
             let (from, len) = self.pages.back().map_or((0, 0), |page| (page.to(), page.bytes.len()));
             let (ends, bytes) = (Vec::with_capacity(PAGE_LEN as usize), Vec::with_capacity(len + len / 8));
             let page = Page { from, ends, bytes };
@@ -110,7 +110,7 @@ impl RecordLog {
         value
     }
 
-    /// Writes every page under `table` and its number.
+    /// Writes every page as a row keyed by `table` and the page number.
     pub(crate) fn write_all(&self, table: u8, rows: &mut RowWriter) {
         for (index, page) in self.pages.iter().enumerate() {
             rows.put(row_key(table, &[self.first / PAGE_LEN + index as u64]), Self::page_row(page));
@@ -130,7 +130,7 @@ impl RecordLog {
         }
     }
 
-    /// An empty log that goes from `first` to `next`, to be filled page by page.
+    /// Creates a log for records `first..next`, whose pages must then be loaded.
     pub(crate) fn with_bounds(first: u64, next: u64) -> Self {
         Self { first, next, ..Self::default() }
     }
@@ -157,7 +157,7 @@ impl RecordLog {
         Ok(())
     }
 
-    /// Whether every page between the bounds is there.
+    /// Whether all pages have been loaded.
     pub(crate) fn is_complete(&self) -> bool {
         let pages = self.next.div_ceil(PAGE_LEN).saturating_sub(self.first / PAGE_LEN);
         self.first <= self.next && self.pages.len() as u64 == pages

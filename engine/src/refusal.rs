@@ -34,7 +34,7 @@ pub enum Refusal {
     /// There never was such a hold, or it is somebody else's.
     #[error("there is no such hold")]
     NoSuchHold,
-    /// The hold has expired, was released, or became a finished order.
+    /// The hold has expired or was released, or its order has ended.
     #[error("the hold is gone")]
     HoldGone,
     /// There is no such order, or it is somebody else's.
@@ -121,7 +121,7 @@ pub enum Refusal {
         /// The number of queue positions ahead.
         ahead: u64,
     },
-    /// The ticket was given up, was finished, or its time ran out.
+    /// The buyer has left the queue, finished buying or run out of time.
     #[error("the ticket is over")]
     TicketOver,
     /// Holding needs a ticket that was admitted and claimed.
@@ -129,13 +129,13 @@ pub enum Refusal {
     NotAdmitted,
 
     // The seats.
-    /// More seats than one hold may take.
+    /// The request exceeds the per-hold seat limit.
     #[error("one hold takes {max} at most")]
     TooManySeats {
         /// The seat limit per hold.
         max: u32,
     },
-    /// More seats than one buyer may have, held and bought.
+    /// The request would exceed the per-buyer limit on held and bought seats.
     #[error("one buyer takes {max} at most, and has {taken}")]
     BuyerLimit {
         /// The seat limit per buyer.
@@ -158,7 +158,7 @@ pub enum Refusal {
     /// No seats fit the request for the best seats.
     #[error("no free seats match the request")]
     NoSeatsFit,
-    /// The area has not enough places left.
+    /// The standing area does not have enough places left.
     #[error("the area has {available} places left")]
     AreaFull {
         /// Places left.
@@ -184,7 +184,7 @@ pub enum Refusal {
     /// The payment id was already used for this order with a different amount or direction.
     #[error("the payment id was used before with another content")]
     PaymentIdReused,
-    /// More would be refunded than is due, or than was paid.
+    /// The refund exceeds the amount due or the amount paid.
     #[error("at most {due} can go back")]
     MoreThanDue {
         /// The most that can be refunded, in the currency of the refund.
@@ -207,11 +207,11 @@ pub enum Refusal {
     /// Too few nodes would stay active.
     #[error("{left} nodes would be left active, too few")]
     TooFewNodes {
-        /// How many others are active.
+        /// The number of other active nodes.
         left: u32,
     },
 
-    /// The hold is an offer of the waitlist: its seats are ordered or released together.
+    /// The hold is a waitlist offer, which must be ordered or released as a whole.
     #[error("the hold is an offer of the waitlist, which is taken or left as it is")]
     HoldIsOffer,
 
@@ -232,7 +232,7 @@ pub enum Refusal {
     #[error("the time to choose seats cannot be extended any further")]
     SessionTotalReached,
 
-    /// All orders with one email address together would have more places than one buyer may have.
+    /// The order would exceed the seat limit per email address.
     #[error("all orders with one e-mail address take {max} places at most, and have {taken}")]
     AddressLimit {
         /// The limit per address.
@@ -244,7 +244,7 @@ pub enum Refusal {
     /// The draw was announced for a later time, which buyers rely on.
     #[error("the draw was announced for a later time: to draw earlier, move its opening")]
     DrawAnnounced {
-        /// When it opens.
+        /// The announced opening time.
         opens_at: Timestamp,
     },
 

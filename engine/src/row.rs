@@ -41,10 +41,10 @@ pub struct CorruptRow {
     pub reason: String,
 }
 
-/// The version byte of every value written today.
+/// The current encoding version, stored as the first byte of each value.
 pub(crate) const ROW_VERSION: u8 = 1;
 
-/// A key: the table, then numbers in big endian, so that keys sort as the numbers do.
+/// Builds a row key from the table byte and big-endian numbers, so that keys sort numerically.
 pub(crate) fn row_key(table: u8, parts: &[u64]) -> Vec<u8> {
     let mut key = Vec::with_capacity(1 + 8 * parts.len());
     key.push(table);
@@ -52,12 +52,12 @@ pub(crate) fn row_key(table: u8, parts: &[u64]) -> Vec<u8> {
     key
 }
 
-/// A value: the version, then the encoding.
+/// Builds a row value from the version byte and the encoded value.
 pub(crate) fn row_value<T: serde::Serialize>(value: &T) -> Vec<u8> {
     row_value_with_capacity(value, 256)
 }
 
-/// A value, with room for an encoding of about `len` bytes.
+/// Like [`row_value`], but preallocates about `len` bytes.
 pub(crate) fn row_value_with_capacity<T: serde::Serialize>(value: &T, len: usize) -> Vec<u8> {
     let mut bytes = Vec::with_capacity(len);
     bytes.push(ROW_VERSION);
@@ -77,7 +77,7 @@ impl Row {
         self.key.first().copied().ok_or_else(|| self.corrupt("the key is empty"))
     }
 
-    /// The numbers of its key, exactly `N` of them.
+    /// Parses the key after the table byte as exactly `N` numbers.
     pub(crate) fn key_parts<const N: usize>(&self) -> Result<[u64; N], CorruptRow> {
         let (parts, rest) = self.key.get(1..).unwrap_or_default().as_chunks::<8>();
         match <[[u8; 8]; N]>::try_from(parts) {

@@ -36,7 +36,7 @@ pub struct Rules {
     pub keeps_refunded: bool,
     /// The buyer of a hold is retained for a while after it ends, so that its existence is not revealed to other users.
     pub keeps_holders: bool,
-    /// Tickets that were given up count neither as ahead of others nor in the speed of the queue.
+    /// Abandoned tickets are excluded from the number of buyers ahead and from the measured admission rate.
     pub skips_leavers: bool,
     /// If a draw sets no time for joining, buyers can join at once. Without this rule nobody can join before the
     /// opening, and nothing is drawn.
@@ -47,7 +47,7 @@ pub struct Rules {
     pub seats_by_place: bool,
     /// The entrants of a draw are published as an event as soon as they are fixed, before the randomness exists.
     pub tells_entrants: bool,
-    /// Due money is refunded in steps. Each refund gets a fixed id before the payment provider is asked for it.
+    /// Refunds are scheduled one at a time. Each gets a fixed id before it is requested from the payment provider.
     pub plans_refunds: bool,
     /// A row may have no name: its seats are labelled by section and number.
     pub rows_may_be_unnamed: bool,
@@ -68,8 +68,8 @@ pub struct Rules {
     pub tells_unblocked: bool,
     /// A session with an active hold is extended automatically, up to its maximum length.
     pub holds_keep_sessions: bool,
-    /// A draw cannot open before its announced time. Its closing time is recorded, as is any move to an earlier
-    /// opening.
+    /// A draw cannot open before its announced time. The group records when entry to the draw closed, and whether the
+    /// opening was brought forward.
     pub draws_on_time: bool,
     /// In a FIFO queue, buyers who join in the first minute get random positions.
     pub draws_first_joiners: bool,
@@ -147,7 +147,7 @@ impl Rules {
         }
     }
 
-    /// These rules without those of levels above 3.
+    /// Returns these rules with all rules introduced after level 3 disabled.
     pub(crate) fn up_to_level_3(self) -> Self {
         if self == Self::at(1) || self == Self::at(2) { self } else { Self::at(3) }
     }
@@ -163,7 +163,7 @@ pub struct Needs {
 }
 
 impl Needs {
-    /// A command that was introduced with this level.
+    /// The requirement of a command introduced at `level`.
     pub const fn level(level: Level) -> Self {
         Self { group: level, program: level }
     }

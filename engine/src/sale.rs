@@ -37,7 +37,7 @@ pub struct Admission {
     /// `rate_per_minute * t / 60,000 + b + 1` are called, where b is a burst of one second's worth,
     /// `max(1, rate_per_minute / 60)`.
     pub rate_per_minute: u32,
-    /// Buyers called or shopping at once, 1 to 10,000,000. Default 500.
+    /// The maximum number of buyers called or shopping at once, 1 to 10,000,000. Default 500.
     pub active_max: u32,
     /// How long a called buyer has to claim, 1 s to 24 h. Default 120 s.
     pub claim_ttl: Millis,
@@ -59,18 +59,19 @@ pub struct BeaconPlan {
 pub struct Sale {
     /// How buyers are admitted. Default FIFO. Fixed once the queue has opened.
     pub method: Method,
-    /// When joining begins. `None`: immediately for a draw, and at the opening for any other queue. Fixed once reached.
+    /// When buyers can start joining. With `None`, a draw accepts buyers immediately and any other queue at its
+    /// opening. Cannot change once the time has passed.
     pub prequeue_at: Option<Timestamp>,
-    /// When the queue opens. `None`: by command. Fixed once reached.
+    /// When the queue opens, or `None` to open it manually. Cannot change once the time has passed.
     pub opens_at: Option<Timestamp>,
-    /// When the sale closes. `None`: by command.
+    /// When the sale closes, or `None` to close it manually.
     pub closes_at: Option<Timestamp>,
     /// The admission rate and concurrency limit.
     pub admission: Admission,
     /// How long a hold lives, 1 s to 24 h. Default 300 s.
     pub hold_ttl: Millis,
-    /// How long a hold may live with all its extensions, `hold_ttl` to 24 h. Default 900 s. Eleven times `hold_ttl`
-    /// lets buyers who need more time extend it ten times, as WCAG 2.2.1 requires.
+    /// The maximum lifetime of a hold including extensions, from `hold_ttl` to 24 h. Default 900 s. Set it to eleven
+    /// times `hold_ttl` to allow the ten extensions that WCAG 2.2.1 requires.
     pub hold_total_max: Millis,
     /// How long an order waits for its payment, 1 s to 7 days. Default 600 s.
     pub payment_ttl: Millis,
@@ -120,7 +121,7 @@ impl Default for Sale {
     }
 }
 
-/// How long buyers get random positions after a FIFO queue starts to accept them.
+/// The length of a FIFO queue's initial lottery window. Buyers who join within it get random positions.
 pub(crate) const LOTTERY_WINDOW: Millis = Millis(60_000);
 
 const SECOND: u64 = 1_000;

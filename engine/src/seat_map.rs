@@ -22,12 +22,15 @@ pub struct AreaId(pub u16);
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct CategoryId(pub u16);
 
-/// A venue's layout. `SeatMap::new` is the only way to make one, and it refuses a layout that breaks a rule below.
+/// A venue's layout. `SeatMap::new` and [`check`](SeatMap::check) enforce these rules:
 ///
-/// Rules: at least one seat or area; names unique and not empty, but for a row's; no empty section or row; labels and
-/// guids unique in the map; every category used exists; at most [`SEATS_MAX`] seats, [`SECTIONS_MAX`] sections,
-/// [`AREAS_MAX`] areas and [`CATEGORIES_MAX`] categories; positions within [`POSITION_MAX`]; no invisible
-/// characters in texts. [`check`](SeatMap::check) checks them all.
+/// - There is at least one seat or area, and no section or row is empty.
+/// - Names are unique, and only a row's name may be empty. Labels and guids are unique in the map.
+/// - Every referenced category exists.
+/// - There are at most [`SEATS_MAX`] seats, [`SECTIONS_MAX`] sections, [`AREAS_MAX`] areas and [`CATEGORIES_MAX`]
+///   categories.
+/// - Positions are within [`POSITION_MAX`].
+/// - Texts contain no invisible characters.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SeatMap {
     /// The plan's name.
@@ -74,23 +77,23 @@ pub struct Seat {
     pub number: String,
     /// The seat's id in the seating plan (`seat_guid`), unique in the map.
     pub guid: String,
-    /// Across the venue, in thousandths of a plan unit.
+    /// The position across the venue, in thousandths of a plan unit.
     pub x: i32,
-    /// Away from the stage, in thousandths of a plan unit.
+    /// The position from front to back, in thousandths of a plan unit.
     pub y: i32,
     /// Its price category.
     pub category: CategoryId,
-    /// Accessibility and sight, see the `SEAT_*` flags.
+    /// A bit set of `SEAT_*` flags, such as accessibility and restricted view.
     pub flags: u8,
 }
 
 /// A wheelchair space.
 pub const SEAT_WHEELCHAIR: u8 = 1;
-/// Beside a wheelchair space, for the companion.
+/// A companion seat next to a wheelchair space.
 pub const SEAT_COMPANION: u8 = 2;
 /// The view is restricted.
 pub const SEAT_RESTRICTED_VIEW: u8 = 4;
-/// Reached without steps.
+/// The seat has step-free access.
 pub const SEAT_STEP_FREE: u8 = 8;
 /// An aisle follows: the next seat in the list is not beside this one.
 pub const SEAT_GAP_AFTER: u8 = 16;
@@ -102,7 +105,7 @@ pub const PLAN_BLOCK_REASON: &str = "kept back by the plan of the house";
 /// A general-admission area with unnumbered places.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Area {
-    /// Its name, unique in the map, and its public id.
+    /// The area's name, which is unique in the map and serves as its public id.
     pub name: String,
     /// The number of places on sale, at least one in a new layout. A showtime that replaces another excludes the places
     /// already sold, which may leave zero.
@@ -137,7 +140,7 @@ const SEAT_FLAGS_ALL: u8 =
 /// A layout that breaks a rule of [`SeatMap`].
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum SeatMapError {
-    /// Nothing to sell.
+    /// The map has no seats or areas.
     #[error("there are no seats and no areas")]
     Empty,
     /// A count exceeds its limit.
@@ -182,7 +185,7 @@ pub enum SeatMapError {
         /// The category's name or number.
         category: String,
     },
-    /// A position too far out, an area with no or too many places, an unknown flag, or an invalid colour.
+    /// A position, area capacity, flag or colour is invalid.
     #[error("{what} of {name:?} is out of bounds")]
     OutOfBounds {
         /// The property that is out of bounds.
@@ -198,13 +201,13 @@ pub enum TextError {
     /// The text is empty.
     #[error("is empty")]
     Empty,
-    /// Longer than the bound.
+    /// The text exceeds the length limit.
     #[error("is longer than {0} characters")]
     TooLong(usize),
     /// A control character, or one that reorders or hides text.
     #[error("has a control character (U+{0:04X})")]
     Control(u32),
-    /// White space at either end: two names that differ only there look the same.
+    /// The text has leading or trailing white space, which would make different names look the same.
     #[error("begins or ends with white space")]
     Padded,
 }
@@ -239,13 +242,13 @@ fn is_joining_script(c: char) -> bool {
         || matches!(c, '\u{17b6}'..='\u{17d3}' | '\u{1820}'..='\u{18aa}' | '\u{fb50}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}')
 }
 
-/// Whether `text` may be a name in a stored map. Stored maps and logs have names from before [`check_text`] refused all
-/// ignorable characters, and must stay readable for ever.
+/// Validates a name in a stored map. This is more lenient than [`check_text`], because older maps and logs may contain
+/// ignorable characters and must stay readable.
 fn check_stored_text(text: &str, len_max: usize) -> Result<(), TextError> {
     if text.is_empty() {
         return Err(TextError::Empty);
     }
-    // A character has at most four bytes: a text of 10 MB is refused without counting it.
+    // A character has at most four bytes, so a huge text can be rejected without counting characters.
     if text.len() > 4 * len_max || text.chars().count() > len_max {
         return Err(TextError::TooLong(len_max));
     }

@@ -62,7 +62,7 @@ states! {
         Called => "called",
         /// Claimed: its owner may hold seats.
         Shopping => "shopping",
-        /// Its owner has bought and has nothing left to pay.
+        /// The buyer has made a purchase and has nothing left to pay.
         Done => "done",
         /// The buyer left the queue.
         Left => "left",
@@ -84,7 +84,7 @@ states! {
     OrderState {
         /// Its seats are held until its deadline.
         PendingPayment => "pendingPayment",
-        /// Paid, its seats are sold.
+        /// The order is paid and its seats are sold.
         Completed => "completed",
         /// Cancelled before payment.
         Canceled => "canceled",
@@ -102,9 +102,9 @@ states! {
     ShowtimeState {
         /// Registered in the directory, but possibly not yet created in its group.
         Provisioning => "provisioning",
-        /// Its group serves it.
+        /// The showtime's group is serving it.
         Active => "active",
-        /// Over; kept as a record.
+        /// The showtime is over and is kept as a record.
         Archived => "archived",
     }
 }
@@ -147,7 +147,7 @@ states! {
 }
 
 states! {
-    /// The state of a seat. As a byte in [`SeatsView`](crate::SeatsView): its position in this list, from 0.
+    /// The state of a seat. [`SeatsView`](crate::SeatsView) encodes it as the zero-based variant index.
     SeatState {
         /// Free: any admitted buyer may hold it.
         Available => "available",

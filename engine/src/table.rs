@@ -22,8 +22,8 @@ fn count_read() {
     READS.set(READS.get() + 1);
 }
 
-/// Values by number. Numbers only grow and are never reused, so pages fill at the end. They empty in any order, and one
-/// value may outlive many later ones.
+/// A paged map from numbers to values. Numbers only grow and are never reused, so new values go into the last page.
+/// Values are removed in any order, and one may outlive many later ones.
 #[derive(Debug)]
 pub(crate) struct Table<T> {
     /// The pages with values.

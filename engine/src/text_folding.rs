@@ -131,7 +131,7 @@ mod tests {
         ] {
             assert_eq!(plain(typed), plain(meant), "{typed:?} and {meant:?}");
         }
-        // Another letter, not the same one with an accent.
+        // These pairs are different letters, not accented variants.
         for (one, other) in [("か", "が"), ("कि", "की"), ("a", "o")] {
             assert_ne!(plain(one), plain(other));
         }

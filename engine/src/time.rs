@@ -31,7 +31,7 @@ impl Add<Millis> for Timestamp {
 impl Sub<Timestamp> for Timestamp {
     type Output = Millis;
 
-    /// The span since `earlier`, zero if that is not earlier.
+    /// The time elapsed since `earlier`, saturating at zero.
     fn sub(self, earlier: Timestamp) -> Millis {
         Millis(self.0.saturating_sub(earlier.0))
     }

@@ -28,7 +28,7 @@ pub const TRANSFER_DAYS_MAX: u32 = 90;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Transaction {
-    /// Its id, under which its outcome is recorded.
+    /// The transaction id, under which the outcome is recorded.
     pub id: PaymentId,
     /// The kind of transaction.
     pub kind: TransactionKind,
@@ -64,7 +64,7 @@ impl Transaction {
         Self { id, kind, state, way, amount, of, begun_at, moved_at, returned_at, reference, charge, url, memo }
     }
 
-    /// Whether its outcome is not known yet.
+    /// Whether the transaction is still awaiting its outcome.
     pub fn is_under_way(&self) -> bool {
         matches!(self.state, TransactionState::Open | TransactionState::Pending)
     }
@@ -92,7 +92,7 @@ pub enum TransactionState {
     Pending,
     /// The money has moved.
     Done,
-    /// It was declined, or it bounced.
+    /// The transaction was declined or has bounced.
     Failed,
     /// Abandoned, cancelled or expired. For a dispute, this means that it was won.
     Ended,
@@ -104,7 +104,7 @@ pub enum TransactionState {
 pub struct PaymentHistory {
     /// The transactions, oldest first. At the limit, attempts that moved no money are evicted.
     pub transactions: Vec<Transaction>,
-    /// Whether the order was cancelled. Its state no longer shows that once it owes money.
+    /// Whether the order was cancelled. The order's state no longer shows the cancellation once a refund is due.
     pub was_canceled: bool,
     /// Whether the buyer has chosen to pay by transfer.
     pub awaits_transfer: bool,

@@ -7,7 +7,8 @@
 use crate::{AreaId, OrderState, PaymentId, QueueState, Refusal, SeatId, Timestamp};
 use expect_test::Expect;
 
-/// Replays the left side of every line and compares the right, or rewrites it under `UPDATE_EXPECT=1`.
+/// Runs the command on each transcript line and compares the reply with the expected one. `UPDATE_EXPECT=1` rewrites
+/// the expected replies.
 #[track_caller]
 pub(crate) fn check(expect: Expect, mut run: impl FnMut(&str) -> String) {
     let lefts: Vec<String> = expect
@@ -107,7 +108,7 @@ fn next_refusal(refusal: &Refusal) -> Option<Refusal> {
     }
 }
 
-/// Whether an answer is this refusal, with any values in place of the marks.
+/// Whether an answer matches a refusal's message, treating each [`MARK`] as a wildcard.
 pub(crate) fn matches_refusal(answer: &str, refusal: &str) -> bool {
     let mark = mark();
     let mut parts = refusal.split(mark.as_str());

@@ -18,7 +18,7 @@ pub use vestibule_sync::proposal_queue::Bounds;
 
 /// The longest that a snapshot may take: a day.
 const SNAPSHOT_MAX_MILLIS: u64 = 86_400_000;
-/// A leader that was silent for this many times the longest election timeout counts as gone.
+/// A leader counts as lost after this multiple of the maximum election timeout without contact.
 const LEADER_TIMEOUT_FACTOR: u32 = 4;
 /// Settings of a node.
 #[derive(Debug, Clone)]
@@ -32,28 +32,30 @@ pub struct NodeConfig {
     /// The nodes that form a new cluster together, with their addresses, including this one. Empty on a node that joins
     /// a cluster.
     pub peers: BTreeMap<NodeId, String>,
-    /// Addresses of nodes in the cluster that this node joins. Without these and without peers it waits to be added.
+    /// Addresses of nodes in the cluster to join. If both this and `peers` are empty, the node waits for an operator to
+    /// add it.
     pub join: Vec<String>,
-    /// The number of shard groups of a new cluster, from 1 to [`GROUPS_MAX`]. Ignored once the directory has a number.
+    /// The number of shard groups of a new cluster, from 1 to [`GROUPS_MAX`]. Ignored once the directory has stored a
+    /// group count.
     pub groups: u32,
     /// Raft's timing.
     pub timing: Timing,
-    /// Sizes of the log.
+    /// The write-ahead log's size limits.
     pub wal: WalConfig,
     /// The interval between checkpoints. It stretches up to twelvefold while checkpoints are slow.
     pub checkpoint_interval: Duration,
     /// This many bytes of applied log trigger an early checkpoint.
     pub checkpoint_bytes: u64,
-    /// How many bytes of snapshots a second the node sends, for all receivers together.
+    /// The rate limit for sending snapshots, shared by all receivers.
     pub snapshot_bytes_per_second: u64,
     /// After this many entries a snapshot is made and the log purged.
     pub snapshot_entries: u64,
-    /// With more segments than this, the groups that hold the oldest one must purge.
+    /// When the log has more segments than this, groups with entries in the oldest segment must purge them.
     pub segments_max: usize,
     /// The node's certificates. Without them the node uses plain text and does not authenticate callers.
     pub tls: Option<Tls>,
-    /// How long a showtime may stay unfinished before the controller finishes it. By then the gateway that scheduled it
-    /// is gone.
+    /// How long a showtime may stay partly created before the controller assumes that its gateway has failed and
+    /// completes the creation.
     pub showtime_patience: Duration,
     /// How many commands may wait for a group's proposer, and how many share an entry.
     pub proposals: Bounds,
@@ -61,7 +63,7 @@ pub struct NodeConfig {
     pub checkpoint_page_bytes: usize,
 }
 
-/// The longest name of a zone.
+/// The maximum length of a zone name.
 const ZONE_LEN_MAX: usize = 63;
 
 /// Additional node settings. Start from [`NodeOptions::default`].
@@ -111,13 +113,13 @@ pub struct Timing {
     pub heartbeat: Duration,
     /// The shortest time that a node waits, after a silent leader's lease has expired, before it stands for election.
     pub election_min: Duration,
-    /// The longest such time, and the duration of a leader's lease. So a new leader is elected between `election_max +
-    /// election_min` and twice `election_max` after the last heartbeat.
+    /// The maximum election timeout, which is also the duration of a leader's lease. A new leader is elected between
+    /// `election_max + election_min` and twice `election_max` after the last heartbeat.
     pub election_max: Duration,
 }
 
 impl Timing {
-    /// How long the leader of a group may be silent before it counts as gone.
+    /// The time without contact after which a leader counts as lost.
     pub(crate) fn leader_timeout(&self) -> Duration {
         self.election_max * LEADER_TIMEOUT_FACTOR
     }
@@ -134,7 +136,7 @@ impl Default for Timing {
 }
 
 impl NodeConfig {
-    /// The usual settings of node `id` in a cluster that `peers` form.
+    /// The default settings for node `id` in a new cluster of `peers`.
     pub fn new(id: NodeId, cluster: impl Into<String>, peers: BTreeMap<NodeId, String>, groups: u32) -> Self {
         Self {
             id,
@@ -158,7 +160,7 @@ impl NodeConfig {
         }
     }
 
-    /// The usual settings of node `id` at `address`, which joins a cluster through the nodes at `join`.
+    /// The default settings for node `id` at `address`, which joins a cluster through the nodes at `join`.
     pub fn joining(id: NodeId, cluster: impl Into<String>, address: String, join: Vec<String>) -> Self {
         Self { address, join, ..Self::new(id, cluster, BTreeMap::new(), 1) }
     }
@@ -217,8 +219,8 @@ impl NodeConfig {
             // openraft's own purging is off, because it may undo a purge that was requested explicitly. Groups purge by
             // themselves.
             max_in_snapshot_log_to_keep: u64::MAX,
-            // No fixed limit, because it depends on the size. A receiver that is silent or too slow is noticed while
-            // sending.
+            // Effectively unlimited, because the duration depends on the snapshot's size. The sender detects stalled or
+            // slow receivers itself.
             install_snapshot_timeout: SNAPSHOT_MAX_MILLIS,
             ..Config::default()
         };
@@ -246,20 +248,20 @@ pub struct NodeSeams {
 /// Why a node cannot start.
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
-    /// Its settings are invalid.
+    /// The settings are invalid.
     #[error("{0}")]
     Config(String),
-    /// Its log cannot be opened.
+    /// The log cannot be opened.
     #[error(transparent)]
     Log(#[from] OpenError),
-    /// Its checkpoints are corrupt, or sled panicked on them. They may be quarantined, because they can be restored
+    /// The checkpoints are corrupt, or sled panicked on them. They may be quarantined, because they can be restored
     /// from the log or from another node.
     #[error("{0}")]
     Checkpoint(#[source] io::Error),
-    /// Its checkpoints cannot be read now. They may be intact and the only copy, so they must not be quarantined.
+    /// The checkpoints cannot be read now. They may be intact and the only copy, so they must not be quarantined.
     #[error("the checkpoints cannot be read, but may be intact: {0}")]
     CheckpointUnread(#[source] io::Error),
-    /// Its checkpoints belong to another node, so they must not be deleted.
+    /// The checkpoints belong to another node, so they must not be deleted.
     #[error(transparent)]
     ForeignCheckpoints(ForeignCheckpoints),
     /// Raft failed to start.
@@ -294,10 +296,10 @@ impl StartError {
 /// The software version that a node emulates.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Version {
-    /// The highest level that it supports.
+    /// The highest level (cluster version) that the node supports.
     pub level: Level,
-    /// How long a client that has disconnected still counts. It may be about to reconnect, or its node may have
-    /// restarted. Groups are not raised to a level that it does not support.
+    /// How long a disconnected client still prevents upgrades to levels that it does not support. The client may be
+    /// about to reconnect, or its node may have restarted.
     pub client_memory: Duration,
 }
 

@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use vestibule_engine::GroupId;
 
-/// Something wrong in the data.
+/// A problem found in a node's data.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Finding {
     /// Whether durable data is corrupt. Leftovers of a crash do not count.
     pub is_damage: bool,
-    /// The file. For checkpoints the directory, as sled's files do not show which row is where.
+    /// The affected file, or the directory for checkpoints, because a row cannot be mapped to one of sled's files.
     pub file: String,
     /// The offset in the file.
     pub offset: Option<u64>,
@@ -19,7 +19,7 @@ pub struct Finding {
     pub index: Option<u64>,
     /// The key of the row that is affected, in hexadecimal.
     pub key: Option<String>,
-    /// What is wrong.
+    /// A description of the problem.
     pub reason: String,
 }
 
@@ -41,9 +41,9 @@ pub struct Report {
     pub findings: Vec<Finding>,
     /// Segments of the log that were read.
     pub segments: u64,
-    /// Valid frames in them.
+    /// The number of valid frames read.
     pub frames: u64,
-    /// Valid records in them.
+    /// The number of valid records read.
     pub records: u64,
     /// Rows of the checkpoints that were read.
     pub rows: u64,
@@ -60,7 +60,7 @@ pub struct Report {
 }
 
 impl Report {
-    /// Whether no durable data is wrong.
+    /// Whether all durable data is intact.
     pub fn is_clean(&self) -> bool {
         self.findings.iter().all(|finding| !finding.is_damage)
     }

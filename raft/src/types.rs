@@ -34,8 +34,8 @@ pub type Membership = openraft::Membership<NodeId, BasicNode>;
 /// The metadata of a snapshot.
 pub type SnapshotMeta = openraft::alias::SnapshotMetaOf<TypeConfig>;
 
-/// Commands that share one log entry, with the log time at which they apply. They stay as the gateway encoded them, in
-/// every log and on every replica.
+/// Commands that share one log entry, with the log time at which they apply. Every replica stores the commands exactly
+/// as the gateway encoded them.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Batch(Bytes);
 

@@ -7,7 +7,7 @@ use vestibule_engine::{EventRecord, GroupId, Lane, OutboxMessage};
 
 /// Delivers one sink's events from all groups. The relay handles ordering, retries and the dead-letter queue.
 pub trait Deliverer: Send + Sync + 'static {
-    /// The name of its sink, the same in every relay of a cluster.
+    /// The name of the deliverer's sink, which must be the same on every relay of a cluster.
     fn sink(&self) -> &str;
 
     /// Returns the batching, concurrency and retry options.
@@ -57,7 +57,7 @@ fn operator_backoff(failures: u32) -> Option<Duration> {
 /// An outbox message and the id that its receiver uses for deduplication.
 #[derive(Debug, Clone)]
 pub struct Delivery {
-    /// `{history}-{sequence}`, and `-{part}` where an event has parts.
+    /// The delivery id: `{history}-{sequence}`, followed by `-{part}` if the event has parts.
     pub id: String,
     /// The message to deliver.
     pub parcel: OutboxMessage,

@@ -99,7 +99,7 @@ impl Relay {
         }
     }
 
-    /// The names of its sinks.
+    /// The names of the relay's sinks.
     pub fn sinks(&self) -> Vec<&str> {
         self.deliverers.iter().map(|deliverer| deliverer.sink()).collect()
     }

@@ -34,7 +34,7 @@ pub(crate) async fn sync_start_times(context: Arc<Context>) {
     loop {
         if let Ok(sequence) = sync.sync_all().await {
             let interval = if sync.unreachable.is_empty() { SCAN_INTERVAL } else { RETRY_SCAN_INTERVAL };
-            // However the watch ends, a full scan follows.
+            // A full scan follows, regardless of why the watch ends.
             let _ = timeout(interval, sync.follow(sequence)).await;
         }
         sleep(RETRY_DELAY).await;

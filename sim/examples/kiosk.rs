@@ -1,5 +1,5 @@
-//! A kiosk sells one seat to each person who walks up, although it is killed and cut off like any machine. With
-//! `KIOSK_FORGETS=1` it makes new idempotency keys whenever it starts: a bug to find with `sweep`, and to `shrink`.
+//! Example extension: a kiosk that sells one seat per customer despite crashes and partitions. With `KIOSK_FORGETS=1`
+//! it generates new idempotency keys at every start. Find that bug with `sweep` and minimise it with `shrink`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::{cell::RefCell, process::ExitCode, rc::Rc, time::Duration};
@@ -8,7 +8,7 @@ use vestibule_client::{BestSeats, Error, HoldRequest, IdempotencyKey, ShowtimeId
 use vestibule_engine::Event;
 use vestibule_sim::{HostResult, Look, Site};
 
-/// What outlives the kiosk's process: who stands at the counter, and for whom each order was placed.
+/// State that survives a kiosk crash: the current customer, and the customer of each order.
 #[derive(Clone, Default)]
 struct Stall(Rc<RefCell<Option<(u64, Token)>>>, Rc<RefCell<BTreeMap<String, u64>>>);
 
@@ -49,7 +49,7 @@ async fn people(site: Site, Stall(counter, _): Stall) -> HostResult {
     Ok(())
 }
 
-/// Nobody gets two seats, as the cluster's log tells it.
+/// Checks against the cluster's log that no customer gets two seats.
 fn one_each(look: &Look, Stall(_, book): &Stall, seated: &mut BTreeSet<u64>) -> Result<(), String> {
     for record in look.played.iter().flat_map(|entry| entry.events()) {
         let Event::OrderCompleted { order, .. } = record.event else { continue };

@@ -1,4 +1,4 @@
-//! The time of day and the ids of a simulated node.
+//! The wall clock and id source of a simulated node.
 
 use crate::dice::Dice;
 use crate::trace::Trace;
@@ -11,8 +11,8 @@ use vestibule_raft::seams::{Clock, IdSource};
 /// When every run begins: 2026-01-01T00:00:00Z.
 pub const EPOCH: Duration = Duration::from_secs(1_767_225_600);
 
-/// How far log time may be ahead of true time. Clocks within the tolerance are some hundreds of milliseconds off, and
-/// an error of as much again can pass before it is noticed.
+/// How far log time may be ahead of true time. Tolerated clock skew is a few hundred milliseconds, and the same amount
+/// again can go undetected.
 pub const LOG_TIME_AHEAD_MAX: Duration = Duration::from_secs(2);
 
 /// A clock that may be off by some milliseconds.
@@ -34,12 +34,12 @@ impl SimClock {
         self.skew_ms.store(skew_ms, Ordering::SeqCst);
     }
 
-    /// Sets by how many milliseconds more a fault makes it wrong.
+    /// Sets the additional skew caused by an injected fault, in milliseconds.
     pub fn set_fault(&self, fault_ms: i64) {
         self.fault_ms.store(fault_ms, Ordering::SeqCst);
     }
 
-    /// By how many milliseconds the clock is off.
+    /// The clock skew in milliseconds.
     pub fn skew(&self) -> i64 {
         self.skew_ms.load(Ordering::SeqCst) + self.fault_ms.load(Ordering::SeqCst)
     }

@@ -18,12 +18,12 @@ impl Dice {
         Self(ChaCha8Rng::from_seed(digest.finalize().into()))
     }
 
-    /// Any number.
+    /// A random 64-bit number.
     pub fn number(&mut self) -> u64 {
         self.0.next_u64()
     }
 
-    /// 128 bits.
+    /// A random 128-bit number.
     pub fn wide(&mut self) -> u128 {
         u128::from(self.0.next_u64()) << 64 | u128::from(self.0.next_u64())
     }
@@ -34,7 +34,7 @@ impl Dice {
         range.start() + self.0.next_u64() % span
     }
 
-    /// An index below `len`, which is not 0.
+    /// A random index below `len`, which must not be 0.
     pub fn index(&mut self, len: usize) -> usize {
         (self.0.next_u64() % len as u64) as usize
     }

@@ -27,8 +27,8 @@ use vestibule_raft::seams::{Disk, DiskFile};
 
 /// Bytes of the stamp at the start of a segment.
 const SEGMENT_STAMP_LEN: usize = 56;
-/// The offset of a frame's number in the frame. The offsets, one in each slot of the manifest, of the number below
-/// which all frames are synced.
+/// The offset of the frame number within a frame. The next constant locates the sync watermark in each manifest slot:
+/// all frames below the watermark are synced.
 const FRAME_NUMBER_AT: usize = 16;
 const MANIFEST_SYNCED_AT: [usize; 2] = [72, 4096 + 72];
 /// The lengths of frame and record headers, the offset of a record's kind in its header, and the kinds that truncate
@@ -87,14 +87,14 @@ struct Inner {
     files: BTreeMap<FileId, FileState>,
     names: BTreeMap<String, FileId>,
     durable_names: BTreeMap<String, FileId>,
-    /// What the names were after each change since the last directory sync.
+    /// The directory contents after each change since the last directory sync.
     unsynced_names: Vec<BTreeMap<String, FileId>>,
     next_file: FileId,
-    /// The number of power cuts so far. A handle that was opened before the last one is dead.
+    /// The number of power cuts so far. A power cut invalidates all open handles.
     life: u64,
     operations: u64,
     lost_sectors: u64,
-    /// Bytes that all named files may have together.
+    /// The maximum total size of all named files, in bytes.
     capacity: u64,
     /// Whether a lack of space was counted already.
     was_full: bool,
@@ -139,7 +139,7 @@ impl SimDisk {
         self.inner.lock().expect("no holder of this lock panics")
     }
 
-    /// Cuts the power after `operations` more changing operations. All later ones fail.
+    /// Cuts the power after `operations` more mutating operations. All later operations fail.
     pub fn cut_power_after(&self, operations: u64) {
         self.power.arm(Fuse { edge: None, passes: operations, takes_effect: false, end: End::Power });
     }
@@ -159,7 +159,7 @@ impl SimDisk {
         (inner.sync_delay, inner.delay, inner.capacity) = (Duration::ZERO, Duration::ZERO, u64::MAX);
     }
 
-    /// Loses what a power cut loses: from now on the disk holds what reached the platter. Open handles are dead.
+    /// Applies the data loss of a power cut: only data that reached the platter remains. Open handles become invalid.
     pub fn settle(&self) {
         let mut guard = self.lock();
         let inner = &mut *guard;
@@ -208,7 +208,7 @@ impl SimDisk {
         }
     }
 
-    /// Limits all files together, present ones included, to this many bytes.
+    /// Limits the total size of all files, including existing ones, to this many bytes.
     pub fn set_capacity(&self, capacity: u64) {
         let mut inner = self.lock();
         (inner.capacity, inner.was_full) = (capacity, false);
@@ -236,18 +236,18 @@ impl SimDisk {
         (inner.delay, inner.was_slow) = (delay, false);
     }
 
-    /// What the worst power cut would leave: every file with a durable name, as it is on the platter.
+    /// The files that would survive a worst-case power cut: only synced names and synced contents.
     pub fn durable_files(&self) -> BTreeMap<String, Vec<u8>> {
         let inner = self.lock();
         inner.durable_names.iter().map(|(name, file)| (name.clone(), inner.files[file].durable.clone())).collect()
     }
 
-    /// Bytes of all files.
+    /// The total size of all files, in bytes.
     pub fn used_bytes(&self) -> u64 {
         self.lock().used_bytes()
     }
 
-    /// Changing operations so far.
+    /// The number of mutating operations so far.
     pub fn operations(&self) -> u64 {
         self.lock().operations
     }
@@ -267,8 +267,8 @@ impl SimDisk {
         Ok(())
     }
 
-    /// Flips one bit in the durable part of the log: in a frame that has another one behind it, or, one time in eight,
-    /// in that segment's stamp. Returns where, or `None` if there is no such frame.
+    /// Corrupts the durable log by flipping one bit in a frame that is followed by another. One time in eight, the bit
+    /// is in that segment's stamp instead. Returns the location, or `None` if there is no such frame.
     pub fn rot(&self) -> Option<(String, usize)> {
         let (name, offset, mask) = {
             let mut guard = self.lock();
@@ -295,7 +295,8 @@ impl SimDisk {
         Some((name, offset))
     }
 
-    /// Flips one bit in the last frame of the log, unless the manifest records that frame as synced. Returns where.
+    /// Flips one bit in the last frame of the log, unless the manifest records that frame as synced. Returns the
+    /// location.
     pub fn rot_tail(&self) -> Option<(String, usize)> {
         let (name, offset, mask) = {
             let mut guard = self.lock();
@@ -315,7 +316,7 @@ impl SimDisk {
         Some((name, offset))
     }
 
-    /// Flips one bit in a used byte of the manifest. Returns where.
+    /// Flips one bit in a used byte of the manifest. Returns the offset.
     pub fn rot_manifest(&self) -> Option<usize> {
         const NAME: &str = "manifest";
         let (offset, mask) = {
@@ -350,8 +351,8 @@ impl SimDisk {
         }
     }
 
-    /// Runs an operation that changes the disk, unless the power is off or the operation is planned to fail. `spoil`
-    /// applies what a failed operation leaves behind.
+    /// Runs a mutating operation, unless the power is off or a failure is scheduled. `spoil` applies the partial effect
+    /// of a failed operation.
     async fn step<T>(
         &self,
         op: Option<Op>,
@@ -399,10 +400,10 @@ impl SimDisk {
     }
 }
 
-/// From this length on, which no election reaches, a slow sync counts as stalled.
+/// A sync at least this slow counts as stalled. This is longer than any election.
 pub(crate) const STALL: Duration = Duration::from_secs(2);
 
-/// The edge of a write, by the file's name, the offset and the bytes.
+/// Determines a write's crash point from its file name, offset and bytes.
 fn write_crash_point(name: &str, offset: u64, bytes: &[u8]) -> Edge {
     if name.starts_with("manifest") {
         return Edge::ManifestWrite;
@@ -580,7 +581,7 @@ impl Disk for SimDisk {
             let (free, is_short) = {
                 let inner = self.lock();
                 let free = inner.free_bytes();
-                // A node counts the disk as full when less is free than its ballast takes.
+                // A node treats the disk as full when the free space is smaller than its ballast file.
                 let ballast = inner.names.get("ballast").map(|file| inner.files[file].cached.len() as u64);
                 (free, ballast.is_some_and(|ballast| free < ballast))
             };

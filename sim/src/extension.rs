@@ -19,13 +19,13 @@ use std::time::Duration;
 use vestibule_client::{Client, Token};
 use vestibule_cluster::{Cluster, GrpcCluster};
 
-/// What the code of a host ends with. An error fails the run, under the name of the host.
+/// The result of a host's code. An error fails the run and is reported with the host's name.
 pub type HostResult = Result<(), Box<dyn std::error::Error>>;
 
-/// The simulated world, as the code of a host reaches it. It is made anew at every start of the host.
+/// A host's handle to the simulated world. A new one is created each time the host starts.
 ///
-/// The host's time is that of `tokio::time`. Hosts reach each other by name, with the sockets of
-/// [`turmoil::net`](crate::turmoil::net).
+/// Hosts use `tokio::time` for time, and reach each other by name through [`turmoil::net`](crate::turmoil::net)
+/// sockets.
 pub struct Site {
     name: &'static str,
     life: u64,
@@ -36,12 +36,12 @@ pub struct Site {
 }
 
 impl Site {
-    /// What is on sale, as soon as it is.
+    /// Waits until the sale is set up, and returns its catalogue.
     pub async fn catalogue(&self) -> Arc<SaleCatalogue> {
         self.shop.await_catalogue().await
     }
 
-    /// The product's HTTP client, which knows all gateways.
+    /// The product's HTTP client, configured with all gateways.
     pub fn client(&self) -> Client<HttpConnector> {
         let urls = (1..=self.options.gateways).map(|number| format!("http://{}:{PORT}", gateway_name(number)));
         let luck = self.dice(&format!("client {}", self.clients.replace(self.clients.get() + 1))).number();
@@ -49,7 +49,7 @@ impl Site {
         Client::with_connector(connector, urls.collect::<Vec<_>>(), settings, luck).expect("the URLs were written here")
     }
 
-    /// The organiser's access token, as soon as there is one.
+    /// Waits for the organiser's access token and returns it.
     pub async fn organiser_token(&self) -> Token {
         loop {
             match self.shop.web.token() {
@@ -59,24 +59,24 @@ impl Site {
         }
     }
 
-    /// A client of the cluster itself, as a gateway has one: for commands, queries and the feeds of events.
+    /// A direct cluster client, like a gateway's, for commands, queries and event feeds.
     pub fn cluster(&self) -> Arc<dyn Cluster> {
         let seeds = (1..=self.options.nodes).map(address).collect();
         let cluster = GrpcCluster::new(seeds, Arc::new(SimConnector::new(self.trace.clone())));
         Arc::new(Recorder::new(self.name.to_owned(), cluster, self.shop.history.clone()))
     }
 
-    /// Whether the faults are over, and workloads are to finish.
+    /// Whether fault injection has ended and workloads should finish.
     pub fn is_closing(&self) -> bool {
         self.shop.stage() >= Stage::Closing
     }
 
-    /// Random numbers that follow from the seed, this name, the host and how often it was started.
+    /// A random stream derived from the seed, `name`, the host and its start count.
     pub fn dice(&self, name: &str) -> Dice {
         Dice::new(self.options.seed, &format!("{name} of {} in life {}", self.name, self.life))
     }
 
-    /// Adds a line to what `explain` shows, in the lane of this host.
+    /// Adds a line to this host's trace, which `explain` shows.
     pub fn note(&self, what: impl Into<String>) {
         self.trace.note(self.name, what);
     }
@@ -100,7 +100,7 @@ pub(crate) type Software = Box<dyn Fn(Site) -> LocalBoxFuture<'static, HostResul
 /// The first host that ended with an error, and that error.
 pub(crate) type FirstHostError = Rc<RefCell<Option<(&'static str, String)>>>;
 
-/// All that a program adds to the simulator.
+/// The hosts and checkers that a program adds to the simulator.
 #[derive(Default)]
 pub(crate) struct Extensions {
     pub(crate) services: Vec<(&'static str, Software)>,
@@ -114,7 +114,7 @@ impl Extensions {
         Added { services: names(&self.services), workloads: names(&self.workloads) }
     }
 
-    /// Puts its hosts on the network.
+    /// Adds the custom hosts to the simulated network.
     pub(crate) fn add_hosts(&mut self, plant: &mut Plant, options: &Options, shop: &Shop, trace: &Trace) -> FirstHostError {
         let complaint = FirstHostError::default();
         shop.web.expect_visitors(self.workloads.len());

@@ -1,5 +1,5 @@
-//! A simulated gateway machine. It runs the real gateway, which serves HTTP. Beside it run buyers who use the cluster's
-//! client directly, so they can also send commands that no HTTP client can.
+//! A simulated gateway machine. It runs the real HTTP gateway, plus buyers that use the cluster client directly and can
+//! therefore send commands that HTTP clients cannot.
 
 pub use crate::names::gateway_name;
 
@@ -21,7 +21,7 @@ use vestibule_engine::UserId;
 
 /// A machine. It outlives the process that runs on it.
 pub struct Gateway {
-    /// The gateway's number, from 1 on.
+    /// The gateway's number, starting at 1.
     pub number: usize,
     options: Options,
     trace: Trace,
@@ -44,7 +44,7 @@ impl Gateway {
         Self { number, options, trace, shop, clock, lives: Cell::new(0), busy, stop, has_stopped }
     }
 
-    /// Stops the process as a signal does: requests under way are answered first.
+    /// Requests a graceful shutdown, as a signal would. In-flight requests complete first.
     pub fn ask_to_stop(&self) {
         self.stop.borrow().notify_one();
     }
@@ -59,8 +59,7 @@ impl Gateway {
         self.busy.get() > 0
     }
 
-    /// Runs the gateway and its own buyers. When they have finished, the gateway goes on serving HTTP until it is asked
-    /// to stop.
+    /// Runs the gateway and its RPC buyers. After the buyers finish, the gateway keeps serving HTTP until shutdown.
     pub async fn run(&self) {
         let life = self.lives.get() + 1;
         self.lives.set(life);

@@ -41,17 +41,17 @@ impl Ask {
 /// One call of a client. It may have been sent several times, under one request id.
 #[derive(Debug, Clone)]
 pub struct Call {
-    /// The call's number, from 0 on.
+    /// The call's number, starting at 0.
     pub number: usize,
-    /// Who called.
+    /// The caller's name.
     pub by: String,
-    /// The group that was asked.
+    /// The target group.
     pub group: GroupId,
     /// The request id.
     pub request: RequestId,
     /// The command or query.
     pub ask: Ask,
-    /// When, in simulated time.
+    /// The simulated time at which the call began.
     pub at: Duration,
 }
 
@@ -60,13 +60,13 @@ pub struct Call {
 pub enum Answer {
     /// A reply, with the position at which it was applied.
     Reply(Reply, Position),
-    /// The answer to a query, with the position as of which it holds.
+    /// The result of a shard query, with the log position that it reflects.
     Read(Box<ShardAnswer>, Position),
     /// The directory's answer to a query, with its position.
     LookUp(Box<DirectoryAnswer>, Position),
     /// No answer came. The command may have taken effect, or may still do so.
     Unknown,
-    /// It certainly has not taken effect, for this reason.
+    /// The command was definitely not applied, for the given reason.
     NotDone(String),
 }
 
@@ -81,7 +81,7 @@ pub enum Happening {
         call: Arc<Call>,
         /// How it ended.
         answer: Answer,
-        /// When, in simulated time.
+        /// The simulated time at which the call ended.
         at: Duration,
     },
 }
@@ -91,9 +91,9 @@ pub enum Happening {
 pub struct Sent {
     /// The group that sent it.
     pub group: GroupId,
-    /// The number that had to come next.
+    /// The expected sequence number.
     pub next: Sequence,
-    /// The event that came.
+    /// The event received.
     pub record: EventRecord,
 }
 
@@ -112,7 +112,7 @@ struct Inner {
     tried: BTreeMap<(GroupId, RequestId), Vec<Tried>>,
 }
 
-/// What is known of a request that gateways may attempt several times.
+/// The state of a request that gateways may attempt several times.
 struct Tried {
     call: Arc<Call>,
     /// Attempts that have not ended.
@@ -123,12 +123,12 @@ struct Tried {
 }
 
 impl History {
-    /// An empty history. Its calls are noted in `trace` too.
+    /// Creates an empty history. Calls are also recorded in `trace`.
     pub fn new(trace: Trace) -> Self {
         Self { trace, inner: Arc::default() }
     }
 
-    /// The trace in which the calls are noted too.
+    /// The trace that also records the calls.
     pub(crate) fn trace(&self) -> Trace {
         self.trace.clone()
     }
@@ -137,7 +137,7 @@ impl History {
         self.inner.lock().expect("no holder of this lock panics")
     }
 
-    /// A call begins.
+    /// Records the start of a call.
     pub fn call(&self, by: &str, group: GroupId, request: RequestId, ask: Ask) -> Arc<Call> {
         let mut inner = self.lock();
         let call = Call { number: inner.calls, by: by.to_owned(), group, request, ask, at: self.trace.now() };
@@ -149,9 +149,8 @@ impl History {
         call
     }
 
-    /// A gateway attempts a request. The same gateway or another one may have attempted it before, or may be doing so
-    /// now. All attempts together are one call that began with the first one, so that call explains an effect that
-    /// comes late.
+    /// Records a gateway's attempt at a request. Any gateway may have made earlier or concurrent attempts. All attempts
+    /// count as one call that starts with the first attempt, so a delayed effect is attributed to that call.
     pub fn attempt(&self, by: &str, group: GroupId, request: RequestId, ask: Ask) -> Attempt {
         let mut inner = self.lock();
         let known = inner.tried.entry((group, request)).or_default().iter_mut().find(|tried| tried.call.ask == ask);
@@ -204,7 +203,7 @@ impl History {
         self.answer(call, answer);
     }
 
-    /// A call ends.
+    /// Records the end of a call.
     pub fn answer(&self, call: &Arc<Call>, answer: Answer) {
         let number = call.number;
         let what = match &answer {
@@ -225,13 +224,13 @@ impl History {
         self.lock().happenings.push(Happening::Answered { call: call.clone(), answer, at });
     }
 
-    /// All happenings after the first `count`.
+    /// All history entries after the first `count`.
     pub fn since(&self, count: usize) -> Vec<Happening> {
         self.lock().happenings.get(count..).unwrap_or_default().to_vec()
     }
 }
 
-/// The newest position of each group that one client has been told of. Clones share it.
+/// The latest position that one client has observed in each group. Clones share state.
 #[derive(Clone, Default)]
 pub(crate) struct ObservedPositions(Arc<Mutex<BTreeMap<GroupId, u64>>>);
 
@@ -267,7 +266,7 @@ pub struct Attempt {
 }
 
 impl Attempt {
-    /// The attempt ends.
+    /// Records the attempt's outcome.
     pub fn end(mut self, answer: Answer) {
         self.is_open = false;
         self.history.end_attempt(&self.call, answer);
@@ -282,7 +281,7 @@ impl Drop for Attempt {
     }
 }
 
-/// The answer to a query as text. A long one is cut.
+/// Formats a query result, truncating long ones.
 fn as_of(number: usize, at: Position, answer: &str) -> String {
     let Position { term, index } = at;
     match answer.char_indices().nth(400) {
@@ -291,7 +290,7 @@ fn as_of(number: usize, at: Position, answer: &str) -> String {
     }
 }
 
-/// The command or query as text. Of a long one, such as a venue's layout, only name and length.
+/// Formats a command or query. Long ones, such as a venue layout, show only their name and length.
 fn describe(request: &Ask) -> String {
     let text = match request {
         Ask::Directory(command) => format!("{command:?}"),

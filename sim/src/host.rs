@@ -1,4 +1,4 @@
-//! A simulated machine with a node on it: what survives a crash of the node, and how the node is run.
+//! A simulated machine: runs a node and holds the state that survives the node's crashes.
 
 pub use crate::names::{address, host_name};
 
@@ -26,31 +26,31 @@ use vestibule_raft::node::{Node, NodeConfig, NodeOptions, NodeSeams, StartError,
 use vestibule_raft::types::NodeId;
 use vestibule_raft::wal::{OpenError, Owner, Wal, WalConfig};
 
-/// The cluster's name, and its id in files.
+/// The cluster's name, and the cluster id stored in its files.
 const CLUSTER: (&str, u64) = ("sim", 0x51);
 
-/// How long nothing moves before and after an opening: a part of the sale.
+/// The rebalancing freeze before and after a sale opens. It covers only part of the sale.
 const REBALANCING_FREEZE: Duration = Duration::from_millis(1_500);
 
 /// Whether a machine's node belongs to the cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Standing {
-    /// It has not been started yet.
+    /// The node has not been started yet.
     Spare,
-    /// It belongs to the cluster.
+    /// The node belongs to the cluster.
     Member,
-    /// It lost its data, and must not be let in again under its old id.
+    /// The node lost its data and must not rejoin under its old id.
     Lost,
-    /// It is being removed, or was.
+    /// The node is being removed or has been removed.
     Retired,
 }
 
 /// How a node's process ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Ended {
-    /// Why.
+    /// The exit reason.
     pub reason: String,
-    /// Whether it ended because its log is damaged.
+    /// Whether the node exited because its log is corrupt.
     pub names_damage: bool,
 }
 
@@ -72,32 +72,32 @@ pub struct Machine {
     pub certificate: Certificate,
     /// Whether the node belongs to the cluster.
     pub standing: Cell<Standing>,
-    /// Whether a bit of its log was flipped.
+    /// Whether a bit of the log was flipped.
     pub is_rotten: Cell<bool>,
-    /// Whether a bit of its manifest was flipped: it may refuse to start.
+    /// Whether a bit of the manifest was flipped, so that the node may refuse to start.
     pub has_rotten_manifest: Cell<bool>,
-    /// Whether durable data was damaged or removed since the node last came up: a bit was flipped, or the checkpoints
-    /// were put away.
+    /// Whether durable data was corrupted or removed since the node last started: a bit was flipped, or the checkpoints
+    /// were discarded.
     pub is_marred: Cell<bool>,
-    /// Whether the node came up on damaged data, and no check after a power cut has found its data complete since.
+    /// Whether the node started on corrupt data. Cleared when a verification after a power cut finds the data complete.
     may_lack_data: Cell<bool>,
-    /// The last life of the node that began on damaged data.
+    /// The start count when the node last started on corrupt data.
     corrupt_start: Cell<u64>,
-    /// Whether its log lost its last frame, and the node has not yet settled what that may have held.
+    /// Whether the log lost its last frame and the node has not yet recovered from the loss.
     pub has_lost_tail: Cell<bool>,
     /// Whether the node has noticed the lost frame.
     has_detected_lost_tail: Cell<bool>,
-    /// Since when the node has been unsettled, because its log may have lost entries or a vote.
+    /// When the node began to wait for recovery because its log may have lost entries or a vote.
     pub unsettled_since: Cell<Option<Duration>>,
-    /// How many times the node noticed a lost frame and then settled what it may have held.
+    /// How many times the node detected a lost frame and recovered.
     pub forgot: Cell<u64>,
-    /// Since when the node has kept running after an operation of its devices failed.
+    /// When the node was first seen still running after a device error.
     pub failed_since: Cell<Option<Duration>>,
     /// Whether the node was started again after it had been removed.
     pub has_returned: Cell<bool>,
-    /// The newest level that the installed program supports.
+    /// The newest level that the installed binary supports.
     pub installed: Cell<Level>,
-    /// The newest level that the program supports which runs, or ran last.
+    /// The newest level that the most recently started binary supports.
     pub running: Cell<Level>,
     options: NodeOptions,
     config: NodeConfig,
@@ -111,9 +111,9 @@ pub struct Machine {
     lives: Cell<u64>,
     stop: Notify,
     hand_over: Notify,
-    /// How the node's process ended by itself.
+    /// Set when the node's process exits by itself.
     ended: RefCell<Option<Ended>>,
-    /// Damage that the node found and that no fault explains.
+    /// Corruption that the node detected and that no injected fault explains.
     losses: RefCell<Vec<String>>,
 }
 
@@ -166,12 +166,12 @@ impl Machine {
         }
     }
 
-    /// The node, if it runs.
+    /// The node, if it is running.
     pub fn node(&self) -> Option<Rc<Node>> {
         self.node.borrow().clone()
     }
 
-    /// The node, also while it shuts down: it serves until the leadership of its groups is transferred.
+    /// The node, even during shutdown: it serves requests until it has transferred the leadership of its groups.
     pub fn node_or_stopping(&self) -> Option<Rc<Node>> {
         self.node().or_else(|| self.stopping.borrow().clone())
     }
@@ -186,22 +186,22 @@ impl Machine {
         self.running.get() == self.installed.get()
     }
 
-    /// The owner that its files name.
+    /// The owner recorded in the node's files.
     pub fn owner(&self) -> Owner {
         Owner { cluster: CLUSTER.1, node: self.id, incarnation: self.incarnation.get() }
     }
 
-    /// How the node's process has ended, if it has. Returned once.
+    /// Takes the exit status of the node's process, if it has exited.
     pub fn take_ended(&self) -> Option<Ended> {
         self.ended.borrow_mut().take()
     }
 
-    /// Whether its disks hold data to verify.
+    /// Whether the disks hold data to verify.
     pub fn has_data(&self) -> bool {
         self.has_log.get() && self.standing.get() != Standing::Lost
     }
 
-    /// Judges what a check of its disks found after a power cut. `Err` is damage that no fault explains.
+    /// Evaluates the disk verification after a power cut. Returns `Err` for corruption that no injected fault explains.
     pub fn judge_look(&self, found: Result<(), String>) -> Result<(), String> {
         let may_lack = self.is_marred.get() || self.may_lack_data.get();
         if found.is_ok() {
@@ -210,8 +210,8 @@ impl Machine {
         if may_lack { Ok(()) } else { found }
     }
 
-    /// Whether the node knows that it lost the end of its log and has not yet settled what that may have held. Until
-    /// then it may report an older state than before.
+    /// Whether the node has detected the loss of its log's tail and is still recovering. During recovery it may report
+    /// an older state than before.
     pub fn is_settling(&self, node: &Node) -> bool {
         let is_settling = self.has_lost_tail.get() && node.is_in_doubt();
         if is_settling {
@@ -223,11 +223,11 @@ impl Machine {
         is_settling
     }
 
-    /// Damage that the node found and that no fault explains. Returned once.
+    /// Takes the node's reports of corruption that no injected fault explains.
     pub fn take_losses(&self) -> Vec<String> {
         let remade = self.node().map_or(0, |node| node.checkpoints_remade());
         let mut losses = self.losses.take();
-        // The life that finds the damage may remake the checkpoint. Later lives have no reason to.
+        // Only the process that finds the corruption may rebuild the checkpoint. Later ones have no reason to.
         if remade > 0 && self.corrupt_start.replace(self.lives.get()) != self.lives.get() {
             losses.push(format!("node {} remakes a checkpoint that no fault damaged", self.id));
         }
@@ -259,7 +259,7 @@ impl Machine {
         self.ended.borrow_mut().take();
     }
 
-    /// Runs the node, as the binary does, until it cannot go on or is asked to stop.
+    /// Runs the node as the binary does, until it fails or is asked to stop.
     pub async fn run(&self) {
         self.power.forget_failure();
         let ended = match self.start().await {
@@ -271,7 +271,7 @@ impl Machine {
                 let failed = self.serve(&node).await;
                 self.node.borrow_mut().take();
                 let reason = match failed {
-                    // Nothing is flushed and no request is answered any more: only the log tells what was durable.
+                    // Nothing more is flushed or answered: only the log shows what was durable.
                     Some(reason) => reason,
                     None => {
                         self.stopping.replace(Some(node.clone()));
@@ -293,11 +293,11 @@ impl Machine {
         };
         self.trace.note(host_name(self.id), format!("node {} ends: {}", self.id, ended.reason));
         self.ended.replace(Some(ended));
-        // Its tasks still exist until the world takes the machine down.
+        // The node's tasks exist until the simulator takes the machine down.
         std::future::pending::<()>().await;
     }
 
-    /// The node is up. It has read all its data, and repaired or put away what was damaged.
+    /// Records that the node has started: it has read all its data and repaired or discarded the corrupt parts.
     fn record_started(&self) {
         if self.is_marred.replace(false) {
             self.may_lack_data.set(true);
@@ -305,7 +305,7 @@ impl Machine {
         }
     }
 
-    /// Waits until the node fails, and returns why, or until it is asked to stop.
+    /// Waits until the node fails or is asked to stop. Returns the reason if it failed.
     async fn serve(&self, node: &Node) -> Option<String> {
         loop {
             tokio::select! {
@@ -332,7 +332,7 @@ impl Machine {
         self.running.set(self.installed.get());
         match self.try_start().await {
             Err(StartError::Checkpoint(error)) => {
-                // As the binary does: checkpoints come back from the log or from a peer.
+                // As in the binary, checkpoints are rebuilt from the log or fetched from a peer.
                 self.trace.note(host_name(self.id), format!("the checkpoints are put away: {error}"));
                 if !self.is_marred.replace(true) {
                     let what = format!("node {} finds damaged checkpoints, which no fault explains: {error}", self.id);
@@ -365,7 +365,7 @@ impl Machine {
         Node::start_with(options, self.config.clone(), seams, incoming).await
     }
 
-    /// The zone that its node names.
+    /// The node's configured zone.
     pub(crate) fn zone(&self) -> Option<&str> {
         self.options.zone.as_deref()
     }
@@ -377,7 +377,7 @@ fn node_options(id: NodeId, options: &Options) -> NodeOptions {
     if let Some(upgrade) = &options.upgrade {
         node.version.client_memory = upgrade.client_memory;
     }
-    // Replicas that pack are compared with replicas that do not.
+    // This compares replicas that compress their state with replicas that do not.
     if options.grows && id % 2 == 1 {
         node.pack_after = Duration::ZERO;
     }
@@ -389,7 +389,7 @@ fn config(id: NodeId, options: &Options) -> NodeConfig {
     let config = if id <= options.nodes {
         NodeConfig::new(id, CLUSTER.0, founders, options.groups)
     } else {
-        // Some join by themselves, others wait to be added.
+        // Spare nodes either join by themselves or wait to be added.
         let join = if options.spares_join { founders.into_values().collect() } else { Vec::new() };
         NodeConfig::joining(id, CLUSTER.0, address(id), join)
     };

@@ -1,8 +1,7 @@
-//! The token keys of simulated clusters. They were made once, so that no run depends on the random numbers of key
-//! generation.
+//! Fixed token keys for simulated clusters, so that no run depends on the randomness of key generation.
 //!
-//! They are in the repository, where everybody can read them. **They are for the simulator only**: if they were
-//! installed in a real cluster, anybody could make tokens for it.
+//! **These keys are for the simulator only.** They are public in the repository, so anybody could forge tokens for a
+//! real cluster that used them.
 
 use crate::clock::EPOCH;
 use vestibule_engine::{KeyAlgorithm, Timestamp, TokenKey};
@@ -25,7 +24,7 @@ pub(crate) fn token_keys() -> Vec<TokenKey> {
     ]
 }
 
-/// The same Ed25519 key under another name. Gateways have to look it up by that name.
+/// The fixed Ed25519 key under another key id, which gateways must look up.
 pub(crate) fn another_token_key(kid: String) -> TokenKey {
     key(kid, KeyAlgorithm::Ed25519, ED25519)
 }

@@ -1,25 +1,25 @@
-//! The kinds of faults. `faults` says how to add one.
+//! The kinds of injected faults. The `faults` module explains how to add one.
 
 use std::fmt;
 
 /// A kind of fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
-    /// A node is asked to stop, as in a rolling restart.
+    /// A node shuts down gracefully, as in a rolling restart.
     Stop,
     /// A node's process is killed between two steps.
     Kill,
-    /// A node's process is killed in the middle of what it writes.
+    /// A node's process is killed during a write.
     KillInWrite,
     /// A node's machine loses power between two steps.
     PowerCut,
-    /// A node's machine loses power in the middle of what it writes.
+    /// A node's machine loses power during a write.
     PowerCutInWrite,
     /// All nodes lose power at once.
     Blackout,
     /// All nodes lose power for longer than buyers' holds last.
     LongBlackout,
-    /// A node is gone for so long that it needs a snapshot.
+    /// A node is down for so long that it needs a snapshot.
     LongOutage,
     /// No packet gets through between two machines, or between one and all others.
     Partition,
@@ -27,15 +27,15 @@ pub enum Kind {
     PartitionOneWay,
     /// Some packets are lost.
     Loss,
-    /// Packets are late.
+    /// Packets are delayed.
     Delay,
-    /// A machine hangs: all packets from it and to it wait.
+    /// A network stall: all packets to and from a machine are held.
     Stall,
-    /// A clock is some milliseconds off.
+    /// A clock is skewed by some milliseconds.
     ClockSkew,
-    /// A clock jumps far away.
+    /// A clock jumps by a large offset.
     ClockJump,
-    /// The certificate of a node ends: no new connection to or from the node succeeds until it is renewed.
+    /// A node's certificate expires. New connections to or from the node fail until it is renewed.
     ExpiredCertificate,
     /// A sync fails.
     SyncError,
@@ -49,13 +49,13 @@ pub enum Kind {
     CreateError,
     /// Renaming or removing a file fails.
     NameError,
-    /// A write to the checkpoint store fails, or a read from it.
+    /// A read or write of the checkpoint store fails.
     CheckpointError,
-    /// Syncs take long.
+    /// Syncs are slow.
     SlowSync,
     /// Syncs take longer than an election.
     StalledSync,
-    /// Writes and reads take long.
+    /// Writes and reads are slow.
     SlowDisk,
     /// The disk is full.
     DiskFull,
@@ -66,11 +66,11 @@ pub enum Kind {
     /// A bit of a stopped node's manifest flips. The node uses the other of its two slots, or refuses to start and is
     /// replaced.
     ManifestRot,
-    /// A node's disks are lost. Started on empty ones, the node is refused and replaced.
+    /// A node restarts with empty disks. It is rejected and replaced.
     DiskLoss,
-    /// A node's disks are as they were some seconds before. The node is refused and replaced.
+    /// A node's disks are rolled back by some seconds. The node is rejected and replaced.
     OldCopy,
-    /// A bit of the last frame of a stopped node's log flips, which looks like a write that was cut off.
+    /// A bit flips in the last log frame of a stopped node, which looks like a torn write.
     CutTail,
     /// A leader transfers its leadership.
     Transfer,
@@ -78,29 +78,29 @@ pub enum Kind {
     AdminTransfer,
     /// A node is added.
     AddNode,
-    /// A node is removed, after another was added if there were too few.
+    /// A node is removed. If too few would remain, another is added first.
     RemoveNode,
     /// A node is drained, and activated again.
     Drain,
     /// The groups are spread evenly.
     Rebalance,
-    /// Every node is stopped and started in turn, the next when the last has caught up.
+    /// The nodes restart one at a time, each after the previous one has caught up.
     RollingRestart,
     /// A group gets far more proposals than it accepts.
     Overload,
-    /// A gateway dies.
+    /// A gateway crashes.
     GatewayDeath,
-    /// A gateway is stopped as a signal does, and started again: requests under way end first.
+    /// A gateway shuts down gracefully, finishing its in-flight requests, and restarts.
     GatewayStop,
-    /// Clients send a gateway their requests a byte at a time, or do not read its answers.
+    /// Clients send their requests a byte at a time, or do not read the gateway's responses.
     SlowClients,
-    /// A gateway gets more requests at once than it has room for.
+    /// A gateway receives more concurrent requests than its limit allows.
     GatewayRush,
     /// A node runs short of memory.
     ShortOfMemory,
-    /// No packet gets through between a gateway and one node, mostly a leader. All others reach both.
+    /// A partition between a gateway and one node, usually a leader. All other machines reach both.
     GatewayCut,
-    /// The clock of a gateway is some seconds off.
+    /// A gateway's clock is skewed by some seconds.
     GatewayClock,
     /// The cluster gets one more group.
     AddGroup,
@@ -108,7 +108,7 @@ pub enum Kind {
     ZoneLoss,
 }
 
-/// Every kind, its name, and its weight in runs that have it.
+/// Every kind of fault, with its name and its selection weight when enabled.
 pub const KINDS: &[(Kind, &str, u64)] = &[
     (Kind::Stop, "stop", 4),
     (Kind::Kill, "kill", 8),
@@ -163,12 +163,12 @@ pub const KINDS: &[(Kind, &str, u64)] = &[
 ];
 
 impl Kind {
-    /// Whether it comes only in runs in which the cluster grows.
+    /// Whether this fault occurs only in runs in which the cluster grows.
     pub(crate) fn is_growth_only(self) -> bool {
         matches!(self, Self::AddGroup | Self::ZoneLoss)
     }
 
-    /// Whether it needs a spare machine.
+    /// Whether this fault needs a spare machine.
     pub fn takes_spare(self) -> bool {
         matches!(
             self,

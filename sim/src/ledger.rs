@@ -27,12 +27,12 @@ pub(crate) struct ProviderLedger {
 struct Inner {
     charges: BTreeMap<PaymentId, Charged>,
     pages: BTreeMap<String, pages::Page>,
-    /// The first answer under each key that asked for a page.
+    /// The first response for each idempotency key that requested a hosted payment page.
     page_keys: BTreeMap<(PaymentId, Timestamp), Option<String>>,
     refunds: Vec<refunds::Refund>,
-    /// Keys of refunds under which an error is stored, and since when.
+    /// Refund idempotency keys with a stored error, and when it was stored.
     stored_errors: BTreeMap<PaymentId, Duration>,
-    /// Orders of which a refund has failed.
+    /// Orders with a failed refund.
     failed: BTreeSet<OrderId>,
     /// Token charges awaiting a webhook, with their due times.
     charge_webhooks: Vec<(Duration, Charged)>,
@@ -49,7 +49,7 @@ impl Inner {
 }
 
 impl ProviderLedger {
-    /// Empty books. Every decision is noted in `visits` too.
+    /// Creates an empty ledger. Every decision is also recorded in `visits`.
     pub(crate) fn new(trace: Trace, visits: Visits) -> Self {
         Self { trace, visits, inner: Arc::default() }
     }
@@ -58,8 +58,8 @@ impl ProviderLedger {
         self.inner.lock().expect("no holder of this lock panics")
     }
 
-    /// Decides a charge by token, and plans its notice. A payment id that is known keeps its first outcome, whatever this charge
-    /// is for. Returns the outcome; `None` once the books are closed.
+    /// Decides a token charge and schedules its webhook. A known payment id keeps its first outcome, even if the charge
+    /// differs. Returns the outcome, or `None` once the ledger is closed.
     pub(crate) fn decide(&self, charged: Charged, notice_after: Duration) -> Option<PaymentOutcome> {
         let mut inner = self.lock();
         if inner.is_closed {
@@ -79,7 +79,7 @@ impl ProviderLedger {
         Some(outcome)
     }
 
-    /// Whether it took money for an order.
+    /// Whether the provider collected money for an order.
     pub(crate) fn has_charged(&self, order: OrderId) -> bool {
         let is_of = |charged: &Charged| charged.order == order && charged.outcome == PaymentOutcome::Succeeded;
         self.lock().charges.values().any(is_of)
@@ -94,7 +94,7 @@ impl ProviderLedger {
         self.lock().charge_webhooks.push((self.trace.now() + after, charged));
     }
 
-    /// Takes the notices that are due, or all.
+    /// Takes the token charges whose webhooks are due, or all of them if `all` is set.
     pub(crate) fn take_due(&self, all: bool) -> Vec<Charged> {
         let now = self.trace.now();
         let due = self.lock().charge_webhooks.extract_if(.., |(at, _)| all || *at <= now).collect::<Vec<_>>();
@@ -109,8 +109,8 @@ impl ProviderLedger {
         std::mem::take(&mut inner.page_webhooks)
     }
 
-    /// Closes the books if nothing is left to happen or to tell, and returns whether they are closed. No money is taken
-    /// after that.
+    /// Closes the ledger if no change or webhook is pending, and returns whether it is closed. A closed ledger collects
+    /// no more money.
     pub(crate) fn close(&self) -> bool {
         let mut inner = self.lock();
         inner.is_closed = inner.charge_webhooks.is_empty()
@@ -129,7 +129,7 @@ impl ProviderLedger {
         self.lock().count(what);
     }
 
-    /// How many there were of each.
+    /// The count of each rare case.
     pub(crate) fn counts(&self) -> BTreeMap<&'static str, u64> {
         self.lock().counts.clone()
     }

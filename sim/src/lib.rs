@@ -14,10 +14,10 @@
 #![doc = include_str!("layers.txt")]
 //! ```
 //!
-//! The program plays one run per process: some libraries keep counters across runs, and the operating system's clock and
-//! random numbers are replaced for the whole process. Everything runs in one thread, and heavy work inline. tokio's own
-//! choices are seeded, which needs `--cfg tokio_unstable` (`.cargo/config.toml`). Gateways sign with the keys in
-//! `keys/`, so that a signature depends only on the signed text.
+//! Each run needs its own process: some libraries keep global counters, and the operating system's clock and
+//! randomness are replaced for the whole process. Everything runs on one thread, including blocking work. tokio's
+//! random choices are seeded, which needs `--cfg tokio_unstable` (`.cargo/config.toml`). Gateways sign with the
+//! fixed keys in `keys/`, so that a signature depends only on the signed text.
 
 pub mod checkers;
 mod cli;
@@ -66,8 +66,8 @@ pub use cli::Simulation;
 pub use extension::{HostResult, Site};
 pub use turmoil;
 
-/// Begins a [`Simulation`]. The crate that calls this has to depend on `mad-turmoil` 0.2, which replaces the clock and
-/// the random numbers of the whole program: outside a run, `std::time` stands still there.
+/// Creates a [`Simulation`]. The calling crate must depend on `mad-turmoil` 0.2, which replaces the clock and
+/// randomness of the whole process. Outside a run, `std::time` does not advance.
 #[macro_export]
 macro_rules! simulation {
     () => {

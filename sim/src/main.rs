@@ -1,4 +1,4 @@
-//! `vestibule-sim`: plays runs of a simulated cluster.
+//! `vestibule-sim`: runs deterministic simulations of a cluster.
 
 use std::process::ExitCode;
 

@@ -6,12 +6,12 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use vestibule_raft::seams::{MemoryMeter, MemoryUse};
 
-/// A machine's memory.
+/// A machine's total memory.
 const LIMIT_BYTES: u64 = 1 << 30;
-/// From this share on, in percent, a node runs short.
+/// The usage percentage at which a node is under memory pressure.
 pub const SHORT_PERCENT: u64 = 80;
 
-/// Memory of which a node uses as much as the faults say.
+/// A memory meter whose usage is set by injected faults.
 #[derive(Clone)]
 pub struct SimMemory {
     percent: Arc<AtomicU64>,
@@ -19,12 +19,12 @@ pub struct SimMemory {
 }
 
 impl SimMemory {
-    /// Memory that is hardly used.
+    /// Creates a meter with low usage.
     pub fn new(tally: Tally) -> Self {
         Self { percent: Arc::default(), tally }
     }
 
-    /// Sets how much of it is used, in percent.
+    /// Sets the memory usage, in percent.
     pub fn set_used(&self, percent: u64) {
         self.percent.store(percent, Ordering::SeqCst);
     }

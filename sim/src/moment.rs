@@ -7,19 +7,19 @@ use std::fmt;
 pub enum Moment {
     /// A buyer was called using capacity freed by an idle buyer.
     CalledPastGone,
-    /// Somebody who had missed a call was called again.
+    /// A buyer who had missed their turn was called again.
     CalledAgain,
     /// A sold-out queue resumed admission.
     CalledAfterSoldOut,
-    /// The deadlines of buyers moved, because their group had been without a leader.
+    /// Buyers' deadlines were extended because their group had been without a leader.
     OutageBridged,
-    /// A refresh token that was replaced came again, and ended its session.
+    /// A rotated refresh token was reused, which revoked its session.
     TokenReused,
-    /// Somebody came with an invitation code that another had used.
+    /// A buyer presented an invitation code that another buyer had used.
     CodeUsed,
-    /// Somebody asked for a second place under another id.
+    /// A buyer requested a second queue position under another user id.
     SecondPlace,
-    /// Somebody was refused seats because of those that they had under another id.
+    /// A buyer reached the seat limit because of their seats under another user id.
     SharedLimit,
 }
 

@@ -4,9 +4,9 @@ use vestibule_raft::types::NodeId;
 
 /// The port that nodes listen on.
 pub(crate) const PORT: u16 = 7101;
-/// The name under which the payment provider sends notices.
+/// The name under which the payment provider sends webhooks.
 pub const PROVIDER: &str = "provider";
-/// The machines of relays. A run has the first so many.
+/// The host names of relays. A run with `n` relays uses the first `n`.
 pub(crate) const RELAYS: [&str; 3] = ["relay-a", "relay-b", "relay-c"];
 
 /// The name of a node's machine.
@@ -14,12 +14,12 @@ pub fn host_name(node: NodeId) -> String {
     format!("node-{node}")
 }
 
-/// Where a node is reached.
+/// A node's network address.
 pub fn address(node: NodeId) -> String {
     format!("{}:{PORT}", host_name(node))
 }
 
-/// The name of a machine of visitors.
+/// The name of a machine that runs HTTP clients.
 pub(crate) fn visitors_name(number: usize) -> String {
     format!("visitors-{number}")
 }

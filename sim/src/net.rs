@@ -1,4 +1,4 @@
-//! The simulated network under the real transport: turmoil's sockets behind the node's seams.
+//! The simulated network: runs the node's real transport over turmoil's sockets.
 
 use crate::clock::SimClock;
 use crate::kind::Kind;
@@ -20,7 +20,7 @@ use vestibule_cluster::tls::CertificateExpiry;
 use vestibule_engine::Timestamp;
 use vestibule_raft::seams::{Clock, Connector, endpoint};
 
-/// A connection on the simulated network. What is read from it goes into the trace's digest.
+/// A connection on the simulated network. All bytes read from it are added to the trace's digest.
 pub struct Connection {
     stream: TcpStream,
     trace: Trace,
@@ -62,8 +62,8 @@ impl Connected for Connection {
     fn connect_info(&self) {}
 }
 
-/// The certificate of a node, reduced to its end date. After that no new connection to or from the node succeeds; open
-/// ones stay, as with TLS. Clones share it.
+/// A node's certificate, modelled only by its expiry time. After expiry, new connections to or from the node fail and
+/// existing ones stay open, as with TLS. Clones share state.
 #[derive(Clone)]
 pub struct Certificate {
     clock: SimClock,
@@ -73,12 +73,12 @@ pub struct Certificate {
 }
 
 impl Certificate {
-    /// A certificate without an end, checked against this clock.
+    /// Creates a certificate with no expiry, checked against this clock.
     pub fn new(clock: SimClock, tally: Tally) -> Self {
         Self { clock, until: Arc::new(AtomicU64::new(u64::MAX)), has_refused: Arc::default(), tally }
     }
 
-    /// Sets when it ends. `None` renews it.
+    /// Sets the expiry time. `None` renews the certificate.
     pub fn set_end(&self, until: Option<Timestamp>) {
         self.until.store(until.map_or(u64::MAX, |until| until.0), Ordering::SeqCst);
         self.has_refused.store(false, Ordering::SeqCst);
@@ -100,7 +100,7 @@ impl Certificate {
     }
 }
 
-/// The connections that arrive at a port of this host, which has this certificate.
+/// Accepts connections on a port of this host, using this certificate.
 pub async fn listen(
     port: u16,
     trace: Trace,
@@ -127,12 +127,12 @@ pub struct SimConnector {
 }
 
 impl SimConnector {
-    /// Connections whose bytes go into this trace.
+    /// Creates a connector whose received bytes are added to this trace.
     pub fn new(trace: Trace) -> Self {
         Self { trace, certificate: None }
     }
 
-    /// The same connections, made with this certificate.
+    /// Sets the certificate that the connector presents.
     pub fn showing(self, certificate: Certificate) -> Self {
         Self { certificate: Some(certificate), ..self }
     }

@@ -1,6 +1,8 @@
-//! The cluster's operator: adds, drains and removes nodes, adds and rebalances groups and transfers leaders, with the calls that
-//! `vestibule ctl` makes. It carries out one order after the other and waits until each has taken effect. Only removals
-//! run on in the background, since a node may be able to leave only after another one has left.
+//! The simulated operator: adds, drains and removes nodes, adds and rebalances groups, and transfers leadership, with
+//! the same calls as `vestibule ctl`.
+//!
+//! The operator runs one task at a time and waits until it has taken effect. Only removals continue in the background,
+//! since a node may be able to leave only after another one has left.
 
 use crate::clock::SimIds;
 use crate::dice::Dice;
@@ -23,22 +25,22 @@ use vestibule_raft::types::NodeId;
 
 /// The name of the operator's machine.
 pub const OPERATOR: &str = "operator";
-/// The pause before another attempt, or another look at whether an order has taken effect.
+/// The interval between retries, and between checks of whether a task has taken effect.
 const PAUSE: Duration = Duration::from_millis(200);
-/// How many proposals a flood sends at once, how many times, and how long each may take.
+/// A flood's number of concurrent proposals, number of rounds and timeout per proposal.
 const FLOOD_WIDTH: usize = 100;
 const FLOOD_ROUNDS: usize = 5;
 const FLOOD_TIMEOUT: Duration = Duration::from_secs(2);
 /// How long a drain may take. The node is activated again afterwards.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// An order to the operator.
+/// A task queued for the operator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum OperatorTask {
     Add(NodeId),
     Remove(NodeId),
     Drain(NodeId),
-    /// Up to so many in all.
+    /// Adds a group, up to this total.
     AddGroup(u32),
     Rebalance,
     Transfer(GroupId, NodeId),
@@ -67,7 +69,7 @@ pub struct Operator {
 }
 
 impl Operator {
-    /// An operator who knows nodes at these addresses, and draws request ids from `dice`.
+    /// Creates an operator that connects to these node addresses and generates request ids from `dice`.
     pub fn new(seeds: Vec<String>, trace: Trace, tally: Tally, dice: Dice) -> Self {
         Self {
             seeds,
@@ -90,53 +92,53 @@ impl Operator {
         self.told.notify_one();
     }
 
-    /// Orders a running node to be added to the cluster.
+    /// Queues a task to add a running node to the cluster.
     pub fn add(&self, node: NodeId) {
         self.enqueue(OperatorTask::Add(node));
     }
 
-    /// Orders a node to be removed for good.
+    /// Queues a task to remove a node permanently.
     pub fn remove(&self, node: NodeId) {
         self.enqueue(OperatorTask::Remove(node));
     }
 
-    /// Orders a node to be drained, and then activated again.
+    /// Queues a task to drain a node and then reactivate it.
     pub fn drain(&self, node: NodeId) {
         self.enqueue(OperatorTask::Drain(node));
     }
 
-    /// Orders one more group, unless there are `max`. The operator does not wait until it is formed, so that other orders
-    /// meet a group that is not.
+    /// Queues a task to add a group, unless there are already `max`. The operator does not wait for the group to form,
+    /// so later tasks run while it is still forming.
     pub fn add_group(&self, max: u32) {
         self.enqueue(OperatorTask::AddGroup(max));
     }
 
-    /// Orders the groups to be spread evenly.
+    /// Queues a task to rebalance the groups.
     pub fn rebalance(&self) {
         self.enqueue(OperatorTask::Rebalance);
     }
 
-    /// Orders the leadership of a group to be transferred to a node.
+    /// Queues a task to transfer a group's leadership to a node.
     pub fn transfer(&self, group: GroupId, to: NodeId) {
         self.enqueue(OperatorTask::Transfer(group, to));
     }
 
-    /// Orders a flood: more proposals at once than a group accepts.
+    /// Queues a flood: more concurrent proposals than a group accepts.
     pub fn flood(&self, group: GroupId) {
         self.enqueue(OperatorTask::Flood(group));
     }
 
-    /// Whether an order is not done yet.
+    /// Whether any task is unfinished.
     pub fn is_busy(&self) -> bool {
         self.is_working.get() || !self.orders.borrow().is_empty() || !self.leaving.borrow().is_empty()
     }
 
-    /// Whether a node is being added or removed, or is ordered to be.
+    /// Whether a node's addition or removal is queued or in progress.
     pub fn moves(&self, node: NodeId) -> bool {
         self.adding.get() == Some(node) || self.orders.borrow().contains(&OperatorTask::Add(node)) || self.removes(node)
     }
 
-    /// Whether a node is being removed, or is ordered to be.
+    /// Whether a node's removal is queued or in progress.
     pub fn removes(&self, node: NodeId) -> bool {
         self.removing.get() == Some(node)
             || self.orders.borrow().contains(&OperatorTask::Remove(node))
@@ -148,7 +150,7 @@ impl Operator {
         self.removed.take()
     }
 
-    /// Carries out all orders.
+    /// Runs the queued tasks.
     pub async fn run(&self) {
         let cluster = GrpcCluster::new(self.seeds.clone(), Arc::new(SimConnector::new(self.trace.clone())));
         let admin = Admin::new(cluster.clone(), self.ids.clone());
@@ -173,7 +175,7 @@ impl Operator {
                 }
                 OperatorTask::Remove(node) => self.do_remove(admin, node).await,
                 OperatorTask::Drain(node) => self.do_drain(admin, node).await,
-                // Not repeated: an upgrade that it would wait for may wait for the next order.
+                // Not retried, to avoid a deadlock: this task may need an upgrade that is waiting for the next task.
                 OperatorTask::AddGroup(max) => {
                     let grow = async { admin.grow(max.min(admin.group_plan().await?.planned + 1)).await };
                     match grow.await {
@@ -200,7 +202,7 @@ impl Operator {
         self.trace.note(OPERATOR, what);
     }
 
-    /// Retries until it succeeds.
+    /// Retries `attempt` until it succeeds.
     async fn retry<T>(&self, what: &str, attempt: impl AsyncFn() -> Result<T, AdminError>) -> T {
         loop {
             match attempt().await {
@@ -225,7 +227,7 @@ impl Operator {
         self.removal_started.notify_one();
     }
 
-    /// Waits until nodes in removal have left, one check for all of them.
+    /// Waits until the nodes being removed have left. One poll covers all of them.
     async fn await_removals(&self, admin: &Admin) {
         loop {
             if self.leaving.borrow().is_empty() {

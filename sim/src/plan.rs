@@ -1,4 +1,4 @@
-//! All that is decided before a run: its options, and the steps of its scenario.
+//! A run's plan: its options and the steps of its scenario.
 
 use crate::options::Options;
 use crate::sentence::{Meaning, Sentence, Span, Who};
@@ -10,24 +10,24 @@ use std::time::Duration;
 const QUIET_PERIOD_EVERY: u64 = 3;
 const QUIET_PERIOD: Duration = Duration::from_secs(10);
 
-/// What a run plays.
+/// The complete input of a run.
 #[derive(Debug, Clone)]
 pub(crate) struct Plan {
     pub(crate) options: Options,
-    /// In the order in which they happen.
+    /// The scenario's steps, in chronological order.
     pub(crate) steps: Vec<Step>,
-    /// How long faults may come, at least.
+    /// The minimum duration of fault injection.
     pub(crate) sale: Duration,
-    /// How long the sale goes on after them.
+    /// The quiet period: how long the sale continues after the faults.
     pub(crate) lull: Duration,
-    /// Whether the sale goes on until it proves something: enough was sold, and every fault has taken effect.
+    /// Whether the sale continues until enough has been sold and every fault has taken effect.
     pub(crate) is_thorough: bool,
     /// Whether organisers leave the sale alone once it is open.
     pub(crate) is_organiser_idle: bool,
 }
 
 impl Plan {
-    /// A run that these options decide alone.
+    /// Creates a plan with no scenario steps.
     pub(crate) fn of(options: Options) -> Self {
         let has_lull = options.scenario.is_none() && options.seed % QUIET_PERIOD_EVERY == QUIET_PERIOD_EVERY - 1;
         let lull = if has_lull { QUIET_PERIOD } else { Duration::ZERO };
@@ -41,7 +41,7 @@ impl Plan {
     }
 }
 
-/// A line of a scenario that happens.
+/// A timed statement in a scenario.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Step {
     pub(crate) when: When,
@@ -52,9 +52,9 @@ pub(crate) struct Step {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum When {
     At(Duration),
-    /// At some moment from the step before until then.
+    /// At any time between the previous step and this deadline.
     By(Duration),
-    /// When all is over and all replicas are equal.
+    /// At the end of the run, after all replicas have converged.
     End,
 }
 

@@ -1,4 +1,4 @@
-//! The machines of a run and the network between them: what faults act on.
+//! The simulated infrastructure into which faults are injected: a run's machines and the network between them.
 
 mod effects;
 mod exit_checks;
@@ -43,11 +43,11 @@ pub struct Plant {
     sim: turmoil::Sim<'static>,
     trace: Trace,
     latency_max: Duration,
-    /// The founding nodes have the numbers 1 to this.
+    /// The number of founding nodes. Their ids start at 1.
     founders: NodeId,
     /// Whether all other nodes join by themselves instead of waiting to be added.
     spares_join: bool,
-    /// The most shard groups that the cluster may get.
+    /// The maximum number of shard groups.
     pub(crate) groups_max: u32,
     /// The machines of nodes.
     pub machines: BTreeMap<NodeId, Rc<Machine>>,
@@ -56,27 +56,27 @@ pub struct Plant {
     /// Gateways that have stopped on request, until [`Self::take_stopped_gateways`] returns them.
     stopped_gateways: Vec<usize>,
     gateway_stops: Vec<Duration>,
-    /// What clients and gateways over HTTP share.
+    /// State shared by HTTP clients and gateways.
     pub web: web::Web,
-    /// Visitors' machines whose links to the gateways may break. The first machine is spared: from there, the offender
-    /// measures how soon gateways serve others.
+    /// HTTP client machines whose links to the gateways may fail. The first machine is exempt, because it measures how
+    /// soon gateways recover from misbehaving clients.
     pub visitors: Vec<String>,
-    /// Hosts that a scenario or a program has added.
+    /// Hosts added by a scenario or a custom simulation.
     added: Vec<String>,
-    /// Those of them that faults may kill.
+    /// The added hosts that faults may kill.
     pub(crate) services: Vec<String>,
     /// The cluster's operator.
     pub operator: Rc<Operator>,
     /// Counts the faults that took effect.
     pub tally: Tally,
-    /// By how many milliseconds each clock is permanently off.
+    /// The permanent skew of each clock, in milliseconds.
     base_skew: BTreeMap<NodeId, i64>,
     /// Machines on which nothing runs.
     down: BTreeSet<String>,
-    /// The effects under way.
+    /// The active fault effects.
     effects: BTreeMap<u64, Effect>,
     next_effect: u64,
-    /// Links on which packets wait.
+    /// Stalled links, on which packets are held.
     held: BTreeSet<(String, String)>,
     /// See [`Self::take_loss`].
     losses: Vec<String>,
@@ -179,8 +179,8 @@ impl Plant {
         plant
     }
 
-    /// Takes one finding that no fault explains: durable data is gone or damaged, a node ended without need, or it
-    /// missed an error.
+    /// Takes one problem that no injected fault explains: lost or corrupt durable data, an unjustified exit, or an
+    /// error that a node ignored.
     pub fn take_loss(&mut self) -> Option<String> {
         self.losses.pop()
     }
@@ -190,14 +190,14 @@ impl Plant {
         self.sim.elapsed()
     }
 
-    /// Lets a little time pass. Takes down the machines whose power went and the nodes whose processes have ended
-    /// meanwhile; returns the nodes that are to be started again. `Err` is a panic of the code under test.
+    /// Advances the simulation by one tick, then takes down machines that lost power and nodes that exited. Returns the
+    /// nodes to restart, or `Err` if the code under test panicked.
     pub fn step(&mut self) -> Result<Vec<NodeId>, String> {
         let stepped = self.sim.step();
         trace::leave_host();
         self.trace.set_now(self.sim.elapsed());
         stepped.map_err(|error| error.to_string())?;
-        // This comes first: whether a node may end depends on its standing.
+        // Update membership first, because it determines whether a node may exit.
         for gone in self.operator.take_removed() {
             self.machines[&gone].standing.set(Standing::Retired);
         }
@@ -250,7 +250,7 @@ impl Plant {
         Ok(down)
     }
 
-    /// Has the operator replace a node that does not come back with a spare one.
+    /// Asks the operator to replace a permanently failed node with a spare.
     fn replace(&mut self, node: NodeId) {
         if let Some(spare) = self.start_spare() {
             self.operator.add(spare);
@@ -284,7 +284,7 @@ impl Plant {
         self.machines.values().filter(|machine| machine.standing.get() == standing).map(|machine| machine.id).collect()
     }
 
-    /// Asks the most advanced replica of the directory.
+    /// Queries the most up-to-date replica of the directory.
     fn query_directory(&self, query: &DirectoryQuery) -> Option<DirectoryAnswer> {
         let nodes = self.members().into_iter().filter_map(|id| self.machines[&id].node());
         let states = nodes.filter_map(|node| node.state(GroupId::DIRECTORY));
@@ -307,8 +307,8 @@ impl Plant {
         (nodes, placements)
     }
 
-    /// Nodes of an older version that keep the groups from being raised: the directory knows them, and they are not
-    /// being removed.
+    /// The nodes that block raising the level: they run an older version, are listed in the directory and are not being
+    /// removed.
     pub fn holding_back(&self) -> BTreeSet<NodeId> {
         let is_old = |machine: &Machine| machine.installed.get().max(machine.running.get()) < LEVEL_MAX;
         let old: Vec<NodeId> = self.members().into_iter().filter(|node| is_old(&self.machines[node])).collect();
@@ -331,20 +331,20 @@ impl Plant {
         self.members().into_iter().filter_map(|id| self.machines[&id].node()).flat_map(|node| node.hosted()).collect()
     }
 
-    /// The node that leads a group in the highest term, as far as it knows, and that term.
+    /// The node that claims a group's leadership in the highest term, and that term.
     pub(crate) fn leader(&self, group: GroupId) -> Option<(NodeId, u64)> {
         let leaders = self.views(group).into_iter().filter(|(_, view)| view.is_leader);
         leaders.map(|(node, view)| (node, view.term)).max_by_key(|&(node, term)| (term, node))
     }
 
-    /// The highest term of each group that any member knows.
+    /// Each group's highest term on any member.
     pub fn terms(&self) -> BTreeMap<GroupId, u64> {
         let term = |group: GroupId| self.views(group).values().map(|view| view.term).max();
         self.groups().into_iter().filter_map(|group| Some((group, term(group)?))).collect()
     }
 
-    /// Whether a node may lose stored data. In every current or desired set of voters that it belongs to, the other
-    /// nodes that run and have data of the group must still be a majority.
+    /// Whether a node can safely lose its data. Every current or desired voter set that includes the node must still
+    /// have a quorum of other running nodes with the group's data.
     pub fn may_lose_storage(&self, node: NodeId) -> bool {
         let Some(running) = self.machines[&node].node() else { return false };
         let placements = self.directory().1;
@@ -382,17 +382,17 @@ impl Plant {
         })
     }
 
-    /// How many times a node or its machine ended at each edge.
+    /// The number of crashes and power cuts at each crash point.
     pub fn edges(&self) -> BTreeMap<Edge, u64> {
         sum(self.machines.values().flat_map(|machine| machine.power.ends()))
     }
 
-    /// How many times nodes passed each edge.
+    /// How many times nodes reached each crash point.
     pub fn passed(&self) -> BTreeMap<Edge, u64> {
         sum(self.machines.values().flat_map(|machine| machine.power.passed()))
     }
 
-    /// What still keeps the cluster from having converged after the faults; `None` if nothing does.
+    /// The reason why the cluster has not converged after the faults, or `None` if it has.
     pub fn unsettled(&self) -> Option<String> {
         if self.operator.is_busy() {
             return Some("the operator still has orders to carry out".to_owned());
@@ -435,14 +435,14 @@ impl Plant {
         None
     }
 
-    /// Whether a node still waits to be added: it has no data of the directory, and knows no node or only nodes that
-    /// are gone. So it cannot learn that it was removed.
+    /// Whether a node is still waiting to be added: it has no directory data and no address of a remaining peer. Such a
+    /// node cannot detect its own removal.
     fn waits_to_be_added(&self, node: NodeId) -> bool {
         let is_empty = |node: &Node| node.state(GroupId::DIRECTORY).is_none_or(|state| state.digest().0.is_none());
         !self.spares_join && node > self.founders && self.machines[&node].node().is_some_and(|node| is_empty(&node))
     }
 
-    /// Bytes of the largest store of a member.
+    /// The size of the largest checkpoint store among the members, in bytes.
     pub fn checkpoint_bytes(&self) -> usize {
         self.members().iter().map(|node| self.machines[node].store.bytes()).max().unwrap_or(0)
     }
@@ -458,7 +458,7 @@ impl Plant {
         machines.map(|machine| host_name(machine.id)).chain(gateways).chain(self.added.iter().cloned()).collect()
     }
 
-    /// Whether something runs on a machine.
+    /// Whether a machine is running.
     pub fn is_up(&self, name: &str) -> bool {
         !self.down.contains(name)
     }
@@ -468,7 +468,7 @@ impl Plant {
         self.members().into_iter().filter(|node| self.is_up(&host_name(*node))).collect()
     }
 
-    /// Kills a node's process. What it wrote stays, except for unflushed checkpoints, and its kernel closes its
+    /// Kills a node's process. Its writes survive, except for unflushed checkpoints, and the kernel closes its
     /// connections.
     pub fn kill(&mut self, node: NodeId) {
         let name = host_name(node);
@@ -483,7 +483,7 @@ impl Plant {
     /// Cuts a machine's power. Its peers are not notified, and a part of the unsynced data is lost.
     pub fn cut_power(&mut self, node: NodeId) {
         let machine = self.machines[&node].clone();
-        // First the disks, then the network, so that tasks which still run while the host is taken down change nothing.
+        // Cut the disks before the network, so that tasks still running during the crash change nothing.
         machine.power.cut();
         let name = host_name(node);
         let others: Vec<String> = self.all_host_names().into_iter().filter(|other| *other != name).collect();
@@ -507,7 +507,7 @@ impl Plant {
         machines.chain(gateways).chain(self.added.iter().cloned()).chain([OPERATOR.to_owned()]).collect()
     }
 
-    /// Starts the node of a machine on which none runs.
+    /// Starts a node that is down.
     pub fn boot(&mut self, node: NodeId) {
         self.boot_host(&host_name(node));
     }
@@ -517,7 +517,7 @@ impl Plant {
         self.kill_host(&gateway_name(number));
     }
 
-    /// Asks a gateway to stop, as a signal does.
+    /// Starts a gateway's graceful shutdown, as a signal would.
     pub fn stop_gateway(&mut self, number: usize) {
         self.gateway_stops.push(self.elapsed());
         self.gateways[number - 1].ask_to_stop();

@@ -1,9 +1,9 @@
-//! Replays the log outside the cluster, to learn what every entry did, command by command.
+//! Replays the log outside the cluster to determine the effect of every command.
 //!
-//! The entries that nodes apply are applied here in log order, to state machines that have never crashed, loaded a
-//! checkpoint or installed a snapshot, and to the engine's naive models, which must give the same replies and events.
-//! The checkers of what the sale promises read the result. `replay`, `agreement` and `chains` check that every replica
-//! did the same.
+//! Each entry that the nodes apply is also applied here, in log order, to reference state machines that never crash,
+//! load a checkpoint or install a snapshot. The engine's naive models receive the same entries and must produce the
+//! same replies and events. The checkers of the sale's invariants read the results. `replay`, `agreement` and `chains`
+//! check that every replica matches them.
 
 use crate::history::Ask;
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,29 +14,29 @@ use vestibule_engine::{
 use vestibule_raft::types::{Batch, NodeId};
 use vestibule_raft::wal::{EntryBody, LogPosition};
 
-/// An entry that a node was first seen to have applied.
+/// An entry that a node has newly applied.
 #[derive(Debug, Clone)]
 pub struct AppliedEntry {
-    /// Which node.
+    /// The node that applied the entry.
     pub node: NodeId,
     /// The group.
     pub group: GroupId,
-    /// Its position in the log.
+    /// The entry's position in the log.
     pub position: LogPosition,
-    /// Its content.
+    /// The entry's content.
     pub body: EntryBody,
 }
 
-/// Whether a run takes digests and audits of the state after this entry. Both read the whole state, so they would take
-/// most of the time if they came after every entry. What is wrong in a state stays wrong, and is found at the next one.
+/// Whether the state is hashed and audited after this entry. Both read the whole state, so doing them after every entry
+/// would dominate the run time. An error in the state persists, so the next check finds it.
 pub fn is_examined(index: u64) -> bool {
     index.is_multiple_of(16)
 }
 
-/// What one command did.
+/// The result of replaying one command.
 #[derive(Debug, Clone)]
 pub struct Told {
-    /// Its request id; ticks have none.
+    /// The request id. Ticks have none.
     pub request: Option<RequestId>,
     /// The command.
     pub ask: Ask,
@@ -44,26 +44,26 @@ pub struct Told {
     pub reply: Reply,
     /// Whether the request id was applied before and has since been evicted.
     pub is_anew: bool,
-    /// The events that it made, and those that fell due.
+    /// The events emitted by the command and by deadlines that fell due.
     pub events: Vec<EventRecord>,
 }
 
-/// What one entry did.
+/// The result of replaying one entry.
 #[derive(Debug, Clone)]
 pub struct Played {
-    /// Its group.
+    /// The entry's group.
     pub group: GroupId,
-    /// Its position in the log.
+    /// The entry's position in the log.
     pub position: LogPosition,
     /// The entry's log time; `None` if it has no commands.
     pub at: Option<Timestamp>,
-    /// Events that fell due before its first command.
+    /// Events from deadlines that fell due before the first command.
     pub due: Vec<EventRecord>,
-    /// Its commands, in order.
+    /// The entry's commands, in order.
     pub commands: Vec<Told>,
-    /// The digest of the state after it. Zeroes where a run takes none: see [`is_examined`].
+    /// The state's digest after the entry, or zeroes if none was computed: see [`is_examined`].
     pub digest: [u8; 32],
-    /// The result of the state machine's own audit after it, where the state [`is_examined`].
+    /// The result of the state machine's audit after the entry, if one ran: see [`is_examined`].
     pub audit: Result<(), String>,
 }
 
@@ -87,7 +87,7 @@ struct Typed<M: StateMachine, N: Model<Command = M::Command>> {
     machine: M,
     model: N,
     ask: fn(M::Command) -> Ask,
-    /// Request ids under which something was done.
+    /// Request ids whose commands took effect.
     done: BTreeSet<RequestId>,
 }
 
@@ -110,7 +110,7 @@ impl<M: StateMachine, N: Model<Command = M::Command>> Typed<M, N> {
         Ok(gone.unwrap_or_default().iter().cloned().chain(left).collect())
     }
 
-    /// Whether the model has forgotten as many events.
+    /// Checks that the model has evicted as many events as the state machine.
     fn compare_evicted(&self) -> Result<(), String> {
         let (oldest, forgotten) = (self.machine.events(1, 0).err().unwrap_or(1), self.model.forgotten());
         if oldest == forgotten + 1 {
@@ -119,7 +119,7 @@ impl<M: StateMachine, N: Model<Command = M::Command>> Typed<M, N> {
         Err(format!("{}: the oldest event is {oldest}, and the model has forgotten {forgotten}", self.group))
     }
 
-    /// Whether the model has the same events after `since`.
+    /// Checks that the model has the same events after `since`.
     fn compare_events(&self, since: u64, events: &[EventRecord]) -> Result<(), String> {
         let modelled =
             usize::try_from(since).ok().and_then(|since| self.model.records().get(since..)).unwrap_or_default();
@@ -146,7 +146,7 @@ impl<M: StateMachine, N: Model<Command = M::Command>> Machine for Typed<M, N> {
         for command in commands {
             let envelope: Envelope<M::Command> = codec::decode(&command).map_err(|error| error.to_string())?;
             let since = self.machine.last_sequence();
-            // One at a time: how commands are batched must not matter.
+            // Apply commands one at a time, since batching must not affect the result.
             let reply = self.machine.apply(at, std::slice::from_ref(&envelope)).pop();
             let reply = reply.ok_or("a command was not answered")?;
             let modelled = self.model.apply(at, &envelope);
@@ -207,22 +207,22 @@ impl Group {
 #[derive(Default)]
 pub struct Player {
     groups: BTreeMap<GroupId, Group>,
-    /// Whether it takes digests and audits only where [`is_examined`] says so.
+    /// Whether digests and audits are limited to the entries that [`is_examined`] selects.
     is_sampling: bool,
 }
 
 impl Player {
-    /// A player for a whole run.
+    /// Creates a player for a whole run, which hashes and audits only a sample of the states.
     pub(crate) fn sampling() -> Self {
         Self { is_sampling: true, ..Self::default() }
     }
 
-    /// When the next thing falls due in each group.
+    /// Each group's next deadline.
     pub(crate) fn due(&self) -> BTreeMap<GroupId, Timestamp> {
         self.groups.iter().filter_map(|(id, group)| Some((*id, group.machine.next_due()?))).collect()
     }
 
-    /// Plays these entries in order. An entry waits for those before it.
+    /// Replays these entries in log order. An entry is buffered until its predecessors arrive.
     pub fn play(&mut self, applied: &[AppliedEntry]) -> Result<Vec<Played>, String> {
         let mut all = Vec::new();
         for entry in applied {

@@ -4,19 +4,19 @@ use vestibule_engine::{Event, EventRecord, GroupId, Lane, OutboxMessage};
 
 /// The sink that the relays of a run share.
 pub(crate) const SINK: &str = "post";
-/// Its receivers.
+/// The sink's receivers.
 pub(crate) const RECEIVERS: [u64; 2] = [1, 2];
 
-/// A delivery that a receiver has taken.
+/// A delivery that a receiver has accepted.
 #[derive(Debug, Clone)]
 pub struct Arrival {
-    /// From which group.
+    /// The source group.
     pub group: GroupId,
-    /// At which receiver, and of which showtime.
+    /// The receiver and showtime.
     pub lane: Lane,
-    /// The id by which the receiver knows a repeat.
+    /// The id with which the receiver detects duplicates.
     pub id: String,
-    /// What has arrived.
+    /// The delivered message.
     pub parcel: OutboxMessage,
 }
 

@@ -5,7 +5,7 @@
 //! step.
 //!
 //! To add a crash point, name it here and classify the operation in `disk` or `store`. Every second seed targets one,
-//! in rotation. If it is rare, list the faults that lead to it in `leads_past`: a sweep fails if a crash point never
+//! in rotation. If it is rare, list the faults that lead to it in `faults_leading_to`: a sweep fails if a crash point never
 //! triggers.
 
 use std::collections::BTreeMap;
@@ -21,7 +21,7 @@ macro_rules! edges {
             $($(#[$doc])* $edge,)*
         }
 
-        /// Every edge and its name.
+        /// Every crash point and its name.
         pub const EDGES: &[(Edge, &str)] = &[$((Edge::$edge, $name),)*];
     };
 }
@@ -37,13 +37,13 @@ edges! {
     FrameSync "frame-sync",
     /// The header of a segment is written.
     SegmentHeader "segment-header",
-    /// A file for a segment is made, or the spare one, or the ballast.
+    /// A file is created: a segment, the spare segment or the ballast (reserved disk space).
     FileCreate "file-create",
-    /// The zeroes of a new file are synced.
+    /// A new zero-filled file is synced.
     FileSync "file-sync",
     /// A new file gets its name.
     FileName "file-name",
-    /// A file that was used before becomes a segment or the spare.
+    /// An old file is reused as a segment or as the spare segment.
     Recycle "recycle",
     /// A file is removed.
     FileRemove "file-remove",
@@ -67,7 +67,7 @@ edges! {
     SnapshotFlush "snapshot-flush",
     /// The metadata of a received snapshot is written.
     SnapshotMeta "snapshot-meta",
-    /// The catalog points to the other slot.
+    /// The catalog is switched to the other slot.
     SnapshotSwap "snapshot-swap",
     /// The changed catalog is flushed.
     SwapFlush "swap-flush",
@@ -82,36 +82,36 @@ impl fmt::Display for Edge {
     }
 }
 
-/// What ends at an edge.
+/// The kind of crash injected at a crash point.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum End {
-    /// The machine's power, and with it what was not synced.
+    /// A power cut, which loses unsynced data.
     Power,
-    /// The node's process; its kernel still has what was not synced.
+    /// A process kill. Unsynced data survives in the page cache.
     Process,
 }
 
 /// Triggers a power cut or process kill at a crash point.
 #[derive(Debug, Clone, Copy)]
 pub struct Fuse {
-    /// At which edge; `None` means any.
+    /// The crash point, or `None` for any.
     pub edge: Option<Edge>,
-    /// How many times that edge is passed before.
+    /// How many times the crash point is passed before the fuse triggers.
     pub passes: u64,
-    /// Whether the operation at that edge takes effect.
+    /// Whether the operation at the crash point takes effect.
     pub takes_effect: bool,
-    /// What ends.
+    /// The kind of crash.
     pub end: End,
 }
 
-/// Whether an operation may be done.
+/// The outcome of an operation at a crash point.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Pass {
-    /// It is done.
+    /// The operation completes.
     On,
-    /// It is done, but its caller gets no answer.
+    /// The operation takes effect, but its caller gets no result.
     Last,
-    /// It is not done.
+    /// The operation has no effect.
     Off,
 }
 
@@ -123,21 +123,21 @@ pub struct Power {
 
 #[derive(Default)]
 struct Inner {
-    /// Whether operations hang without power. They fail otherwise, for tests without a machine.
+    /// Whether operations hang without power. In tests without a machine they fail instead.
     hangs: bool,
     fuse: Option<Fuse>,
     is_gone: bool,
     burnt: Option<(Edge, End)>,
-    /// Whether an operation of its devices failed since the node's process began.
+    /// Whether a device error has occurred since the node's process started.
     has_failed: bool,
-    /// How many times each edge was passed.
+    /// How many times each crash point was reached.
     passed: BTreeMap<Edge, u64>,
-    /// How many times something ended at each edge.
+    /// The number of crashes at each crash point.
     ends: BTreeMap<Edge, u64>,
 }
 
 impl Power {
-    /// A power supply under which operations hang once the power is gone.
+    /// Creates a power supply whose operations hang after a power cut.
     pub fn of_machine() -> Self {
         let power = Self::default();
         power.lock().hangs = true;
@@ -148,17 +148,17 @@ impl Power {
         self.inner.lock().expect("no holder of this lock panics")
     }
 
-    /// Sets a fuse in place of any other.
+    /// Arms a fuse, replacing any existing one.
     pub fn arm(&self, fuse: Fuse) {
         self.lock().fuse = Some(fuse);
     }
 
-    /// Takes the fuse out.
+    /// Disarms the fuse.
     pub fn disarm(&self) {
         self.lock().fuse = None;
     }
 
-    /// Whether a fuse is set.
+    /// Whether a fuse is armed.
     pub fn is_armed(&self) -> bool {
         self.lock().fuse.is_some()
     }
@@ -168,7 +168,7 @@ impl Power {
         self.lock().is_gone = true;
     }
 
-    /// Restores the power. A fuse that has not burnt stays set.
+    /// Restores the power. A fuse that has not triggered stays armed.
     pub fn restore(&self) {
         let mut inner = self.lock();
         inner.is_gone = false;
@@ -180,32 +180,32 @@ impl Power {
         !self.lock().is_gone
     }
 
-    /// Notes that an operation of the machine's devices has failed.
+    /// Records a device error.
     pub(crate) fn record_failure(&self) {
         self.lock().has_failed = true;
     }
 
-    /// Forgets device failures, since a new process begins.
+    /// Clears the record of device errors when a new process starts.
     pub fn forget_failure(&self) {
         self.lock().has_failed = false;
     }
 
-    /// Whether an operation of its devices failed since the node's process began.
+    /// Whether a device error has occurred since the node's process started.
     pub fn has_failed(&self) -> bool {
         self.lock().has_failed
     }
 
-    /// What a fuse has ended, and at which edge. Returned once.
+    /// Takes the crash point and kind of crash of a triggered fuse.
     pub fn take_burnt(&self) -> Option<(Edge, End)> {
         self.lock().burnt.take()
     }
 
-    /// How many times something ended at each edge.
+    /// The number of crashes at each crash point.
     pub fn ends(&self) -> BTreeMap<Edge, u64> {
         self.lock().ends.clone()
     }
 
-    /// How many times each edge was passed.
+    /// How many times each crash point was reached.
     pub fn passed(&self) -> BTreeMap<Edge, u64> {
         self.lock().passed.clone()
     }

@@ -1,4 +1,4 @@
-//! Verifies the disks of a machine that does not run, with the code of `vestibule ctl verify-data`.
+//! Verifies a stopped machine's disks with the code of `vestibule ctl verify-data`.
 
 use crate::disk::SimDisk;
 use crate::host::Machine;
@@ -8,7 +8,7 @@ use std::io;
 use vestibule_raft::data::verify::{Report, verify_parts};
 use vestibule_raft::wal::Owner;
 
-/// Verifies log and checkpoints. `Err` is the first damage.
+/// Verifies the log and checkpoints. `Err` describes the first corruption found.
 pub fn look_through(machine: &Machine) -> Result<(), String> {
     let found = match verify(&machine.disk, &machine.store, machine.owner()) {
         Ok(report) => {
@@ -19,7 +19,7 @@ pub fn look_through(machine: &Machine) -> Result<(), String> {
     found.map_or(Ok(()), |what| Err(format!("on the disks of node {}: {what}", machine.id)))
 }
 
-/// Verifies a machine after a power cut. `Err` is damage that no fault explains.
+/// Verifies a machine after a power cut. Returns `Err` for corruption that no injected fault explains.
 pub fn look_after_cut(machine: &Machine) -> Result<(), String> {
     if machine.has_data() { machine.judge_look(look_through(machine)) } else { Ok(()) }
 }

@@ -1,8 +1,8 @@
-//! Runs that are written down: who does what and when, and what has to be true. `docs/scenarios.md` is the manual.
+//! Scenarios: scripted runs with timed actions, faults and expectations. See `docs/scenarios.md`.
 //!
-//! A seed draws its options and faults, so it tests something else as soon as the code draws one more number. A
-//! scenario fixes its faults and keeps testing the same thing. So a bug that a seed has found is kept as a scenario, or
-//! as a test next to the faulty code. Every file in `sim/scenarios/` is built in, and `just sim` plays all.
+//! A seed's options and faults are random, so they change as soon as the code consumes one more random number. A
+//! scenario fixes its faults and keeps testing the same thing. A bug found by a seed is therefore kept as a scenario,
+//! or as a test next to the faulty code. Every file in `sim/scenarios/` is built in, and `just sim` runs them all.
 
 mod planning;
 mod script;
@@ -15,20 +15,20 @@ use crate::options::Options;
 use crate::plan::When;
 use crate::sentence::Who;
 
-/// A scenario that is built in.
+/// A built-in scenario.
 pub struct Scenario {
-    /// Its name.
+    /// The scenario's name.
     pub name: &'static str,
-    /// What it shows.
+    /// A description of what the scenario tests.
     pub about: &'static str,
-    /// Its file.
+    /// The contents of the scenario file.
     pub(crate) text: &'static str,
 }
 
-/// All scenarios that are built in.
+/// All built-in scenarios.
 pub const SCENARIOS: &[Scenario] = include!(concat!(env!("OUT_DIR"), "/scenarios.rs"));
 
-/// A scenario that is built in, as far as options can say it: of its steps only the faults, with the time and the node.
+/// Returns a built-in scenario as options. Only its fault steps are included, each with its time and node.
 pub fn find(name: &str) -> Option<Options> {
     let scenario = SCENARIOS.iter().find(|scenario| scenario.name == name)?;
     let plan = Script::parse(scenario.text).ok()?.plan(&Added::default()).ok()?;

@@ -1,10 +1,10 @@
-//! Runs the tasks that a node gives threads of their own on the simulation's single thread.
+//! Runs a node's blocking tasks on the simulation's single thread instead of on dedicated threads.
 
 use futures::future::BoxFuture;
 use std::io;
 use vestibule_raft::seams::Spawner;
 
-/// Tasks of the current tokio runtime in place of threads: simulated devices block nobody.
+/// Spawns tokio tasks instead of threads, which is safe because simulated devices never block.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct TaskSpawner;
 

@@ -25,7 +25,7 @@ pub struct SimStore {
     tally: Tally,
 }
 
-/// The namespace that records which slot holds each checkpoint, and the key of its row that names the owner.
+/// The namespace that records each checkpoint's slot, and the key of the owner row in that namespace.
 const CATALOG: &str = "catalog";
 const IDENTITY_KEY: &[u8] = b"identity";
 /// The key of the row that describes a checkpoint.
@@ -34,7 +34,7 @@ const META_KEY: &[u8] = &[0];
 /// All rows, by their namespace and key.
 pub type Rows = BTreeMap<String, BTreeMap<Vec<u8>, Vec<u8>>>;
 
-/// One database: what a reader sees, what is durable, and the writes in between.
+/// One database: its visible rows, durable rows and unflushed writes.
 #[derive(Default)]
 struct Image {
     cached: Rows,
@@ -48,21 +48,21 @@ struct Inner {
     image: Image,
     /// The new store that is being written to replace `image`.
     replacement: Option<Image>,
-    /// Changing operations left until the disk is full; `None` while it has room.
+    /// Mutations left until the disk is full, or `None` for no limit.
     room: Option<u64>,
-    /// Changing operations left until one fails.
+    /// Mutations left until one fails.
     failure: Option<u64>,
     /// Reads left until one fails.
     read_failure: Option<u64>,
     operations: u64,
-    /// How long a write takes, and how long a flush.
+    /// The latencies of a write and of a flush.
     delay: Duration,
     flush_delay: Duration,
-    /// The edge of the last write, and its namespace.
+    /// The crash point and namespace of the last write.
     last: Option<(Edge, String)>,
 }
 
-/// Counts an operation down to the one that fails, once.
+/// Counts down to an injected failure, which occurs once.
 fn count_down(left: &mut Option<u64>, tally: &Tally) -> io::Result<()> {
     if *left == Some(0) {
         *left = None;
@@ -102,7 +102,7 @@ impl Inner {
         self.replacement.as_mut().unwrap_or(&mut self.image)
     }
 
-    /// Counts a changing operation, if there is room for it.
+    /// Counts a mutation, or fails if the disk is full.
     fn step(&mut self, tally: &Tally) -> io::Result<()> {
         self.operations += 1;
         count_down(&mut self.failure, tally)?;
@@ -113,7 +113,7 @@ impl Inner {
         self.check_failed()
     }
 
-    /// Counts a read, which may be planned to fail. Reads from outside the simulation never are.
+    /// Counts a read, which may hit an injected failure. Reads from outside the simulation never do.
     fn read(&mut self, tally: &Tally) -> io::Result<()> {
         if turmoil::sim_elapsed().is_some() {
             count_down(&mut self.read_failure, tally)?;
@@ -121,7 +121,7 @@ impl Inner {
         self.check_failed()
     }
 
-    /// The edge at which something is written.
+    /// The crash point for this write.
     fn write_edge(&self, namespace: &str, changes: &StoredChanges) -> Edge {
         if self.replacement.is_some() {
             return Edge::StoreAnew;
@@ -142,7 +142,7 @@ impl Inner {
         if changes.len() == 1 && follows_snapshot { Edge::SnapshotMeta } else { Edge::CheckpointBatch }
     }
 
-    /// The edge at which what was written is flushed.
+    /// The crash point for flushing the pending writes.
     fn flush_edge(&self) -> Edge {
         match &self.last {
             _ if self.replacement.is_some() => Edge::StoreAnew,
@@ -162,7 +162,7 @@ impl Inner {
 }
 
 impl SimStore {
-    /// An empty store with its own power supply. What survives a power cut is drawn from `seed`.
+    /// Creates an empty store with its own power supply. `seed` determines which writes survive a power cut.
     pub fn new(seed: u64) -> Self {
         Self::of_machine(seed, Power::default(), Tally::default())
     }
@@ -188,7 +188,7 @@ impl SimStore {
         self.inner.lock().expect("no holder of this lock panics")
     }
 
-    /// Cuts the power after `operations` more changing operations. All later ones fail.
+    /// Cuts the power after `operations` more mutations. All later ones fail.
     pub fn cut_power_after(&self, operations: u64) {
         self.power.arm(Fuse { edge: None, passes: operations, takes_effect: false, end: End::Power });
     }
@@ -224,7 +224,7 @@ impl SimStore {
         self.power.restore();
     }
 
-    /// Loses what a power cut loses: from now on the store holds what survived.
+    /// Applies the data loss of a power cut, leaving only the surviving writes.
     pub fn settle(&self) {
         let mut inner = self.lock();
         inner.replacement = None;
@@ -238,7 +238,7 @@ impl SimStore {
         image.has_failed = false;
     }
 
-    /// Lets `operations` more changing operations succeed, then fails one.
+    /// Lets `operations` more mutations succeed, then fails one.
     pub fn fail_after(&self, operations: u64) {
         self.lock().failure = Some(operations);
     }
@@ -279,7 +279,7 @@ impl SimStore {
         if self.power.is_on() { Ok(()) } else { Err(self.power.power_off_error().await) }
     }
 
-    /// The disk is full after `operations` more changing operations; `None` makes room.
+    /// Fills the disk after `operations` more mutations. `None` removes the limit.
     pub fn fill_after(&self, operations: Option<u64>) {
         self.lock().room = operations;
     }
@@ -290,7 +290,7 @@ impl SimStore {
         (inner.image, inner.replacement) = (Image::default(), None);
     }
 
-    /// What the worst power cut would leave.
+    /// The rows that would survive any power cut.
     pub fn durable_rows(&self) -> Rows {
         self.lock().image.durable.clone()
     }
@@ -337,14 +337,14 @@ impl SimStore {
         self.lock().image().cached.keys().cloned().collect()
     }
 
-    /// Bytes of all rows.
+    /// The total size of all rows, in bytes.
     pub fn bytes(&self) -> usize {
         let len =
             |rows: &BTreeMap<Vec<u8>, Vec<u8>>| rows.iter().map(|(key, value)| key.len() + value.len()).sum::<usize>();
         self.lock().image().cached.values().map(len).sum()
     }
 
-    /// Changing operations so far.
+    /// The number of mutations so far.
     pub fn operations(&self) -> u64 {
         self.lock().operations
     }
@@ -427,7 +427,7 @@ impl CheckpointStore for SimStore {
         })
     }
 
-    /// A few rows at a time, so that a power cut can leave some.
+    /// Removes a few rows at a time, so that a power cut can leave some behind.
     fn clear<'a>(&'a self, namespace: &'a str) -> BoxFuture<'a, io::Result<()>> {
         Box::pin(async move {
             loop {
@@ -447,7 +447,7 @@ impl CheckpointStore for SimStore {
             {
                 return Err(error);
             }
-            // The old store, which has hit a full disk, is not used any more. The new one may hit it too.
+            // The old store hit a full disk and is no longer used. The disk may still be full for the new one.
             inner.replacement = Some(Image { has_failed: inner.room == Some(0), ..Image::default() });
             inner.check_failed()
         };
@@ -457,13 +457,13 @@ impl CheckpointStore for SimStore {
     fn abandon_anew(&self) -> BoxFuture<'_, io::Result<()>> {
         let abandon = |inner: &mut Inner, stepped: io::Result<()>| {
             inner.replacement = Some(Image { has_failed: true, ..Image::default() });
-            // Removing files takes no room.
+            // Removing files needs no free space.
             stepped.or_else(|error| if error.kind() == io::ErrorKind::StorageFull { Ok(()) } else { Err(error) })
         };
         Box::pin(self.step(|_| Edge::StoreAnew, abandon))
     }
 
-    /// A failure in the middle of it leaves either the old store or the new one.
+    /// A failure during the commit leaves either the old store or the new one.
     fn commit_anew(&self) -> BoxFuture<'_, io::Result<()>> {
         let commit = |inner: &mut Inner, stepped: io::Result<()>| {
             if stepped.is_err() && inner.draw(2) == 0 {

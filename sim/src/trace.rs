@@ -1,6 +1,6 @@
-//! What happened in a run, in order: one line an event, and a digest over all lines and all bytes on the wire.
+//! A run's trace: one line per event, in order, and a digest of all lines and all network traffic.
 //!
-//! Two runs of one seed are the same run exactly if their traces are.
+//! Two runs of a seed are identical if and only if their traces are equal.
 
 use sha2::{Digest, Sha256};
 use std::cell::RefCell;
@@ -21,7 +21,7 @@ pub struct Line {
     pub at: Duration,
     /// The host.
     pub host: String,
-    /// What happened.
+    /// A description of the event.
     pub what: String,
 }
 
@@ -31,16 +31,17 @@ impl std::fmt::Display for Line {
     }
 }
 
-/// What a line means, for those who draw or filter a run.
+/// A structured annotation on a trace line, used to render or filter the trace.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Annotation {
-    /// A fault begins on these machines; on the whole cluster if it names none. One that `lasts` has an end.
+    /// A fault begins on `hosts`, or on the whole cluster if `hosts` is empty. If `lasts` is set, a later annotation
+    /// marks the fault's end.
     Fault { number: usize, hosts: Vec<String>, sentence: String, lasts: bool },
-    /// It ends.
+    /// A fault ends.
     FaultEnded { number: usize, hosts: Vec<String> },
-    /// A process starts, or is gone.
+    /// A process starts or stops.
     ProcessState { host: String, is_up: bool },
-    /// The node of the line begins or ceases to lead a group.
+    /// The node that logged this trace line gains or loses the leadership of a group.
     Leadership { group: GroupId, leads: bool },
     /// A stage of the run begins.
     Stage(&'static str),
@@ -56,11 +57,11 @@ pub struct Trace {
 struct Inner {
     now: Duration,
     lines: Vec<Line>,
-    /// By the index of their lines.
+    /// Annotations, keyed by line index.
     marks: BTreeMap<usize, Annotation>,
-    /// The faults that the seed drew, as a scenario writes them, with their times in the sale.
+    /// The randomly generated faults in scenario syntax, each with its time since the start of the sale.
     random_faults: Vec<(Duration, String)>,
-    /// Over all bytes that were read from the network, in order.
+    /// A CRC of all bytes read from the network, in order.
     network_crc: u32,
     wire_bytes: u64,
 }
@@ -70,7 +71,7 @@ impl Trace {
         self.inner.lock().expect("no holder of this lock panics")
     }
 
-    /// Sets the time that applies outside all hosts.
+    /// Sets the time that [`Self::now`] returns when it is called outside a simulated host.
     pub fn set_now(&self, now: Duration) {
         self.lock().now = now;
     }
@@ -86,7 +87,7 @@ impl Trace {
         self.lock().lines.push(line);
     }
 
-    /// Adds a line, and what it means.
+    /// Adds a line with an annotation.
     pub(crate) fn mark(&self, host: impl Into<String>, what: impl Into<String>, mark: Annotation) {
         self.note(host, what);
         let mut inner = self.lock();
@@ -94,7 +95,7 @@ impl Trace {
         inner.marks.insert(last, mark);
     }
 
-    /// What lines mean, by their indexes.
+    /// The annotations, keyed by line index.
     pub(crate) fn marks(&self) -> BTreeMap<usize, Annotation> {
         self.lock().marks.clone()
     }
@@ -105,29 +106,29 @@ impl Trace {
         inner.marks.iter().find(|(_, mark)| **mark == Annotation::Stage(stage)).map(|(index, _)| inner.lines[*index].at)
     }
 
-    /// Notes a fault that the seed drew.
+    /// Records a randomly generated fault.
     pub(crate) fn record_random_fault(&self, at: Duration, sentence: String) {
         self.lock().random_faults.push((at, sentence));
     }
 
-    /// The faults that the seed drew.
+    /// The randomly generated faults.
     pub(crate) fn random_faults(&self) -> Vec<(Duration, String)> {
         self.lock().random_faults.clone()
     }
 
-    /// The time of the last step that is complete. Unlike [`Self::now`] it can be asked while a host panics.
+    /// The time of the last completed step. Unlike [`Self::now`], this is safe to call while a host panics.
     pub(crate) fn last_step(&self) -> Duration {
         self.lock().now
     }
 
-    /// Adds bytes that came from the network.
+    /// Adds bytes read from the network to the checksum.
     pub(crate) fn record_network_bytes(&self, bytes: &[u8]) {
         let mut inner = self.lock();
         inner.network_crc = crc32c::crc32c_append(inner.network_crc, bytes);
         inner.wire_bytes += bytes.len() as u64;
     }
 
-    /// Bytes that came from the network so far.
+    /// The number of bytes read from the network so far.
     pub fn wire_bytes(&self) -> u64 {
         self.lock().wire_bytes
     }
@@ -167,7 +168,7 @@ thread_local! {
     static HOST: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// Notes that no host's code is running, but the simulator's.
+/// Records that control has returned from a host to the simulator.
 pub(crate) fn leave_host() {
     HOST.with_borrow_mut(|host| {
         host.clear();
@@ -175,7 +176,7 @@ pub(crate) fn leave_host() {
     });
 }
 
-/// Puts what the code under test logs into the trace.
+/// A `tracing` layer that copies log messages from the code under test to the trace.
 pub struct Journal {
     trace: Trace,
 }

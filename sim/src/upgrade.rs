@@ -1,6 +1,6 @@
-//! An upgrade in mid-sale. The nodes begin as an older version and are restarted as this one in turn. Some go back to
-//! the older version, as long as others still run it. Once no node does, the groups are raised to the new level, and
-//! there is no way back.
+//! A rolling upgrade during the sale. The nodes start on an older version and restart on the current one in turn. Some
+//! roll back while other nodes still run the older version. Once all nodes are upgraded, the groups are raised to the
+//! new level and rollback is no longer possible.
 
 use crate::checkers::Look;
 use crate::dice::Dice;
@@ -27,13 +27,13 @@ pub struct Upgrades {
     trace: Trace,
     next: Duration,
     is_last_call: bool,
-    /// The node that was restarted last, and until when to wait for it.
+    /// The most recently restarted node, and its deadline for catching up.
     turn: Option<(NodeId, Duration)>,
-    /// The life in which each node was asked to stop.
+    /// Each node's start count when it was asked to stop.
     stop_requested: BTreeMap<NodeId, u64>,
-    /// The term in which each group was led last.
+    /// The latest term in which each group had a leader.
     leader_terms: BTreeMap<GroupId, u64>,
-    /// Users that have joined a line.
+    /// Users who have joined a queue.
     joined: BTreeSet<(ShowtimeId, UserId)>,
     counts: BTreeMap<&'static str, u64>,
 }
@@ -68,8 +68,8 @@ impl Upgrades {
         let (from, to) = if !is_last_call && !holding.is_empty() && !new.is_empty() && self.dice.percent(options.back) {
             (new, options.from)
         } else {
-            // Upgrade the last node that the directory knows after all others. The groups are raised as soon as it is
-            // done, no matter which other nodes are still joining.
+            // Upgrade the last old node listed in the directory after all others. Its upgrade raises the groups' level
+            // at once, even if other nodes are still joining.
             let others: Vec<NodeId> = old.iter().copied().filter(|node| !holding.contains(node)).collect();
             (if others.is_empty() { old } else { others }, LEVEL_MAX)
         };
@@ -94,7 +94,7 @@ impl Upgrades {
         }
     }
 
-    /// Counts what both versions did.
+    /// Updates the upgrade counters.
     pub fn observe(&mut self, look: &Look, plant: &Plant) {
         let Some(options) = self.options.clone() else { return };
         let runs_old = |node: &NodeId| plant.machines[node].running.get() < LEVEL_MAX;
@@ -137,8 +137,8 @@ impl Upgrades {
         *self.counts.entry(what).or_default() += 1;
     }
 
-    /// How many nodes went forward and back, how many leaders each version had while both ran, how many groups were
-    /// raised during the sale, and how many users who joined a line again got a new ticket, or their old one.
+    /// Counts of upgrades, rollbacks, leaders per version in the mixed cluster, and groups whose level was raised
+    /// during the sale. Also counts how often a user who rejoined a queue got a new ticket or their old one.
     pub fn counts(&self) -> BTreeMap<&'static str, u64> {
         self.counts.clone()
     }

@@ -14,67 +14,67 @@ use vestibule_engine::{
 #[doc(hidden)]
 pub use crate::compat::visits::*;
 
-/// Stands for the card in [`HttpAction::Pay`] when the buyer pays on the provider's page.
+/// Replaces the card token in [`HttpAction::Pay`] for a hosted payment.
 pub const ON_PAGE: &str = "on the page";
 
 /// An HTTP request to a gateway.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum HttpAction {
-    /// To become a guest.
+    /// Signs in as a guest.
     Guest,
-    /// To stand in line.
+    /// Joins the queue.
     Join(ShowtimeId),
-    /// The state of a ticket.
+    /// Reads a queue ticket.
     SeeTicket(TicketId),
-    /// To be admitted.
+    /// Claims admission.
     Claim(TicketId),
-    /// To give up a place in line.
+    /// Leaves the queue.
     Leave(TicketId),
-    /// The state of a line.
+    /// Reads the queue's status.
     SeeLine(ShowtimeId),
-    /// The seats, or what changed since a sequence.
+    /// Reads all seats, or the changes since a sequence number.
     SeeSeats(ShowtimeId, Option<u64>),
-    /// To hold seats: named ones, or the best available.
+    /// Holds specific seats or the best available.
     Hold(ShowtimeId, String),
-    /// The state of a hold.
+    /// Reads a hold.
     SeeHold(HoldId),
-    /// To hold for longer.
+    /// Extends a hold.
     Extend(HoldId),
-    /// To release a hold.
+    /// Releases a hold.
     Release(HoldId),
-    /// To order what is held.
+    /// Places an order for a hold.
     Order(HoldId),
-    /// To pay an order with a card, or [`ON_PAGE`].
+    /// Pays for an order with a card token or [`ON_PAGE`].
     Pay(OrderId, String),
-    /// To cancel an order.
+    /// Cancels an order.
     Cancel(OrderId),
-    /// The state of an order.
+    /// Reads an order.
     SeeOrder(OrderId),
-    /// The draw.
+    /// Reads the draw.
     SeeDraw(ShowtimeId),
-    /// The proof that a ticket was drawn.
+    /// Reads the proof that a ticket is included in the draw.
     SeeReceipt(TicketId),
-    /// To refund an order; only organisers may.
+    /// Refunds an order (organisers only).
     Refund(OrderId),
-    /// Something else that only organisers may.
+    /// Performs any other organiser-only action.
     Organise(ShowtimeId, String),
-    /// The organisation's ledger.
+    /// Reads the organisation's ledger.
     SeeLedger,
-    /// To accept a provider webhook.
+    /// Delivers a provider webhook.
     Notify {
-        /// What it is about.
+        /// The provider's reference for the payment.
         reference: String,
-        /// Whether its signature is wrong.
+        /// Whether the signature is invalid.
         is_forged: bool,
     },
-    /// Whether a gateway can serve.
+    /// Checks a gateway's health.
     SeeHealth,
-    /// To harm the gateway.
+    /// Acts as a misbehaving client.
     Offend(Offence),
 }
 
 impl HttpAction {
-    /// Its name.
+    /// The action's name.
     pub fn name(&self) -> String {
         match self {
             Self::Offend(offence) => format!("{offence:?}"),
@@ -82,7 +82,7 @@ impl HttpAction {
         }
     }
 
-    /// Whether it changes the sale. Reads do not, and neither does becoming a guest.
+    /// Whether the action changes the sale. Reads and guest sign-ins do not.
     pub fn is_business(&self) -> bool {
         match self {
             Self::Join(_)
@@ -115,13 +115,13 @@ impl HttpAction {
 /// Behaviour that harms a gateway and its other clients.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Offence {
-    /// Heads that come a byte at a time and never end.
+    /// Sends request headers a byte at a time and never finishes (Slowloris).
     SlowHead,
-    /// Bodies that come a byte at a time and never end.
+    /// Sends request bodies a byte at a time and never finishes.
     SlowBody,
-    /// Request after request on a connection that nobody reads from.
+    /// Pipelines requests and never reads the responses.
     DeafEar,
-    /// More requests at once than there is room for.
+    /// Sends more concurrent requests than the gateway's limit allows.
     Rush,
 }
 
@@ -132,11 +132,11 @@ pub enum Said {
     Guest(UserId),
     /// A ticket.
     Ticket(TicketSeen),
-    /// Admitted, until then.
+    /// The buyer is admitted until this time.
     Admitted(Timestamp),
-    /// A line.
+    /// A queue's status.
     Line(LineSeen),
-    /// The seats, with everything that this client had been told before.
+    /// The seat states, merged with those that this client received earlier.
     Seats(SeatsSeen),
     /// A hold.
     Hold(HoldSeen),
@@ -144,51 +144,51 @@ pub enum Said {
     Order(OrderSeen),
     /// A payment, and the order it was for.
     Payment(PaymentId, PaymentStatus, OrderSeen),
-    /// How a payment on the provider's page stands now, and its order.
+    /// A hosted payment's current status, and its order.
     Page(PaymentId, PaymentStatus, OrderSeen),
-    /// What each order has brought in, by the ledger.
+    /// Each order's revenue according to the ledger.
     Ledger(BTreeMap<(OrderId, Currency), i64>),
     /// A draw: its commitment, the entrants once they are fixed, and the rest once it is drawn.
     Draw([u8; 32], Option<Entrants>, Option<Box<DrawBundle>>),
-    /// The proof that a ticket takes part in a draw, and its place once it is drawn.
+    /// The proof that a ticket is included in a draw, and its queue position after the draw.
     Receipt(Box<Inclusion>, Option<u64>),
-    /// Done, with nothing to read.
+    /// The request succeeded with no result to record.
     Done,
     /// Refused, with the status and the problem's code.
     Refused(u16, String),
-    /// The outcome is unknown: it may have been done.
+    /// The outcome is unknown: the request may have taken effect.
     Unknown(String),
-    /// Nothing was done, for now.
+    /// The request failed temporarily and had no effect.
     NotDone(String),
-    /// An answer that the contract does not allow.
+    /// A response that violates the API contract.
     Unfit(String),
-    /// How the gateway handled an offence.
+    /// How the gateway handled a misbehaving client.
     Endured(Endured),
 }
 
 /// A ticket as a client sees it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TicketSeen {
-    /// Its id.
+    /// The ticket's id.
     pub ticket: TicketId,
-    /// Its number, as the body says.
+    /// The ticket number in the response body.
     pub number: u64,
-    /// Its state.
+    /// The ticket's state.
     pub state: TicketState,
-    /// Its place in line.
+    /// The queue position.
     pub place: Option<u64>,
 }
 
-/// A line as everybody sees it.
+/// A queue's public status.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LineSeen {
     /// The showtime.
     pub showtime: ShowtimeId,
-    /// The last event that it includes.
+    /// The sequence number of the last event included.
     pub sequence: u64,
-    /// The last place called.
+    /// The last queue position called.
     pub cursor: u64,
-    /// Tickets taken.
+    /// The number of tickets issued.
     pub joined: u64,
     /// Tickets in the draw.
     pub entrants: u64,
@@ -199,95 +199,96 @@ pub struct LineSeen {
 pub struct SeatsSeen {
     /// The showtime.
     pub showtime: ShowtimeId,
-    /// The last event that they include.
+    /// The sequence number of the last event included.
     pub sequence: u64,
     /// Every seat.
     pub states: BTreeMap<SeatId, SeatState>,
-    /// How many are available, held, sold and blocked, where the answer showed all of them.
+    /// The numbers of available, held, sold and blocked seats, if the response listed all seats.
     pub counts: Option<[u64; 4]>,
 }
 
 /// A hold as its buyer sees it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HoldSeen {
-    /// Its id.
+    /// The hold's id.
     pub hold: HoldId,
     /// The showtime.
     pub showtime: ShowtimeId,
-    /// Its seats, in order.
+    /// The held seats, sorted.
     pub seats: Vec<SeatId>,
-    /// What they cost together.
+    /// The total price.
     pub total: i64,
-    /// When it expires.
+    /// When the hold expires.
     pub expires_at: Timestamp,
 }
 
 /// An order as its buyer sees it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct OrderSeen {
-    /// Its id.
+    /// The order's id.
     pub order: OrderId,
-    /// The hold it was made of.
+    /// The hold from which the order was placed.
     pub hold: HoldId,
     /// The showtime.
     pub showtime: ShowtimeId,
-    /// Its state.
+    /// The order's state.
     pub state: OrderState,
-    /// Its seats, in order.
+    /// The order's seats, sorted.
     pub seats: Vec<SeatId>,
-    /// What they cost together.
+    /// The total price.
     pub total: i64,
 }
 
-/// How a gateway handled an offence.
+/// How a gateway handled a misbehaving client.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Endured {
-    /// How long the gateway tolerated it at most, and the limit.
+    /// The longest time that the gateway tolerated the client, and the allowed maximum.
     pub borne: Option<(Duration, Duration)>,
-    /// Requests that were turned away, and how many have to be at least.
+    /// The number of requests shed, and the required minimum.
     pub turned_away: (u64, u64),
-    /// How long after its end another client was served. `None` if none was, although the gateway ran.
+    /// The time from the end of the misbehaviour until another client was served. `None` if the gateway was running but
+    /// served no one.
     pub served_after: Option<Duration>,
-    /// How long that may take.
+    /// The limit for `served_after`.
     pub served_max: Duration,
 }
 
-/// One call over HTTP. The client may have sent it several times, under one key.
+/// One HTTP request. The client may have retried it with the same idempotency key.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Visit {
-    /// The visit's number, from 0 on.
+    /// The request's number, starting at 0.
     pub number: usize,
-    /// Who asked.
+    /// The client's name.
     pub by: String,
     /// The user, once that is known.
     pub user: Option<UserId>,
     /// The idempotency key.
     pub key: Option<String>,
-    /// The one gateway that was asked, and its life at the beginning; `None` if any gateway may have answered.
+    /// The target gateway and its start count when the request began, or `None` if any gateway may have answered.
     pub through: Option<(usize, u64)>,
-    /// What was asked.
+    /// The requested action.
     pub deed: HttpAction,
-    /// When, in simulated time.
+    /// When the request began, in simulated time.
     pub at: Duration,
 }
 
 /// A charge that the payment provider decided.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Charged {
-    /// Its id.
+    /// The payment's id.
     pub payment: PaymentId,
-    /// The order that it pays.
+    /// The order being paid for.
     pub order: OrderId,
     /// The amount.
     pub amount: Money,
-    /// Whether it took the money.
+    /// Whether the charge succeeded.
     pub outcome: PaymentOutcome,
 }
 
 /// A refund that the payment provider decided.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Refunded {
-    /// Its id.
+    /// The refund's id.
     pub refund: PaymentId,
     /// The order.
     pub order: OrderId,
@@ -295,24 +296,24 @@ pub struct Refunded {
     pub of: Option<PaymentId>,
     /// The amount.
     pub amount: Money,
-    /// Whether the money went back. A failure after a success is a bounce.
+    /// Whether the refund succeeded. A failure after a success means that it bounced.
     pub outcome: PaymentOutcome,
 }
 
-/// The beginning or the end of a visit, or what the payment provider did.
+/// The start or end of an HTTP request, or a decision of the payment provider.
 #[derive(Debug, Clone)]
 pub enum Event {
-    /// It begins.
+    /// A request begins.
     Began(Arc<Visit>),
-    /// It ends.
+    /// A request ends.
     Ended {
-        /// The visit.
+        /// The request.
         visit: Arc<Visit>,
-        /// The answer.
+        /// The outcome.
         said: Said,
-        /// The one gateway that was asked, if it lived all the time.
+        /// The target gateway and its start count, if it ran throughout the request.
         through: Option<(usize, u64)>,
-        /// When, in simulated time.
+        /// When the request ended, in simulated time.
         at: Duration,
     },
     /// The payment provider decided a charge, or was asked for a different one under the same id.
@@ -321,7 +322,7 @@ pub enum Event {
     Refunded(Refunded),
 }
 
-/// All visits of a run. Clones share them.
+/// All HTTP requests of a run. Clones share state.
 #[derive(Clone)]
 pub struct Visits {
     trace: Trace,
@@ -335,7 +336,7 @@ struct Inner {
 }
 
 impl Visits {
-    /// No visits yet. They are noted in `trace` too.
+    /// Creates an empty history. Requests are also recorded in `trace`.
     pub fn new(trace: Trace) -> Self {
         Self { trace, inner: Arc::default() }
     }
@@ -344,7 +345,7 @@ impl Visits {
         self.inner.lock().expect("no holder of this lock panics")
     }
 
-    /// A visit begins; its number and its time are filled in.
+    /// Records the start of a request, and fills in its number and time.
     pub fn begin(&self, visit: Visit) -> Arc<Visit> {
         let mut inner = self.lock();
         let visit = Arc::new(Visit { number: inner.count, at: self.trace.now(), ..visit });
@@ -362,7 +363,8 @@ impl Visits {
         visit
     }
 
-    /// A visit ends; `life` is that of the one gateway that was asked, if there was one and it runs.
+    /// Records the end of a request. `life` is the target gateway's start count, if the request had a fixed target that
+    /// is running.
     pub fn end(&self, visit: &Arc<Visit>, life: Option<u64>, said: Said) {
         let what = match &said {
             Said::Seats(SeatsSeen { sequence, counts, .. }) => format!("seats as of {sequence}, counts {counts:?}"),
@@ -380,14 +382,14 @@ impl Visits {
         self.lock().events.push(Event::Ended { visit: visit.clone(), said, through, at });
     }
 
-    /// The payment provider, as this name, decided a charge.
+    /// Records a charge decided by the payment provider named `by`.
     pub fn note_charge(&self, by: &str, charged: Charged) {
         let Charged { payment, order, amount, outcome } = charged;
         self.trace.note(by, format!("{payment} of {order}, {amount:?}: {outcome:?}"));
         self.lock().events.push(Event::Charged(charged));
     }
 
-    /// The payment provider, as this name, decided a refund.
+    /// Records a refund decided by the payment provider named `by`.
     pub fn note_refund(&self, by: &str, refunded: Refunded) {
         let Refunded { refund, order, amount, outcome, .. } = refunded;
         self.trace.note(by, format!("{refund} of {order}, {amount:?} back: {outcome:?}"));

@@ -1,4 +1,4 @@
-//! What all clients and gateways over HTTP share during a run.
+//! State shared by a run's HTTP clients and gateways.
 
 use crate::ledger::ProviderLedger;
 use crate::trace::Trace;
@@ -8,38 +8,38 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use vestibule_client::Token;
 use vestibule_engine::{OrderId, Sequence, ShowtimeId};
 
-/// The most paid orders that are remembered for the organiser to refund.
+/// The maximum number of paid orders kept for the organiser to refund.
 const SOLD_MAX: usize = 64;
 
-/// What all clients and gateways over HTTP share.
+/// State shared by all HTTP clients and gateways.
 #[derive(Clone)]
 pub struct Web {
-    /// What clients know.
+    /// The history of HTTP requests.
     pub visits: Visits,
-    /// What the payment provider knows.
+    /// The payment provider's ledger.
     pub(crate) books: ProviderLedger,
     inner: Arc<Mutex<Inner>>,
 }
 
 #[derive(Default)]
 struct Inner {
-    /// The organiser's access token, once a gateway has made it.
+    /// The organiser's access token, once a gateway has issued it.
     token: Option<Token>,
     /// How many times each gateway was started, and whether it runs.
     gateways: BTreeMap<usize, (u64, bool)>,
     /// Visitors that have not finished.
     busy: usize,
-    /// Offences that are to be committed, and at which gateway.
+    /// Queued client misbehaviour, with the target gateway.
     wanted: VecDeque<(Offence, usize)>,
     sold: VecDeque<OrderId>,
-    /// The last event of each showtime, once nothing happens any more.
+    /// The last event of each showtime, set once the cluster is idle.
     last_events: BTreeMap<ShowtimeId, Sequence>,
-    /// Whether every gateway has shown all of them.
+    /// Whether every gateway has shown all of `last_events`.
     is_inspected: bool,
 }
 
 impl Web {
-    /// A state in which nothing has happened yet.
+    /// Creates the initial state.
     pub fn new(trace: Trace) -> Self {
         let visits = Visits::new(trace.clone());
         Self { books: ProviderLedger::new(trace, visits.clone()), visits, inner: Arc::default() }
@@ -59,7 +59,7 @@ impl Web {
         self.lock().busy > 0
     }
 
-    /// Whether only one of them has not finished yet.
+    /// Whether only one visitor is still active.
     pub(crate) fn is_last(&self) -> bool {
         self.lock().busy == 1
     }
@@ -69,12 +69,12 @@ impl Web {
         self.lock().busy += count;
     }
 
-    /// One of them has finished.
+    /// Records that a visitor has finished.
     pub(crate) fn leave(&self) {
         self.lock().busy -= 1;
     }
 
-    /// Notes that the gateway runs, until the result is dropped.
+    /// Marks the gateway as running until the returned guard is dropped.
     pub fn enter(&self, gateway: usize) -> Presence {
         let mut inner = self.lock();
         let (lives, is_up) = inner.gateways.entry(gateway).or_default();
@@ -83,12 +83,13 @@ impl Web {
         Presence { web: self.clone(), gateway }
     }
 
-    /// How many times the gateway was started, if it runs.
+    /// The gateway's start count, or `None` if it is down.
     pub fn life(&self, gateway: usize) -> Option<u64> {
         self.lock().gateways.get(&gateway).filter(|(_, is_up)| *is_up).map(|(lives, _)| *lives)
     }
 
-    /// Orders an offence against this gateway. `false` if it does not run, or another offence is still waiting.
+    /// Queues client misbehaviour against this gateway. Returns `false` if the gateway is down or other misbehaviour is
+    /// already queued.
     pub fn want(&self, offence: Offence, gateway: usize) -> bool {
         let is_up = self.life(gateway).is_some();
         let mut inner = self.lock();
@@ -111,7 +112,7 @@ impl Web {
         self.lock().token = Some(token);
     }
 
-    /// An order was paid.
+    /// Records a paid order.
     pub(crate) fn record_sold(&self, order: OrderId) {
         let mut inner = self.lock();
         if inner.sold.len() >= SOLD_MAX {
@@ -120,7 +121,7 @@ impl Web {
         inner.sold.push_back(order);
     }
 
-    /// Sets the last events, once nothing happens any more.
+    /// Sets the last event of each showtime, once the cluster is idle.
     pub fn set_last_events(&self, last_events: BTreeMap<ShowtimeId, Sequence>) {
         self.lock().last_events = last_events;
     }
@@ -143,7 +144,7 @@ impl Web {
     }
 }
 
-/// A gateway that runs.
+/// A guard that marks a gateway as running.
 pub struct Presence {
     web: Web,
     gateway: usize,

@@ -1,8 +1,8 @@
-//! A whole run: the cluster, its clients, and everything that happens to them.
+//! A whole run: the cluster, its clients and the injected faults.
 //!
 //! ```text
-//!   opening ──▶ sale, with faults ──▶ lull ──▶ closing ──▶ power cut ──▶ quiet ──▶ gateways show all
-//!       every step of the simulation: machines run, checkers look
+//!   opening ──▶ sale with faults ──▶ quiet period ──▶ closing ──▶ power cut ──▶ idle ──▶ gateway check
+//!       in every step of the simulation, the machines run and then the checkers
 //! ```
 
 mod health;
@@ -35,17 +35,17 @@ use std::time::Duration;
 use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
 
-/// The stage from whose beginning the times of a scenario count.
+/// Scenario times are measured from the start of this stage.
 pub(crate) const SALE: &str = "sale";
 const LULL: &str = "lull";
 const CLOSING: &str = "closing";
-/// Once nobody asks for anything any more, the run waits for all that falls due within this time.
+/// After the last request, the run waits for all deadlines that fall within this period.
 const QUIET: Duration = Duration::from_secs(3);
 /// How long the cluster may take to form and to put everything on sale.
 const OPENING_MAX: Duration = Duration::from_secs(60);
-/// How long each kind of fault may take to come once.
+/// How long the sale may run while waiting for each kind of fault to occur once.
 const CHAOS_MAX: Duration = Duration::from_secs(120);
-/// When faults ceased to come, if they have.
+/// When fault injection ended, if it has.
 pub(crate) fn end_of_faults(trace: &Trace) -> Option<Duration> {
     trace.beginning_of(LULL).or_else(|| trace.beginning_of(CLOSING))
 }
@@ -62,12 +62,12 @@ pub enum Failure {
     /// The code under test panicked.
     #[error("panic: {0}")]
     Panic(String),
-    /// The run proves nothing.
+    /// The run is inconclusive.
     #[error("void: {0}")]
     Void(String),
 }
 
-/// Plays a run.
+/// Drives one simulation run.
 pub struct World {
     options: Options,
     /// The shard groups, planned ones included.
@@ -87,13 +87,13 @@ pub struct World {
     webhooks: Webhooks,
     /// When replicas may be compared next.
     next_comparison: Duration,
-    /// For each node its life, and for each group the next index of its log to look at.
+    /// Each node's start count, and the next log index to read in each of its groups.
     log_cursors: BTreeMap<NodeId, (u64, BTreeMap<GroupId, u64>)>,
     /// The error of a node that could not read its own log.
     log_read_error: Option<String>,
     happenings: usize,
     visits: usize,
-    /// The terms of all groups at the moment from which on they must not change.
+    /// The groups' Raft terms at the start of the period in which leaders must not change.
     terms: BTreeMap<GroupId, u64>,
     summary: Summary,
 }
@@ -104,7 +104,7 @@ impl World {
         Self::of(Plan::of(options), Extensions::default(), trace)
     }
 
-    /// The same with the steps of a scenario, and with hosts and checkers of one's own.
+    /// Sets up a run with scenario steps, custom hosts and custom checkers.
     pub(crate) fn of(plan: Plan, mut own: Extensions, trace: Trace) -> Self {
         let options = plan.options.clone();
         let mut dice = Dice::new(options.seed, "world");
@@ -145,7 +145,7 @@ impl World {
         }
     }
 
-    /// Plays the run to its end.
+    /// Runs the simulation to completion.
     pub fn run(mut self) -> Result<Summary, Failure> {
         self.trace.note("world", "everything starts");
         self.run_until("everything is on sale", OPENING_MAX, |world| world.shop.catalogue().is_some())?;
@@ -173,7 +173,7 @@ impl World {
         self.await_relays()?;
         let mut last = self.observe_nodes();
         checkers::observe(&mut self.checkers, &mut last)?;
-        // A removed node that knows no running node cannot learn of its removal. It still runs, with old data.
+        // A removed node with no running peer cannot detect its removal. It keeps running with stale data.
         let members = self.plant.members();
         last.replicas.retain(|(node, _), _| members.contains(node));
         checkers::finish(&mut self.checkers, &last)?;
@@ -201,7 +201,7 @@ impl World {
         self.trace.mark("world", what, Annotation::Stage(stage));
     }
 
-    /// The time in which faults come.
+    /// Runs the sale while injecting faults.
     fn sell(&mut self) -> Result<(), Failure> {
         let start = self.plant.elapsed();
         while self.should_continue_faults(self.plant.elapsed() - start) {
@@ -229,7 +229,7 @@ impl World {
             .map_or(Ok(()), |what| Err(Failure::Void(format!("too little was sold: {what}{hint}"))))
     }
 
-    /// Whether faults go on after this much of the sale.
+    /// Whether fault injection should continue at this time in the sale.
     fn should_continue_faults(&self, elapsed: Duration) -> bool {
         let proves_nothing = || {
             let lacks_faults =
@@ -243,7 +243,7 @@ impl World {
     fn run_idle(&mut self) -> Result<(), Failure> {
         self.begin("quiet", "nobody asks for anything, and what is due has to happen");
         let until = self.plant.elapsed() + QUIET;
-        // A payment is given up only after a minute, so not every run waits for that.
+        // A payment is abandoned only after a minute, so not every run waits for that.
         let waits_for_money = !self.plan.lull.is_zero();
         self.run_until("what is due has happened", 2 * self.timeout(), |world| {
             (!waits_for_money || world.timely.refunds.is_done())
@@ -274,7 +274,7 @@ impl World {
         Ok(())
     }
 
-    /// A step of the simulation, and a look at what it led to.
+    /// Advances the simulation by one step and runs the checkers.
     fn step(&mut self) -> Result<(), Failure> {
         let ended = self.plant.step().map_err(Failure::Panic)?;
         self.faults.note_ended(&ended, self.plant.elapsed());
@@ -293,7 +293,7 @@ impl World {
         look.visits.iter().for_each(|event| self.count_visit(event));
         self.weather.observe(&look, &self.plant, self.groups as usize + 1, &self.trace);
         let observed = checkers::observe(&mut self.checkers, &mut look);
-        // What broke a rule has to be in the trace.
+        // The events that caused a violation must be in the trace.
         self.trace_events(&look);
         observed?;
         self.groups = checkers::formed::planned(&look).fold(self.groups, u32::max);
@@ -321,9 +321,9 @@ impl World {
         }
     }
 
-    /// Checks that everything acknowledged is on the disks. All nodes lose power at once, their disks are verified, and
-    /// the cluster has to come up from them with nothing lost. The checkers observe this too, and make their final
-    /// checks on the state that came up.
+    /// Checks that everything acknowledged is durable. All nodes lose power at once, their disks are verified, and the
+    /// cluster must restart with no data lost. The checkers observe the restart and run their final checks on the
+    /// recovered state.
     fn scan_disks(&mut self) -> Result<(), Failure> {
         let before = self.summary.states.clone();
         self.begin("power cut", "all nodes lose power, and their disks are verified");
@@ -364,7 +364,7 @@ impl World {
         self.shop.set_stage(Stage::Still);
         let timeout = self.timeout();
         self.run_until("gateways show all that has happened", timeout, |world| world.shop.web.is_inspected())?;
-        // Whatever fell due in the meantime has to reach all replicas as well.
+        // The effects of deadlines that passed in the meantime must also reach all replicas.
         self.run_until("all replicas are equal once more", timeout, Self::has_converged)
     }
 

@@ -3,7 +3,7 @@
 use crate::driver::Window;
 use std::sync::OnceLock;
 
-/// The script, from the file that `VESTIBULE_AXE` names. Without it the check is skipped, with a message.
+/// Loads axe-core from the path in `VESTIBULE_AXE`. If the script is unavailable, the check is skipped with a message.
 fn script() -> Option<&'static str> {
     static SCRIPT: OnceLock<String> = OnceLock::new();
     let Ok(path) = std::env::var("VESTIBULE_AXE") else {

@@ -66,7 +66,7 @@ fn choose_on_map(window: &Window<'_>, count: usize) {
             if chosen() >= count {
                 return Some(());
             }
-            // A line across the middle of the map, so that no seat is clicked twice.
+            // Click along a line across the middle of the map, so that no seat is clicked twice.
             window.click_at(left + width / 4 + step * width / 80, top + height / 2);
         }
         (chosen() >= count).then_some(())

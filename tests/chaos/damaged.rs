@@ -30,7 +30,7 @@ fn kind(path: &Path) -> (&'static str, Expected) {
         // The manifest has two slots, and one is enough.
         "manifest" => ("manifest", Expected::Either),
         "spare" | "ballast" => ("reserve", Expected::Repaired),
-        // This file records how recent the peers' data is. The peers report that again.
+        // This file records how recent the peers' data is. It can be rebuilt from their reports.
         "seen" => ("seen", Expected::Repaired),
         _ if name.ends_with(".used") => ("reserve", Expected::Repaired),
         _ if name.ends_with(".wal") => ("segment", Expected::Refused),

@@ -65,7 +65,7 @@ fn delivery_is_complete_and_ordered_despite_receiver_faults() {
                 &["--seed", &seed, "--concurrency", "30", "--wait-expiry", "0"],
             )
         };
-        // The fault begins in the middle of the first rush, and the second one has it from the start.
+        // The fault starts midway through the first load test, and is already active when the second starts.
         let first = rush(&fixture.cluster, 0);
         poll_until("the wave has begun", || fixture.troubled.count() > before + repetitions(5, 200));
         if wave == 2 {

@@ -9,7 +9,7 @@ fn rolling_restart_fails_no_request() {
     let _turn = run_serially();
     let mut cluster = Cluster::start(3, 2);
     let token = cluster.token();
-    // The queue sets the pace, so that the rush outlasts the restarts.
+    // The queue's admission rate makes the load test outlast the restarts.
     let rounds = repetitions(1, 5);
     let showtime = cluster.sell(&token, &["--rate-per-minute", "600", "--hold-seconds", "5"]);
     let buyers = (repetitions(300, 450) * rounds).to_string();

@@ -93,7 +93,7 @@ fn slow_follower_disk_causes_no_slowdown_or_crash() {
     eprintln!("median hold: {usual:?}, with a slow follower {with_slow:?}");
     assert!(with_slow < usual + DELAY * 2 / 3, "{with_slow:?} with a slow follower, {usual:?} without");
 
-    // Longer than any disk timeout in the node.
+    // This duration exceeds every disk timeout in the node.
     let span = Duration::from_secs(repetitions(45, 150) as u64);
     let (is_over, count) = (AtomicBool::new(false), AtomicUsize::new(0));
     std::thread::scope(|scope| {

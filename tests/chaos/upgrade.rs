@@ -121,7 +121,7 @@ fn replace_all(released: &Path, order: &[ClusterProcess]) {
         for program in [released, new] {
             eventually("all nodes answer to both versions", || all_nodes_report(&cluster, program).then_some(()));
         }
-        // Nodes of each version lead nodes of the other.
+        // Rotate the leadership, so that each version leads followers of the other version.
         for leader in 1..=3 {
             for showtime in [&showtime, &with_queue] {
                 transfer_leadership(&cluster, leader, &format!("g{}", group_of(showtime)));
@@ -168,7 +168,7 @@ fn never_expire(cluster: &Cluster, token: &str, showtime: &str) {
 /// Transfers the leadership of a group to a node.
 fn transfer_leadership(cluster: &Cluster, id: usize, group: &str) {
     eventually("the node leads", || {
-        // Another election may have come in between.
+        // Another election may have happened in the meantime.
         let output = cluster.ctl(&["transfer", group, &id.to_string()]).output().expect("the binary runs");
         output.status.success().then_some(())
     });
@@ -186,7 +186,7 @@ pub(crate) fn wait_for_level(cluster: &Cluster) {
     });
 }
 
-/// Whether `ctl status` of a version gets a report of every node, with a leader for every group.
+/// Whether this binary's `ctl status` gets a report from every node, with a leader for every group.
 fn all_nodes_report(cluster: &Cluster, program: &Path) -> bool {
     let output = cluster.ctl_of(program, &["status", "--json"]).output().expect("the program runs");
     let overview: Value = serde_json::from_slice(&output.stdout).expect("JSON");

@@ -172,7 +172,7 @@ fn one_node_of_three_is_enough_to_recover_every_order() {
     let file = root.path().join("recovered");
     let mut old = Cluster::start(3, 1);
     let showtime = old.sell(&old.token(), &["--method", "passthrough", "--hold-seconds", "3600"]);
-    // Node 3 has to catch up, and `status --wait` says when it has.
+    // `status --wait` returns once node 3 has caught up.
     old.kill_node(3);
     let bought = runtime.block_on(async { buy(&client(&old), &showtime).await });
     old.start_node(3);

@@ -34,7 +34,7 @@ impl Tmpfs {
         let _ = command.arg(dd_output_arg(&more)).status();
     }
 
-    /// Frees the space that [`fill_up`](Self::fill_up) used, if any.
+    /// Frees the space that [`refill`](Self::refill) used, if any.
     fn undo_refill(&self) {
         let removed = std::fs::remove_file(self.0.join("more"));
         let is_gone = removed.as_ref().map_or_else(|error| error.kind() == std::io::ErrorKind::NotFound, |()| true);

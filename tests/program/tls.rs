@@ -63,7 +63,7 @@ fn authority(directory: &Path) -> (&'static str, KeyPair) {
     ("Vestibule cluster authority", key)
 }
 
-/// A caller of node 1.
+/// A client that calls node 1.
 struct Caller {
     address: String,
     authority: String,
@@ -235,7 +235,7 @@ async fn certificates_determine_identity_and_permissions() {
     let plain = Endpoint::from_shared(format!("http://{}", cluster.node_address(1))).expect("an address");
     assert!(AccessClient::new(plain.connect_lazy()).status(v1::StatusRequest {}).await.is_err());
 
-    // The other way round: a caller checks that it has reached the right node.
+    // The client also verifies that it has reached the right node.
     let CertAndKey { certificate, key } = CertAndKey::read(directory, "node-2");
     let tls = Tls::from_pem(authority.as_bytes(), certificate.as_bytes(), key.as_bytes()).expect("they fit");
     let connector = TlsConnector(tls);

@@ -18,7 +18,7 @@ use std::time::{Duration, Instant};
 /// The timeout for every wait in a test.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(120);
 
-/// Shard groups of a test's cluster.
+/// The number of shard groups in a test cluster.
 pub(crate) const GROUPS: u64 = 4;
 
 /// How many lines of each node's log are printed when a test fails.
@@ -116,7 +116,7 @@ impl Process {
         self.signal("INT");
     }
 
-    /// Sends it a signal.
+    /// Sends a signal to the process.
     pub(crate) fn signal(&self, signal: &str) {
         let status = Command::new("kill").args(["-s", signal, &self.child.id().to_string()]).status();
         assert!(status.expect("kill is there").success());
@@ -187,7 +187,7 @@ pub(crate) struct Cluster {
     /// Where the certificates are, if there are any.
     certificates: Option<PathBuf>,
     name: String,
-    /// See [`Self::ask_from`].
+    /// See [`Self::use_seeds_from`].
     first_seed: Option<usize>,
     /// The initial number of shard groups.
     groups: u64,
@@ -570,7 +570,7 @@ impl Cluster {
         self.nodes[id - 1].take().expect("it runs").kill();
     }
 
-    /// The process of a node that runs.
+    /// The process of a running node.
     pub(crate) fn node(&mut self, id: usize) -> &mut Process {
         self.nodes[id - 1].as_mut().expect("it runs")
     }
@@ -739,7 +739,7 @@ pub(crate) fn files(directory: &Path) -> Vec<PathBuf> {
     found
 }
 
-/// Sends one HTTP request, and returns the whole answer.
+/// Sends one HTTP request and returns the raw response.
 pub(crate) fn http_request(address: SocketAddr, head: &str, body: &str) -> String {
     let mut stream = TcpStream::connect(address).expect("somebody listens");
     stream.set_read_timeout(Some(TIMEOUT)).expect("a time limit");

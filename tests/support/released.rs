@@ -16,16 +16,17 @@ use std::process::{Command, Stdio};
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Release(&'static str);
 
-/// 0.1, with the rules of level 1.
+/// Version 0.1, at cluster level 1.
 pub(crate) const FIRST: Release = Release("273088d");
-/// 0.2, with the rules of level 2.
+/// Version 0.2, at cluster level 2.
 pub(crate) const SECOND: Release = Release("ccc2cee");
-/// 0.2 again, with the rules of level 3.
+/// A later release of version 0.2, at cluster level 3.
 pub(crate) const THIRD: Release = Release("4620d53");
 pub(crate) const LAST: Release = THIRD;
 pub(crate) const ALL: [Release; 3] = [FIRST, SECOND, THIRD];
 
-/// The first two releases have a file for each answer. These are the files and their paths. `SHOWTIME` stands for an id.
+/// The first two releases store each response in its own file. This lists the files with their API paths. `SHOWTIME`
+/// stands for an id.
 const ANSWER_FILES: [(&str, &str); 6] = [
     ("showtime", "/showtimes/SHOWTIME"),
     ("queue", "/showtimes/SHOWTIME/queue"),

@@ -35,7 +35,7 @@ pub struct Asset {
     pub etag: String,
 }
 
-/// The file at a path such as `js/page.js`. Its address is `/assets/{hash}/{path}`: see [`assets_url`].
+/// Looks up an asset by a path such as `js/page.js`. Assets are served at `/assets/{hash}/{path}`: see [`assets_url`].
 pub fn asset(path: &str) -> Option<Asset> {
     let content_type = content_type(path)?;
     if path == SHEET {
@@ -70,7 +70,7 @@ pub fn assets_url() -> &'static str {
     &URL
 }
 
-/// Other file types are not served: editors and tools leave files behind.
+/// The content type for a known file extension. Other files, such as editor backups, are not served.
 fn content_type(path: &str) -> Option<&'static str> {
     Some(match path.rsplit_once('.')?.1 {
         "css" => "text/css; charset=utf-8",

@@ -37,13 +37,13 @@ pub(crate) mod views {
     };
 }
 
-/// Like [`render_page`], with the released [`Details`].
+/// Like [`render_page`], but takes the legacy [`Details`].
 #[deprecated(note = "use `render_page`")]
 pub fn render_with(view: &View, frame: &Frame, details: &Details) -> Result<String, RenderError> {
     render_page(view, frame, &page_details(details.clone()))
 }
 
-/// Like [`render_queue_banner`], with the released [`Details`].
+/// Like [`render_queue_banner`], but takes the legacy [`Details`].
 #[deprecated(note = "use `render_queue_banner`")]
 pub fn render_turns(frame: &Frame, details: &Details) -> Result<String, RenderError> {
     render_queue_banner(frame, &page_details(details.clone()))
@@ -93,16 +93,17 @@ pub struct Details {
     pub pace: Option<[String; 2]>,
     /// The id of the showtime that has replaced this one.
     pub successor: Option<String>,
-    /// Guest list: the ids of replaced showtimes, whose guests also attend.
+    /// Guest list: the ids of the showtimes that this one replaced. Their tickets are valid for this showtime.
     pub earlier: Vec<String>,
-    /// Terms: whether the per-buyer limit also applies per email address.
+    /// Sale settings: whether the per-buyer limit also applies per email address.
     pub by_address: bool,
     /// Report: revenue and refunds.
     pub books: Option<RevenueTables>,
 
     /// Blocked seats: the blocks that were just released, for undo.
     pub undo: Vec<SeatsUndo>,
-    /// Blocked seats: the id of the replaced showtime that sold a block's seats, keyed by the block's first seat.
+    /// Blocked seats: identifies blocks whose seats were sold for a showtime that this one replaced. Maps the block's
+    /// first seat to that showtime's id.
     pub sold_in: BTreeMap<String, String>,
     /// Blocked seats: submitted seats that are already blocked for another reason.
     pub overlaps: Vec<SeatsUndo>,
@@ -132,7 +133,7 @@ pub struct Details {
     pub other_plans: Vec<String>,
     /// For a copied showtime: whether it inherits the original's blocked seats.
     pub copy_keeps: Option<bool>,
-    /// The answers given so far, by the id of the other showtime: `replace` or `beside`.
+    /// The organiser's choice for each overlapping showtime, keyed by showtime id: `replace` or `beside` (keep both).
     pub answers: BTreeMap<String, String>,
 }
 
@@ -150,7 +151,7 @@ pub struct OfficeDetails {
     pub comparison: Option<Comparison>,
     /// Guest list: extra data for each row.
     pub guests: Vec<GuestMarks>,
-    /// Guest list: seats blocked for a named party.
+    /// Guest list: seats blocked for a named person or group.
     pub held: Vec<HeldSeats>,
     /// Orders: the selected orders.
     pub ticks: OrderSelection,
@@ -166,19 +167,19 @@ pub struct OfficeDetails {
     pub code_for: String,
     /// Blocked seats: whether an access code was requested without a name.
     pub lacks_name: bool,
-    /// Terms: the number of the event's other upcoming showtimes.
+    /// Sale settings: the number of the event's other upcoming showtimes.
     pub other_dates: u64,
-    /// Terms: whether the limits also apply to the other showtimes.
+    /// Sale settings: whether the limits also apply to the event's other showtimes.
     pub is_for_all_dates: bool,
-    /// Terms: the showtimes whose limits could not be changed.
+    /// Sale settings: the showtimes whose limits could not be changed.
     pub failed_dates: Vec<Moment>,
-    /// Terms: the bank transfer form, and whether the organisation has a bank account.
+    /// Sale settings: the bank transfer form, and whether the organisation has a bank account.
     pub transfers: Option<(Forms, bool)>,
-    /// Terms: whether the sale has a dedicated Raft group.
+    /// Sale settings: whether the sale has a dedicated Raft group.
     pub rush: Option<DedicatedGroupView>,
-    /// Terms: whether the sale just moved to a dedicated group.
+    /// Sale settings: whether the sale just moved to a dedicated group.
     pub has_moved: bool,
-    /// Planner: whether the sale should get a dedicated group.
+    /// New sale wizard: whether the sale should get a dedicated group.
     pub expects_rush: bool,
     /// Console: the provider's limit on payments per minute.
     pub payments_max: Option<u32>,

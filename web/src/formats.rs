@@ -2,7 +2,7 @@
 
 use crate::Language;
 
-/// 4211 is `4,211` in English and `4.211` in German.
+/// Formats an integer with thousands separators: `4,211` in English and `4.211` in German.
 pub(crate) fn number(value: i64, language: Language) -> String {
     grouped(value, if language == Language::German { '.' } else { ',' })
 }
@@ -22,7 +22,8 @@ pub(crate) fn grouped(value: i64, separator: char) -> String {
     text
 }
 
-/// An amount in minor units. Decimals are written only if they are not zero: `€95`, `€95.50`; `95 €`, `95,50 €`.
+/// Formats an amount given in minor units. Zero decimals are omitted: `€95` and `€95.50` in English, `95 €` and `95,50
+/// €` in German.
 pub(crate) fn money(amount: i64, currency: &str, language: Language) -> String {
     let unit = 10_u64.pow(minor_digits(currency));
     let (whole, part) = (amount.unsigned_abs() / unit, amount.unsigned_abs() % unit);

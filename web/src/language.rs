@@ -40,7 +40,7 @@ impl Language {
         }
     }
 
-    /// Its name in the language itself.
+    /// The language's native name.
     pub const fn name(self) -> &'static str {
         match self {
             Self::English => "English",
@@ -49,7 +49,7 @@ impl Language {
         }
     }
 
-    /// Whether it is written from right to left.
+    /// Whether the language is written from right to left.
     pub const fn is_rtl(self) -> bool {
         matches!(self, Self::Arabic)
     }

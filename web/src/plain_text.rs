@@ -34,27 +34,27 @@ impl Words {
         self.say(id, &[])
     }
 
-    /// `Stalls, row H, seat 7`
+    /// Formats a seat: `Stalls, row H, seat 7`.
     pub fn seat(self, SeatName { section, row, seat }: &SeatName) -> String {
         self.say("seat-name", &[("section", section), ("row", row), ("seat", seat)])
     }
 
-    /// `€95.50`
+    /// Formats an amount: `€95.50`.
     pub fn money(self, money: &Money) -> String {
         formats::money(money.amount, &money.currency, self.0)
     }
 
-    /// `Sat 13 March 2027, 19:30`
+    /// Formats a date and time: `Sat 13 March 2027, 19:30`.
     pub fn date(self, at: &Moment) -> String {
         self.with_texts(|texts| Some(Local::new(at).date(texts))).unwrap_or_default()
     }
 
-    /// `Saturday 13 March`
+    /// Formats a day: `Saturday 13 March`.
     pub fn day(self, at: &Moment) -> String {
         self.with_texts(|texts| Some(Local::new(at).day(texts))).unwrap_or_default()
     }
 
-    /// `19:30`
+    /// Formats a time of day: `19:30`.
     pub fn clock(self, at: &Moment) -> String {
         self.with_texts(|texts| Some(Local::new(at).clock(texts))).unwrap_or_default()
     }

@@ -1,4 +1,4 @@
-//! QR codes as SVG: one path, made of runs of dark modules.
+//! Renders QR codes as SVG. A single path draws all dark modules (the squares of the code).
 
 use qrcode::{Color, EcLevel, QrCode};
 use std::fmt::Write;

@@ -120,9 +120,9 @@ fn environment_for(language: Language) -> Result<&'static Environment<'static>, 
     pages.as_ref().map_err(Clone::clone)
 }
 
-/// The values for every template, and additional ones for some views.
+/// Builds the template context: the values that all templates share, plus view-specific ones.
 fn context(view: &View, frame: &Frame, details: &PageDetails) -> Value {
-    // A browser would read such a path as another host.
+    // Browsers interpret a path such as `//host` as a URL on another host.
     let path = match frame.path.as_bytes() {
         [b'/', b'/' | b'\\', ..] => "/",
         [b'/', ..] => &frame.path,
@@ -150,7 +150,7 @@ fn context(view: &View, frame: &Frame, details: &PageDetails) -> Value {
     }
 }
 
-/// The details of an organiser page. Other pages do not pay for serialising them.
+/// Serialises the details of the current organiser page only, so that other pages avoid the cost.
 fn organiser_page(view: &View, details: &OrganiserDetails) -> Value {
     match view {
         View::Console(_) => Serde(&details.console).into(),

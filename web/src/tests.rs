@@ -20,7 +20,7 @@ fn html(view: &View, frame: &Frame) -> String {
     render(view, frame).expect("a page").replace("&#x2f;", "/")
 }
 
-/// The text between two marks.
+/// The text between two delimiters.
 fn between<'a>(page: &'a str, from: &str, to: &str) -> &'a str {
     let (_, rest) = page.split_once(from).unwrap_or_else(|| panic!("no {from} in {page}"));
     rest.split_once(to).unwrap_or_else(|| panic!("no {to} after {from}")).0
@@ -417,7 +417,7 @@ fn untrusted_text_is_escaped() {
             });
             assert!(!evil.contains("<script>"), "{}", sample.name);
             assert!(!evil.contains("62710561"), "{}: a text was run as a template", sample.name);
-            // No text adds or removes an element or an attribute.
+            // Untrusted text must not add or remove any element or attribute.
             for mark in ["<", ">", "\""] {
                 assert_eq!(evil.matches(mark).count(), plain.matches(mark).count(), "{}: {mark}", sample.name);
             }
@@ -510,7 +510,7 @@ fn the_waiting_page_is_small_and_cheap() {
         println!("{}: {} bytes, {size} compressed", language.code(), page.len());
         assert!(size < 14_000, "{size} bytes");
     }
-    // Only for information: machines differ.
+    // The timing is not asserted, because it depends on the machine.
     let started = Instant::now();
     for _ in 0..200 {
         waiting(Language::English, samples::waiting());

@@ -17,7 +17,7 @@ struct Files;
 pub(crate) struct Texts {
     pub(crate) language: Language,
     bundle: FluentBundle<FluentResource>,
-    /// Messages without variables, which are most of them.
+    /// A cache of the messages that have no variables. Most messages have none.
     fixed: HashMap<String, Value>,
 }
 
@@ -58,21 +58,21 @@ impl Texts {
         Ok(texts)
     }
 
-    /// A message without variables.
+    /// Looks up a message that has no variables.
     pub(crate) fn fixed(&self, id: &str) -> Option<&Value> {
         #[cfg(test)]
         used::record(id);
         self.fixed.get(id)
     }
 
-    /// A message with its variables.
+    /// Formats a message with variables.
     pub(crate) fn format_with(&self, id: &str, args: &FluentArgs<'_>) -> Result<String, TextError> {
         #[cfg(test)]
         used::record(id);
         self.format(id, Some(args))
     }
 
-    /// A message without variables that every language has, such as the name of a month.
+    /// Looks up a message that has no variables and exists in every language, such as a month name.
     pub(crate) fn word(&self, id: &str) -> &str {
         self.fixed(id).and_then(Value::as_str).unwrap_or_default()
     }

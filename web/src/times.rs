@@ -4,10 +4,10 @@ use crate::{texts::Texts, views::Moment};
 use fluent_bundle::FluentArgs;
 use jiff::{Timestamp, ZonedDateTime, tz::TimeZone};
 
-/// A point in time, in the zone in which it is shown.
+/// A point in time with its display time zone.
 pub(crate) struct Local {
     at: ZonedDateTime,
-    /// Whether its zone is known. If not, it is shown in UTC, with a note.
+    /// Whether the time zone is known. Otherwise the time is shown in UTC and labelled as such.
     has_zone: bool,
 }
 
@@ -19,30 +19,30 @@ impl Local {
         Self { has_zone: zone.is_some(), at: at.to_zoned_datetime(zone.unwrap_or(TimeZone::UTC)) }
     }
 
-    /// For machines: `2027-03-13T19:30+00:00`.
+    /// Formats as ISO 8601: `2027-03-13T19:30+00:00`.
     pub(crate) fn iso(&self) -> String {
         self.at.strftime("%Y-%m-%dT%H:%M%:z").to_string()
     }
 
-    /// `19:30`
+    /// Formats the time of day: `19:30`.
     pub(crate) fn clock(&self, texts: &Texts) -> String {
         let time = format!("{}:{:02}", self.at.hour(), self.at.minute());
         format_message(texts, if self.has_zone { "clock" } else { "clock-utc" }, [("time", time)])
     }
 
-    /// `19:30:05`
+    /// Formats the time of day with seconds: `19:30:05`.
     pub(crate) fn seconds(&self, texts: &Texts) -> String {
         let time = format!("{}:{:02}:{:02}", self.at.hour(), self.at.minute(), self.at.second());
         format_message(texts, if self.has_zone { "clock" } else { "clock-utc" }, [("time", time)])
     }
 
-    /// `Saturday 13 March`
+    /// Formats the day: `Saturday 13 March`.
     pub(crate) fn day(&self, texts: &Texts) -> String {
         let weekday = texts.word(&format!("weekday-{}", self.at.weekday().to_monday_one_offset())).to_owned();
         format_message(texts, "day", [("weekday", weekday), ("day", self.at.day().to_string()), ("month", self.month(texts))])
     }
 
-    /// `Sat 13 March 2027, 19:30`
+    /// Formats the date and time: `Sat 13 March 2027, 19:30`.
     pub(crate) fn date(&self, texts: &Texts) -> String {
         let weekday = texts.word(&format!("weekday-short-{}", self.at.weekday().to_monday_one_offset())).to_owned();
         let parts = [
@@ -55,7 +55,7 @@ impl Local {
         format_message(texts, "date", parts)
     }
 
-    /// Whether this time and `seconds_before` earlier fall on the same local date.
+    /// Whether subtracting `seconds_before` from this time gives the same local date.
     pub(crate) fn is_same_day(&self, seconds_before: u64) -> bool {
         let now = self.at.timestamp().as_second().saturating_sub(seconds_before.try_into().unwrap_or(i64::MAX));
         Timestamp::from_second(now)
@@ -100,7 +100,7 @@ pub(crate) fn format_countdown(seconds: u64) -> String {
     if hours > 0 { format!("{hours}:{minutes:02}:{seconds:02}") } else { format!("{minutes}:{seconds:02}") }
 }
 
-/// Cannot fail: a test checks that every language has these messages.
+/// Formats a message with variables. This cannot fail, because a test checks that every language has these messages.
 fn format_message<const N: usize>(texts: &Texts, id: &str, parts: [(&'static str, String); N]) -> String {
     texts.format_with(id, &parts.into_iter().collect()).unwrap_or_default()
 }

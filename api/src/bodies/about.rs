@@ -10,11 +10,11 @@ use vestibule_engine::Profile;
 pub struct AboutBody<'a> {
     /// Running time, including intervals.
     pub length_minutes: Option<u32>,
-    /// 0 if there is no interval.
+    /// The length of the interval, or 0 if there is none.
     pub interval_minutes: Option<u32>,
     /// How long before the start the doors open.
     pub doors_minutes: Option<u32>,
-    /// 0 for all ages.
+    /// The minimum age, or 0 if all ages are admitted.
     pub age_min: Option<u32>,
     pub picture: Option<PictureBody<'a>>,
     /// The venues of the event's showtimes.
@@ -26,9 +26,9 @@ pub struct AboutBody<'a> {
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct PictureBody<'a> {
-    /// At most 400 pixels a side.
+    /// The URL of the thumbnail, which is at most 400 pixels wide and high.
     pub small_url: String,
-    /// At most 1,280 pixels a side.
+    /// The URL of the large image, which is at most 1,280 pixels wide and high.
     pub large_url: String,
     /// Alt text.
     pub text: Option<&'a str>,
@@ -43,7 +43,7 @@ pub struct VenueAboutBody<'a> {
     pub city: &'a str,
     pub time_zone: Option<&'a str>,
     pub address: Option<&'a str>,
-    /// For disabled visitors: steps, lifts, hearing loops.
+    /// Accessibility information, such as steps, lifts and hearing loops.
     pub access: Option<&'a str>,
 }
 
@@ -62,20 +62,20 @@ pub struct SellerBody<'a> {
     pub accessibility_url: Option<&'a str>,
 }
 
-/// Replaces all facts of an event. Omitted fields are cleared.
+/// Replaces an event's practical information, such as its running time. Omitted fields are cleared.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct FactsInput {
     /// Running time, including intervals.
     #[schema(maximum = 10_080)]
     length_minutes: Option<u32>,
-    /// 0 if there is no interval.
+    /// The length of the interval, or 0 if there is none.
     #[schema(maximum = 600)]
     interval_minutes: Option<u32>,
     /// How long before the start the doors open.
     #[schema(maximum = 1_440)]
     doors_minutes: Option<u32>,
-    /// 0 for all ages.
+    /// The minimum age, or 0 if all ages are admitted.
     #[schema(maximum = 99)]
     age_min: Option<u32>,
     /// Alt text for the event's picture.
@@ -91,7 +91,7 @@ pub struct VenuePatch {
     /// An IANA name, such as `Europe/Vienna`. Showtimes keep their UTC times, so their local times change.
     pub time_zone: Option<String>,
     address: Option<String>,
-    /// For disabled visitors: steps, lifts, hearing loops.
+    /// Accessibility information, such as steps, lifts and hearing loops.
     access: Option<String>,
 }
 

@@ -31,7 +31,7 @@ pub struct LoginInput {
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct LinkInput {
-    /// The last part of the link.
+    /// The token at the end of the emailed link.
     pub token: String,
     /// A TOTP code or a recovery code.
     pub code: Option<String>,
@@ -65,7 +65,7 @@ pub struct MailInput {
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ConfirmInput {
-    /// The last part of the link.
+    /// The token at the end of the emailed link.
     pub token: String,
     /// Required unless the request has an access token for the account.
     pub password: Option<String>,
@@ -75,7 +75,7 @@ pub struct ConfirmInput {
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ResetInput {
-    /// The last part of the link.
+    /// The token at the end of the emailed link.
     pub token: String,
     pub password: String,
 }
@@ -84,7 +84,7 @@ pub struct ResetInput {
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct TokenInput {
-    /// The last part of the link.
+    /// The token at the end of the emailed link.
     pub token: String,
 }
 
@@ -106,7 +106,7 @@ pub struct PasswordInput {
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ProofInput {
-    /// A code if the account has a second factor, otherwise the password.
+    /// A second-factor code, or the password if the account has no second factor.
     pub secret: String,
 }
 
@@ -114,7 +114,7 @@ pub struct ProofInput {
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct AuthenticatorInput {
-    /// 20 random bytes in base 32.
+    /// The TOTP secret: 20 random bytes in base 32.
     pub secret: String,
     /// The current TOTP code for the secret (RFC 6238 with SHA-1, six digits and 30 seconds).
     pub code: String,
@@ -137,7 +137,7 @@ pub struct AccountPatch {
 pub struct SignedInBody {
     pub user: UserBody,
     pub access_token: String,
-    /// Single-use. Expires at most 30 days after sign-in.
+    /// A single-use refresh token, which expires at most 30 days after sign-in.
     pub refresh_token: String,
     /// The lifetime of the access token, in seconds.
     pub expires_in: u64,
@@ -215,7 +215,7 @@ pub struct MembershipList {
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RecoveryBody {
-    /// Empty if the account has some already.
+    /// The new codes. Empty if the account already has recovery codes.
     pub recovery_codes: Vec<String>,
 }
 
@@ -224,8 +224,8 @@ pub struct RecoveryBody {
 #[serde(rename_all = "camelCase")]
 pub struct OwnOrderBody {
     pub order: OrderBody,
-    /// Set if the order is linked to the account only by email address. The access token cannot read such an order; use
-    /// this link.
+    /// A link to the tickets. Set only if the order matches the account by email address alone, because the access
+    /// token cannot read such an order.
     pub tickets_url: Option<String>,
 }
 
@@ -234,7 +234,7 @@ pub struct OwnOrderBody {
 #[serde(rename_all = "camelCase")]
 pub struct OwnOrderList {
     pub items: Vec<OwnOrderBody>,
-    /// `false` while part of the cluster is unreachable.
+    /// Whether the list is complete. `false` while part of the cluster is unreachable.
     pub complete: bool,
 }
 

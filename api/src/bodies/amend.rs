@@ -11,7 +11,7 @@ use vestibule_engine::RefundProgress;
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CancelInput {
-    /// Shown to buyers.
+    /// The reason, shown to buyers.
     #[schema(min_length = 1, max_length = 200)]
     pub reason: String,
 }
@@ -21,11 +21,11 @@ pub struct CancelInput {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct MoveInput {
     pub starts_at: Time,
-    /// Shown to buyers.
+    /// The reason, shown to buyers.
     #[serde(default)]
     #[schema(max_length = 200)]
     pub reason: String,
-    /// Allows a start less than an hour before or after another showtime at the same venue.
+    /// Allows the showtime to start within an hour of another showtime at the same venue.
     #[serde(default)]
     pub alongside: bool,
 }
@@ -34,7 +34,7 @@ pub struct MoveInput {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PricesInput {
-    /// Keyed by category name. Omitted categories keep their prices.
+    /// The new prices, keyed by category name. Omitted categories keep their prices.
     #[serde(deserialize_with = "each_once")]
     #[schema(value_type = BTreeMap<String, MoneyInput>)]
     pub prices: Prices<MoneyInput>,

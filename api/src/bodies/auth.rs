@@ -7,15 +7,15 @@ use utoipa::ToSchema;
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct GuestToken {
-    /// For `Authorization: Bearer`.
+    /// The token to send as `Authorization: Bearer`.
     pub access_token: String,
-    /// In seconds.
+    /// The token's lifetime, in seconds.
     pub expires_in: u64,
 }
 
 /// Public keys as a JSON Web Key Set (RFC 7517).
 #[derive(ToSchema)]
-// Schema only: the code that owns the keys serialises them.
+// This type only provides the OpenAPI schema. The code that owns the keys serialises them.
 pub struct KeySet {
     #[schema(value_type = Vec<Object>)]
     pub keys: Vec<serde_json::Value>,

@@ -15,7 +15,7 @@ pub struct EventInput {
     #[serde(default)]
     #[schema(max_length = 20000)]
     pub description: String,
-    /// Such as `Theatre`. Buyers filter by it.
+    /// A category that buyers can filter by, such as `Theatre`.
     #[serde(default)]
     #[schema(max_length = 100)]
     pub category: String,

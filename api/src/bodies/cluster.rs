@@ -122,13 +122,13 @@ pub struct NodeInput {
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RebalancedBody {
-    /// The groups that move.
+    /// The groups that will move to other nodes.
     pub groups: Vec<MovedGroup>,
-    /// Active nodes that get no group.
+    /// Active nodes that are not assigned any group.
     pub left_out: BTreeSet<u64>,
 }
 
-/// A group that moves.
+/// A group that will move to other nodes.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct MovedGroup {
     pub id: u32,

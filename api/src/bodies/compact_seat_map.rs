@@ -51,7 +51,7 @@ pub struct CompactSection<'a> {
     pub seats: Vec<usize>,
 }
 
-/// One number per seat, encoded as pairs of a delta from the previous seat and a run length.
+/// One number per seat, encoded as (delta, run length) pairs. Each delta is the difference from the previous seat.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Column {
     steps: Vec<(i64, u32)>,

@@ -9,7 +9,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
 use vestibule_engine::{EventDetails, Timestamp};
 
-/// One time, or several of them.
+/// A single time or a list of times.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(untagged)]
 pub enum Times {
@@ -38,9 +38,9 @@ pub struct DraftInput {
     /// A new event, added to the catalogue when the draft is published.
     pub event: Option<EventInput>,
     pub venue_id: Option<String>,
-    /// Several times become one showtime each.
+    /// One or more start times. Publishing creates one showtime for each.
     pub starts_at: Option<Times>,
-    /// Keyed by category name.
+    /// Prices, keyed by category name.
     #[serde(default, deserialize_with = "prices")]
     #[schema(value_type = BTreeMap<String, MoneyInput>)]
     pub prices: Option<Prices<MoneyInput>>,
@@ -63,9 +63,9 @@ fn prices<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Prices<Mo
 pub struct PublishInput {
     /// Opens the sale at once, if the planned opening has passed since the draft was last changed.
     pub open_now: bool,
-    /// Acknowledges overlapping showtimes: those at the same venue that start less than an hour before or after. If
-    /// present, even empty, the list must name all of them. If omitted, only the same event at the same time is
-    /// refused.
+    /// Acknowledges overlapping showtimes, which start within an hour of this one at the same venue. If this field is
+    /// present, even as an empty list, every overlapping showtime must be named. If it is omitted, the request is
+    /// refused only when the same event already has a showtime at the same time.
     #[schema(max_items = 100)]
     pub alongside: Option<Vec<String>>,
     /// Showtimes that this one replaces. Their sales end. Seats sold for them stay valid and are not sold again.
@@ -105,7 +105,7 @@ pub struct DraftBody {
     /// The first of `dates`.
     pub starts_at: Option<Time>,
     pub dates: Vec<Time>,
-    /// Keyed by category name.
+    /// Prices, keyed by category name.
     #[schema(value_type = BTreeMap<String, MoneyBody>)]
     pub prices: Prices<MoneyBody>,
     pub sale: SaleBody,

@@ -1,4 +1,4 @@
-//! The draw and its proofs. `vestibule draw verify` reads this format.
+//! The draw (the lottery for queue positions) and its proofs. `vestibule draw verify` reads this format.
 
 use crate::hex::{from_hex, hex};
 use crate::time::Time;
@@ -14,9 +14,10 @@ pub struct DrawBody {
     /// SHA-256 of the secret, published before anybody joins.
     #[schema(value_type = Hex)]
     pub commitment: String,
-    /// When the queue opens. A draw closes then, and never earlier.
+    /// When the queue opens. Entry to a draw closes at this time, never earlier.
     pub opens_at: Option<Time>,
-    /// For a FIFO queue: only buyers who join by this time enter the draw.
+    /// The entry deadline in a FIFO queue. Buyers who join by this time get random positions, and later buyers follow
+    /// in join order.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub lots_until: Option<Time>,
@@ -94,7 +95,7 @@ pub struct ReceiptBody {
     pub subject_hash: String,
     #[schema(value_type = Hex)]
     pub leaf: String,
-    /// The hashes on the way from the leaf to the root.
+    /// The sibling hashes on the path from the leaf to the Merkle root.
     #[schema(value_type = Vec<Hex>)]
     pub proof: Vec<String>,
     #[schema(value_type = Hex)]
@@ -146,7 +147,7 @@ pub struct PublicDraw {
     pub times: DrawTimes,
     /// The entrants, once entry has closed.
     pub entrants: Option<Entrants>,
-    /// All data of the draw, once it is made.
+    /// The complete verification data, available after the draw.
     pub bundle: Option<Box<DrawBundle>>,
 }
 

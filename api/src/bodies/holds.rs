@@ -7,9 +7,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use vestibule_engine::HoldView;
 
-/// Exactly one of `seats`, `best`, or `area` with `quantity`. Seats in a channel require the channel's `code`, or a
-/// staff token and the `channel` name. Use `accessible` with `seats` to confirm that a requested wheelchair space or
-/// companion seat is needed.
+/// A request to hold seats. Send exactly one of `seats`, `best`, or `area` with `quantity`. Seats reserved for a sales
+/// channel require the channel's `code`, or a staff token and the `channel` name. Use `accessible` with `seats` to
+/// confirm that a requested wheelchair space or companion seat is needed.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct HoldInput {
@@ -20,7 +20,7 @@ pub struct HoldInput {
     pub best: Option<BestInput>,
     /// The name of an area without numbered seats. Needs `quantity`.
     pub area: Option<String>,
-    /// How many places in the area.
+    /// The number of standing places to hold in the area.
     #[schema(minimum = 1, maximum = 100)]
     pub quantity: Option<u32>,
     /// Holds seats that are reserved for this channel. Staff only.

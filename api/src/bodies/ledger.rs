@@ -14,7 +14,7 @@ pub struct LedgerBody {
     /// The last day.
     pub to: String,
     pub time_zone: String,
-    /// The oldest first.
+    /// The ledger entries, oldest first.
     pub items: Vec<LedgerLineBody>,
     pub sums: Vec<LedgerSums>,
 }
@@ -28,7 +28,7 @@ pub struct LedgerLineBody {
     /// (balances a refund that moves no money, because a dispute or an external refund already returned it).
     pub kind: &'static str,
     pub way: String,
-    /// Positive if the organisation received the money.
+    /// The amount, which is positive if the organisation received the money.
     pub amount: MoneyBody,
     pub order_id: String,
     pub showtime_id: String,
@@ -42,9 +42,11 @@ pub struct LedgerLineBody {
 pub struct LedgerSums {
     /// The payment method or account. `null` for the overall total.
     pub way: Option<String>,
-    /// Over all time, the sum of `captured` in the reports of the showtimes.
+    /// The total paid. For a date range that covers all sales, this equals the sum of `captured` in the showtime
+    /// reports.
     pub paid: MoneyBody,
-    /// Over all time, the sum of `refunded` in the reports of the showtimes.
+    /// The total refunded. For a date range that covers all sales, this equals the sum of `refunded` in the showtime
+    /// reports.
     pub refunded: MoneyBody,
     /// The amount lost to disputes and to refunds issued in the provider's dashboard. Not included in reports.
     pub withdrawn: MoneyBody,
@@ -69,8 +71,9 @@ pub struct StatementLineBody {
     pub amount: MoneyBody,
     pub payer: String,
     pub text: String,
-    /// Booked: `paid`, `overpaid`, `part`, `toReturn` (the order was already paid or has ended) or `bookedBefore`. Not
-    /// booked: `unknown`, or `doubtful` (possibly a duplicate of a transfer recorded for the order).
+    /// The import result. The line was booked if this is `paid`, `overpaid`, `part`, `toReturn` (the order was already
+    /// paid or has ended) or `bookedBefore`. It was not booked if this is `unknown` or `doubtful` (possibly a duplicate
+    /// of a transfer recorded for the order).
     pub result: &'static str,
     pub order_id: Option<String>,
 }
@@ -78,11 +81,11 @@ pub struct StatementLineBody {
 /// The response to `POST /payouts`.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct PayoutBody {
-    /// In the order of the file.
+    /// The lines of the payout list, in file order.
     pub items: Vec<PayoutLineBody>,
-    /// Ledger entries that are missing from the payout list, between its first and last entry.
+    /// Ledger entries that fall within the period of the payout list but are missing from the list.
     pub missing: Vec<LedgerLineBody>,
-    /// One for each currency. Payouts themselves do not count.
+    /// Totals per currency, excluding the payout transfers themselves.
     pub sums: Vec<PayoutSums>,
 }
 
@@ -94,7 +97,8 @@ pub struct PayoutLineBody {
     pub label: String,
     pub gross: MoneyBody,
     pub fee: MoneyBody,
-    /// `same`, `differs`, `unknown`, or `account` for fees and payouts.
+    /// The result of the comparison with the ledger: `same`, `differs` or `unknown`. Fees and payouts have the result
+    /// `account`.
     pub result: &'static str,
     /// The matching ledger entry.
     pub ours: Option<LedgerLineBody>,

@@ -10,7 +10,7 @@ use utoipa::ToSchema;
 pub struct ContactInput {
     #[schema(max_length = 254)]
     pub email: Option<String>,
-    /// For SMS, with the country code: `+447700900123`.
+    /// The phone number for SMS, including the country code: `+447700900123`.
     #[schema(max_length = 40)]
     pub phone: Option<String>,
     /// The device token for the operator's push notification service.
@@ -52,19 +52,21 @@ pub struct WordingBody {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ColourInput {
-    /// As `#rrggbb`.
+    /// The brand colour, as `#rrggbb`.
     #[schema(min_length = 7, max_length = 7)]
     pub colour: String,
 }
 
-/// Plain text, in which `{name}`, `{show}`, `{date}`, `{venue}`, `{house}` and `{order}` are filled in.
+/// A plain-text email template. The placeholders are `{name}`, `{show}`, `{date}`, `{venue}`, `{house}` (the
+/// organisation) and `{order}`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WordingInput {
-    /// Up to 150 characters.
+    /// The subject, up to 150 characters.
     #[schema(min_length = 1)]
     pub subject: String,
-    /// Up to 2,000 characters, and 5,000 in a message. An empty line begins a paragraph.
+    /// The text: up to 2,000 characters in a template, or 5,000 in a message to ticket holders. An empty line starts a
+    /// new paragraph.
     #[schema(min_length = 1)]
     pub text: String,
 }

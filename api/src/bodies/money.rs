@@ -11,19 +11,20 @@ use vestibule_engine::{Transaction, TransactionKind, TransactionState};
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct PaymentUnderWayBody {
-    /// `null` for a transfer, which gets its id when it arrives.
+    /// The payment id. `null` for a bank transfer, which gets an id only when the money arrives.
     pub payment_id: Option<String>,
     pub order_id: String,
     pub status: PaymentProgress,
-    /// With `requiresAction`: where the buyer pays.
+    /// The URL of the provider's payment page, if the status is `requiresAction`.
     pub redirect_url: Option<String>,
-    /// With `awaitingTransfer`: the bank transfer instructions.
+    /// The bank transfer instructions, if the status is `awaitingTransfer`.
     pub transfer: Option<TransferBody>,
     pub amount: MoneyBody,
     pub order: OrderBody,
 }
 
-/// The step that a payment is waiting for: the buyer on the provider's page, a bank, or a transfer.
+/// The step that a payment is waiting for: the buyer's action on the provider's page, a bank's confirmation, or an
+/// incoming transfer.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum PaymentProgress {
@@ -50,7 +51,7 @@ pub struct TransferBody {
 /// The response to `GET /orders/{id}/transactions`.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct TransactionList {
-    /// The oldest first.
+    /// The transactions, oldest first.
     pub items: Vec<TransactionBody>,
     /// Set while the order waits for a transfer.
     pub transfer: Option<TransferBody>,
@@ -63,8 +64,8 @@ pub struct TransactionBody {
     pub payment_id: String,
     pub kind: Kind,
     pub state: State,
-    /// The name of the provider account, `transfer`, `cash`, or `offset` for a refund of money that was already
-    /// withdrawn.
+    /// The payment method: a provider account's name, `transfer`, `cash` or `offset`. An `offset` is a refund of money
+    /// that a dispute or an external refund has already returned.
     pub way: String,
     pub amount: MoneyBody,
     pub begun_at: Time,
@@ -123,13 +124,13 @@ impl TransactionBody {
     }
 }
 
-/// How long the orders of a sale wait for a transfer.
+/// The payment deadlines for a sale's bank transfers.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TransferTermsInput {
     #[schema(minimum = 1, maximum = 90)]
     pub days: u32,
-    /// The final deadline for all orders. Bank transfer is no longer offered from one day before.
+    /// The final payment deadline for all orders. Bank transfer is offered until one day before this deadline.
     pub until: Time,
 }
 
@@ -145,7 +146,7 @@ pub struct TransferTermsBody {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ArrivedInput {
     pub amount: MoneyInput,
-    /// When the bank booked it, such as `2027-01-31`. Default: today.
+    /// The bank's booking date, such as `2027-01-31`. Default: today.
     pub day: Option<String>,
     #[schema(max_length = 200)]
     pub note: Option<String>,
@@ -159,7 +160,7 @@ pub struct ArrivedInput {
 pub struct OwnRefundInput {
     pub amount: MoneyInput,
     pub way: OwnWay,
-    /// When it was paid, such as `2027-01-31`. Default: today.
+    /// The date of the refund, such as `2027-01-31`. Default: today.
     pub day: Option<String>,
     /// The organisation's own reference.
     #[schema(max_length = 200)]
@@ -186,12 +187,12 @@ pub struct SandboxInput {
     pub refunds: Option<String>,
 }
 
-/// A payment of the sandbox.
+/// A sandbox payment.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SandboxBody {
-    /// `pending`, `paid`, `failed` or `expired`. Only the first choice applies, and an ended payment cannot be
-    /// reopened.
+    /// `pending`, `paid`, `failed` or `expired`. Only the first action submitted for a payment takes effect, and a
+    /// finished payment cannot be reopened.
     pub status: &'static str,
     /// The URL that the buyer's browser would be redirected to.
     pub return_url: String,

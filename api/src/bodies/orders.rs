@@ -16,7 +16,7 @@ pub struct OrderInput {
     /// The address to send the tickets to.
     #[schema(min_length = 3, max_length = 254)]
     pub email: String,
-    /// The buyer's name, for the list of guests.
+    /// The buyer's name, for the guest list.
     #[schema(min_length = 1, max_length = 200)]
     pub name: Option<String>,
 }
@@ -40,7 +40,7 @@ pub struct OrderBody {
     pub places: PlacesBody,
     pub total: MoneyBody,
     pub placed_at: Time,
-    /// An order that is not paid by then expires.
+    /// The payment deadline, after which an unpaid order expires.
     pub pay_by: Time,
     /// The amount captured, before refunds.
     pub captured: MoneyBody,
@@ -146,8 +146,8 @@ pub struct PaidBody {
     pub order: OrderBody,
 }
 
-/// The body of `POST /orders/{id}/refunds`: at most one of `seats`, `places` and `amount`; without them the whole order
-/// is refunded.
+/// The body of `POST /orders/{id}/refunds`. Send at most one of `seats`, `places` and `amount`. If all are omitted, the
+/// whole order is refunded.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct RefundInput {
@@ -159,12 +159,12 @@ pub struct RefundInput {
     pub amount: Option<MoneyInput>,
     /// Refunds the money but lets the buyer keep the seats. Default `false`.
     pub keep_seats: Option<bool>,
-    /// For accounting. May be empty.
+    /// The reason for the refund, for accounting. May be empty.
     #[schema(max_length = 200)]
     pub reason: String,
 }
 
-/// Places in an area.
+/// Standing places in an area.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PlacesInput {

@@ -25,7 +25,7 @@ pub struct PassBody {
     pub area: Option<SeatBody>,
     /// The buyer's name, or the order's email address if no name was given.
     pub holder: String,
-    /// A new generation voids older codes.
+    /// The version of the pass code. Codes from earlier generations are void.
     pub generation: u16,
     pub state: PassState,
 }

@@ -25,7 +25,7 @@ pub struct TicketBody {
     pub place: Option<u64>,
     /// The number of positions ahead of this ticket. `null` before the queue opens.
     pub ahead: Option<u64>,
-    /// The estimated time until the ticket is called.
+    /// The estimated time until the ticket is called, which starts the buyer's turn.
     pub eta_seconds: Option<u64>,
     /// The deadline for claiming the ticket, once it is called.
     pub claim_by: Option<Time>,
@@ -40,7 +40,7 @@ pub struct TicketBody {
 }
 
 impl TicketBody {
-    /// `wait` is the time during which the ticket cannot change, if the caller knows more than the ticket's own ETA.
+    /// `wait` is the time until the queue opens, if known. It is used to compute the polling interval.
     pub fn new(ticket: &TicketView, wait: Option<Millis>, ticket_token: Option<String>) -> Self {
         Self {
             ticket_id: TicketId { showtime: ticket.showtime, number: ticket.number }.to_string(),
@@ -68,17 +68,17 @@ pub struct StatusBody<'a> {
     pub state: &'static str,
     #[schema(value_type = SaleMethod)]
     pub method: String,
-    /// When joining begins.
+    /// When buyers can start joining.
     pub prequeue_at: Option<Time>,
     pub opens_at: Option<Time>,
     pub closes_at: Option<Time>,
-    /// Tickets issued before the opening: in a draw, the entrants. 0 until the opening.
+    /// The number of tickets issued before the opening, which are the entrants of a draw. 0 until the queue opens.
     pub entrants: u64,
     /// All tickets issued, including abandoned ones.
     pub joined: u64,
     /// The last queue position called. Positions are called in order from 1.
     pub cursor: u64,
-    /// Buyers called or choosing seats now.
+    /// The number of buyers who have been called or are choosing seats.
     pub active: u64,
     /// Whether the queue is stalled because no seats are available. It resumes from the front when seats are released.
     pub waits_for_seats: bool,
@@ -153,7 +153,7 @@ impl<'a> StatusBody<'a> {
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct AdmissionGrant {
-    /// For `Authorization: Bearer`. Authorises holds for this showtime.
+    /// The token to send as `Authorization: Bearer` when holding seats for this showtime.
     pub admission_token: String,
     /// When the time to choose seats ends.
     pub expires_at: Time,

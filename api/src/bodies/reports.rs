@@ -24,7 +24,7 @@ pub struct SaleReport<'a> {
     pub refunded: MoneyBody,
     /// How many holds there are now.
     pub holds: u64,
-    /// How many buyers were called, and when. `null` before the first.
+    /// Admissions over time. `null` until the first buyer is called.
     pub let_in: Option<LetInReport>,
     pub queue: LineReport,
 }
@@ -100,7 +100,7 @@ pub struct SoldBody<'a> {
     pub day: String,
     pub channel: Option<&'a str>,
     pub category: Option<&'a str>,
-    /// Excludes returns.
+    /// The quantity sold, excluding returns.
     pub quantity: u64,
     pub revenue: MoneyBody,
 }
@@ -133,7 +133,7 @@ pub struct GuestOfShow<'a> {
     pub areas: Vec<PlacesInArea<'a>>,
 }
 
-/// Places in an area.
+/// Standing places in an area.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct PlacesInArea<'a> {
     pub area: &'a str,
@@ -143,7 +143,7 @@ pub struct PlacesInArea<'a> {
 /// The response to `GET /figures`.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct FiguresList {
-    /// In the order of the request.
+    /// The statistics of each showtime, in the order requested.
     pub items: Vec<FiguresBody>,
 }
 
@@ -161,9 +161,9 @@ pub struct FiguresBody {
     pub paid_outside_queue: u64,
     /// Seats and places that are free, held or sold. Blocked ones do not count.
     pub for_sale: u64,
-    /// Refunded places do not count, here and below.
+    /// Seats and standing places sold. This field, `soldWithin` and `soldAfter` exclude refunded ones.
     pub sold: u64,
-    /// `null` before the opening.
+    /// When the sale opened. `null` before the opening.
     pub opened_at: Option<Time>,
     /// The quantity sold in the first ten minutes, hour and day.
     pub sold_within: Vec<SoldWithin>,
@@ -188,17 +188,17 @@ pub struct FiguresStep {
     pub gave_up: u64,
 }
 
-/// Seats and places ordered within some time of the opening.
+/// The number of seats and standing places ordered within a given time after the opening.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct SoldWithin {
     pub seconds: u64,
     pub quantity: u64,
 }
 
-/// The time from the opening until a share was sold.
+/// The time from the opening until a given percentage was sold.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct SoldAfter {
     pub percent: u64,
-    /// `null` until that share is sold.
+    /// The elapsed time. `null` if the percentage has not been reached.
     pub seconds: Option<u64>,
 }

@@ -25,7 +25,7 @@ pub struct SaleBody {
     pub waitlist: bool,
     pub beacon: Option<BeaconBody>,
     pub accessible_opens_hours: Option<u32>,
-    /// Omitted when `false`.
+    /// Whether `maxSeatsPerBuyer` also applies per email address. Omitted when `false`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub limit_by_address: bool,
@@ -95,15 +95,15 @@ pub struct SaleInput {
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false)]
     pub method: Option<SaleMethod>,
-    /// When buyers can start joining. `null`: immediately for a draw, otherwise at the opening.
+    /// When buyers can start joining. If `null`, they can join a draw immediately, and any other queue when it opens.
     #[serde(default, deserialize_with = "clearable")]
     #[schema(value_type = Option<Time>)]
     pub prequeue_at: Option<Option<Time>>,
-    /// When the queue opens. `null`: manually, with `POST …/queue/open`.
+    /// When the queue opens. If `null`, open it manually with `POST …/queue/open`.
     #[serde(default, deserialize_with = "clearable")]
     #[schema(value_type = Option<Time>)]
     pub opens_at: Option<Option<Time>>,
-    /// When the sale closes. `null`: manually, with `POST …/queue/close`.
+    /// When the sale closes. If `null`, close it manually with `POST …/queue/close`.
     #[serde(default, deserialize_with = "clearable")]
     #[schema(value_type = Option<Time>)]
     pub closes_at: Option<Option<Time>>,
@@ -114,7 +114,7 @@ pub struct SaleInput {
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false, minimum = 1, maximum = 86400)]
     pub hold_seconds: Option<u64>,
-    /// How long a hold may live with all its extensions. At least `holdSeconds`. Default 900.
+    /// The maximum lifetime of a hold, including extensions. At least `holdSeconds`. Default 900.
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false, minimum = 1, maximum = 86400)]
     pub hold_total_seconds: Option<u64>,
@@ -122,11 +122,11 @@ pub struct SaleInput {
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false, minimum = 1, maximum = 604800)]
     pub payment_seconds: Option<u64>,
-    /// Default 6.
+    /// The maximum number of seats in one hold. Default 6.
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false, minimum = 1, maximum = 100)]
     pub max_seats_per_hold: Option<u32>,
-    /// Counts held and sold seats of this showtime. Default 6.
+    /// The maximum number of held and sold seats per buyer for this showtime. Default 6.
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false, minimum = 1, maximum = 10000)]
     pub max_seats_per_buyer: Option<u32>,
@@ -138,7 +138,7 @@ pub struct SaleInput {
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false)]
     pub waitlist: Option<bool>,
-    /// Public randomness for a draw. Needs `opensAt`. `null`: none.
+    /// The public randomness beacon for a draw, or `null` for none. Requires `opensAt`.
     #[serde(default, deserialize_with = "clearable")]
     #[schema(value_type = Option<RoundInput>)]
     pub beacon: Option<Option<RoundInput>>,
@@ -227,7 +227,8 @@ pub struct RoundInput {
     /// `drand`, a drand chain (`drand:quicknet`), or a human-readable name of another source.
     #[schema(min_length = 1, max_length = 200)]
     pub source: String,
-    /// Defaults to the first drand round after the opening. Required for other sources.
+    /// The beacon round to use. For drand, the default is the first round after the opening. Required for other
+    /// sources.
     #[serde(default)]
     pub round: Option<u64>,
 }

@@ -13,7 +13,7 @@ use vestibule_engine::{
 #[schema(as = SeatMap)]
 pub struct SeatMapBody<'a> {
     pub venue_id: String,
-    /// The version of this layout. It never changes.
+    /// The version of this layout. Each version is immutable.
     pub version: u32,
     pub name: &'a str,
     pub city: &'a str,
@@ -62,7 +62,7 @@ pub struct MapSeat<'a> {
     pub id: Option<&'a str>,
     /// The number printed on the seat.
     pub label: &'a str,
-    /// In units of the plan.
+    /// The horizontal position, in the seating plan's units.
     pub x: f64,
     pub y: f64,
     pub category: Option<&'a str>,

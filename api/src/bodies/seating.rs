@@ -10,7 +10,7 @@ use vestibule_engine::{CategoryId, Money, Places, SeatIndex, SeatMap};
 pub struct Seating<'a> {
     pub map: &'a SeatMap,
     pub index: &'a SeatIndex,
-    /// In the order of the map's categories.
+    /// The price of each category, in seat map order.
     pub prices: &'a [Money],
 }
 
@@ -19,7 +19,7 @@ pub struct Seating<'a> {
 pub struct PlacesBody {
     /// Numbered seats.
     pub seats: Vec<SeatBody>,
-    /// Places without a seat number.
+    /// Standing places, which have no seat number.
     pub areas: Vec<AreaBody>,
 }
 
@@ -42,7 +42,7 @@ pub struct AreaBody {
 }
 
 impl SeatBody {
-    /// A seat, or one place in the area of this name.
+    /// Describes a seat, or one standing place if `id` names an area.
     pub fn new(id: &str, category: CategoryId, seating: Seating<'_>) -> Self {
         let name = seating.map.category(category).map(|category| category.name.clone()).unwrap_or_default();
         let price = seating.prices.get(usize::from(category.0)).map(|&price| price.into());

@@ -15,15 +15,15 @@ pub struct SeatsBody {
     /// Identifies the event history that `sequence` refers to.
     #[schema(value_type = Hex)]
     pub history: String,
-    /// The last event that this includes.
+    /// The sequence number of the last event included.
     pub sequence: u64,
     /// If set, the body contains only changes after this event. `null` for a full snapshot.
     pub since: Option<u64>,
     pub counts: SeatCounts,
-    /// By name. With `since`, only those that changed.
+    /// Seat states, keyed by seat label. If `since` is set, only changed seats are listed.
     #[schema(value_type = BTreeMap<String, SeatStates>)]
     pub states: BTreeMap<String, SeatState>,
-    /// By name. With `since`, only those that changed.
+    /// Availability, keyed by area name. If `since` is set, only changed areas are listed.
     pub areas: BTreeMap<String, AreaStates>,
 }
 
@@ -37,7 +37,7 @@ pub struct CompactSeats<'a> {
     /// Identifies the event history that `sequence` refers to.
     #[schema(value_type = Hex)]
     pub history: String,
-    /// The last event that this includes.
+    /// The sequence number of the last event included.
     #[schema(value_type = u64)]
     pub sequence: Sequence,
     /// If set, the body contains only changes after this event. `null` for a full snapshot.
@@ -52,7 +52,7 @@ pub struct CompactSeats<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = BTreeMap<SeatStates, Vec<u32>>, nullable = false)]
     pub changes: Option<BTreeMap<&'static str, Vec<u32>>>,
-    /// By name. With `since`, only those that changed.
+    /// Availability, keyed by area name. If `since` is set, only changed areas are listed.
     #[schema(value_type = BTreeMap<String, AreaStates>)]
     pub areas: BTreeMap<&'a str, AreaStates>,
 }

@@ -17,15 +17,15 @@ pub struct ShowtimeInput {
     pub event_id: String,
     pub venue_id: String,
     pub starts_at: Time,
-    /// Keyed by category name. Every category needs a price.
+    /// Prices, keyed by category name. Every category needs a price.
     #[serde(deserialize_with = "each_once")]
     #[schema(value_type = BTreeMap<String, MoneyInput>)]
     pub prices: Prices<MoneyInput>,
     #[serde(default)]
     pub sale: SaleInput,
-    /// Acknowledges overlapping showtimes: those at the same venue that start less than an hour before or after. If
-    /// present, even empty, the list must name all of them. If omitted, only the same event at the same time is
-    /// refused.
+    /// Acknowledges overlapping showtimes, which start within an hour of this one at the same venue. If this field is
+    /// present, even as an empty list, every overlapping showtime must be named. If it is omitted, the request is
+    /// refused only when the same event already has a showtime at the same time.
     #[schema(max_items = 100)]
     pub alongside: Option<Vec<String>>,
     /// Showtimes that this one replaces. Their sales end. Seats sold for them stay valid and are not sold again.
@@ -74,7 +74,7 @@ pub struct ShowtimeBody {
     /// The version of the venue's seat map that the showtime uses.
     pub seat_map_version: u32,
     pub starts_at: Time,
-    /// Keyed by category name.
+    /// Prices, keyed by category name.
     #[schema(value_type = BTreeMap<String, MoneyBody>)]
     pub prices: Prices<MoneyBody>,
     pub sale: SaleBody,
@@ -102,7 +102,7 @@ pub struct OwnGroupInput {
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct OwnGroupBody {
-    /// A new id if the showtime moved to another group.
+    /// The showtime's id, which changes if the showtime moves to another group.
     pub showtime_id: String,
     pub group: u32,
     /// Whether the group is dedicated, so that new showtimes go to other groups.

@@ -59,12 +59,12 @@ pub struct ApiKeyInput {
     /// Any of `shows`, `door`, `orders`, `money`, `reports`, `sales`, `post`, `audit`, `privacy`, `buyers` and
     /// `openid`.
     pub scopes: Vec<String>,
-    /// At most one year ahead.
+    /// The expiry time, at most one year from now.
     pub expires_at: Time,
     /// If not empty, restricts the key to requests whose path names one of these showtimes or one of their orders.
     #[serde(default)]
     pub showtime_ids: Vec<String>,
-    /// For the scope `openid`.
+    /// The allowed OAuth redirect URIs, for a key with the `openid` scope.
     #[serde(default)]
     pub redirect_uris: Vec<String>,
 }
@@ -73,16 +73,16 @@ pub struct ApiKeyInput {
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ApiKeyBody {
-    /// Also the OAuth `client_id`.
+    /// The key's id, which is also the OAuth `client_id`.
     pub key_id: String,
     pub name: String,
     pub scopes: Vec<&'static str>,
     pub showtime_ids: Vec<String>,
     pub redirect_uris: Vec<String>,
     pub expires_at: Time,
-    /// Accurate to ten minutes.
+    /// When the key was last used, accurate to ten minutes.
     pub last_used_at: Option<Time>,
-    /// Returned only on creation. Used as a bearer token and as the OAuth `client_secret`.
+    /// The secret key, returned only on creation. Use it as a bearer token or as the OAuth `client_secret`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub key: Option<String>,
@@ -109,7 +109,7 @@ pub struct VouchInput {
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct VouchedBody {
-    /// Stable for a given subject.
+    /// The buyer's user id, which is always the same for a given `subject`.
     pub user_id: String,
     pub access_token: String,
     pub expires_in: u64,
@@ -127,7 +127,7 @@ pub struct AuditEntryBody {
     pub actor_type: &'static str,
     pub actor_id: Option<String>,
     pub actor_name: Option<String>,
-    /// Such as `refund`, `block`, `prices`, `role` or `add-key`.
+    /// The action, such as `refund`, `block`, `prices`, `role` or `add-key`.
     pub action: String,
     /// The ids of the affected resources.
     pub subjects: Vec<String>,
@@ -149,7 +149,7 @@ pub struct AuditEntryList {
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct RetentionInput {
-    /// If omitted, personal data is kept indefinitely.
+    /// The retention period, in months after the showtime. If omitted, personal data is kept indefinitely.
     #[schema(minimum = 1, maximum = 120)]
     pub months: Option<u16>,
 }
@@ -158,7 +158,7 @@ pub struct RetentionInput {
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RetentionBody {
-    /// Months after the showtime. Unpaid orders are anonymised after four weeks.
+    /// The retention period, in months after the showtime. Unpaid orders are anonymised after four weeks.
     pub months: Option<u16>,
 }
 
@@ -167,8 +167,8 @@ pub struct RetentionBody {
 #[serde(rename_all = "camelCase")]
 pub struct ErasedBody {
     pub orders: u64,
-    /// If `false`, the remaining orders are erased automatically once their transactions complete or their group is
-    /// reachable.
+    /// Whether the erasure has finished. If not, the remaining orders are erased automatically once their transactions
+    /// complete or their Raft group is reachable.
     pub complete: bool,
 }
 
@@ -177,7 +177,7 @@ pub struct ErasedBody {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct EntryInput {
     pub admits: Option<AdmitsName>,
-    /// For `provider`: the identity provider's name in the gateway configuration.
+    /// The identity provider's name in the gateway configuration, for the `provider` entry rule.
     pub provider: Option<String>,
     pub proof_of_work: Option<bool>,
 }
@@ -191,7 +191,7 @@ pub struct EntryBody {
     pub proof_of_work: bool,
 }
 
-/// The body of `POST /showtimes/{showtime}/invitation-codes`. At most 10,000 in all.
+/// The body of `POST /showtimes/{showtime}/invitation-codes`. One request can add at most 10,000 codes.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct CodesInput {

@@ -33,7 +33,7 @@ pub struct VenueInput {
 // The OpenAPI schema for the engine's type.
 pub struct AreaInput {
     pub name: String,
-    /// Places on sale.
+    /// The number of standing places on sale.
     #[schema(minimum = 1, maximum = 1000000)]
     pub capacity: u32,
     /// The name of one of the plan's categories.

@@ -46,10 +46,10 @@ pub struct EndpointBody {
     pub url: String,
     pub events: Vec<String>,
     pub enabled: bool,
-    /// Why the endpoint is disabled: `byHand`, `gone` after a 410, or `failing`.
+    /// Why the endpoint is disabled: `byHand` (manually), `gone` (it returned 410) or `failing` (repeated failures).
     pub disabled_because: Option<&'static str>,
     pub created_at: Time,
-    /// Returned only when the secret is created.
+    /// The signing secret. Returned only when it is created.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub secret: Option<String>,
@@ -76,7 +76,7 @@ pub struct DeliveryList {
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct DeliveryBody {
-    /// Shared by all attempts for one event.
+    /// The delivery id, which all attempts for one event share.
     pub delivery_id: String,
     /// The value of the `webhook-id` header.
     pub event_id: String,
@@ -93,13 +93,13 @@ pub struct DeliveryBody {
 #[serde(rename_all = "camelCase")]
 pub struct DeadLettersBody {
     pub sinks: Vec<SinkBody>,
-    /// Up to 50 per sink.
+    /// The dead-lettered lanes (ordered sequences of deliveries), up to 50 per sink.
     pub lanes: Vec<LaneBody>,
     /// Unreachable groups, which the counts do not include.
     pub silent_groups: Vec<u32>,
 }
 
-/// The outbox for one kind of receiver, summed over all groups.
+/// A sink: the outbox for one kind of receiver. Counts are summed over all Raft groups.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SinkBody {
@@ -129,7 +129,7 @@ pub struct LaneBody {
     pub since: Time,
     pub parked: u64,
     pub reason: String,
-    /// `null` if the lane is only retried manually.
+    /// The time of the next automatic retry. `null` if the lane is only retried manually.
     pub next_try_at: Option<Time>,
 }
 
@@ -139,7 +139,7 @@ pub struct LaneBody {
 #[schema(as = MendInput)]
 pub struct DeadLetterActionInput {
     pub action: DeadLetterActionName,
-    /// If omitted, the action applies to all lanes of the sink.
+    /// The lane to act on. If omitted, the action applies to all lanes of the sink.
     pub lane_id: Option<String>,
 }
 
@@ -157,6 +157,6 @@ pub enum DeadLetterActionName {
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = MendedBody)]
 pub struct DeadLetterActionBody {
-    /// How many lanes were retried, or how many deliveries dropped.
+    /// The number of lanes retried or deliveries dropped.
     pub count: u64,
 }

@@ -36,7 +36,7 @@ pub(super) struct Group {
 pub(super) struct Call {
     pub(super) id: &'static str,
     pub(super) method: &'static str,
-    /// Relative to `/api/v1`, except for well-known, health and metrics paths.
+    /// The path relative to `/api/v1`. Well-known, health and metrics paths are relative to the root.
     short_path: &'static str,
     summary: &'static str,
     about: &'static str,
@@ -229,7 +229,7 @@ impl Call {
         operation.build()
     }
 
-    /// The operation's error codes, excluding [those of every operation](problems::GENERAL).
+    /// The operation's error codes, excluding the [general errors](problems::GENERAL) that any operation can return.
     pub(super) fn codes(&self, who: Who) -> Vec<Code> {
         let is_change = self.method != "GET";
         let mut codes = self.problems.clone();

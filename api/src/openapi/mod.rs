@@ -84,7 +84,7 @@ pub fn routes() -> Vec<(&'static str, String)> {
     calls().map(|call| (call.method, call.path())).collect()
 }
 
-/// The document for a gateway with these routes.
+/// Builds the OpenAPI document for a gateway with these routes.
 pub fn document(rights: &[Right]) -> OpenApi {
     let mut schemas = Schemas::default();
     let (mut paths, mut tags) = (Paths::new(), Vec::new());

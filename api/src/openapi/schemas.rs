@@ -22,7 +22,7 @@ pub(super) struct Schemas {
 
 const BASE: &str = "#/components/schemas/";
 
-/// Strips the `Body` suffix, which only distinguishes the Rust types.
+/// Strips the `Body` suffix, which is needed only to keep Rust type names distinct.
 fn public_name(name: &str) -> &str {
     name.strip_suffix("Body").unwrap_or(name)
 }
@@ -100,7 +100,7 @@ impl Schemas {
     }
 }
 
-/// A body that another standard describes.
+/// A free-form body whose format is defined by an external standard.
 pub(super) enum AnyObject {}
 
 impl PartialSchema for AnyObject {

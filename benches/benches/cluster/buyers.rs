@@ -6,7 +6,7 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 use vestibule_cluster::{Cluster, ProposeError};
 use vestibule_engine::*;
 
-/// Seats of a showtime: more than there ever are buyers.
+/// The layout size, chosen so that a showtime always has more seats than buyers.
 const ROWS: usize = 200;
 const ACROSS: usize = 100;
 /// How long a request may take, elections included.
@@ -34,7 +34,7 @@ pub(crate) fn layout_of(rows: usize) -> Arc<SeatMap> {
     Arc::new(SeatMap::new("Bench".into(), vec![category], vec![section], Vec::new()).expect("a sound plan"))
 }
 
-/// A showtime that is on sale without a line.
+/// The command that creates a showtime on sale without a queue.
 pub(crate) fn create(showtime: ShowtimeId, seat_map: Arc<SeatMap>) -> CreateShowtime {
     CreateShowtime {
         showtime,
@@ -46,9 +46,9 @@ pub(crate) fn create(showtime: ShowtimeId, seat_map: Arc<SeatMap>) -> CreateShow
     }
 }
 
-/// Puts such a showtime into a group.
+/// Creates a showtime without a queue in `group`.
 pub(crate) async fn open_showtime(cluster: &dyn Cluster, group: GroupId) -> ShowtimeId {
-    // Far from the numbers that the directory gives out.
+    // Start far above the ids that the directory assigns.
     static NEXT: AtomicU64 = AtomicU64::new(1_000_000);
     let showtime = ShowtimeId::new(group, NEXT.fetch_add(1, Ordering::Relaxed));
     let command = ShardCommand::CreateShowtime(create(showtime, layout()));
@@ -58,7 +58,7 @@ pub(crate) async fn open_showtime(cluster: &dyn Cluster, group: GroupId) -> Show
     showtime
 }
 
-/// A request id that no other run of a program uses.
+/// A request id that is unique across benchmark runs.
 pub(crate) fn next_request() -> RequestId {
     static NEXT: AtomicU64 = AtomicU64::new(0);
     let number = u128::from(NEXT.fetch_add(1, Ordering::Relaxed));
@@ -66,7 +66,7 @@ pub(crate) fn next_request() -> RequestId {
     RequestId((time << 40 | number).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835))
 }
 
-/// A buyer who wants one seat, holds it and gives it back.
+/// A buyer who holds and releases one seat.
 pub(crate) struct Buyer {
     cluster: Arc<dyn Cluster>,
     showtime: ShowtimeId,
@@ -74,13 +74,13 @@ pub(crate) struct Buyer {
 }
 
 impl Buyer {
-    /// Buyer number `number` of a showtime. Those of one showtime do not want the same seats.
+    /// Creates a buyer. Buyers with different numbers use different seats.
     pub(crate) fn new(cluster: Arc<dyn Cluster>, showtime: ShowtimeId, number: u32) -> Self {
         assert!((number as usize) < ROWS * ACROSS, "there is a seat for everybody");
         Self { cluster, showtime, number }
     }
 
-    /// Holds the seat. Returns the hold, and how long that took.
+    /// Holds the seat. Returns the hold and the latency.
     pub(crate) async fn hold(&self) -> Result<(HoldId, Duration), ProposeError> {
         let command = ShardCommand::HoldSeats(HoldSeats {
             showtime: self.showtime,
@@ -96,7 +96,7 @@ impl Buyer {
         }
     }
 
-    /// Gives the seat back. Returns how long that took.
+    /// Releases the seat. Returns the latency.
     pub(crate) async fn release(&self, hold: HoldId) -> Result<Duration, ProposeError> {
         let release = ReleaseHold { hold, user: UserId(u128::from(self.number) + 1) };
         Ok(self.propose_timed(ShardCommand::ReleaseHold(release)).await?.1)

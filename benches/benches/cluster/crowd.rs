@@ -10,7 +10,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tokio::time::{Instant, sleep, sleep_until};
 
-/// The connections of a proxy to each gateway.
+/// The connection pool size per gateway.
 const CONNECTIONS: usize = 2_048;
 /// The headers of a same-origin browser request.
 pub(crate) const FROM_A_PAGE: &str = "sec-fetch-site: same-origin\r\naccept-encoding: gzip\r\n";
@@ -21,19 +21,19 @@ pub(crate) struct Crowd {
     steps: Mutex<BTreeMap<&'static str, Step>>,
 }
 
-/// All requests of one kind.
+/// Statistics for one kind of request.
 #[derive(Default)]
 struct Step {
-    /// From when each was due to its last answer.
+    /// Latencies, from the scheduled send time to the final response.
     times: Vec<Duration>,
-    /// How often each status came; 0 stands for a connection that broke.
+    /// Response counts by HTTP status. Status 0 means a broken connection.
     statuses: BTreeMap<u16, usize>,
 }
 
 /// One simulated browser user.
 pub(crate) struct Person {
     pub(crate) number: usize,
-    /// What their browser sends with each request.
+    /// The headers sent with each request.
     pub(crate) headers: String,
 }
 
@@ -43,7 +43,8 @@ impl Crowd {
         Arc::new(Self { proxies, steps: Mutex::default() })
     }
 
-    /// Sends a request that was `due`, and repeats it for as long as the gateway says to. `None` after [`TIMEOUT`].
+    /// Sends a request scheduled for `due`, and retries while the gateway requests a retry. Returns `None` after
+    /// [`TIMEOUT`].
     pub(crate) async fn send(
         &self,
         step: &'static str,
@@ -102,7 +103,7 @@ impl Crowd {
         (answer.status == 303).then(|| Person { number, headers: format!("{FROM_A_PAGE}cookie: {cookie}\r\n") })
     }
 
-    /// The median, the 99th percentile and the longest time of a step, and its answers in words.
+    /// A step's median, p99 and maximum latency, and a summary of its responses.
     pub(crate) fn statistics(&self, step: &str) -> ([Duration; 3], String) {
         let mut steps = self.steps.lock().expect("no holder of this lock panics");
         let Some(step) = steps.get_mut(step) else { return Default::default() };
@@ -120,7 +121,7 @@ impl Crowd {
         steps.get(step).is_some_and(|step| step.statuses.get(&status) == Some(&step.times.len()))
     }
 
-    /// The [`figures`](Self::figures) as a line under [`HEADING`].
+    /// Formats the [`statistics`](Self::statistics) as a table row under [`HEADING`].
     pub(crate) fn table_row(&self, step: &str) -> String {
         let (times, answers) = self.statistics(step);
         let [p50, p99, max] = times.map(millis);

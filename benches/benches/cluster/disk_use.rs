@@ -12,7 +12,7 @@ use vestibule_engine::GroupId;
 
 #[derive(Debug, Args)]
 pub(crate) struct Sizes {
-    /// How many commands.
+    /// Total number of commands.
     #[arg(long, default_value_t = 200_000)]
     commands: u64,
     /// Number of rows in the table.
@@ -41,7 +41,7 @@ fn print(nodes: &Nodes, done: u64, begun: Instant) {
     );
 }
 
-/// Measures and prints.
+/// Runs the benchmark and prints the results.
 pub(crate) async fn run(args: &Sizes) {
     let nodes = Nodes::start(args.groups);
     let client = nodes.client();
@@ -83,7 +83,7 @@ pub(crate) async fn run(args: &Sizes) {
     for task in tasks {
         task.await.expect("a buyer does not panic");
     }
-    // Time to write and purge the rest.
+    // Allow time for the remaining writes and log purges.
     tokio::time::sleep(Duration::from_secs(10)).await;
     print(&nodes, done.load(Ordering::Relaxed), begun);
 }

@@ -11,9 +11,9 @@ use vestibule_cluster::Cluster;
 use vestibule_engine::{GroupId, ShowtimeId};
 
 const GROUP: GroupId = GroupId(1);
-/// Buyers who hold and give back all the time.
+/// Number of buyers who hold and release seats continuously.
 const BUSY: u32 = 4;
-/// Buyers who ask right after the leader's death.
+/// Number of buyers who request a hold right after the leader is killed.
 const ASKING: u32 = 8;
 
 #[derive(Debug, Args)]
@@ -26,7 +26,7 @@ pub(crate) struct Sizes {
     groups: u32,
 }
 
-/// Times from the kill to the first hold that was asked for after it, and to the last.
+/// Kills the leader and requests holds. Returns the times from the kill to the first and to the last of those holds.
 async fn fail_over(
     nodes: &mut Nodes,
     cluster: &Arc<dyn Cluster>,
@@ -54,7 +54,7 @@ async fn fail_over(
     [held[0], held[held.len() - 1]]
 }
 
-/// Measures and prints.
+/// Runs the benchmark and prints the results.
 pub(crate) async fn run(args: &Sizes) {
     let mut nodes = Nodes::start(args.groups);
     let client = nodes.client();
@@ -79,7 +79,7 @@ pub(crate) async fn run(args: &Sizes) {
         firsts.push(first);
         lasts.push(last);
         nodes.run(leader);
-        // The busy buyers go on, so that there is always something left to apply.
+        // The background buyers keep running, so some entries are always unapplied.
         nodes.caught_up(&client).await;
     }
     println!("{:<40} {:>8} {:>8} {:>8}   (ms, {} kills)", "", "p50", "p99", "max", args.kills);

@@ -21,7 +21,7 @@ pub(crate) struct Sizes {
     /// Buyers who wait in the queue meanwhile.
     #[arg(long, default_value_t = 100_000)]
     waiting: usize,
-    /// The longest that a buyer thinks before each step, in seconds.
+    /// Maximum think time before each step, in seconds.
     #[arg(long, default_value_t = 10)]
     think: u64,
     /// Polling interval of waiting buyers, in seconds.
@@ -29,17 +29,17 @@ pub(crate) struct Sizes {
     poll: u64,
 }
 
-/// How many join in a second, before the buying begins.
+/// Queue joins per second, before buying begins.
 const ARRIVALS: f64 = 8_000.0;
 const STEPS: [&str; 8] = ["join", "status", "place", "claim", "seats", "hold", "order", "pay"];
 
-/// What a buyer was told.
+/// A purchase, as reported to the buyer.
 struct Bought {
     seats: Vec<String>,
     amount: i64,
 }
 
-/// Measures and prints.
+/// Runs the benchmark and prints the results.
 pub(crate) async fn run(args: &Sizes) {
     let nodes = Nodes::start(1);
     nodes.settle(&nodes.client()).await;
@@ -66,7 +66,7 @@ pub(crate) async fn run(args: &Sizes) {
     check_sales_report(&serde_json::from_str(&report).expect("JSON"), &bought, args.buyers + args.waiting);
 }
 
-/// Those who wait ask one after the other, again and again.
+/// Polls for each waiting buyer in turn, in an endless loop.
 async fn poll(crowd: Arc<Crowd>, path: String, waiting: Vec<Person>, every: Duration) {
     let (path, waiting): (Arc<str>, Vec<Arc<Person>>) = (path.into(), waiting.into_iter().map(Arc::new).collect());
     let mut due = Instant::now();
@@ -89,7 +89,7 @@ struct Buyer {
 }
 
 impl Buyer {
-    /// Makes the calls of a script in a page.
+    /// Buys seats with the API calls that a page's script would make.
     async fn buy(mut self) -> Bought {
         let place = self.step("place", "POST", self.sale.path("queue/entries"), "").await;
         self.step("claim", "POST", self.sale.path(&format!("queue/entries/{}/claim", place.text("ticketId"))), "")
@@ -119,7 +119,7 @@ impl Buyer {
     }
 }
 
-/// A number below 1 that looks random, and is the same in every run.
+/// A deterministic pseudo-random fraction below 1.
 fn share(seed: u64) -> f64 {
     let mixed = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15);
     (mixed ^ mixed >> 32).wrapping_mul(0xd6e8_feb8_6659_fd93) as f64 / 2_f64.powi(64)

@@ -13,7 +13,7 @@ use tokio::net::TcpStream;
 use vestibule_cluster::{Cluster, Consistency};
 use vestibule_engine::{SEAT_COMPANION, SEAT_WHEELCHAIR, SeatIndex, Shard, ShardAnswer, ShardQuery, ShowtimeId};
 
-/// A gateway as a process of its own, killed when this is dropped.
+/// A gateway process, killed on drop.
 pub(crate) struct Gateway {
     process: Child,
     pub(crate) address: SocketAddr,
@@ -50,7 +50,7 @@ impl Gateway {
         gateway
     }
 
-    /// One request on a connection of its own: the status and the body. `None` if there is no answer.
+    /// Sends one request on a new connection. Returns the status and body, or `None` if there is no response.
     pub(crate) async fn send(&self, method: &str, path: &str, token: &str, body: &str) -> Option<(u16, String)> {
         let mut stream = TcpStream::connect(self.address).await.ok()?;
         let head = format!(
@@ -70,13 +70,13 @@ impl Gateway {
         self.process.id()
     }
 
-    /// Bytes of memory that the process has.
+    /// The memory usage of the process, in bytes.
     pub(crate) fn memory(&self) -> f64 {
         memory(self.id())
     }
 }
 
-/// Runs a program, and returns what it prints.
+/// Runs a program and returns its output.
 pub(crate) fn capture_output(command: &mut Command) -> String {
     let output = command.output().expect("it runs");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
@@ -88,7 +88,7 @@ pub(crate) struct OnSale {
     pub(crate) showtime: ShowtimeId,
     /// The token of its organiser.
     pub(crate) token: String,
-    /// The names of its seats, without wheelchair spaces and those beside them.
+    /// Seat names, excluding wheelchair spaces and companion seats.
     pub(crate) seats: Vec<String>,
 }
 
@@ -124,7 +124,7 @@ impl OnSale {
         Self { showtime, token, seats: plain.map(|(label, _)| label.to_owned()).collect() }
     }
 
-    /// The path of one of its calls.
+    /// The path of an API endpoint for this showtime.
     pub(crate) fn path(&self, call: &str) -> String {
         format!("/api/v1/showtimes/{}/{call}", self.showtime)
     }

@@ -20,7 +20,7 @@ pub(crate) struct Sizes {
     /// Dimensions to scale. Defaults to all, in turn.
     #[arg(value_enum)]
     parts: Vec<Part>,
-    /// Measures one size only, and prints bytes and microseconds for each.
+    /// Measures only this size, and prints bytes and microseconds per item.
     #[arg(long, hide = true)]
     size: Option<usize>,
 }
@@ -29,17 +29,17 @@ pub(crate) struct Sizes {
 enum Part {
     /// Buyers in one queue, in the engine: time per join.
     Waiting,
-    /// Seats of a showtime, in the engine: the time to put each on sale, and to hold it as the best one.
+    /// Seats of a showtime, in the engine: time per seat to put it on sale and hold it as best available.
     Seats,
     /// Showtimes of one venue with 1,000 seats, in the engine: time to put one on sale and hold a seat.
     Showtimes,
     /// Showtimes of one venue with 20,000 seats, on one of three nodes with eight groups: time to put one on sale.
     Dates,
-    /// Groups with a showtime of 20,000 seats each, on one of three nodes: the processor time of an idle second.
+    /// Groups with a showtime of 20,000 seats each, on one of three nodes: CPU time per idle second.
     Groups,
     /// Open queue streams across four gateways: CPU time to open one.
     Streams,
-    /// Events, in a gateway: the time that each adds to a search that finds nothing.
+    /// Events, in a gateway: time per event for a search without matches.
     Events,
 }
 
@@ -62,7 +62,7 @@ struct Cost {
     time: Duration,
 }
 
-/// Measures and prints. Each size gets a process of its own, which has no freed memory to use again.
+/// Runs the benchmark and prints the results. Each size runs in a new process, so it cannot reuse freed memory.
 pub(crate) async fn run(args: &Sizes) {
     if let (Some(size), &[part]) = (args.size, &args.parts[..]) {
         let Cost { bytes, time } = cost(part, size).await;
@@ -99,10 +99,11 @@ async fn cost(part: Part, size: usize) -> Cost {
 
 const GROUP: GroupId = GroupId(1);
 const SHOWTIME: ShowtimeId = ShowtimeId::new(GROUP, 1);
-/// Rows are taken from the engine after so many commands, as a node does.
+/// Dirty rows are drained from the engine after this many commands, as on a node.
 const COMMANDS_A_SLICE: usize = 512;
 
-/// What commands cost a new shard. It forgets its events at once: their number is bounded, whatever else grows.
+/// Measures the cost of commands on a new shard. Events are evicted immediately, because their number is bounded at any
+/// scale.
 fn in_engine(commands: impl Iterator<Item = ShardCommand>) -> Cost {
     let mut shard = Shard::new(GROUP);
     let limits = ShardCommand::SetLimits(SetLimits { event_age_min: Some(Millis(0)), ..SetLimits::default() });
@@ -180,7 +181,7 @@ async fn groups(count: usize) -> Cost {
         showtimes.push(open_showtime(&*cluster, GroupId(group)).await);
     }
     measure(grpc_buyers(&cluster, &showtimes, count as u32), Duration::from_millis(100)).await;
-    // Groups come to rest after a second.
+    // Groups become quiescent after a second.
     tokio::time::sleep(Duration::from_secs(2)).await;
     let used = || nodes.pids().into_iter().map(cpu_time).sum::<Duration>();
     let before = used();
@@ -188,7 +189,7 @@ async fn groups(count: usize) -> Cost {
     Cost { time: (used() - before) / (IDLE_SECS * NODES as u32), bytes: memory(nodes.pids()[0]) - without_sales }
 }
 
-/// The streams come over HTTP/2, as from a proxy: a process may seldom have so many sockets.
+/// Uses HTTP/2, as a proxy would, because one socket per stream would usually exceed the open file limit.
 async fn streams(count: usize) -> Cost {
     const GATEWAYS: usize = 4;
     const ON_A_CONNECTION: usize = 250;

@@ -15,18 +15,18 @@ pub(crate) struct Sizes {
     /// Commands in flight.
     #[arg(long, value_delimiter = ',', default_values_t = [1, 16, 256])]
     in_flight: Vec<u32>,
-    /// How long each line of the table is measured.
+    /// Measurement time per load level, in seconds.
     #[arg(long, default_value_t = 3)]
     seconds: u64,
-    /// Shard groups; "many" is a showtime in each.
+    /// Number of shard groups. The "many" runs use one showtime in each.
     #[arg(long, default_value_t = 8)]
     groups: u32,
-    /// How many times each line of the table is measured.
+    /// Number of measurements per load level.
     #[arg(long, default_value_t = 1)]
     rounds: u32,
 }
 
-/// What a node counts.
+/// A snapshot of a node's counters.
 #[derive(Clone, Copy)]
 struct Counts {
     syncs: f64,
@@ -100,7 +100,7 @@ async fn measure(nodes: &Nodes, cluster: &Arc<GrpcCluster>, showtimes: &[Showtim
     );
 }
 
-/// Measures and prints.
+/// Runs the benchmark and prints the results.
 pub(crate) async fn run(args: &Sizes) {
     let nodes = Nodes::start(args.groups);
     let cluster = nodes.client();

@@ -1,4 +1,4 @@
-//! A client of HTTP/1.1 that costs little, since it shares the processors with what it measures.
+//! A minimal HTTP/1.1 client. It must be cheap, because it shares the CPUs with the system under test.
 
 use serde_json::Value;
 use std::io::{self, Write};
@@ -9,7 +9,7 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 use tokio::sync::Semaphore;
 
-/// A request.
+/// An HTTP request.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Request<'a> {
     pub(crate) method: &'a str,
@@ -31,7 +31,7 @@ impl<'a> Request<'a> {
     }
 }
 
-/// An answer.
+/// An HTTP response.
 #[derive(Clone, Default)]
 pub(crate) struct Answer {
     pub(crate) status: u16,
@@ -48,7 +48,7 @@ impl Answer {
         serde_json::from_str(self.body()).unwrap_or_else(|_| panic!("{} without JSON: {}", self.status, self.body()))
     }
 
-    /// The first member of this name, if it is a text without escapes.
+    /// The value of the first JSON field with this name, which must be a string without escapes.
     pub(crate) fn text(&self, name: &str) -> &str {
         let found = self.body().split_once(name).and_then(|(_, rest)| rest.split('"').nth(2));
         found.unwrap_or_else(|| panic!("{} without {name}: {}", self.status, self.body()))
@@ -61,7 +61,7 @@ impl Answer {
     }
 }
 
-/// A connection that stays open.
+/// A keep-alive connection.
 pub(crate) struct Connection {
     stream: TcpStream,
     sent: Vec<u8>,
@@ -75,7 +75,7 @@ impl Connection {
         Ok(Self { stream, sent: Vec::new(), answer: Answer::default() })
     }
 
-    /// Sends a request, and reads its answer, which has to say its length.
+    /// Sends a request and reads the response, which must state its length.
     pub(crate) async fn send(&mut self, request: Request<'_>) -> io::Result<&Answer> {
         let Request { method, path, headers, key, body } = request;
         self.sent.clear();
@@ -108,7 +108,7 @@ impl Connection {
     }
 }
 
-/// The status, and where the body will be. `None` while the head is not whole.
+/// Parses the status and the byte range of the body. Returns `None` while the headers are incomplete.
 fn read_head(bytes: &[u8]) -> io::Result<Option<(u16, Range<usize>)>> {
     let mut headers = [httparse::EMPTY_HEADER; 24];
     let mut head = httparse::Response::new(&mut headers);
@@ -118,7 +118,7 @@ fn read_head(bytes: &[u8]) -> io::Result<Option<(u16, Range<usize>)>> {
     Ok(Some((head.code.unwrap_or(0), start..start + len.unwrap_or(0))))
 }
 
-/// Connections to one gateway that many people share, as those of a proxy in front of it.
+/// A connection pool to one gateway, shared by many users as in a reverse proxy.
 pub(crate) struct Proxy {
     address: SocketAddr,
     idle: Mutex<Vec<Connection>>,
@@ -126,7 +126,7 @@ pub(crate) struct Proxy {
 }
 
 impl Proxy {
-    /// It opens connections as they are needed, up to `count`. Then requests wait for their turn.
+    /// Creates a pool that opens up to `count` connections on demand. Further requests wait for a free connection.
     pub(crate) fn new(address: SocketAddr, count: usize) -> Self {
         Self { address, idle: Mutex::default(), free: Semaphore::new(count) }
     }
@@ -135,7 +135,7 @@ impl Proxy {
         let _turn = self.free.acquire().await.map_err(io::Error::other)?;
         let idle = self.idle.lock().expect("no holder of this lock panics").pop();
         if let Some(connection) = idle
-            // The gateway closes connections that are idle for long.
+            // A pooled connection may fail, because the gateway closes idle connections.
             && let Ok(answer) = self.send_on(connection, request).await
         {
             return Ok(answer);

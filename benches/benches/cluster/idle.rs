@@ -1,4 +1,4 @@
-//! The CPU that idle groups cost: all three processes together, in percent of one core.
+//! CPU usage of idle groups, summed over three processes, in percent of one core.
 
 use crate::processes::{Nodes, cpu_time};
 use clap::Args;
@@ -9,7 +9,7 @@ pub(crate) struct Sizes {
     /// Number of shard groups, excluding the metadata group.
     #[arg(long, value_delimiter = ',', default_values_t = [1, 64])]
     groups: Vec<u32>,
-    /// How long each number of groups is measured.
+    /// Measurement time per group count, in seconds.
     #[arg(long, default_value_t = 20)]
     seconds: u64,
     /// Number of rounds.
@@ -17,7 +17,7 @@ pub(crate) struct Sizes {
     rounds: u32,
 }
 
-/// Measures and prints.
+/// Runs the benchmark and prints the results.
 pub(crate) async fn run(args: &Sizes) {
     println!("{:>6} {:>14} {:>20}", "groups", "% of one core", "µs a group a second");
     for &groups in &args.groups {
@@ -26,8 +26,7 @@ pub(crate) async fn run(args: &Sizes) {
             let client = nodes.client();
             nodes.settle(&client).await;
         }
-        // Work that is left from the start, checkpoints and the spreading of leaders, does not belong to an idle
-        // cluster.
+        // Wait for start-up work (checkpoints, leader balancing) to finish, so that it is not counted as idle usage.
         tokio::time::sleep(Duration::from_secs(5)).await;
         for _ in 0..args.rounds {
             let used = || nodes.pids().into_iter().map(cpu_time).sum::<Duration>();

@@ -1,9 +1,9 @@
-//! A group in which millions of users wait: how long its node takes to restart, and how long applying pauses while its
-//! checkpoint streams to a node that joins.
+//! Benchmark of a group with millions of queued users: node restart time, and apply pauses while the checkpoint streams
+//! to a joining node.
 //!
-//! The places are not made by millions of round trips. A node creates the group and is stopped. The engine loads the
-//! group's state and lets everybody join. The resulting rows replace the group's checkpoint, like a snapshot from
-//! another node, as of a position ahead of the log. After that, an ordinary node is measured on the real files.
+//! The queue is filled offline to avoid millions of round trips. A node creates the group and is stopped. The engine
+//! loads the group's state and applies all joins. The resulting rows replace the group's checkpoint at a position ahead
+//! of the log, like a snapshot from another node. An ordinary node is then measured on the real files.
 
 use crate::buyers::{Buyer, layout, next_request, open_showtime};
 use crate::millis;
@@ -25,15 +25,15 @@ use vestibule_raft::seams::{Clock, Spawner, SystemClock, SystemIds, TcpConnector
 
 const CLUSTER: &str = "bench";
 const GROUP: GroupId = GroupId(1);
-/// The showtime that everybody waits for; [`open_showtime`] makes another one, whose seats are held meanwhile.
+/// The showtime with the long queue. Concurrent holds use a second showtime, created by [`open_showtime`].
 const AWAITED: ShowtimeId = ShowtimeId::new(GROUP, 2);
-/// How many join in one entry.
+/// Joins per log entry.
 const BATCH: u64 = 1_000;
 /// How far the checkpoint is ahead of the log, so that another node needs the checkpoint and no log entries.
 const AHEAD: u64 = 1_000_000;
 /// Rows handed to the checkpointer at a time.
 const PAGE_ROWS: usize = 512;
-/// How long to go on measuring after a stream, for the work that it leaves behind.
+/// How long measuring continues after the checkpoint transfer, to include follow-up work.
 const AFTERMATH: Duration = Duration::from_secs(3);
 
 #[derive(Debug, Args)]
@@ -41,13 +41,13 @@ pub(crate) struct Sizes {
     /// Number of buyers in the queue.
     #[arg(long, default_value_t = 5_000_000)]
     places: u64,
-    /// How often the node is restarted.
+    /// Number of node restarts.
     #[arg(long, default_value_t = 3)]
     restarts: u32,
-    /// Buyers who hold seats, and give them back, while the checkpoint streams.
+    /// Number of buyers who hold and release seats while the checkpoint streams.
     #[arg(long, default_value_t = 16)]
     buyers: u32,
-    /// How many seconds the buyers are measured without a stream first.
+    /// Baseline measurement time before the checkpoint streams, in seconds.
     #[arg(long, default_value_t = 10)]
     seconds: u64,
 }
@@ -57,7 +57,7 @@ struct Running {
     _data: DataDir,
 }
 
-/// How long the parts of a start took.
+/// The duration of each start-up phase.
 struct Times {
     open: Duration,
     start: Duration,
@@ -91,7 +91,7 @@ async fn place_count(cluster: &GrpcCluster) -> u64 {
     }
 }
 
-/// Lets `places` join in the stopped node's checkpoint.
+/// Adds `places` users to the queue in the stopped node's checkpoint.
 async fn fill(directory: &Path, places: u64, is_remembered: bool) {
     let data = DataDir::open(directory, CLUSTER, 1, &SystemIds).expect("the directory is the node's");
     let store = data.checkpoint_store().expect("the checkpoints can be opened");
@@ -110,7 +110,7 @@ async fn fill(directory: &Path, places: u64, is_remembered: bool) {
     drop(reading);
     let mut shard = Shard::load(GROUP, rows.into_iter()).expect("a node wrote it");
     if !is_remembered {
-        // Keep only the line: neither events nor replies to requests.
+        // Retain only the queue, without events or stored replies.
         let limits = SetLimits {
             requests_max: Some(1_000),
             event_age_min: Some(Millis(0)),
@@ -129,7 +129,7 @@ async fn fill(directory: &Path, places: u64, is_remembered: bool) {
         for reply in shard.apply(SystemClock.now(), &batch) {
             reply.result.expect("everybody may join");
         }
-        // As a checkpoint would, now and then.
+        // Drain dirty rows periodically, as a checkpoint would.
         if (first / BATCH).is_multiple_of(64) {
             shard.drain_dirty();
         }
@@ -151,13 +151,13 @@ fn load() -> String {
     std::fs::read_to_string("/proc/loadavg").unwrap_or_default().split(' ').take(1).collect()
 }
 
-/// A free port of loopback.
+/// An unused loopback address.
 async fn address() -> String {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
     listener.local_addr().expect("it is bound").to_string()
 }
 
-/// A node's histogram: each bound in seconds, with the number of values that are no larger.
+/// Reads a node's histogram: each bucket's upper bound in seconds, with its cumulative count.
 fn buckets(node: &Node, name: &str) -> Vec<(f64, u64)> {
     let prefix = format!("{name}_bucket{{le=\"");
     let bucket = |line: &str| {
@@ -175,8 +175,8 @@ fn slowest(before: &[(f64, u64)], after: &[(f64, u64)]) -> f64 {
     added.iter().find(|(_, count)| *count == all).map_or(0.0, |(bound, _)| *bound)
 }
 
-/// Notes the longest time between two entries applied, in microseconds, on a thread of its own, as long as the group's
-/// state is there.
+/// Spawns a thread that records the longest gap between applied entries, in microseconds, until the group's state is
+/// dropped.
 fn watch_gaps(node: &Node) -> Arc<AtomicU64> {
     let mut progress = node.state(GROUP).expect("the node hosts the group").watch();
     let longest = Arc::<AtomicU64>::default();
@@ -194,9 +194,8 @@ fn watch_gaps(node: &Node) -> Arc<AtomicU64> {
     longest
 }
 
-/// Notes, in microseconds, the longest time that a thread with work to do had to wait for a processor: that part of a
-/// pause is the machine's. The thread works for a third of a millisecond, two hundred times a second, until the result
-/// is dropped.
+/// Spawns a thread that records the longest OS scheduling delay, in microseconds. This shows how much of a pause the
+/// machine caused. The thread works for a third of a millisecond, 200 times per second, until the result is dropped.
 fn watch_scheduler() -> Arc<AtomicU64> {
     let longest = Arc::<AtomicU64>::default();
     let noted = Arc::downgrade(&longest);
@@ -218,13 +217,13 @@ fn watch_scheduler() -> Arc<AtomicU64> {
 
 /// The longest pauses so far, in microseconds.
 struct Pauses {
-    /// From one entry applied to the next.
+    /// The longest gap between applied entries.
     gap: Arc<AtomicU64>,
-    /// Of a thread that has work to do and waits for nothing but the processor.
+    /// The longest time that a runnable thread waited for a CPU.
     scheduler: Arc<AtomicU64>,
 }
 
-/// Prints how the entries were applied in a span of time.
+/// Prints apply statistics for one measurement period.
 fn report(what: &str, span: Duration, pauses: &Pauses, before: &[(f64, u64)], node: &Node) -> Vec<(f64, u64)> {
     let after = buckets(node, "vestibule_node_apply_seconds");
     let longest = |pause: &AtomicU64| millis(Duration::from_micros(pause.swap(0, Ordering::Relaxed)));
@@ -350,7 +349,7 @@ async fn measure(args: &Sizes, is_remembered: bool) {
     }
 }
 
-/// Measures and prints.
+/// Runs the benchmark and prints the results.
 pub(crate) async fn run(args: &Sizes) {
     println!("floors: a restart in 3 s; applying pauses for 10 ms at most while a checkpoint streams");
     for is_remembered in [false, true] {

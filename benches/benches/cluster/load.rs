@@ -12,11 +12,11 @@ use vestibule_engine::ShowtimeId;
 
 /// One client.
 pub(crate) trait Client: Send + 'static {
-    /// Does its work once, and adds how long each request took.
+    /// Runs one iteration and appends each request's latency to `times`.
     fn round(&mut self, times: &mut Vec<Duration>) -> impl Future<Output = ()> + Send;
 }
 
-/// What was measured.
+/// The results of a load run.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Measured {
     pub(crate) count: usize,
@@ -25,7 +25,7 @@ pub(crate) struct Measured {
     pub(crate) p99: Duration,
 }
 
-/// Runs all clients at once, for so long, and until each has had an answer.
+/// Runs all clients concurrently for `span`, and until each has received a response.
 pub(crate) async fn measure(clients: Vec<impl Client>, span: Duration) -> Measured {
     let begun = Instant::now();
     let run = |mut client| {
@@ -48,7 +48,7 @@ pub(crate) async fn measure(clients: Vec<impl Client>, span: Duration) -> Measur
     Measured { count, per_second: count as f64 / took.as_secs_f64(), p50, p99 }
 }
 
-/// Adds how long `work` takes.
+/// Runs `work` and appends its duration to `times`.
 pub(crate) async fn timed<T>(times: &mut Vec<Duration>, work: impl Future<Output = T>) -> T {
     let begun = Instant::now();
     let done = work.await;
@@ -56,7 +56,7 @@ pub(crate) async fn timed<T>(times: &mut Vec<Duration>, work: impl Future<Output
     done
 }
 
-/// Buyers who hold a seat over gRPC and give it back, spread over these showtimes.
+/// Creates buyers who hold and release seats over gRPC, spread over these showtimes.
 pub(crate) fn grpc_buyers(cluster: &Arc<GrpcCluster>, showtimes: &[ShowtimeId], count: u32) -> Vec<Buyer> {
     let cluster: Arc<dyn Cluster> = cluster.clone();
     let buyers = (0..count).zip(showtimes.iter().cycle());
@@ -72,7 +72,7 @@ impl Client for Buyer {
     }
 }
 
-/// A guest who holds a seat over HTTP, and gives it back.
+/// A guest who holds and releases a seat over HTTP.
 pub(crate) struct HttpBuyer {
     connection: Connection,
     authorization: String,
@@ -82,7 +82,7 @@ pub(crate) struct HttpBuyer {
 }
 
 impl HttpBuyer {
-    /// So many of them, each with a connection, a token and a seat of their own.
+    /// Creates `count` buyers, each with their own connection, token and seat.
     pub(crate) async fn many(gateway: &Gateway, sale: &OnSale, count: u32) -> Vec<Self> {
         assert!(count as usize <= sale.seats.len(), "there is a seat for everybody");
         let mut buyers = Vec::new();

@@ -27,7 +27,7 @@ use clap::{Parser, Subcommand};
 use std::net::SocketAddr;
 use std::time::Duration;
 
-/// The binary's allocator, for what is measured in this process.
+/// The production allocator, for measurements made in this process.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
@@ -35,7 +35,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 struct Args {
     #[command(subcommand)]
     what: Option<Benchmark>,
-    /// Given by cargo.
+    /// Passed by `cargo bench`.
     #[arg(long, hide = true, global = true)]
     bench: bool,
 }
@@ -46,38 +46,38 @@ enum Benchmark {
     Holds(holds::Sizes),
     /// Time from killing a leader to the next accepted hold.
     Failover(failover::Sizes),
-    /// The CPU that idle groups cost.
+    /// CPU usage of idle groups.
     Idle(idle::Sizes),
     /// How the data directories grow with the number of commands.
     DiskUse(disk_use::Sizes),
-    /// A group with millions of waiting users: its restart, and applying while its checkpoint streams to another node.
+    /// Restart time and checkpoint streaming pauses of a group with millions of queued users.
     Places(large_queue::Sizes),
     /// Gateway memory per open stream, and fan-out latency.
     Streams(streams::Sizes),
     /// Effect of event searches on hold latency.
     Searches(searches::Sizes),
-    /// The same work on etcd, PostgreSQL, Redis and a bare axum.
+    /// Comparison with etcd, PostgreSQL, Redis and a bare axum server.
     Peers(peers::Sizes),
     /// CPU profile of a hold.
     Profile(profile::Sizes),
     /// The first seconds of an on-sale.
     Opening(opening::Sizes),
-    /// Sign-ins by password, alone and beside an opening.
+    /// Password sign-ins, alone and during a sale opening.
     SignIns(sign_ins::Sizes),
     /// A complete sale with a long queue.
     Night(full_sale::Sizes),
     /// Memory and time at ten times the usual size.
     Growth(growth::Sizes),
-    /// The processor time of a hold, a join and a status with more and more nodes.
+    /// CPU time of a hold, a join and a status request as nodes are added.
     Scale(scale::Sizes),
     /// Overhead of a relay on a sale, with unreliable receivers.
     Relay(relay::Sizes),
-    /// Serves as the bare axum of `peers`.
+    /// Runs the bare axum server that `peers` uses.
     #[command(hide = true)]
     Bare { address: SocketAddr },
 }
 
-/// The smallest time that is not below the given share of `sorted`.
+/// The quantile `share` (0 to 1) of the sorted durations.
 fn quantile(sorted: &[Duration], share: f64) -> Duration {
     let rank = (sorted.len() as f64 * share).ceil() as usize;
     sorted.get(rank.max(1) - 1).copied().unwrap_or_default()

@@ -23,7 +23,7 @@ pub(crate) struct Sizes {
     /// Length of the arrival window, in seconds.
     #[arg(long, default_value_t = 10)]
     seconds: u64,
-    /// How many other rates are tried, each for as long.
+    /// Number of additional arrival rates to try, each for the same duration.
     #[arg(long, default_value_t = 4)]
     tries: u32,
 }
@@ -32,7 +32,7 @@ const P99_MAX: Duration = Duration::from_secs(1);
 /// Concurrent queries when counting queue positions.
 const AT_ONCE: usize = 512;
 
-/// Measures and prints.
+/// Runs the benchmark and prints the results.
 pub(crate) async fn run(args: &Sizes) {
     let nodes = Nodes::start(1);
     let cluster = nodes.client();

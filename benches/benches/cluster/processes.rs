@@ -1,4 +1,4 @@
-//! Nodes as processes of their own, as in production, on the disk that holds the build.
+//! Runs nodes as separate processes, as in production, with their data on the build disk.
 
 use std::fs;
 use std::io::{self, Read, Write};
@@ -13,9 +13,9 @@ use vestibule_engine::GroupId;
 use vestibule_proto::v1::GroupStatus;
 use vestibule_raft::seams::TcpConnector;
 
-/// How long anything may take that is waited for.
+/// The timeout for every wait.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(120);
-/// Nodes of the usual cluster, and voters of a group.
+/// The default cluster size, and the number of voters per group.
 pub(crate) const NODES: usize = 3;
 
 /// A directory on the disk that holds the build, since `/tmp` is memory on some machines.
@@ -31,8 +31,8 @@ pub(crate) fn target_directory() -> PathBuf {
     own.ancestors().nth(3).expect("cargo puts programs that deep").to_owned()
 }
 
-/// Builds the binary of this tree, so that no older one is measured, and copies it: another build may replace it.
-/// `VESTIBULE_BINARY` names another one to measure, to compare two.
+/// Builds the binary from this source tree, so that a stale one is never measured. The binary is copied, because
+/// another build may replace it. Set `VESTIBULE_BINARY` to measure a different binary for comparison.
 fn build(into: &Path, options: &[&str]) -> PathBuf {
     let copy = into.join("vestibule");
     if let Some(other) = std::env::var_os("VESTIBULE_BINARY") {
@@ -42,7 +42,7 @@ fn build(into: &Path, options: &[&str]) -> PathBuf {
     let cargo = std::env::var("CARGO").unwrap_or_else(|_| "cargo".to_owned());
     let built = Command::new(cargo)
         .args(["build", "--release", "--locked", "--quiet", "--bin", "vestibule"])
-        // Both packages, as for this program: with other features all would be built again.
+        // Select the same packages as this benchmark's build. Different features would force a full rebuild.
         .args(["--package", "vestibule", "--package", "vestibule-benches"])
         .args(options)
         .arg("--manifest-path")
@@ -108,7 +108,7 @@ impl Nodes {
         nodes
     }
 
-    /// Starts a node, for the first time or again.
+    /// Starts or restarts a node.
     pub(crate) fn run(&mut self, id: usize) {
         let peers: Vec<String> = (1..).zip(&self.addresses).map(|(id, at)| format!("{id}={at}")).collect();
         let mut command = self.command();
@@ -148,12 +148,12 @@ impl Nodes {
         command
     }
 
-    /// Where the nodes are, as `--nodes` takes it.
+    /// The node addresses, formatted for `--nodes`.
     pub(crate) fn addresses(&self) -> String {
         self.addresses.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
     }
 
-    /// A client that knows all nodes.
+    /// A client configured with all nodes.
     pub(crate) fn client(&self) -> Arc<GrpcCluster> {
         GrpcCluster::new(self.addresses.iter().map(ToString::to_string).collect(), Arc::new(TcpConnector))
     }
@@ -173,7 +173,7 @@ impl Nodes {
         }
     }
 
-    /// Waits until every node that runs has its groups, each of them with a leader and nothing left to apply.
+    /// Waits until every running node hosts its groups, each with a leader and no unapplied entries.
     pub(crate) async fn settle(&self, client: &GrpcCluster) {
         self.wait(client, 0).await;
     }
@@ -184,7 +184,7 @@ impl Nodes {
     }
 
     async fn wait(&self, client: &GrpcCluster, lag_max: u64) {
-        // With more nodes than voters, their shares differ by a few.
+        // With more nodes than voters per group, the number of replicas per node varies slightly.
         let share = self.groups as usize * NODES / self.processes.len();
         let share_min = if self.processes.len() > NODES { share.saturating_sub(NODES) } else { share };
         let deadline = Instant::now() + TIMEOUT;
@@ -224,7 +224,7 @@ impl Nodes {
     }
 }
 
-/// The body of an HTTP answer.
+/// Sends a GET request and returns the response body.
 pub(crate) fn get(address: SocketAddr, path: &str) -> io::Result<String> {
     let mut stream = TcpStream::connect(address)?;
     stream.set_read_timeout(Some(Duration::from_secs(5)))?;
@@ -239,11 +239,11 @@ pub(crate) fn cpu_time(pid: u32) -> Duration {
     let stat = fs::read_to_string(format!("/proc/{pid}/stat")).expect("the process runs, on Linux");
     let (_, fields) = stat.rsplit_once(')').expect("its name is in parentheses");
     let ticks: u64 = fields.split_whitespace().skip(11).take(2).map(|ticks| ticks.parse().unwrap_or(0)).sum();
-    // A tick is a hundredth of a second wherever Linux shows one to users.
+    // Linux reports CPU time to user space in ticks of 10 ms.
     Duration::from_millis(ticks * 10)
 }
 
-/// Bytes of memory that a process has.
+/// The memory usage of a process, in bytes.
 pub(crate) fn memory(pid: u32) -> f64 {
     let status = fs::read_to_string(format!("/proc/{pid}/status")).expect("it runs, on Linux");
     let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).expect("its memory is there");
@@ -257,13 +257,13 @@ pub(crate) fn disk_use(directory: &Path) -> u64 {
     let sizes = entries.flatten().map(|entry| match entry.metadata() {
         Ok(meta) if meta.is_dir() => disk_use(&entry.path()),
         Ok(meta) => meta.blocks() * 512,
-        // Files come and go.
+        // Files may be deleted during the scan.
         Err(_) => 0,
     });
     sizes.sum()
 }
 
-/// Times of a write of 240 bytes with its `fdatasync`, on the disk that holds `directory`, in order.
+/// Measures a 240-byte write plus `fdatasync` on the disk that holds `directory`. Returns the sorted latencies.
 pub(crate) fn bare_syncs(directory: &Path, count: usize) -> Vec<Duration> {
     use std::os::unix::fs::FileExt;
     let path = directory.join("bare");

@@ -1,7 +1,7 @@
-//! What a relay costs a sale. The same crowd buys on a new cluster each time: without a relay, and with one.
+//! Relay overhead benchmark: runs the same sale with and without a relay, each time on a new cluster.
 //!
-//! Relay, receivers and crowd run on this machine too. Where cores are few they take time from the sale, so the processor
-//! time of nodes and gateway says more about a cluster whose relay runs elsewhere.
+//! The relay, receivers and buyers share this machine, and slow the sale down if it has few cores. The CPU time of the
+//! nodes and the gateway is therefore the better guide for a cluster whose relay runs elsewhere.
 
 use crate::gateway::{Gateway, OnSale, capture_output};
 use crate::peers::servers::free_address;
@@ -16,7 +16,7 @@ use vestibule_servers::{AnyBroker, BrokerServer, FakeEndpoint, FakeSmtp, Trouble
 
 #[derive(Debug, Args)]
 pub(crate) struct Sizes {
-    /// People who buy in each sale.
+    /// Number of buyers per sale.
     #[arg(long, default_value_t = 3_000)]
     buyers: u32,
     /// Number of runs of each kind of sale. The median is reported.
@@ -42,14 +42,15 @@ const KINDS: [(Kind, &str); 4] = [
     (Kind::Healthy, "no troubles"),
 ];
 
-/// Each receiver goes through these, one step ahead of the receiver before it.
+/// Each receiver cycles through these faults, one step ahead of the previous receiver.
 const TURNS: [Option<Trouble>; 5] =
     [None, Some(Trouble::Killed), Some(Trouble::Slow), Some(Trouble::Wrong), Some(Trouble::Full)];
 
-/// How long the buying took; the processor time of nodes, gateway and relay meanwhile; and how much later all was sent.
+/// The sale's duration, the CPU time of the nodes, gateway and relay during the sale, and the time to drain the outbox
+/// afterwards.
 type Times = [Duration; 5];
 
-/// Measures and prints.
+/// Runs the benchmark and prints the results.
 pub(crate) async fn run(args: &Sizes) {
     let mut brokers = if args.no_brokers { Vec::new() } else { AnyBroker::start_all().await };
     let (mut all, mut turn) = (KINDS.map(|_| Vec::new()), Duration::ZERO);
@@ -83,7 +84,7 @@ pub(crate) async fn run(args: &Sizes) {
     }
 }
 
-/// One sale. A trouble lasts for one `turn`.
+/// Runs one sale. Each receiver fault lasts for `turn`.
 async fn sell(args: &Sizes, kind: Kind, seed: u32, turn: Duration, brokers: &mut Vec<AnyBroker>) -> Times {
     let nodes = Nodes::built_with(1, if args.no_brokers { &[] } else { &["--features", "vestibule/brokers"] });
     nodes.settle(&nodes.client()).await;
@@ -103,7 +104,7 @@ async fn sell(args: &Sizes, kind: Kind, seed: u32, turn: Duration, brokers: &mut
         let answer = gateway.send("POST", "/api/v1/webhook-endpoints", &sale.token, &added).await;
         assert!(matches!(answer, Some((201, _))), "{answer:?}");
     }
-    // A new endpoint gets events from a second later on.
+    // A new endpoint starts receiving events after one second.
     sleep(Duration::from_secs(1)).await;
 
     let used = || {
@@ -113,7 +114,7 @@ async fn sell(args: &Sizes, kind: Kind, seed: u32, turn: Duration, brokers: &mut
     let mut rush = nodes.command();
     rush.args(["rush", "--url", &format!("http://{}", gateway.address), "--showtime", &sale.showtime.to_string()]);
     rush.args(["--buyers", &args.buyers.to_string(), "--seed", &seed.to_string()]);
-    // Nobody keeps a place inside that others would have to wait for.
+    // Disable abandonment, so that absent buyers do not hold up the queue.
     rush.args(["--gone", "0%", "--abandon", "0%", "--wait-expiry", "0", "--json"]);
     let before = used();
     let mut rush = tokio::task::spawn_blocking(move || capture_output(&mut rush));
@@ -149,7 +150,7 @@ async fn sell(args: &Sizes, kind: Kind, seed: u32, turn: Duration, brokers: &mut
     [buying, after[0] - before[0], after[1] - before[1], after[2] - before[2], later]
 }
 
-/// Retries dead letters until nothing waits.
+/// Retries dead letters until the outbox is empty.
 async fn drain(nodes: &Nodes, gateway: &Gateway) {
     let token = capture_output(nodes.command().args(["ctl", "token", "--admin", "--nodes", &nodes.addresses()]));
     let deadline = Instant::now() + 5 * TIMEOUT;
@@ -169,7 +170,7 @@ async fn drain(nodes: &Nodes, gateway: &Gateway) {
     }
 }
 
-/// A relay as a process of its own, killed when this is dropped.
+/// A relay process, killed on drop.
 pub(crate) struct Relay(Child);
 
 impl Drop for Relay {
@@ -180,12 +181,12 @@ impl Drop for Relay {
 }
 
 impl Relay {
-    /// One that only sends mail.
+    /// Starts a relay that only sends email.
     pub(crate) async fn for_mail(nodes: &Nodes, smtp: &FakeSmtp) -> Self {
         Self::start(nodes, Kind::Healthy, smtp, &[]).await.expect("the relay starts")
     }
 
-    /// `None` if it ends at once, as one does that is built without the clients of brokers.
+    /// Starts a relay. Returns `None` if it exits immediately, for example because it was built without broker clients.
     async fn start(nodes: &Nodes, kind: Kind, smtp: &FakeSmtp, brokers: &[AnyBroker]) -> Option<Self> {
         let (file, metrics, port) = (nodes.beside().join("relay.toml"), free_address(), smtp.port());
         let mail =

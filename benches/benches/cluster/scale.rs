@@ -13,19 +13,19 @@ use std::time::{Duration, Instant};
 
 #[derive(Debug, Args)]
 pub(crate) struct Sizes {
-    /// The sizes of the cluster.
+    /// Cluster sizes to measure.
     #[arg(long, value_delimiter = ',', default_values_t = [3, 6, 12, 24])]
     nodes: Vec<usize>,
     /// Shard groups.
     #[arg(long, default_value_t = 64)]
     groups: u32,
-    /// Shows of each kind, each in a group of its own.
+    /// Number of showtimes of each kind, each in its own group.
     #[arg(long, default_value_t = 4)]
     shows: u32,
     /// Requests in flight.
     #[arg(long, default_value_t = 256)]
     in_flight: u32,
-    /// How long each kind of request is measured, and the idle cluster.
+    /// Measurement time for each kind of request and for the idle cluster, in seconds.
     #[arg(long, default_value_t = 8)]
     seconds: u64,
 }
@@ -45,8 +45,7 @@ impl Client for Joiner {
     }
 }
 
-/// What was used so far: seconds, processor seconds of all nodes and of the gateway, bytes over loopback, commands, and
-/// entries.
+/// Cumulative usage: elapsed seconds, node CPU seconds, gateway CPU seconds, loopback bytes, commands and log entries.
 type ResourceUsage = [f64; 6];
 
 fn used(nodes: &Nodes, gateway: &Gateway, begun: Instant) -> ResourceUsage {
@@ -64,7 +63,7 @@ fn used(nodes: &Nodes, gateway: &Gateway, begun: Instant) -> ResourceUsage {
     ]
 }
 
-/// What is used while `work` is done.
+/// Measures resource usage while `work` runs.
 async fn measure_usage<T>(nodes: &Nodes, gateway: &Gateway, work: impl Future<Output = T>) -> (ResourceUsage, T) {
     let begun = Instant::now();
     let before = used(nodes, gateway, begun);
@@ -73,7 +72,7 @@ async fn measure_usage<T>(nodes: &Nodes, gateway: &Gateway, work: impl Future<Ou
     (std::array::from_fn(|at| after[at] - before[at]), done)
 }
 
-/// Prints what a request costs. Each list of clients has its turn.
+/// Runs each list of clients in turn, and prints the cost per request.
 async fn line(what: &str, nodes: &Nodes, gateway: &Gateway, idle: ResourceUsage, turns: Vec<Vec<impl Client>>, span: Duration) {
     let turn = span / turns.len() as u32;
     let work = async {
@@ -95,7 +94,7 @@ async fn line(what: &str, nodes: &Nodes, gateway: &Gateway, idle: ResourceUsage,
     );
 }
 
-/// Measures and prints.
+/// Runs the benchmark and prints the results.
 pub(crate) async fn run(args: &Sizes) {
     let span = Duration::from_secs(args.seconds);
     println!("nodes what     nodes µs gateway µs    bytes commands / entry  a second");
@@ -108,7 +107,7 @@ pub(crate) async fn run(args: &Sizes) {
             open.push(OnSale::without_queue(&nodes, &gateway, 2_000).await);
             lines.push(OnSale::with_queue(&nodes, &gateway, 2_000, 100).await);
         }
-        // Checkpoints, and the spreading of leaders, do not belong to an idle cluster.
+        // Wait for checkpoints and leader balancing to finish, so that they are not counted as idle usage.
         tokio::time::sleep(Duration::from_secs(5)).await;
         let (idle, ()) = measure_usage(&nodes, &gateway, tokio::time::sleep(span)).await;
         let (share, mib) =

@@ -19,10 +19,10 @@ pub(crate) struct Sizes {
     /// Events in the catalogue.
     #[arg(long, default_value_t = 10_000)]
     events: usize,
-    /// People who search, each once a second.
+    /// Number of users who each search once per second.
     #[arg(long, default_value_t = 10)]
     searchers: usize,
-    /// Holds of each round.
+    /// Number of holds per round.
     #[arg(long, default_value_t = 300)]
     holds: usize,
     /// Number of rounds. Each measures first without searches, then with them.
@@ -34,7 +34,7 @@ pub(crate) struct Sizes {
 const AT_ONCE: usize = 64;
 /// The pause between two holds.
 const PAUSE: Duration = Duration::from_millis(10);
-/// A word that is in no event, so all of them have to be looked at.
+/// A word that matches no event, which forces a full scan.
 const NOWHERE: &str = "nowhere";
 
 async fn propose_to_directory(cluster: &dyn Cluster, command: DirectoryCommand) -> Outcome {
@@ -43,7 +43,7 @@ async fn propose_to_directory(cluster: &dyn Cluster, command: DirectoryCommand) 
     reply.expect("the directory answers").0.result.expect("it is granted")
 }
 
-/// Fills the catalogue with events of some hundred words.
+/// Fills the catalogue with events of about 100 words each.
 pub(crate) async fn fill_catalogue(cluster: &dyn Cluster, count: usize) {
     let by = UserId(1);
     let command = DirectoryCommand::CreateOrganisation(CreateOrganisation { by, name: "Bench".into() });
@@ -61,13 +61,13 @@ pub(crate) async fn fill_catalogue(cluster: &dyn Cluster, count: usize) {
     }
 }
 
-/// Who answers the searches.
+/// The component that serves the searches.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum SearchTarget {
     Nobody,
-    /// The gateway, as people search.
+    /// The gateway, as in normal use.
     Gateway,
-    /// The nodes, as for a gateway that has no copy of the catalogue.
+    /// The nodes, as when a gateway has not cached the catalogue.
     Nodes,
 }
 
@@ -102,7 +102,7 @@ async fn hold(gateway: &Gateway, showtime: &str, number: usize) -> Duration {
     begun.elapsed()
 }
 
-/// Measures and prints.
+/// Runs the benchmark and prints the results.
 pub(crate) async fn run(args: &Sizes) {
     let nodes = Nodes::start(1);
     let client = nodes.client();

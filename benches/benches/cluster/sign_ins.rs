@@ -27,7 +27,7 @@ pub(crate) struct Sizes {
 const PASSWORD: &str = "plums ripen in october";
 const JSON: &str = "content-type: application/json\r\n";
 
-/// Measures and prints.
+/// Runs the benchmark and prints the results.
 pub(crate) async fn run(args: &Sizes) {
     let nodes = Nodes::start(1);
     nodes.settle(&nodes.client()).await;
@@ -35,7 +35,7 @@ pub(crate) async fn run(args: &Sizes) {
     let _relay = Relay::for_mail(&nodes, &smtp).await;
     let gateways = [Gateway::with_options(&nodes, &["--password-threads", "1"]).await];
     let (proxy, signed_in) = (Proxy::new(gateways[0].address, args.storm), AtomicUsize::new(0));
-    // Comes again until there is room.
+    // Retry until the gateway has capacity.
     let send = async |path: &str, number: usize| {
         let name = if path.ends_with("register") { r#", "name": "A. Buyer""# } else { "" };
         let body = format!(r#"{{"email": "{number}@example.org", "password": "{PASSWORD}"{name}}}"#);

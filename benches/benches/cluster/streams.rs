@@ -1,5 +1,5 @@
-//! Open streams: the memory that each takes in a gateway, compared with a connection that only waits; and how long it
-//! takes until all readers know of a change, compared with the change itself.
+//! Streaming benchmark. Compares gateway memory per open stream with that of an idle connection, and the fan-out
+//! latency of a change with the latency of the change itself.
 
 use crate::gateway::{Gateway, OnSale};
 use crate::processes::{Nodes, TIMEOUT, cpu_time};
@@ -18,13 +18,14 @@ use tokio_tungstenite::{WebSocketStream, client_async_with_config};
 
 #[derive(Debug, Args)]
 pub(crate) struct Sizes {
-    /// Streams of each kind, one kind after the other. Both processes need this many open files, and some more.
+    /// Number of streams of each kind. Kinds are measured in turn. Both processes need an open file limit somewhat
+    /// above this number.
     #[arg(long, default_value_t = 500)]
     count: usize,
-    /// Seats of the arena that is watched.
+    /// Number of seats in the watched arena.
     #[arg(long, default_value_t = 60_000)]
     seats: usize,
-    /// Seats that are held, one after the other, while all watch.
+    /// Number of seats to hold, one at a time, while the streams are open.
     #[arg(long, default_value_t = 20)]
     changes: usize,
 }
@@ -32,13 +33,13 @@ pub(crate) struct Sizes {
 /// Streams that are being opened at once.
 const OPENING_MAX: usize = 100;
 
-/// What is kept open.
+/// An open connection or stream.
 enum Open {
     Plain(#[expect(dead_code, reason = "it is closed when it is dropped")] TcpStream),
     Seats(Box<WebSocketStream<TcpStream>>),
 }
 
-/// Opens a connection, and reads what comes first.
+/// Opens a connection and reads the first message.
 async fn open(address: SocketAddr, path: &str, is_seats: bool) -> Open {
     let mut stream = TcpStream::connect(address).await.expect("the gateway takes it: raise `ulimit -n`");
     if is_seats {
@@ -56,12 +57,12 @@ async fn open(address: SocketAddr, path: &str, is_seats: bool) -> Open {
     Open::Plain(stream)
 }
 
-/// Opens `count` connections, few at a time, so that the figures contain little of the opening itself.
+/// Opens `count` connections, a few at a time, so that connection set-up barely affects the results.
 async fn open_all(address: SocketAddr, path: &str, is_seats: bool, count: usize) -> Vec<Open> {
     futures::stream::iter(0..count).map(|_| open(address, path, is_seats)).buffer_unordered(OPENING_MAX).collect().await
 }
 
-/// Measures and prints.
+/// Runs the benchmark and prints the results.
 pub(crate) async fn run(args: &Sizes) {
     let nodes = Nodes::start(1);
     nodes.settle(&nodes.client()).await;
@@ -88,7 +89,7 @@ pub(crate) async fn run(args: &Sizes) {
     }
 }
 
-/// Holds seats while everybody watches.
+/// Holds seats and measures how long each change takes to reach all streams.
 async fn measure_fan_out(gateway: &Gateway, showtime: &str, open: Vec<Open>, args: &Sizes) {
     let readers = open.into_iter().filter_map(|it| if let Open::Seats(reader) = it { Some(reader) } else { None });
     let mut readers: Vec<_> = readers.collect();

@@ -1,23 +1,23 @@
-//! Counts, their file, and how far they may be from the baseline.
+//! The instruction count baseline: its file format and tolerances.
 
 use crate::cases::CASES;
 use crate::{COMMAND, Result};
 use std::fmt;
 use std::path::Path;
 
-/// A count may be so many percent above the baseline.
+/// The tolerance above the baseline, in percent.
 const ABOVE_PERCENT_MAX: f64 = 2.0;
 /// The tolerance below the baseline, in percent. An improvement that is not recorded could later be lost unnoticed.
 const BELOW_PERCENT_MAX: f64 = 5.0;
 
-/// The instructions of one request of each case. It prints as the file of the baseline.
+/// Instructions per request for each case. `Display` writes the baseline file format.
 pub(crate) struct Counts {
     pub(crate) build: Build,
     /// In the order of [`CASES`].
     instructions: Vec<u64>,
 }
 
-/// What counts depend on besides the code.
+/// The build properties that affect instruction counts.
 #[derive(PartialEq, Eq)]
 pub(crate) struct Build {
     architecture: String,
@@ -85,7 +85,7 @@ impl Counts {
         Ok(Self { build, instructions: CASES.iter().map(|case| count(case.name)).collect::<Result<_>>()? })
     }
 
-    /// Each case with its count here and in the baseline.
+    /// Each case's name, current count and baseline count.
     fn paired_with(&self, baseline: &Self) -> impl Iterator<Item = (&'static str, u64, u64)> {
         let counts = self.instructions.iter().zip(&baseline.instructions);
         CASES.into_iter().zip(counts).map(|(case, (&count, &base))| (case.name, count, base))

@@ -18,11 +18,11 @@ pub(crate) fn is_installed() -> bool {
     Command::new("valgrind").arg("--version").output().is_ok()
 }
 
-/// The instructions of one request of each case. Leaves the profile of each in `guard-profiles/`, beside the program.
+/// Counts the instructions per request of each case. Profiles are saved in `guard-profiles/`, next to the binary.
 pub(crate) fn count() -> Result<Vec<u64>> {
     let program = env::current_exe()?;
     let folder = program.with_file_name("guard-profiles");
-    // The process id keeps runs apart that share the folder.
+    // The process id separates runs that share the folder.
     let parts = folder.join(std::process::id().to_string());
     fs::create_dir_all(&parts).map_err(|error| format!("cannot make {}: {error}", parts.display()))?;
     let counts = run_under_callgrind(&program, &parts).and_then(|()| collect(&parts, &folder));
@@ -36,7 +36,7 @@ fn run_under_callgrind(program: &Path, parts: &Path) -> Result<()> {
         .arg(program)
         .arg("--play")
         .current_dir(parts)
-        // Variables can change what valgrind, the allocator and the cryptography do.
+        // Environment variables can affect valgrind, the allocator and the cryptography libraries.
         .env_clear()
         .envs(env::var_os("PATH").map(|path| ("PATH", path)))
         .status()?;

@@ -11,24 +11,24 @@ use tokio::time::Instant;
 #[derive(Clone, Copy)]
 pub(crate) struct Case {
     pub(crate) name: &'static str,
-    /// So many requests are counted.
+    /// The number of measured requests.
     pub(crate) counted: usize,
 }
 
-/// The cases, in the order in which [`play`] plays them.
+/// The cases, in the order in which [`run_cases`] runs them.
 pub(crate) const CASES: [Case; 4] = [HOLD, JOIN, STATUS, PAGE];
 const HOLD: Case = Case { name: "hold", counted: BUYERS - UNCOUNTED };
 const JOIN: Case = Case { name: "join", counted: BUYERS - UNCOUNTED };
-/// A status is so cheap that, among few of them, rare work of the allocator would show.
+/// Status requests are so cheap that occasional allocator work would distort a small sample.
 const STATUS: Case = Case { name: "status", counted: 2_000 };
 const PAGE: Case = Case { name: "page", counted: BUYERS - UNCOUNTED };
 
 /// The first requests of a case are not counted: they fill caches and load templates.
 const UNCOUNTED: usize = 20;
-/// Making their tokens takes most of the time of a run.
+/// The number of buyers. Issuing their tokens dominates the run time.
 const BUYERS: usize = 120;
 
-/// Plays all cases on one thread. Time stands still, so no cache expires and no timer fires, however slow the run is.
+/// Runs all cases on one thread. Time is paused, so no cache expires and no timer fires, however slow the run is.
 pub(crate) fn run_cases() -> Result<()> {
     tokio::runtime::Builder::new_current_thread().enable_time().start_paused(true).build()?.block_on(async {
         let sale = Sale::new().await?;
@@ -38,7 +38,7 @@ pub(crate) fn run_cases() -> Result<()> {
         }
         hold(&sale, &buyers).await?;
 
-        // One buyer takes all the room inside, so that the others wait.
+        // One buyer fills the concurrency limit, so that the others wait.
         let showtime = sale.showtime(1).await?;
         sale.admit(&showtime, &sale.buyer().await?).await?;
         join(&sale, &showtime, &buyers).await?;
@@ -71,7 +71,7 @@ async fn hold(sale: &Sale, buyers: &[Buyer]) -> Result<()> {
     Ok(())
 }
 
-/// A buyer with an access token joins an open line, and has to wait.
+/// A buyer with an access token joins an open queue and has to wait.
 async fn join(sale: &Sale, showtime: &str, buyers: &[Buyer]) -> Result<()> {
     let path = format!("/api/v1/showtimes/{showtime}/queue/entries");
     let requests = buyers.iter().map(|buyer| Ok(post(&path, &buyer.token).body(Body::empty())?));
@@ -83,7 +83,8 @@ async fn join(sale: &Sale, showtime: &str, buyers: &[Buyer]) -> Result<()> {
     Ok(())
 }
 
-/// Anybody asks for the status of the line. The gateway has it in its cache, as for nearly all who ask in a rush.
+/// An anonymous client requests the queue status. The gateway serves it from the cache, as it nearly always does under
+/// load.
 async fn status(sale: &Sale, showtime: &str) -> Result<()> {
     let path = format!("/api/v1/showtimes/{showtime}/queue");
     let requests = (0..UNCOUNTED + STATUS.counted).map(|_| Ok(Request::get(&path).body(Body::empty())?));
@@ -113,7 +114,7 @@ async fn page(sale: &Sale, showtime: &str, buyers: &[Buyer]) -> Result<()> {
     Ok(())
 }
 
-/// Sends the requests one after the other, the counted ones between two marks. Gives all answers.
+/// Sends the requests sequentially, with a marker before and after the measured ones. Returns all responses.
 async fn count(sale: &Sale, case: Case, requests: Vec<Request<Body>>) -> Result<Vec<Answer>> {
     assert_eq!(requests.len(), UNCOUNTED + case.counted, "the number of requests for {}", case.name);
     let (mut answers, began) = (Vec::with_capacity(requests.len()), Instant::now());
@@ -124,6 +125,6 @@ async fn count(sale: &Sale, case: Case, requests: Vec<Request<Body>>) -> Result<
         answers.push(sale.send(request).await?);
     }
     marker::mark();
-    // The paused clock jumps when all tasks wait, and no count shows such a wait.
+    // The paused clock advances when all tasks are idle. Instruction counts would not reveal such a wait.
     if began.elapsed().is_zero() { Ok(answers) } else { Err("a request has waited for a timer".into()) }
 }

@@ -17,8 +17,8 @@ use vestibule_engine::{
 /// 2026-11-20T09:00:00Z.
 const START: u64 = 1_795_165_200_000;
 
-/// The directory and one shard group, both at their highest level. Commands are applied at once. It is also the clock,
-/// which moves only by [`pass`](Self::pass).
+/// The directory and one shard group, both at their highest level. Commands are applied immediately. This type is also
+/// the clock, which only [`advance`](Self::advance) moves.
 pub(crate) struct LocalCluster {
     now: AtomicU64,
     directory: Arc<Group<Directory>>,
@@ -42,7 +42,7 @@ impl LocalCluster {
         Ok(Self { now: AtomicU64::new(START), directory, shard })
     }
 
-    /// Moves the clock, and applies what is due then.
+    /// Advances the clock and processes due deadlines.
     pub(crate) fn advance(&self, span: Duration) {
         self.now.fetch_add(span.as_millis() as u64, Ordering::Relaxed);
         self.shard.apply(self.now(), Envelope { request: None, command: Shard::tick() });

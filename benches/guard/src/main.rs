@@ -19,7 +19,7 @@ use baseline::Counts;
 use std::path::Path;
 use std::process::ExitCode;
 
-/// The allocator of the program.
+/// The production allocator.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
@@ -85,7 +85,7 @@ fn write() -> Result<()> {
     std::fs::write(BASELINE, counts.to_string()).map_err(|error| format!("cannot write {BASELINE}: {error}").into())
 }
 
-/// Why nothing can be counted here.
+/// The reason why instructions cannot be counted in this environment, if any.
 fn unsupported_reason() -> Option<&'static str> {
     if cfg!(debug_assertions) {
         return Some("only a build with --release is counted");

@@ -1,7 +1,7 @@
 //! The marker call that separates callgrind profiles.
 
-/// The function of the C library that [`mark`] calls, and nothing else does. A function of ours would not do: release
-/// builds have no names. Callgrind's own requests need unsafe code.
+/// A libc function that only [`mark`] calls. Our own functions cannot serve as markers, because release builds have no
+/// symbols, and callgrind's client requests need unsafe code.
 pub(crate) const MARK: &str = "getppid";
 
 /// Ends one profile and begins the next. Without callgrind it has no effect.

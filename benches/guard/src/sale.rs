@@ -1,4 +1,4 @@
-//! What the cases need: a gateway without a socket, a hall, showtimes and buyers. All are made through the HTTP API.
+//! Fixtures: an in-process gateway, with a venue, showtimes and buyers created through its HTTP API.
 
 use crate::Result;
 use crate::keys::token_keys;
@@ -37,7 +37,7 @@ pub(crate) struct Answer {
     body: Bytes,
 }
 
-/// The same ids in every run. They are spread over all 128 bits, as random ones are.
+/// Deterministic ids, spread over all 128 bits like random ones.
 struct FixedIds(AtomicU64);
 
 impl Sale {
@@ -51,7 +51,8 @@ impl Sale {
         Ok(Self { cluster, router: gateway.router(), organiser_token })
     }
 
-    /// Makes a showtime in a hall of its own, whose line is open and lets so many in at once. Gives its id.
+    /// Creates a showtime with its own venue and an open queue that admits `active_max` buyers at a time. Returns its
+    /// id.
     pub(crate) async fn showtime(&self, active_max: usize) -> Result<String> {
         let venue = self.create("/api/v1/venues", venue()).await?;
         let event = self.create("/api/v1/events", json!({"title": "Hamlet"})).await?;
@@ -72,7 +73,7 @@ impl Sale {
         Ok(Buyer { token: text_of(&answer.json(StatusCode::CREATED)?, "accessToken")? })
     }
 
-    /// Takes a buyer through a line in which nobody waits. Gives the admission token.
+    /// Takes a buyer through an empty queue. Returns the admission token.
     pub(crate) async fn admit(&self, showtime: &str, buyer: &Buyer) -> Result<String> {
         let entries = format!("/api/v1/showtimes/{showtime}/queue/entries");
         let ticket = text_of(&self.call(&entries, &buyer.token, StatusCode::CREATED).await?, "ticketId")?;
@@ -81,12 +82,12 @@ impl Sale {
         text_of(&self.call(&claim, &buyer.token, StatusCode::OK).await?, "admissionToken")
     }
 
-    /// Waits until the gateway has to read the status of every line again.
+    /// Waits until every cached queue status has expired.
     pub(crate) async fn let_caches_expire(&self) {
         tokio::time::sleep(Duration::from_secs(10)).await;
     }
 
-    /// Sends a request. Then the gateway's own tasks run, since they apply the events that it has caused.
+    /// Sends a request, then lets the gateway's background tasks apply the resulting events.
     pub(crate) async fn send(&self, request: Request<Body>) -> Result<Answer> {
         let (head, body) = self.router.clone().oneshot(request).await?.into_parts();
         let body = to_bytes(body, usize::MAX).await?;
@@ -105,13 +106,13 @@ impl Sale {
 }
 
 impl Answer {
-    /// The body, if the answer has this status.
+    /// Returns the body as text. Fails if the status differs.
     pub(crate) fn text(&self, status: StatusCode) -> Result<&str> {
         self.require(self.status == status, status.as_str())?;
         Ok(std::str::from_utf8(&self.body)?)
     }
 
-    /// The same as JSON.
+    /// Returns the body as JSON. Fails if the status differs.
     pub(crate) fn json(&self, status: StatusCode) -> Result<Value> {
         Ok(serde_json::from_str(self.text(status)?)?)
     }

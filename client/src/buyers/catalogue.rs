@@ -21,7 +21,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(events_call(&search.filter, search.next_first.then_some("next"))).await
     }
 
-    /// One event.
+    /// Fetches an event.
     pub async fn event(&self, event: &EventId) -> Result<Value, Error> {
         self.fetch_json(Call::get(segments!["events", event])).await
     }
@@ -31,7 +31,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(segments!["events", event])).await
     }
 
-    /// One showtime.
+    /// Fetches a showtime.
     pub async fn showtime(&self, showtime: &ShowtimeId) -> Result<Value, Error> {
         self.fetch_json(Call::get(segments!["showtimes", showtime])).await
     }
@@ -51,7 +51,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(segments!["venues", venue, "seatmap"])).await
     }
 
-    /// All seats, or those that changed since a sequence.
+    /// Fetches the state of all seats, or only the changes after the sequence number `since`.
     pub async fn seats(&self, showtime: &ShowtimeId, since: Option<u64>) -> Result<Seats, Error> {
         self.fetch_json(seats_call(showtime, since)).await
     }

@@ -6,7 +6,7 @@ use crate::{Client, Error, Hold, HoldChoice, HoldDetails, HoldId, HoldRequest, I
 use http::Method;
 use serde_json::json;
 
-/// Holds of buyers.
+/// Seat hold operations for buyers.
 impl<C: Connector> Client<C> {
     /// Holds seats atomically. `token` is the admission token, or the access token if the sale has no queue.
     pub async fn hold(
@@ -30,7 +30,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(segments!["showtimes", showtime, "holds"]).token(token).key(key).json(choice)).await
     }
 
-    /// A live hold.
+    /// Fetches an active hold.
     pub async fn get_hold(&self, token: &Token, hold: &HoldId) -> Result<Hold, Error> {
         self.fetch_json(Call::get(segments!["holds", hold]).token(token)).await
     }

@@ -10,7 +10,7 @@ use bytes::Bytes;
 use serde::Deserialize;
 use serde_json::json;
 
-/// Orders of buyers.
+/// Order operations for buyers.
 impl<C: Connector> Client<C> {
     /// Creates an order from a hold.
     pub async fn order(

@@ -83,7 +83,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(path).token(access).key(key)).await
     }
 
-    /// Makes a link that opens the ticket on another device.
+    /// Creates a link that opens the queue ticket on another device.
     pub async fn link_ticket(&self, access: &Token, showtime: &ShowtimeId, ticket: &TicketId) -> Result<Link, Error> {
         let path = segments!["showtimes", showtime, "queue", "entries", ticket, "link"];
         self.fetch_json(Call::post(path).token(access)).await

@@ -53,7 +53,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "repayment"]).token(token)).await
     }
 
-    /// Sets all facts of an event.
+    /// Replaces an event's practical information, such as its running time and minimum age.
     pub async fn set_facts(
         &self,
         token: &Token,

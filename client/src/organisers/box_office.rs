@@ -34,12 +34,12 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::new(Method::PATCH, segments!["orders", order]).token(token).key(key).json(change)).await
     }
 
-    /// Makes a link that opens the passes of an order on any device.
+    /// Creates a link that opens an order's passes on any device.
     pub async fn link_order(&self, token: &Token, order: &OrderId) -> Result<Link, Error> {
         self.fetch_json(Call::post(segments!["orders", order, "link"]).token(token)).await
     }
 
-    /// Refunds an order, or some seats of it.
+    /// Refunds a whole order or some of its seats.
     pub async fn refund(
         &self,
         token: &Token,

@@ -17,8 +17,8 @@ impl<C: Connector> Client<C> {
         Ok(self.send(filtered(file_call("/ledger".to_owned(), format), filter).token(token)).await?.body)
     }
 
-    /// Compares a payout list of Stripe or Mollie (CSV) with the ledger, and changes nothing. Any other file is refused
-    /// with `unreadable_file`.
+    /// Compares a Stripe or Mollie payout list (CSV) with the ledger, without changing anything. Other files fail with
+    /// `unreadable_file`.
     pub async fn compare_payout(&self, token: &Token, file: Bytes) -> Result<Payout, Error> {
         self.fetch_json(Call::post("/payouts").token(token).file(file)).await
     }

@@ -24,7 +24,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(segments!["showtimes", showtime, "queue", word]).token(token).key(key)).await
     }
 
-    /// Makes a queue that was opened early wait for its opening time again.
+    /// Undoes an early opening, so that the queue opens at its scheduled time.
     pub async fn await_opening(
         &self,
         token: &Token,

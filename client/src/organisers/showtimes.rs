@@ -51,7 +51,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post("/showtimes").token(token).key(key).json(showtime)).await
     }
 
-    /// Changes settings of a sale, and returns all of them.
+    /// Updates a sale's settings and returns the complete settings.
     pub async fn update_sale(&self, token: &Token, showtime: &ShowtimeId, change: &Sale) -> Result<Sale, Error> {
         self.fetch_json(Call::new(Method::PATCH, segments!["showtimes", showtime, "sale"]).token(token).json(change))
             .await
@@ -87,13 +87,13 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post("/showtimes").token(token).key(key).json(&Body { draft: true, parts })).await
     }
 
-    /// The drafts of the organisation. Without `limit`, all of them.
+    /// Lists the organisation's drafts. Returns all drafts if `limit` is `None`.
     pub async fn drafts(&self, token: &Token, limit: Option<u32>, cursor: Option<&str>) -> Result<List<Draft>, Error> {
         self.fetch_json(Call::get("/drafts").token(token).page(limit, cursor)).await
     }
 
-    /// One draft. Once it is published, this gives [`Error::Malformed`]: use
-    /// [`showtime_details`](Self::showtime_details).
+    /// Fetches a draft. Fails with [`Error::Malformed`] once the draft is published; use
+    /// [`showtime_details`](Self::showtime_details) instead.
     pub async fn draft(&self, token: &Token, showtime: &ShowtimeId) -> Result<Draft, Error> {
         self.fetch_json(Call::get(segments!["showtimes", showtime]).token(token)).await
     }

@@ -16,7 +16,8 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "transfer"]).token(token)).await
     }
 
-    /// Lets buyers pay by bank transfer. The seller needs an account first: see [`change_seller`](Self::change_seller).
+    /// Lets buyers pay by bank transfer. Set the seller's bank account first, with
+    /// [`change_seller`](Self::change_seller).
     pub async fn offer_transfer(
         &self,
         token: &Token,

@@ -10,7 +10,7 @@ use serde::Serialize;
 
 /// Venues. These calls require an organiser's token.
 impl<C: Connector> Client<C> {
-    /// The venues of the organisation. Without `limit`, all of them.
+    /// Lists the organisation's venues. Returns all venues if `limit` is `None`.
     pub async fn venues(
         &self,
         token: &Token,

@@ -11,7 +11,7 @@ use serde_json::json;
 
 /// Webhooks. These calls require an organiser's token.
 impl<C: Connector> Client<C> {
-    /// Adds an endpoint, up to 10. The signing secret is returned only here.
+    /// Adds a webhook endpoint. The limit is 10. The signing secret in the response cannot be retrieved later.
     pub async fn add_endpoint(
         &self,
         token: &Token,
@@ -49,7 +49,8 @@ impl<C: Connector> Client<C> {
         self.send_no_content(Call::new(Method::DELETE, segments!["webhook-endpoints", endpoint]).token(token)).await
     }
 
-    /// Rotates an endpoint's secret. The previous secret also signs for one day, unless `end_former` revokes it now.
+    /// Rotates an endpoint's secret. Webhooks are also signed with the previous secret for one day, unless `end_former`
+    /// revokes that secret immediately.
     pub async fn renew_secret(
         &self,
         token: &Token,

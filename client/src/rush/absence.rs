@@ -1,9 +1,9 @@
-//! Simulated buyers who drop out before holding a seat, or miss their call.
+//! Simulated buyers who drop out before holding a seat, or miss their turn in the queue.
 
 use super::Percent;
 use super::script::BuyerRng;
 
-/// The shares of buyers, 0 to 1, who drop out or miss their call. All are 0 by default.
+/// The fractions of buyers, from 0 to 1, who drop out or miss their turn. All are 0 by default.
 #[derive(Debug, Clone, Copy, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Absences {
@@ -11,11 +11,11 @@ pub struct Absences {
     pub gone: f64,
     /// Buyers who explicitly leave the queue before holding a seat.
     pub leave: f64,
-    /// Buyers who miss their call and rejoin.
+    /// Buyers who miss their turn and rejoin.
     pub late: f64,
 }
 
-/// The command line of [`Absences`].
+/// Command-line arguments for [`Absences`].
 #[derive(Debug, Clone, clap::Args)]
 #[non_exhaustive]
 pub struct AbsenceArgs {
@@ -25,26 +25,26 @@ pub struct AbsenceArgs {
     /// Share of buyers who explicitly leave the queue before holding a seat.
     #[arg(long, value_name = "PERCENT", default_value = "1%")]
     pub leave: Percent,
-    /// Share of buyers who miss their call and rejoin. Makes the load test outlast the claim timeout.
+    /// Share of buyers who miss their turn and rejoin. The load test then runs longer than the claim timeout.
     #[arg(long, value_name = "PERCENT", default_value = "0%")]
     pub late: Percent,
 }
 
 impl AbsenceArgs {
-    /// The shares from 0 to 1.
+    /// Converts the percentages to fractions from 0 to 1.
     pub fn absences(&self) -> Absences {
         Absences { gone: self.gone.share(), leave: self.leave.share(), late: self.late.share() }
     }
 }
 
-/// How a buyer is absent.
+/// How a buyer drops out or misses their turn.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Absence {
     /// Disconnects silently at this point.
     Disconnects(DropoutPoint),
     /// Explicitly leaves the queue at this point.
     Leaves(DropoutPoint),
-    /// Lets the call expire, then rejoins.
+    /// Misses the claim deadline, then rejoins.
     Late,
 }
 

@@ -44,7 +44,7 @@ pub struct RushArgs {
     #[arg(long = "allow-other-buyers", alias = "not-alone")]
     #[doc(alias = "allow_other_buyers")]
     pub not_alone: bool,
-    /// Print the report as one JSON object, and no progress bar.
+    /// Print the report as one JSON object and hide the progress bar.
     #[arg(long)]
     pub json: bool,
 }
@@ -70,7 +70,7 @@ impl RushArgs {
         self.execute_with(Absences::default()).await
     }
 
-    /// Like [`execute`](Self::execute), with buyers who drop out or miss their call.
+    /// Like [`execute`](Self::execute), with buyers who drop out or miss their turn.
     pub async fn execute_with(
         &self,
         absences: Absences,
@@ -111,12 +111,12 @@ type RushResult = Result<RedirectReport, Box<dyn std::error::Error + Send + Sync
 /// The timeout for the final checks after the last buyer finishes.
 const FINAL_CHECKS_TIMEOUT: Duration = Duration::from_secs(180);
 
-/// A share in per cent, 0 to 100; the sign is optional.
+/// A percentage from 0 to 100. The `%` sign is optional.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Percent(f64);
 
 impl Percent {
-    /// The share from 0 to 1.
+    /// The percentage as a fraction from 0 to 1.
     pub(super) fn share(self) -> f64 {
         self.0 / 100.0
     }

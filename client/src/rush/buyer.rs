@@ -21,7 +21,7 @@ pub(super) struct Buyer<'a, C> {
 /// Why a buyer stopped.
 pub(super) enum Stop {
     At(Outcome),
-    /// A step got an undocumented response, or none.
+    /// A step got an undocumented response or no response.
     Failed(&'static str, Error),
 }
 
@@ -32,7 +32,7 @@ impl From<Outcome> for Stop {
 }
 
 impl<C: Connector> Buyer<'_, C> {
-    /// Cancels the order, and leaves.
+    /// Cancels the order and leaves the queue.
     pub(super) async fn cancel(&mut self, order: &Order, record: usize) -> Result<Outcome, Stop> {
         let key = self.client.new_key();
         let (answer, asked, _) = self
@@ -50,7 +50,7 @@ impl<C: Connector> Buyer<'_, C> {
         Stop::Failed("pay", Error::Malformed { status: 200, reason })
     }
 
-    /// Records how a hold ended, or that this is unknown.
+    /// Records how a hold ended, or that its outcome is unknown.
     pub(super) fn record_end<T>(&self, record: usize, answer: Result<T, Stop>, end: HoldEnd) -> Result<T, Stop> {
         let unknown = matches!(&answer, Err(Stop::Failed(_, error)) if error.is_outcome_unknown()
             || error.is_worth_repeating());
@@ -78,7 +78,7 @@ impl<C: Connector> Buyer<'_, C> {
     }
 }
 
-/// Treats "already gone" as success, which is expected after a lost response or an expiry.
+/// Treats an "already gone" error as success. That error is expected after a lost response or an expiry.
 pub(super) fn ignore_gone(error: Error, step: &'static str) -> Result<(), Stop> {
     match status_of(&error) {
         Some(404 | 409 | 410) => Ok(()),

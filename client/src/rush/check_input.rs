@@ -24,10 +24,10 @@ pub(super) struct FinalSnapshot {
     /// Whether the snapshot could be fetched.
     pub(super) complete: bool,
     pub(super) states: BTreeMap<String, SeatState>,
-    /// The counts in the same response, unless they include places in areas.
+    /// The seat counts that the server reported. `None` if they include standing places.
     pub(super) counts: Option<Counts>,
     pub(super) cursor: u64,
-    /// The seat states built from deltas alone, if available at the same sequence.
+    /// The seat states rebuilt from deltas alone, if they reached the same sequence number as this snapshot.
     pub(super) from_deltas: Option<BTreeMap<String, SeatState>>,
     pub(super) now: OffsetDateTime,
 }
@@ -45,7 +45,8 @@ impl Default for FinalSnapshot {
     }
 }
 
-/// The organisation's ledger, with the showtime's report from just before and after, because others may be buying.
+/// The organisation's ledger and the showtime's report. The report is fetched both before and after the ledger, because
+/// other buyers may change the totals in between.
 pub(super) struct LedgerSnapshot {
     pub(super) ledger: Ledger,
     pub(super) reports: [Report; 2],

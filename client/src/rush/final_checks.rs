@@ -79,7 +79,7 @@ fn abandoned_holds(record: &Record) -> impl Iterator<Item = (usize, &Vanished)> 
     })
 }
 
-/// Reads every paid order and every seat, and checks everything.
+/// Fetches every paid order and every seat, then runs all consistency checks.
 pub(super) async fn run_final_checks<C: Connector>(rush: &LoadTest<C>, buying: Duration) -> RushReport {
     let elapsed = rush.started.elapsed();
     rush.progress.set_message("checking the results");
@@ -172,7 +172,7 @@ async fn fetch_paid_orders<C: Connector>(rush: &LoadTest<C>) {
     }
 }
 
-/// The time of this machine, only compared with the server's `expiresAt`.
+/// The local wall-clock time. Used only for comparison with the server's `expiresAt`.
 #[expect(clippy::disallowed_methods, reason = "it is compared with the time of a real server")]
 pub(super) fn now() -> OffsetDateTime {
     SystemTime::now().into()

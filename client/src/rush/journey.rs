@@ -13,16 +13,16 @@ use std::time::Duration;
 
 /// The number of seat conflicts after which a buyer gives up.
 const CONFLICTS_MAX: u32 = 40;
-/// The shortest and longest pause between two polls of a ticket, whatever the server proposes.
+/// Bounds on the polling interval that the server suggests for a queue ticket.
 const POLL_MIN: Duration = Duration::from_millis(200);
 const POLL_MAX: Duration = Duration::from_secs(90);
-/// The pause before a buyer looks again when no seat was free.
+/// The delay before a buyer checks availability again after finding no free seats.
 const NO_SEATS_PAUSE: Duration = Duration::from_secs(1);
 /// The number of buyers who try to hold seats while still queuing.
 const QUEUE_JUMPERS: u32 = 10;
-/// The maximum number of times that a buyer rejoins after missing a call.
+/// The maximum number of times that a buyer rejoins after missing their turn.
 const REJOINS_MAX: u32 = 3;
-/// The delay between a call's expiry and a late buyer's return.
+/// How long after the claim deadline a late buyer returns.
 const LATE_BY: Duration = Duration::from_secs(1);
 /// The sandbox's test cards.
 const GOOD_CARD: &str = "tok_ok";
@@ -66,7 +66,7 @@ impl<C: Connector> Buyer<'_, C> {
         }
     }
 
-    /// Joins, polls at the pace that the server sets, and claims. Returns the admission token.
+    /// Joins the queue, polls at the server's interval, and claims the ticket. Returns the admission token.
     async fn wait_for_admission(&mut self) -> Result<Token, Stop> {
         let showtime = &self.rush.options.showtime;
         let (ticket, sent, acked) =
@@ -81,7 +81,7 @@ impl<C: Connector> Buyer<'_, C> {
         self.maybe_drop_out(DropoutPoint::Queued).await?;
         let mut ticket = ticket;
         let mut jumped = false;
-        // `back` is the index of the latest rejoin in the record.
+        // `last_rejoin` is the index of this buyer's latest rejoin in the record.
         let (mut rejoin_count, mut last_rejoin) = (0, None);
         loop {
             match ticket.state {
@@ -165,7 +165,7 @@ impl<C: Connector> Buyer<'_, C> {
         }
     }
 
-    /// Rejoins after a missed call. Returns the ticket, which must be unchanged, and the rejoin's index in the record.
+    /// Rejoins after a missed turn. Returns the ticket, which must be unchanged, and the rejoin's index in the record.
     async fn rejoin(&mut self, ticket: &Ticket) -> Result<(Ticket, Option<usize>), Stop> {
         let showtime = &self.rush.options.showtime;
         self.rush.record().rejoins_started += 1;
@@ -213,8 +213,7 @@ impl<C: Connector> Buyer<'_, C> {
         let refused = match response {
             Ok(hold) => Err(hold.hold_id),
             Err(Error::Refused(problem)) if matches!(problem.status, 401 | 403) => Ok(problem.code),
-            // A refusal because the seats are taken does not show whether the token was accepted; an error shows
-            // nothing.
+            // Other failures, such as seats already being taken, do not show whether the token was accepted.
             Err(_) => return,
         };
         self.rush.record().probes.push(Probe { token_kind: with, refused });
@@ -275,7 +274,7 @@ impl<C: Connector> Buyer<'_, C> {
                     self.rush.seat_cache().skip_unavailable(&problem.seats());
                     conflicts += 1;
                 }
-                // The sale limits how many seats, or which: try fewer, or others.
+                // The sale restricts the number or choice of seats, so retry with fewer or different seats.
                 Err(Error::Refused(problem)) if matches!(problem.status, 409 | 422) => {
                     party = (party - 1).max(1);
                     conflicts += 1;
@@ -314,7 +313,7 @@ impl<C: Connector> Buyer<'_, C> {
                     .rush
                     .step_with_retry(Step::Release, || self.client.release_hold(&self.access, &hold.hold_id))
                     .await;
-                // If the hold is gone, it expired before, and others may have had the seats since.
+                // A missing hold has already expired, so other buyers may have held its seats since.
                 let end = if response.is_ok() { HoldEnd::Released { asked: requested } } else { HoldEnd::Expired };
                 let response = response.or_else(|error| ignore_gone(error, "release"));
                 self.record_end(record, response, end)?;
@@ -389,7 +388,7 @@ impl<C: Connector> Buyer<'_, C> {
         match response {
             Ok(payment) => Ok(payment.status),
             Err(error) => {
-                // The order shows whether it was paid in time.
+                // Fetch the order to find out whether it was paid in time.
                 let (order, ..) = self
                     .rush
                     .step_with_retry(Step::Check, || self.client.get_order(&self.access, &order.order_id))

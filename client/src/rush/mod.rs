@@ -1,7 +1,7 @@
-//! The load generator: simulated buyers over real HTTP, with consistency checks on all responses.
+//! The load generator (`vestibule rush`): simulated buyers over real HTTP, with consistency checks on all responses.
 //!
 //! ```text
-//!   buyers ─┬─ guest ─ join ─ poll … poll ─ claim ─ look ─ hold ─ order ─ pay     each a task over HTTP
+//!   buyers ─┬─ guest ─ join ─ poll … poll ─ claim ─ get seats ─ hold ─ order ─ pay     one task per buyer
 //!           └──────────────── record of all responses ──────┐
 //!   monitor ── public status, twice a second ───────────────┼──▶ reconcile ──▶ RushReport
 //!   before and after ── every seat, every paid order ───────┘
@@ -12,17 +12,18 @@
 //! real sale. Time spent waiting for a request slot does not count towards a step's latency.
 //!
 //! A buyer's script (how many seats, and whether to pay, be declined or give up) depends only on the seed and the
-//! buyer's number; the outcome also depends on other buyers. Buyers who vanish leave their hold and session to expire.
-//! With [`Absences`], some drop out before holding a seat, and some miss their call and rejoin. With [`Redirects`],
-//! buyers pay on the sandbox's page, provider webhooks are unreliable, and some buyers leave before or after paying.
+//! buyer's number; the outcome also depends on other buyers. Buyers who disconnect leave their hold and session to
+//! expire. With [`Absences`], some buyers drop out before holding a seat, and some miss their turn and rejoin. With
+//! [`Redirects`], buyers pay on the sandbox's page, provider webhooks are unreliable, and some buyers leave before or
+//! after paying.
 //!
-//! Afterwards, the recorded responses are compared with the public API. Each check reports how many observations it
-//! examined, because a check without any proves nothing.
+//! Afterwards, the recorded responses are compared with the state that the public API reports. Each check reports how
+//! many observations it examined, because a check with no observations passes trivially.
 //!
-//! In reading order: [`options`](RushOptions); `script`, `absence` and `redirect` (buyer behaviour); `buyer`,
-//! `journey` and `payment_page` (their steps); `stock` (known seat states); `record` (all responses); `settling`,
-//! `final_checks` and `check_input` (the final state); `reconcile` and `payment_checks` (the invariants); `report` and
-//! `redirect_report`.
+//! In reading order: [`options`](RushOptions); `script`, `absence` and `redirect` (buyer behaviour); `buyer`, `journey`
+//! and `payment_page` (their steps); `stock` (cached seat states); `record` (all responses); `settling` (waits for
+//! pending payments); `final_checks` and `check_input` (the final state); `reconcile` and `payment_checks` (the
+//! invariants); `report` and `redirect_report`.
 
 mod absence;
 mod args;
@@ -80,7 +81,7 @@ pub struct RushOptions {
     pub buyers: u32,
     /// How many requests are in flight at once.
     pub concurrency: u32,
-    /// The share of buyers, 0 to 1, who give up the seats that they hold: half release them, half vanish.
+    /// The share of buyers, 0 to 1, who give up their held seats. Half release the hold, and half let it expire.
     pub abandon: f64,
     /// The share of buyers, 0 to 1, whose card is declined: half try another one, half cancel the order.
     pub decline: f64,
@@ -132,7 +133,7 @@ impl RushOptions {
 /// A progress bar for [`run`]; `ProgressBar::hidden()` shows nothing.
 pub fn progress_bar(buyers: u32) -> ProgressBar {
     let bar = ProgressBar::new(u64::from(buyers));
-    // The template is a constant. If it did not parse, the bar would only look plainer.
+    // The template is a constant. If parsing fails, the bar keeps its default style.
     if let Ok(style) = ProgressStyle::with_template("{elapsed_precise} {bar:30} {pos}/{len} buyers done  {msg}") {
         bar.set_style(style);
     }
@@ -149,7 +150,7 @@ pub async fn run<C: Connector>(
     run_with(client, options, Absences::default(), progress).await
 }
 
-/// Like [`run`], with buyers who drop out or miss their call.
+/// Like [`run`], with buyers who drop out or miss their turn.
 pub async fn run_with<C: Connector>(
     client: Client<C>,
     options: RushOptions,
@@ -210,7 +211,7 @@ struct LoadTest<C> {
 }
 
 impl<C: Connector> LoadTest<C> {
-    /// Reads the seats before the first buyer comes.
+    /// Creates the shared state and takes a seat snapshot before the first buyer starts.
     async fn start(
         client: Client<C>,
         options: RushOptions,
@@ -240,7 +241,7 @@ impl<C: Connector> LoadTest<C> {
         }))
     }
 
-    /// Reads the seats until two responses are equal: a recent sale may not show yet.
+    /// Fetches the seats until two responses match, because a recent sale may not be visible yet.
     async fn fetch_initial_seats(client: &Client<C>, options: &RushOptions) -> Result<SeatCache, Error> {
         let mut stock = SeatCache::new(&client.seats_bytes(&options.showtime, None).await?)?;
         let deadline = Instant::now() + options.staleness_max;
@@ -358,7 +359,7 @@ impl<C: Connector> LoadTest<C> {
     }
 }
 
-/// Ignores poisoning: the recorded data is still valid after a panic elsewhere.
+/// Locks a mutex and ignores poisoning, because the recorded data is still valid after another task panics.
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

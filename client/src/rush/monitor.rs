@@ -29,7 +29,7 @@ pub(super) async fn watch<C: Connector>(rush: Arc<LoadTest<C>>) {
 
 async fn sample<C: Connector>(rush: &LoadTest<C>) {
     let showtime = &rush.options.showtime;
-    // This does not wait for a free slot, so samples are on time even if buyers have to wait.
+    // Sampling bypasses the concurrency limit, so that samples stay on schedule even when buyers have to wait.
     let sent = Instant::now();
     if let Ok(status) = rush.client.queue_status(showtime).await {
         super::lock(&rush.steps).add(Step::Status, sent.elapsed());

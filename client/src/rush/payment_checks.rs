@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 const PAYMENT_KINDS: &[&str] = &["payment"];
 const REFUND_KINDS: &[&str] = &["refund", "bounce"];
 
-/// Runs all payment checks. Without `accounts`, the ledger checks have no data.
+/// Runs all payment checks. Without a ledger snapshot, the ledger checks report zero observations.
 pub(super) fn check_payments(visits: &[PaymentVisit], snapshot: Option<&LedgerSnapshot>, findings: &mut Findings) {
     check_fulfilled_or_refunded(visits, findings);
     check_charged_once(visits, findings);
@@ -89,7 +89,7 @@ fn check_ledger_matches_report(snapshot: &LedgerSnapshot) -> (usize, Vec<String>
     (showtime_entries.len(), found)
 }
 
-/// The paid and refunded totals of these entries, in the currency of `like`.
+/// The paid and refunded totals of these entries, counting only those in the same currency as `currency_of`.
 fn paid_and_refunded(lines: &[&LedgerLine], currency_of: &Money) -> [i64; 2] {
     let sum = |kinds: &[&str]| -> i64 {
         let lines = lines.iter().filter(|line| line.amount.currency == currency_of.currency);
@@ -110,8 +110,8 @@ mod tests {
     use crate::{OrderState, SandboxNotices, Token};
     use serde_json::{from_value, json};
 
-    /// The checks that fail for an order of 10 that was charged `pages` times. Each pair is the paid and refunded
-    /// amount according to the order, the ledger and the report.
+    /// Returns the checks that fail for an order with a total of 10 that was charged `charges` times. The three pairs
+    /// are the paid and refunded amounts according to the order, the ledger and the report.
     fn failed_checks(charges: usize, has_tickets: bool, [order, ledger, report]: [[i64; 2]; 3]) -> Vec<&'static str> {
         let euros = |amount: i64| Money { amount, currency: "EUR".to_owned() };
         let [captured, refunded] = order;

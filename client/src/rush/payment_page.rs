@@ -19,12 +19,12 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 use time::OffsetDateTime;
 
-/// How often a buyer tries to open a payment.
+/// The maximum number of attempts to start a payment.
 const OPEN_ATTEMPTS_MAX: u32 = 3;
 /// The polling interval while a payment is pending at the bank.
 const PENDING_PAUSE: Duration = Duration::from_secs(3);
 
-/// A payment that is open on the page.
+/// A payment that is waiting for the buyer's action on the provider's page.
 struct OpenPayment {
     key: IdempotencyKey,
     reference: String,
@@ -36,12 +36,12 @@ struct RedirectFlow<'a, C> {
     buyer: &'a Buyer<'a, C>,
     order: &'a Order,
     behaviour: RedirectBehaviour,
-    /// The indices of the order's hold and visit in the record.
+    /// The index of the order's hold in the record. `visit` is the index of its payment page visit.
     hold: usize,
     visit: usize,
 }
 
-/// Follows the buyer's script on the payment page. `settling` records the purchases later.
+/// Runs the buyer's script on the payment page. The `settling` module records the purchases later.
 pub(super) async fn visit<C: Connector>(
     buyer: &mut Buyer<'_, C>,
     order: &Order,

@@ -126,11 +126,11 @@ fn check_join_order(input: &CheckInput, findings: &mut Findings) {
     }
     findings.add("every number and place is given once", joins.len(), false, found);
 
-    // If a buyer got its number before another one sent its request, it must have the smaller number.
+    // A buyer who received a ticket number before another buyer sent a join request must have the smaller number.
     let mut found = Vec::new();
     let mut moments: Vec<(Instant, bool, u64)> = Vec::with_capacity(2 * joins.len());
     for join in joins {
-        // At the same instant, a request counts as sent before a response.
+        // If timestamps are equal, requests sort before responses.
         moments.push((join.sent, false, join.number));
         moments.push((join.acked, true, join.number));
     }
@@ -161,7 +161,8 @@ fn check_positions_are_stable(input: &CheckInput, findings: &mut Findings) {
     findings.add("a ticket keeps its number and place", input.record.joins.len(), false, moved);
 }
 
-/// A buyer who missed their call and rejoined is called before anyone new. Until then the cursor does not advance.
+/// A buyer who missed their turn and rejoined is called before anyone new. Until then, the queue cursor does not
+/// advance.
 fn check_rejoin_priority(input: &CheckInput, findings: &mut Findings) {
     let Record { completed_rejoins: returns, samples, .. } = &input.record;
     if returns.is_empty() {
@@ -188,7 +189,7 @@ fn check_rejoin_priority(input: &CheckInput, findings: &mut Findings) {
     findings.add("who missed a call is called next", returns.len(), false, found);
 }
 
-/// The cursor never decreases as the sequence increases.
+/// The queue cursor (the last position called) never decreases as the sequence number increases.
 fn check_cursor_is_monotonic(input: &CheckInput, findings: &mut Findings) {
     let samples = &input.record.samples;
     let mut by_sequence: Vec<(u64, u64)> = samples.iter().map(|sample| (sample.sequence, sample.cursor)).collect();
@@ -200,7 +201,7 @@ fn check_cursor_is_monotonic(input: &CheckInput, findings: &mut Findings) {
             found.push(format!("the cursor was {from} at sequence {before}, and {to} at sequence {after}"));
         }
     }
-    // Samples were taken one after another: with an equal sequence, a later one must not be behind.
+    // Samples are taken sequentially, so of two with the same sequence number, the later must not have a lower cursor.
     for pair in samples.windows(2) {
         if pair[0].sequence == pair[1].sequence && pair[1].cursor < pair[0].cursor {
             found.push(format!("the cursor went from {} back to {}", pair[0].cursor, pair[1].cursor));
@@ -211,7 +212,7 @@ fn check_cursor_is_monotonic(input: &CheckInput, findings: &mut Findings) {
     findings.add("the cursor never goes back", observations, false, found);
 }
 
-/// A hold has the seats that were asked for.
+/// Every hold contains exactly the requested seats.
 fn check_holds_match_requests(input: &CheckInput, findings: &mut Findings) {
     let holds = input.record.holds.iter().filter(|hold| hold.hold.is_some());
     let found = holds.filter(|hold| sorted(&hold.requested) != sorted(&hold.seats)).map(|hold| {
@@ -221,8 +222,8 @@ fn check_holds_match_requests(input: &CheckInput, findings: &mut Findings) {
     findings.add("a hold is on the seats asked for", input.record.holds.len(), false, found);
 }
 
-/// No seat is in two holds at once: from the response to one hold until the request to release it, no other hold of the
-/// same seat was both requested and granted.
+/// No seat is in two holds at once. A hold is known to be active from its response until its release request, and no
+/// other hold on the same seat may be both requested and granted in that period.
 fn check_one_hold_per_seat(input: &CheckInput, findings: &mut Findings) {
     let mut by_seat: BTreeMap<&str, Vec<&HoldRecord>> = BTreeMap::new();
     let refunded: BTreeSet<&str> = input.record.orders.iter().flat_map(OrderRecord::refunded_seats).collect();
@@ -251,7 +252,7 @@ fn check_one_hold_per_seat(input: &CheckInput, findings: &mut Findings) {
     findings.add("a seat is in one hold at a time", by_seat.len(), false, found);
 }
 
-/// Every paid order is found afterwards, completed, with the seats that were held for it.
+/// After the load test, every paid order exists, is completed and contains the seats that were held for it.
 fn check_order_seats(input: &CheckInput, findings: &mut Findings) {
     let mut found = Vec::new();
     for paid in &input.record.orders {
@@ -297,7 +298,7 @@ fn check_one_order_per_seat(input: &CheckInput, findings: &mut Findings) {
     findings.add("a seat is in one order", observations, false, found);
 }
 
-/// The seats sold during the rush are those in paid orders.
+/// The seats sold during the load test are exactly the seats in paid orders.
 fn check_sold_seats_are_paid(input: &CheckInput, findings: &mut Findings) {
     let record = &input.record;
     let paid: BTreeSet<&str> = record.orders.iter().flat_map(OrderRecord::kept_seats).collect();

@@ -10,12 +10,12 @@ use tokio::time::Instant;
 /// All observations of a load test.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Record {
-    /// Every seat before the first buyer came.
+    /// The state of every seat before the load test.
     pub(super) initial_seats: BTreeMap<String, SeatState>,
     pub(super) joins: Vec<Join>,
     pub(super) claims: Vec<Claim>,
     pub(super) completed_rejoins: Vec<Rejoin>,
-    /// The number of rejoins started after a missed call.
+    /// The number of rejoin requests sent after a missed turn.
     pub(super) rejoins_started: u64,
     pub(super) samples: Vec<Sample>,
     pub(super) probes: Vec<Probe>,
@@ -24,16 +24,16 @@ pub(super) struct Record {
     pub(super) visits: Vec<PaymentVisit>,
     /// The queue cursor's high-water marks, each with the time it was observed.
     pub(super) cursor_marks: Vec<(Instant, u64)>,
-    /// Violations in which a ticket implied a cursor behind an earlier one.
+    /// Violations in which a ticket response implied that the queue cursor had moved backwards.
     pub(super) cursor_regressions: Vec<String>,
-    /// The number of ticket responses that implied a cursor.
+    /// The number of ticket responses from which a queue cursor could be derived.
     pub(super) cursor_observations: u64,
     /// Violations in which a ticket's number or assigned position changed.
     pub(super) position_changes: Vec<String>,
-    /// Undocumented responses, and calls that never got one.
+    /// Descriptions of undocumented responses and of calls that got no response.
     pub(super) unexpected: Vec<String>,
     pub(super) unexpected_count: u64,
-    /// How often the seats were read, also by the monitor.
+    /// The number of seat availability requests, including the monitor's.
     pub(super) seat_reads: u64,
     /// Refusals because a seat was taken.
     pub(super) conflicts: u64,
@@ -49,7 +49,7 @@ impl Record {
         let (Some(place), Some(ahead)) = (ticket.place, ticket.ahead) else { return };
         self.cursor_observations += 1;
         let cursor = (place + self.rejoins_started).saturating_sub(ahead);
-        // With nobody ahead, the cursor may be much further.
+        // If nobody is ahead, the cursor may be far past this ticket, so the bound does not apply.
         if ahead > 0 {
             let known = self.cursor_marks.partition_point(|(known_at, _)| *known_at + staleness_max < sent);
             let height = known.checked_sub(1).map_or(0, |last| self.cursor_marks[last].1);
@@ -63,7 +63,7 @@ impl Record {
 
     /// Records the queue cursor.
     pub(super) fn record_cursor(&mut self, known_at: Instant, cursor: u64) {
-        // Responses are recorded a moment after they came: keep the list in order.
+        // Responses may be recorded slightly out of order, so clamp the time to keep the list sorted.
         let known_at = self.cursor_marks.last().map_or(known_at, |(last, _)| known_at.max(*last));
         if self.cursor_marks.last().is_none_or(|(_, height)| *height < cursor) {
             self.cursor_marks.push((known_at, cursor));
@@ -88,7 +88,7 @@ pub(super) struct Join {
     pub(super) waited_until: Option<Instant>,
     /// When the first attempt was sent.
     pub(super) sent: Instant,
-    /// When the response came.
+    /// When the response arrived.
     pub(super) acked: Instant,
 }
 
@@ -100,11 +100,11 @@ pub(super) struct Claim {
     pub(super) acked: Instant,
 }
 
-/// A buyer rejoined after missing their call.
+/// A buyer rejoined after missing their turn.
 #[derive(Debug, Clone)]
 pub(super) struct Rejoin {
     pub(super) number: u64,
-    /// When the response came.
+    /// When the response arrived.
     pub(super) acked: Instant,
     /// The last time that the ticket was seen waiting after the rejoin.
     pub(super) waited_until: Option<Instant>,
@@ -118,10 +118,10 @@ pub(super) struct Sample {
     pub(super) cursor: u64,
 }
 
-/// Somebody who was not admitted tried to hold seats.
+/// An attempt to hold seats without admission.
 #[derive(Debug, Clone)]
 pub(super) struct Probe {
-    /// The token that was used.
+    /// A description of the token that was used.
     pub(super) token_kind: &'static str,
     /// The code of the refusal, or the hold that was wrongly made.
     pub(super) refused: Result<String, HoldId>,
@@ -130,7 +130,7 @@ pub(super) struct Probe {
 /// A buyer held seats.
 #[derive(Debug, Clone)]
 pub(super) struct HoldRecord {
-    /// `None` if no response ever came.
+    /// The hold's id. `None` if no response arrived.
     pub(super) hold: Option<HoldId>,
     /// The seats in the request.
     pub(super) requested: Vec<String>,
@@ -146,15 +146,15 @@ pub(super) struct HoldRecord {
 pub(super) enum HoldEnd {
     /// The buyer stopped, so the hold lasts until it expires.
     Left,
-    /// It was released; the time is that of the request.
+    /// The buyer released the hold, with a request sent at the given time.
     Released { asked: Instant },
-    /// Its seats were paid.
+    /// The buyer paid for the seats.
     Paid,
     /// The buyer's script abandoned the hold.
     Vanished(Vanished),
-    /// The last request of its buyer got no response: anything may have happened.
+    /// The buyer's last request got no response, so the outcome is unknown.
     Unknown,
-    /// It expired before its buyer was done.
+    /// The hold expired before the buyer finished.
     Expired,
 }
 
@@ -166,7 +166,7 @@ pub(super) struct Vanished {
     pub(super) expires_at: OffsetDateTime,
     /// Whether the server reports the hold as expired.
     pub(super) gone: bool,
-    /// Whether it still existed well after `expires_at`.
+    /// Whether the hold still existed well after `expires_at`.
     pub(super) overdue: bool,
 }
 
@@ -175,7 +175,7 @@ pub(super) struct Vanished {
 pub(super) struct OrderRecord {
     pub(super) order: OrderId,
     pub(super) access: Token,
-    /// The seats held for it.
+    /// The seats that were held for the order.
     pub(super) seats: Vec<String>,
     pub(super) paid: Money,
     /// The order as fetched after the load test.
@@ -192,7 +192,7 @@ pub(super) struct FoundOrder {
 }
 
 impl OrderRecord {
-    /// Whether the buyer still has this seat: nobody refunded it.
+    /// Whether the buyer still has this seat, meaning that it was not refunded.
     pub(super) fn has_seat(&self, seat: &str) -> bool {
         match &self.fetched {
             Some(Ok(FoundOrder { state, seats, is_refunded: true })) => {
@@ -238,9 +238,9 @@ pub(super) struct OrderPayments {
     pub(super) state: OrderState,
     pub(super) captured: i64,
     pub(super) refunded: i64,
-    /// Whether it is completed, and has a valid pass for each seat.
+    /// Whether the order is completed and has a valid pass for each seat.
     pub(super) has_tickets: bool,
-    /// Whether the money was booked after the deadline, when others could have had the seats.
+    /// Whether the payment was recorded after the deadline, when other buyers could have taken the seats.
     pub(super) is_late: bool,
 }
 

@@ -37,7 +37,7 @@ pub struct Redirects {
     pub organiser: Option<Token>,
 }
 
-/// The command line of [`Redirects`].
+/// Command-line arguments for [`Redirects`].
 #[derive(Debug, Clone, clap::Args)]
 #[non_exhaustive]
 pub struct RedirectArgs {
@@ -115,7 +115,7 @@ pub(super) struct RedirectBehaviour {
     pub(super) departure: Option<Departure>,
 }
 
-/// When a buyer walks away.
+/// The point at which a buyer abandons the payment flow.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Departure {
     BeforePaying,

@@ -22,7 +22,7 @@ pub struct RushReport {
     pub buyers: u32,
     /// The number of requests in flight at once.
     pub concurrency: u32,
-    /// From the first buyer's first step to the last buyer's last.
+    /// The time from the start of the first buyer until the last buyer finished.
     pub buying_seconds: f64,
     /// `buying_seconds` plus the wait for abandoned holds to expire.
     pub elapsed_seconds: f64,
@@ -30,13 +30,13 @@ pub struct RushReport {
     pub outcomes: BTreeMap<Outcome, u64>,
     /// Holds refused because a seat was taken.
     pub conflicts: u64,
-    /// How often the seats were read.
+    /// The number of seat availability requests.
     pub looks: u64,
     /// Orders paid.
     pub orders_paid: u64,
     /// The amount paid per currency, in minor units.
     pub paid: BTreeMap<String, i64>,
-    /// The seats.
+    /// Seat counts before and after the load test.
     pub seats: SeatStats,
     /// Requests, retries and errors.
     pub http: ClientStats,
@@ -46,24 +46,24 @@ pub struct RushReport {
     pub checks: Vec<Check>,
     /// The first 200 violations.
     pub violations: Vec<Violation>,
-    /// The number of all violations.
+    /// The total number of violations.
     pub violation_count: u64,
 }
 
 /// The maximum number of violations listed.
 const VIOLATIONS_MAX: usize = 200;
 
-/// The seats before and after.
+/// Seat counts before and after the load test.
 #[derive(Debug, Clone, Copy, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct SeatStats {
-    /// Before the first buyer.
+    /// The counts before the load test.
     pub before: Counts,
-    /// After the load test.
+    /// The counts after the load test.
     pub after: Counts,
     /// Seats in orders paid during the load test.
     pub paid: u64,
-    /// Holds left to expire by buyers who vanished.
+    /// Holds that buyers abandoned without releasing them.
     pub holds_left_behind: u64,
     /// Abandoned holds that have not expired yet.
     pub holds_still_running: u64,
@@ -75,7 +75,7 @@ pub struct SeatStats {
 pub struct Check {
     /// The rule that is checked.
     pub check: &'static str,
-    /// The number of observations examined. With none, the check proves nothing.
+    /// The number of observations examined. A check with no observations passes trivially.
     pub looked_at: u64,
     /// The number of observations that break the rule.
     pub violations: u64,
@@ -101,8 +101,8 @@ pub(super) struct Findings {
 }
 
 impl Findings {
-    /// Adds a check over `looked_at` observations, with its violations. `may_pass` marks violations that stale reads
-    /// can cause, which may disappear on a recheck.
+    /// Records a check with its number of observations and its violations. `may_be_stale` marks violations that stale
+    /// reads can cause, which may disappear on a recheck.
     pub(super) fn add(&mut self, check: &'static str, looked_at: usize, may_be_stale: bool, details: Vec<String>) {
         self.checks.push(Check { check, looked_at: looked_at as u64, violations: details.len() as u64 });
         let violations = details.into_iter().map(|detail| Violation { check, detail, may_pass: may_be_stale });
@@ -110,7 +110,7 @@ impl Findings {
     }
 }
 
-/// How a buyer ended.
+/// The outcome for one simulated buyer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Outcome {
@@ -118,7 +118,7 @@ pub enum Outcome {
     Bought,
     /// Paid with the second card.
     BoughtAfterDecline,
-    /// Was declined, and canceled the order.
+    /// Cancelled the order after the card was declined.
     Canceled,
     /// Released the seats.
     Released,
@@ -128,7 +128,7 @@ pub enum Outcome {
     SoldOut,
     /// Gave up after too many conflicts over seats.
     GaveUp,
-    /// Did not claim in time.
+    /// Did not claim the queue ticket in time.
     Missed,
     /// The shopping session expired.
     SessionOver,
@@ -136,7 +136,7 @@ pub enum Outcome {
     HoldRanOut,
     /// Was stopped by the time limit.
     Unfinished,
-    /// Got an undocumented response, or none.
+    /// Got an undocumented response or no response.
     Failed,
     /// Disconnected silently before holding seats.
     Gone,
@@ -148,15 +148,15 @@ pub enum Outcome {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Step {
-    /// Becoming a guest.
+    /// Creating a guest session.
     Guest,
     /// Joining the queue.
     Join,
     /// Polling the ticket.
     Poll,
-    /// From joining to admission. Not a call, but the time that the buyer waits.
+    /// The total wait from joining the queue to admission, rather than a single request.
     Line,
-    /// Claiming.
+    /// Claiming a called queue ticket.
     Claim,
     /// Reading the seats.
     Look,
@@ -164,11 +164,11 @@ pub enum Step {
     Hold,
     /// Ordering.
     Order,
-    /// Paying, successfully or not. By redirect: each call before, on and after the provider's page.
+    /// Paying, successfully or not. For redirect payments, each request in the flow is measured separately.
     Pay,
     /// Releasing a hold.
     Release,
-    /// Canceling an order.
+    /// Cancelling an order.
     Cancel,
     /// Leaving the queue.
     Leave,

@@ -12,7 +12,7 @@ pub(super) struct Script {
     pub(super) party_size: usize,
     /// The action to take after holding the seats.
     pub(super) ending: Ending,
-    /// For pauses and the choice of seats.
+    /// The random stream for pauses and seat choices.
     pub(super) rng: BuyerRng,
 }
 
@@ -20,9 +20,9 @@ pub(super) struct Script {
 pub(super) enum Ending {
     /// Pays.
     Pay,
-    /// Its card is declined, then it pays with another one.
+    /// Pays with a second card after the first is declined.
     DeclinedThenPay,
-    /// Its card is declined, then it cancels the order.
+    /// Cancels the order after the card is declined.
     DeclinedThenCancel,
     /// Releases the hold.
     Release,
@@ -31,7 +31,7 @@ pub(super) enum Ending {
 }
 
 impl Script {
-    /// The script of the buyer with this number: always the same for the same seed and shares.
+    /// Generates the script for a buyer. The result is deterministic for a given seed, buyer number and shares.
     pub(super) fn generate(seed: u64, buyer: u32, abandon: f64, decline: f64) -> Self {
         let mut rng = BuyerRng::new(seed, u64::from(buyer));
         let party = 1 + rng.below(PARTY_MAX as usize);

@@ -19,7 +19,7 @@ const SETTLE_PAUSE: Duration = Duration::from_secs(1);
 /// A date before any sale. A showtime's report covers all time, so the ledger query must too.
 const FIRST_DAY: &str = "2000-01-01";
 
-/// Reads the order of every visit until it is settled, and records those that were bought.
+/// Polls each redirect payment's order until it reaches a final state, and records the completed purchases.
 pub(super) async fn wait_for_payments<C: Connector>(rush: &LoadTest<C>) {
     let give_up = Instant::now() + SETTLE_MAX;
     loop {

@@ -13,14 +13,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use tokio::time::Instant;
 
-/// The seats by popularity: the smaller the rank, the more buyers want the seat.
+/// Cached seat states, ranked by popularity. A lower rank means that more buyers want the seat.
 pub(super) struct SeatCache {
     sequence: u64,
     labels: Vec<Box<str>>,
     ranks: BTreeMap<Box<str>, u32>,
     states: Vec<SeatState>,
     available: BTreeSet<u32>,
-    /// Refused seats, each with the sequence up to which buyers skip it.
+    /// Seats that the server refused to hold, each with the sequence number up to which buyers skip it.
     refused: BTreeMap<u32, u64>,
     counts: Counts,
     /// When the last available seat was taken.
@@ -32,7 +32,7 @@ impl SeatCache {
     pub(super) fn new(body: &[u8]) -> Result<Self, Error> {
         let body = parse(body)?;
         let mut seats = body.states;
-        // The most popular first: by section and row, then by number, in numerical order.
+        // Rank the seats by section, row and number, in natural sort order. The first are the most popular.
         seats.sort_by_cached_key(|(label, _)| natural_key(label));
         let mut stock = Self {
             sequence: body.sequence,
@@ -77,7 +77,7 @@ impl SeatCache {
         Ok(())
     }
 
-    /// The value for `since`.
+    /// The sequence number to send as `since` in the next request.
     pub(super) fn sequence(&self) -> u64 {
         self.sequence
     }
@@ -103,7 +103,7 @@ impl SeatCache {
         self.skip_until(seats, u64::MAX);
     }
 
-    /// Whether any seat is free, apart from those that are never tried again.
+    /// Whether any seat is available, excluding permanently skipped seats.
     pub(super) fn has_any_left(&self) -> bool {
         self.available.iter().any(|rank| self.refused.get(rank) != Some(&u64::MAX))
     }
@@ -257,7 +257,7 @@ mod tests {
         }
         stock.skip_unavailable(&["A-1-10", "B-1-1", "nowhere"]);
         assert!(stock.empty_since().is_some() && stock.pick(&mut rng, 1).is_empty());
-        // The refusal may have been late, so the state stays.
+        // The refusal may be stale, so the cached state is unchanged.
         assert_eq!(stock.states()["A-1-10"], SeatState::Available);
         stock.apply(br#"{"sequence": 9, "counts": {}, "states": {"B-1-1": "available"}}"#).unwrap();
         assert!(stock.empty_since().is_none());

@@ -86,7 +86,7 @@ pub struct FailedRefund {
     pub due: Money,
 }
 
-/// All facts of an event. `None` clears a field.
+/// An event's practical information, such as its running time. `None` clears a field.
 #[derive(Debug, Clone, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -94,13 +94,13 @@ pub struct Facts {
     /// Running time, including intervals.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub length_minutes: Option<u32>,
-    /// 0 if there is no interval.
+    /// The length of the interval, or 0 if there is none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub interval_minutes: Option<u32>,
     /// How long before the start the doors open.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub doors_minutes: Option<u32>,
-    /// 0 for all ages.
+    /// The minimum age, or 0 if all ages are admitted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub age_min: Option<u32>,
     /// Alt text for the event's picture.
@@ -125,7 +125,7 @@ pub struct VenueChange {
     /// Street and number.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub address: Option<String>,
-    /// For disabled visitors: steps, lifts, hearing loops.
+    /// Accessibility information, such as steps, lifts and hearing loops.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub access: Option<String>,
 }
@@ -174,11 +174,11 @@ pub struct SellerChange {
 pub struct About {
     /// Running time, including intervals.
     pub length_minutes: Option<u32>,
-    /// 0 if there is no interval.
+    /// The length of the interval, or 0 if there is none.
     pub interval_minutes: Option<u32>,
     /// How long before the start the doors open.
     pub doors_minutes: Option<u32>,
-    /// 0 for all ages.
+    /// The minimum age, or 0 if all ages are admitted.
     pub age_min: Option<u32>,
     /// Its picture.
     pub picture: Option<Picture>,
@@ -193,9 +193,9 @@ pub struct About {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Picture {
-    /// At most 400 pixels a side.
+    /// The URL of the thumbnail, which is at most 400 pixels wide and high.
     pub small_url: String,
-    /// At most 1,280 pixels a side.
+    /// The URL of the large image, which is at most 1,280 pixels wide and high.
     pub large_url: String,
     /// Alt text.
     pub text: Option<String>,
@@ -216,7 +216,7 @@ pub struct VenueAbout {
     pub time_zone: Option<String>,
     /// Street and number.
     pub address: Option<String>,
-    /// For disabled visitors: steps, lifts, hearing loops.
+    /// Accessibility information, such as steps, lifts and hearing loops.
     pub access: Option<String>,
 }
 

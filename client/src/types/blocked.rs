@@ -9,7 +9,7 @@ use time::OffsetDateTime;
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct NewBlock {
-    /// Their ids.
+    /// The seat ids.
     pub seats: Vec<String>,
     /// The reason for the block.
     pub reason: String,
@@ -44,7 +44,7 @@ pub struct Block {
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct ChangedSeats {
-    /// Their ids.
+    /// The seat ids.
     pub seats: Vec<String>,
     /// Seats left unchanged because they are held or sold.
     #[serde(default)]
@@ -63,7 +63,7 @@ pub struct ChannelCode {
     pub code: String,
     /// The channel.
     pub channel: String,
-    /// When it expires.
+    /// When the code expires.
     #[serde(with = "time::serde::rfc3339")]
     pub expires_at: OffsetDateTime,
     /// A link to the showtime's page that includes the code.
@@ -79,13 +79,13 @@ pub struct AreaPlaces {
     pub area: String,
     /// The sum of blocked, available, held and sold places.
     pub capacity: u32,
-    /// Blocked.
+    /// The number of blocked places.
     pub kept_back: u32,
-    /// Free to be held.
+    /// The number of available places.
     pub available: u32,
-    /// In holds.
+    /// The number of held places.
     pub held: u32,
-    /// Sold.
+    /// The number of sold places.
     pub sold: u32,
 }
 

@@ -73,7 +73,7 @@ pub struct NodeStatus {
     pub clock_ahead_ms: Option<i64>,
     /// Whether the clock skew is too large for the node to timestamp commands.
     pub clock_is_wild: Option<bool>,
-    /// Whether its disk is full.
+    /// Whether the node's disk is full.
     pub disk_full: Option<bool>,
     /// Free disk space, if known.
     pub disk_free_bytes: Option<u64>,
@@ -85,7 +85,7 @@ pub struct NodeStatus {
     pub memory_used_bytes: Option<u64>,
     /// The memory limit, if known.
     pub memory_limit_bytes: Option<u64>,
-    /// Whether it has too little memory for new venues, drafts and shows.
+    /// Whether the node has too little memory for new venues, drafts and showtimes.
     pub memory_short: Option<bool>,
 }
 
@@ -98,7 +98,7 @@ pub struct GroupStatus {
     pub id: u32,
     /// The nodes that the group is assigned to. Empty while the metadata group is unavailable.
     pub wanted: Vec<u64>,
-    /// The node that leads it.
+    /// The leader's node id.
     pub leader: Option<u64>,
     /// The term of the leader.
     pub term: Option<u64>,
@@ -123,7 +123,7 @@ pub struct GroupStatus {
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct Follower {
-    /// Its node.
+    /// The follower's node id.
     pub node: u64,
     /// Replication lag, in log entries.
     pub lag: u64,
@@ -134,13 +134,13 @@ pub struct Follower {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Rebalancing {
-    /// The groups that move.
+    /// The groups that will move to other nodes.
     pub groups: Vec<MovedGroup>,
-    /// Active nodes that get no group.
+    /// Active nodes that are not assigned any group.
     pub left_out: Vec<u64>,
 }
 
-/// A group that moves.
+/// A group that will move to other nodes.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct MovedGroup {
@@ -154,9 +154,9 @@ pub struct MovedGroup {
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct GroupLeader {
-    /// The number of the group.
+    /// The group id.
     pub id: u32,
-    /// The node that leads it.
+    /// The leader's node id.
     pub leader: u64,
 }
 

@@ -14,7 +14,8 @@ pub struct Draw {
     /// When the queue opens.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub opens_at: Option<OffsetDateTime>,
-    /// For a FIFO queue: only buyers who join by this time enter the draw.
+    /// The entry deadline in a FIFO queue. Buyers who join by this time get random positions, and later buyers follow
+    /// in join order.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub lots_until: Option<OffsetDateTime>,
     /// When the list of entrants was closed.
@@ -51,9 +52,9 @@ pub struct Receipt {
     pub number: u64,
     /// The hash that identifies the buyer.
     pub subject_hash: String,
-    /// Its leaf in the tree.
+    /// The ticket's leaf in the Merkle tree.
     pub leaf: String,
-    /// The hashes on the way from the leaf to the root.
+    /// The sibling hashes on the path from the leaf to the Merkle root.
     pub proof: Vec<String>,
     /// The root of the tree.
     pub merkle_root: String,

@@ -11,7 +11,7 @@ pub struct NewEvent {
     pub title: String,
     /// Its description.
     pub description: String,
-    /// Its kind: concert, theatre.
+    /// The category, such as concert or theatre.
     pub category: String,
     /// Its city.
     pub city: String,
@@ -19,7 +19,7 @@ pub struct NewEvent {
     pub performers: Vec<String>,
 }
 
-/// Which events to list. `None` does not filter.
+/// Filters for listing events. Fields that are `None` are ignored.
 #[derive(Debug, Clone, Default)]
 pub struct EventFilter {
     /// Text in title, description or performers.
@@ -58,7 +58,7 @@ pub struct EventChange {
     /// Its description.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
-    /// Its kind: concert, theatre.
+    /// The category, such as concert or theatre.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub category: Option<String>,
     /// Its city.
@@ -104,7 +104,7 @@ pub struct EventText {
     pub title: String,
     /// Its description.
     pub description: String,
-    /// Its kind: concert, theatre.
+    /// The category, such as concert or theatre.
     pub category: String,
     /// Its city.
     pub city: String,
@@ -147,11 +147,11 @@ pub struct ListedShowtime {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub enum ShowtimeState {
-    /// It is being put on sale.
+    /// The showtime is being published.
     Provisioning,
-    /// It is on sale, or will be.
+    /// The showtime is or will be on sale.
     Active,
-    /// It is over, and kept as a record.
+    /// The showtime has ended and is archived.
     Archived,
     /// A value that this client does not recognise.
     #[serde(other)]

@@ -9,9 +9,9 @@ use time::OffsetDateTime;
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(untagged)]
 pub enum HoldRequest {
-    /// These seats, all or none.
+    /// Specific seats, held atomically.
     Seats {
-        /// Their ids.
+        /// The seat ids.
         seats: Vec<String>,
     },
     /// The best free seats.
@@ -19,11 +19,11 @@ pub enum HoldRequest {
         /// The quantity and criteria.
         best: BestSeats,
     },
-    /// Places in an area.
+    /// Standing places in an area.
     Area {
         /// Its name.
         area: String,
-        /// How many places.
+        /// The number of standing places.
         quantity: u32,
     },
 }
@@ -34,19 +34,19 @@ pub enum HoldRequest {
 pub struct BestSeats {
     /// The number of seats.
     pub quantity: u32,
-    /// Only of this category.
+    /// Restricts the search to this price category.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub category: Option<String>,
-    /// Only in this section.
+    /// Restricts the search to this section.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub section: Option<String>,
-    /// With at least one wheelchair space.
+    /// Requires at least one wheelchair space.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub accessible: Option<bool>,
-    /// With a wheelchair space and a companion seat directly beside it.
+    /// Requires a wheelchair space with an adjacent companion seat.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub companion: Option<bool>,
-    /// Only side by side.
+    /// Requires adjacent seats.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub together: Option<bool>,
 }
@@ -61,12 +61,12 @@ pub struct Hold {
     pub showtime_id: ShowtimeId,
     /// The seats.
     pub seats: Vec<PricedSeat>,
-    /// Places in areas.
+    /// Standing places, by area.
     #[serde(default)]
     pub areas: Vec<Value>,
     /// The total price.
     pub total: Money,
-    /// When it expires.
+    /// When the hold expires.
     #[serde(with = "time::serde::rfc3339")]
     pub expires_at: OffsetDateTime,
 }
@@ -93,7 +93,7 @@ pub struct HoldChoice {
     /// An access code for a channel.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub code: Option<String>,
-    /// The channel to hold seats from without a code. Staff only.
+    /// The sales channel whose seats to hold. Staff can use this instead of an access code.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
     /// With [`HoldRequest::Seats`]: confirms that a requested wheelchair space is needed.
@@ -119,11 +119,11 @@ pub struct HoldDetails {
     pub showtime_id: ShowtimeId,
     /// The seats.
     pub seats: Vec<SeatDetails>,
-    /// Places in areas.
+    /// Standing places, by area.
     pub areas: Vec<PricedPlaces>,
     /// The total price.
     pub total: Money,
-    /// When it expires.
+    /// When the hold expires.
     #[serde(with = "time::serde::rfc3339")]
     pub expires_at: OffsetDateTime,
     /// The order created from this hold.
@@ -148,7 +148,7 @@ pub struct SeatDetails {
 pub struct PricedPlaces {
     /// The name of the area.
     pub area: String,
-    /// How many places.
+    /// The number of standing places.
     pub quantity: u32,
     /// Their price category.
     pub category: String,

@@ -29,7 +29,7 @@ pub struct Ledger {
     pub to: String,
     /// The time zone of the dates.
     pub time_zone: String,
-    /// The oldest first.
+    /// The ledger entries, oldest first.
     pub items: Vec<LedgerLine>,
     /// Totals by currency and payment method.
     pub sums: Vec<LedgerSums>,
@@ -43,11 +43,11 @@ pub struct LedgerLine {
     /// When the money moved.
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
-    /// `payment`, `refund`, `bounce` (a refund came back), `dispute`, `disputeWon` or `outsideRefund`.
+    /// `payment`, `refund`, `bounce` (a refund was returned), `dispute`, `disputeWon`, `outsideRefund` or `offset`.
     pub kind: String,
-    /// The name of the account at a provider, `transfer` or `cash`.
+    /// The payment method: a provider account's name, `transfer` or `cash`.
     pub way: String,
-    /// Positive if the organisation received the money.
+    /// The amount, which is positive if the organisation received the money.
     pub amount: Money,
     /// Its order.
     pub order_id: OrderId,
@@ -65,9 +65,11 @@ pub struct LedgerLine {
 pub struct LedgerSums {
     /// The payment method or account. `None` for the overall total.
     pub way: Option<String>,
-    /// Over all time, the sum of `captured` in the reports of the showtimes.
+    /// The total paid. For a date range that covers all sales, this equals the sum of `captured` in the showtime
+    /// reports.
     pub paid: Money,
-    /// Over all time, the sum of `refunded` in the reports of the showtimes.
+    /// The total refunded. For a date range that covers all sales, this equals the sum of `refunded` in the showtime
+    /// reports.
     pub refunded: Money,
     /// The amount lost to disputes and to refunds issued in the provider's dashboard. Not included in reports.
     pub withdrawn: Money,
@@ -79,11 +81,11 @@ pub struct LedgerSums {
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct Payout {
-    /// In the order of the file.
+    /// The lines of the payout list, in file order.
     pub items: Vec<PayoutLine>,
-    /// Ledger entries that are missing from the payout list, between its first and last entry.
+    /// Ledger entries that fall within the period of the payout list but are missing from the list.
     pub missing: Vec<LedgerLine>,
-    /// One for each currency. Payouts themselves do not count.
+    /// Totals per currency, excluding the payout transfers themselves.
     pub sums: Vec<PayoutSums>,
 }
 
@@ -99,7 +101,8 @@ pub struct PayoutLine {
     pub gross: Money,
     /// The provider's fee.
     pub fee: Money,
-    /// `same`, `differs`, `unknown`, or `account` for fees and payouts.
+    /// The result of the comparison with the ledger: `same`, `differs` or `unknown`. Fees and payouts have the result
+    /// `account`.
     pub result: String,
     /// The matching ledger entry.
     pub ours: Option<LedgerLine>,

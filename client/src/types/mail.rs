@@ -10,7 +10,7 @@ pub struct Contact {
     /// The email address.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
-    /// For SMS, with the country code: `+447700900123`.
+    /// The phone number for SMS, including the country code: `+447700900123`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub phone: Option<String>,
     /// The device token for the operator's push notification service.
@@ -36,9 +36,9 @@ pub struct Mails {
 pub struct Wording {
     /// `turn`, `transfer`, `lapsed`, `tickets`, `reminder`, `moved`, `canceled` or `refund`.
     pub kind: String,
-    /// Such as `en`.
+    /// The language code, such as `en`.
     pub language: String,
-    /// One line.
+    /// The subject line.
     pub subject: String,
     /// Plain text.
     pub text: String,
@@ -46,13 +46,15 @@ pub struct Wording {
     pub own: bool,
 }
 
-/// Plain text, in which `{name}`, `{show}`, `{date}`, `{venue}`, `{house}` and `{order}` are filled in.
+/// A plain-text email template. The placeholders are `{name}`, `{show}`, `{date}`, `{venue}`, `{house}` (the
+/// organisation) and `{order}`.
 #[derive(Debug, Clone, Serialize)]
 #[non_exhaustive]
 pub struct NewWording {
-    /// Up to 150 characters.
+    /// The subject, up to 150 characters.
     pub subject: String,
-    /// Up to 2,000 characters, and 5,000 in a message. An empty line begins a paragraph.
+    /// The text: up to 2,000 characters in a template, or 5,000 in a message to ticket holders. An empty line starts a
+    /// new paragraph.
     pub text: String,
 }
 
@@ -70,7 +72,7 @@ pub struct HolderMessage {
     /// When it was written.
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
-    /// One line.
+    /// The subject line.
     pub subject: String,
     /// Plain text.
     pub text: String,

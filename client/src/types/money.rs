@@ -8,7 +8,7 @@ use std::fmt;
 pub struct Money {
     /// The amount in minor units.
     pub amount: i64,
-    /// ISO 4217.
+    /// The ISO 4217 currency code.
     pub currency: String,
 }
 

@@ -17,7 +17,7 @@ pub struct Order {
     /// Its seats.
     #[serde(default)]
     pub seats: Vec<PricedSeat>,
-    /// Places in areas.
+    /// Standing places, by area.
     #[serde(default)]
     pub areas: Vec<Value>,
     /// The total price.
@@ -31,17 +31,17 @@ pub struct Order {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum OrderState {
-    /// To be paid.
+    /// Awaiting payment.
     PendingPayment,
-    /// Paid, the seats are sold.
+    /// The order is paid and its seats are sold.
     Completed,
-    /// Canceled by its buyer.
+    /// Cancelled by the buyer.
     Canceled,
     /// Not paid in time.
     Expired,
     /// A refund is due.
     RefundDue,
-    /// It was refunded.
+    /// The order was refunded.
     Refunded,
     /// A state that this client does not know.
     #[serde(other)]
@@ -63,7 +63,7 @@ pub struct Pass {
     /// The area, for a standing pass.
     #[serde(default)]
     pub area: Option<PricedSeat>,
-    /// Whether it is valid.
+    /// Whether the pass is valid.
     pub state: PassState,
     /// All other JSON fields.
     #[serde(flatten)]
@@ -78,7 +78,7 @@ pub enum PassState {
     Valid,
     /// Already used for entry.
     Used,
-    /// It was refunded or replaced.
+    /// The pass was refunded or replaced.
     Void,
     /// A state that this client does not know.
     #[serde(other)]
@@ -95,7 +95,7 @@ pub struct Payment {
     /// Its status.
     #[serde(alias = "state")]
     pub status: PaymentStatus,
-    /// The page on which the buyer has to confirm it.
+    /// The URL at which the buyer must confirm the payment.
     #[serde(default)]
     pub redirect_url: Option<String>,
     /// All other JSON fields.
@@ -111,7 +111,7 @@ pub enum PaymentStatus {
     Succeeded,
     /// The card was declined.
     Failed,
-    /// The buyer has to confirm it.
+    /// The buyer must confirm the payment.
     RequiresAction,
     /// A state that this client does not know.
     #[serde(other)]
@@ -128,7 +128,7 @@ pub enum RefundPart {
     Places {
         /// The area's name.
         area: String,
-        /// How many places.
+        /// The number of standing places.
         quantity: u32,
     },
     /// An amount only. The buyer keeps all seats.
@@ -168,13 +168,13 @@ pub struct OrderChange {
     pub name: Option<String>,
 }
 
-/// Which orders to list. `None` does not filter.
+/// Filters for listing orders. Fields that are `None` are ignored.
 #[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct OrderFilter {
     /// Only orders of this showtime.
     pub showtime_id: Option<ShowtimeId>,
-    /// Words of the name or the address, a seat, or the id of an order.
+    /// A search by buyer name, email address, seat or order id.
     pub q: Option<String>,
     /// Only orders in this state.
     pub state: Option<OrderState>,
@@ -203,11 +203,11 @@ pub struct OrderDetails {
     pub name: Option<String>,
     /// Its seats.
     pub seats: Vec<SeatDetails>,
-    /// Places in areas.
+    /// Standing places, by area.
     pub areas: Vec<PricedPlaces>,
     /// The total price.
     pub total: Money,
-    /// When it was placed.
+    /// When the order was placed.
     #[serde(with = "time::serde::rfc3339")]
     pub placed_at: OffsetDateTime,
     /// The payment deadline, after which an unpaid order expires.
@@ -248,7 +248,7 @@ pub struct OrderPayment {
 pub struct PaymentDetails {
     /// Its id.
     pub payment_id: PaymentId,
-    /// The order that it is for.
+    /// The order being paid.
     pub order_id: OrderId,
     /// The outcome.
     pub status: PaymentStatus,
@@ -263,7 +263,7 @@ pub struct PaymentDetails {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct NewRefund {
-    /// For accounting. May be empty.
+    /// The reason for the refund, for accounting. May be empty.
     pub reason: String,
     /// The part to refund. `None` refunds the whole order.
     #[serde(flatten, skip_serializing_if = "Option::is_none")]
@@ -299,7 +299,7 @@ pub struct Refund {
 pub enum Refunder {
     /// The payment provider.
     Provider,
-    /// The organiser, by hand, because the provider cannot.
+    /// The organiser must refund manually, because the provider cannot.
     Organizer,
     /// A value that this client does not recognise.
     #[serde(other)]
@@ -325,8 +325,8 @@ pub struct PassDetails {
     pub area: Option<SeatDetails>,
     /// The buyer's name, or the order's email address if no name was given.
     pub holder: String,
-    /// A new generation makes older codes void.
+    /// The version of the pass code. Codes from earlier generations are void.
     pub generation: u32,
-    /// Whether it is valid.
+    /// Whether the pass is valid.
     pub state: PassState,
 }

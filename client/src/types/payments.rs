@@ -18,15 +18,15 @@ pub enum PaymentStage {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct PaymentUnderWay {
-    /// Its id. A transfer gets one when it arrives.
+    /// The payment id. A bank transfer gets an id only when the money arrives.
     pub payment_id: Option<PaymentId>,
-    /// The order that it is for.
+    /// The order being paid.
     pub order_id: OrderId,
     /// The step that the payment is waiting for.
     pub status: PaymentProgress,
-    /// With `RequiresAction`: where the buyer pays.
+    /// The URL of the provider's payment page, if the status is `RequiresAction`.
     pub redirect_url: Option<String>,
-    /// With `AwaitingTransfer`: the bank transfer instructions.
+    /// The bank transfer instructions, if the status is `AwaitingTransfer`.
     pub transfer: Option<Transfer>,
     /// The amount.
     pub amount: Money,
@@ -61,7 +61,7 @@ pub enum PaymentProgress {
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct Transactions {
-    /// The oldest first.
+    /// The transactions, oldest first.
     pub items: Vec<Transaction>,
     /// Set while the order waits for a transfer.
     pub transfer: Option<Transfer>,
@@ -78,11 +78,11 @@ pub struct Transaction {
     pub kind: TransactionKind,
     /// The transaction's state.
     pub state: TransactionState,
-    /// The name of the account at a provider, `transfer` or `cash`.
+    /// The payment method: a provider account's name, `transfer`, `cash` or `offset`.
     pub way: String,
     /// The amount.
     pub amount: Money,
-    /// When it began.
+    /// When the transaction started.
     #[serde(with = "time::serde::rfc3339")]
     pub begun_at: OffsetDateTime,
     /// When the money moved.
@@ -115,13 +115,13 @@ pub enum TransactionKind {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub enum TransactionState {
-    /// It has begun.
+    /// The transaction has started.
     Open,
-    /// It waits for a bank.
+    /// The transaction is awaiting a bank's confirmation.
     Pending,
     /// The money has moved.
     Done,
-    /// It has failed.
+    /// The transaction failed.
     Failed,
     /// Abandoned, expired or, for a dispute, won.
     Ended,

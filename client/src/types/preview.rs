@@ -103,9 +103,9 @@ pub struct PreviewCategory {
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct PreviewPrice {
-    /// In minor units. Without a currency, in hundredths.
+    /// The amount in minor units. If the file names no currency, two decimals are assumed.
     pub amount: i64,
-    /// ISO 4217, if the file names it.
+    /// The ISO 4217 currency code, if the file has one.
     pub currency: Option<String>,
 }
 

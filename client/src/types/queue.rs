@@ -12,26 +12,26 @@ pub struct Ticket {
     pub ticket_id: TicketId,
     /// The showtime.
     pub showtime_id: ShowtimeId,
-    /// Numbers have no gaps. They follow the order of joining, from 1.
+    /// The ticket number. Tickets are numbered consecutively in join order, starting at 1.
     pub number: u64,
     /// Its state.
     pub state: TicketState,
-    /// The queue position. `None` in the prequeue.
+    /// The queue position. `None` before the queue opens.
     #[serde(default)]
     pub place: Option<u64>,
-    /// The number of positions ahead of this ticket. `None` in the prequeue.
+    /// The number of positions ahead of this ticket. `None` before the queue opens.
     #[serde(default)]
     pub ahead: Option<u64>,
-    /// Estimated seconds until it is called.
+    /// The estimated number of seconds until the ticket is called.
     #[serde(default)]
     pub eta_seconds: Option<u64>,
-    /// While it is called: the deadline for claiming.
+    /// The deadline for claiming the ticket, once it is called.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub claim_by: Option<OffsetDateTime>,
     /// How long to wait before polling again.
     #[serde(default)]
     pub poll_after_seconds: Option<f64>,
-    /// Only in the response to joining.
+    /// A token scoped to this ticket. Returned only on joining.
     #[serde(default)]
     pub ticket_token: Option<Token>,
 }
@@ -44,28 +44,28 @@ pub enum TicketState {
     Prequeue,
     /// Waiting in the queue.
     Waiting,
-    /// May claim.
+    /// It is the buyer's turn, and the ticket can be claimed.
     Called,
-    /// Has claimed.
+    /// The buyer has claimed the ticket and can hold seats.
     Shopping,
-    /// Has bought.
+    /// The buyer has completed a purchase.
     Done,
-    /// Has left the queue.
+    /// The buyer has left the queue.
     Left,
-    /// Not claimed, or not finished, in time.
+    /// The buyer did not claim the ticket or finish buying in time.
     Expired,
     /// A state that this client does not know.
     #[serde(other)]
     Unknown,
 }
 
-/// The response to claiming.
+/// The response to claiming a queue ticket.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Admission {
-    /// Allows holding seats.
+    /// The token that authorises holding seats.
     pub admission_token: Token,
-    /// When it expires.
+    /// When the admission expires.
     #[serde(with = "time::serde::rfc3339")]
     pub expires_at: OffsetDateTime,
 }
@@ -80,16 +80,16 @@ pub struct QueueStatus {
     pub state: String,
     /// `draw`, `fifo`, `passthrough` or `reject`.
     pub method: String,
-    /// When it opens.
+    /// When the queue opens.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub opens_at: Option<OffsetDateTime>,
     /// Tickets that take part in the draw.
     pub entrants: u64,
-    /// Tickets that joined.
+    /// The number of tickets issued.
     pub joined: u64,
     /// The last queue position called. Positions start at 1.
     pub cursor: u64,
-    /// Buyers called or shopping.
+    /// The number of buyers who have been called or are choosing seats.
     pub active: u64,
     /// The maximum number of buyers called per minute.
     #[serde(default)]
@@ -102,7 +102,7 @@ pub struct QueueStatus {
     pub availability: Vec<Availability>,
     /// The last event that this status includes.
     pub sequence: u64,
-    /// When it last changed.
+    /// When the status last changed.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub last_updated: Option<OffsetDateTime>,
     /// How long to wait before polling again.
@@ -116,7 +116,7 @@ pub struct QueueStatus {
 pub struct Availability {
     /// The category's name.
     pub category: String,
-    /// Seats and places free to be held.
+    /// The number of available seats and standing places.
     pub available: u64,
     /// The unit price.
     pub price: Money,
@@ -125,9 +125,9 @@ pub struct Availability {
 /// A queue control action.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum QueueOrder {
-    /// Stop calling tickets.
+    /// Pause admissions.
     Pause,
-    /// Call tickets again.
+    /// Resume admissions.
     Resume,
     /// Open the queue now.
     Open,
@@ -140,10 +140,10 @@ pub enum QueueOrder {
 pub struct WaitlistRequest {
     /// How many seats.
     pub quantity: u32,
-    /// Only of this category.
+    /// Restricts the request to this price category.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub category: Option<String>,
-    /// Only side by side.
+    /// Requires adjacent seats.
     pub together: bool,
 }
 
@@ -164,9 +164,9 @@ pub struct TicketDetails {
     pub place: Option<u64>,
     /// The number of positions ahead of this ticket. `None` before the queue opens.
     pub ahead: Option<u64>,
-    /// Estimated seconds until it is called.
+    /// The estimated number of seconds until the ticket is called.
     pub eta_seconds: Option<u64>,
-    /// While it is called: the deadline for claiming.
+    /// The deadline for claiming the ticket, once it is called.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub claim_by: Option<OffsetDateTime>,
     /// The deadline for choosing seats, once the ticket is claimed.
@@ -178,7 +178,7 @@ pub struct TicketDetails {
     pub ticket_token: Option<Token>,
 }
 
-/// The states of [`TicketState`], and `Closed`.
+/// The state of a queue ticket. Extends [`TicketState`] with `Closed`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -187,17 +187,17 @@ pub enum TicketStage {
     Prequeue,
     /// Waiting in the queue.
     Waiting,
-    /// May claim.
+    /// It is the buyer's turn, and the ticket can be claimed.
     Called,
-    /// Has claimed.
+    /// The buyer has claimed the ticket and can hold seats.
     Shopping,
-    /// Has bought.
+    /// The buyer has completed a purchase.
     Done,
-    /// Has left the queue.
+    /// The buyer has left the queue.
     Left,
-    /// Not claimed, or not finished, in time.
+    /// The buyer did not claim the ticket or finish buying in time.
     Expired,
-    /// Was waiting or called when the queue closed. Resumes if the queue reopens.
+    /// The queue closed while the ticket was waiting or called. The ticket becomes active again if the queue reopens.
     Closed,
     /// A value that this client does not recognise.
     #[serde(other)]
@@ -212,7 +212,7 @@ pub struct QueueDetails {
     /// The queue's state and counts.
     #[serde(flatten)]
     pub status: QueueStatus,
-    /// When joining begins.
+    /// When buyers can start joining.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub prequeue_at: Option<OffsetDateTime>,
     /// When the sale closes.
@@ -237,7 +237,7 @@ pub enum QueueState {
     Scheduled,
     /// Buyers can join, but have no position yet.
     Prequeue,
-    /// Buyers are called.
+    /// Buyers are being admitted.
     Open,
     /// Buyers can join, but nobody is called.
     Paused,

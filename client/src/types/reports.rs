@@ -24,7 +24,7 @@ pub struct Report {
     pub refunded: Money,
     /// How many holds there are now.
     pub holds: u64,
-    /// How many buyers were called, and when; `None` before the first.
+    /// Admissions over time. `None` until the first buyer is called.
     pub let_in: Option<LetInReport>,
     /// Queue statistics.
     pub queue: QueueReport,
@@ -38,13 +38,13 @@ pub struct CategoryReport {
     pub category: String,
     /// The unit price.
     pub price: Money,
-    /// Free to be held.
+    /// The quantity available.
     pub available: u32,
-    /// In holds.
+    /// The quantity held.
     pub held: u32,
-    /// Sold.
+    /// The quantity sold.
     pub sold: u32,
-    /// Blocked.
+    /// The quantity blocked.
     pub blocked: u32,
     /// The revenue from sold seats and places.
     pub revenue: Money,
@@ -144,7 +144,7 @@ pub struct DayBalance {
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct FiguresList {
-    /// In the order of the request.
+    /// The statistics of each showtime, in the order requested.
     pub items: Vec<ShowtimeFigures>,
 }
 
@@ -166,7 +166,7 @@ pub struct ShowtimeFigures {
     pub paid_outside_queue: u64,
     /// Seats and places that are free, held or sold.
     pub for_sale: u64,
-    /// Seats and places sold. Refunded ones do not count, here and below.
+    /// Seats and standing places sold. This field, `sold_within` and `sold_after` exclude refunded ones.
     pub sold: u64,
     /// When the sale opened; `None` before that.
     #[serde(default, with = "time::serde::rfc3339::option")]
@@ -190,15 +190,15 @@ pub struct ShowtimeFigures {
 pub struct FiguresStep {
     /// `queued`, `called`, `entered`, `chose`, `ordered` or `paid`.
     pub step: String,
-    /// How many got at least this far.
+    /// The number of buyers who reached this step.
     pub reached: u64,
-    /// How many are at this step now.
+    /// The number of buyers currently at this step.
     pub still: u64,
-    /// How many left at this step, or ran out of time.
+    /// The number of buyers who left or timed out at this step.
     pub gave_up: u64,
 }
 
-/// Seats and places ordered within some time of the opening.
+/// The number of seats and standing places ordered within a given time after the opening.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct SoldWithin {
@@ -208,13 +208,13 @@ pub struct SoldWithin {
     pub quantity: u64,
 }
 
-/// The time from the opening until a share was sold.
+/// The time from the opening until a given percentage was sold.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct SoldAfter {
-    /// The share.
+    /// The percentage sold.
     pub percent: u64,
-    /// `None` until that share is sold.
+    /// The elapsed time. `None` if the percentage has not been reached.
     pub seconds: Option<u64>,
 }
 
@@ -241,7 +241,7 @@ pub struct ListedGuest {
     pub email: String,
     /// The ids of the seats.
     pub seats: Vec<String>,
-    /// Places in areas.
+    /// Standing places, by area.
     pub areas: Vec<GuestPlaces>,
 }
 
@@ -251,11 +251,11 @@ pub struct ListedGuest {
 pub struct GuestPlaces {
     /// The name of the area.
     pub area: String,
-    /// How many places.
+    /// The number of standing places.
     pub quantity: u32,
 }
 
-/// The format of a report for a spreadsheet.
+/// The file format of a spreadsheet export.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum FileFormat {

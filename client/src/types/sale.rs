@@ -4,7 +4,7 @@ use super::times;
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
-/// The settings of a sale, or a change to them: `None` is not sent.
+/// The settings of a sale, also used for partial updates. Fields that are `None` are not sent.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 #[expect(missing_docs, reason = "the settings are documented where they are decided, in the engine's `Sale`")]
@@ -57,7 +57,7 @@ pub struct AdmissionSettings {
 pub struct SaleSettings {
     /// How buyers are admitted.
     pub method: SaleMethod,
-    /// When joining begins.
+    /// When buyers can start joining.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub prequeue_at: Option<OffsetDateTime>,
     /// When the queue opens.
@@ -70,19 +70,19 @@ pub struct SaleSettings {
     pub admission: AdmissionSettings,
     /// How long a hold keeps its seats.
     pub hold_seconds: u64,
-    /// How long a hold may live with all its extensions.
+    /// The maximum lifetime of a hold, including extensions.
     pub hold_total_seconds: u64,
     /// How long an order waits for its payment.
     pub payment_seconds: u64,
-    /// The most seats in one hold.
+    /// The maximum number of seats in one hold.
     pub max_seats_per_hold: u32,
-    /// The most seats that one buyer may hold and buy.
+    /// The maximum number of held and sold seats per buyer.
     pub max_seats_per_buyer: u32,
-    /// Whether a choice that leaves a single free seat is refused.
+    /// Whether to reject a selection that would leave a single isolated seat.
     pub prevent_orphans: bool,
-    /// Whether it has a waitlist.
+    /// Whether the sale has a waitlist.
     pub waitlist: bool,
-    /// The public randomness that goes into its draw.
+    /// The public randomness beacon for the draw.
     pub beacon: Option<Beacon>,
     /// Until this many hours before the show, wheelchair spaces and companion seats are only for people who need them.
     /// `None` if anybody may take them, or if the venue has none.
@@ -100,7 +100,7 @@ pub struct SaleChange {
     /// How buyers are admitted. Cannot change once the queue has opened.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub method: Option<SaleMethod>,
-    /// When buyers can start joining. If cleared: immediately for a draw, otherwise at the opening.
+    /// When buyers can start joining. If cleared, they can join a draw immediately, and any other queue when it opens.
     #[serde(skip_serializing_if = "Option::is_none", serialize_with = "times::write_or_clear")]
     pub prequeue_at: Option<Option<OffsetDateTime>>,
     /// When the queue opens. If cleared, an organiser opens it manually.
@@ -115,19 +115,19 @@ pub struct SaleChange {
     /// How long a hold keeps its seats.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hold_seconds: Option<u64>,
-    /// How long a hold may live with all its extensions.
+    /// The maximum lifetime of a hold, including extensions.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hold_total_seconds: Option<u64>,
     /// How long an order waits for its payment.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub payment_seconds: Option<u64>,
-    /// The most seats in one hold.
+    /// The maximum number of seats in one hold.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max_seats_per_hold: Option<u32>,
-    /// The most seats that one buyer may hold and buy.
+    /// The maximum number of held and sold seats per buyer.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max_seats_per_buyer: Option<u32>,
-    /// Whether a choice that leaves a single free seat is refused.
+    /// Whether to reject a selection that would leave a single isolated seat.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub prevent_orphans: Option<bool>,
     /// Only `false` is accepted: nobody can join a waitlist yet.
@@ -136,8 +136,8 @@ pub struct SaleChange {
     /// Public randomness for a draw. It needs `opens_at`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub beacon: Option<Option<NewBeacon>>,
-    /// Until this many hours before the show, wheelchair spaces and companion seats are only for people who need them.
-    /// Cleared: anybody may take them.
+    /// Until this many hours before the show, wheelchair spaces and companion seats are reserved for people who need
+    /// them. If this is cleared, anybody may take them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub accessible_opens_hours: Option<Option<u32>>,
     /// Whether `max_seats_per_buyer` also applies across all orders with the same email address. Not available for

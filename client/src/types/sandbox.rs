@@ -30,7 +30,7 @@ impl SandboxChoice {
 pub enum SandboxAction {
     /// Pays.
     Pay,
-    /// Is declined.
+    /// The payment is declined.
     Decline,
     /// Pays, and the bank confirms 20 seconds later.
     Later,
@@ -70,7 +70,7 @@ pub enum SandboxRefunds {
     Bounce,
 }
 
-/// A payment of the sandbox.
+/// A sandbox payment.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]

@@ -9,9 +9,9 @@ use std::collections::BTreeMap;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum SeatState {
-    /// Free to be held.
+    /// Available for sale.
     Available,
-    /// In somebody's hold.
+    /// Held by a buyer.
     Held,
     /// Sold.
     Sold,
@@ -27,7 +27,7 @@ pub struct Seats {
     pub sequence: u64,
     /// How many seats are in each state.
     pub counts: Counts,
-    /// By seat id.
+    /// Seat states, keyed by seat id.
     pub states: BTreeMap<String, SeatState>,
     /// General-admission areas.
     #[serde(default)]
@@ -38,13 +38,13 @@ pub struct Seats {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Counts {
-    /// Free to be held.
+    /// The number of available seats.
     pub available: u64,
-    /// In holds.
+    /// The number of held seats.
     pub held: u64,
-    /// Sold.
+    /// The number of sold seats.
     pub sold: u64,
-    /// Taken off sale.
+    /// The number of blocked seats.
     pub blocked: u64,
 }
 
@@ -63,9 +63,9 @@ pub struct SeatsDetails {
     pub since: Option<u64>,
     /// How many seats are in each state.
     pub counts: Counts,
-    /// By seat id.
+    /// Seat states, keyed by seat id.
     pub states: BTreeMap<String, SeatState>,
-    /// By the name of the area.
+    /// Availability, keyed by area name.
     pub areas: BTreeMap<String, AreaCounts>,
 }
 
@@ -82,10 +82,10 @@ impl SeatsDetails {
 pub struct AreaCounts {
     /// The total number of places.
     pub capacity: u32,
-    /// Free to be held.
+    /// The number of available places.
     pub available: u32,
-    /// In holds.
+    /// The number of held places.
     pub held: u32,
-    /// Sold.
+    /// The number of sold places.
     pub sold: u32,
 }

@@ -26,11 +26,10 @@ pub struct NewShowtime {
     pub sale: Sale,
 }
 
-/// Showtimes that overlap a new one at the same venue. Creation fails with `venue_conflict_error` unless they are
-/// named.
+/// Showtimes that overlap a new one at the same venue. Creation fails with `venue_taken` unless they are listed here.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct OtherShowtimes {
-    /// Showtimes that still take place.
+    /// Showtimes that go ahead alongside the new one.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub alongside: Vec<ShowtimeId>,
     /// Showtimes that the new one replaces. Their sales end, and sold tickets stay valid.
@@ -66,8 +65,9 @@ pub struct ShowtimeRequest {
     /// The sale settings. Omitted ones use their defaults.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sale: Option<SaleChange>,
-    /// Acknowledges showtimes at the same venue that start within an hour of this one. If `Some`, even empty, the list
-    /// must name all of them. If `None`, only the same event at the same time is refused.
+    /// Acknowledges overlapping showtimes, which start within an hour of this one at the same venue. With `Some`, even
+    /// of an empty list, every overlapping showtime must be named. With `None`, the request is refused only when the
+    /// same event already has a showtime at the same time.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub alongside: Option<Vec<ShowtimeId>>,
     /// Showtimes that this one replaces. Their sales end, and sold tickets stay valid.
@@ -165,7 +165,7 @@ pub struct DraftChange {
     /// Its venue.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub venue_id: Option<VenueId>,
-    /// When it begins. Several times become one showtime each.
+    /// The start times. Publishing creates one showtime for each.
     #[serde(skip_serializing_if = "Vec::is_empty", serialize_with = "times::write_all")]
     pub starts_at: Vec<OffsetDateTime>,
     /// Prices by category.
@@ -202,7 +202,7 @@ pub struct Draft {
     /// The first of `dates`.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub starts_at: Option<OffsetDateTime>,
-    /// When it begins. Each time becomes one showtime.
+    /// The start times. Publishing creates one showtime for each.
     #[serde(deserialize_with = "times::read_all")]
     pub dates: Vec<OffsetDateTime>,
     /// Prices by category.
@@ -213,7 +213,7 @@ pub struct Draft {
     pub seats: Option<u64>,
     /// Fields that must be set before publishing.
     pub missing: Vec<Missing>,
-    /// When it last changed.
+    /// When the draft was last changed.
     #[serde(with = "time::serde::rfc3339")]
     pub changed_at: OffsetDateTime,
     /// Incremented on each change.
@@ -234,7 +234,7 @@ pub struct Draft {
 pub struct OwnGroup {
     /// The showtime's id, which is new if it moved to another group.
     pub showtime_id: ShowtimeId,
-    /// The number of the group.
+    /// The group id.
     pub group: u32,
     /// Whether the group is dedicated, so that new showtimes go to other groups.
     pub own: bool,

@@ -9,15 +9,15 @@ use time::OffsetDateTime;
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Sinks {
-    /// By name.
+    /// The sinks, sorted by name.
     pub sinks: Vec<Sink>,
-    /// Up to 50 per sink.
+    /// The dead-lettered lanes, up to 50 per sink.
     pub lanes: Vec<ParkedLane>,
     /// Unreachable groups, which the counts do not include.
     pub silent_groups: Vec<u32>,
 }
 
-/// The outbox for one kind of receiver, summed over all groups.
+/// A sink: the outbox for one kind of receiver. Counts are summed over all Raft groups.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]

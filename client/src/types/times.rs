@@ -1,4 +1,4 @@
-//! Reads and writes times in RFC 3339 where `time::serde` has no function for it.
+//! RFC 3339 serde helpers for the types that `time::serde` does not cover.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use time::OffsetDateTime;

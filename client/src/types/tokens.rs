@@ -16,7 +16,7 @@ impl Token {
         Self(token.into())
     }
 
-    /// The token for the `OAuthAuthorizationRequest` header.
+    /// The token for the `Authorization` header.
     pub fn as_str(&self) -> &str {
         &self.0
     }

@@ -29,7 +29,7 @@ pub struct Transfer {
 pub struct TransferOffer {
     /// How long an order waits for its transfer: 1 to 90 days.
     pub days: u32,
-    /// The final deadline for all orders. Bank transfer is no longer offered from one day before.
+    /// The final payment deadline for all orders. Bank transfer is offered until one day before this deadline.
     #[serde(with = "time::serde::rfc3339")]
     pub until: OffsetDateTime,
 }
@@ -59,7 +59,7 @@ pub struct TransferTerms {
 pub struct ArrivedTransfer {
     /// The amount received.
     pub amount: Money,
-    /// When the bank booked it, such as `2027-01-31`. Default: today.
+    /// The bank's booking date, such as `2027-01-31`. Default: today.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub day: Option<String>,
     /// A note for accounting.
@@ -128,7 +128,7 @@ pub struct Statement {
 pub struct StatementLine {
     /// Its id, for [`ArrivedTransfer::line_id`].
     pub line_id: String,
-    /// When the bank booked it.
+    /// The bank's booking date.
     pub day: String,
     /// The amount.
     pub amount: Money,
@@ -136,8 +136,9 @@ pub struct StatementLine {
     pub payer: String,
     /// The remittance text.
     pub text: String,
-    /// Booked: `paid`, `overpaid`, `part`, `toReturn` (the order was already paid or has ended) or `bookedBefore`. Not
-    /// booked: `unknown`, or `doubtful` (possibly a duplicate of a transfer recorded for the order).
+    /// The import result. The line was booked if this is `paid`, `overpaid`, `part`, `toReturn` (the order was already
+    /// paid or has ended) or `bookedBefore`. It was not booked if this is `unknown` or `doubtful` (possibly a duplicate
+    /// of a transfer recorded for the order).
     pub result: String,
     /// The matched order.
     pub order_id: Option<OrderId>,

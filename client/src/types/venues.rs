@@ -25,7 +25,7 @@ pub struct NewVenue<'a> {
 pub struct NewArea {
     /// Its name.
     pub name: String,
-    /// Places on sale.
+    /// The number of standing places on sale.
     pub capacity: u32,
     /// Its price category.
     pub category: String,
@@ -76,13 +76,13 @@ pub struct VenueDetails {
 pub struct VenueArea {
     /// Its name.
     pub name: String,
-    /// Places on sale.
+    /// The number of standing places on sale.
     pub capacity: u32,
     /// Its price category.
     pub category: Option<String>,
 }
 
-/// A venue in the list of an organisation.
+/// An entry in an organisation's venue list.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -163,9 +163,9 @@ pub struct MapSeat {
     pub id: Option<String>,
     /// The number printed on the seat.
     pub label: String,
-    /// From the left, in units of the plan.
+    /// The distance from the left edge, in the seating plan's units.
     pub x: f64,
-    /// From the top, in units of the plan.
+    /// The distance from the top edge, in the seating plan's units.
     pub y: f64,
     /// Its price category.
     pub category: Option<String>,
@@ -180,13 +180,13 @@ pub struct MapSeat {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub enum Accessibility {
-    /// It is a wheelchair space.
+    /// A wheelchair space.
     Wheelchair,
-    /// It is for the companion of somebody in a wheelchair.
+    /// A seat for a wheelchair user's companion.
     Companion,
     /// The view is restricted.
     RestrictedView,
-    /// It can be reached without steps.
+    /// The seat has step-free access.
     StepFree,
     /// A value that this client does not recognise.
     #[serde(other)]

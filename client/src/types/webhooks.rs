@@ -47,9 +47,9 @@ pub struct Endpoint {
     pub url: String,
     /// The subscribed event types.
     pub events: Vec<String>,
-    /// Whether it gets new events.
+    /// Whether the endpoint receives new events.
     pub enabled: bool,
-    /// Why the endpoint is disabled: `byHand`, `gone` after a 410, or `failing`.
+    /// Why the endpoint is disabled: `byHand` (manually), `gone` (it returned 410) or `failing` (repeated failures).
     pub disabled_because: Option<String>,
     /// When it was added.
     #[serde(with = "time::serde::rfc3339")]
@@ -76,7 +76,7 @@ pub struct Deliveries {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Delivery {
-    /// Shared by all attempts for one event.
+    /// The delivery id, which all attempts for one event share.
     pub delivery_id: DeliveryId,
     /// The value of the `webhook-id` header.
     pub event_id: String,

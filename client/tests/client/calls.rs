@@ -14,9 +14,9 @@ enum MockReply {
     Respond(u16, &'static str),
     /// Rejects with `Retry-After`, in seconds.
     RetryAfter(u16, &'static str),
-    /// Waits before it answers.
+    /// Delays the response.
     Stall(Duration),
-    /// Breaks off in the middle of the response.
+    /// Drops the connection in the middle of the response.
     CutOff,
 }
 

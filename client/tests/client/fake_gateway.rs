@@ -20,9 +20,9 @@ pub(crate) enum Fault {
     SellsTwice,
     /// Queue positions do not follow ticket numbers.
     ShufflesPositions,
-    /// Numbers do not follow the order of joining.
+    /// Ticket numbers do not follow join order.
     ShufflesNumbers,
-    /// Two tickets get one number.
+    /// Two tickets get the same number.
     RepeatsNumbers,
     /// Any token allows holding seats.
     AcceptsAnyToken,
@@ -30,7 +30,7 @@ pub(crate) enum Fault {
     AcceptsTicketTokens,
     /// Tickets far back in the queue are called.
     CallsOutOfTurn,
-    /// The cursor sometimes goes back.
+    /// The queue cursor sometimes moves backwards.
     RewindsCursor,
     /// A waiting ticket's position changes.
     MovesPositions,
@@ -42,11 +42,11 @@ pub(crate) enum Fault {
     ShrinksOrders,
     /// An order is completed although the card was declined.
     SellsUnpaid,
-    /// Holds that should expire do not.
+    /// Holds never expire.
     NeverExpires,
     /// Released seats stay held.
     KeepsReleased,
-    /// The hold is on other seats than asked for.
+    /// A hold contains different seats from those requested.
     GivesOtherSeats,
     /// `counts` is off by one.
     Miscounts,
@@ -56,9 +56,9 @@ pub(crate) enum Fault {
     DropsDeltas,
     /// The queue status has a number in `method`.
     SendsMalformedStatus,
-    /// A buyer who missed their call rejoins at the back of the queue.
+    /// A buyer who missed their turn rejoins at the back of the queue.
     LosesPositions,
-    /// A buyer who missed their call and rejoined waits while others are called.
+    /// A buyer who missed their turn and rejoined keeps waiting while others are called.
     SkipsRejoinedBuyers,
 }
 
@@ -72,11 +72,12 @@ pub(crate) struct Settings {
     pub calls_per_ms: f64,
     pub active_max: u64,
     pub hold_ttl: Duration,
-    /// How long a call can be claimed.
+    /// How long a buyer has to claim a called ticket.
     pub claim_ttl: Duration,
     /// The idle time after which a buyer without a hold stops counting against capacity.
     pub idle_timeout: Duration,
-    /// One in this many requests gets 503 before or after it is carried out, or is cut off. 0 means never.
+    /// Fails one in this many requests, with a truncated response or with a 503 before or after execution. 0 disables
+    /// these failures.
     pub fail_every: u64,
 }
 
@@ -113,7 +114,7 @@ impl FakeGateway {
         Self { url, world, server }
     }
 
-    /// The number of requests to each call, such as `POST holds`.
+    /// The number of requests per route, such as `POST holds`.
     pub(crate) fn requests(&self) -> BTreeMap<String, u64> {
         self.world.lock().unwrap().requests.clone()
     }
@@ -158,7 +159,7 @@ struct Ticket {
     polls: u64,
     heard_at: Instant,
     called_at: Instant,
-    /// When its owner joined again after missing the call.
+    /// When the buyer rejoined after missing their turn.
     rejoined_at: Option<Instant>,
 }
 
@@ -201,7 +202,7 @@ async fn handle(State(world): State<Arc<Mutex<GatewayState>>>, request: Request)
     match trouble {
         2 => respond(503, &problem(503, "outcome_unknown")),
         3 => {
-            // Announces a length, and breaks off in the middle.
+            // Declare a content length, then drop the connection in the middle of the body.
             let half = futures::stream::iter([Ok(bytes::Bytes::from("{")), Err(std::io::Error::other("cut off"))]);
             Response::builder().header("content-length", 1_000).body(Body::from_stream(half)).unwrap()
         }

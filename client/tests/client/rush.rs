@@ -1,5 +1,5 @@
-//! The load generator against a correct server, a failing one, and one that violates each rule in turn: every check
-//! must be able to fail.
+//! Runs the load generator against a correct server, an unreliable server, and servers that each violate one rule, to
+//! show that every check can fail.
 
 use crate::fake_gateway::{FakeGateway, Fault, Settings};
 use futures::stream::{self, StreamExt};
@@ -146,7 +146,7 @@ async fn time_limit_stops_queued_buyers() {
     assert_eq!(report.outcomes.values().sum::<u64>(), 200);
 }
 
-/// Violations by the server, and the checks that must find them.
+/// The injected faults, each with the checks that must detect it.
 const FAULTS: &[(Fault, &[&str])] = &[
     (Fault::SellsTwice, &["a seat is in one order", "a seat is in one hold at a time"]),
     (Fault::ShufflesPositions, &["places follow numbers"]),
@@ -173,8 +173,8 @@ const FAULTS: &[(Fault, &[&str])] = &[
 #[ignore = "long: just long"]
 async fn long_every_injected_fault_is_detected() {
     let runs = stream::iter(FAULTS).map(|&(fault, checks)| async move {
-        // With `ForgetsSales`, there must be enough seats that none is resold. With `SellsUnpaid`, enough buyers must
-        // get seats that some are declined and cancel.
+        // `LosesSales` needs enough seats that none is resold. `SellsUnpaid` needs enough buyers with seats that some
+        // have their card declined and cancel.
         let seats = if matches!(fault, Fault::LosesSales | Fault::SellsUnpaid) { 1_000 } else { 150 };
         let hold_ttl = Duration::from_secs(1);
         // On a busy machine, a brief violation may go unobserved, so the run is repeated.

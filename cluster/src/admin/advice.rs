@@ -12,14 +12,14 @@ use vestibule_proto::v1::Move;
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Advice {
-    /// There are more active nodes than shard groups, so some cannot lead one.
+    /// There are more active nodes than shard groups, so some nodes have no group to lead.
     TooFewGroups {
         /// Active nodes.
         nodes: usize,
         /// Shard groups.
         groups: usize,
     },
-    /// No shard group is placed on an active node.
+    /// This active node hosts no shard group.
     Unused(NodeId),
     /// Groups lose their quorum if one zone fails.
     DecisiveZone {
@@ -95,7 +95,7 @@ mod tests {
     use vestibule_engine::{NodeNumber, NodeRecord, PlacementRecord};
     use vestibule_proto::v1::StatusResponse;
 
-    /// Nodes in these zones, and all groups on the first three.
+    /// Returns the advice for a cluster with one node per entry of `zones`, and all groups on the first three nodes.
     fn advice(zones: &[&str], groups: u32) -> Vec<Advice> {
         let record = |id| NodeRecord {
             node: NodeNumber(id),

@@ -79,21 +79,21 @@ pub enum HealthIssue {
     ClockOff {
         /// The node.
         node: NodeId,
-        /// How far it is ahead.
+        /// How far the node's clock is ahead, in milliseconds.
         ahead_ms: i64,
     },
     /// The certificate of a node has expired or must be renewed.
     Certificate {
         /// The node.
         node: NodeId,
-        /// Whether it has expired, or when it will.
+        /// The certificate's expiry status.
         standing: CertificateStatus,
     },
     /// The CA certificate that a node trusts has expired or must be renewed.
     Authority {
         /// The node.
         node: NodeId,
-        /// Whether it has expired, or when it will.
+        /// The CA certificate's expiry status.
         standing: CertificateStatus,
     },
     /// A node is low on memory.
@@ -118,7 +118,7 @@ pub enum HealthIssue {
     TimeAhead {
         /// The group.
         group: GroupId,
-        /// How far it is ahead.
+        /// How far log time is ahead of the leader's clock, in milliseconds.
         ahead_ms: u64,
     },
     /// A node is reachable, but its replicas of these groups are lagging or disconnected from their leaders.
@@ -132,7 +132,7 @@ pub enum HealthIssue {
     CallerCertificate {
         /// The certificate's holder.
         bearer: String,
-        /// Whether it has expired, or when it will.
+        /// The certificate's expiry status.
         standing: CertificateStatus,
     },
 }
@@ -254,7 +254,7 @@ impl Overview {
     /// The differences between the actual and the desired state.
     pub fn differences(&self) -> Vec<HealthIssue> {
         let groups = self.led();
-        // A node that gives no answer is not reported as lacking a replica: [`Self::silent`] reports it.
+        // A node that does not respond is not reported as lacking a replica: [`Self::silent`] reports it.
         let lacks = |node: NodeId, group: GroupId| {
             let report = self.answers().find(|report| report.node == node);
             report.is_some_and(|report| report.groups.iter().all(|status| status.group != group.0))
@@ -412,7 +412,8 @@ impl Overview {
         let old = old.map(|report| format!("node {} runs an older version", report.node));
         let mut reasons: Vec<String> = old.chain(silent).collect();
         if reasons.is_empty() {
-            // Old nodes are clients too. So old gateways and tools can be told apart only once all nodes are new.
+            // Nodes also connect as clients, so outdated gateways and tools can be identified only once all nodes are
+            // upgraded.
             let used = self.answers().filter(|report| report.clients_level > 0 && report.clients_level < newest);
             let of_clients = |node| format!("a gateway or tool of an older version recently used node {node}");
             reasons.extend(used.map(|report| of_clients(report.node)));
@@ -531,7 +532,7 @@ mod tests {
         assert_eq!(mixed.outdated(), [waits(used)]);
         answering(&mut mixed, |report| report.groups[0].level = 2);
         assert!(mixed.outdated().is_empty(), "it has been raised");
-        // Such a node can still be drained.
+        // A node with a full disk or a skewed clock can still be drained.
         assert!(full.differences().is_empty() && skewed.differences().is_empty());
     }
 

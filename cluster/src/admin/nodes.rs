@@ -18,7 +18,7 @@ pub trait Nodes: Cluster {
     /// The status of a node and of its groups.
     fn ask<'a>(&'a self, address: &'a str, timeout: Duration) -> BoxFuture<'a, Result<v1::StatusResponse, String>>;
 
-    /// The name of the cluster, as its nodes report it. The node at `except` is not asked.
+    /// The cluster's name, as reported by its nodes other than the one at `except`.
     fn name<'a>(&'a self, except: &'a str) -> BoxFuture<'a, Result<String, String>>;
 
     /// Asks the node at `address`, which leads the group, to transfer the leadership to node `to`.

@@ -32,11 +32,11 @@ pub(super) type BreakerKey = (GroupId, Responder);
 /// The breaker state of all groups.
 pub(super) struct CircuitBreaker {
     last_responses: Mutex<BTreeMap<BreakerKey, LastResponse>>,
-    /// The unresponsive targets, and since when.
+    /// The time at which each open breaker opened.
     unresponsive: watch::Sender<BTreeMap<BreakerKey, Instant>>,
 }
 
-/// The last answer.
+/// The most recent response from a target.
 #[derive(Clone, Copy)]
 struct LastResponse {
     at: Instant,

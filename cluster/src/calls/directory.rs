@@ -30,7 +30,8 @@ impl ClusterCalls {
         Ok(if let Some(DirectoryAnswer::Draft(draft)) = answer.await? { draft } else { None })
     }
 
-    /// The initial accessible-seat hours of a showtime that is being published: see `ScheduleAccessible`.
+    /// The initial number of hours before a showtime at which its accessible seats go on general sale. Read while the
+    /// showtime is being published: see `ScheduleAccessible`.
     pub async fn scheduled_hours(&self, id: ShowtimeId) -> Result<Option<u32>, CallError> {
         let query = DirectoryQuery::AccessibleHours(id);
         let answer = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable);
@@ -83,7 +84,7 @@ impl ClusterCalls {
     pub async fn pass_keys(&self, consistency: Consistency) -> Result<Vec<PassKey>, CallError> {
         match self.query_if_supported::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::PassKeys, consistency).await? {
             Some(DirectoryAnswer::PassKeys(keys)) => Ok(keys),
-            // Not logged, since it holds private keys.
+            // The error omits the response, which may contain private keys.
             Some(_) => Err(CallError::Bug("unexpected response to the pass keys query".to_owned())),
             None => Err(CallError::Upgrading),
         }

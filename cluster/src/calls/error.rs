@@ -45,7 +45,7 @@ pub struct Unanswered {
 }
 
 impl CallError {
-    /// The error of a command to this group.
+    /// Converts the error from proposing a command to `group`.
     pub fn of_command(group: GroupId, error: ProposeError) -> Self {
         match error {
             ProposeError::NoLeader(_) => Self::NoLeader(Unanswered { why: error.to_string(), silent_for: None }),

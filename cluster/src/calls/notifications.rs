@@ -12,7 +12,7 @@ use vestibule_engine::{
 };
 
 impl ClusterCalls {
-    /// The sinks of a group that relays serve, or only the one with this name.
+    /// A group's outboxes (sinks) that relays deliver from, optionally filtered by name.
     pub async fn sinks(
         &self,
         group: GroupId,
@@ -58,7 +58,7 @@ impl ClusterCalls {
         }
     }
 
-    /// A queue ticket with its buyer's contact details. Older nodes have none.
+    /// A queue ticket with its buyer's contact details. Older nodes store no contact details.
     pub async fn contact(
         &self,
         TicketId { showtime, number }: TicketId,
@@ -85,7 +85,7 @@ impl ClusterCalls {
         }
     }
 
-    /// An organisation's settings by name (linearizable read). Older nodes have none.
+    /// An organisation's settings by name (linearizable read). Older nodes store no settings.
     pub async fn settings(&self, organisation: OrganisationId) -> Result<BTreeMap<String, Setting>, CallError> {
         let query = DirectoryQuery::Settings(organisation);
         let answer =

@@ -1,4 +1,4 @@
-//! Queries about payment transactions. Older nodes support none of them and have no transactions.
+//! Queries about payment transactions. Older nodes store no transactions and do not support these queries.
 
 use super::error::CallError;
 use super::sender::ClusterCalls;

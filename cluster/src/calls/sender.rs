@@ -39,7 +39,7 @@ pub trait CallCounter: Send + Sync + 'static {
 
 impl CallCounter for () {}
 
-/// A command that was carried out, or refused.
+/// The result of a command that the engine executed or refused.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Applied {
@@ -47,7 +47,7 @@ pub struct Applied {
     pub result: Result<Outcome, Refusal>,
     /// Whether this is the stored reply to an earlier command with the same request id.
     pub replayed: bool,
-    /// Where in the log it was applied.
+    /// The log position at which the command was applied.
     pub position: Position,
 }
 
@@ -228,7 +228,7 @@ impl ClusterCalls {
         match &answer {
             Ok((_, position)) => self.breaker.record_response(key, position.index),
             Err(QueryError::Malformed(_)) => self.breaker.record_response(key, 0),
-            // A caller may have asked for an index that the group never reached.
+            // A timeout counts against the group only if the group is known to have reached the requested index.
             Err(QueryError::Unavailable(_)) if self.breaker.has_applied(key, index) => {
                 self.record_timeout(key, begun, self.read_timeout);
             }

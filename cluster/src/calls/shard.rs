@@ -52,8 +52,8 @@ impl ClusterCalls {
         }
     }
 
-    /// How many hours before the showtime wheelchair spaces and companion seats go on general sale. If the node is too
-    /// old for the query, they are unrestricted.
+    /// How many hours before the showtime its wheelchair spaces and companion seats go on general sale. If the node is
+    /// too old for the query, these seats are unrestricted.
     pub async fn accessible_hours(&self, showtime: ShowtimeId) -> Result<Option<u32>, CallError> {
         let query = ShardQuery::AccessibleHours(showtime);
         match self.query_if_supported::<Shard>(showtime.group(), &query, Consistency::Linearizable).await? {
@@ -72,7 +72,7 @@ impl ClusterCalls {
         }
     }
 
-    /// Whether a queue ticket missed its call but keeps its position. `false` if the node is too old for the query.
+    /// Whether a buyer missed their turn but keeps their queue position. `false` if the node is too old for the query.
     pub async fn keeps_place(&self, ticket: TicketId) -> Result<bool, CallError> {
         let TicketId { showtime, number } = ticket;
         let query = ShardQuery::KeepsPlace { showtime, number };

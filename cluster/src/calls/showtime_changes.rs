@@ -1,5 +1,5 @@
-//! Queries about changes to a showtime that is on sale, and about the information shown to buyers. Older nodes support
-//! none of them, which is treated as no changes and no information.
+//! Queries about changes to a showtime that is on sale, and about the information shown to buyers. Older nodes do not
+//! support these queries, so their results are treated as empty.
 
 use super::error::CallError;
 use super::sender::ClusterCalls;

@@ -6,7 +6,7 @@ use std::time::Duration;
 use vestibule_engine::{GroupId, Row};
 use vestibule_proto::v1;
 
-/// How long a node may take to start a backup, and to send each next part.
+/// The timeout for a backup to start, and for each subsequent chunk.
 pub(crate) const BACKUP_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The state of one group, streamed from a node.

@@ -8,12 +8,13 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 use tokio::time::Instant;
 
-/// How long all nodes must be unreachable before it is logged. They may all have been started just now.
+/// How long all nodes must be unreachable before the outage is logged. The nodes may still be starting.
 const LOG_DELAY: Duration = Duration::from_secs(3);
-/// How soon it is logged again when the reasons have changed.
+/// The minimum interval before an outage is logged again with different errors.
 const LOG_REPEAT_INTERVAL: Duration = Duration::from_secs(60);
 
-/// Why none of the nodes can be reached. As text it contains their addresses, which only operators may see.
+/// The connection error of each node, when all are unreachable. The `Display` text contains node addresses, which only
+/// operators may see.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Isolation(BTreeMap<String, Unreached>);
 
@@ -69,7 +70,7 @@ impl GrpcCluster {
         }
     }
 
-    /// `None` if the last call to some known node succeeded, or some node has not been called yet.
+    /// Each node's connection error. `None` if any known node responded to its last call or has not been called yet.
     pub(crate) fn known_isolation(&self) -> Option<Isolation> {
         self.all_failures(self.seeds()).map(Isolation)
     }

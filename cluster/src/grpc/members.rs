@@ -27,8 +27,8 @@ impl GrpcCluster {
         lock(&self.seeds).clone()
     }
 
-    /// The name of the cluster, as the known nodes report it; those at `except` are not asked. Fails if they report
-    /// different names.
+    /// The cluster's name, as reported by the known nodes other than those in `except`. Fails if they report different
+    /// names.
     pub async fn cluster_name(&self, except: &[&str]) -> Result<String, tonic::Status> {
         let seeds = self.seeds().into_iter().filter(|seed| !except.contains(&seed.as_str()));
         let asked = seeds.map(async |seed| (self.status(&seed, SESSION_TIMEOUT).await, seed));
@@ -98,8 +98,8 @@ impl GrpcCluster {
         self.add_seeds(present);
     }
 
-    /// Whether this node has applied as much of the directory as every node that reported before. One that is behind
-    /// may not know the newest nodes.
+    /// Whether this node's directory replica is at least as recent as in all earlier reports. A lagging replica may
+    /// lack the newest nodes.
     fn has_latest_members(&self, status: &v1::StatusResponse) -> bool {
         let directory = status.groups.iter().find(|group| group.group == GroupId::DIRECTORY.0);
         directory.is_some_and(|directory| {

@@ -38,22 +38,23 @@ use vestibule_proto::v1;
 use vestibule_proto::v1::access_client::AccessClient;
 use vestibule_proto::v1::failure::Kind;
 
-/// The cluster over gRPC, with one session for each node, opened when it is first needed.
+/// The gRPC cluster client. It lazily opens one session per node.
 pub struct GrpcCluster {
-    /// The addresses that this client was started with. One may be a DNS name for several nodes, which no node reports
-    /// as its own.
+    /// The configured node addresses. An address may be a DNS name for several nodes, and then appears in no member
+    /// list.
     configured_seeds: Vec<String>,
-    /// The known addresses of nodes: the given ones, and those that nodes have reported since.
+    /// All known node addresses, both configured and discovered.
     seeds: Mutex<Vec<String>>,
     /// The seed for shuffling the nodes; 0 keeps the order of discovery.
     shuffle_seed: AtomicU64,
-    /// The newest index of the directory from which a list of members was taken.
+    /// The directory log index of the most recent member list.
     members_as_of: AtomicU64,
     connector: Arc<dyn Connector>,
     sessions: Mutex<BTreeMap<String, Session>>,
     /// The last known leader of each group.
     leaders: Mutex<BTreeMap<GroupId, String>>,
-    /// The last group whose leader was found after a search. Wakes other requests that search for it.
+    /// Announces each group whose leader was just discovered, to wake other requests that are searching for that
+    /// leader.
     leader_found: watch::Sender<GroupId>,
     /// The replica that answers each group's queries.
     read_replicas: Mutex<BTreeMap<GroupId, ReadReplica>>,
@@ -79,7 +80,7 @@ const BACKOFF_MIN: Duration = Duration::from_millis(10);
 const BACKOFF_MAX: Duration = Duration::from_millis(160);
 /// The number of distinct jitter values for the backoff.
 const JITTER_STEPS: usize = 8;
-/// How often a node is asked for its status if the connection breaks without a reason.
+/// The maximum number of status attempts when the connection closes without a specific error.
 const STATUS_ATTEMPTS: u32 = 3;
 
 /// The result of one attempt to send a request.
@@ -92,7 +93,8 @@ enum Attempt {
 }
 
 impl GrpcCluster {
-    /// The cluster of the nodes at `seeds` (host and port). Keeps its list of nodes up to date until it is dropped.
+    /// Creates a client for the nodes at `seeds` (host and port). The client refreshes its node list in the background
+    /// until it is dropped.
     pub fn new(seeds: Vec<String>, connector: Arc<dyn Connector>) -> Arc<Self> {
         let cluster = Arc::new(Self {
             configured_seeds: seeds.clone(),
@@ -132,7 +134,7 @@ impl GrpcCluster {
         };
         let asked = async {
             let mut answer = client.status(request()).await;
-            // The connection may have broken before it could report why. A second attempt usually does.
+            // The connection may have closed without reporting a cause. A retry usually yields the specific error.
             for _ in 1..STATUS_ATTEMPTS {
                 if answer.as_ref().is_err_and(|status| status.code() == tonic::Code::Cancelled) {
                     answer = client.status(request()).await;
@@ -309,7 +311,8 @@ impl GrpcCluster {
                     return Ok((answer, position));
                 }
                 Attempt::Failed(failure) => match failure.kind() {
-                    // After a lost attempt these are not final: the lost attempt may still take effect.
+                    // These errors are not final after an attempt whose response was lost, because that attempt may
+                    // still take effect.
                     Kind::Overloaded if !lost => return Err(SendError::Overloaded),
                     Kind::Malformed if !lost => return Err(SendError::Malformed(failure.detail)),
                     Kind::TooLarge if !lost => return Err(SendError::TooLarge(failure.detail)),
@@ -358,7 +361,7 @@ impl GrpcCluster {
                 }
             }
         };
-        // Whichever ends first, the caller now searches again.
+        // The caller resumes its search after either the timeout or the notification.
         let _ = tokio::time::timeout(pause, elsewhere).await;
     }
 }
@@ -484,7 +487,7 @@ impl Cluster for GrpcCluster {
     }
 }
 
-/// The events of one message of a watch; `None` stands for its end.
+/// Converts one watch message into events. `None` means that the stream has ended.
 fn decode_watch_item(item: Option<Result<v1::WatchItem, tonic::Status>>) -> BoxStream<'static, Result<EventRecord, WatchError>> {
     let interrupted = |reason: &str| Err(WatchError::Interrupted(reason.to_owned()));
     let items = match item {

@@ -19,13 +19,13 @@ const ROUND_TRIP_MAX: Duration = Duration::from_millis(400);
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct NodeReach {
-    /// Its host and port. Only operators may see them.
+    /// The node's host and port. Only operators may see them.
     pub address: String,
-    /// Its id; 0 until some node has reported it.
+    /// The node's id, or 0 until some node has reported it.
     pub node: NodeId,
-    /// Why and for how long it has been unreachable; `None` if it responds.
+    /// The connection error and the duration of the outage. `None` if the node is reachable.
     pub unreached: Option<(Unreached, Duration)>,
-    /// The current time on its clock, if it has reported its time.
+    /// The current time on the node's clock, if the node has reported its time.
     pub clock: Option<Timestamp>,
 }
 
@@ -41,7 +41,7 @@ impl NodeReach {
 pub(crate) struct NodeConnectionState {
     node: NodeId,
     last_response: Option<Instant>,
-    /// Why calls fail, and since when; `None` after an answer.
+    /// The connection error and the start of the outage. A response clears it.
     failing: Option<(Unreached, Instant)>,
     /// The last clock sample, and when it was taken.
     clock: Option<(Timestamp, Instant)>,

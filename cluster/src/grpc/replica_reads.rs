@@ -8,9 +8,8 @@ use vestibule_engine::GroupId;
 use vestibule_proto::v1;
 use vestibule_proto::v1::failure::Kind;
 
-/// The replica that answers the queries of a group, and the index that an answer must include: the highest that any
-/// answer or reply has had so far. Without that index, a replica that is still catching up could show an older state
-/// than the caller has already seen.
+/// The replica that serves a group's queries, and the highest log index seen in any response. Each read must reflect
+/// that index; otherwise a lagging replica could return an older state than the caller has already seen.
 #[derive(Debug, Clone)]
 pub(crate) struct ReadReplica {
     pub(super) address: String,
@@ -40,11 +39,11 @@ impl GrpcCluster {
     pub(crate) fn record_position(&self, group: GroupId, position: Position) {
         let mut readings = lock(&self.read_replicas);
         let current = readings.entry(group).or_insert_with(|| self.initial_read_replica());
-        // Answered entries are committed, so the index alone orders them.
+        // Responses reflect only committed entries, so comparing indexes is enough.
         current.index = current.index.max(position.index);
     }
 
-    /// Tries one replica after another until a sufficiently up-to-date one answers (see [`ReadPoint`]) or `timeout` has
+    /// Tries one replica after another until a sufficiently up-to-date one answers (see [`ReadReplica`]) or `timeout` has
     /// passed.
     pub(super) async fn query_any_replica(
         &self,

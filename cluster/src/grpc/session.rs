@@ -20,11 +20,11 @@ const SESSION_RETRY: Duration = Duration::from_millis(50);
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum SessionError {
-    /// It was not sent: the session cannot be opened.
+    /// The request was not sent: the session cannot be opened.
     NotSent,
-    /// It was not sent: too many requests are in flight.
+    /// The request was not sent: too many requests are in flight.
     Full,
-    /// It was sent, and the connection broke or no answer came in time.
+    /// The request was sent, but the connection broke or the response timed out.
     Lost,
 }
 
@@ -41,7 +41,7 @@ pub struct Session {
 }
 
 impl Session {
-    /// A session over this channel.
+    /// Starts a session over this channel.
     pub fn start(channel: Channel) -> Self {
         let (outgoing, queue) = mpsc::channel(SESSION_LEN_MAX);
         tokio::spawn(run_session(channel, queue));

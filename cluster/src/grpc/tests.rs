@@ -21,7 +21,7 @@ pub(crate) struct FakeState {
     pub(crate) index: u64,
     /// The leader's address, if another node leads.
     pub(crate) leader: Option<String>,
-    /// Whether it accepts requests and never answers them.
+    /// Whether the node accepts requests but never responds.
     pub(crate) is_unresponsive: bool,
     /// The number of upcoming commands after which the session breaks instead of responding. They are still applied.
     pub(crate) responses_to_drop: usize,
@@ -129,7 +129,7 @@ impl Access for FakeNode {
     }
 }
 
-/// Connects to no address, and counts the attempts for each.
+/// A connector that always fails, and counts the attempts per address.
 #[derive(Default)]
 struct FailingConnector(Mutex<BTreeMap<String, usize>>);
 
@@ -140,7 +140,7 @@ impl Connector for FailingConnector {
     }
 }
 
-/// Seed 1180 of the simulator: all nodes that a gateway knew were replaced before it learned of any other.
+/// Regression test for simulator seed 1180: all nodes that a gateway knew were replaced before it learned of any other.
 #[tokio::test(start_paused = true)]
 async fn dead_nodes_do_not_block_discovery() {
     let connector = Arc::new(FailingConnector::default());
@@ -150,7 +150,7 @@ async fn dead_nodes_do_not_block_discovery() {
     assert!(asked.len() == 3 && asked.values().all(|count| *count >= 2), "{asked:?}");
 }
 
-/// Concurrent requests must not take turns in such a way that each asks only some of the nodes.
+/// Each request must try every node, even when concurrent requests share the round-robin counter.
 #[tokio::test(start_paused = true)]
 async fn leader_search_tries_every_node() {
     for requests in 1..=4 {
@@ -171,7 +171,7 @@ async fn gateways_with_same_seeds_read_from_different_nodes() {
         let cluster = GrpcCluster::new(nodes.to_vec(), Arc::new(FailingConnector::default()));
         cluster.shuffle(draw);
         let point = cluster.read_replica(GroupId::DIRECTORY);
-        // The first one fails, for all of them at the same moment.
+        // The first node fails for all gateways at the same moment.
         cluster.fail_over_read_replica(GroupId::DIRECTORY, &point);
         let next = cluster.read_replica(GroupId::DIRECTORY);
         *first.entry(point.address.clone()).or_default() += 1;
@@ -208,11 +208,11 @@ async fn stale_addresses_are_dropped() {
     let moved = [(1, "a:2", "active"), (2, "b:1", "removed"), (3, "c:1", "active")];
     cluster.update_members(&members_as_of(8, &moved));
     assert_eq!(cluster.seeds(), ["any:1", "c:1", "a:2"]);
-    // A node that is behind removes nothing, nor does one that has not read the directory.
+    // Member lists from a lagging node, or from one that has not read the directory, remove no addresses.
     cluster.update_members(&members_as_of(7, &[(1, "a:1", "active")]));
     cluster.update_members(&members_as_of(9, &[(4, "d:1", "")]));
     assert_eq!(cluster.seeds(), ["any:1", "c:1", "a:2", "a:1", "d:1"]);
-    // Addresses that are no longer used make room, however often nodes move.
+    // Stale addresses are evicted, so the list never fills up however often nodes move.
     for turn in 0..2 * SESSIONS_MAX as u64 {
         let address = format!("a:{}", turn + 3);
         cluster.update_members(&members_as_of(10 + turn, &[(1, &address, "active"), (3, "c:1", "active")]));

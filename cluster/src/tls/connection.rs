@@ -23,7 +23,7 @@ use tower::ServiceExt;
 
 /// How long a handshake may take.
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(2);
-/// The most handshakes at the same time. Further callers wait.
+/// The maximum number of handshakes at the same time. Further callers wait.
 const HANDSHAKES_MAX: usize = 1_024;
 
 /// Accepts the connections of `incoming` whose client certificate is signed by the CA, and drops the others.

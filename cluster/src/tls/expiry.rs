@@ -7,7 +7,7 @@ use vestibule_engine::Timestamp;
 const DAY: Duration = Duration::from_secs(86_400);
 /// Operators are warned this long before a certificate expires.
 const WARNING_PERIOD: Duration = DAY.saturating_mul(30);
-/// How often they are warned.
+/// The interval between expiry warnings.
 const REMINDER_INTERVAL: Duration = DAY;
 /// A node steps down this long before its certificate expires.
 const STEP_DOWN_MARGIN: Duration = Duration::from_secs(600);
@@ -15,9 +15,9 @@ const STEP_DOWN_MARGIN: Duration = Duration::from_secs(600);
 /// When the certificates of one member expire.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CertificateExpiry {
-    /// Its own certificate, or an intermediate one if that expires earlier.
+    /// The expiry of the member's own certificate, or of an intermediate certificate if that is earlier.
     pub own: Timestamp,
-    /// The CA certificate that it trusts.
+    /// The expiry of the trusted CA certificate.
     pub authority: Timestamp,
 }
 
@@ -30,14 +30,14 @@ pub fn seconds_left(until: Timestamp, now: Timestamp) -> i64 {
 /// Whether a certificate has expired or must be renewed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CertificateStatus {
-    /// Nothing has to be done yet.
+    /// The certificate needs no renewal yet.
     Good,
-    /// It must be renewed soon.
+    /// The certificate must be renewed soon.
     Ending {
-        /// For how many seconds it is still valid.
+        /// The seconds until expiry.
         seconds_left: i64,
     },
-    /// It is not accepted on new connections any more.
+    /// The certificate is no longer accepted on new connections.
     Expired,
 }
 
@@ -69,8 +69,8 @@ impl fmt::Display for CertificateStatus {
     }
 }
 
-/// Whether a node whose certificate is valid for this many seconds should lead no group: new connections to it fail, or
-/// soon will.
+/// Whether a node should step down because its certificate has expired or is about to, which makes new connections
+/// fail.
 pub fn runs_out(seconds_left: i64) -> bool {
     seconds_left <= STEP_DOWN_MARGIN.as_secs().cast_signed()
 }

@@ -19,7 +19,7 @@ const LOGGED_CERTIFICATES_MAX: usize = 256;
 pub(crate) struct ExpiryLogThrottle(Mutex<BTreeMap<String, Instant>>);
 
 impl ExpiryLogThrottle {
-    /// Whether to log this one now.
+    /// Whether a message about this holder's certificate may be logged now.
     pub(super) fn is_due(&self, whose: &str) -> bool {
         let mut logged = self.0.lock().expect("no holder of this lock panics");
         let now = Instant::now();
@@ -32,7 +32,7 @@ impl ExpiryLogThrottle {
     }
 }
 
-/// When the certificate expired, if that is the error.
+/// The expiry time, if the error reports an expired certificate.
 pub(super) fn expired_at(error: &Error) -> Option<UnixTime> {
     match error {
         Error::InvalidCertificate(CertificateError::ExpiredContext { not_after, .. }) => Some(*not_after),

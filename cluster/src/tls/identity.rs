@@ -1,4 +1,4 @@
-//! The certificates of one member of a cluster. They can be renewed while it runs.
+//! A cluster member's TLS certificates, which can be rotated without a restart.
 
 use super::expiry::CertificateExpiry;
 use super::expiry_log::{ExpiryLogThrottle, LoggingClientVerifier};
@@ -150,8 +150,7 @@ impl KeyMaterial {
             .with_client_auth_cert(chain.clone(), key)
             .map_err(|error| unfit(&error))?;
         client.alpn_protocols.push(PROTOCOL.to_vec());
-        // A resumed session does not check the certificate again, so one that has expired since would still be
-        // accepted.
+        // Disable session resumption: it skips certificate checks, so an expired certificate would still be accepted.
         client.resumption = Resumption::disabled();
         let pem = pem.map(<[u8]>::to_vec);
         Ok(Self { pem, authorities, chain, expiry: terms, server: Arc::new(server), client: Arc::new(client) })

@@ -6,7 +6,7 @@ use libfuzzer_sys::fuzz_target;
 use std::sync::Arc;
 use vestibule_engine::*;
 
-/// The group of the golden commands, from which the seeds are made.
+/// The group id used by the golden-test commands, which seed the fuzz corpus.
 const GROUP: GroupId = GroupId(7);
 
 fn venue() -> Arc<SeatMap> {

@@ -151,7 +151,7 @@ fn mutate_rows(rows: &[Row], data: &[u8]) -> Vec<Row> {
     rows
 }
 
-/// A machine that passes the audit must go on working.
+/// Loads and audits the rows. A state machine that passes the audit must keep working.
 fn load<M: StateMachine>(group: GroupId, rows: Vec<Row>) {
     let Ok(mut machine) = M::load(group, rows.into_iter()) else { return };
     if machine.audit().is_ok() {

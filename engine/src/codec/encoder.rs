@@ -1,10 +1,10 @@
-//! The encoder. It writes the same bytes as bincode in its standard configuration, but faster: no writer that may fail,
-//! and no function call per number. Every event, reply and row is written by it.
+//! A fast encoder for events, replies and rows. It produces the same bytes as bincode's standard configuration, but
+//! avoids bincode's fallible writer and its function call per number.
 
 use serde::ser::{self, Serialize};
 use std::fmt;
 
-/// The value has no encoding: a list of unknown length.
+/// The error for a value that cannot be encoded, such as a list of unknown length.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct NoEncoding;
 
@@ -48,7 +48,8 @@ impl Encoder<'_> {
         self.0.extend_from_slice(&bytes);
     }
 
-    /// Inlined: most numbers are lengths, kinds and counts, which fit one byte.
+    /// Appends a variable-length integer. Inlined, because most numbers are lengths, variant tags and counts that fit
+    /// in one byte.
     #[inline(always)]
     fn put_u64(&mut self, value: u64) {
         if value <= u64::from(SINGLE_MAX) {

@@ -15,7 +15,7 @@ pub struct CancelShowtime {
     pub reason: String,
 }
 
-/// How often the prices of a showtime can change.
+/// The maximum number of price changes per showtime.
 pub const PRICE_CHANGES_MAX: usize = 100;
 
 /// Changes the prices for new holds. An existing hold keeps its original prices, even for seats added later, and so do
@@ -28,7 +28,7 @@ pub struct SetPrices {
     pub prices: Vec<Option<Money>>,
 }
 
-/// How often the link to an order can be replaced.
+/// The maximum number of times that an order's ticket link can be replaced.
 pub const LINK_RENEWALS_MAX: u8 = 31;
 
 /// Increments the generation (initially 0) of an order's ticket link. Gateways build the link and accept only the
@@ -39,15 +39,15 @@ pub struct RenewLink {
     pub order: OrderId,
 }
 
-/// The maximum size in bytes of a picture, in both its sizes together.
+/// The maximum combined size of a picture's small and large versions, in bytes.
 pub const PICTURE_LEN_MAX: usize = 160 << 10;
 
 /// A picture in two sizes, both encoded by the gateway and opaque to the engine.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Picture {
-    /// For lists.
+    /// The thumbnail shown in lists.
     pub small: Vec<u8>,
-    /// For the page of the event.
+    /// The image shown on the event page.
     pub large: Vec<u8>,
 }
 
@@ -72,7 +72,7 @@ pub struct PutPicture {
     pub organisation: OrganisationId,
     /// The event. The gateway checks that it exists.
     pub event: EventId,
-    /// At most [`PICTURE_LEN_MAX`] bytes.
+    /// The picture, at most [`PICTURE_LEN_MAX`] bytes. `None` removes it.
     pub picture: Option<Picture>,
 }
 
@@ -118,6 +118,6 @@ pub struct ChangeProfile {
     pub by: UserId,
     /// The entity that the profile describes.
     pub of: ProfileOf,
-    /// Names of 1 to 40 bytes. An empty text is removed.
+    /// The texts, keyed by names of 1 to 40 bytes. An empty text removes its entry.
     pub texts: Profile,
 }

@@ -118,7 +118,7 @@ impl DirectoryCommand {
             Self::GrantRole(GrantRole { organisation, .. }) | Self::RevokeRole(RevokeRole { organisation, .. }) => {
                 organisation.is_none()
             }
-            // Gateways make the first key.
+            // Gateways may create the first key.
             Self::PutPassKeys(args) => args.keys.iter().any(|key| key.number > 1),
             Self::Staff(args) => matches!(**args, StaffCommand::PutOperatorKey(..) | StaffCommand::TurnKeys(_)),
             Self::Tick
@@ -170,7 +170,7 @@ impl DirectoryCommand {
         adds.then_some(Growth::Catalogue)
     }
 
-    /// The level that the command needs.
+    /// The minimum rules level that the command requires.
     pub fn needs(&self) -> Needs {
         match self {
             Self::RaiseLevel(args) => args.needs(),
@@ -197,13 +197,14 @@ impl DirectoryCommand {
     }
 }
 
-/// Sets the number of shard groups. They are numbered 1 to `count`, and the number never shrinks. They get showtimes at
-/// once, so a running cluster grows by [`PlanGroups`].
+/// Sets the number of shard groups, which are numbered 1 to `count`. The count never decreases. New groups receive
+/// showtimes immediately, so use [`PlanGroups`] to grow a running cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SetGroups {
-    /// The count that the caller read, 0 at first. It only grows, so it serves as the version. `None` skips the check.
+    /// The group count that the caller read, initially 0. The count only grows, so it serves as the version. `None`
+    /// skips the check.
     pub expected_version: Option<u64>,
-    /// 1 to 1,024.
+    /// The number of groups, 1 to 1,024.
     pub count: u32,
 }
 
@@ -219,9 +220,9 @@ pub enum KeyAlgorithm {
 /// A private key that signs tokens.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TokenKey {
-    /// Its public name, 1 to 64 bytes.
+    /// The public key id, 1 to 64 bytes.
     pub kid: String,
-    /// How it signs.
+    /// The signature algorithm.
     pub algorithm: KeyAlgorithm,
     /// The private key as PKCS #8 DER, at most 8 KiB.
     pub der: Vec<u8>,
@@ -235,7 +236,7 @@ impl std::fmt::Debug for TokenKey {
     }
 }
 
-/// Installs the first token keys. The first writer wins: if there are keys already, they stay and are the answer.
+/// Installs the first token keys. The first writer wins: existing keys are kept and returned.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PutTokenKeys {
     /// 1 to 16 keys.
@@ -247,7 +248,7 @@ pub struct PutTokenKeys {
 pub struct PassKey {
     /// The key number, from 1. Every code that the key signs contains this number.
     pub number: u8,
-    /// The private key of Ed25519, in the form of RFC 8032.
+    /// The Ed25519 private key, as defined in RFC 8032.
     pub seed: [u8; 32],
     /// The creation time.
     pub created_at: Timestamp,
@@ -259,12 +260,12 @@ impl std::fmt::Debug for PassKey {
     }
 }
 
-/// Adds pass keys. The first writer wins: a number that has a key keeps it. Keys are never removed, because passes that
-/// they signed may be printed. The key with the highest number signs. Returns
+/// Adds pass signing keys. The first writer wins: an existing key is never replaced. Keys are never removed either,
+/// because passes signed with them may have been printed. New passes are signed with the highest-numbered key. Returns
 /// [`Outcome::PassKeys`](crate::Outcome::PassKeys).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PutPassKeys {
-    /// 1 to 16 keys, each number once.
+    /// 1 to 16 keys with distinct numbers.
     pub keys: Vec<PassKey>,
 }
 
@@ -352,16 +353,16 @@ pub struct DeleteEvent {
     pub expected_version: Option<u64>,
 }
 
-/// Schedules a showtime. The directory assigns an id and a group: among groups with fewer than 10,000 showtimes in
-/// total, the one with the fewest unarchived showtimes. Groups reserved or left free for high-demand sales come last.
-/// The showtime is then created in that group and activated in the directory.
+/// Schedules a showtime. The directory assigns an id and picks the group with the fewest unarchived showtimes, skipping
+/// groups that have 10,000 showtimes in total. Groups set aside for high-demand sales are a last resort. The showtime
+/// is then created in the chosen group and activated in the directory.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ScheduleShowtime {
     /// The user who sends the command.
     pub by: UserId,
     /// The event.
     pub event: EventId,
-    /// The venue, of the same organisation.
+    /// The venue, which must belong to the event's organisation.
     pub venue: VenueId,
     /// The version of the venue's seat map that the prices are for; `None` skips the check. A retry may name another
     /// version.
@@ -377,7 +378,7 @@ pub struct ScheduleShowtime {
     pub draw_secret: [u8; 32],
 }
 
-/// Marks a showtime as served by its group. An active showtime stays active.
+/// Marks a showtime as active once its group serves it. Idempotent.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ActivateShowtime {
     /// The showtime.
@@ -408,7 +409,8 @@ pub struct UpdateOrganisation {
     pub name: String,
 }
 
-/// Changes a venue. Fields that are `None` stay unchanged. A new layout gets a new version; showtimes keep theirs.
+/// Changes a venue. Fields that are `None` stay unchanged. A new layout gets a new version, and existing showtimes keep
+/// their old layout.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UpdateVenue {
     /// The user who sends the command.
@@ -434,8 +436,8 @@ pub struct DescribeVenue {
     pub by: UserId,
     /// The venue.
     pub venue: VenueId,
-    /// The IANA name of its time zone, such as `Europe/Vienna`: 1 to 64 bytes. The proposer checks that the zone
-    /// exists. The engine does not: the list of zones changes, and a log is replayed for years.
+    /// The IANA time zone name, such as `Europe/Vienna`: 1 to 64 bytes. The caller must check that the zone exists. The
+    /// engine cannot, because the list of zones changes and a log must replay identically years later.
     pub time_zone: String,
 }
 
@@ -454,8 +456,7 @@ pub struct PutSignIn {
     pub ends_at: Timestamp,
 }
 
-/// Signs in with the secret of a [`PutSignIn`], which works once. Returns
-/// [`Outcome::SignedIn`](crate::Outcome::SignedIn).
+/// Consumes the single-use secret stored by [`PutSignIn`]. Returns [`Outcome::SignedIn`](crate::Outcome::SignedIn).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TakeSignIn {
     /// See [`PutSignIn::secret_hash`].
@@ -465,9 +466,10 @@ pub struct TakeSignIn {
 /// Creates a user. Email addresses are unique, ignoring case.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CreateUser {
-    /// The pseudonymous subject, generated randomly by the proposer. A retry may carry another one; the first is kept.
+    /// The pseudonymous user id, generated randomly by the caller. If a retry carries a different id, the first is
+    /// kept.
     pub user: UserId,
-    /// 3 to 254 bytes with an `@` inside.
+    /// The email address: 3 to 254 bytes, containing an `@`.
     pub email: String,
     /// The salted hash of the password, at most 500 bytes. A retry has a new salt.
     pub password_hash: String,
@@ -513,13 +515,13 @@ pub struct GrantRole {
     pub user: UserId,
     /// The version of the user that the caller read; `None` skips the check.
     pub expected_version: Option<u64>,
-    /// The organisation; `None` means everywhere.
+    /// The organisation, or `None` for a global role.
     pub organisation: Option<OrganisationId>,
     /// Staff, organizer or admin.
     pub role: Role,
 }
 
-/// Takes a user's role away.
+/// Revokes a user's role.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RevokeRole {
     /// The user who sends the command.
@@ -528,7 +530,7 @@ pub struct RevokeRole {
     pub user: UserId,
     /// The version of the user that the caller read; `None` skips the check.
     pub expected_version: Option<u64>,
-    /// The organisation; `None` means the role that holds everywhere.
+    /// The organisation, or `None` for the global role.
     pub organisation: Option<OrganisationId>,
 }
 
@@ -556,8 +558,8 @@ pub struct SetNodeState {
     pub state: NodeState,
 }
 
-/// Moves the groups off a node, if enough other nodes stay active. The directory checks this, not the caller: when two
-/// callers each take out a node at the same time, the second is refused.
+/// Moves the groups off a node, provided that enough other nodes stay active. The directory checks this atomically, so
+/// two concurrent requests cannot leave too few nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RetireNode {
     /// The node.
@@ -566,27 +568,27 @@ pub struct RetireNode {
     pub expected_version: Option<u64>,
     /// Draining or leaving.
     pub state: NodeState,
-    /// How many other nodes must be active before an active node may go; 0 forces it.
+    /// The minimum number of other active nodes required to retire an active node. 0 skips the check.
     pub active_min: u32,
 }
 
 /// Sets the desired placement of a group: its voters. The controller moves the group there step by step.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SetPlacement {
-    /// The group, the directory's included.
+    /// The group, which may be the directory.
     pub group: GroupId,
     /// The version that the caller read, 0 for the first placement; `None` skips the check.
     pub expected_version: Option<u64>,
-    /// 1 to 9 active nodes, each once.
+    /// 1 to 9 distinct active nodes.
     pub voters: Vec<NodeNumber>,
 }
 
-/// Adds a token key that signs from now on, and retires one that is no longer accepted.
+/// Adds a new token signing key and retires an old one. Tokens signed with the retired key are no longer accepted.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RotateTokenKey {
     /// The version of the keys that the caller read; `None` skips the check.
     pub expected_version: Option<u64>,
-    /// The new key; its name must be new.
+    /// The new key, which must have an unused key id.
     pub add: Option<TokenKey>,
     /// The name of the key to retire. A missing key counts as retired. The last key of an algorithm cannot be retired.
     pub retire: Option<String>,

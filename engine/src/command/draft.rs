@@ -15,11 +15,11 @@ pub struct PutDraft {
     pub by: UserId,
     /// The draft's owner.
     pub organisation: OrganisationId,
-    /// The draft. `None` makes a new one, under the id that its showtime will have.
+    /// The draft to replace. `None` creates a draft, whose id later becomes the showtime id.
     pub draft: Option<ShowtimeId>,
     /// The version that the caller read, 0 for a new draft; `None` skips the check.
     pub expected_version: Option<u64>,
-    /// The event that gets another showtime. `None` if the event itself is part of the plan.
+    /// The existing event to which the showtime is added. `None` if the draft also plans a new event.
     pub event: Option<EventId>,
     /// The plan, 1 to 65,536 bytes, in the gateway's format. The engine does not read it.
     pub plan: String,
@@ -36,11 +36,12 @@ pub struct PlannedDate {
     pub draw_secret: [u8; 32],
 }
 
-/// Schedules all showtimes of a draft at once, and makes its event if the draft plans one. The draft is removed, and
-/// the first showtime takes its id. From then on the showtimes are like those of [`ScheduleShowtime`]. Returns
+/// Atomically schedules all showtimes of a draft, and creates the event if it is new. The draft is removed, and the
+/// first showtime takes the draft's id. The showtimes are then provisioned as after [`ScheduleShowtime`]. Returns
 /// [`Outcome::DraftPublished`](crate::Outcome::DraftPublished).
 ///
-/// Only the draft's id must be the same in a retry: secrets are drawn anew, and the plan of the first attempt counts.
+/// The idempotency check compares only the draft id, because a retry generates new secrets. The first attempt's values
+/// are kept.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PublishDraft {
     /// The user who sends the command.
@@ -49,15 +50,15 @@ pub struct PublishDraft {
     pub draft: ShowtimeId,
     /// The version that the caller read; `None` skips the check.
     pub expected_version: Option<u64>,
-    /// The public details of the event, if the draft names none.
+    /// The public details of the new event, if the draft does not refer to an existing one.
     pub event: Option<EventDetails>,
-    /// The venue, of the same organisation.
+    /// The venue, which must belong to the draft's organisation.
     pub venue: VenueId,
     /// The version of the venue's seat map that the prices are for; `None` skips the check.
     pub seat_map_version: Option<u32>,
     /// One price per category of the venue's seat map.
     pub prices: Vec<Money>,
-    /// 1 to 100.
+    /// The dates to schedule, 1 to 100.
     pub dates: Vec<PlannedDate>,
 }
 
@@ -68,7 +69,7 @@ pub struct PublishDraft {
 /// The idempotency check compares only `planned`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ScheduleAccessible {
-    /// At most 8,760.
+    /// How many hours before the start the reservation ends, at most 8,760.
     pub hours: u32,
     /// The scheduling command.
     pub planned: Planned,

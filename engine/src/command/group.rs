@@ -6,28 +6,28 @@ use serde::{Deserialize, Serialize};
 /// Changes the limits of the group. Fields that are `None` stay unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SetLimits {
-    /// The capacity of the idempotency cache, 1,000 to 100,000,000 requests, with a mean of 512 bytes each. Default
-    /// 1,000,000, so 512 MB.
+    /// The capacity of the idempotency cache, 1,000 to 100,000,000 requests. The size limit is 512 bytes times this
+    /// number. Default 1,000,000 (512 MB).
     pub requests_max: Option<u64>,
     /// The TTL of the idempotency cache, 1 s to 30 days. Default 24 h.
     pub request_age_max: Option<Millis>,
-    /// How long an event is kept at least, up to 365 days, unless `events_max` is reached first. Default 1 h.
+    /// The minimum event retention period, up to 365 days. `events_max` takes precedence. Default 1 h.
     pub event_age_min: Option<Millis>,
-    /// The maximum number of events kept, 1,000 to 100,000,000, with a mean of 512 bytes each. Default 4,000,000: at
-    /// most 2 GB, and usually some hundreds of megabytes. Older events are dropped, and a sink that has not
-    /// acknowledged them lapses, see [`RegisterSink`].
+    /// The maximum number of retained events, 1,000 to 100,000,000. The size limit is 512 bytes times this number. The
+    /// default of 4,000,000 uses at most 2 GB, and usually a few hundred megabytes. Older events are dropped even if a
+    /// sink has not acknowledged them: see [`RegisterSink`].
     pub events_max: Option<u64>,
-    /// The maximum number of tickets of one queue, 1 to 100,000,000. Default 100,000,000. A queue that has more keeps
-    /// them and takes no more.
+    /// The maximum number of tickets per queue, 1 to 100,000,000. Default 100,000,000. A queue already over the limit
+    /// keeps its tickets but issues no more.
     pub tickets_max: Option<u64>,
 }
 
-/// Keeps events until this sink has acknowledged them, starting with the oldest event that is still stored.
+/// Registers a sink (an event consumer). Events are retained until the sink acknowledges them, starting with the oldest
+/// stored event.
 ///
-/// A sink that falls behind by more than [`SetLimits::events_max`] lapses: the event
-/// [`SinkLapsed`](crate::Event::SinkLapsed) reports it, nothing is kept for it any more, and its acknowledgements are
-/// refused. It has to register again, read the whole state, and continue with the events after the sequence number of
-/// that state.
+/// A sink *lapses* if it falls more than [`SetLimits::events_max`] events behind. The group then emits
+/// [`SinkLapsed`](crate::Event::SinkLapsed), stops retaining events for the sink and refuses its acknowledgements. The
+/// consumer must register again, read the whole state, and resume after that state's sequence number.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RegisterSink {
     /// Its name, 1 to 100 bytes.

@@ -1,7 +1,7 @@
-//! The commands of both state machines. New commands go at the end of each list: old logs must stay readable.
+//! The commands of both state machines. Add new commands at the end of each enum, so that old logs stay readable.
 //!
-//! A command carries the caller and the request, and nothing that the engine can find out itself. So a client that
-//! repeats a request repeats the command. New ids are assigned when a command is applied.
+//! A command contains only the caller and the request, and nothing that the engine can derive. A retried request
+//! therefore produces an identical command. New ids are assigned when a command is applied.
 
 mod amend;
 mod directory;

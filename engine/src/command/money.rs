@@ -15,7 +15,7 @@ pub struct OpenPayment {
     pub order: OrderId,
     /// The order's owner.
     pub user: UserId,
-    /// The payment, as it will be recorded.
+    /// The id under which the payment will be recorded.
     pub payment: PaymentId,
     /// The payment account: 1 to [`WAY_LEN_MAX`](crate::WAY_LEN_MAX) bytes.
     pub way: String,
@@ -67,9 +67,9 @@ pub struct SwapMemo {
     pub order: OrderId,
     /// The transaction.
     pub id: PaymentId,
-    /// The memo that was read.
+    /// The expected current memo.
     pub from: String,
-    /// At most [`MEMO_LEN_MAX`](crate::MEMO_LEN_MAX) characters.
+    /// The new memo, at most [`MEMO_LEN_MAX`](crate::MEMO_LEN_MAX) characters.
     pub to: String,
 }
 

@@ -12,12 +12,12 @@ impl LanguageCode {
     /// The default language of an order.
     pub const USUAL: Self = Self(*b"en");
 
-    /// The language with this code.
+    /// Parses a language code.
     pub fn new(code: &str) -> Option<Self> {
         code.as_bytes().try_into().ok().map(Self).filter(|code| code.is_valid())
     }
 
-    /// Its code.
+    /// The code as a string.
     pub fn as_str(&self) -> &str {
         std::str::from_utf8(&self.0).unwrap_or_default()
     }
@@ -100,7 +100,7 @@ pub enum News {
     Moved,
     /// The showtime is tomorrow.
     Reminder,
-    /// The message of the organiser with this index.
+    /// An organiser's announcement, identified by its index.
     Message(u32),
     /// The showtime was cancelled.
     CalledOff,

@@ -15,10 +15,10 @@ pub struct PlaceOrder {
     pub email: String,
 }
 
-/// The longest name of a buyer, in bytes.
+/// The maximum length of a buyer's name, in characters.
 pub const BUYER_LEN_MAX: usize = 200;
 
-/// Places an order with the buyer's name. One command does both, so no such order is ever without its name.
+/// Places an order and sets the buyer's name atomically.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlaceNamedOrder {
     /// The order.
@@ -58,7 +58,7 @@ pub struct BeginPayment {
     pub order: OrderId,
     /// The order's owner.
     pub user: UserId,
-    /// The payment, as it will be recorded.
+    /// The id under which the payment will be recorded.
     pub payment: PaymentId,
 }
 
@@ -81,7 +81,7 @@ pub enum PaymentOutcome {
     Failed,
 }
 
-/// Records how a payment ended, as reported by the payment provider: in any order, any number of times.
+/// Records a payment's outcome as reported by the provider. Reports may be duplicated or arrive out of order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecordPayment {
     /// The order.
@@ -90,7 +90,7 @@ pub struct RecordPayment {
     pub payment: PaymentId,
     /// The outcome.
     pub outcome: PaymentOutcome,
-    /// How much was taken, or was to be taken. 0 to 10^15 minor units.
+    /// The amount charged or attempted, 0 to 10^15 minor units.
     pub amount: Money,
 }
 
@@ -105,7 +105,7 @@ pub struct RefundOrder {
     pub reason: String,
 }
 
-/// A part of an order that was paid.
+/// The part of a paid order to refund.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum OrderPart {
     /// The whole order.
@@ -119,27 +119,26 @@ pub enum OrderPart {
         /// The number of standing places, at least 1.
         quantity: u32,
     },
-    /// No seats, only money: at least 1, and at most what was paid and not refunded.
+    /// An amount without any seats: at least 1, and at most the amount paid and not yet refunded.
     Amount(Money),
 }
 
-/// Makes part of an order, or an arbitrary amount, due for refund. Refunds never exceed the amount paid, so a buyer who
-/// was refunded and kept the seats gets less for them later. [`RefundOrder`] is the special case in which the seats are
-/// taken back.
+/// Makes part of an order, or an arbitrary amount, due for refund. Total refunds never exceed the amount paid, so an
+/// earlier refund can reduce a later one. [`RefundOrder`] is the special case that also releases the seats.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RefundPart {
     /// The order.
     pub order: OrderId,
     /// The part to refund.
     pub part: OrderPart,
-    /// Whether the buyer keeps the places. With [`OrderPart::Amount`] the buyer always does.
+    /// Whether the buyer keeps the seats and standing places. [`OrderPart::Amount`] never releases any.
     pub keeps_places: bool,
     /// The reason, at most 200 bytes.
     pub reason: String,
 }
 
-/// Records how a refund ended, as reported by the payment provider. A refund that succeeded may fail later, when the
-/// buyer's bank returns the money: then it is due again.
+/// Records a refund's outcome as reported by the provider. A successful refund can fail later if the buyer's bank
+/// returns the money. The amount then becomes due again.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecordRefund {
     /// The order.

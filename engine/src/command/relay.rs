@@ -42,9 +42,9 @@ pub struct AcknowledgeLeased {
     pub owner: u128,
     /// The new lease duration from now, up to [`LEASE_SECS_MAX`]. 0 releases the lease.
     pub seconds: u32,
-    /// Up to this event everything is delivered or dead-lettered.
+    /// The last event up to which all messages are delivered or dead-lettered.
     pub sequence: Sequence,
-    /// Whether the catch-up messages for the gap are also delivered or dead-lettered.
+    /// Whether the catch-up messages for the sink's [`Gap`](crate::Gap) are also delivered or dead-lettered.
     pub closes_gap: bool,
     /// The results of retrying dead-lettered lanes. Lanes that no longer exist are ignored.
     pub progress: Vec<LaneProgress>,
@@ -72,7 +72,7 @@ pub struct OutboxMessage {
     pub part: u64,
 }
 
-/// The sequence and the part of a message. A lane is delivered in this order.
+/// A message's event sequence number and [`part`](OutboxMessage::part). Messages in a lane are delivered in id order.
 pub type OutboxMessageId = (Sequence, u64);
 
 impl OutboxMessage {
@@ -140,7 +140,7 @@ pub struct ParkDeliveries {
 pub struct ParkDelivery {
     /// The lane.
     pub lane: Lane,
-    /// At least one.
+    /// The messages, at least one.
     #[doc(alias = "outbox_messages")]
     pub parcels: Vec<OutboxMessage>,
     /// The failure. A lane that is already dead-lettered keeps its existing failure.

@@ -166,7 +166,7 @@ pub enum ShardCommand {
 }
 
 impl ShardCommand {
-    /// Whether it changes the limits or the level of the group. Only operators may send such a command.
+    /// Whether the command changes the group's limits or level. Only operators may send such a command.
     pub fn is_for_operators(&self) -> bool {
         match self {
             Self::SetLimits(_) | Self::RaiseLevel(_) => true,
@@ -252,7 +252,7 @@ impl ShardCommand {
         }
     }
 
-    /// The level that the command needs.
+    /// The minimum rules level that the command requires.
     pub fn needs(&self) -> Needs {
         match self {
             Self::RaiseLevel(args) => args.needs(),
@@ -313,13 +313,13 @@ pub struct CreateShowtime {
     pub organisation: OrganisationId,
     /// The layout of the venue.
     pub seat_map: Arc<SeatMap>,
-    /// One price per category of the seat map, in its order, all of one currency, each 0 to
+    /// One price per category, in seat map order. All prices must share a currency and be between 0 and
     /// [`PRICE_MAX`](crate::PRICE_MAX).
     pub prices: Vec<Money>,
     /// The settings of the sale.
     pub sale: Sale,
-    /// The secret behind the draw's commitment, published when the queue opens. The proposer of the showtime draws it
-    /// from a cryptographically secure source.
+    /// The secret that the draw commits to, revealed when the queue opens. The caller must generate it with a
+    /// cryptographically secure random number generator.
     pub draw_secret: [u8; 32],
 }
 
@@ -332,8 +332,8 @@ pub struct UpdateSale {
     pub patch: SalePatch,
 }
 
-/// Opens the queue now, whatever its schedule says. An open queue stays open. If the draw needs public randomness, this
-/// only fixes the entrants: the queue opens when the randomness is recorded.
+/// Opens the queue now, regardless of its schedule. Idempotent. If the draw uses a randomness beacon, this only closes
+/// the list of entrants, and the queue opens when the beacon value is recorded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpenQueue {
     /// The showtime.
@@ -413,7 +413,7 @@ pub struct JoinQueue {
     pub user: UserId,
 }
 
-/// Gives up a ticket, its admission, and its holds that have no order.
+/// Leaves the queue. This ends the ticket's session and releases its holds that have no order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LeaveQueue {
     /// The showtime.
@@ -424,7 +424,7 @@ pub struct LeaveQueue {
     pub ticket: TicketNumber,
 }
 
-/// Starts the session of a called ticket. Repeated while shopping, it returns the same session.
+/// Starts the shopping session of a called ticket. Repeating the command returns the active session.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClaimAdmission {
     /// The showtime.
@@ -448,10 +448,10 @@ pub struct ExtendSession {
     pub ticket: TicketNumber,
 }
 
-/// The seats that a buyer wants. All or nothing.
+/// The seats that a buyer requests. Either all of them are held, or none.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SeatChoice {
-    /// Exactly these, in any order; a seat named twice counts once.
+    /// Specific seats, in any order. Duplicates count once.
     Named(Vec<SeatId>),
     /// The best available.
     Best(BestSeats),
@@ -469,17 +469,17 @@ pub enum SeatChoice {
 pub struct BestSeats {
     /// The number of seats, at least 1.
     pub quantity: u32,
-    /// Only of this category, by name.
+    /// Restricts the search to the category with this name.
     pub category: Option<String>,
-    /// Only in this section, by name.
+    /// Restricts the search to the section with this name.
     pub section: Option<String>,
-    /// With at least one wheelchair space. Unless this or `companion` is set, no wheelchair spaces and companion seats
-    /// are chosen: a buyer gets them only by asking, or by picking them by hand.
+    /// Whether to include at least one wheelchair space. The search skips wheelchair spaces and companion seats unless
+    /// this or `companion` is set. Buyers can still select them manually.
     pub accessible: bool,
-    /// With a wheelchair space and a companion seat directly beside it, no aisle between. Includes `accessible`, and
-    /// needs at least 2 seats. The others may be any seats.
+    /// Whether to include a wheelchair space and an adjacent companion seat, with no aisle between them. Implies
+    /// `accessible` and requires at least 2 seats. The remaining seats may be of any kind.
     pub companion: bool,
-    /// Refuse rather than split over rows.
+    /// Whether the seats must be adjacent in one row.
     pub together: bool,
 }
 
@@ -492,27 +492,26 @@ pub struct HoldSeats {
     pub user: UserId,
     /// The admitted ticket. Ignored if the sale has no queue.
     pub ticket: Option<TicketNumber>,
-    /// The channel whose blocked seats may be taken as well, by name.
+    /// The name of a sales channel whose reserved seats may also be held.
     pub channel: Option<String>,
     /// The requested seats.
     pub choice: SeatChoice,
 }
 
-/// Changes the places of a hold that has no order, all or nothing. The hold keeps its id and its deadline. Returns
-/// [`Outcome::Held`](crate::Outcome::Held).
+/// Atomically changes the seats and standing places of a hold that has no order. The hold keeps its id and deadline.
+/// Returns [`Outcome::Held`](crate::Outcome::Held).
 ///
-/// The result has to meet the limits of a new hold: seats per hold, seats per buyer, and no single seat left over. A
-/// change that only gives places back is allowed even if the limits were lowered since.
+/// The result must satisfy the same rules as a new hold: the per-hold limit, the per-buyer limit and orphan seat
+/// prevention. A change that only removes places is allowed even if the limits have since been lowered.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChangeHold {
     /// The hold.
     pub hold: HoldId,
     /// The hold's owner.
     pub user: UserId,
-    /// The places to add, through the channel of the hold. The buyer must be admitted, as for a new hold.
+    /// The places to add, using the hold's sales channel. The buyer must be admitted, as for a new hold.
     pub add: Option<SeatChoice>,
-    /// The places to give back. Not all of them, unless others are added. A search for the best seats may choose
-    /// these again.
+    /// The places to release. The hold must not end up empty. A best-seat search in `add` may choose these seats again.
     pub remove: Option<SeatChoice>,
 }
 
@@ -543,17 +542,18 @@ pub struct BlockSeats {
     pub seats: Vec<SeatId>,
     /// The reason, 1 to 200 bytes.
     pub reason: String,
-    /// Commands that name this channel may take the seats; 1 to 100 bytes.
+    /// The sales channel that may still sell the seats, 1 to 100 bytes.
     pub channel: Option<String>,
 }
 
 /// Sets how long wheelchair spaces and companion seats are reserved for buyers who need them. The group only stores
-/// this. The gateway applies it, because it knows when the showtime begins and which buyers pick seats by hand.
+/// this setting. The gateway enforces it, because the gateway has the start time and sees which buyers select seats
+/// manually.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeepAccessible {
     /// The showtime.
     pub showtime: ShowtimeId,
-    /// Until this many hours before the showtime, at most 8,760. `None`: anybody may pick them at any time.
+    /// How many hours before the showtime the reservation ends, at most 8,760. `None` disables the reservation.
     pub hours: Option<u32>,
 }
 
@@ -593,23 +593,23 @@ pub struct UnblockSeats {
     pub seats: Vec<SeatId>,
 }
 
-/// Joins the waitlist for seats, or places of one area, that come free. Wheelchair spaces and companion seats are never
-/// offered.
+/// Joins the waitlist for seats or standing places that become available. An offer of standing places comes from a
+/// single area. Wheelchair spaces and companion seats are never offered.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JoinWaitlist {
     /// The showtime.
     pub showtime: ShowtimeId,
     /// The user who waits.
     pub user: UserId,
-    /// How many seats or places, from 1 to the most that one hold takes.
+    /// The number of seats or standing places, from 1 to the per-hold limit.
     pub quantity: u32,
-    /// Only of this category, by name.
+    /// Restricts offers to the category with this name.
     pub category: Option<String>,
-    /// Only seats side by side.
+    /// Whether the seats must be adjacent.
     pub together: bool,
 }
 
-/// Gives up an entry of the waitlist, or declines the offer made to it.
+/// Leaves the waitlist, declining any pending offer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LeaveWaitlist {
     /// The entry.
@@ -618,8 +618,8 @@ pub struct LeaveWaitlist {
     pub user: UserId,
 }
 
-/// Records the planned public randomness of a draw whose entrants are fixed. The queue opens. The proposer must have
-/// verified that the randomness is genuine.
+/// Records the randomness beacon value for a draw whose entrants are fixed, and opens the queue. The caller must have
+/// verified that the value is genuine.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecordBeacon {
     /// The showtime.

@@ -1,5 +1,5 @@
-//! Names of planted bugs, kept for compatibility with version 0.1.0. The engine ignores them: bugs are now planted in a
-//! copy of the code, see `sim/planted`.
+//! Names of the bugs that version 0.1.0 could inject (plant) to test the simulator, kept for compatibility. The engine
+//! ignores them, because bugs are now injected into a copy of the code: see `sim/planted`.
 
 /// A bug, with its name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -8,7 +8,7 @@ pub struct Known {
     pub bug: Bug,
     /// The name on the command line.
     pub name: &'static str,
-    /// Where it is described.
+    /// A pointer to the bug's description.
     pub what: &'static str,
 }
 
@@ -21,7 +21,7 @@ macro_rules! bugs {
             $($bug,)*
         }
 
-        /// Every bug that version 0.1.0 had.
+        /// Every bug that version 0.1.0 could inject.
         pub const BUGS: &[Known] = &[$(Known { bug: Bug::$bug, name: $name, what: "see sim/planted/bugs" },)*];
     };
 }

@@ -53,7 +53,7 @@ impl Directory {
         Ok(Outcome::Done)
     }
 
-    /// Refuses the profile of something that does not exist.
+    /// Refuses unless the organisation, venue or event exists.
     pub(super) fn require_profile_owner(&self, of: ProfileOf) -> Result<(), Refusal> {
         match of {
             ProfileOf::Organisation(id) => self.organisations.get(&id).map(drop).ok_or(Refusal::NoSuchOrganisation),

@@ -8,7 +8,7 @@ use std::ops::Bound;
 
 /// The maximum number of log events read for one answer.
 const CHANGES_MAX: usize = 1_000;
-/// The maximum number of planned events in an answer.
+/// The maximum number of draft-only events in an answer.
 const PLANNED_MAX: usize = 10_000;
 
 impl Directory {
@@ -43,7 +43,8 @@ impl Directory {
             part.sequence = record.sequence;
             budget.spend(cost::READ);
             if let Event::VenueUpdated { venue, .. } = record.event {
-                // This is nearly always a new venue receiving its time zone.
+                // Changing a venue that has showtimes invalidates the whole cache. That is rare: most updates only set
+                // a new venue's time zone.
                 budget.spend(self.showtimes.len() / 8);
                 if self.showtimes.values().any(|showtime| showtime.venue == venue) {
                     return None;

@@ -118,8 +118,8 @@ impl Directory {
         })
     }
 
-    /// Chooses a group for each of `count` more showtimes, preceded by one for `draft`, if given. A draft stays in its
-    /// group unless `is_hot` is set and another group is emptier.
+    /// Chooses groups for `count` new showtimes. If `draft` is given, the result starts with an extra entry for it. A
+    /// draft stays in its group unless `is_hot` is set and another group is emptier.
     pub(super) fn choose_groups(
         &self,
         draft: Option<ShowtimeId>,
@@ -199,8 +199,8 @@ impl Directory {
         candidates.iter().enumerate().filter(move |(_, candidate)| candidate.total < max)
     }
 
-    /// The group for a high-demand showtime, if another group can be reserved. The showtime's own draft, in `home`, is
-    /// not counted.
+    /// The group for a high-demand showtime, if another group can be reserved. `home` is the group of the showtime's
+    /// own draft, which is not counted.
     fn emptiest_group(&self, candidates: &[Candidate], home: Option<GroupId>) -> Option<usize> {
         let rank = |&(_, candidate): &(usize, &Candidate)| {
             let is_home = Some(candidate.group) == home;

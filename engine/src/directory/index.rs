@@ -18,7 +18,7 @@ pub(super) struct Index {
     pub(super) drafts: BTreeSet<(OrganisationId, ShowtimeId)>,
     /// The showtimes of each event, by start.
     pub(super) showtimes: BTreeSet<(EventId, Timestamp, ShowtimeId)>,
-    /// The drafts of events that exist.
+    /// The drafts that belong to an existing event.
     drafts_by_event: BTreeSet<(EventId, ShowtimeId)>,
     /// Events that have drafts and no showtime.
     planned: BTreeSet<EventId>,
@@ -31,7 +31,7 @@ pub(super) struct Index {
 /// How many showtimes a group has.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Load {
-    /// All, archived ones included: they stay in their group.
+    /// The number of showtimes, including archived ones, which stay in their group.
     pub(super) showtimes: usize,
     pub(super) archived: usize,
     /// Drafts, which will be showtimes of this group.

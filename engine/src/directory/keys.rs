@@ -7,7 +7,7 @@ use crate::{Event, Outcome, PutPassKeys, PutTokenKeys, Refusal, RotateTokenKey, 
 use std::collections::BTreeSet;
 use std::collections::btree_map::Entry;
 
-/// The maximum number of token keys, and the maximum number of pass keys of one command.
+/// The limit on the number of token keys. It also limits the pass keys in one command.
 const KEYS_MAX: usize = 16;
 /// The longest token key, in bytes.
 const KEY_LEN_MAX: usize = 8 << 10;

@@ -60,9 +60,9 @@ pub struct Directory {
     /// The new showtime id of each draft that was published in a different group.
     renamed: BTreeMap<ShowtimeId, ShowtimeId>,
     keys: Vec<TokenKey>,
-    /// 0 before the first keys, incremented on every change.
+    /// The version of the token keys. It is 0 until keys are installed, and is incremented on every change.
     keys_version: u64,
-    /// By number.
+    /// Pass signing keys by key number.
     pass_keys: BTreeMap<u8, PassKey>,
     counters: Counters,
     organisations: BTreeMap<OrganisationId, OrganisationRecord>,
@@ -71,7 +71,7 @@ pub struct Directory {
     seat_maps: BTreeMap<(VenueId, u32), Arc<SeatMap>>,
     /// IANA names of the time zones that were set.
     time_zones: BTreeMap<VenueId, String>,
-    /// By the hash of their secret.
+    /// Unused sign-ins, keyed by the hash of their secret.
     sign_ins: BTreeMap<Fingerprint, SignIn>,
     users: BTreeMap<UserId, UserRecord>,
     /// Users by address in lower case. Derived.
@@ -98,7 +98,7 @@ pub struct Directory {
     /// Settings by organisation and name. Organisations without settings have no entry.
     settings: BTreeMap<OrganisationId, BTreeMap<String, crate::Setting>>,
     roster: crate::identity::roster::Roster,
-    /// Derived.
+    /// Secondary indexes, derived from the records.
     index: Index,
     /// Normalised search text of each event, computed on first use. Derived.
     search_texts: BTreeMap<EventId, OnceLock<Box<EventText>>>,
@@ -137,7 +137,7 @@ fn encode_request_body(command: &DirectoryCommand, bytes: &mut Vec<u8>) {
             let args = PutDraft { expected_version: None, ..args.clone() };
             codec::encode_into(&DirectoryCommand::PutDraft(args), bytes);
         }
-        // A retry may be the planned command alone, without the hours.
+        // Ignore the hours, because a retry may send only the inner scheduling command.
         DirectoryCommand::ScheduleAccessible(args) => encode_planned_body(&args.planned, bytes),
         // Listing the conflicting showtimes makes this a different request from the one that was refused.
         DirectoryCommand::ScheduleOverlapping(args) => {

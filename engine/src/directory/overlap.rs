@@ -38,7 +38,7 @@ pub(super) struct ScheduleOptions<'a> {
     replaced: &'a [ShowtimeId],
 }
 
-/// How far apart two showtimes of a venue begin, if they overlap.
+/// The time between two start times, or `None` if they are too far apart to overlap.
 fn overlap_distance(one: Timestamp, other: Timestamp) -> Option<u64> {
     Some(one.0.abs_diff(other.0)).filter(|apart| *apart < START_GAP_MIN.0)
 }

@@ -1,4 +1,4 @@
-//! Answers to queries. Nothing here changes the state.
+//! Read-only directory queries.
 
 use super::Directory;
 use super::index::start_time_range;
@@ -31,7 +31,7 @@ struct EventSearch {
 /// An ordered iterator over keys and items.
 type Items<'a, K, T> = Box<dyn Iterator<Item = (K, T)> + 'a>;
 
-/// Everything after a key.
+/// The range of all keys after `after`.
 fn range_after<K>(after: Option<K>) -> (Bound<K>, Bound<K>) {
     (after.map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded)
 }
@@ -162,7 +162,7 @@ impl Directory {
         self.list(
             None::<ShowtimeId>,
             Vec::new(),
-            // Each has a plan of up to 64 KiB.
+            // Each draft has a plan of up to 64 KiB.
             cost::COPY + (64 << 10) / cost::COPY_BYTES_PER_UNIT,
             move |directory, after| {
                 let from = after
@@ -251,7 +251,7 @@ impl Directory {
     fn matches_search(&self, entry: &EventEntry, search: &EventSearch, budget: &mut QueryBudget) -> bool {
         budget.spend(cost::READ);
         let EventSearch { wanted, organisation, starts, .. } = search;
-        // The gateway sets the organisation only for the organisation itself, which may see all its events.
+        // The gateway sets this filter only for an organisation's own requests, which may see its draft-only events.
         if organisation.is_none() && self.index.is_planned(entry.event) {
             return false;
         }

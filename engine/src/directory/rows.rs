@@ -38,7 +38,7 @@ const TABLE_PASS_KEYS: u8 = 0x19;
 const TABLE_SIGN_INS: u8 = 0x1a;
 /// Drafts.
 const TABLE_DRAFTS: u8 = 0x1b;
-/// How long showtimes that are provisioning will reserve their wheelchair spaces.
+/// The wheelchair space reservation period of each showtime that is being provisioned.
 const TABLE_ACCESSIBLE_HOURS: u8 = 0x1c;
 /// The successor of each replaced showtime.
 const TABLE_SUCCESSORS: u8 = 0x1d;
@@ -46,7 +46,7 @@ const TABLE_SUCCESSORS: u8 = 0x1d;
 const TABLE_ORIGINALS: u8 = 0x1e;
 /// The latest change of each rescheduled showtime.
 const TABLE_MOVES: u8 = 0x1f;
-/// Profiles: of organisations, of venues, of events.
+/// Organisation, venue and event profiles, in that order.
 const TABLE_PROFILES: [u8; 3] = [0x20, 0x21, 0x22];
 /// The settings of each organisation.
 const TABLE_SETTINGS: u8 = 0x23;
@@ -60,7 +60,7 @@ const TABLE_RENAMED: u8 = 0x26;
 /// The size of one layout chunk, in bytes.
 const CHUNK_LEN: usize = 32 << 10;
 
-/// A record that changed since the last drain.
+/// A record that has changed since it was last written to storage.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Dirty {
     Cluster,

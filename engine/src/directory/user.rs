@@ -82,7 +82,7 @@ impl Directory {
         Ok(self.store_user(user, events))
     }
 
-    /// Stores a user, as a new version if anything changed.
+    /// Stores a user, incrementing the version if anything changed.
     fn store_user(&mut self, mut user: UserRecord, events: &mut Events) -> Outcome {
         let id: UserId = user.user;
         if self.users.get(&id) != Some(&user) {

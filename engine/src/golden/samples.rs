@@ -1,4 +1,4 @@
-//! One of each outcome and of each event, with every part filled in.
+//! A fully populated sample of every outcome and event.
 
 use crate::*;
 

@@ -5,9 +5,9 @@ use crate::mailbox::mailbox;
 use crate::{GroupId, LanguageCode, Millis, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 
-/// The maximum lifetime of a session, and of an account whose email address is never confirmed.
+/// The maximum lifetime of a session. An account whose email address is never confirmed expires after the same time.
 pub const ACCOUNT_SESSION_TTL: Millis = Millis::from_secs(30 * 24 * 60 * 60);
-/// How long a claim on an address stays valid.
+/// How long an account's claim (reservation) of an email address or login stays valid.
 pub const ADDRESS_CLAIM_TTL: Millis = Millis::from_secs(5 * 60);
 /// The maximum number of passkeys per account.
 pub const PASSKEYS_MAX: usize = 10;
@@ -101,7 +101,7 @@ impl Account {
         self.confirmed().map(AddressKey::of_mail).into_iter().chain(self.logins.iter().map(|login| login.key))
     }
 
-    /// Whether it has a second factor.
+    /// Whether the account has a second factor.
     pub fn has_factor(&self) -> bool {
         self.authenticator.is_some() || !self.passkeys.is_empty()
     }
@@ -173,7 +173,7 @@ pub struct Passkey {
     pub key: Vec<u8>,
     /// The signature counter; 0 if the authenticator has none.
     pub count: u32,
-    /// The device on which it was made, at most 60 bytes.
+    /// The device on which the passkey was created, at most 60 bytes.
     pub device: String,
     /// When the passkey was added.
     pub added_at: Timestamp,
@@ -203,7 +203,7 @@ pub enum AuthLevel {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Session {
-    /// Derived from a secret shared by all tokens of the family.
+    /// The session id, derived from a secret that all of its refresh tokens share.
     pub id: u64,
     /// The fingerprint of the only valid refresh token.
     pub secret: Fingerprint,
@@ -212,7 +212,7 @@ pub struct Session {
     pub strength: AuthLevel,
     /// The browser and operating system.
     pub device: String,
-    /// When it began.
+    /// When the session began.
     pub began_at: Timestamp,
     /// When the user last authenticated.
     pub proved_at: Timestamp,
@@ -288,7 +288,8 @@ impl AttemptThrottle {
     }
 }
 
-/// Takes one token from an hourly token bucket that is full again at `whole_at`. Returns the new value of `whole_at`.
+/// Takes one token from an hourly token bucket. `full_at` is when the bucket will be full again, and the result is its
+/// new value.
 pub(super) fn consume_quota(full_at: Timestamp, now: Timestamp, per_hour: u64) -> Result<Timestamp, Denial> {
     const HOUR: u64 = 3_600_000;
     let after = full_at.max(now) + Millis(HOUR / per_hour);
@@ -311,7 +312,7 @@ pub struct AddressRecord {
 /// Creates an account. Idempotent.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Registration {
-    /// The account id. Its home group is that of the address or login.
+    /// The account id, which must have the same home group as the address or login.
     pub user: UserId,
     /// Name, language and email preferences.
     #[doc(alias = "preferences")]
@@ -410,14 +411,14 @@ pub enum AccountChange {
     UseGrant(Fingerprint),
     /// Confirms the account's address with this link.
     Confirm(Fingerprint),
-    /// Sets a password by this link, and ends all sessions. It confirms the address too.
+    /// Sets a new password using a reset link. This also ends all sessions and confirms the email address.
     Reset(Fingerprint, PasswordHash),
     /// Sets a password, and ends all sessions but this one.
     SetPassword(PasswordHash, u64),
     /// Records a requested change of address.
     WantAddress(String),
-    /// Sets an address claimed at the given time, using the link emailed to it. Without a link, the account must have
-    /// no address yet.
+    /// Sets the email address, given the time at which it was claimed and its confirmation link. The link may be
+    /// omitted only if the account has no address yet.
     TakeAddress(String, Timestamp, Option<Fingerprint>),
     /// Adds a login that was claimed at this time.
     AddLogin(Login, Timestamp),
@@ -429,7 +430,7 @@ pub enum AccountChange {
     AddPasskey(Passkey, u64),
     /// Removes a passkey.
     RemovePasskey(u128),
-    /// Replaces its recovery codes, 10 at most.
+    /// Replaces the account's recovery codes with up to 10 new ones.
     SetRecovery(Vec<Fingerprint>),
     /// Records that every group has merged this guest into the account.
     Adopted(UserId),
@@ -442,9 +443,9 @@ pub enum AccountChange {
 pub enum AccountMail {
     /// A single-use link.
     Link(Purpose),
-    /// Somebody has registered with the address of this account.
+    /// A warning that somebody tried to register with this account's address.
     Known,
-    /// The account no longer has this address.
+    /// A notification that this address was removed from the account.
     Moved(String),
     /// The password or a second factor has changed.
     Changed,

@@ -14,11 +14,11 @@ const WEIGHT_MAX: usize = 200_000;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct AuditLog {
-    /// By organisation and number.
+    /// Entries by organisation and entry number.
     entries: StoredMap<2, AuditEntry>,
     /// The last entry number of each organisation.
     last: StoredMap<1, u64>,
-    /// Organisation, a hash of the subject, and number. Derived.
+    /// An index of entries by organisation, subject hash and entry number. Derived.
     by_subject: BTreeSet<[u64; 3]>,
     /// The number of entries plus subjects per organisation. Derived.
     weights: BTreeMap<u64, usize>,

@@ -274,7 +274,8 @@ impl Account {
         Ok(self.email.replace(email.to_owned()).map(AccountMail::Moved))
     }
 
-    /// `shown` is the session that added a factor, and thereby verified it.
+    /// Updates the account after its second factors change. `verified_session` is the session that added a factor, and
+    /// thereby verified it.
     fn factors_changed(&mut self, verified_session: Option<u64>, now: Timestamp) -> Result<Option<AccountMail>, Refusal> {
         self.require_verified()?;
         if let Some(id) = verified_session {

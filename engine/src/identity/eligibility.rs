@@ -114,8 +114,8 @@ pub enum PeopleCommand {
         joins: bool,
     },
     /// Merges a guest into the account they signed in to. Queue tickets, holds and orders keep their ids, so that draws
-    /// stay verifiable and links keep working. The per-buyer limit covers both identities. Of two tickets in one queue,
-    /// the later is dropped unless it has been called.
+    /// stay verifiable and links keep working. The per-buyer limit covers both identities. If both have a ticket in the
+    /// same queue, the later ticket is dropped unless it has been called.
     Adopt {
         /// The guest.
         former: UserId,
@@ -167,7 +167,7 @@ pub enum PeopleQuery {
     Acting(UserId, ResourceId),
     /// The newest 200 showtimes in which a user has or had activity.
     Traces(UserId),
-    /// The newest 200 orders with an address.
+    /// The newest 200 orders placed with this email address.
     Orders(ExactAddress),
     /// The showtimes that have a gate or belong to one of these organisations, and are not fully erased.
     Unforgotten(Vec<OrganisationId>),

@@ -21,9 +21,9 @@ pub struct FormerKey {
 pub struct OperatorKey {
     /// The key id.
     pub kid: String,
-    /// Big endian.
+    /// The RSA modulus, big endian.
     pub modulus: Vec<u8>,
-    /// Big endian.
+    /// The RSA public exponent, big endian.
     pub exponent: Vec<u8>,
     /// When the key stops being accepted; `None` for the current signing key.
     pub trusted_until: Option<Timestamp>,
@@ -50,7 +50,7 @@ pub struct KeySet {
 pub struct TurnKeys {
     /// The version that the caller read.
     pub expected_version: u64,
-    /// One of each algorithm.
+    /// The new keys, one per algorithm.
     pub keys: Vec<TokenKey>,
     /// The operator key pair: private and public.
     pub operator: (TokenKey, OperatorKey),

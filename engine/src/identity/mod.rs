@@ -64,7 +64,7 @@ pub enum Denial {
     /// The sale has no such invitation code.
     #[error("there is no such invitation code")]
     NoSuchCode,
-    /// Somebody else has entered with this code, address or sign-in.
+    /// Another user has already qualified with this invitation code, email address or login.
     #[error("somebody else has used this for this sale")]
     Used,
     /// The person is in this queue under another id.
@@ -81,7 +81,8 @@ impl From<Denial> for Refusal {
 /// A SHA-256 hash truncated to 128 bits, stored in place of a secret. See [`fingerprint`].
 pub type Fingerprint = u128;
 
-/// The first 16 bytes of SHA-256 over the parts, each with its length. Secrets and addresses are stored as this.
+/// Hashes the parts and their lengths with SHA-256, and returns the first 16 bytes. This fingerprint is stored in place
+/// of secrets and addresses.
 pub fn fingerprint(parts: &[&[u8]]) -> Fingerprint {
     use sha2::Digest;
     let mut hash = sha2::Sha256::new();

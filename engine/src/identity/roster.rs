@@ -17,7 +17,7 @@ pub(crate) const TABLES: std::ops::RangeInclusive<u8> = TABLE_COMMON..=TABLE_ERA
 /// How long an erasure tombstone is retained.
 const ERASURE_TTL: Millis = Millis::from_secs(400 * 24 * 60 * 60);
 const ERASURES_MAX: usize = 1_000_000;
-/// The maximum number of retired keys, and of issuers.
+/// The limit on the number of retired keys. Issuers have the same limit.
 const RETAINED_MAX: usize = 64;
 
 /// The directory state that roster commands need.
@@ -43,11 +43,11 @@ pub(crate) struct Roster {
     common: StoredMap<0, Common>,
     teams: StoredMap<1, Team>,
     audit_log: AuditLog,
-    /// By [`erasure_key`].
+    /// Erasure tombstones, keyed by [`erasure_key`].
     erasures: StoredMap<3, (Erasure, bool)>,
     /// The keys of unfinished erasures. Derived.
     pending_erasures: BTreeSet<[u64; 3]>,
-    /// Derived.
+    /// An index of team memberships by user. Derived.
     memberships: BTreeSet<(UserId, OrganisationId)>,
 }
 

@@ -107,11 +107,11 @@ pub struct ApiKey {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Team {
-    /// 500 at most.
+    /// The members, at most 500.
     pub members: BTreeMap<UserId, Member>,
-    /// 100 at most. Some may have ended.
+    /// The invitations, at most 100. Some may have expired.
     pub invitations: BTreeMap<u64, Invitation>,
-    /// 50 at most.
+    /// The API keys, at most 50.
     pub keys: BTreeMap<u64, ApiKey>,
     /// The data retention period: names and addresses are erased from orders this many months after the showtime.
     pub retention_months: Option<u16>,
@@ -130,7 +130,8 @@ pub enum Actor {
     Operator,
 }
 
-/// An entry in an organisation's audit log. The oldest are evicted beyond 200,000 entries plus subjects.
+/// An entry in an organisation's audit log. The oldest entries are evicted once the number of entries plus the number
+/// of their subjects exceeds 200,000.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct AuditEntry {
@@ -209,7 +210,7 @@ pub enum StaffCommand {
     NoteErasure(Erasure, Timestamp, bool),
     /// Changes a team.
     Team(OrganisationId, Actor, TeamChange),
-    /// Installs the first key for operators. If there is one, it stays.
+    /// Installs the first operator key. An existing key is kept.
     PutOperatorKey(TokenKey, OperatorKey),
     /// See [`TurnKeys`].
     TurnKeys(TurnKeys),
@@ -244,7 +245,7 @@ pub enum StaffQuery {
         before: u64,
         /// Only entries with this subject.
         subject: Option<String>,
-        /// 200 at most.
+        /// The page size, at most 200.
         limit: u32,
     },
     /// All organisations that have a team.
@@ -258,7 +259,7 @@ pub enum StaffQuery {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct TeamSummary {
-    /// How many members it has.
+    /// The number of members.
     pub members: u64,
     /// See [`Team::retention_months`].
     pub retention_months: Option<u16>,

@@ -52,7 +52,7 @@ pub(super) struct Seat {
     pub(super) seat_number: Scalar,
     pub(super) position: Part<Position>,
     pub(super) category: Scalar,
-    /// Other programs write the state of a seat here.
+    /// The seat status, as written by third-party tools.
     pub(super) status: Scalar,
     #[serde(flatten)]
     pub(super) others: Others,
@@ -63,7 +63,7 @@ pub(super) struct Seat {
 #[derive(Debug, Default, Deserialize)]
 #[serde(default)]
 pub(super) struct Area {
-    /// The area is on sale only if it has our fields.
+    /// The `x-vestibule` fields. The area is on sale only if they are present.
     #[serde(rename = "x-vestibule")]
     pub(super) ours: Part<Members>,
 }

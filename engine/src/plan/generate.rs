@@ -13,8 +13,8 @@ const HALF_AISLE: i64 = 70;
 /// The extra distance between two seats with a side aisle between them.
 const SIDE_AISLE: i64 = 90;
 
-/// The plan of a theatre of 1,204 seats: stalls, circle and balcony, with curved rows, odd numbers left of the middle
-/// aisle and even ones right of it, as old venues count.
+/// Generates the plan of a 1,204-seat theatre with stalls, circle and balcony. The rows are curved. As in older venues,
+/// odd seat numbers are left of the centre aisle and even numbers are right of it.
 pub fn theatre() -> String {
     let categories =
         categories(&[("Premium", "#b8860b"), ("Stalls", "#8b1a1a"), ("Circle", "#1f4e79"), ("Balcony", "#4f6228")]);
@@ -56,7 +56,7 @@ impl Tier {
         Zone { name: self.name.to_owned(), position: Position::whole(1_200, self.front), rows: rows.collect() }
     }
 
-    /// From the left wall to the right one: 23, 21 … 3, 1, the aisle, 2, 4 … 22, 24.
+    /// A row's seats from left to right: 23, 21 … 3, 1, the aisle, 2, 4 … 22, 24.
     fn seats(&self, row: char, half: usize) -> Vec<Seat> {
         let left = (0..half).rev().map(|out| self.seat(row, half, out, true));
         let right = (0..half).map(|out| self.seat(row, half, out, false));
@@ -91,15 +91,15 @@ impl Tier {
     fn extras(&self, row: char, half: usize, out: usize, left: bool) -> SeatExtras {
         let from_wall = half - 1 - out;
         let last_row = self.rows.ends_with(row);
-        // Wheelchair spaces lie at the walls: two a side in the last row of the stalls, one in the first, each with its
-        // companion's seat beside it.
+        // Wheelchair spaces are next to the walls, each with an adjacent companion seat. The stalls have two per side
+        // in the last row and one per side in the first.
         let spaces = match self.name {
             "Stalls" if last_row => 2,
             "Stalls" if row == 'A' => 1,
             _ => 0,
         };
         let accessible = from_wall < 2 * spaces;
-        // Reading from the left wall, an aisle follows the last seat on its near side.
+        // Seats are listed from left to right, so the seat on the left of an aisle carries the gap flag.
         let gap_after = match self.side_aisle {
             _ if left && out == 0 => true,
             Some(aisle) if left => out == aisle,
@@ -141,7 +141,7 @@ pub fn arena(seats: usize) -> Result<String, PlanError> {
         zones.push(block_zone(name, corner, Facing::Stage, count, |_| "Floor"));
     }
 
-    // The rings: a third of the blocks along each of the left, the back and the right of the floor.
+    // In each ring, the blocks are divided equally between the left, back and right of the floor.
     let (mut inner, mut behind) = (2 * floor_side + 300, 0);
     // A small venue has few blocks, so that its rings lie close to the floor.
     let sides = (seats / 5_000).clamp(3, 8);

@@ -21,10 +21,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The largest plan, in bytes.
 pub const PLAN_LEN_MAX: usize = 16 << 20;
-/// The maximum number of objects of a plan: three for each seat, and room for drawings.
+/// The maximum number of JSON objects in a plan: three per seat, plus an allowance for drawings.
 const OBJECTS_MAX: usize = 3 * SEATS_MAX + 100_000;
 
-/// Why a plan was refused, and where in it.
+/// The reason why a plan was rejected, and the location of the problem.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{path}: {reason}")]
 pub struct PlanError {
@@ -162,7 +162,7 @@ struct SeatMapBuilder<'a> {
     has_categories: bool,
     sections: Vec<Section>,
     section_names: Names,
-    /// By section.
+    /// The row names used in each section.
     row_names: Names,
     areas: Vec<Area>,
     area_names: Names,
@@ -176,7 +176,7 @@ struct SeatMapBuilder<'a> {
     foreign: ThirdPartyFlags,
 }
 
-/// Plan units from the origin.
+/// A position relative to the origin, in plan units.
 type Point = [f64; 2];
 
 impl<'a> SeatMapBuilder<'a> {
@@ -350,7 +350,7 @@ impl<'a> SeatMapBuilder<'a> {
                 self.row_names.insert(section, &name, rows.len());
                 rows.push(SeatRow { name, seats });
             }
-            // Another piece of the same row: an aisle lies between the two.
+            // This continues an existing row, so mark an aisle between the two parts.
             NameMatch::Yes(row) => {
                 let row = &mut rows[row];
                 if let Some(last) = row.seats.last_mut() {

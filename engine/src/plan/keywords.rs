@@ -51,10 +51,10 @@ const NULL: &str = "null none nan undefined";
 const NOTES: &str = "notes note flags flag remark remarks comment comments hinweis hinweise bemerkung bemerkungen anmerkung \
     merkmal merkmale eigenschaft eigenschaften status state zustand art typ type kind attribute attributes tags info \
     remarque statut etat opmerking opmerkingen estado observaciones tipo stato uwagi";
-/// Titles under which a yes means that the seat is for sale.
+/// Titles of columns in which “yes” means that the seat is for sale.
 const FOR_SALE: &str = "available availability free active enabled bookable sellable salable saleable selectable forsale \
     onsale frei verfugbar buchbar verkaufbar verkauflich aktiv disponible libre beschikbaar disponibile";
-/// The last words of titles that say where a seat is, or how it is drawn.
+/// A column whose title ends in one of these words describes a seat's position or appearance.
 const LAYOUT_TITLES: &str = "x y z cx cy uuid guid index position radius rotation angle width height spacing direction label gate \
     entrance door eingang tur currency wahrung";
 
@@ -84,9 +84,9 @@ fn is_keyword_in(word: &str, words: &str) -> bool {
 pub(super) enum ColumnKind {
     /// Free-form remarks.
     Notes,
-    /// A yes means this flag.
+    /// A yes/no column in which “yes” sets this flag.
     Mark(u8),
-    /// A no means that the seat is not for sale.
+    /// A yes/no column in which “no” means that the seat is not for sale.
     ForSale,
     /// Section or category names, which only occasionally contain a remark.
     Names,
@@ -133,7 +133,7 @@ pub(super) fn parse_yes_no(text: &str) -> Option<bool> {
     }
 }
 
-/// The flags that a remark stands for, and whether all of it is understood.
+/// Returns the flags that a remark implies, and whether the whole remark was recognised.
 pub(super) fn parse_remark(text: &str) -> (u8, bool) {
     let words = words(text);
     let (mut flags, mut is_understood, mut rest) = (0, true, &words[..]);

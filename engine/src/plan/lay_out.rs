@@ -11,10 +11,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The distance between two sections.
 const AISLE: i64 = 200;
-/// How deep a plan can be.
+/// The maximum depth of a plan, in plan units.
 const DEPTH_MAX: i64 = crate::POSITION_MAX as i64 / 1_000;
 
-/// A seat of a list: it has a name and no position.
+/// A seat from a seat list, which has a name but no coordinates.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct ListedSeat {
     /// Its section.

@@ -2,7 +2,7 @@
 
 use super::ListedSeat;
 
-/// Missing numbers in a row leave room for this many seats at most.
+/// The maximum gap left for missing seat numbers in a row, in seat widths.
 const MISSING_MAX: u64 = 4;
 
 /// Parses the numbers in these names, if all share one prefix: `1`, `2`, or `A1`, `A2`.

@@ -4,7 +4,7 @@ use std::fmt;
 
 /// How many problems of a plan are listed; the others are counted.
 pub const PROBLEMS_MAX: usize = 100;
-/// How many equal problems are listed, so that there is room for others.
+/// The maximum number of listed problems with the same message, which leaves room for different problems.
 const SAME_MESSAGE_MAX: usize = 10;
 
 /// An error or warning about a plan.
@@ -25,13 +25,13 @@ impl fmt::Display for PlanProblem {
     }
 }
 
-/// The problems of a plan, in its order: the first hundred, and how many more there are.
+/// The first hundred problems of a plan in file order, and a count of the rest.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct PlanProblems {
     /// The listed problems, at most [`PROBLEMS_MAX`], and no more than ten with the same message.
     pub named: Vec<PlanProblem>,
-    /// How many more there are.
+    /// The number of problems not listed.
     pub more: usize,
 }
 
@@ -62,7 +62,7 @@ impl fmt::Display for PlanProblems {
 
 impl std::error::Error for PlanProblems {}
 
-/// The beginning of a text, so that a message does not repeat megabytes.
+/// Truncates a text, so that an error message never quotes megabytes of input.
 pub(super) fn excerpt(text: &str) -> String {
     text.chars().take(100).collect()
 }

@@ -72,12 +72,12 @@ pub struct Question {
     pub source: String,
     /// The remark, or the first few if there are many distinct values.
     pub text: String,
-    /// How many seats it concerns.
+    /// The number of affected seats.
     pub count: usize,
     /// The affected seats, by row: `Stalls A 1–12, 15`.
     pub seats: Vec<String>,
-    /// The answer applied. By default the seats are blocked, unless the column singles out no seats, because its value
-    /// is the same for all or different for each.
+    /// The answer applied. The default is to block the seats, unless the column has the same value for every seat or a
+    /// different value for each.
     pub answer: Answer,
 }
 
@@ -124,7 +124,7 @@ impl Remarks {
         if is_null_value(text) || seats.is_empty() {
             return;
         }
-        // Two columns may have one title.
+        // Two columns may have the same title.
         let is_it = |source: &RemarkColumn| source.title == title && source.last != seats;
         let at = self.sources.iter().position(is_it).unwrap_or(self.sources.len()).min(SOURCES_MAX);
         let (title, text) = if at == SOURCES_MAX { (OTHERS, OTHERS) } else { (title, text) };
@@ -194,7 +194,7 @@ impl RemarkColumn {
             (ColumnKind::Mark(flag), is_yes) => {
                 (flag, is_yes.is_some() || flag == SEAT_BLOCKED || parse_remark(text) == (flag, true))
             }
-            // A cross may tick a seat, or strike it out.
+            // An “x” is ambiguous: it may mean either available or crossed out.
             (ColumnKind::ForSale, _) if text.eq_ignore_ascii_case("x") => (0, false),
             (ColumnKind::ForSale, Some(is_yes)) => (if is_yes { 0 } else { SEAT_BLOCKED }, true),
             (ColumnKind::Names, _) => match parse_remark(text) {

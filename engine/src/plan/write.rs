@@ -48,7 +48,7 @@ pub(super) struct Seat {
     pub(super) ours: Option<SeatExtras>,
 }
 
-/// Our optional fields of a seat.
+/// A seat's optional `x-vestibule` fields.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct SeatExtras {
@@ -87,7 +87,7 @@ pub(super) fn write(plan: &Plan) -> String {
     write_with_areas(plan, &[])
 }
 
-/// Also writes standing areas, in a zone of their own.
+/// Writes a plan with standing areas, which go in a separate zone.
 pub(super) fn write_with_areas(plan: &Plan, areas: &[super::ExtraArea]) -> String {
     let mut out = String::new();
     let head = format!("{{\"name\": {}, \"size\": {},\n", json(&plan.name), json(&plan.size));
@@ -105,7 +105,7 @@ pub(super) fn write_with_areas(plan: &Plan, areas: &[super::ExtraArea]) -> Strin
         out.push('}');
     });
     if !areas.is_empty() {
-        // Opens the list of zones again.
+        // Reopen the JSON array of zones to append to it.
         out.pop();
         out.push_str(if plan.zones.is_empty() { "\n" } else { ",\n" });
         list(&mut out, r#"{"position": {"x": 0, "y": 0}, "rows": [], "areas": ["#, areas, |out, area| {

@@ -12,7 +12,7 @@ pub struct ShowtimeTerms {
     pub earlier: Vec<EarlierPrices>,
     /// Set if the showtime was cancelled.
     pub cancellation: Option<Cancellation>,
-    /// Whether nothing is free, and nothing held that could become free.
+    /// Whether no seats or standing places are available or held.
     pub is_sold_out: bool,
     /// Whether channel seats can be held without a queue ticket, because no other seats are free.
     pub lets_codes_pass: bool,

@@ -15,7 +15,7 @@ pub struct Demand {
     pub direct_paid: u64,
     /// Seats and places that are free, held or sold. Blocked ones do not count.
     pub for_sale: u64,
-    /// The seats and places sold. Refunded ones do not count, here and below.
+    /// The number of seats and standing places sold. This and the following counts exclude refunded ones.
     pub sold: u64,
     /// When the sale opened, or if that is not known, when the first places were ordered.
     pub opened_at: Option<Timestamp>,
@@ -30,9 +30,9 @@ pub struct Demand {
 }
 
 impl Demand {
-    /// Ten minutes, an hour, a day.
+    /// The periods for `sold_within`: ten minutes, an hour and a day.
     pub const SPANS: [Millis; 3] = [Millis(600_000), Millis(3_600_000), Millis(86_400_000)];
-    /// Shares of the places for sale.
+    /// The milestones for `reached_at`, as percentages of the places for sale.
     pub const PERCENTS: [u64; 4] = [25, 50, 90, 100];
 }
 
@@ -40,18 +40,18 @@ impl Demand {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Funnel {
-    /// Not called.
+    /// Buyers who have not been called.
     pub queued: FunnelStage,
-    /// Called, and not claimed.
+    /// Buyers who were called but have not claimed admission.
     pub called: FunnelStage,
-    /// Claimed, and nothing held.
+    /// Buyers who were admitted but have not held seats.
     pub entered: FunnelStage,
-    /// Held seats but placed no order. `None` if the sale predates tracking of this stage; such buyers count as
-    /// `entered`.
+    /// Buyers who held seats but placed no order. `None` if the sale predates tracking of this stage; such buyers count
+    /// as `entered`.
     pub chose: Option<FunnelStage>,
-    /// Ordered, and not paid.
+    /// Buyers who ordered but have not paid.
     pub ordered: FunnelStage,
-    /// Paid, also if the money was refunded later.
+    /// Buyers who paid, including those refunded later.
     pub paid: u64,
 }
 
@@ -77,24 +77,24 @@ pub struct OrderNote {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum OrderChanged {
-    /// Made a refund.
+    /// A refund was issued.
     Refunded {
-        /// How much; 0 for places that were free, or whose price was refunded before.
+        /// The amount. It is 0 for places that cost nothing or were already refunded.
         amount: Money,
         /// The reason as entered.
         reason: String,
     },
-    /// Changed the email address.
+    /// The email address was changed.
     Readdressed {
-        /// The address before.
+        /// The previous address.
         from: String,
     },
-    /// Changed the buyer's name.
+    /// The buyer's name was changed.
     Renamed {
-        /// The name before, if there was one.
+        /// The previous name, if any.
         from: Option<String>,
     },
-    /// Resent the tickets.
+    /// The tickets were resent.
     Resent {
         /// The recipient.
         to: String,

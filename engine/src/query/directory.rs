@@ -61,12 +61,12 @@ pub enum DirectoryQuery {
     /// How long a showtime that is still provisioning will reserve its wheelchair spaces:
     /// [`DirectoryAnswer::AccessibleHours`].
     AccessibleHours(ShowtimeId),
-    /// The showtimes of a venue that overlap with planned ones, in order of id, without archived ones:
-    /// [`DirectoryAnswer::Showtimes`]. See [`ScheduleOverlapping`](crate::ScheduleOverlapping).
+    /// A venue's unarchived showtimes that overlap the given start times, sorted by id: [`DirectoryAnswer::Showtimes`].
+    /// See [`ScheduleOverlapping`](crate::ScheduleOverlapping).
     Overlapping {
         /// The venue.
         venue: VenueId,
-        /// When the planned ones begin.
+        /// The start times of the planned showtimes.
         starts: Vec<Timestamp>,
     },
     /// A showtime's predecessors and successor: [`DirectoryAnswer::Succession`].
@@ -110,7 +110,7 @@ pub enum DirectoryQuery {
 }
 
 impl DirectoryQuery {
-    /// Whether only nodes and operators may get its answer.
+    /// Whether the query is restricted to nodes and operators.
     pub fn is_for_operators(&self) -> bool {
         matches!(self, Self::Staff(crate::StaffQuery::OperatorKey))
     }
@@ -119,18 +119,18 @@ impl DirectoryQuery {
 /// A filter for events. All conditions must hold. Text comparison ignores case, accents and surrounding spaces.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EventFilter {
-    /// Only of this organisation. Events that have nothing but drafts are found only with this filter.
+    /// Only this organisation's events. Draft-only events are returned only if this filter is set.
     pub organisation: Option<OrganisationId>,
-    /// Words, each found in title, description, city or a performer's name, in any order. More than
-    /// [`SEARCH_LEN_MAX`](crate::SEARCH_LEN_MAX) bytes find nothing.
+    /// Search words, in any order. Each must occur in the title, description, city or a performer's name. A text longer
+    /// than [`SEARCH_LEN_MAX`](crate::SEARCH_LEN_MAX) bytes matches nothing.
     pub text: Option<String>,
     /// The city.
     pub city: Option<String>,
     /// The category.
     pub category: Option<String>,
-    /// With a showtime that starts at this time or later.
+    /// Only events with a showtime that starts at or after this time.
     pub from: Option<Timestamp>,
-    /// With a showtime that starts before this time.
+    /// Only events with a showtime that starts before this time.
     pub to: Option<Timestamp>,
     /// The pagination cursor: only results after this id.
     pub after: Option<EventId>,
@@ -149,7 +149,7 @@ pub enum DirectoryAnswer {
     Event(Option<Box<EventEntry>>),
     /// The answer to [`DirectoryQuery::Events`].
     Events {
-        /// At most as many as the query allows.
+        /// The matching events, up to the query's limit.
         events: Vec<EventEntry>,
         /// The cursor for the next page, if any.
         next: Option<EventId>,
@@ -163,7 +163,7 @@ pub enum DirectoryAnswer {
     Groups(Vec<GroupRecord>),
     /// The answer to [`DirectoryQuery::TokenKeys`].
     TokenKeys {
-        /// 0 before the first, incremented on every change.
+        /// The key version. It is 0 until keys are installed, and is incremented on every change.
         version: u64,
         /// All token keys.
         keys: Vec<TokenKey>,
@@ -250,7 +250,8 @@ pub struct GroupReservation {
 pub struct GroupOccupancy {
     /// The number of other upcoming showtimes and drafts in the group.
     pub others: u64,
-    /// That number for the group that a high-demand showtime would get now. `None` if no more groups can be reserved.
+    /// The number of upcoming showtimes and drafts in the group that a high-demand showtime would get now. `None` if no
+    /// more groups can be reserved.
     pub elsewhere: Option<u64>,
     /// The group's reservation, if any.
     pub kept: Option<GroupReservation>,
@@ -269,7 +270,7 @@ pub struct CataloguePart {
     pub deleted: Vec<EventId>,
     /// All events that have nothing but drafts, in order, 10,000 at most. Only their organisation may see them.
     pub planned: Vec<EventId>,
-    /// Whether there is another part.
+    /// Whether there is another page.
     pub has_more: bool,
 }
 
@@ -291,7 +292,7 @@ pub struct DraftRecord {
     pub showtime: ShowtimeId,
     /// The owning organisation.
     pub organisation: OrganisationId,
-    /// The event that gets another showtime. `None` if the event itself is part of the plan.
+    /// The existing event to which the showtime is added. `None` if the draft also plans a new event.
     pub event: Option<EventId>,
     /// The plan, in the gateway's format.
     pub plan: String,
@@ -304,7 +305,7 @@ pub struct DraftRecord {
 /// A user.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UserRecord {
-    /// The pseudonymous subject.
+    /// The pseudonymous user id.
     pub user: UserId,
     /// The address as entered.
     pub email: String,
@@ -312,7 +313,7 @@ pub struct UserRecord {
     pub password_hash: String,
     /// The name as entered.
     pub name: String,
-    /// Roles by organisation, `None` for everywhere.
+    /// Roles by organisation. The key `None` holds the global role.
     pub roles: BTreeMap<Option<OrganisationId>, Role>,
     /// Whether the user may sign in.
     pub is_active: bool,
@@ -348,7 +349,7 @@ pub struct NodeRecord {
 pub struct PlacementRecord {
     /// The group.
     pub group: GroupId,
-    /// Its voters in order, each once.
+    /// The voters, sorted and distinct.
     pub voters: Vec<NodeNumber>,
     /// Starts at 1, incremented on every change.
     pub version: u64,
@@ -419,7 +420,7 @@ pub struct EventEntry {
 /// A showtime in the directory.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ShowtimeRecord {
-    /// Its id, with its group inside.
+    /// The showtime id, which encodes the group.
     pub showtime: ShowtimeId,
     /// The owning organisation.
     pub organisation: OrganisationId,
@@ -433,9 +434,9 @@ pub struct ShowtimeRecord {
     pub starts_at: Timestamp,
     /// One price per category of the seat map.
     pub prices: Vec<Money>,
-    /// The settings it was scheduled with. Its group has the current ones.
+    /// The initial sale settings. The showtime's group has the current settings.
     pub sale: Sale,
-    /// Secret until the queue opens. Only its group may have it, never the public.
+    /// The draw secret. Until the queue opens, it must be disclosed only to the showtime's group.
     pub draw_secret: [u8; 32],
     /// Its state.
     pub state: ShowtimeState,
@@ -448,6 +449,6 @@ pub struct ShowtimeRecord {
 pub struct GroupRecord {
     /// The group.
     pub group: GroupId,
-    /// Showtimes placed there, archived ones not counted.
+    /// The number of unarchived showtimes in the group.
     pub showtimes: u64,
 }

@@ -17,7 +17,7 @@ pub struct MoneyView {
     /// Its transactions.
     #[doc(alias = "payment_history")]
     pub dealings: PaymentHistory,
-    /// The payment whose result is not known yet, and when it was last begun.
+    /// The pending payment and the time of its latest attempt.
     pub payment: Option<(PaymentId, Timestamp)>,
     /// The next refund.
     pub refund: Option<DueRefund>,
@@ -37,9 +37,9 @@ pub struct MoneyFilter {
 /// Orders with a payment or refund in progress, in order of id. Each shows only what the filter asked for.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MoneyPage {
-    /// At most 50.
+    /// The orders, at most 50.
     pub orders: Vec<MoneyView>,
-    /// The cursor for the next page, if any. An empty page can have one too.
+    /// The cursor for the next page, if any. It may be set even if this page is empty.
     pub next: Option<OrderId>,
     /// The number of orders in the group with a refund due.
     pub owing: u64,
@@ -48,7 +48,7 @@ pub struct MoneyPage {
 /// A filter for ledger entries.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LedgerFilter {
-    /// Of this organisation.
+    /// The organisation whose ledger is read.
     pub organisation: OrganisationId,
     /// The start of the period, inclusive.
     pub from: Timestamp,
@@ -69,7 +69,8 @@ pub struct LedgerLine {
     pub showtime: ShowtimeId,
     /// The id of the transaction.
     pub id: PaymentId,
-    /// The kind of transaction. A positive refund has bounced, and a positive dispute was won.
+    /// The kind of transaction. A refund with a positive amount has bounced, and a dispute with a positive amount was
+    /// won.
     pub kind: TransactionKind,
     /// The amount, positive if the organisation received it.
     pub amount: Money,

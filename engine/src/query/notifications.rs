@@ -35,7 +35,7 @@ pub struct Gap {
 pub struct SinksView {
     /// The last event of the group.
     pub sequence: Sequence,
-    /// By name.
+    /// The sinks, sorted by name.
     pub sinks: Vec<SinkView>,
 }
 
@@ -97,7 +97,7 @@ pub struct LaneView {
 /// The messages at the front of a dead-lettered lane.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ParkedView {
-    /// In order. Empty if the lane is not dead-lettered.
+    /// The messages in delivery order. Empty if the lane is not dead-lettered.
     #[doc(alias = "outbox_messages")]
     pub parcels: Vec<OutboxMessage>,
     /// As in [`LaneView`].
@@ -110,7 +110,7 @@ pub const PLACES_PER_ANSWER_MAX: u64 = 256;
 /// The tickets in a range of queue positions that have contact details.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reachable {
-    /// In order of queue position.
+    /// The tickets, sorted by queue position.
     pub tickets: Vec<TicketNumber>,
     /// The queue position to continue from, if there may be more.
     pub next: Option<u64>,
@@ -127,7 +127,7 @@ pub struct Addressee {
     pub link: u8,
 }
 
-/// A message of an organiser to ticket holders.
+/// An organiser's announcement to ticket holders.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HolderMessage {
     /// When it was written.
@@ -152,8 +152,8 @@ pub struct Setting {
 pub struct Starts {
     /// The last event of the directory.
     pub sequence: Sequence,
-    /// In order of id.
+    /// The start times, sorted by showtime id.
     pub starts: Vec<crate::SetStart>,
-    /// The cursor for the next page, if any. An empty page can have a next one too.
+    /// The cursor for the next page, if any. It may be set even if this page is empty.
     pub next: Option<ShowtimeId>,
 }

@@ -16,7 +16,7 @@ pub struct ShowtimeView {
     pub organisation: OrganisationId,
     /// The state of its queue.
     pub state: QueueState,
-    /// Tickets in the draw; without a draw, tickets taken before the opening. 0 before the opening.
+    /// The number of tickets in the draw or, without a draw, issued before the opening. It is 0 until the queue opens.
     pub entrants: u64,
     /// Tickets issued, including those that left.
     pub joined: u64,
@@ -28,7 +28,7 @@ pub struct ShowtimeView {
     pub rate_achieved: u32,
     /// The message to everybody in the queue.
     pub message: Option<String>,
-    /// Per category of the seat map, in its order.
+    /// The availability of each category, in seat map order.
     pub availability: Vec<CategoryCounts>,
     /// The settings.
     pub sale: Sale,
@@ -38,7 +38,7 @@ pub struct ShowtimeView {
     pub sequence: Sequence,
     /// Log time of the last change of this showtime.
     pub updated_at: Timestamp,
-    /// The chain over this showtime's events so far.
+    /// The latest link in the hash chain of this showtime's events.
     pub chain: [u8; 32],
 }
 
@@ -73,9 +73,9 @@ pub struct CategoryCounts {
 pub struct SeatsView {
     /// The last event of the group when this was answered.
     pub sequence: Sequence,
-    /// One byte a seat, indexed by [`SeatId`](crate::SeatId): 0 available, 1 held, 2 sold, 3 blocked.
+    /// One byte per seat, indexed by [`SeatId`](crate::SeatId): 0 available, 1 held, 2 sold, 3 blocked.
     pub states: Vec<u8>,
-    /// Per area of the seat map, in its order.
+    /// The counts of each standing area, in seat map order.
     pub areas: Vec<AreaCounts>,
 }
 
@@ -112,8 +112,8 @@ pub struct TicketView {
     pub place: Option<u64>,
     /// The number of uncalled positions ahead; `None` before the opening.
     pub ahead: Option<u64>,
-    /// Estimated seconds until it is called, from the recent speed of the queue; `None` unless waiting in an open
-    /// queue.
+    /// The estimated wait in seconds, based on the recent admission rate. `None` unless the ticket is waiting in an
+    /// open queue.
     pub eta_secs: Option<u64>,
     /// The claim deadline, while the ticket is called.
     pub claim_by: Option<Timestamp>,
@@ -181,10 +181,9 @@ pub struct OrderView {
     pub email: String,
     /// The seats and standing places, excluding refunded ones.
     pub places: Places,
-    /// The channel through which its places were held, by name.
+    /// The name of the sales channel used for the hold.
     pub channel: Option<String>,
-    /// The admitted ticket with which its places were held; none in a sale without a queue, and for an offer of the
-    /// waitlist.
+    /// The queue ticket used for the hold. `None` for a sale without a queue or a waitlist offer.
     pub ticket: Option<TicketNumber>,
     /// The price of everything that was ordered.
     pub total: Money,
@@ -194,20 +193,20 @@ pub struct OrderView {
     pub placed_at: Timestamp,
     /// The payment deadline.
     pub pay_by: Timestamp,
-    /// Money taken, refunds not subtracted.
+    /// The gross amount captured, before refunds.
     pub captured: Money,
     /// Money due for refund.
     pub refund_due: Money,
     /// Money refunded.
     pub refunded: Money,
-    /// Payments and refunds in the order they were recorded: up to 100 that failed, including refunds that failed after
-    /// they had succeeded, and the last 100 that succeeded.
+    /// Payments and refunds in the order recorded. The list has the last 100 successes and up to 100 failures. Bounced
+    /// refunds count as failures.
     pub payments: Vec<PaymentView>,
     /// Money taken in other currencies by mistake. All of it is due for refund.
     pub foreign: Vec<ForeignMoney>,
 }
 
-/// An order, with data that is stored beside it.
+/// An order with its refunded places and the buyer's name.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BoughtView {
     /// The order.
@@ -223,7 +222,7 @@ pub struct BoughtView {
 pub struct MoneyUnderWay {
     /// The order.
     pub order: OrderView,
-    /// The payment whose result is not known yet, and when it was last begun.
+    /// The pending payment and the time of its latest attempt.
     pub payment: Option<(PaymentId, Timestamp)>,
     /// The next refund.
     pub refund: Option<DueRefund>,
@@ -255,9 +254,9 @@ pub struct ForeignMoney {
 /// Statistics for the organiser.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
-    /// Per category of the seat map, in its order.
+    /// The counts of each category, in seat map order.
     pub categories: Vec<CategoryCounts>,
-    /// Price of what is sold, per category.
+    /// The revenue from sold places, per category.
     pub revenue: Vec<Money>,
     /// How many orders are in each state.
     pub orders: BTreeMap<OrderState, u64>,
@@ -292,7 +291,7 @@ pub struct QueueReport {
     pub expired: u64,
 }
 
-/// The draw, as far as it is published.
+/// The draw data published so far.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DrawView {
     /// SHA-256 of the secret.
@@ -306,7 +305,7 @@ pub struct DrawView {
 pub struct Entrants {
     /// The number of tickets in the draw, which are numbered from 1.
     pub count: u64,
-    /// RFC 6962 root over them.
+    /// The RFC 6962 Merkle root of the entrants.
     pub merkle_root: [u8; 32],
 }
 
@@ -319,12 +318,12 @@ pub struct DrawTimes {
     pub moved: Option<MovedOpening>,
 }
 
-/// An announced opening that was moved to an earlier time, or given up.
+/// An announced opening time that was brought forward or removed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MovedOpening {
     /// The latest opening that was ever announced.
     pub from: Timestamp,
-    /// When it was moved last.
+    /// When the opening was last moved.
     pub at: Timestamp,
 }
 
@@ -343,7 +342,7 @@ pub struct Inclusion {
     pub merkle_root: [u8; 32],
 }
 
-/// Public randomness that a queue will be drawn with.
+/// The randomness beacon round that a draw will use.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlannedBeacon {
     /// The showtime.
@@ -382,13 +381,13 @@ pub struct WaitlistView {
     pub user: UserId,
     /// How many seats.
     pub quantity: u32,
-    /// Only of this category.
+    /// The required category, if any.
     pub category: Option<CategoryId>,
-    /// Only side by side.
+    /// Whether the seats must be adjacent.
     pub together: bool,
-    /// How many entries are before it; `None` while it has an offer.
+    /// The number of entries ahead of this one. `None` while the entry has an offer.
     pub ahead: Option<u64>,
-    /// The hold offered to it.
+    /// The hold offered to the buyer.
     pub hold: Option<HoldId>,
 }
 

@@ -7,7 +7,7 @@ use crate::mailbox::mailbox;
 use crate::{OrderId, OrderState, OrderView, Refusal, ShowtimeId};
 use std::collections::BTreeMap;
 
-/// The places that an order has, or will have if it is paid.
+/// The number of an order's places that are sold or awaiting payment.
 fn places_of(order: &OrderView) -> u32 {
     match order.state {
         OrderState::PendingPayment | OrderState::Completed => count(&order.places),
@@ -16,7 +16,7 @@ fn places_of(order: &OrderView) -> u32 {
 }
 
 impl Shard {
-    /// Counts a showtime's ordered places by mailbox. Empty if the sale has no per-address limit.
+    /// Counts a showtime's ordered places by normalised email address. Empty if the sale has no per-address limit.
     pub(super) fn count_places_by_address(&self, showtime: &Showtime) -> Addresses {
         let mut addresses = Addresses::new();
         if showtime.counts_addresses() {

@@ -264,8 +264,8 @@ impl Shard {
 }
 
 impl Shard {
-    /// Checks the total of an order against the price of its places or, once some may have been refunded, against its
-    /// payments.
+    /// Checks an order's total against the price of its places. If some places may have been refunded, checks it
+    /// against the payments instead.
     fn audit_total(&self, order: &OrderView, price: Money) -> Result<(), String> {
         // An order that lost its hold without having been paid still lists all of its places.
         let is_whole = order.state != OrderState::Completed && order.places != Places::default();

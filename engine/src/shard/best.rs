@@ -1,19 +1,20 @@
 //! Best-available seat search.
 //!
-//! The best seats have the lowest sum of distances from the [focus](super::seating::layout). Ties go to the lowest
-//! spot, so that replicas and auditors agree. The search tries these steps in order and returns the first match:
+//! The search uses the terms of the [layout](super::seating::layout). A *spot* is a seat's index in physical order, a
+//! *stretch* is the part of a row between aisles, and the *focus* is the point with the best view.
 //!
-//! 1. adjacent seats that leave no orphan seat;
+//! The best seats have the lowest total distance from the focus. Ties go to the lowest spot, so that replicas and
+//! auditors agree. The search tries these steps in order and returns the first match:
+//!
+//! 1. adjacent seats that leave no orphan (isolated free) seat;
 //! 2. any adjacent seats;
-//! 3. two runs in neighbouring rows of a section, with the larger run as long as possible;
+//! 3. two runs of adjacent seats in neighbouring rows of a section, with the larger run as long as possible;
 //! 4. the nearest individual seats anywhere.
 //!
-//! The last two apply only if the request allows seats that are not together.
+//! Steps 3 and 4 apply only if the request allows seats that are not together.
 //!
-//! Wheelchair spaces and companion seats are assigned only on request. Every step must then include them: step 3 within
-//! one of the runs, and step 4 by picking the nearest of them first.
-//!
-//! The search works on [spots](super::seating::layout), which number the seats in physical order.
+//! Wheelchair spaces and companion seats are assigned only on request, and every step must then include them. Step 3
+//! puts them in one of the runs, and step 4 picks them first.
 
 use super::seating::BlockId;
 use super::seating::best_runs::{CACHED_QUANTITY_MAX, Run};
@@ -215,9 +216,11 @@ impl<'a> SeatSearch<'a> {
         self.layout.by_distance.iter().filter(|stretch| self.section.is_none_or(|section| stretch.section == section))
     }
 
-    /// A bit for the first seat of each run of `quantity` eligible seats. The stretch must have at most 64 seats.
+    /// A bitmask marking the first seat of each run of `quantity` eligible seats. The stretch must have at most 64
+    /// seats.
     fn starts(&self, stretch: &Stretch, quantity: u32) -> u64 {
-        // Seats whose next `reach` seats fit too; the reach doubles until it is the quantity.
+        // `starts` marks the seats that begin a run of `reach` eligible seats. `reach` doubles until it equals
+        // `quantity`.
         let mut starts = self.fitting_word(stretch, 0);
         let mut reach = 1;
         while reach < quantity && starts != 0 {
@@ -266,12 +269,12 @@ impl<'a> SeatSearch<'a> {
     }
 
     /// The best run of `quantity` seats in a stretch. With `avoid_orphans` the run must create no orphan seat, and with
-    /// `must` it must include the required accessible seats.
+    /// `needs_accessible` it must include the required accessible seats.
     fn best_run_in(&self, stretch: &Stretch, quantity: u32, avoid_orphans: bool, needs_accessible: bool) -> Option<Run> {
         self.improve_best_run(None, stretch, quantity, avoid_orphans, needs_accessible)
     }
 
-    /// The better of `best` and of the best run of a stretch.
+    /// Returns the stretch's best run if it beats `best`, and `best` otherwise.
     fn improve_best_run(
         &self,
         mut best: Option<Run>,
@@ -300,7 +303,7 @@ impl<'a> SeatSearch<'a> {
 
         let starts = self.starts(stretch, quantity);
         let first_at = |bit: u32| stretch.first + bit;
-        // After the valley, runs only get worse, so the first acceptable one is the best.
+        // Runs only get worse after `valley`, the seat nearest the focus, so the first acceptable run is the best.
         let behind = u64::MAX.checked_shl(valley + 1).unwrap_or(0);
         let mut after = starts & behind;
         while after != 0 {
@@ -363,7 +366,7 @@ impl<'a> SeatSearch<'a> {
         Some(best)
     }
 
-    /// Steps 1 and 2: side by side.
+    /// Steps 1 and 2: finds adjacent seats.
     fn find_adjacent(&self, with_need: &[&Stretch], avoid_orphans: bool) -> Option<Vec<u32>> {
         let seats = |run: Run| (run.first..run.first + self.quantity).collect();
         if let Some(best) = self.cached_run(avoid_orphans) {
@@ -402,7 +405,7 @@ impl<'a> SeatSearch<'a> {
             }
         }
         self.cache_fitting();
-        // One of the two rows must have the needed special seats, so pairs of rows without them are skipped.
+        // Skip pairs of rows in which neither row has the required accessible seats.
         let mut has_need = vec![self.need == AccessibleNeed::Nothing; rows.len()];
         if self.need != AccessibleNeed::Nothing {
             for stretch in with_need {
@@ -428,8 +431,8 @@ impl<'a> SeatSearch<'a> {
                         return SplitCandidates::default();
                     }
                     let (large, small) = (best_in(row, larger, false), best_in(row, smaller, false));
-                    // Only one of the two parts needs the special seats, and the best run with them may be worse than
-                    // the best without.
+                    // Only one of the two runs needs the accessible seats, and the best run that includes them may not
+                    // be the best run overall.
                     let (large_accessible, small_accessible) = match self.need {
                         AccessibleNeed::Nothing => (large, small),
                         _ if !has_need[index] => (None, None),
@@ -467,7 +470,7 @@ impl<'a> SeatSearch<'a> {
         None
     }
 
-    /// Step 4: anywhere. The needed special seats first, then whatever is nearest.
+    /// Step 4: picks the required accessible seats, then the nearest remaining seats anywhere.
     fn find_scattered(&self, with_need: &[&Stretch]) -> Option<Vec<u32>> {
         let needs_accessible = match self.need {
             AccessibleNeed::Nothing => 0,
@@ -610,7 +613,7 @@ impl Showtime {
     }
 }
 
-/// The index of a name among others; `None` if no name is given.
+/// Looks up the index of a name. Returns `None` if no name is given.
 fn position_named<'a>(
     field: &str,
     name: Option<&str>,

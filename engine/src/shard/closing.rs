@@ -19,7 +19,7 @@ impl Showtime {
         self.closing.get()?.still_since
     }
 
-    /// When calls and sessions end.
+    /// The deadlines of all calls and sessions.
     pub(super) fn admission_deadlines(&self) -> Vec<(Timestamp, Due)> {
         let (id, queue) = (self.id, &self.queue);
         let claims = queue.live_segments().map(|(number, segment)| (segment.claim_by, Due::Claims(id, number)));

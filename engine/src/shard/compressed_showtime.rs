@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
 
-/// The bytes that are compressed in one step, which takes about half a millisecond.
+/// The number of bytes compressed per step, which takes about half a millisecond.
 const CHUNK_LEN: usize = 32 << 10;
 /// A showtime with more tickets and orders than this is not compressed, because decompressing it would stall its group.
 const RECORDS_MAX: u64 = 200_000;
@@ -28,7 +28,7 @@ pub(super) struct CompressedShowtime {
     user_hashes: Box<[u32]>,
     seat_map: Arc<SeatMap>,
     map_digest: MapDigest,
-    /// The rules when it was compressed. Raising the level past 3 does not update them.
+    /// The rules in force when the showtime was compressed. Raising the level past 3 does not update them.
     rules: Rules,
     /// The decompressed showtime, cached on first read.
     copy: OnceLock<Box<Showtime>>,
@@ -98,7 +98,7 @@ impl CompressedShowtime {
         }
     }
 
-    /// Compresses one more piece. Returns whether there was one.
+    /// Compresses the next chunk. Returns `false` if none was left.
     pub(super) fn compress(&mut self) -> bool {
         let Some(piece) = self.pieces.get_mut(self.compressed) else { return false };
         *piece = compress(piece);
@@ -106,7 +106,7 @@ impl CompressedShowtime {
         true
     }
 
-    /// Drops the copy, unless it was read since the last call. Returns whether it did.
+    /// Evicts the decompressed copy unless it was read since the last call. Returns whether the copy was evicted.
     pub(super) fn drop_unread(&mut self) -> bool {
         !std::mem::take(self.is_read.get_mut()) && self.copy.take().is_some()
     }

@@ -1,4 +1,4 @@
-//! Incremental in-memory compression of old data: see [`StateMachine::tidy`](crate::StateMachine::tidy).
+//! Incremental in-memory compression of old data: see [`StateMachine::compress_idle`](crate::StateMachine::compress_idle).
 //!
 //! Orders of all showtimes are interleaved in order of creation. Their pages are therefore compressed by age, and the
 //! [showtimes](super::compressed_showtime) are compressed separately.
@@ -7,7 +7,7 @@ use super::Shard;
 use crate::Timestamp;
 use crate::table::PAGE_LEN;
 
-/// The counters below which orders and holds are old.
+/// The id counters below which orders and holds are old enough to compress.
 #[derive(Debug, Default)]
 pub(super) struct Watermarks {
     orders: u64,

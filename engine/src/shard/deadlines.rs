@@ -6,9 +6,10 @@ use std::collections::BTreeSet;
 /// The action due at a deadline. Ties within a millisecond are ordered by variant, then by id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Due {
-    /// Joining begins.
+    /// Buyers can start joining the queue.
     Prequeue(ShowtimeId),
-    /// The earliest buyers in a FIFO queue get their random positions.
+    /// A FIFO queue runs its [lottery](super::lottery), which shuffles the buyers who joined in the first minute so
+    /// that connection speed gives no advantage.
     Lottery(ShowtimeId),
     /// The queue opens.
     Opening(ShowtimeId),
@@ -24,15 +25,15 @@ pub(crate) enum Due {
     Claims(ShowtimeId, u64),
     /// The claim window expires for a buyer who was called again after a missed call.
     RecallClaim(ShowtimeId, TicketNumber),
-    /// The next buyers are called or, in a closed queue, the next waitlist entries end.
+    /// The next buyers are called. If the queue is closed, the next batch of waitlist entries expires instead.
     Admission(ShowtimeId),
     /// More of the free seats can be offered to the waitlist.
     Offers(ShowtimeId),
-    /// The deadline freeze of a closed queue ends.
+    /// Closing a queue [pauses its buyers' deadlines](super::closing) for up to 30 minutes. That pause ends.
     Unfreeze(ShowtimeId),
     /// The next batch of a cancelled showtime's orders is refunded.
     RefundBatch(ShowtimeId),
-    /// The next batch of ticket holders is notified, or of contacts removed.
+    /// The next notification batch runs, which notifies ticket holders or erases expired contact details.
     Notifications(ShowtimeId),
 }
 

@@ -13,7 +13,7 @@ use crate::{
     TicketNumber, Timestamp, UserId,
 };
 
-/// The number of ticket flags read per unit of effort.
+/// The number of ticket flags read per unit of query cost.
 const FLAGS_PER_UNIT: u64 = 16;
 
 /// The state of an incremental demand scan.
@@ -44,7 +44,7 @@ impl OrderProgress {
         match order.state {
             OrderState::PendingPayment => Self::Paying,
             OrderState::Completed => Self::Paid,
-            // Only an order that was paid loses its places.
+            // Only a refund removes an order's places, so an order without places was paid.
             _ if order.places == Places::default() => Self::Paid,
             _ => Self::Unpaid,
         }

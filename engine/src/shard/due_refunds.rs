@@ -39,8 +39,8 @@ fn next_due(order: &OrderView) -> Option<Money> {
 }
 
 impl Shard {
-    /// Plans the next refund, after a change in what an order owes. `ended` is the refund that has just ended, if one
-    /// has. A planned refund stays, unless it has ended or its amount is no longer due.
+    /// Plans an order's next refund after the amount due changes. `ended` is the refund that just finished, if any. An
+    /// existing planned refund is kept unless it has finished or its amount is no longer due.
     pub(super) fn plan_refund(&mut self, id: OrderId, ended: Option<(PaymentId, PaymentOutcome)>) {
         if !self.state.rules().plans_refunds {
             return;

@@ -30,7 +30,7 @@ pub(crate) struct Hold {
     /// The expiry time, which becomes the payment deadline once there is an order.
     pub(crate) expires_at: Timestamp,
     pub(crate) order: Option<OrderId>,
-    /// The waitlist entry that it is offered to. Cleared once the buyer orders.
+    /// The waitlist entry to which the hold is offered. Cleared once the buyer orders.
     pub(crate) offer: Option<OfferId>,
 }
 
@@ -95,7 +95,7 @@ impl Shard {
         self.holds.get(id.counter()).filter(|_| id.group() == self.state.group)
     }
 
-    /// Whether there is or was such a hold.
+    /// Whether a hold with this id ever existed.
     pub(super) fn hold_ever_existed(&self, id: HoldId) -> bool {
         id.group() == self.state.group && (1..=self.counters.hold).contains(&id.counter())
     }

@@ -81,7 +81,7 @@ pub struct Shard {
     holds: Table<Hold>,
     /// All orders by counter.
     orders: Table<OrderView>,
-    /// Payments that their orders no longer list.
+    /// Archived payments, which no longer appear in their order's payment list.
     older_payments: OlderPayments,
     /// Refunded places, by order counter.
     refunded: Table<Places>,
@@ -108,11 +108,11 @@ pub struct Shard {
     entries: Table<Entry>,
     counters: Counters,
     counters_dirty: bool,
-    /// Derived from all of the above.
+    /// The pending deadlines, derived from the rest of the state.
     deadlines: Deadlines,
     /// Showtimes in which places became free during the current command.
     freed: BTreeSet<ShowtimeId>,
-    /// How many more offers the current step may make.
+    /// How many more waitlist offers the current step may make.
     offers_left: usize,
     /// Events of the current command.
     events: Events,
@@ -299,7 +299,7 @@ impl Shard {
         self.showtimes.get(&id).ok_or(Refusal::NoSuchShowtime)
     }
 
-    /// A showtime that the caller knows to exist.
+    /// Returns a showtime for modification. The showtime must exist.
     fn showtime_mut(&mut self, id: ShowtimeId) -> &mut Showtime {
         self.showtimes.get_mut(&id).expect("a showtime outlives everything in it")
     }

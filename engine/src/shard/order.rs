@@ -8,7 +8,7 @@ use crate::{
     UserId,
 };
 
-/// The maximum that an order can capture in one currency: a hundred maximum payments, so that no sum overflows.
+/// The maximum amount that an order can capture in one currency. The limit prevents sums from overflowing.
 pub(super) const CAPTURED_MAX: i64 = 100 * AMOUNT_MAX;
 /// The maximum number of foreign currencies per order. This exceeds the number of currency codes in use.
 const FOREIGN_MAX: usize = 200;
@@ -49,7 +49,8 @@ pub(super) fn has_refund_due(order: &OrderView) -> bool {
     order.refund_due.amount > 0 || order.foreign.iter().any(|foreign| foreign.captured.amount > foreign.refunded.amount)
 }
 
-/// The state of an order that ends without its seats: `RefundDue` if it owes money, and `otherwise` if not.
+/// The state of an order that ends without its seats. Returns `RefundDue` if a refund is due, or else the fallback
+/// state `otherwise`.
 pub(super) fn closed_state(order: &OrderView, otherwise: OrderState) -> OrderState {
     if has_refund_due(order) { OrderState::RefundDue } else { otherwise }
 }
@@ -110,8 +111,8 @@ impl Shard {
         self.end_admission_if_bought(&hold, events);
     }
 
-    /// Ends the admission that a hold was made with, if the hold was the last one and something was bought. Holds
-    /// without this ticket, like an offer of the waitlist, do not keep the admission open.
+    /// Ends the buyer's session if this was its last hold and the buyer made a purchase. Holds created without the
+    /// queue ticket, such as waitlist offers, do not keep the session open.
     pub(super) fn end_admission_if_bought(&mut self, hold: &Hold, events: &mut Events) {
         if let Some(ticket) = hold.ticket {
             self.end_bought_admission(hold.showtime, hold.user, ticket, events);
@@ -125,7 +126,7 @@ impl Shard {
         }
     }
 
-    /// Whether the places of an order that lost its hold can still be sold to it; if not, why.
+    /// Checks that an order that lost its hold can still buy its places. The error gives the reason if it cannot.
     pub(super) fn check_rebook(&self, order: &OrderView) -> Result<(), &'static str> {
         // Cancelled and expired orders still list their places. An empty list means that the organiser refunded them.
         if order.places == Places::default() {

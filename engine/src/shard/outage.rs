@@ -23,7 +23,8 @@ pub(crate) struct Shift {
 }
 
 impl Shift {
-    /// The shift for an outage, if `overdue`, the earliest missed deadline, is late enough to indicate one.
+    /// Returns the shift for an outage, or `None` if the earliest missed deadline (`overdue`) is too recent to indicate
+    /// one.
     fn for_outage(overdue: Option<Timestamp>, now: Timestamp) -> Option<Self> {
         Some(Self::since(overdue?, now)).filter(|shift| shift.by >= OUTAGE_MIN)
     }

@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 /// The maximum number of failed payments and refunds that an order stores.
 pub(super) const FAILURES_MAX: usize = 100;
 
-/// An older payment or refund.
+/// An archived payment or refund.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct OlderPayment {
     pub(super) order: OrderId,
@@ -29,11 +29,11 @@ pub(super) struct OlderPayment {
 #[derive(Debug, Default)]
 pub(super) struct OlderPayments {
     table: Table<OlderPayment>,
-    /// Derived.
+    /// An index of the archived entries by order. Derived.
     of_orders: BTreeMap<OrderId, OrderIndex>,
 }
 
-/// The index of one order.
+/// The index of one order's archived entries.
 #[derive(Debug, Default)]
 struct OrderIndex {
     numbers: BTreeMap<PaymentId, u64>,
@@ -112,7 +112,7 @@ impl OlderPayments {
     }
 
     /// Verifies that entries are numbered without gaps, are indexed, and are successes or bounced refunds. Each entry's
-    /// order must exist and list `listed_max` newer successes instead of the entry.
+    /// order must exist and must have replaced the entry with `listed_max` newer successes.
     pub(super) fn audit(&self, orders: &Table<OrderView>, listed_max: usize) -> Result<(), String> {
         for ((number, older), wanted) in self.table.iter().zip(1..) {
             let OlderPayment { order, payment } = older;
@@ -125,7 +125,7 @@ impl OlderPayments {
             }
             let named = orders.get(order.counter()).filter(|found| found.order == *order).map(|order| &order.payments);
             let Some(named) = named else { return Err(format!("{order} has older payments and is missing")) };
-            // Some of the newest may have bounced since they were listed.
+            // The order may list fewer successes if some of its refunds have since bounced.
             let is_short = self.of_orders[order].bounced == 0 && successes(named).count() != listed_max;
             let is_named = |other: &PaymentView| other.payment == payment.payment && !(has_bounced && other == payment);
             if is_short || named.iter().any(is_named) {
@@ -169,7 +169,7 @@ pub(super) fn check_listed(order: &OrderView, listed_max: usize) -> Result<(), S
 }
 
 impl Shard {
-    /// The known payment or refund of this id, and its index in the list of the order if it is there.
+    /// Looks up a payment or refund by id. Also returns its index in the order's payment list, if it is listed.
     pub(super) fn known_payment<'a>(
         &'a self,
         order: &'a OrderView,

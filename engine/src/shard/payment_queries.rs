@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 
 /// The maximum number of orders per page of pending payments and refunds.
 const PAGE_LEN: usize = 50;
-/// The maximum number of payments, and of refunds, scanned for one page.
+/// The scan limit per page, applied separately to payments and refunds.
 const SCANNED_MAX: usize = 1_000;
 /// A ledger page ends after the order that brings it to this many lines.
 const LINES_MAX: usize = 2_000;

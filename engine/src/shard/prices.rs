@@ -15,7 +15,7 @@ impl Showtime {
         EarlierPrices::of(self.earlier_prices(), hold).unwrap_or(self.prices())
     }
 
-    /// The category of each seat, and of each area with the number of places there.
+    /// Yields a category and quantity for each seat and each standing area.
     pub(crate) fn categories_of(&self, places: &Places) -> impl Iterator<Item = (CategoryId, u32)> {
         let seats = places.seats.iter().map(|&seat| (CategoryId(self.seats.category(seat) as u16), 1));
         seats

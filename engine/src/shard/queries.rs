@@ -138,7 +138,7 @@ impl Shard {
         })
     }
 
-    /// An order with the data that is stored beside it.
+    /// An order with its refunded places and the buyer's name.
     pub(super) fn bought_view(&self, order: &OrderView) -> BoughtView {
         let number = order.order.counter();
         let refunded = self.refunded.get(number).cloned().unwrap_or_default();

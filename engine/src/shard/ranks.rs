@@ -6,12 +6,13 @@
 pub(crate) struct Ranks {
     /// Everything added, in order.
     added: Vec<u64>,
-    /// Entry i counts the remaining numbers among the `lowest_bit(i + 1)` that end at index i.
+    /// The Fenwick tree. Entry i counts the numbers not yet removed in the range of length `lowest_bit(i + 1)` that
+    /// ends at index i.
     sums: Vec<u32>,
     len: usize,
 }
 
-/// How many numbers the sum at this position, counted from 1, covers.
+/// The length of the range that the Fenwick tree entry at this 1-based position covers.
 fn lowest_bit(position: usize) -> usize {
     position & position.wrapping_neg()
 }

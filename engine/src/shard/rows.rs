@@ -287,7 +287,7 @@ impl Shard {
         self.audit_waitlists().map_err(corrupt_state)
     }
 
-    /// Every deadline that follows from the state.
+    /// Computes all deadlines from the state.
     pub(super) fn compute_deadlines(&self) -> Deadlines {
         let mut deadlines = Deadlines::from_all(self.notifications.deadlines().collect());
         for (counter, hold) in self.holds.iter() {

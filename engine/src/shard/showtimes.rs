@@ -12,7 +12,7 @@ use std::ops::{Bound, Index};
 
 /// The maximum number of showtimes that one compression step scans.
 const SCANNED_PER_STEP_MAX: usize = 512;
-/// How many openings on each side of a time are scanned for a sale that has not ended.
+/// The maximum number of openings that `opening_near` scans in each direction.
 const OPENINGS_MAX: usize = 128;
 
 /// The showtimes by id. They change only through [`get_mut`](Self::get_mut), which marks them as changed.
@@ -168,7 +168,7 @@ impl Showtimes {
         }
     }
 
-    /// Writes what has changed since the last time.
+    /// Writes the rows changed since the last call.
     pub(crate) fn write_dirty(&mut self, rows: &mut RowWriter) {
         self.last = None;
         for id in std::mem::take(&mut self.dirty) {

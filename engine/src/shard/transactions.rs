@@ -149,7 +149,7 @@ impl Shard {
         if has_room { Ok(()) } else { Err(Refusal::AtCapacity { what: "transactions of the order".into() }) }
     }
 
-    /// Stores a transaction, in place of the one with its id. The caller has checked that there is room.
+    /// Inserts or replaces a transaction. The caller has checked the per-order limit.
     pub(super) fn put_transaction(&mut self, order: OrderId, mut transaction: Transaction) -> Transaction {
         if !transaction.is_under_way() {
             transaction.url = String::new();

@@ -32,7 +32,7 @@ impl Entry {
     /// Refuses an entry that does not fit the limits or the seat map.
     pub(super) fn check(&self, showtime: &Showtime) -> Result<(), String> {
         let SeatRequest { quantity, category, .. } = self.wish;
-        // The sale may have lowered its own limit since.
+        // Check only the global limit, because the sale's own limit may have been lowered after the entry was created.
         if !(1..=SEATS_PER_HOLD_MAX).contains(&quantity) {
             return Err(format!("it is for {quantity} seats"));
         }
@@ -192,7 +192,7 @@ impl Shard {
         if !showtime.is_within_buyer_limit(taken, args.quantity) {
             return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
         }
-        // While offers are due, free seats are for the waitlist and not for the queue.
+        // While offers are pending, free seats are reserved for the waitlist, so the buyer cannot hold them directly.
         if showtime.offers_due().is_none() && showtime.satisfy(wish).is_some() {
             return Err(Refusal::SeatsFit);
         }
@@ -223,7 +223,7 @@ impl Shard {
             None => {
                 let entry = self.remove_entry(args.entry.counter());
                 events.push(entry.showtime, Event::WaitlistLeft { entry: args.entry, user: args.user });
-                // It may have been the last entry for which a step was due.
+                // The pending step may be unnecessary if this was the last entry.
                 self.schedule_step(entry.showtime);
             }
         }
@@ -306,7 +306,7 @@ impl Shard {
         self.deadlines.replace(None, at, Due::Offers(id));
     }
 
-    /// Continues the offers that the step before could not make. The deadline is already removed.
+    /// Makes the offers left over from the previous step. The caller has already removed the deadline.
     pub(super) fn resume_offers(&mut self, id: ShowtimeId) {
         self.set_offers_due(id, None);
         self.freed.insert(id);
@@ -368,7 +368,7 @@ impl Shard {
         })
     }
 
-    /// Checks the waitlists: entries and offers belong together, and no entry waits for seats that are free.
+    /// Checks that entries and offers are consistent, and that no entry is waiting for seats that are free.
     pub(super) fn audit_waitlists(&self) -> Result<(), String> {
         let mut waitlists: BTreeMap<ShowtimeId, Waitlist> = BTreeMap::new();
         for (counter, entry) in self.entries.iter() {

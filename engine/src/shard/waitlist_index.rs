@@ -85,7 +85,7 @@ impl Waitlist {
         }
     }
 
-    /// Called when a buyer has more or fewer places than before.
+    /// Reindexes a buyer's entry after the buyer's number of held and bought places changes.
     pub(super) fn taken_changed(&mut self, user: UserId, taken: u32) {
         let Some(standing) = self.by_user.get_mut(&user) else { return };
         let BuyerEntry { counter, wish, taken_while_waiting: Some(before) } = *standing else { return };

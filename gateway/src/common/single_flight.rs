@@ -1,4 +1,4 @@
-//! Single-flight: concurrent requests for one key share one fetch.
+//! Single-flight (request coalescing): concurrent requests for one key share one fetch.
 //!
 //! All callers get the result of the in-flight fetch, even if it is an error. An unreachable group is therefore queried
 //! once, and callers do not queue behind each other.

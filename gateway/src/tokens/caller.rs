@@ -42,12 +42,12 @@ pub(crate) enum AuthSource {
 pub(crate) enum Grant {
     /// The user's identity and role.
     Access { role: Role, organisation: Option<OrganisationId> },
-    /// Ownership of a queue ticket. `position` is the log index of the join.
+    /// Ownership of a queue ticket. `log_index` is the log index of the join.
     Ticket { showtime: ShowtimeId, number: TicketNumber, log_index: u64 },
     /// This ticket was admitted.
     Admission { showtime: ShowtimeId, number: TicketNumber },
-    /// Access from another device to the user's holdings in one showtime. `position` is a log index at which the user
-    /// had joined.
+    /// Lets the user continue on another device, with their queue ticket, holds and orders for one showtime.
+    /// `log_index` is a log index at which the user had already joined the queue.
     DeviceLink { showtime: ShowtimeId, log_index: u64 },
 }
 

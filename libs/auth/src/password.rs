@@ -23,8 +23,8 @@ const PASSES: u32 = 2;
 /// The queue capacity per thread, which is a few seconds of work.
 const QUEUE_LEN_PER_THREAD: usize = 48;
 
-/// The breached-password list: sorted 5-byte SHA-256 prefixes of lower-cased passwords. It covers the 9,728 of the
-/// million most common passwords that meet the minimum length.
+/// The breached-password list: sorted 5-byte SHA-256 prefixes of lower-cased passwords. Of the million most common
+/// passwords, it contains the 9,728 that meet the minimum length.
 ///
 /// The source is `10_million_password_list_top_1M` from OWASP's SecLists, by Daniel Miessler and Jason Haddix, from
 /// Mark Burnett's collection (MIT; earlier copies CC BY-SA 3.0).

@@ -11,7 +11,7 @@ const LINE_LEN_MAX: usize = 75;
 /// One entry in a buyer's calendar.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Appointment {
-    /// Stays the same through all changes, so that a calendar replaces the entry.
+    /// A stable id, so that calendar apps replace the entry when it changes.
     pub uid: String,
     /// The revision number, which increases with each change.
     pub sequence: u32,

@@ -10,7 +10,8 @@ use crate::colour::INK;
 use crate::qr_code::Code;
 use crate::text_block::Block;
 
-/// A page being drawn. Measures are in points from the top left corner. Things are read aloud in the order of drawing.
+/// A page being drawn. Coordinates are in points from the top left corner. Screen readers read the content in drawing
+/// order.
 pub(crate) struct Canvas<'a> {
     surface: Surface<'a>,
     section: TagGroup,

@@ -26,7 +26,7 @@ use crate::text_block::{Block, Style};
 use crate::typeface::Weight::{Bold, Regular};
 use crate::{FACTS_MAX, Ticket, TicketDocument};
 
-/// As wide as A4 and as high as Letter, so that it fits on both unscaled.
+/// The page has the width of A4 and the height of US Letter, so that it prints on both without scaling.
 pub(crate) const PAGE_SIZE: (f32, f32) = (595.0, 792.0);
 
 const LEFT: f32 = 36.0;
@@ -37,7 +37,7 @@ const WIDTH: f32 = RIGHT - LEFT;
 const PADDING: f32 = 18.0;
 const BORDER: f32 = 1.5;
 
-/// 67 mm.
+/// The side length of the QR code: 67 mm.
 const CODE_SIDE: f32 = 190.0;
 /// The white part of the card, which holds the code.
 const STUB_WIDTH: f32 = CODE_SIDE + 2.0 * PADDING;

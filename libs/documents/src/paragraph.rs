@@ -23,7 +23,7 @@ const BOX: &str = "□";
 pub(crate) struct Paragraph {
     /// The text followed by an ellipsis. Glyphs index into it, so that PDF readers can extract the text.
     pub(crate) text: String,
-    /// In logical (reading) order.
+    /// The glyph clusters, in logical (reading) order.
     pub(crate) clusters: Vec<Cluster>,
     /// Appended if the paragraph is truncated.
     pub(crate) ellipsis: Cluster,
@@ -48,7 +48,7 @@ pub(crate) enum Fonts {
     BuiltIn,
 }
 
-/// Text that is shaped in one piece. Without a typeface it becomes a box.
+/// A run of text that is shaped as a unit. If it has no typeface, a placeholder box is drawn.
 struct Run {
     range: Range<usize>,
     typeface: Option<&'static Typeface>,
@@ -170,7 +170,7 @@ fn typeface_for(text: &str, weight: Weight, fonts: Fonts) -> Option<&'static Typ
     found.or_else(|| (fonts == Fonts::All).then(|| system_fonts::typeface_with(&letters, weight))?)
 }
 
-/// Each glyph's range is empty, and marks where its cluster starts.
+/// Shapes text into glyphs. Each glyph's text range is empty and marks the start of its cluster.
 fn glyphs(typeface: &Typeface, text: &str, is_rtl: bool) -> Vec<KrillaGlyph> {
     let shaped = typeface.shape(text, is_rtl);
     let ems = |units: i32| units as f32 / typeface.font.units_per_em();

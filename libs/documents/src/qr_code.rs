@@ -17,8 +17,8 @@ const PICTURE_PIXELS_MAX: usize = 500;
 pub(crate) struct Code(QrCode);
 
 impl Code {
-    /// Uses the strongest error correction, which survives the loss of 30 %: prints have streaks and creases. The usual code
-    /// then has 53 modules a side, each 1.3 mm wide on paper.
+    /// Uses the strongest error correction, which tolerates 30% damage, because printouts get streaks and creases. A
+    /// typical code then has 53 modules per side, each 1.3 mm wide on paper.
     pub(crate) fn new(code: &str) -> Result<Self, DocumentError> {
         if !(1..=CODE_LEN_MAX).contains(&code.len()) {
             return Err(DocumentError::CodeLength(code.len()));

@@ -19,10 +19,10 @@ const FONTS_MAX: usize = 1_000;
 /// The memory budget for font files, in bytes. A font that would exceed it is treated as missing.
 const LOADED_LEN_MAX: usize = 128 << 20;
 
-/// In order of preference.
+/// The system fonts, in order of preference.
 static FONTS: LazyLock<Vec<SystemFont>> = LazyLock::new(scan);
 
-/// Several fonts can share one file.
+/// The loaded font files. Several fonts can share one file.
 static LOADED: Mutex<BTreeMap<PathBuf, &'static [u8]>> = Mutex::new(BTreeMap::new());
 
 struct SystemFont {

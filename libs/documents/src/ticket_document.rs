@@ -3,7 +3,7 @@
 /// The maximum number of tickets in a document.
 pub const TICKETS_MAX: usize = 1_000;
 
-/// The maximum number of facts on a ticket. Further ones are omitted.
+/// The maximum number of facts (labelled values, such as the price) on a ticket. Further facts are omitted.
 pub const FACTS_MAX: usize = 9;
 
 /// All tickets of one order. All texts are already in the buyer's language.
@@ -21,9 +21,9 @@ pub struct TicketDocument {
     pub show: String,
     /// The formatted start time: "Sat 13 March 2027, 19:30".
     pub when: String,
-    /// Doors, venue, address, "moved from …". Each starts a line.
+    /// Details such as the door time, venue, address and previous date. Each starts on a new line.
     pub lines: Vec<String>,
-    /// From one to [`TICKETS_MAX`]. Each gets a page.
+    /// Between one and [`TICKETS_MAX`] tickets, one per page.
     pub tickets: Vec<Ticket>,
     /// The small print in the footer, truncated with an ellipsis if too long.
     pub notes: Vec<String>,
@@ -34,9 +34,9 @@ pub struct TicketDocument {
 /// The content of one ticket's page.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Ticket {
-    /// "Ticket 1 of 2".
+    /// The ticket's position in the order, such as "Ticket 1 of 2".
     pub count: String,
-    /// "Stalls, row H, seat 7". It also names the page in the outline.
+    /// The seat or area, such as "Stalls, row H, seat 7". Also used as the page's title in the PDF outline.
     pub place: String,
     /// Up to [`FACTS_MAX`] labels with their values, such as ("Price", "€45").
     pub facts: Vec<(String, String)>,

@@ -58,13 +58,13 @@ pub mod sinks {
     pub const MAIL: &str = "mail";
     /// Emails about rescheduling and cancellation, reminders, and organiser messages.
     pub const MAIL_NEWS: &str = "mail:news";
-    /// "Your turn" by email.
+    /// "Your turn" queue notifications by email.
     pub const MAIL_TURNS: &str = "mail:turns";
     /// Account emails and team invitations.
     pub const MAIL_ACCOUNTS: &str = "mail:accounts";
-    /// "Your turn" by SMS.
+    /// "Your turn" queue notifications by SMS.
     pub const SMS: &str = "sms";
-    /// "Your turn" by push.
+    /// "Your turn" queue notifications by push.
     pub const PUSH: &str = "push";
     /// Webhooks to the endpoints of all organisations.
     pub const WEBHOOKS: &str = "webhooks";

@@ -15,7 +15,7 @@ const MAC_LEN: usize = 12;
 const COUNTER_LEN_MIN: usize = 5;
 /// The length of the prefix that encodes the generation and the group.
 const PREFIX_LEN: usize = 3;
-/// A counter has 48 bits.
+/// The maximum code length. The 48-bit order counter needs up to 10 characters.
 const LEN_MAX: usize = PREFIX_LEN + 10 + MAC_LEN;
 
 /// Creates and verifies link codes.

@@ -45,7 +45,7 @@ pub struct Pass {
     pub id: String,
     /// The seat or standing place.
     pub spot: Spot,
-    /// 1 for a pass that was never transferred.
+    /// The pass's generation, which is 1 if the pass was never transferred.
     pub generation: u16,
     /// The entry code scanned at the door; `None` if the pass is void.
     pub code: Option<String>,

@@ -49,7 +49,7 @@ pub struct Endpoint {
 pub enum DisabledReason {
     /// The organisation disabled it.
     ByHand,
-    /// It responded with 410 Gone.
+    /// The endpoint responded with 410 Gone.
     Gone,
     /// Deliveries failed for three days, or the backlog overflowed.
     Failing,

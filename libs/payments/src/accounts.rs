@@ -8,7 +8,8 @@ use vestibule_engine::OrganisationId;
 /// A named provider account. Transactions store the name, so it must never change.
 #[derive(Clone)]
 pub struct Account {
-    /// Stored as the `way` of the account's transactions, and used as the last segment of its webhook URL.
+    /// The account's name. Transactions store it in their `way` (payment account) field, and it is the last segment of
+    /// the webhook URL.
     pub name: String,
     /// The provider's client.
     pub provider: Arc<dyn Provider>,

@@ -51,7 +51,7 @@ pub trait PaymentProvider: Send + Sync + 'static {
 pub struct Charge<'a> {
     /// The id of this charge.
     pub payment: PaymentId,
-    /// The order that it pays.
+    /// The order being paid.
     pub order: OrderId,
     /// The amount to charge.
     pub amount: Money,

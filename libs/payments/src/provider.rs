@@ -58,9 +58,9 @@ pub struct Capabilities {
 /// A request to start a payment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BeginRequest {
-    /// The order that it pays.
+    /// The order being paid.
     pub order: OrderId,
-    /// Its id.
+    /// The payment's id.
     pub payment: PaymentId,
     /// When the payment was opened. Together with the id, this forms the idempotency key.
     pub begun_at: Timestamp,
@@ -95,9 +95,9 @@ pub enum BeginOutcome {
 /// A payment that has been started. Unknown fields are empty.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Payment {
-    /// The order that it pays.
+    /// The order being paid.
     pub order: OrderId,
-    /// Its id.
+    /// The payment's id.
     pub id: PaymentId,
     /// The requested amount.
     pub amount: Money,
@@ -191,7 +191,7 @@ pub enum ReturnState {
 pub struct WebhookEvent {
     /// The provider's payment id or charge id.
     pub reference: String,
-    /// Whether its [`returns`](Provider::returns) may have changed, and not only its status.
+    /// Whether the payment's [refunds and disputes](Provider::returns) may have changed, in addition to its status.
     pub of_returns: bool,
 }
 

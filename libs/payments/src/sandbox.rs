@@ -25,9 +25,9 @@ pub const PAGES: &str = "/sandbox/";
 const PENDING_DURATION: Duration = Duration::from_secs(20);
 /// The delay of a late webhook.
 const WEBHOOK_DELAY: Duration = Duration::from_secs(8);
-/// How long a refund hangs.
+/// How long a delayed refund stays pending.
 const REFUND_PENDING_DURATION: Duration = Duration::from_secs(120);
-/// After how long a refund bounces.
+/// The delay before a refund bounces.
 const BOUNCES_AFTER: Duration = Duration::from_secs(20);
 
 /// The clock, storage and webhook delivery that the gateway provides to the sandbox.
@@ -80,14 +80,14 @@ pub enum WebhookTiming {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Refunds {
-    /// It succeeds immediately.
+    /// The refund succeeds immediately.
     #[default]
     Arrive,
-    /// It is pending for two minutes.
+    /// The refund is pending for two minutes.
     Hang,
-    /// It fails.
+    /// The refund fails.
     Fail,
-    /// It succeeds, then bounces 20 seconds later.
+    /// The refund succeeds, then bounces 20 seconds later.
     Bounce,
 }
 

@@ -30,9 +30,9 @@ const QUALITIES: [u8; 3] = [85, 72, 58];
 /// A picture as two JPEG files.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Prepared {
-    /// At most 400 pixels a side, and 24 KiB.
+    /// The thumbnail: at most 400 pixels per side and 24 KiB.
     pub small: Vec<u8>,
-    /// At most 1,280 pixels a side, and 128 KiB.
+    /// The full image: at most 1,280 pixels per side and 128 KiB.
     pub large: Vec<u8>,
 }
 

@@ -33,7 +33,7 @@ pub(crate) struct Column {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Columns(Vec<Column>);
 
-/// Strong and ambiguous header keywords for each field, in the form that [`words`] produces.
+/// Strong and ambiguous header keywords for each field, in normalised form.
 const WORDS: [(Field, &str, &str); 7] = [
     (Field::Level, "level tier ebene floor stand tribune saalteil hausteil etage niveau planta", ""),
     (
@@ -169,7 +169,7 @@ impl Columns {
         self.0.iter().find(|column| column.at == at)
     }
 
-    /// A column that says in which hall or show a seat is.
+    /// The column that names a seat's hall or show.
     pub(crate) fn hall_column(&self) -> Option<&Column> {
         let halls =
             "hall saal room screen auditorium theatre theater cinema venue event show showtime screening vorstellung";

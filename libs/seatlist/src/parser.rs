@@ -42,7 +42,7 @@ pub struct SeatList {
 pub struct CategoryPrice {
     /// The category's name.
     pub category: String,
-    /// `None` if lines of the list contradict each other.
+    /// The price, or `None` if the list gives conflicting prices.
     pub price: Option<Price>,
 }
 

@@ -6,9 +6,9 @@ use unicode_normalization::UnicodeNormalization;
 /// An amount of money.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Price {
-    /// In thousandths of the currency's unit: 45.50 is 45500.
+    /// The amount in thousandths of the currency unit: 45.50 is 45500.
     pub thousandths: i64,
-    /// Its ISO 4217 code, if the list says which it is.
+    /// The ISO 4217 currency code, if the list specifies one.
     pub currency: Option<String>,
 }
 
@@ -93,7 +93,7 @@ fn currencies(sign: &str) -> Option<&'static str> {
     })
 }
 
-/// The currency that the title of a column names, if it is certain.
+/// Returns the currency in a column title, if it is unambiguous.
 pub(crate) fn currency_of_title(title: &str) -> Option<&'static str> {
     let title = title.to_uppercase().replace('€', " € ").replace('£', " £ ");
     title.split([' ', '(', ')', '[', ']', '/', '_', '.']).filter_map(currencies).find(|codes| codes.len() == 3)
@@ -159,7 +159,7 @@ fn read(text: &str, known: Option<(&str, u32)>) -> Result<Price, PriceError> {
             _ if has_no_cents => (number, ""),
             _ => return Err(PriceError::Ambiguous),
         },
-        // 1.234.567 has no decimals, and 1.234,50 has.
+        // A repeated separator groups thousands (1.234.567). Otherwise the last one marks the decimals (1.234,50).
         (_, [first, .., last]) if first == last => (number, ""),
         (Some(both), _) => both,
     };

@@ -168,7 +168,7 @@ fn letters(text: &str) -> Option<Vec<String>> {
     Some(if from < to { (from..=to).map(name).collect() } else { (to..=from).rev().map(name).collect() })
 }
 
-/// Whether a name may stand for several: `2 4 6`, `1-4+6`, `A-CC`, `A/B`.
+/// Whether a name may denote several seats: `2 4 6`, `1-4+6`, `A-CC`, `A/B`.
 fn may_be_several(name: &str) -> bool {
     let numbers = name.split(|letter: char| !letter.is_ascii_digit()).filter(|number| !number.is_empty()).count();
     let is_short = |word: &&str| (1..=2).contains(&word.chars().count());
@@ -204,7 +204,7 @@ fn range(text: &str) -> Option<Range<'_>> {
     is_clear.then_some(Range { letters, first, last, parity, width })
 }
 
-/// Splits `1-9 odd`.
+/// Splits text such as `1-9 odd` into a range and its parity.
 fn parity(text: &str) -> (&str, Option<u64>) {
     let (rest, word) = text.rsplit_once(' ').unwrap_or((text, ""));
     match word.trim_matches(['(', ')']).to_lowercase().as_str() {
@@ -214,7 +214,7 @@ fn parity(text: &str) -> (&str, Option<u64>) {
     }
 }
 
-/// Splits `A12`.
+/// Splits text such as `A12` into a prefix and a number.
 pub(crate) fn split_prefix_and_number(text: &str) -> Option<(&str, &str)> {
     let text = text.trim();
     let (letters, number) = text.split_at(text.find(|letter: char| letter.is_ascii_digit())?);
@@ -225,7 +225,7 @@ fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|digit| digit.is_ascii_digit())
 }
 
-/// Whether it is a date, like `01.12.2026`, `1. Dez`, `Dec-01` or `2026-12-01`.
+/// Whether the text is a date, such as `01.12.2026`, `1. Dez`, `Dec-01` or `2026-12-01`.
 fn is_date(text: &str) -> bool {
     if !text.contains(['.', '/', '-', ' ']) || !text.contains(|letter: char| letter.is_ascii_digit()) {
         return false;

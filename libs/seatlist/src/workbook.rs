@@ -79,7 +79,7 @@ fn lines(workbook: &mut Workbook<'_>, sheet: &str) -> Result<impl Iterator<Item 
     let ends: BTreeMap<(u32, u32), u32> = merged.iter().map(|cells| (cells.start, cells.end.0)).collect();
     let mut cells = workbook.worksheet_cells_reader(sheet).map_err(broken)?;
     let (mut next, mut is_over) = (None, false);
-    // By column: the value of the merged cells there, and their last line.
+    // Maps each column to the last line and the value of its current merged cell.
     let mut held: BTreeMap<u32, (u32, Cell)> = BTreeMap::new();
     Ok(std::iter::from_fn(move || {
         let mut line: Option<(u32, Vec<Cell>)> = None;

@@ -17,8 +17,9 @@ pub(super) struct AttachedGroup {
     pub(super) drained_next_index: u64,
     /// Changes newer than `waiting`. They accumulate here so that each drain of the state stays small.
     gathered: Option<DrainedChanges>,
-    /// Changes that wait until their entries are on disk. A checkpoint must not be ahead of the log, or after a restart
-    /// the log could contradict it. Nothing is added here: under load the newest entry is never on disk yet.
+    /// Changes whose log entries are not yet on disk. A checkpoint must not be ahead of the log, or the two could
+    /// conflict after a restart. This batch is never extended: under load the newest entry is always unsynced, so a
+    /// growing batch would never be written.
     pub(super) waiting: Option<DrainedChanges>,
 }
 

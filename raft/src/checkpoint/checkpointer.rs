@@ -36,7 +36,7 @@ pub(super) enum Request {
 /// The state of an outage: the store cannot be used until it is replaced.
 pub(super) struct Outage {
     pub(super) not_before: Instant,
-    /// How many bytes the last attempt is known to need. With less free space there is no new attempt.
+    /// The disk space that the last rebuild attempt needed. No rebuild is attempted with less free space.
     pub(super) bytes_needed: u64,
 }
 
@@ -96,7 +96,7 @@ impl Checkpointer {
         }
     }
 
-    /// Writes all changes. During an outage, tries to make a new store instead.
+    /// Writes all changes. During an outage, tries to rebuild the store instead.
     async fn write_changes(&mut self) -> io::Result<()> {
         if self.outage.is_some() {
             return self.try_rebuild().await;
@@ -108,8 +108,8 @@ impl Checkpointer {
         self.page_bytes.load(Ordering::Relaxed)
     }
 
-    /// Checks that the store belongs to this owner. A store without an identity gets this one; the groups' own meta
-    /// rows have the owner too.
+    /// Checks that the store belongs to this node, and records the owner if the store has none. Each group's meta row
+    /// also records the owner.
     async fn verify_owner(&mut self) -> io::Result<()> {
         match self.store.get(CATALOG, IDENTITY_KEY).await? {
             None => {
@@ -149,7 +149,7 @@ impl Checkpointer {
         Ok(self.slots.get_mut(&group).expect("it was just put there"))
     }
 
-    /// Notes that everything written for the group was flushed.
+    /// Records that everything written for the group was flushed.
     pub(super) fn mark_durable(&mut self, group: GroupId) {
         if let Some(slot) = self.slots.get_mut(&group) {
             slot.durable = slot.meta.clone();
@@ -189,7 +189,7 @@ impl Checkpointer {
     pub(super) async fn load_slot(&self, group: GroupId, number: u8, expected: CheckpointMeta) -> io::Result<Applied> {
         let name = namespace(group, number);
         let mut found = expected.without_rows();
-        // Row by row, so that the rows and the machine are never both in memory completely.
+        // Load row by row, so that the full set of rows is never in memory alongside the state machine.
         let mut loader = Ok(machine::loader(group));
         let mut after: Option<Vec<u8>> = Some(META_KEY.to_vec());
         loop {
@@ -244,7 +244,7 @@ impl Checkpointer {
         }
         attached.gather();
         let mut has_written = false;
-        // First the changes that waited, then those collected behind them.
+        // Write the waiting batch first, then the changes gathered since.
         while !is_pinned && let Some(drained) = self.attached.get_mut(&group).and_then(AttachedGroup::next_to_write) {
             has_written |= self.write_drained(group, drained).await?;
         }
@@ -288,8 +288,8 @@ impl Checkpointer {
         Ok(true)
     }
 
-    /// Makes what a group has applied durable. During an outage returns the last durable checkpoint instead, so that
-    /// Raft does not fail.
+    /// Persists a group's applied state. During an outage, returns the last durable checkpoint instead, so that Raft
+    /// does not fail.
     pub(super) async fn save(&mut self, group: GroupId) -> io::Result<Saved> {
         let mut saved = match self.outage {
             Some(_) => return self.last_saved(group),

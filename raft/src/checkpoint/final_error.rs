@@ -9,9 +9,8 @@ use std::sync::{Arc, OnceLock};
 use tokio::sync::watch;
 use vestibule_engine::Level;
 
-/// Stops the node after the first change that the store could not make. A failed flush may have included rows of every
-/// group, and the next flush would succeed without them. A full disk and damage are exceptions: then the store is
-/// replaced.
+/// Stops the node after the store's first failed write. A failed flush may have lost rows of any group, and the next
+/// flush would succeed without them. A full disk and corruption are exceptions, which cause a rebuild of the store.
 pub(super) struct FailStopStore {
     store: Arc<dyn CheckpointStore>,
     fail: watch::Sender<CheckpointerStatus>,

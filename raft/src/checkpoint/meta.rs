@@ -33,11 +33,12 @@ pub(super) fn check_identity(identity: &[u8], owner: Owner) -> io::Result<()> {
 /// The metadata of a checkpoint.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct CheckpointMeta {
-    /// The last entry that it includes.
+    /// The last entry that the checkpoint includes.
     pub last: Option<LogId>,
     /// The membership after that entry.
     pub membership: StoredMembership,
-    /// Whether it came from another node unchanged. Then the log here may never have had its entries.
+    /// Whether the checkpoint is an unchanged snapshot from another node. If so, the local log may never have contained
+    /// its entries.
     pub is_received: bool,
     /// The number of rows.
     pub row_count: u64,
@@ -154,7 +155,7 @@ pub(super) fn foreign_owner_error(found: Owner, expected: Owner) -> io::Error {
     io::Error::new(io::ErrorKind::PermissionDenied, ForeignCheckpoints { found, expected })
 }
 
-/// One group's checkpoint is damaged. Those of other groups may be good; each is verified by itself.
+/// One group's checkpoint is corrupt. Other groups' checkpoints are verified separately and may be intact.
 #[derive(Debug, thiserror::Error)]
 #[error("the checkpoint of {group} is damaged: {reason}")]
 struct GroupDamaged {

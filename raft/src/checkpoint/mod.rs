@@ -58,10 +58,10 @@ use vestibule_engine::{GroupId, Row};
 
 /// How many bytes of rows are read from the store at a time by default.
 const PAGE_BYTES: usize = 256 << 10;
-/// How long a caller that wants a new checkpoint waits until the log has its entries on disk. After that it gets an
-/// older one.
+/// How long a save waits for the log to sync the applied entries. After the timeout, the caller gets an older
+/// checkpoint.
 const LOG_TIMEOUT: Duration = Duration::from_secs(30);
-/// How often that is checked.
+/// The polling interval while a save waits for the log.
 const LOG_POLL_INTERVAL: Duration = Duration::from_millis(5);
 /// How long one job, such as a page, may take before the checkpointer counts as hung: sled blocks forever after a
 /// failed flush. A hang does not imply corruption, as a slow disk looks the same. The limit is generous because
@@ -69,7 +69,7 @@ const LOG_POLL_INTERVAL: Duration = Duration::from_millis(5);
 const HUNG_AFTER: Duration = Duration::from_secs(300);
 /// How long writing the last changes may take when the node stops.
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(60);
-/// The most requests that may wait for the checkpointer.
+/// The maximum number of requests that may wait for the checkpointer.
 const REQUESTS_MAX: usize = 256;
 const CATALOG: &str = "catalog";
 
@@ -89,7 +89,7 @@ fn next_index(meta: &CheckpointMeta) -> u64 {
 /// The durable checkpoint of a group.
 struct Saved {
     meta: CheckpointMeta,
-    /// The index after the last entry that was applied. It will be written as soon as the log has it on disk.
+    /// The index after the last applied entry. The checkpoint advances to this index once the log is synced that far.
     awaited: Option<u64>,
 }
 
@@ -125,8 +125,8 @@ impl GroupState {
 }
 
 impl Checkpoints {
-    /// Makes a checkpointer for `store`: a handle, and the task that the caller must run. It writes changes every
-    /// `interval`. If the store belongs to another owner, the first call fails.
+    /// Creates a checkpointer that writes changes to `store` every `interval`. Returns a handle and a task, which the
+    /// caller must run. If the store belongs to another owner, the first call fails.
     pub fn new(
         store: Arc<dyn CheckpointStore>,
         owner: Owner,
@@ -249,20 +249,20 @@ impl Checkpoints {
         self.page_bytes.store(bytes, Ordering::Relaxed);
     }
 
-    /// Loads and verifies the checkpoint of a group. `InvalidData` means that it is damaged, and [`NoAnswer::Stopped`]
-    /// that it may be. With any other error it may be good.
+    /// Loads and verifies a group's checkpoint. `InvalidData` means corruption, and [`NoAnswer::Stopped`] means
+    /// possible corruption. After any other error the checkpoint may be intact.
     pub(crate) async fn load(&self, group: GroupId) -> io::Result<Applied> {
         self.run_job_unless_stalled(move |checkpointer| checkpointer.load(group).boxed()).await
     }
 
-    /// From now on writes the state's changes, each once its entries are on disk in `log`. The state must have been
-    /// loaded from here, or be empty.
+    /// Starts checkpointing `state`. Each change is written once `log` has synced its entries. The state must be empty
+    /// or loaded from this store.
     pub async fn attach(&self, state: Arc<GroupState>, log: WalGroup) -> io::Result<()> {
         self.run_job(move |checkpointer| checkpointer.attach(state, log).boxed()).await
     }
 
-    /// Makes what the group has applied durable, and returns the resulting checkpoint. It is an older one if somebody
-    /// is reading the group's checkpoint, or if the log takes too long to put the entries on disk.
+    /// Persists the group's applied state and returns the resulting checkpoint. Returns an older checkpoint if a reader
+    /// has pinned it, or if the log takes too long to sync.
     pub async fn save(&self, group: GroupId) -> io::Result<CheckpointMeta> {
         let deadline = Instant::now() + LOG_TIMEOUT;
         let mut wanted = None;
@@ -301,8 +301,8 @@ impl Checkpoints {
         self.run_store_job(move |checkpointer| checkpointer.finish_receive(receiving).boxed()).await
     }
 
-    /// Replaces the group's checkpoint by a received one, atomically and durably, and the attached state by its state.
-    /// Nothing may be applied to that state meanwhile.
+    /// Atomically and durably installs a received checkpoint, replacing both the group's checkpoint and its attached
+    /// state. No entries may be applied meanwhile.
     pub async fn install(
         &self,
         receiving: Receiving,
@@ -323,13 +323,13 @@ impl Checkpoints {
         self.run_job(move |checkpointer| checkpointer.delete_checkpoint(group).boxed()).await
     }
 
-    /// Replaces a group's damaged checkpoint by an empty one. Those of other groups stay. With `is_kept` the damaged
-    /// data is kept until it must make room, because it may be the only copy here.
+    /// Replaces one group's corrupt checkpoint with an empty one. With `is_kept`, the corrupt data is retained until
+    /// its slot is needed, because it may be the only local copy.
     pub(crate) async fn quarantine(&self, group: GroupId, is_kept: bool) -> io::Result<()> {
         self.run_job(move |checkpointer| checkpointer.quarantine(group, is_kept).boxed()).await
     }
 
-    /// Writes all changes and stops the checkpointer. Does not wait for one that was found hung.
+    /// Writes all changes and stops the checkpointer. Does not wait if the checkpointer is known to be hung.
     pub async fn close(&self) -> io::Result<()> {
         if self.progress.is_stalled() {
             return Err(io::Error::new(io::ErrorKind::TimedOut, NoAnswer::Stalled(HUNG_AFTER)));

@@ -28,7 +28,7 @@ const REBUILD_DELAY: Duration = Duration::from_secs(5);
 const REPAIRS_MAX: usize = 3;
 const REPAIRS_WINDOW: Duration = Duration::from_secs(3_600);
 
-/// How long making a new store waits for the log. Nothing else is done meanwhile.
+/// How long a rebuild waits for the log to sync. The checkpointer is blocked meanwhile.
 const LOG_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Whether the node can continue without its store after this error, until the store is replaced.
@@ -107,16 +107,16 @@ impl Checkpointer {
         if self.outage.is_some() { Err(outage_error()) } else { Ok(()) }
     }
 
-    /// Notes that a group no longer has a replica here. The new store will not contain it.
+    /// Records that a group no longer has a replica here. The new store will not contain it.
     pub(super) fn detach_during_outage(&mut self, group: GroupId) -> io::Result<()> {
         self.attached.remove(&group);
         self.outage.iter_mut().for_each(|outage| outage.bytes_needed = 0);
         Err(outage_error())
     }
 
-    /// Makes a new store if there is room, and ends the outage.
+    /// Rebuilds the store and ends the outage, if there is enough disk space.
     pub(super) async fn try_rebuild(&mut self) -> io::Result<()> {
-        // The new store gets the whole state, so single changes need not collect in memory.
+        // The rebuild writes the whole state, so discard incremental changes to save memory.
         for attached in self.attached.values() {
             drop(attached.state.drain());
         }

@@ -1,4 +1,4 @@
-//! The progress of the checkpointer, which can be read while it is busy, and how long requests wait.
+//! Checkpointer progress and queueing times, readable while the checkpointer is busy.
 
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
@@ -10,14 +10,14 @@ pub(crate) struct CheckpointerProgress {
     /// How long requests waited before they were started.
     pub(crate) waits: Distribution,
     longest_wait_micros: AtomicU64,
-    /// Whether it was found to make no progress.
+    /// Whether a stall has been detected.
     is_stalled: AtomicBool,
     /// Whether the store cannot be used until it is replaced.
     is_in_outage: AtomicBool,
 }
 
 impl CheckpointerProgress {
-    /// Notes progress: a page was read or written, or a request is done.
+    /// Records progress: a page was read or written, or a request is done.
     pub(super) fn record_step(&self) {
         self.steps.fetch_add(1, Ordering::Relaxed);
     }
@@ -27,7 +27,7 @@ impl CheckpointerProgress {
         self.steps.load(Ordering::Relaxed)
     }
 
-    /// Notes that there is no progress, so that nobody waits for it again.
+    /// Marks the checkpointer as stalled, so that later callers do not wait for it.
     pub(super) fn mark_stalled(&self) {
         self.is_stalled.store(true, Ordering::Relaxed);
     }
@@ -36,7 +36,7 @@ impl CheckpointerProgress {
         self.is_stalled.load(Ordering::Relaxed)
     }
 
-    /// Notes whether the store can be used.
+    /// Records whether the store can be used.
     pub(super) fn set_outage(&self, is_without_store: bool) {
         self.is_in_outage.store(is_without_store, Ordering::Relaxed);
     }
@@ -45,7 +45,7 @@ impl CheckpointerProgress {
         self.is_in_outage.load(Ordering::Relaxed)
     }
 
-    /// Notes how long a request has waited when it is started.
+    /// Records how long a request was queued.
     pub(super) fn record_wait(&self, wait: Duration) {
         self.waits.observe_duration(wait);
         let micros = u64::try_from(wait.as_micros()).unwrap_or(u64::MAX);
@@ -58,13 +58,13 @@ impl CheckpointerProgress {
     }
 }
 
-/// Why the checkpointer gave no answer.
+/// Why the checkpointer did not respond.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum NoAnswer {
-    /// It has ended: sled panics on some damage.
+    /// The checkpointer's task has ended. sled panics on some kinds of corruption.
     #[error("the checkpointer has stopped")]
     Stopped,
-    /// It has made no progress for this long. The disk may hang.
+    /// The checkpointer has made no progress for this long. The disk may be hung.
     #[error("the checkpointer has made no progress for {0:?}")]
     Stalled(Duration),
 }
@@ -73,7 +73,7 @@ pub enum NoAnswer {
 #[derive(Debug, Clone)]
 pub(super) enum CheckpointerStatus {
     Running,
-    /// It was closed.
+    /// The checkpointer was closed.
     Closed,
     Failed(String),
 }

@@ -7,7 +7,7 @@ use std::io;
 use std::sync::Arc;
 use vestibule_engine::{GroupId, Row};
 
-/// A checkpoint that is being read. It does not change while this exists.
+/// A reader of a checkpoint. The checkpoint is pinned until the reader is dropped.
 pub struct Reading {
     checkpoints: Checkpoints,
     group: GroupId,
@@ -46,8 +46,8 @@ impl Reading {
         self.checkpoints.throttle.acquire(bytes).await;
     }
 
-    /// The next rows; empty at the end. `InvalidData` means that the checkpoint is damaged: a row is wrong or, which
-    /// shows only at the end, rows are missing or outdated.
+    /// Returns the next rows, or none at the end. `InvalidData` means that the checkpoint is corrupt. An invalid row is
+    /// detected immediately; missing or stale rows only at the end.
     pub async fn next_page(&mut self) -> io::Result<Vec<Row>> {
         let (group, cursor) = (self.group, self.cursor.clone());
         let (rows, cursor) =

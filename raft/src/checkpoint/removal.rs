@@ -32,9 +32,9 @@ pub(crate) async fn delete_group_data(
     Ok(true)
 }
 
-/// Drops log entries that a snapshot has replaced. A crash between installing a snapshot and purging the log can leave
-/// entries of an earlier leader where the snapshot contains others. Those were never committed, nor were any after
-/// them.
+/// Drops log entries that a snapshot has superseded. A crash between installing a snapshot and purging the log can
+/// leave an earlier leader's entries that conflict with the snapshot. Neither these entries nor any later ones were
+/// committed.
 pub(crate) async fn drop_superseded(log: &WalGroup, applied: Option<LogPosition>) -> io::Result<()> {
     let Some(applied) = applied else { return Ok(()) };
     let Some(found) = log.position(applied.index).filter(|found| *found != applied) else { return Ok(()) };

@@ -6,9 +6,9 @@ use std::sync::Arc;
 /// The current slot of a group's checkpoint, and its content.
 pub(super) struct Slot {
     pub(super) number: u8,
-    /// After the last write.
+    /// The metadata as of the last write.
     pub(super) meta: CheckpointMeta,
-    /// After the last flush.
+    /// The metadata as of the last flush.
     pub(super) durable: CheckpointMeta,
     pub(super) pin: Arc<()>,
     pub(super) reservation: Arc<()>,

@@ -1,4 +1,4 @@
-//! Slow readers, snapshots without rows, interrupted removals, full disks and damage.
+//! Checkpoint tests: slow readers, empty snapshots, interrupted removals, full disks and corruption.
 
 use super::attached::AttachedGroup;
 use super::meta::{META_KEY, row_key};
@@ -141,7 +141,7 @@ impl Fixture {
         Self { store, checkpoints, state, log, _wal: wal, _dir: dir }
     }
 
-    /// A world with twenty applied entries, which are on disk in the log but not in the checkpoint.
+    /// Creates a fixture with twenty applied entries that are synced to the log but not checkpointed.
     async fn with_twenty_entries() -> Self {
         // The interval is so long that no periodic checkpoint runs.
         let world = Self::with_interval(Duration::from_secs(3_600), true).await;
@@ -341,7 +341,7 @@ async fn first_store_error_fails_all_groups() {
     assert!(world.checkpoints.save(GROUP).await.is_err(), "nothing is flushed behind it");
 }
 
-/// Seed 594 of the simulator: the log was purged although the checkpoint could not be written.
+/// Regression test for simulator seed 594: the log was purged although the checkpoint could not be written.
 #[tokio::test]
 async fn a_replica_is_not_removed_while_its_checkpoint_cannot_be_written() {
     let world = Fixture::with_twenty_entries().await;

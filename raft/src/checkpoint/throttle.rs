@@ -5,13 +5,13 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 use tokio::time::Instant;
 
-/// Bytes a second, for all transfers together.
+/// The default rate limit, shared by all transfers.
 const DEFAULT_BYTES_PER_SECOND: u64 = 64 << 20;
 
 #[derive(Debug)]
 pub(super) struct Throttle {
     bytes_per_second: AtomicU64,
-    /// When everything that was allowed so far will have been sent.
+    /// When the bytes granted so far will have been sent, at the configured rate.
     free_at: Mutex<Option<Instant>>,
 }
 
@@ -26,7 +26,7 @@ impl Throttle {
         self.bytes_per_second.store(bytes_per_second.max(1), Ordering::Relaxed);
     }
 
-    /// Waits until everything that was allowed before has been sent. Then allows `bytes` more.
+    /// Waits until the rate limit permits sending, then reserves `bytes`.
     pub(super) async fn acquire(&self, bytes: usize) {
         let rate = self.bytes_per_second.load(Ordering::Relaxed);
         let takes = Duration::from_secs_f64(bytes as f64 / rate as f64);
@@ -57,7 +57,7 @@ mod tests {
         tokio::join!(sender(), sender());
         // The last of the 10,000 bytes are allowed once the 9,500 before them have been sent.
         assert_eq!(begun.elapsed().as_millis() / 10, 950);
-        // Unused time does not add up.
+        // Idle time does not accumulate credit.
         tokio::time::sleep(Duration::from_secs(100)).await;
         let begun = Instant::now();
         sender().await;

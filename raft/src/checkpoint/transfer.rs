@@ -1,4 +1,4 @@
-//! Reading a checkpoint for another node, receiving one into the unused slot, and exchanging the slots.
+//! Snapshot transfer: reads a checkpoint for another node, receives one into the unused slot, and swaps the slots.
 
 use super::checkpointer::Checkpointer;
 use super::meta::{META_KEY, damaged, is_group_corruption, row_key, seal, decode_row};
@@ -159,8 +159,8 @@ impl Checkpointer {
         forgotten
     }
 
-    /// The empty slot becomes the current one before the full one is cleared. So there is never half a checkpoint in
-    /// use.
+    /// Deletes a checkpoint. Switches to the empty slot before clearing the old one, so that a partial checkpoint is
+    /// never active.
     async fn clear(&mut self, group: GroupId) -> io::Result<()> {
         self.attached.remove(&group);
         let full = self.slot(group).await?.number;

@@ -1,11 +1,12 @@
-//! Decides on the controller's next steps. A pure function of what it sees.
+//! Decides the controller's next steps, as a pure function of the cluster view.
 //!
 //! ```text
-//!   wanted, no replica ──add learner──▶ learner ──caught up──▶ voter (joint change, also removes an unwanted voter)
-//!   unwanted leader ──transfer──▶ voter ──change──▶ no member ──drop──▶ no replica
+//! desired, no replica ──add learner──▶ learner ──caught up──▶ voter (joint change, also removes an unwanted voter)
+//! unwanted leader ──transfer──▶ voter ──change──▶ not a member ──drop──▶ no replica
 //! ```
 //!
-//! At most [`MOVES_MAX`] groups change their members at a time, one step each. Around the opening of a sale they wait.
+//! At most [`MOVES_MAX`] groups change their membership at a time, one step each. Changes are deferred around the
+//! opening of a sale.
 
 use super::leaders::next_transfer;
 use super::view::{LeaderView, ObservedGroup, View};
@@ -15,7 +16,7 @@ use vestibule_cluster::placement::{self, Voters};
 use vestibule_engine::{GroupId, Level, NodeState};
 use vestibule_proto::v1;
 
-/// The most groups that may change their members at the same time.
+/// The maximum number of groups that may change their members at the same time.
 const MOVES_MAX: usize = 2;
 
 /// A step of the controller.
@@ -39,7 +40,7 @@ pub(crate) enum Step {
     Remove { node: NodeId, expected: u64 },
     /// Raise a group to a newer level.
     Raise { group: GroupId, to: Level },
-    /// Let more groups get showtimes.
+    /// Activate planned groups, so that showtimes can be assigned to them.
     ActivateGroups { from: u32, to: u32 },
 }
 
@@ -160,7 +161,8 @@ fn plan_placements(view: &View, may_place: bool, decision: &mut Decision) {
     if moved.is_empty() && changes.is_empty() && view.freeze.is_none() {
         moved = view.zones.spread(&wanted, &open);
     }
-    // A planned group keeps its first placement. After a new placement it would wait for a node that may never return.
+    // A planned group keeps its first placement. Reassigning it would block its formation on a node that may never
+    // return.
     moved.retain(|id, _| !view.is_planned(*id));
     changes.extend(moved);
     for (id, group) in &view.groups {
@@ -201,8 +203,8 @@ fn plan_formation(view: &View, id: GroupId, group: &ObservedGroup, decision: &mu
     }
 }
 
-/// A node that may have formed the group for an earlier placement, or may still do so: one that does not answer, or
-/// does not know the current placement.
+/// Finds a node that could form, or have formed, the group under an earlier placement, because the node is unreachable
+/// or has not applied the current placement.
 fn may_have_formed(view: &View, group: &ObservedGroup) -> Option<NodeId> {
     let is_first = group.version <= 1;
     view.members().into_iter().find(|node| !is_first && !view.nodes[node].is_current)

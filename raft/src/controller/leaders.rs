@@ -51,7 +51,7 @@ pub(super) fn leader_loads(view: &View) -> BTreeMap<NodeId, LeaderLoad> {
     burdens
 }
 
-/// The next transfer: which group, from which node to which.
+/// Returns the next transfer as `(group, from, to)`.
 pub(super) fn next_transfer(view: &View) -> Option<(GroupId, NodeId, NodeId)> {
     let burdens = &leader_loads(view);
     let settled = view.groups.iter().filter_map(|(id, group)| {

@@ -86,9 +86,9 @@ pub(crate) struct Controller {
     idle_rounds: u32,
 }
 
-/// The most new obstacles that are logged at a time. There may be one for each group.
+/// The maximum number of new obstacles that are logged at a time. There may be one for each group.
 const OBSTACLES_LOGGED_MAX: usize = 8;
-/// How many moves are remembered for operators. The log has all.
+/// The number of recent moves shown to operators. All moves are also logged.
 const MOVE_HISTORY_LEN: usize = 20;
 
 impl Controller {
@@ -117,7 +117,7 @@ impl Controller {
         )
     }
 
-    /// Runs rounds for ever. They do something only while this node leads the directory.
+    /// Runs the reconciliation loop, which acts only while this node leads the directory.
     pub(crate) async fn run(mut self) {
         loop {
             let pause = self.run_round().await;
@@ -270,7 +270,7 @@ impl Controller {
         log_failure("raise the level of a group", result);
     }
 
-    /// An id that no other history has. It is made from the incarnation of this node's data, the time and the group.
+    /// Derives a unique event history id from this node's data incarnation, the time and the group.
     fn new_history_id(&self, group: GroupId) -> u64 {
         let seed = (self.peers.roster().incarnation(), self.clock.now(), group);
         let hash: [u8; 32] = Sha256::digest(codec::encode(&seed)).into();
@@ -283,8 +283,8 @@ impl Controller {
         log_failure(what, result);
     }
 
-    /// Finishes a showtime that was scheduled but not completed: the group creates it, then the directory activates it.
-    /// One per round, because a group may take long to answer. Returns whether there was one.
+    /// Completes one partly created showtime: creates it in its group, then activates it in the directory. Handles only
+    /// one per round, because a group may respond slowly. Returns whether a showtime was due.
     async fn finish_next_showtime(&mut self, directory: &Group, view: &View) -> bool {
         let Some(DirectoryAnswer::Showtimes(records)) = query_local_directory(&directory.state, &DirectoryQuery::Provisioning)
         else {
@@ -308,7 +308,7 @@ impl Controller {
             tracing::error!(%showtime, "an unfinished showtime has no seat map");
             return;
         };
-        // It ends the sales that the showtime replaces, so that no seat is sold in both.
+        // End the sales that this showtime replaces, so that no seat is sold twice.
         let inheritance = match inherit(&*self.cluster, showtime, FINISH_TIMEOUT).await {
             Ok(inheritance) => inheritance,
             Err(error) => return tracing::info!(%showtime, %error, "an unfinished showtime cannot be completed yet"),
@@ -358,7 +358,7 @@ impl Controller {
     }
 }
 
-/// Logs the failure of a command. If it is still needed, the next round tries it again.
+/// Logs a failed command. The next round retries the command if it is still needed.
 fn log_failure(what: &str, result: Result<(Reply, Position), ProposeError>) {
     match result {
         Ok((Reply { result: Err(refusal), .. }, _)) => tracing::info!(what, %refusal, "the group refused the command"),

@@ -1,4 +1,4 @@
-//! Showtimes that were scheduled but not completed, and which of them to finish next.
+//! Tracks showtimes whose creation was interrupted, and chooses the next one to complete.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -12,7 +12,7 @@ pub(super) struct UnfinishedShowtimes {
 }
 
 impl UnfinishedShowtimes {
-    /// Notes that exactly these showtimes are unfinished now.
+    /// Replaces the set of unfinished showtimes.
     pub(super) fn update(&mut self, now: Instant, showtimes: &BTreeSet<ShowtimeId>) {
         self.since.retain(|showtime, _| showtimes.contains(showtime));
         for showtime in showtimes {
@@ -20,7 +20,7 @@ impl UnfinishedShowtimes {
         }
     }
 
-    /// The showtime that has waited longest, among those that `can_be` finished and have waited for `timeout`.
+    /// The longest-waiting showtime that satisfies `can_finish` and has waited for at least `timeout`.
     pub(super) fn next_due(
         &self,
         now: Instant,
@@ -31,7 +31,7 @@ impl UnfinishedShowtimes {
         due.min_by_key(|(id, since)| (**since, **id)).map(|(id, _)| *id)
     }
 
-    /// Notes that finishing a showtime was tried at `now`. It then waits again from the start, whatever the result.
+    /// Records an attempt to complete a showtime. This restarts the showtime's timeout, regardless of the result.
     pub(super) fn record_attempt(&mut self, now: Instant, showtime: ShowtimeId) {
         self.since.insert(showtime, now);
     }
@@ -61,7 +61,7 @@ mod tests {
         unfinished.update(at(3), &BTreeSet::from([a, b, c]));
         assert_eq!(unfinished.next_due(at(9), timeout, |_| true), None, "a gateway may still be completing them");
         assert_eq!(unfinished.next_due(at(10), timeout, |_| true), Some(a));
-        // An attempt may take long. After it the others come first.
+        // After a slow attempt, the other showtimes come first.
         unfinished.record_attempt(at(15), a);
         assert_eq!(unfinished.next_due(at(15), timeout, |_| true), Some(b));
         unfinished.record_attempt(at(20), b);

@@ -16,11 +16,12 @@ pub(crate) struct ObservedNode {
     pub(crate) state: NodeState,
     pub(crate) version: u64,
     pub(crate) address: String,
-    /// Whether it answered in this round.
+    /// Whether the node responded in this round.
     pub(crate) is_reachable: bool,
-    /// Whether it has applied as much of the directory as this node.
+    /// Whether the node's directory replica is as recent as the controller's.
     pub(crate) is_current: bool,
-    /// Whether it may lead: its clock is right, its certificate valid, and its disk neither full nor slow.
+    /// Whether the node may lead: its clock is in sync, its certificate is valid, and its disk is neither full nor
+    /// slow.
     pub(crate) is_healthy: bool,
     /// Whether its disk is full, so that it must not get more replicas.
     pub(crate) is_disk_full: bool,
@@ -42,13 +43,13 @@ pub(crate) struct LeaderView {
     pub(crate) membership: v1::LogId,
     pub(crate) last_log_index: u64,
     pub(crate) level: Level,
-    /// Whether the history of its events has an id.
+    /// Whether the group's event history has an id.
     pub(crate) has_history: bool,
-    /// The last entry that each other member is known to have. For members that answer, the last one applied.
+    /// Each other member's last replicated index, or its last applied index if the member is reachable.
     pub(crate) matched: BTreeMap<NodeId, u64>,
     /// The current CPU cost of its commands, in microseconds per second.
     pub(crate) cost: u64,
-    /// The announced opening of a sale that is nearest to now.
+    /// The announced sale opening closest to the current time.
     pub(crate) opening: Option<Timestamp>,
 }
 
@@ -78,11 +79,11 @@ impl LeaderView {
 pub(crate) struct ObservedGroup {
     pub(crate) desired_voters: BTreeSet<NodeId>,
     pub(crate) version: u64,
-    /// `None` while it has no leader that answers.
+    /// The leader's report. `None` while the group has no reachable leader.
     pub(crate) leader_view: Option<LeaderView>,
     /// The nodes with a replica, and whether the group is formed there.
     pub(crate) hosts: BTreeMap<NodeId, bool>,
-    /// Whether it is reserved for a high-demand sale.
+    /// Whether the group is reserved for a high-demand sale.
     pub(crate) is_reserved: bool,
 }
 
@@ -163,7 +164,7 @@ impl View {
         Self { nodes, groups, group_count, zones, freeze: calm, directory_applied }
     }
 
-    /// Whether a group gets no showtimes yet.
+    /// Whether a group is planned but not yet activated for showtimes.
     pub(crate) fn is_planned(&self, group: GroupId) -> bool {
         group.0 > self.group_count
     }
@@ -179,8 +180,8 @@ impl View {
         active.map(|(id, _)| *id).collect()
     }
 
-    /// Nodes that may get new replicas: active ones that answer and whose disk has room. A group that cannot be placed
-    /// now is placed later. If it were placed on a node that never answers, it would stay there.
+    /// Nodes that may receive new replicas: active, reachable and with free disk space. Deferring a placement is better
+    /// than leaving a group stuck on a node that never responds.
     pub(crate) fn placement_candidates(&self) -> BTreeSet<NodeId> {
         self.active().into_iter().filter(|node| self.is_reachable(*node) && !self.is_disk_full(*node)).collect()
     }

@@ -39,12 +39,12 @@ use vestibule_engine::{LEVEL_MAX, Level};
 const FORMAT: u32 = format_of_level(1);
 /// The newest format that this program can read.
 const FORMAT_MAX: u32 = format_of_level(LEVEL_MAX);
-/// How long sled may take to open good files. It calls `sync`, which waits for everything that this machine has to
-/// write to its disks.
+/// How long sled may take to open intact files. sled calls `sync`, which waits for all pending disk writes on the
+/// machine.
 pub(crate) const SLED_TIMEOUT: Duration = Duration::from_secs(3_600);
-/// The most damaged checkpoint stores that are kept. Each is as large as the node's state was.
+/// The maximum number of damaged checkpoint stores that are kept. Each is as large as the node's state was.
 const QUARANTINED_MAX: usize = 3;
-/// The name of their directories, before the number.
+/// The prefix of quarantine directory names, which end in a number.
 const QUARANTINE_PREFIX: &str = "checkpoint.broken";
 
 /// Why a data directory cannot be used.
@@ -59,10 +59,10 @@ pub enum DataDirError {
         #[source]
         source: io::Error,
     },
-    /// Another process has it open.
+    /// Another process has locked the directory.
     #[error("{0} is in use by another process")]
     InUse(PathBuf),
-    /// It belongs to another node or cluster, or to another version.
+    /// The directory belongs to another node, cluster or version.
     #[error("{path} belongs to {found}, not to {expected}")]
     Foreign {
         /// The directory.
@@ -72,7 +72,7 @@ pub enum DataDirError {
         /// This node.
         expected: String,
     },
-    /// A newer program has written it.
+    /// A newer version has written the directory.
     #[error(
         "{path} was written by a newer version of the program: it is vestibule-data {found}, and this version reads up to \
          {FORMAT_MAX}. Start the newer version"
@@ -155,7 +155,7 @@ impl DataDir {
         Ok(Self { path: path.into(), owner: owner(cluster, node, incarnation), _lock: lock })
     }
 
-    /// Random, drawn when the directory was made. A node that lost its directory never gets the same one again.
+    /// A random id, generated when the directory was created. A node that loses its directory gets a different id.
     pub fn incarnation(&self) -> u128 {
         self.owner.incarnation
     }
@@ -216,7 +216,7 @@ impl Aside {
         self.directory.join(format!("{QUARANTINE_PREFIX}.{number}"))
     }
 
-    /// Their paths, by number.
+    /// The paths of the quarantined stores, keyed by number.
     pub fn list(&self) -> io::Result<BTreeMap<u32, PathBuf>> {
         let mut found = BTreeMap::new();
         for entry in std::fs::read_dir(&self.directory)? {
@@ -231,7 +231,7 @@ impl Aside {
         Ok(found)
     }
 
-    /// Removes them all.
+    /// Deletes all quarantined stores.
     pub fn remove(&self) -> io::Result<()> {
         self.list()?.values().try_for_each(std::fs::remove_dir_all)
     }
@@ -497,7 +497,7 @@ mod tests {
         let dir = tempfile::tempdir().expect("a temporary directory");
         let (path, identity) = (dir.path().join("node1"), dir.path().join("node1/identity"));
         drop(open(&path, "north", 1).expect("a new directory opens"));
-        // As after a crash during the first start.
+        // Simulate a crash during the first start.
         std::fs::remove_file(&identity).expect("files can be removed");
         drop(open(&path, "north", 1).expect("there was nothing in it"));
         std::fs::write(path.join("wal/0000000000000001.wal"), "a segment").expect("files can be written");

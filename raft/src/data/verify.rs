@@ -23,7 +23,7 @@ pub enum VerifyError {
     /// A node is running on it, and would change it meanwhile.
     #[error("{0} is in use: stop the node first")]
     InUse(PathBuf),
-    /// It is not a data directory.
+    /// The path is not a data directory.
     #[error("{0} is not the data directory of a node")]
     NoData(PathBuf),
     /// A file cannot be read.
@@ -35,13 +35,13 @@ pub enum VerifyError {
         #[source]
         source: io::Error,
     },
-    /// Reading the checkpoints took too long. They may still be good.
+    /// Reading the checkpoints timed out. They may be intact.
     #[error("the checkpoints were not read completely, but may be intact: {0}")]
     Unread(String),
 }
 
-/// Checks the data directory at `path`. `scratch` is an empty directory for a copy of the checkpoints. Gives up if no
-/// progress is made with them for `timeout`. Blocks.
+/// Verifies the data directory at `path`, blocking the thread. `scratch` is an empty directory for a copy of the
+/// checkpoints. Fails if reading the checkpoints stalls for `timeout`.
 pub fn verify(path: &Path, scratch: &Path, timeout: Duration) -> Result<Report, VerifyError> {
     let io = |path: &Path| {
         let path = path.to_path_buf();
@@ -102,9 +102,8 @@ fn check_log_matches_checkpoints(report: &mut Report) {
         let next = report.checkpoints.get(&group).copied().unwrap_or(0);
         let is_empty = report.log_ends.get(&group).is_none_or(|end| *end <= purged + 1);
         if next == 0 && is_empty && group != GroupId::DIRECTORY {
-            // This is what remains of a group that was moved to other nodes: the node must not forget its vote. If the
-            // group comes back, it may have an empty checkpoint until it has fetched one. The directory never moves
-            // away.
+            // A group that moved to other nodes leaves its vote behind, because votes must never be lost. If the group
+            // returns, its checkpoint may be empty until one is fetched. The directory group never moves away.
             let reason = format!("only its vote and its purge point, entry {purged}, are left");
             report.add(Finding { group: Some(group), ..Finding::note("checkpoint", reason) });
         } else if next <= purged {
@@ -165,7 +164,7 @@ pub(super) fn copy_files(from: &Path, to: &Path) -> io::Result<()> {
 
 /// A message from the reader thread to the waiting thread.
 enum ReaderMessage {
-    /// It has read another part.
+    /// The reader has made progress.
     Progress,
     Done(Report),
 }
@@ -178,7 +177,7 @@ struct ProgressReportingStore {
 
 impl ProgressReportingStore {
     fn report_progress<T>(&self, read: io::Result<T>) -> io::Result<T> {
-        // After the timeout nobody receives this.
+        // The receiver is gone if it has timed out.
         let _ = self.sender.send(ReaderMessage::Progress);
         read
     }
@@ -341,8 +340,8 @@ mod tests {
         assert!(broken.findings.iter().any(|found| found.reason.contains("panicked")), "{broken:?}");
     }
 
-    /// Seed 752 of the simulator: the power failed after a received snapshot was installed and before the log was
-    /// purged.
+    /// Regression test for simulator seed 752: the power failed after a received snapshot was installed and before the
+    /// log was purged.
     #[test]
     fn a_checkpoint_ahead_of_a_torn_log_is_damage_unless_it_was_received() {
         let group = GroupId(1);

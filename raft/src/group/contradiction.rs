@@ -1,19 +1,19 @@
-//! Detects a leader whose entries contradict entries that are committed here.
+//! Detects a leader whose entries conflict with locally committed entries.
 //!
-//! This can only happen if the data of a majority went back in time unnoticed. Then committed entries were forgotten,
-//! and others were committed in their place. openraft assumes that committed entries are the same everywhere, and would
-//! continue. So a node that still has the original entries stops and keeps its log, which may be the only copy.
+//! This can happen only after an undetected rollback of a majority's data, which lets committed entries be replaced.
+//! openraft assumes that committed entries are the same everywhere, and would continue. So a node that still has the
+//! original entries stops and keeps its log, which may be the only copy.
 //!
-//! Entries are compared by position. If a node that went back leads again in a term in which it had led before,
-//! different entries get the same positions, and nobody notices.
+//! Entries are compared by log position. If a rolled-back node leads the same term again, different entries get the
+//! same positions and the conflict goes undetected.
 
 use crate::state::Progress;
 use crate::types::{LogId, Vote, to_position, to_vote};
 use crate::wal::{LogPosition, WalGroup};
 use openraft::raft::AppendEntriesRequest;
 
-/// Describes the conflict, if the entries `theirs` of the leader with this vote contradict locally committed entries.
-/// Stale leaders are ignored: openraft rejects them, and their entries may differ.
+/// Describes any conflict between a leader's entries (`theirs`) and locally committed entries. Stale leaders are
+/// ignored: openraft rejects them, and their entries may differ.
 pub(crate) fn find_conflict(
     log: &WalGroup,
     applied: Progress,
@@ -46,7 +46,7 @@ pub(crate) fn find_conflict(
     ))
 }
 
-/// Like [`find`], for an append request.
+/// Like [`find_conflict`], for an append request.
 pub(crate) fn find_conflict_in_append(
     log: &WalGroup,
     applied: Progress,

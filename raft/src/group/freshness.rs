@@ -4,10 +4,10 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 use tokio::time::Instant;
 
-/// When the group's leader was last heard from.
+/// The time of the last contact with the group's leader.
 pub(super) struct LeaderContact {
     begun: Instant,
-    /// Milliseconds since `begun`; [`LeaderContact::NEVER`] before the first time.
+    /// Milliseconds since `begun`, or [`LeaderContact::NEVER`] before the first contact.
     millis: AtomicU64,
 }
 
@@ -39,15 +39,15 @@ pub(super) struct CatchUpTracker {
 }
 
 impl CatchUpTracker {
-    /// Notes how many entries are applied now.
+    /// Records how many entries are applied now.
     pub(super) fn record_applied(&mut self, next_index: u64) {
         if let Some((_, said)) = self.awaited.take_if(|(len, _)| *len <= next_index) {
             self.reached = Some(said);
         }
     }
 
-    /// Notes that a leader reports `len` entries as committed now. An earlier report that is still awaited stays the
-    /// target: under load there are always a few newer entries.
+    /// Records that a leader reports `len` committed entries. An earlier target that is not reached yet stays in place,
+    /// because under load a moving target would never be reached.
     pub(super) fn record_committed(&mut self, now: Instant, len: u64, next_index: u64) {
         self.record_applied(next_index);
         self.awaited.get_or_insert((len, now));

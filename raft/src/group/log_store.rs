@@ -11,7 +11,7 @@ use std::ops::{Bound, RangeBounds};
 use std::sync::Arc;
 use tokio::time::Instant;
 
-/// The most bytes of entries that one read for replication returns.
+/// The maximum number of bytes of entries that one read for replication returns.
 const READ_BYTES_MAX: usize = 1 << 20;
 
 /// A group's log, as openraft's storage. Clones share it.
@@ -22,7 +22,7 @@ pub struct LogStore {
 }
 
 impl LogStore {
-    /// The store over a group's part of the write-ahead log.
+    /// Creates a store backed by a group's part of the write-ahead log.
     pub fn new(log: WalGroup) -> Self {
         Self { log, instruments: Arc::default() }
     }
@@ -62,9 +62,9 @@ impl RaftLogReader<TypeConfig> for LogStore {
 
     async fn limited_get_log_entries(&mut self, start: u64, end: u64) -> io::Result<Vec<Entry>> {
         let entries = self.read(start, end, READ_BYTES_MAX).await?;
-        // When a follower is about to get a snapshot, its stream may still ask for entries that were just purged. It
-        // must not get later ones instead. With no entries an empty append is sent, and a stream that repeats that is
-        // closed by `network`.
+        // The replication stream of a follower that needs a snapshot may still request entries that were just purged.
+        // Return nothing rather than later entries. This produces an empty append, and `network` closes a stream that
+        // keeps sending those.
         let is_gapless = entries.first().is_none_or(|first| first.log_id.index == start);
         Ok(if is_gapless { entries } else { Vec::new() })
     }

@@ -1,4 +1,4 @@
-//! One group on one node: its Raft, its state, its proposer and its quiescence.
+//! A group's replica on one node: its Raft instance, applied state, proposer and idle state (quiescence).
 
 pub(crate) mod contradiction;
 mod freshness;
@@ -105,7 +105,7 @@ impl Drop for Group {
 }
 
 impl Group {
-    /// Starts a group's proposer, and the task that proposes its ticks.
+    /// Starts a group's proposer and the task that proposes ticks (empty commands that advance log time).
     pub(crate) fn start(
         id: GroupId,
         raft: Raft<TypeConfig, MachineStore>,
@@ -151,8 +151,8 @@ impl Group {
         self.propose_for(Asker::NODE, command)
     }
 
-    /// Queues a command. If there is no room, the caller with the most waiting commands is refused, now or a little
-    /// later.
+    /// Queues a command. If the queue is full, a command from the caller with the longest backlog is rejected, possibly
+    /// one that was already queued.
     pub(crate) fn propose_for(&self, asker: Asker, command: Bytes) -> Result<oneshot::Receiver<ProposalResult>, ProposalError> {
         if self.log.is_disk_full() {
             return Err(ProposalError::DiskFull);
@@ -164,12 +164,13 @@ impl Group {
         Ok(answered)
     }
 
-    /// Notes that this node is about to form the group. The log shows it only once it is on disk.
+    /// Records that this node is about to form the group. The log reflects the formation only after the first entry is
+    /// on disk.
     pub(crate) fn begin_forming(&self) {
         self.formation_attempts.fetch_add(1, Ordering::SeqCst);
     }
 
-    /// Notes that forming the group was refused.
+    /// Records that forming the group was refused.
     pub(crate) fn abort_forming(&self) {
         self.formation_attempts.fetch_sub(1, Ordering::SeqCst);
     }
@@ -186,8 +187,8 @@ impl Group {
         metrics.last_log_index.is_some() || metrics.current_term > 0
     }
 
-    /// Records contact with the group's leader. `agreed` is the last committed entry, which the leader reports once an
-    /// entry of its own term is committed.
+    /// Records contact with the group's leader. `committed` is the commit index, which the leader reports once an entry
+    /// of its own term is committed.
     pub(crate) fn record_leader_contact(&self, committed: Option<u64>) {
         self.leader_contact.record();
         if let Some(committed) = committed {
@@ -199,8 +200,8 @@ impl Group {
         self.caught_up.lock().expect("no holder of this lock panics")
     }
 
-    /// The leader, if confirmed: within `span` this node must have had contact with it or, as the leader, with a
-    /// quorum. Raft itself still reports an unreachable leader.
+    /// The leader, if confirmed within `span`. A follower needs recent contact with the leader, and a leader with a
+    /// quorum. Raft itself keeps reporting an unreachable leader.
     pub(crate) fn confirmed_leader(&self, span: Duration) -> Option<NodeId> {
         let (leader, is_alone, acked) = {
             let metrics = self.raft.metrics();
@@ -238,7 +239,7 @@ impl Group {
         was_caught_up || is_current_leader() && self.has_leader(span)
     }
 
-    /// Why this replica may lack entries that were committed more than `span` ago, if it may.
+    /// Explains why this replica may lack entries committed more than `span` ago. `None` if the replica is current.
     pub(crate) fn staleness(&self, span: Duration) -> Option<String> {
         if self.is_current(span) {
             return None;
@@ -295,8 +296,8 @@ impl Group {
         }
     }
 
-    /// The order in which the voters stand for election. It differs between groups, so that one voter does not win all
-    /// of them.
+    /// This node's position in the order in which voters stand for election. The order differs between groups, so that
+    /// one node does not win every election.
     fn election_rank(&self) -> u32 {
         let metrics = self.raft.metrics();
         let metrics = metrics.borrow_watched();
@@ -337,7 +338,7 @@ impl Group {
     /// Stops the group's own timer while the group is quiescent, and starts it again after that.
     pub(crate) fn update_timer(&self, now: Instant) {
         let runs = !self.is_quiescent(now);
-        // Every call wakes a task of openraft, also if it changes nothing.
+        // Skip redundant calls, because each one wakes an openraft task.
         if self.is_timer_running.swap(runs, Ordering::Relaxed) != runs {
             self.raft.runtime_config().tick(runs);
         }

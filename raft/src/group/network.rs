@@ -24,8 +24,8 @@ use tonic::Status;
 use vestibule_engine::GroupId;
 use vestibule_proto::v1;
 
-/// How many deadlines the answer to an append may take. A slow disk is normal, and closing the stream would only mean
-/// sending everything again.
+/// The timeout for an append response, as a multiple of the RPC deadline. Slow disks are normal, and closing the stream
+/// would only force a resend.
 const APPEND_TIMEOUT_FACTOR: u32 = 8;
 /// Pauses between attempts to reach a node.
 const BACKOFF: [Duration; 4] =
@@ -66,7 +66,7 @@ impl Peer {
     {
         let sent = Arc::new(SendState::default());
         let (group, to, peers) = (self.group, self.call.to, self.call.peers.clone());
-        // Forget a request to close an earlier stream.
+        // Clear any abort request left over from an earlier stream.
         peers.take_abort_request(group, to);
         let noted = sent.clone();
         let outbound = input.scan(LastSent::default(), move |last, request| {
@@ -89,7 +89,7 @@ impl Peer {
             return Err(Status::internal("a snapshot that is being received cannot be forwarded"));
         };
         let reading = own.open().await.map_err(|error| Status::unavailable(error.to_string()))?;
-        // The checkpoint may be newer than the one asked for. Its header says so.
+        // The checkpoint may be newer than requested, so build the header from its actual metadata.
         let header = snapshot::header(self.group, Some(&vote), reading.meta());
         let (chunks, outbound) = tokio::sync::mpsc::channel(2);
         let feed = async move { snapshot::send(reading, header, &chunks).await };
@@ -107,7 +107,7 @@ impl Peer {
 #[derive(Default)]
 struct SendState {
     count: AtomicU64,
-    /// Whether the stream was closed from this side: it kept sending the same request, or the log grew meanwhile.
+    /// Whether this node aborted the stream, because requests kept repeating or the log grew too long.
     is_aborted: AtomicBool,
 }
 
@@ -116,7 +116,7 @@ struct SendState {
 struct LastSent(Option<(Option<LogId>, Option<LogId>)>);
 
 impl LastSent {
-    /// Whether a request repeats the last one, and neither has entries. openraft repeats such requests for ever if the
+    /// Whether a request repeats the last one, and neither has entries. openraft repeats such requests forever if the
     /// next entries have been purged. Only an error makes it send a snapshot.
     fn is_stuck_with(&mut self, request: &AppendEntriesRequest<TypeConfig>) -> bool {
         let says = request.entries.is_empty().then_some((request.prev_log_id, request.leader_commit));
@@ -126,7 +126,7 @@ impl LastSent {
     }
 }
 
-/// The answers on an append stream. Notices when one is overdue.
+/// The responses on an append stream, with timeout detection.
 struct AppendResponses {
     inbound: tonic::Streaming<v1::AppendResponse>,
     sent: Arc<SendState>,

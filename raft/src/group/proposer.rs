@@ -20,11 +20,11 @@ use tokio::time::Instant;
 use vestibule_engine::Reply;
 use vestibule_sync::proposal_queue::{ProposalQueue, Waiting};
 
-/// How long an entry may take to be applied. A leader that has lost its majority must not block its proposer for ever.
+/// How long an entry may take to be applied. A leader that has lost its majority must not block its proposer forever.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(30);
-/// How long to wait for a tick to be applied before the next is proposed.
+/// How long to wait for a tick (an empty command that advances log time) to be applied before proposing the next.
 const TICK_TIMEOUT: Duration = Duration::from_secs(5);
-/// How many entries of a group may be under way at once. More would make entries smaller, not faster.
+/// How many entries of a group may be in progress at once. More would make entries smaller, not faster.
 const IN_FLIGHT_MAX: usize = 2;
 /// An entry with at least this many commands marks its group as busy.
 const BUSY_BATCH_MIN: usize = 16;
@@ -49,7 +49,7 @@ pub(crate) enum ProposalError {
     DiskFull,
     /// Nothing was done: this node cannot trust its clock, so it must not set log time.
     UntrustedClock(ClockError),
-    /// It may still take effect.
+    /// The outcome is unknown: the command may still take effect.
     Unknown(String),
 }
 
@@ -99,8 +99,8 @@ impl BusyGroups {
     }
 }
 
-/// Proposes one entry after another, with all commands that have arrived since the last. All of it happens in this task, so
-/// entries reach Raft in the order in which they were taken.
+/// Proposes entries in a loop, each with the commands queued since the previous entry. Running in a single task ensures
+/// that entries reach Raft in queue order.
 pub(super) async fn run_proposer(
     group: std::sync::Weak<Group>,
     queue: Arc<ProposalQueue<Proposal>>,
@@ -223,7 +223,8 @@ pub(super) async fn run_ticker(group: std::sync::Weak<Group>, clock: Arc<dyn Clo
     }
 }
 
-/// Waits until another tick may be proposed. The result does not matter: whatever is still due shows in the next round.
+/// Waits until another tick may be proposed. A failed tick is harmless, because the next round detects deadlines that
+/// are still due.
 async fn wait_after_tick(proposed: Result<oneshot::Receiver<ProposalResult>, ProposalError>) {
     let pause = match proposed {
         Ok(answered) => match tokio::time::timeout(TICK_TIMEOUT, answered).await {

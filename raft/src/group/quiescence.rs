@@ -12,7 +12,7 @@
 //!
 //! Meanwhile openraft's leases expire, so a single follower that lost its connection to the leader would get the
 //! others' votes. To prevent this, a node reports the coalesced heartbeats to openraft before it handles a vote
-//! request: [`Quiescence::recently_heard`]. A leader with an expired lease may not write until a round of openraft's
+//! request: [`Quiescence::has_recent_heartbeat`]. A leader with an expired lease may not write until a round of openraft's
 //! heartbeats has confirmed it; the proposer triggers that round.
 
 use crate::config::Timing;
@@ -59,10 +59,10 @@ struct QuiescenceState {
     /// When this node, as leader, last found the group idle, and the other members at that time. `None` after any
     /// activity.
     last_sent: Option<(Instant, BTreeSet<NodeId>)>,
-    /// For each member that agreed last time: when the heartbeat that it agreed to was sent.
+    /// The send time of the heartbeat that each member last agreed to.
     acknowledged: BTreeMap<NodeId, Instant>,
-    /// The last term in which this node offered its leadership to another. After that openraft sends no heartbeats, so
-    /// that there is an election if the offer fails. Node heartbeats must not prevent it.
+    /// The last term in which this node began a leadership transfer. openraft then stops its heartbeats, so that a
+    /// failed transfer causes an election. Coalesced heartbeats must not suppress that election.
     transfer_term: Option<u64>,
     /// The leader that this member last agreed with, and when.
     last_received: Option<(Vote, Instant)>,
@@ -77,8 +77,7 @@ impl Quiescence {
         self.state.lock().expect("no holder of this lock panics")
     }
 
-    /// The end of the log, if this node leads the group and it has been quiet. Then the other members are asked to
-    /// agree.
+    /// The last log index to send in a coalesced heartbeat, if this node leads the group and the group is idle.
     pub(crate) fn heartbeat(&self, now: Instant, view: &RaftView) -> Option<u64> {
         let mut state = self.state();
         let own_term = view.applied.as_ref().is_some_and(|applied| applied.leader_id.term == view.term);
@@ -105,7 +104,8 @@ impl Quiescence {
         }
     }
 
-    /// Notes a member's answer to a heartbeat. `said` is when that was sent, or `None` if the member did not agree.
+    /// Records a member's response to a heartbeat. `sent_at` is the heartbeat's send time, or `None` if the member did
+    /// not agree.
     pub(crate) fn record_agreement(&self, member: NodeId, sent_at: Option<Instant>) {
         let mut state = self.state();
         match sent_at {
@@ -114,7 +114,7 @@ impl Quiescence {
         }
     }
 
-    /// Notes that this node offers its leadership to another. In this term the group is no longer quiescent.
+    /// Records the start of a leadership transfer, which disables quiescence for this term.
     pub(crate) fn record_transfer(&self, term: u64) {
         let mut state = self.state();
         state.transfer_term = Some(term);
@@ -131,8 +131,8 @@ impl Quiescence {
         agrees
     }
 
-    /// Whether the group's own timer may stop. `rank` is this voter's turn to stand for election among those that do
-    /// not lead. It is computed only when it matters.
+    /// Whether the group's own timer may stop. `rank` lazily computes this voter's position in the followers' election
+    /// order.
     pub(crate) fn may_stop_timer(&self, now: Instant, view: &RaftView, rank: impl FnOnce() -> u32) -> bool {
         let state = self.state();
         if view.leads {
@@ -144,7 +144,7 @@ impl Quiescence {
         silence < heartbeat_timeout(&self.timing, 0) || silence < heartbeat_timeout(&self.timing, rank())
     }
 
-    /// Whether a leader's lease is still valid because of node heartbeats.
+    /// Whether coalesced heartbeats have kept the leader's lease valid.
     pub(crate) fn has_recent_heartbeat(&self, now: Instant, view: &RaftView) -> bool {
         let received = self.state().last_received.filter(|(leader, _)| *leader == view.vote && !view.leads);
         received.is_some_and(|(_, received)| now.duration_since(received) < self.timing.election_max)
@@ -169,8 +169,8 @@ impl QuiescenceState {
     }
 }
 
-/// How long a member waits for the next heartbeat: until the leader's lease has surely expired at the other members
-/// too, which may have heard from it one heartbeat later. After that the members take turns.
+/// How long a member waits for the next heartbeat. The timeout outlasts the leader's lease on all other members, which
+/// may have received one more heartbeat, and is staggered by `rank`.
 fn heartbeat_timeout(timing: &Timing, rank: u32) -> Duration {
     timing.election_max + timing.heartbeat * 3 / 2 + (timing.election_max - timing.election_min) * rank
 }
@@ -265,7 +265,7 @@ mod tests {
         quiescence.record_agreement(3, Some(late));
         assert!(may_stop(late));
 
-        // One member does not agree; then there is one that was not asked; then a new entry is written.
+        // Three cases restart the timer: a member disagrees, a member received no heartbeat, or a new entry is written.
         quiescence.record_agreement(3, None);
         assert!(!may_stop(late));
         assert_eq!(quiescence.oldest_agreement_age(late), None);

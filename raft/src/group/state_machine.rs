@@ -21,15 +21,15 @@ pub enum SnapshotHandle {
     Received(Receiving),
 }
 
-/// The group's durable checkpoint at the time when it is opened: the one that openraft knows, or a newer one. It is not
-/// opened earlier, because that may take long and openraft asks for snapshots in the task that applies entries.
+/// A lazy handle to the group's durable checkpoint, which may have advanced by the time it is opened. Opening is
+/// deferred because it can be slow, and openraft requests snapshots in the task that applies entries.
 pub struct OwnCheckpoint {
     checkpoints: Checkpoints,
     group: GroupId,
 }
 
 impl OwnCheckpoint {
-    /// Starts reading it.
+    /// Starts reading the checkpoint.
     pub(crate) async fn open(&self) -> io::Result<Reading> {
         self.checkpoints.begin_read(self.group).await
     }
@@ -46,7 +46,7 @@ pub struct MachineStore {
 }
 
 impl MachineStore {
-    /// The store over a group's state; its snapshots are the checkpoints of `checkpoints`.
+    /// Creates a store for a group's state that uses checkpoints as snapshots.
     pub fn new(state: Arc<GroupState>, checkpoints: Checkpoints) -> Self {
         Self { state, checkpoints, instruments: Arc::default() }
     }
@@ -68,7 +68,7 @@ impl MachineStore {
     }
 }
 
-/// Makes a snapshot: the group's checkpoint, made durable.
+/// Builds a snapshot by flushing the group's checkpoint.
 pub struct CheckpointBuilder {
     state: Arc<GroupState>,
     checkpoints: Checkpoints,

@@ -42,17 +42,17 @@ use vestibule_proto::v1::access_server::Access;
 use vestibule_proto::v1::failure::Kind;
 use vestibule_sync::proposal_queue::Asker;
 
-/// The most requests of one session at the same time.
+/// The maximum number of concurrent requests per session.
 const SESSION_LEN_MAX: usize = 16_384;
-/// With this many bytes of requests under way, a session's next request is refused.
+/// With this many bytes of requests in progress, a session's next request is refused.
 const SESSION_BYTES_MAX: usize = 256 << 20;
-/// The most answers of a session that may wait for the network.
+/// The maximum number of answers of a session that may wait for the network.
 const QUEUED_RESPONSES_MAX: usize = 1_024;
 /// The longest time that a request may take, whatever its sender allows.
 const TIMEOUT_MAX: Duration = Duration::from_secs(30);
 /// The longest request id that is logged.
 const REQUEST_ID_LEN_MAX: usize = 64;
-/// The most events in one message of a watch.
+/// The maximum number of events in one message of a watch.
 const EVENTS_MAX: usize = 512;
 /// How long the reader of a watch may block before it is disconnected.
 const READER_TIMEOUT: Duration = Duration::from_secs(5);
@@ -64,7 +64,7 @@ pub(crate) const STALENESS_MAX: Duration = Duration::from_secs(5);
 const SHORT_OF_MEMORY_LEVEL: Level = 3;
 /// How long preparing a backup of a group may take.
 const BACKUP_TIMEOUT: Duration = Duration::from_secs(30);
-/// How long to wait, while a checkpoint is being read, before trying again.
+/// The retry interval while another reader has pinned the checkpoint.
 const PINNED_PAUSE: Duration = Duration::from_millis(50);
 
 /// The local controller's status, for operators.
@@ -115,7 +115,7 @@ fn position(id: &LogId) -> v1::Position {
     v1::Position { term: id.leader_id.term, index: id.index }
 }
 
-/// Has the group apply a command, and counts and logs the result.
+/// Proposes a command to the group, then records the result in metrics and logs.
 async fn propose(group: &Group, command: bytes::Bytes, info: &RequestInfo, limits: &SessionContext) -> RequestResult {
     let proposed = try_propose(group, command, info.timeout, limits).await;
     let outcome = proposed.as_ref().map(|(reply, _)| &reply.result).map_err(v1::Failure::kind);
@@ -223,8 +223,8 @@ async fn try_propose(
 }
 
 async fn query(group: &Group, query: v1::Query, timeout: Duration, limits: &SessionContext) -> RequestResult {
-    // An older gateway would keep showing the seats as they were before the group was raised. This error tells it that
-    // it is not ready.
+    // An older gateway would keep showing seat states from before the level upgrade. This error makes the gateway
+    // report itself as not ready.
     if let Some(reason) = outdated_client_error(limits.client_level, group.state.progress().level) {
         return Err(failure(Kind::Overloaded, reason));
     }
@@ -279,7 +279,7 @@ struct RequestInfo {
     request_id: String,
 }
 
-/// The limits of a session's requests, the counters for their results, and the clock of the node.
+/// A session's limits and permissions, with the node's metrics and clock.
 #[derive(Clone)]
 struct SessionContext {
     /// The session. All its commands share one lane at the proposers.
@@ -398,7 +398,7 @@ impl Access for AccessService {
             let (mut open, mut bytes) = (true, 0);
             while open || !in_flight.is_empty() {
                 tokio::select! {
-                    // Refusals wait for the network too. When there are too many, stop reading.
+                    // Rejections also queue up for sending, so stop reading when there are too many (backpressure).
                     message = inbound.message(), if open && in_flight.len() < SESSION_LEN_MAX + QUEUED_RESPONSES_MAX => match message {
                         Ok(Some(request)) if in_flight.len() < SESSION_LEN_MAX && bytes < SESSION_BYTES_MAX => {
                             let (groups, forwarding) = (groups.clone(), forwarding.clone());
@@ -481,8 +481,7 @@ impl Access for AccessService {
                     Ok(Ok(())) if !is_end => {}
                     // The reader is gone, or was told to start again.
                     Ok(_) => return,
-                    // Nothing is buffered beyond what is on its way. The reader resumes after the last event that it
-                    // gets.
+                    // Only in-flight events are buffered. The reader resumes after the last event that it receives.
                     Err(_) => {
                         instruments.watches_cut_off.fetch_add(1, Ordering::Relaxed);
                         let reason = format!(
@@ -528,7 +527,7 @@ impl Access for AccessService {
     }
 
     async fn status(&self, request: Request<v1::StatusRequest>) -> Result<Response<v1::StatusResponse>, Status> {
-        // A gateway without requests may make no other call than this one, so count it here too.
+        // An idle gateway may make only status calls, so record its level here too.
         drop(self.clients.connect(level_of(&request)));
         let groups = self.groups.all().iter().map(|group| self.group_status(group)).collect();
         let member = |(node, known): (NodeId, RosterEntry)| v1::Member {

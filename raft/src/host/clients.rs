@@ -1,5 +1,5 @@
-//! The versions of the clients that use this node. A group is not raised to a level that one of them does not support:
-//! an older gateway does not know the new events, and its view of the seats would stop changing.
+//! Tracks the versions of this node's clients. A group is upgraded only to a level that all clients support: an older
+//! gateway cannot handle new events, so its view of the seats would freeze.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -14,9 +14,9 @@ const CERTIFICATES_MAX: usize = 100;
 
 /// The clients of a node.
 pub(crate) struct Clients {
-    /// How long a client that has disconnected still counts.
+    /// How long a disconnected client still limits the cluster's level.
     grace_period: Duration,
-    /// By the level that they support.
+    /// The clients, grouped by the level that they support.
     by_level: Mutex<BTreeMap<Level, LevelClients>>,
     /// When each certificate was last used, by expiry and holder.
     certificates: Mutex<BTreeMap<(Timestamp, String), Instant>>,
@@ -30,8 +30,8 @@ struct LevelClients {
 }
 
 impl Clients {
-    /// Without clients yet. If `has_served` is set, clients from before a restart may reconnect, and could be of any
-    /// version.
+    /// Creates an empty tracker. If `has_served` is set, clients from before a restart may reconnect, and could be of
+    /// any version.
     pub(crate) fn new(grace_period: Duration, has_served: bool) -> Self {
         let returning = has_served.then(|| (1, LevelClients { connected: 0, last: Instant::now() }));
         Self { grace_period, by_level: Mutex::new(returning.into_iter().collect()), certificates: Mutex::default() }
@@ -52,7 +52,7 @@ impl Clients {
         self.by_level.lock().expect("no holder of this lock panics")
     }
 
-    /// Counts a client of this `level` until the result is dropped, and a little longer.
+    /// Registers a client of this `level` until the returned guard is dropped and the grace period has passed.
     pub(crate) fn connect(self: &Arc<Self>, level: Level) -> ConnectionGuard {
         let mut seen = self.lock();
         let seen = seen.entry(level).or_insert(LevelClients { connected: 0, last: Instant::now() });

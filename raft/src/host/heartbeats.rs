@@ -1,17 +1,17 @@
-//! One heartbeat between two nodes for all their quiescent groups.
+//! Coalesced heartbeats: one call between two nodes covers all their idle (quiescent) groups.
 //!
-//! openraft gives every group a timer that ticks every 20 ms on every node, and sends each heartbeat in a call of its
-//! own. That is too much for groups in which nothing happens. So once per heartbeat interval, two nodes exchange one
-//! call for all quiet groups: each names those that it leads and the other is a member of, and confirms those of the
-//! other node where both logs are the same. [`crate::group::quiescence`] defines what that means.
+//! openraft runs a 20 ms timer for every replica and sends each heartbeat in a separate call, which is too costly for
+//! idle groups. Instead, each pair of nodes exchanges one call per heartbeat interval. Each node lists the shared idle
+//! groups that it leads, and agrees to the peer's heartbeats where both logs match. See [`crate::group::quiescence`]
+//! for the rules.
 //!
 //! ```text
-//! lower number ──▶ heartbeats, and its agreement to the last answer ──▶ higher number
-//!              ◀── agreement to these, and heartbeats of its own    ◀──
+//! lower id ──▶ heartbeats, and its agreement to the last response ──▶ higher id
+//! lower id ◀── agreement to these, and heartbeats of its own      ◀── higher id
 //! ```
 //!
-//! A call costs more than its content, so only the node with the lower number calls. Both also send their clock's time,
-//! so that [`crate::peers::clock_watch`] need not ask for it, and whether they run short of memory. Groups that are not quiescent keep their own timers.
+//! Per-call overhead dominates, so only the node with the lower id calls. Both nodes also send their memory state and
+//! their time, so [`crate::peers::clock_watch`] need not poll. Groups that are not quiescent keep their own timers.
 
 use crate::group::Groups;
 use crate::host::memory_watch::MemoryWatch;
@@ -42,11 +42,11 @@ pub(crate) struct Heartbeats {
     pub(crate) clock_watch: Arc<ClockWatch>,
     pub(crate) vote_recovery: Arc<VoteRecovery>,
     pub(crate) memory: Arc<MemoryWatch>,
-    /// The last answer to each node that calls this one, until that node says which groups it agrees to.
+    /// The last response sent to each calling node, kept until that node reports which heartbeats it agrees to.
     pub(crate) sent_responses: Mutex<SentResponses>,
 }
 
-/// The last answers.
+/// The last response sent to each calling node.
 #[derive(Debug, Default)]
 pub(crate) struct SentResponses {
     count: u64,
@@ -83,7 +83,7 @@ impl Heartbeats {
         }
     }
 
-    /// The heartbeats for each node. This also asks all quiet groups here for agreement.
+    /// Collects the heartbeats for each peer, and records in each idle group that agreement is pending.
     fn collect_heartbeats(&self, now: Instant) -> BTreeMap<NodeId, Vec<v1::Beat>> {
         let mut beats: BTreeMap<NodeId, Vec<v1::Beat>> = BTreeMap::new();
         for (beat, others) in self.groups.all().into_iter().filter_map(|group| group.heartbeat(now)) {
@@ -106,7 +106,7 @@ impl Heartbeats {
         beats.iter().filter(agrees).map(|beat| beat.group).collect()
     }
 
-    /// Notes whether `member` agreed to the heartbeats for `groups` that were sent at `said`.
+    /// Records whether `member` agreed to the heartbeats for `groups` that were sent at `sent_at`.
     fn record_agreement(&self, member: NodeId, sent_at: Instant, groups: &[u32], agreed: &[u32]) {
         let agreed: BTreeSet<u32> = agreed.iter().copied().collect();
         for id in groups {
@@ -116,8 +116,8 @@ impl Heartbeats {
         }
     }
 
-    /// Calls every node with a higher number, and returns the answers. Unless `all` is set, leaves out nodes where
-    /// neither side has a heartbeat to send.
+    /// Calls every node with a higher id and returns the responses. Unless `all` is set, skips a node if neither side
+    /// has a heartbeat to send.
     async fn call_all(&self, mut received: BTreeMap<NodeId, PeerResponse>, all: bool) -> BTreeMap<NodeId, PeerResponse> {
         let now = Instant::now();
         let mut beats = self.collect_heartbeats(now);
@@ -152,7 +152,7 @@ impl Heartbeats {
         let ahead_ms = if answer.now > 0 { reading.end(&*self.clock, answer.now) } else { None };
         self.clock_watch.record_sample(node, ahead_ms);
         if let (Some(incarnation), Some(age)) = (self.peers.roster().registered_incarnation(node), answer.age) {
-            // If the peer's data was rolled back, this call has informed it, and it stops itself.
+            // Ignore the error: a rolled-back peer detects the rollback from this call and stops itself.
             let _ = self.peers.rollback_detector().record_peer_age(node, incarnation, age.into());
         }
         if let Some(known) = answer.known {
@@ -185,7 +185,7 @@ impl Heartbeats {
         );
         let memory = self.memory.own().1.into();
         if from > self.node {
-            // This node calls the other one, so it sends no heartbeats here.
+            // This node has the lower id, so it sends heartbeats in its own calls, not in responses.
             return v1::BeatResponse { agreed, now, beats: Vec::new(), answer: 0, age, known, memory };
         }
         let at = Instant::now();

@@ -1,4 +1,4 @@
-//! Keeps the node's log short: groups that hold its oldest segment must purge, or their entries are copied to the end.
+//! Log retention: groups with entries in the oldest segment must purge them, or have them copied to the end of the log.
 
 use crate::checkpoint::Checkpoints;
 use crate::group::{Group, Groups};
@@ -35,7 +35,7 @@ pub(crate) async fn run_log_retention(
             () = stop.stopped() => return,
         }
         let (segments, holders) = wal.oldest_segment_holders();
-        // With a full disk do not wait for that many segments.
+        // When the disk is full, purge even below `segments_max`.
         if segments <= segments_max && !wal.is_out_of_room() {
             continue;
         }
@@ -92,8 +92,8 @@ async fn relocate_entries(wal: &Wal, group: GroupId, segments: usize, warned: &m
     }
 }
 
-/// Runs beside a group: purges its log behind openraft's snapshots, and reports to the node when its Raft has failed. A
-/// Raft that was stopped on purpose has not failed.
+/// A group's background task: purges the log after snapshots, and reports a Raft failure to the node. A deliberate
+/// shutdown is not a failure.
 pub(crate) async fn supervise_group(group: Arc<Group>, entries: u64, mut stop: Stop, fail: watch::Sender<Option<String>>) {
     let mut metrics = group.raft.metrics();
     let mut asked = None;
@@ -104,14 +104,14 @@ pub(crate) async fn supervise_group(group: Arc<Group>, entries: u64, mut stop: S
             match &metrics.running_state {
                 Err(Fatal::Stopped) => return,
                 Err(fatal) => break fatal.to_string(),
-                // It ended without giving a reason, so it has panicked.
+                // Raft ended without reporting an error, so it must have panicked.
                 Ok(()) if is_gone => break "it panicked".to_owned(),
                 Ok(()) => {}
             }
             (metrics.snapshot.map(|last| last.index), metrics.purged.map(|last| last.index))
         };
         let due = purge_target(snapshot, purged, entries).filter(|due| asked < Some(*due));
-        // A Raft that accepts no requests any more shows that in its metrics, or has dropped them.
+        // If Raft has stopped, its metrics report the error or their channel is closed.
         if let Some(upto) = due
             && group.raft.trigger().purge_log(upto).await.is_ok()
         {
@@ -125,8 +125,8 @@ pub(crate) async fn supervise_group(group: Arc<Group>, entries: u64, mut stop: S
     fail.send_replace(Some(format!("{} stopped: {reason}", group.id)));
 }
 
-/// The index up to which a log can be purged, given a snapshot at entry `snapshot`. `entries` is the distance between
-/// snapshots. A fifth of that is kept for slightly lagging members, and less than a twentieth is not worth a purge.
+/// The index up to which a log can be purged, given a snapshot at index `snapshot` and a snapshot interval of
+/// `entries`. Keeps a fifth of an interval for slightly lagging members, and skips purges of less than a twentieth.
 fn purge_target(snapshot: Option<u64>, purged: Option<u64>, entries: u64) -> Option<u64> {
     let upto = snapshot?.checked_sub(entries / 5)?;
     let left = purged.map_or(0, |purged| purged + 1);

@@ -51,7 +51,7 @@ impl MemoryWatch {
         watch
     }
 
-    /// Measures this node's memory anew.
+    /// Measures this node's memory again.
     pub(crate) fn measure(&self) -> (MemoryUse, MemoryState) {
         let measured = self.meter.read();
         let mut own = lock(&self.own);
@@ -69,7 +69,7 @@ impl MemoryWatch {
         lock(&self.others).insert(node, (state, Instant::now()));
     }
 
-    /// The nodes with too little memory for such growth.
+    /// The nodes with too little memory for this kind of new state.
     fn low_memory_nodes(&self, growth: Growth) -> Vec<NodeId> {
         let limit = match growth {
             Growth::Catalogue => MemoryState::Short,
@@ -81,8 +81,8 @@ impl MemoryWatch {
         reported.chain([(self.node, self.own().1)]).filter(|(_, state)| *state >= limit).map(|(node, _)| node).collect()
     }
 
-    /// A node that has too little memory for what a command adds to the group, if there is one. `growth` is what such
-    /// commands usually add.
+    /// Finds a node with too little memory for the state that `command` would add to the group. `growth` is the kind of
+    /// state that such commands usually add.
     pub(crate) fn blocking_node(&self, group: &Group, command: &[u8], growth: Growth) -> Option<NodeId> {
         if growth == Growth::Catalogue {
             // Venues are large, and many may arrive in the second between two measurements.

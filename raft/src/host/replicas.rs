@@ -90,8 +90,8 @@ impl Replicas {
         Ok(())
     }
 
-    /// Starts a replica of a group, unless there is one. Returns whether one is being started or removed at the moment;
-    /// then the caller must look again later.
+    /// Starts a group's replica unless it is already running. Returns `true` if a start or removal is in progress, in
+    /// which case the caller must retry later.
     pub(crate) async fn start_replica(&self, group: GroupId) -> Result<bool, StartError> {
         if self.transitions.contains(group) {
             return Ok(true);
@@ -102,9 +102,9 @@ impl Replicas {
         Ok(false)
     }
 
-    /// The state in a group's checkpoint. A damaged checkpoint is replaced by an empty one, and those of other groups
-    /// stay. Its content comes back from the log or from another node. Until then the damaged one is kept if it is the
-    /// only copy here.
+    /// Loads a group's state from its checkpoint. A corrupt checkpoint is replaced with an empty one, without affecting
+    /// other groups, and the state is then restored from the log or a peer. Until then the corrupt data is kept if it
+    /// is the only local copy.
     async fn open_state(&self, group: GroupId) -> Result<Arc<GroupState>, StartError> {
         let opened = match GroupState::open(group, &self.checkpoints).await {
             Err(error) if is_group_corruption(&error) => {
@@ -171,8 +171,8 @@ impl Replicas {
         Ok(())
     }
 
-    /// Fetches checkpoints of a group from other nodes until one reaches the start of the log, and starts the group on
-    /// it. The vote and the log stay this node's own, so it forgets nothing that it has acknowledged.
+    /// Fetches peers' checkpoints until one is recent enough to connect to the local log, then starts the group from
+    /// it. The local vote and log are kept, so nothing acknowledged is lost.
     async fn recover_from_peer(self, state: Arc<GroupState>) {
         let id = state.group();
         tracing::warn!(node = self.shared.node, group = %id, "the checkpoint is behind the log; asking the peers for theirs");
@@ -190,8 +190,8 @@ impl Replicas {
         }
     }
 
-    /// Asks the other nodes in turn until the gap is closed, or the group is not placed here any more and has no
-    /// entries here.
+    /// Tries each peer in turn until the gap between checkpoint and log is closed. Gives up once the group has neither
+    /// a placement nor log entries on this node.
     async fn fetch_from_any(&self, state: &GroupState) {
         let id = state.group();
         loop {
@@ -340,13 +340,13 @@ mod tests {
     use vestibule_proto::v1;
     use vestibule_proto::v1::change_group_request::Step;
 
-    /// Seed 596 of the simulator: the node never started the group again.
+    /// Regression test for simulator seed 596: the node never started the group again.
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     async fn a_removal_is_finished_after_its_caller_has_gone() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (node, _data) = start_single_node(directory.path()).await;
         let group = GroupId(7);
-        // The directory does not place it here.
+        // The directory does not place this group on the node.
         node.replicas.start_replica(group).await.expect("it is empty");
         let eventually = async |is_so: &dyn Fn() -> bool| {
             let come_true = async {
@@ -372,8 +372,8 @@ mod tests {
         node.shutdown().await.expect("it stops cleanly");
     }
 
-    /// Seed 50 of the simulator: the group had moved away and its checkpoint here was damaged, so its entries stayed in
-    /// the log.
+    /// Regression test for simulator seed 50: the group had moved away and its checkpoint here was damaged, so its
+    /// entries stayed in the log.
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     async fn a_lost_checkpoint_is_fetched_for_a_moved_group_while_the_log_has_entries() {
         let directory = tempfile::tempdir().expect("a temporary directory");

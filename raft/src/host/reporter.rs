@@ -28,7 +28,7 @@ const START_TIMEOUT: Duration = Duration::from_secs(5);
 const LEADERLESS_MAX: Duration = Duration::from_secs(5);
 /// How long leader changes are batched into one log line while elections continue.
 const ELECTION_BATCH_WINDOW: Duration = Duration::from_secs(5);
-/// A disk is slow if a sync takes this long. Buyers wait for two of them.
+/// A disk is slow if a sync takes this long. A buyer's request waits for two syncs.
 const SLOW_SYNC: Duration = Duration::from_millis(50);
 /// The number of consecutive checks after which a disk is logged as slow, or as recovered.
 const SLOW_CHECKS: u32 = 5;
@@ -40,11 +40,11 @@ const GROUPS_LISTED_MAX: usize = 8;
 /// How a node enters a cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) enum JoinMode {
-    /// It forms a new one, alone or with others.
+    /// The node forms a new cluster, alone or with others.
     Founds,
-    /// It joins through the nodes at these addresses.
+    /// The node joins through the nodes at these addresses.
     Joins(String),
-    /// An operator adds it.
+    /// The node waits for an operator to add it.
     #[default]
     Waits,
 }
@@ -53,7 +53,7 @@ pub(crate) enum JoinMode {
 pub(crate) struct ReporterContext {
     pub(crate) node: NodeId,
     pub(crate) join_mode: JoinMode,
-    /// How long a leader may be silent before it counts as gone.
+    /// The time without contact after which a leader counts as lost.
     pub(crate) leader_timeout: Duration,
     pub(crate) groups: Arc<Groups>,
     pub(crate) peers: Arc<Peers>,
@@ -100,7 +100,7 @@ struct Disk {
     name: String,
     /// Syncs since the log was opened, and how long they took together.
     syncs: (u64, Duration),
-    /// How long the sync under way has taken.
+    /// How long the sync in progress has taken.
     current_sync_time: Duration,
 }
 
@@ -133,7 +133,7 @@ impl ClusterView {
         }
     }
 
-    /// The number of nodes that are present, including this one, and of all nodes.
+    /// Returns the number of reachable nodes (including this one) and the total number of nodes.
     fn node_counts(&self) -> (usize, usize) {
         let received = self.peers.values().filter(|peer| peer.connection_error.is_none()).count();
         (received + 1, self.peers.len() + 1)
@@ -148,7 +148,7 @@ impl ClusterView {
         self.leaders.iter().filter(|(_, leader)| leader.is_none()).map(|(group, _)| *group).collect()
     }
 
-    /// The silent nodes, with their addresses and the reasons.
+    /// Lists the unreachable nodes with their addresses and errors.
     fn describe_unreachable(&self) -> String {
         let silent = self.peers.iter().filter_map(|(node, peer)| {
             let why = peer.connection_error.as_ref()?;
@@ -168,7 +168,7 @@ impl ClusterView {
     }
 }
 
-/// Something to log, by severity.
+/// A log message and its severity.
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum LogLine {
     Good(String),
@@ -182,7 +182,7 @@ struct Reporter {
     join_mode: JoinMode,
     /// Whether the first summary was logged.
     logged_startup: bool,
-    /// Whether each other node was present.
+    /// Whether each peer was reachable at the last check.
     peers: BTreeMap<NodeId, bool>,
     had_majority: bool,
     leaders: BTreeMap<GroupId, NodeId>,
@@ -190,7 +190,7 @@ struct Reporter {
     elected: Option<(BTreeMap<GroupId, NodeId>, Instant)>,
     /// Since when groups have had no leader although a majority of nodes is present.
     leaderless: Option<Instant>,
-    /// Whether that was logged.
+    /// Whether the lack of leaders was logged.
     logged_leaderless: bool,
     /// The last logged memory state, and when it was logged.
     logged_memory: (MemoryState, Instant),
@@ -290,11 +290,12 @@ impl Reporter {
         })
     }
 
-    /// The first summary: as soon as everything is present, or after waiting long enough.
+    /// Returns the startup summary once all nodes and leaders are available, or after a timeout.
     fn startup_summary(&mut self, now: Instant, view: &ClusterView) -> Option<LogLine> {
         let leaderless = view.leaderless();
         let (there, all) = view.node_counts();
-        // A node that forms a cluster or joins one has groups a moment later. Only one that is to be added waits long.
+        // A founding or joining node gets its groups quickly. Only a node that waits for an operator stays without
+        // groups for long.
         let is_outside = all == 1 && view.leaders.is_empty();
         let is_settled = !is_outside || self.join_mode == JoinMode::Waits;
         let is_whole = there == all && leaderless.is_empty() && view.waiting == 0 && is_settled;
@@ -373,7 +374,7 @@ impl Reporter {
         })
     }
 
-    /// New leaders, once no more are being elected.
+    /// Reports new leaders once elections have finished.
     fn check_new_leaders(&mut self, now: Instant, view: &ClusterView) -> Option<LogLine> {
         self.leaders.retain(|group, _| view.leaders.contains_key(group));
         let leaders = view.leaders.iter().filter_map(|(group, leader)| Some((*group, (*leader)?)));
@@ -434,7 +435,7 @@ fn format_groups(groups: &[impl Display]) -> String {
 mod tests {
     use super::*;
 
-    /// A node that sees two others, and this many groups with leaders in turn.
+    /// Builds a view with two peers and this many groups, whose leaders are assigned round-robin.
     fn cluster_view(groups: u32) -> ClusterView {
         let peer = |node: u64| (node, Peer { address: format!("host-{node}:1"), connection_error: None });
         let leaders = (0..groups).map(|group| (GroupId(group), Some(u64::from(group % 3) + 1)));

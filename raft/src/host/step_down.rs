@@ -56,7 +56,7 @@ impl StepDown {
     pub(crate) async fn run(self) {
         let (mut full, mut verdict) = (self.wal.watch_full(), self.clock_watch.subscribe());
         loop {
-            // An error means that the log or the clock's check was dropped, and the node with it.
+            // An error means that the log or the clock monitor was dropped, so the node has stopped.
             let gone = tokio::select! {
                 full = full.wait_for(|full| *full) => full.is_err(),
                 wild = verdict.wait_for(|verdict| verdict.is_skewed) => wild.is_err(),
@@ -86,11 +86,11 @@ impl StepDown {
     }
 }
 
-/// Transfers every leadership to the voter with the longest log among those that can serve and have applied it. Returns
-/// the groups where this failed, with the reason.
+/// Transfers each leadership to the healthy, caught-up voter with the longest log. Returns the groups whose transfer
+/// failed, with the reason.
 pub(crate) async fn transfer_all_leaderships(groups: &Groups, peers: &Arc<Peers>) -> Vec<(GroupId, String)> {
     let led: Vec<_> = groups.all().into_iter().filter(|group| group.is_leader()).collect();
-    // Read the groups' progress before asking others: a node that does not answer takes a while, and the groups go on.
+    // Read the groups' progress before querying peers, because the groups keep advancing while a query times out.
     let successors: Vec<_> =
         led.iter().map(|group| (group, group.state.progress().next_index, steps::successors(group))).collect();
     let candidates: BTreeSet<NodeId> = successors.iter().flat_map(|(_, _, successors)| successors).copied().collect();

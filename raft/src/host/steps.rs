@@ -28,7 +28,7 @@ pub(crate) const LAG_MAX: u64 = 200;
 /// How long a transfer waits for the successor to respond and catch up. In a quiescent group, a response takes one
 /// heartbeat.
 const READY_TIMEOUT: Duration = Duration::from_secs(1);
-/// How often that is checked.
+/// The polling interval while waiting for the successor.
 const READY_INTERVAL: Duration = Duration::from_millis(20);
 /// How long a transfer may take until this node knows the new leader.
 const TRANSFER_TIMEOUT: Duration = Duration::from_secs(3);
@@ -53,7 +53,7 @@ async fn form_group(
     group.raft.initialize(voters).await.map_err(|error| error.to_string())
 }
 
-/// Takes a step. `Err` says why it was refused.
+/// Executes a step. `Err` holds the reason for rejecting it.
 pub(crate) async fn execute(replicas: &Replicas, id: GroupId, step: Step) -> Result<(), String> {
     let find = || replicas.groups.get(id).map_err(|status| status.message().to_owned());
     match step {
@@ -88,7 +88,7 @@ pub(crate) async fn execute(replicas: &Replicas, id: GroupId, step: Step) -> Res
         Step::TransferTo(node) => transfer_if_ready(&replicas.peers, &*find()?, node).await,
         Step::Drop(request) => {
             let (replicas, seen) = (replicas.clone(), parse_expected_membership(request.seen)?);
-            // In a separate task: the caller may disconnect, and the removal must not stop half-way.
+            // Use a separate task, so that the removal completes even if the caller disconnects.
             let removed = tokio::spawn(async move { replicas.remove_replica(id, seen, request.directory_applied).await });
             removed.await.unwrap_or_else(|error| Err(error.to_string()))
         }
@@ -100,8 +100,8 @@ fn parse_expected_membership(membership: Option<v1::LogId>) -> Result<LogId, Str
     convert::log_id_from_proto(membership).map_err(|status| status.message().to_owned())
 }
 
-/// Has the other voters confirm that this node leads. A leader whose lease has expired, as in a quiescent group, may
-/// not write.
+/// Confirms this node's leadership with the other voters. A leader may not write after its lease has expired, as
+/// happens in a quiescent group.
 async fn confirm_leadership(group: &Group) -> Result<(), String> {
     let confirmed = group.raft.ensure_linearizable(ReadPolicy::ReadIndex).await;
     confirmed.map(drop).map_err(|error| error.to_string())
@@ -129,9 +129,9 @@ async fn change_membership(
     changed.map(drop).map_err(|error| error.to_string())
 }
 
-/// Transfers a leadership of this node to another voter. Returns once that voter leads. Refused unless the voter was
-/// heard from recently and lacks at most [`LAG_MAX`] entries: after the offer openraft writes nothing and sends no
-/// heartbeats until a leader is elected.
+/// Transfers a group's leadership to another voter, and returns once that voter leads. The voter must have responded
+/// recently and lag by at most [`LAG_MAX`] entries, because openraft suspends writes and heartbeats until a new leader
+/// is elected.
 pub(crate) async fn transfer(group: &Group, to: NodeId) -> Result<(), String> {
     let mut metrics = group.raft.metrics();
     let now = metrics.borrow_watched().clone();
@@ -190,7 +190,7 @@ pub(crate) async fn transfer_if_ready(peers: &Arc<Peers>, group: &Group, to: Nod
     transfer(group, to).await
 }
 
-/// Why a voter cannot take over a group that this node leads, if it cannot.
+/// The reason, if any, why a voter cannot take over the leadership.
 fn transfer_obstacle(group: &Group, to: NodeId) -> Option<String> {
     let len = |last: Option<u64>| last.map_or(0, |last| last + 1);
     let last = group.raft.metrics().borrow_watched().last_log_index;
@@ -201,8 +201,7 @@ fn transfer_obstacle(group: &Group, to: NodeId) -> Option<String> {
     (behind > LAG_MAX).then(|| format!("node {to} lacks {behind} entries of {}: it cannot take over yet", group.id))
 }
 
-/// The other voters of a group that this node leads and that were heard from recently, with the last entry that each is
-/// known to have.
+/// The other voters that recently responded to this leader, with the last entry replicated to each.
 fn responsive_voters(group: &Group) -> BTreeMap<NodeId, Option<LogId>> {
     let metrics = group.raft.metrics().borrow_watched().clone();
     let received = metrics.heartbeat.unwrap_or_default();

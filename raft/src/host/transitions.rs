@@ -1,9 +1,8 @@
-//! Groups whose replica is being started or removed: it waits for another node's checkpoint, or its data is being
-//! deleted.
+//! Marks groups whose replica is in transition: waiting for a peer's checkpoint, or being deleted.
 //!
-//! The mark keeps two tasks from working on the same group. Removal sets the mark first and reads the directory after
-//! that. In the other order, the directory could place the group here between the two: the task that follows the
-//! directory would find the replica present and unmarked, do nothing, and not look again, although it is being removed.
+//! The mark keeps two tasks from working on the same group. Removal must set the mark before reading the directory.
+//! Otherwise the directory could place the group here between those two steps. The directory watcher would then see an
+//! unmarked replica, take no action, and never restart the replica after its removal.
 
 use std::collections::BTreeSet;
 use tokio::sync::watch;

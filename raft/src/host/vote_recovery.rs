@@ -33,7 +33,7 @@ use tokio::time::Instant;
 use vestibule_cluster::placement::first_voters;
 use vestibule_engine::GroupId;
 
-/// How often to check whether anything is settled.
+/// How often recovery progress is checked.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// How long this node's Raft may take to save a vote.
 const VOTE_TIMEOUT: Duration = Duration::from_secs(5);
@@ -50,7 +50,8 @@ pub(crate) struct VoteRecovery {
 #[derive(Debug, Default)]
 struct GroupRecovery {
     is_caught_up: bool,
-    /// The entry that the first leader to call in this run had committed, or assumed this node to have.
+    /// The entry to catch up to. The first leader to contact this node since startup had either committed it or assumed
+    /// that this node had it.
     target_log_id: Option<LogId>,
     /// The answers of the other voters.
     answers: BTreeMap<NodeId, VoteResponse<TypeConfig>>,
@@ -59,7 +60,7 @@ struct GroupRecovery {
 }
 
 impl VoteRecovery {
-    /// For a node with this log.
+    /// Creates the recovery state for a node's log.
     pub(crate) fn new(wal: Wal) -> Self {
         Self { wal, recoveries: Mutex::default() }
     }
@@ -68,7 +69,7 @@ impl VoteRecovery {
         self.recoveries.lock().expect("no holder of this lock panics")
     }
 
-    /// Whether anything is unsettled.
+    /// Whether any group is still recovering.
     pub(crate) fn is_recovering(&self) -> bool {
         self.wal.has_torn_tail()
     }
@@ -86,7 +87,7 @@ impl VoteRecovery {
         self.may_vote(group.id, group.log.last().map(to_log_id))
     }
 
-    /// Notes what a leader has committed in its own term.
+    /// Records the entry that a leader has committed in its own term.
     pub(crate) fn record_append(&self, group: &Group, request: &AppendEntriesRequest<TypeConfig>) {
         if !self.is_recovering() || group.log.vote().is_some_and(|known| request.vote < to_vote(known)) {
             return;
@@ -99,7 +100,7 @@ impl VoteRecovery {
         }
     }
 
-    /// Notes that this node has the same log as the group's leader, all of it committed.
+    /// Records that this node has the same log as the group's leader, all of it committed.
     pub(crate) fn mark_caught_up(&self, group: GroupId) {
         if self.is_recovering() {
             self.recoveries().entry(group).or_default().is_caught_up = true;
@@ -107,7 +108,7 @@ impl VoteRecovery {
     }
 }
 
-/// The answer of a member that does not vote.
+/// Builds a response that denies a vote request.
 pub(crate) fn deny_vote(group: &Group) -> VoteResponse<TypeConfig> {
     let vote = group.raft.metrics().borrow_watched().vote;
     VoteResponse { vote, vote_granted: false, last_log_id: group.log.last().map(to_log_id) }
@@ -160,7 +161,7 @@ async fn poll_until_recovered(context: &RecoveryContext) {
         tokio::time::sleep(POLL_INTERVAL).await;
     }
     context.vote_recovery.wal.mark_recovered();
-    // Twice, because a group may have been started meanwhile.
+    // Enable elections twice, because a group may have started during the first pass.
     for _ in 0..2 {
         context.groups.all().iter().for_each(|group| group.raft.runtime_config().elect(true));
         tokio::time::sleep(POLL_INTERVAL).await;
@@ -178,8 +179,8 @@ fn is_complete(context: &RecoveryContext) -> bool {
     !context.transitions.is_busy() && wanted.chain(here).all(is_caught_up)
 }
 
-/// Checks whether a group is settled, and asks the voters that have not answered yet. Returns those that still have
-/// not.
+/// Checks whether a group has recovered, and queries the voters that have not responded yet. Returns the voters whose
+/// response is still missing.
 async fn poll_group(context: &RecoveryContext, group: &Group) -> BTreeSet<NodeId> {
     let applied = group.state.applied().0;
     let vote = group.raft.metrics().borrow_watched().vote;
@@ -220,7 +221,7 @@ fn other_voters(context: &RecoveryContext, group: &Group) -> Option<BTreeSet<Nod
     let metrics = group.raft.metrics().borrow_watched().clone();
     let mut voters: BTreeSet<NodeId> = metrics.membership_config.membership().voter_ids().collect();
     if voters.is_empty() {
-        // The group was being formed, so its log does not name them yet.
+        // The group was still being formed, so its log does not list the voters yet.
         voters = match group.id {
             GroupId::DIRECTORY => first_voters(group.id, &context.founders),
             id => {
@@ -235,7 +236,7 @@ fn other_voters(context: &RecoveryContext, group: &Group) -> Option<BTreeSet<Nod
     are_known.then_some(voters)
 }
 
-/// Has this node's Raft grant the highest of these votes. Returns whether that was saved.
+/// Makes the local Raft instance grant the highest of these votes. Returns whether the vote was persisted.
 async fn adopt_highest_vote(group: &Group, answers: impl Iterator<Item = &VoteResponse<TypeConfig>>) -> bool {
     let highest = answers.map(|answer| answer.vote).reduce(|one, other| if other > one { other } else { one });
     let Some(highest) = highest else { return true };

@@ -10,18 +10,18 @@ use std::sync::Arc;
 use vestibule_cluster::placement::first_voters;
 use vestibule_engine::GroupId;
 
-/// Forms the directory of a new cluster. Its first voter does so at once, the others only if the first does not. The
-/// controller forms all other groups.
+/// Bootstraps the directory of a new cluster. The first voter does so immediately; the other voters do so only as a
+/// fallback. The controller forms all other groups.
 pub(super) async fn form_directory(config: NodeConfig, groups: Arc<Groups>, unsettled: Arc<VoteRecovery>) {
     let members: BTreeSet<NodeId> = config.peers.keys().copied().collect();
     let voters = first_voters(GroupId::DIRECTORY, &members);
     let Some(rank) = voters.iter().position(|node| *node == config.id) else { return };
-    // Several nodes may form it: they all write the same first entry.
+    // Concurrent bootstraps are safe, because all nodes write the same first entry.
     let wait = config.timing.election_max * 3 * u32::try_from(rank).unwrap_or(u32::MAX);
     tokio::time::sleep(wait).await;
     // A directory that waits for a checkpoint was formed long ago.
     let Ok(directory) = groups.get(GroupId::DIRECTORY) else { return };
-    // If the end of the log was cut off, the directory may have been formed in that part.
+    // If the end of the log was truncated, the directory may have been formed in that part.
     while !unsettled.may_stand(&directory) {
         tokio::time::sleep(config.timing.heartbeat).await;
     }

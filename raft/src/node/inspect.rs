@@ -14,9 +14,9 @@ use vestibule_engine::GroupId;
 /// The state of one group on one node.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct GroupView {
-    /// The term that its Raft is in.
+    /// The replica's current Raft term.
     pub term: u64,
-    /// Whether it leads in that term.
+    /// Whether the replica leads in that term.
     pub is_leader: bool,
     /// The last entry known to be committed.
     pub committed: Option<LogPosition>,
@@ -53,7 +53,7 @@ impl Node {
         self.replicas.wal.frames()
     }
 
-    /// The number of the last frame that this node knows of another node's log.
+    /// The last known frame number of a peer's log.
     pub fn frames_known_of(&self, node: NodeId) -> Option<u64> {
         self.replicas.wal.peer_positions().borrow().get(&node).map(|seen| seen.frames)
     }
@@ -73,7 +73,7 @@ impl Node {
         self.replicas.shared.instruments.checkpoints_remade.load(Ordering::Relaxed)
     }
 
-    /// Ends all groups without notice, as if the process were killed. For several nodes in one process.
+    /// Stops all groups abruptly, simulating a killed process when several nodes share one process.
     pub async fn fall_silent(self) {
         for group in self.replicas.groups.all() {
             // An error means that the group has ended already.

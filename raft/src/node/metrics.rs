@@ -45,7 +45,7 @@ pub(crate) struct MetricSources {
     pub(crate) clock_watch: Arc<ClockWatch>,
     pub(crate) instruments: Arc<Instruments>,
     pub(crate) memory: Arc<MemoryWatch>,
-    /// How long a leader may be silent before it counts as gone.
+    /// The time without contact after which a leader counts as lost.
     pub(crate) leader_timeout: Duration,
 }
 
@@ -76,7 +76,7 @@ impl NodeMetrics {
         }
     }
 
-    /// Why the node cannot serve all of its groups, if it cannot.
+    /// The reason, if any, why the node cannot serve all its groups (readiness check).
     pub fn not_ready(&self) -> Option<String> {
         let waiting = self.sources.instruments.groups_waiting.load(Ordering::Relaxed);
         if waiting > 0 {
@@ -177,7 +177,7 @@ impl Collector for MetricSources {
 }
 
 impl MetricSources {
-    /// The other nodes that are silent, and why.
+    /// Describes each unreachable peer and its error.
     fn unreachable_peers(&self) -> Vec<String> {
         let roster = self.peers.roster();
         let others = roster.members().into_iter().filter(|(node, _)| *node != roster.own_id());

@@ -1,4 +1,5 @@
-//! A node: starts and connects the log, the checkpoints, the groups and the services. No other part knows all of them.
+//! Node startup and shutdown: wires together the log, checkpoints, groups and services. Only this module depends on all
+//! of them.
 
 mod formation;
 mod incoming;
@@ -152,7 +153,7 @@ impl Node {
         let roster = Arc::new(Roster::new(config.id, owner.incarnation, &config.peers));
         // This gives callers the node's own address before the directory has it.
         roster.record_address(config.id, &config.address);
-        // Shorter than the time until an election, which is the lease and the wait after it.
+        // RPCs must time out before an election starts, which takes the lease plus the election timeout.
         let deadline = config.timing.election_max.mul_f64(0.8);
         let ages = Arc::new(RollbackDetector::new(roster.clone(), wal.clone(), seams.clock.now()));
         let connector = seams.connector.clone();
@@ -233,7 +234,7 @@ impl Node {
         Some(self.replicas.groups.get(group).ok()?.leader()?.0)
     }
 
-    /// Waits until the node cannot continue, and returns the reason. Then stop it, and end its process.
+    /// Waits for a fatal error and returns it. The caller must then stop the node and exit the process.
     pub async fn failed(&self) -> String {
         let mut failed = self.failed.clone();
         let a_group = async move {
@@ -252,7 +253,7 @@ impl Node {
 
     /// Transfers the node's leaderships, stops answering, writes all changes and closes the files.
     pub async fn shutdown(&self) -> io::Result<()> {
-        // If this takes too long, the others notice by themselves a little later.
+        // If the transfers time out, the other nodes elect new leaders shortly afterwards.
         match tokio::time::timeout(HAND_OVER_TIMEOUT, step_down::transfer_all_leaderships(&self.replicas.groups, &self.replicas.peers))
             .await
         {

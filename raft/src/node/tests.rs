@@ -1,4 +1,4 @@
-//! A cluster of one node for tests; tests of the limits in its settings and of a group that panics.
+//! A single-node test cluster, with tests of configuration limits and of a panicking group.
 
 use super::*;
 use crate::data::DataDir;
@@ -25,7 +25,7 @@ pub(crate) async fn start_single_node(directory: &Path) -> (Node, DataDir) {
     start_single_node_with(directory, |_| {}).await
 }
 
-/// Like [`lone_node`], with custom settings.
+/// Like [`start_single_node`], with custom settings.
 pub(crate) async fn start_single_node_with(directory: &Path, tune: impl FnOnce(&mut NodeConfig)) -> (Node, DataDir) {
     let data = DataDir::open(directory, "test", 1, &SystemIds).expect("a data directory");
     let seams = NodeSeams {

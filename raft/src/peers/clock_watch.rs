@@ -12,7 +12,7 @@
 //! peer responds for [`SAMPLE_AGE_MAX`].
 //!
 //! A faulty time server moves all clocks at once, so they still agree. Therefore a node whose clock jumps by more than
-//! [`LEAP_MS`] keeps reporting the time without the jump. It trusts its clock again when the jump is reverted, or most
+//! [`JUMP_MIN_MS`] keeps reporting the time without the jump. It trusts its clock again when the jump is reverted, or most
 //! peers report the new time. If all clocks jumped to the correct time, the operator confirms that by restarting the
 //! nodes.
 //!
@@ -33,15 +33,15 @@ use vestibule_engine::Timestamp;
 
 /// How far the clock may differ from the median, in milliseconds.
 pub(crate) const SKEW_MAX_MS: i64 = 500;
-/// How close it must be to the median to be trusted again, in milliseconds.
+/// The skew below which a clock is trusted again, in milliseconds.
 const SKEW_RECOVERED_MS: i64 = 250;
-/// A step beyond this is a leap, in milliseconds. Time services make smaller ones when they correct a clock that drifted.
+/// A clock step of more than this many milliseconds counts as a jump. Drift corrections by time services are smaller.
 const JUMP_MIN_MS: i64 = 60_000;
 /// How often the clock is checked, and how old a sample may be before the node is asked again.
 const INTERVAL: Duration = Duration::from_millis(500);
 /// How often other nodes are asked while there is no sample.
 const RETRY: Duration = Duration::from_millis(100);
-/// How long a sample counts.
+/// How long a sample stays valid.
 const SAMPLE_AGE_MAX: Duration = Duration::from_secs(10);
 /// An answer that takes longer is too imprecise to use.
 const ROUND_TRIP_MAX: Duration = Duration::from_millis(400);
@@ -51,16 +51,16 @@ const ROUND_TRIP_MAX: Duration = Duration::from_millis(400);
 pub(crate) struct SkewStatus {
     /// How far the clock is ahead of the median, in milliseconds.
     pub(crate) ahead_ms: i64,
-    /// Whether it is too far off to be used.
+    /// Whether the skew is too large for the clock to be used.
     pub(crate) is_skewed: bool,
 }
 
 /// Why the clock may not be used for log time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ClockError {
-    /// It is too far off.
+    /// The clock's skew is too large.
     Skewed,
-    /// It has not been checked since the node started, or since the clock stepped.
+    /// The clock has not been checked since startup or since its last step.
     Unchecked,
 }
 
@@ -129,7 +129,8 @@ fn has_stepped(wall_time: Timestamp, at: Instant, now: Timestamp) -> bool {
     drift_ms(wall_time, at, now).saturating_abs() > SKEW_MAX_MS
 }
 
-/// How many milliseconds the wall clock has gained on the monotonic clock since it showed `said` at the instant `at`.
+/// How many milliseconds the wall clock has gained on the monotonic clock since it showed `wall_time` at the instant
+/// `at`.
 fn drift_ms(wall_time: Timestamp, at: Instant, now: Timestamp) -> i64 {
     let gone_by = i64::try_from(at.elapsed().as_millis()).unwrap_or(i64::MAX);
     let gone = now.0.cast_signed().saturating_sub(wall_time.0.cast_signed());
@@ -151,7 +152,7 @@ impl ClockWatch {
         now
     }
 
-    /// Like [`Self::stamp`], for reads: it does not trigger an early check.
+    /// Like [`Self::log_timestamp`], for reads: it does not trigger an early check.
     pub(crate) fn trusted_time(&self, clock: &dyn Clock) -> Result<Timestamp, ClockError> {
         let now = clock.now();
         let is_checked = self.lock().last_check.is_some_and(|judged| !judged.has_stepped(now));
@@ -161,7 +162,7 @@ impl ClockWatch {
         if self.skew_status().is_skewed { Err(ClockError::Skewed) } else { Ok(now) }
     }
 
-    /// By how many milliseconds the clock has leapt ahead, while no other clock confirms it.
+    /// The size in milliseconds of a clock jump that peers have not confirmed, if any.
     pub(crate) fn jump_ms(&self, clock: &dyn Clock) -> Option<i64> {
         self.lock().jump_ms(clock.now())
     }
@@ -185,7 +186,7 @@ impl ClockWatch {
         self.skew_status.subscribe()
     }
 
-    /// Notes how many milliseconds a node's clock is ahead of ours, if that could be measured.
+    /// Records how many milliseconds a node's clock is ahead of ours, if that could be measured.
     pub(crate) fn record_sample(&self, node: NodeId, ahead: Option<i64>) {
         if let Some(ahead) = ahead {
             self.lock().samples.insert(node, (ahead, Instant::now()));
@@ -206,7 +207,7 @@ impl ClockWatch {
         nodes.filter(|node| !is_fresh(node)).collect()
     }
 
-    /// Checks the clock again and again until the node stops.
+    /// Checks the clock periodically until the node stops.
     pub(crate) async fn run(self: Arc<Self>, peers: Arc<Peers>, clock: Arc<dyn Clock>, mut stop: Stop) {
         loop {
             let begun = ClockCheck::now(&*clock);
@@ -234,7 +235,7 @@ impl ClockWatch {
         }
     }
 
-    /// Judges the clock by the samples. Returns whether it now counts as checked.
+    /// Evaluates the clock against the samples. Returns whether the clock now counts as checked.
     fn finish_round(&self, begun: ClockCheck, now: Timestamp, is_alone: bool) -> bool {
         let mut state = self.lock();
         if begun.has_stepped(now) {
@@ -251,11 +252,11 @@ impl ClockWatch {
         let has_evidence = is_alone || !state.samples.is_empty();
         // Trust the clock if no usable sample arrives for this long, for example on a very slow link.
         let is_timed_out = !has_evidence && state.last_check.is_none() && state.unchecked_since.elapsed() > SAMPLE_AGE_MAX;
-        // Set the verdict first, so that nobody sees the clock as checked with the old verdict.
+        // Update the skew status first, so that no reader sees a checked clock with a stale status.
         if has_evidence || is_timed_out {
             let others: Vec<i64> = state.samples.values().map(|(ahead, _)| *ahead).collect();
-            // A node that its supervisor restarted has lost its record of the jump, so one node alone is no
-            // confirmation.
+            // One peer alone cannot confirm a jump: a restart by its supervisor may have erased its record of the same
+            // jump.
             let is_confirmed =
                 others.iter().filter(|ahead| ahead.saturating_abs() <= SKEW_MAX_MS).count() * 2 > others.len();
             self.update_skew_status(&others, state.jump_ms(now).filter(|_| !is_confirmed));
@@ -290,7 +291,7 @@ impl ClockWatch {
     }
 }
 
-/// A request for another node's time that is under way.
+/// A measurement of a peer's clock offset that is in progress.
 pub(crate) struct OffsetProbe {
     started: Instant,
     sent: u64,
@@ -302,8 +303,8 @@ impl OffsetProbe {
         Self { started: Instant::now(), sent: clock.now().0 }
     }
 
-    /// How many milliseconds the other clock, which showed `there`, is ahead of ours. `None` if the answer took too
-    /// long or our clock stepped.
+    /// How many milliseconds the peer's clock, which showed `peer_time`, is ahead of the local clock. `None` if the
+    /// response was too slow or the local clock stepped.
     pub(crate) fn end(self, clock: &dyn Clock, peer_time: u64) -> Option<i64> {
         if self.started.elapsed() > ROUND_TRIP_MAX {
             return None;
@@ -317,7 +318,7 @@ impl OffsetProbe {
     }
 }
 
-/// Judges our clock by how far the others are ahead of it.
+/// Computes the local clock's skew from the peers' offsets.
 fn evaluate_skew(others_ahead: &[i64], was_skewed: bool) -> SkewStatus {
     let mut ahead: Vec<i64> = others_ahead.iter().copied().chain([0]).collect();
     ahead.sort_unstable();

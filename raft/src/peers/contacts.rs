@@ -1,4 +1,4 @@
-//! When each node was last heard from, and why calls to it fail.
+//! Peer reachability: each node's last contact and last connection error.
 
 use crate::types::NodeId;
 use std::collections::BTreeMap;
@@ -26,17 +26,17 @@ impl Contacts {
         self.nodes.lock().expect("no holder of this lock panics")
     }
 
-    /// Notes a call or an answer from the node.
+    /// Records a call or an answer from the node.
     pub(crate) fn record_contact(&self, node: NodeId) {
         self.lock().insert(node, Contact { last_contact: Some(Instant::now()), failure: None });
     }
 
-    /// Notes that a call to the node failed.
+    /// Records that a call to the node failed.
     pub(crate) fn record_failure(&self, node: NodeId, why: Unreached) {
         self.lock().entry(node).or_default().failure = Some(why);
     }
 
-    /// `None` if the node was heard from within `span`; otherwise why it cannot be reached.
+    /// The reason why a node is unreachable, or `None` if there was contact within `span`.
     pub(crate) fn unreachable_reason(&self, node: NodeId, span: Duration) -> Option<Unreached> {
         let nodes = self.lock();
         let contact = nodes.get(&node);

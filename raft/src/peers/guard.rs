@@ -1,4 +1,4 @@
-//! Access control for callers, by their certificates.
+//! Authentication and authorisation of callers by their mTLS certificates.
 
 use crate::peers::metadata::FROM_KEY;
 use crate::types::NodeId;
@@ -51,7 +51,7 @@ impl CertificateGuard {
         Some(request.remote_addr().map_or_else(|| format!("the {role}"), |from| format!("the {role} at {}", from.ip())))
     }
 
-    /// For calls between nodes: the certificate must name the node that the call claims to come from.
+    /// The interceptor for calls between nodes. The certificate must match the caller's claimed node id.
     pub(crate) fn peer_interceptor(self) -> impl Interceptor + Clone + Send + Sync + 'static {
         move |request: Request<()>| {
             let from = request.metadata().get(FROM_KEY).and_then(|from| from.to_str().ok()).unwrap_or_default();
@@ -62,7 +62,7 @@ impl CertificateGuard {
         }
     }
 
-    /// For calls from gateways, tools and other users of the cluster.
+    /// The interceptor for calls from gateways, tools and other clients.
     pub(crate) fn client_interceptor(self) -> impl Interceptor + Clone + Send + Sync + 'static {
         move |request: Request<()>| {
             self.require_name(&request, &[GATEWAY, OPERATOR, NODE])?;

@@ -1,13 +1,14 @@
-//! The metadata of calls between nodes: caller, callee and the incarnations of their data.
+//! gRPC metadata keys for calls between nodes. They identify the caller, the callee and their incarnations (the random
+//! ids of their data directories).
 
 /// Metadata of every call between nodes: the cluster's name.
 pub(crate) const CLUSTER_KEY: &str = "vestibule-cluster";
-/// Metadata of every call between nodes: the caller's number.
+/// Metadata of every call between nodes: the caller's node id.
 pub(crate) const FROM_KEY: &str = "vestibule-from";
 /// Metadata of every call between nodes: the caller's address. Other nodes can then reach a node that they do not know
 /// yet.
 pub(crate) const FROM_ADDRESS_KEY: &str = "vestibule-from-address";
-/// Metadata of every call between nodes: the callee's number.
+/// Metadata of every call between nodes: the callee's node id.
 pub(crate) const TO_KEY: &str = "vestibule-to";
 /// Metadata of every call between nodes: the incarnation of the caller's data, in hexadecimal.
 pub(crate) const FROM_INCARNATION_KEY: &str = "vestibule-from-incarnation";

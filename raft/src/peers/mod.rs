@@ -44,8 +44,8 @@ use vestibule_proto::v1::consensus_client::ConsensusClient;
 const STATUS_TIMEOUT: Duration = Duration::from_millis(1_000);
 /// How long a step of the controller may take. It can include two changes of membership.
 const STEP_TIMEOUT: Duration = Duration::from_secs(10);
-/// How long a node may take to start sending a checkpoint. It first makes a new one, for which its own log may have to
-/// catch up.
+/// How long a peer may take to start sending a checkpoint. The peer first saves a fresh one, which may require waiting
+/// for its log to sync.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(45);
 fn incarnation_metadata(incarnation: u128) -> MetadataValue<Ascii> {
     format!("{incarnation:032x}").parse().expect("hexadecimal digits make metadata")
@@ -61,7 +61,7 @@ pub struct Peers {
     /// How long another node may take to answer.
     pub(crate) deadline: Duration,
     channels: Mutex<BTreeMap<(NodeId, String, ConnectionKind), Channel>>,
-    /// Members of groups whose current append stream must end: see [`Peers::break_off`].
+    /// Members of groups whose current append stream must end: see [`Peers::abort_append_stream`].
     abort_requests: Mutex<BTreeSet<(GroupId, NodeId)>>,
     pub(crate) instruments: Arc<Instruments>,
     program_level: Level,
@@ -79,8 +79,8 @@ pub(crate) enum ConnectionKind {
 }
 
 impl Peers {
-    /// Connections from the node at `address` to the nodes in `roster`, made when they are needed. All belong to
-    /// `cluster`.
+    /// Creates a pool of lazily opened connections from this node (at `address`) to the members of `cluster` in
+    /// `roster`.
     pub(crate) fn new(
         cluster: &str,
         address: &str,
@@ -131,9 +131,8 @@ impl Peers {
         &self.rollback_detector
     }
 
-    /// Ends the append stream to a member of a group, if there is one. While the stream is open, openraft keeps all
-    /// entries that are on their way. Without it openraft can purge them, and then sends a snapshot if the member needs
-    /// them.
+    /// Aborts the append stream to a group member, if one is open. An open stream prevents openraft from purging
+    /// in-flight entries. After the abort, openraft can purge them and send a snapshot instead.
     pub(crate) fn abort_append_stream(&self, group: GroupId, to: NodeId) {
         self.abort_requests.lock().expect("no holder of this lock panics").insert((group, to));
     }
@@ -182,8 +181,7 @@ impl Peers {
         }
     }
 
-    /// Asks a member of a group for its last vote and the end of its log. This is the pre-vote request, which changes
-    /// nothing there.
+    /// Queries a group member's last vote and last log entry, using a pre-vote request, which has no side effects.
     pub(crate) async fn query_vote_and_log_end(
         self: &Arc<Self>,
         group: GroupId,
@@ -313,7 +311,7 @@ impl Call {
         request
     }
 
-    /// Notes why a call failed. Some refusals mean that this node no longer belongs to the cluster.
+    /// Records why a call failed. Some refusals mean that this node no longer belongs to the cluster.
     fn record_failure(&self, status: &Status) {
         self.peers.contacts.record_failure(self.to, Unreached::of(status));
         if let Some(reason) = status.metadata().get(EXPELLED_KEY).map(|_| status.message()) {

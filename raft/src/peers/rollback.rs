@@ -30,8 +30,7 @@ use tonic::metadata::MetadataMap;
 use vestibule_engine::Timestamp;
 use vestibule_proto::v1;
 
-/// Metadata of every call between nodes: the caller's run, its last frame when that run started, and its last frame
-/// now.
+/// Metadata of every call between nodes: the caller's run id, and its last frame number both at startup and now.
 const FROM_AGE_KEY: &str = "vestibule-from-age";
 /// Metadata of calls between nodes: the incarnation, run and last frame that the caller knows of the callee.
 const TO_AGE_KEY: &str = "vestibule-to-age";
@@ -40,7 +39,7 @@ const ROLLBACK_MESSAGE: &str = "is older than it was";
 /// How often a node without other writes writes a frame.
 const IDLE_FRAME_INTERVAL: Duration = Duration::from_secs(10);
 
-/// The age of a node's data, as the node reports it.
+/// A node's reported log progress, measured in frames. Peers compare it with earlier reports to detect rollbacks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Age {
     /// A number that changes with every start of the node.
@@ -84,7 +83,7 @@ fn to_u64(number: u128) -> u64 {
 }
 
 impl RollbackDetector {
-    /// For a node that started at `now`.
+    /// Creates the detector for a node that started at `now`.
     pub(crate) fn new(roster: Arc<Roster>, wal: Wal, now: Timestamp) -> Self {
         let is_older = wal.peer_positions().borrow().contains_key(&roster.own_id());
         let opened = if is_older { 0 } else { wal.frames_at_open() };
@@ -96,7 +95,7 @@ impl RollbackDetector {
         Age { run: self.run, frames_at_startup: self.frames_at_startup, frames: self.wal.frames() }
     }
 
-    /// Adds to a call the age of this node's data, and what is known about the callee's.
+    /// Adds this node's log progress, and the callee's last known progress, to a call's metadata.
     pub(crate) fn add_metadata<T>(&self, to: NodeId, request: &mut Request<T>) {
         let Age { run, frames_at_startup: opened, frames } = self.own();
         let mut insert = |key: &'static str, text: String| {
@@ -185,7 +184,7 @@ impl RollbackDetector {
         noted
     }
 
-    /// Writes a frame now and then while nothing else is written.
+    /// Periodically writes an empty frame while the log is idle.
     pub(crate) async fn write_idle_frames(self: Arc<Self>, mut stop: Stop) {
         let mut last = self.wal.frames();
         loop {
@@ -200,7 +199,7 @@ impl RollbackDetector {
                 () = stop.stopped() => return,
                 () = tokio::time::sleep(IDLE_FRAME_INTERVAL) => {}
             }
-            // The space left on a full disk is for votes.
+            // The space left on a full disk is reserved for votes.
             if self.wal.frames() == last && !self.wal.is_out_of_room() && self.wal.write_empty_frame().await.is_err() {
                 // The log reports its own errors.
                 return;

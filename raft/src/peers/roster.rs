@@ -19,9 +19,9 @@ use vestibule_engine::{NodeRecord, NodeState};
 pub(crate) struct RosterEntry {
     /// Host and port.
     pub(crate) address: String,
-    /// The only incarnation that is accepted from it, once known.
+    /// The only incarnation accepted from this node, once known.
     pub(crate) incarnation: Option<u128>,
-    /// Its state in the directory; `None` while the directory does not have it.
+    /// The node's state in the directory. `None` until the node is registered.
     pub(crate) state: Option<NodeState>,
 }
 
@@ -51,7 +51,7 @@ impl Roster {
         self.nodes.write().expect("no holder of this lock panics")
     }
 
-    /// This node's number.
+    /// This node's id.
     pub(crate) fn own_id(&self) -> NodeId {
         self.own_id
     }
@@ -121,7 +121,7 @@ impl Roster {
         }
     }
 
-    /// Notes the address that a node reports, unless one is known already.
+    /// Records the address that a node reports, unless one is known already.
     pub(crate) fn record_address(&self, node: NodeId, address: &str) {
         if self.read().get(&node).is_some_and(|known| !known.address.is_empty()) {
             return;
@@ -144,7 +144,7 @@ impl Roster {
         Err(Status::unavailable(reason))
     }
 
-    /// Notes that this node must leave the cluster. The first reason is kept.
+    /// Records that this node must leave the cluster. The first reason is kept.
     pub(crate) fn expel_self(&self, reason: String) {
         self.expelled.send_if_modified(|known| {
             let is_first = known.is_none();

@@ -14,7 +14,7 @@ use vestibule_proto::v1;
 
 /// How long a sender and a receiver may wait for each other.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
-/// The minimum throughput of a receiver after its first [`IDLE_MAX`], in bytes per second. During a transfer the
+/// The minimum throughput of a receiver after its first [`IDLE_TIMEOUT`], in bytes per second. During a transfer the
 /// sender's checkpoint is pinned, so its log grows.
 const BYTES_PER_SECOND_MIN: u64 = 256 << 10;
 
@@ -46,7 +46,7 @@ pub(crate) async fn send(
         let row_count = is_last.then_some(reading.meta().row_count);
         let digest = is_last.then(|| reading.meta().rows().bytes().to_vec().into());
         let chunk = v1::SnapshotChunk { header: header.take(), rows: rows.collect(), row_count, digest };
-        // Time for reading and for this node's own limit does not count against the receiver.
+        // Time spent on reading and rate limiting does not count against the receiver.
         let begun = Instant::now();
         let timeout = (IDLE_TIMEOUT + Duration::from_secs(taken_bytes / BYTES_PER_SECOND_MIN)).saturating_sub(waited);
         match tokio::time::timeout(timeout.min(IDLE_TIMEOUT), chunks.send(chunk)).await {
@@ -77,8 +77,8 @@ pub(crate) struct ReceivedSnapshot {
     pub(crate) receiving: Receiving,
 }
 
-/// Receives a checkpoint into the group's unused slot. First `is_wanted` may refuse it by its group and its last entry,
-/// before anything is written.
+/// Receives a checkpoint into the group's unused slot. Before anything is written, `is_wanted` can reject the
+/// checkpoint based on its group and last entry.
 #[tracing::instrument(level = "debug", skip_all)]
 pub(crate) async fn receive(
     checkpoints: &Checkpoints,

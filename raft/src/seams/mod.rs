@@ -23,7 +23,7 @@ use vestibule_engine::Level;
 
 /// Runs tasks that may block on a device.
 pub trait Spawner: Send + Sync + 'static {
-    /// Starts `task` where blocking does no harm. `name` is for people, for example in a debugger.
+    /// Starts `task` on a thread that may block. `name` identifies the task, for example in a debugger.
     fn spawn_blocking_task(&self, name: &str, task: BoxFuture<'static, ()>) -> io::Result<()>;
 }
 
@@ -72,7 +72,7 @@ impl MemoryMeter for Unmeasured {
 pub trait Disk: Send + Sync + 'static {
     /// The names of the files in the directory, sorted.
     fn list(&self) -> BoxFuture<'_, io::Result<Vec<String>>>;
-    /// Makes a new file of `len` zero bytes, all of them allocated. Fails if the name exists. If the disk has no room
+    /// Creates a new file of `len` zero bytes, all of them allocated. Fails if the name exists. If the disk has no room
     /// for the file, nothing of it remains.
     fn create<'a>(&'a self, name: &'a str, len: u64) -> BoxFuture<'a, io::Result<Arc<dyn DiskFile>>>;
     /// Opens an existing file for reading and writing.
@@ -118,7 +118,7 @@ pub type StoredChanges = Vec<(Vec<u8>, Option<Vec<u8>>)>;
 /// Nothing is certain to be durable before [`CheckpointStore::flush`] has returned. After a crash, the store holds a
 /// prefix of the writes, each of them complete. A call that fails may have taken effect in part.
 pub trait CheckpointStore: Send + Sync + 'static {
-    /// Writes all changes. After a crash there are either all of them or none.
+    /// Writes all changes atomically, even across a crash.
     fn write<'a>(&'a self, namespace: &'a str, changes: StoredChanges) -> BoxFuture<'a, io::Result<()>>;
     /// The value of a key.
     fn get<'a>(&'a self, namespace: &'a str, key: &'a [u8]) -> BoxFuture<'a, io::Result<Option<Vec<u8>>>>;
@@ -133,8 +133,8 @@ pub trait CheckpointStore: Send + Sync + 'static {
     fn flush(&self) -> BoxFuture<'_, io::Result<()>>;
     /// Removes all rows of a namespace. This may take several writes, so a crash can leave some.
     fn clear<'a>(&'a self, namespace: &'a str) -> BoxFuture<'a, io::Result<()>>;
-    /// Continues with a new, empty store instead of the current one, which may have failed. Until
-    /// [`CheckpointStore::commit_anew`] has returned, a crash brings back the durable state of the old one.
+    /// Switches to a new, empty store, because the current one may have failed. A crash before
+    /// [`CheckpointStore::commit_anew`] returns restores the old store's durable state.
     fn begin_anew(&self) -> BoxFuture<'_, io::Result<()>>;
     /// Deletes the new store, so that it takes no space. Until another one is started there is no store.
     fn abandon_anew(&self) -> BoxFuture<'_, io::Result<()>>;
@@ -153,9 +153,8 @@ pub trait CheckpointStore: Send + Sync + 'static {
     }
 }
 
-/// Whether an error means that a file's content is wrong. Any other error comes from the machine and says nothing about
-/// the file.
+/// Whether an error indicates file corruption. Other errors are system failures, after which the file may be intact.
 pub(crate) fn is_damage(error: &io::Error) -> bool {
-    // sled reports the last two for a file that is too short, and for a header that makes no sense.
+    // sled reports a truncated file as `UnexpectedEof`, and an invalid header as `Unsupported`.
     matches!(error.kind(), io::ErrorKind::InvalidData | io::ErrorKind::UnexpectedEof | io::ErrorKind::Unsupported)
 }

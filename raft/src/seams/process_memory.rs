@@ -29,7 +29,7 @@ impl ProcessMemory {
         std::fs::read_to_string(self.root.join(path)).unwrap_or_default()
     }
 
-    /// A line such as `VmRSS:   1234 kB`, in bytes.
+    /// Reads a field such as `VmRSS:   1234 kB` and converts it to bytes.
     fn read_kib_field(&self, path: &str, name: &str) -> Option<u64> {
         let text = self.read_text(path);
         let line = text.lines().find_map(|line| line.strip_prefix(name))?;
@@ -76,7 +76,7 @@ mod tests {
 
     const MIB: u64 = 1 << 20;
 
-    /// A machine with these files.
+    /// Measures memory on a fake file system that contains these files.
     fn read(configured_limit: Option<u64>, files: &[(&str, &str)]) -> MemoryUse {
         let root = tempfile::tempdir().expect("a temporary directory");
         for (path, text) in files {

@@ -17,7 +17,7 @@ use std::io::{self, Read};
 use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 
-/// The sizes of slots. The place of a leaf is given by an index into this list and the number of the slot.
+/// sled's slot sizes. A leaf's location is an index into this list plus a slot number.
 const SLOT_LENS: [u64; 78] = [
     64,
     80,
@@ -120,7 +120,7 @@ pub(crate) fn check(directory: &Path) -> io::Result<()> {
         })
         .collect();
     let mut found: Vec<(Leaf, Option<Vec<u8>>)> = leaves.into_iter().zip(next_keys).collect();
-    // In the order of their places on disk.
+    // Read the leaves in disk order.
     found.sort_by_key(|(leaf, _)| leaf.location);
     let mut slab: Option<(usize, PathBuf, File)> = None;
     for (leaf, next_key) in found {
@@ -135,7 +135,7 @@ pub(crate) fn check(directory: &Path) -> io::Result<()> {
         let slot = read_slot(file, SLOT_LENS[size], leaf.location.1)?;
         let slot = slot.ok_or_else(|| damaged(path, format!("slot {} has a wrong checksum", leaf.location.1)))?;
         let range = read_range(&slot).map_err(|error| damaged(path, format!("slot {}: {error}", leaf.location.1)))?;
-        // sled would search for ever for a key that is in no leaf's range.
+        // sled would search forever for a key that is in no leaf's range.
         let is_found = range.0 == leaf.first_key && (range.1.is_none() || range.1 >= next_key && next_key.is_some());
         if !is_found {
             return Err(damaged(path, format!("slot {} holds an outdated leaf", leaf.location.1)));
@@ -144,9 +144,11 @@ pub(crate) fn check(directory: &Path) -> io::Result<()> {
     Ok(())
 }
 
-/// Makes sure that a log follows the newest snapshot. When sled opens, it writes a snapshot with the number of the newest
-/// log, removes the old snapshot and the logs, and begins a log. If it is killed before the last step, then next time
-/// the new snapshot has the name of the old one, and sled removes the only one that it has. Blocks.
+/// Ensures that a metadata log follows the newest snapshot. Blocks the thread.
+///
+/// On opening, sled writes a snapshot numbered after the newest log, deletes the old snapshot and logs, and starts a
+/// new log. If sled is killed before the last step, its next snapshot reuses the old snapshot's name, so sled deletes
+/// its only snapshot.
 pub(crate) fn ensure_log_after_snapshot(directory: &Path) -> io::Result<()> {
     let metadata = directory.join("metadata");
     let newest = |prefix| numbered_files(&metadata, prefix).map(|files| files.into_keys().next_back());
@@ -187,7 +189,7 @@ fn numbered_files(directory: &Path, prefix: &str) -> io::Result<BTreeMap<u64, Pa
     Ok(files)
 }
 
-/// Reads the places of all leaves.
+/// Reads the locations of all leaves.
 fn read_metadata(directory: &Path) -> io::Result<Vec<Leaf>> {
     let (mut snapshots, logs) = (numbered_files(directory, "snapshot_")?, numbered_files(directory, "log_")?);
     let mut leaves = BTreeMap::new();
@@ -230,7 +232,7 @@ fn parse_frame(bytes: &[u8]) -> Option<(&[u8], usize)> {
     is_whole.then(|| (&bytes[head.len()..end], end + sum.len()))
 }
 
-/// Applies a frame of the metadata: new places of leaves, and removed leaves.
+/// Applies a metadata frame, which relocates or removes leaves.
 fn apply_metadata_frame(body: &[u8], leaves: &mut BTreeMap<u64, Leaf>) -> io::Result<()> {
     let decoded = zstd::stream::decode_all(body)?;
     let mut rest = &decoded[..];
@@ -288,7 +290,7 @@ fn read_number(from: &mut impl Read) -> io::Result<u64> {
     Ok(u64::from_le_bytes(number))
 }
 
-/// A length, then that many bytes. A wrong length allocates no more than there is to read.
+/// Reads a length-prefixed byte string. A corrupt length cannot allocate more than the input's size.
 fn read_bytes(from: &mut impl Read) -> io::Result<Vec<u8>> {
     let len = read_number(from)?;
     let mut bytes = Vec::new();
@@ -304,7 +306,7 @@ mod tests {
     use futures::FutureExt;
     use std::time::{Duration, Instant};
 
-    /// Longer than any test may take: damage must not be found by waiting.
+    /// A timeout longer than any test, so that corruption cannot be detected by timing out.
     const LONG_TIMEOUT: Duration = Duration::from_secs(100_000);
 
     fn files(directory: &Path) -> Vec<PathBuf> {
@@ -340,8 +342,8 @@ mod tests {
         fill(&directory, 12);
         check(&directory).expect("it is whole");
 
-        // Changes bytes all over the files that sled reads, including the leaves with the names of trees, on which it
-        // would hang.
+        // Corrupt bytes throughout sled's files, including the leaves that hold tree names, where corruption would make
+        // sled hang.
         let (mut seen, mut unused) = (0, 0);
         for file in files(&directory) {
             let bytes = std::fs::read(&file).expect("it can be read");
@@ -375,7 +377,7 @@ mod tests {
         let rows =
             |store: &SledStore| store.scan("g0.0", None, usize::MAX).now_or_never().expect("it blocks").expect("rows");
         let store = SledStore::open(&first, LONG_TIMEOUT).expect("sled opens");
-        // The files as they were a moment ago: the snapshot is written, and no log is begun.
+        // Recreate the state in which sled has written its snapshot but not yet started a log.
         for file in files(&first).iter().filter(|file| !file.to_string_lossy().contains("/log_")) {
             let copy = killed.join(file.strip_prefix(&first).expect("it is in there"));
             std::fs::create_dir_all(copy.parent().expect("a directory")).expect("it can be made");

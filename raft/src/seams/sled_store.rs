@@ -26,14 +26,14 @@ const CACHE_BYTES: usize = 32 << 20;
 const COMPRESSION_LEVEL: i32 = -20;
 /// How often to log that sled is still opening its database.
 const OPEN_LOG_INTERVAL: Duration = Duration::from_secs(10);
-/// The most rows removed in one write when a namespace is cleared.
+/// The maximum number of rows removed in one write when a namespace is cleared.
 const CLEAR_BATCH_LEN: usize = 4_096;
-/// After this many bytes written sled flushes without being asked, because unflushed data stays in memory.
+/// The store flushes automatically after this many written bytes, because unflushed data stays in memory.
 const UNFLUSHED_BYTES_MAX: usize = 8 << 20;
-/// The most flushes before a database is closed. They are repeated until nothing is left to write.
+/// The maximum number of flushes before a database is closed. They are repeated until nothing is left to write.
 const LAST_FLUSHES_MAX: u32 = 8;
-/// The interval of sled's own flushes, in milliseconds: never. With no interval set, each handle to a tree would flush
-/// when it is dropped, hide its errors, and make the next flush wait for ever.
+/// sled's background flush interval, set so high that it never fires. Without an interval, each tree handle would flush
+/// when dropped, swallow any error, and make the next flush hang.
 const FLUSH_EVERY_MS: usize = usize::MAX;
 
 type Db = sled::Db<LEAF_FANOUT>;
@@ -56,7 +56,7 @@ struct Database {
     db: Option<Db>,
     /// Bytes written since the last flush.
     unflushed: usize,
-    /// The first error of any call. Later calls fail at once: they could not succeed, and a flush would wait for ever.
+    /// The first error of any call. Later calls fail at once: they could not succeed, and a flush would wait forever.
     failed: Option<(io::ErrorKind, String)>,
 }
 
@@ -91,8 +91,9 @@ impl Database {
 
 impl Drop for Database {
     fn drop(&mut self) {
-        // sled's destructor flushes, and ends the process if that fails. So flush until nothing is left to write; each
-        // flush may move some leaves that the one before left scattered. A database that has failed is never destroyed.
+        // sled's destructor flushes, and aborts the process if that fails. So flush here until nothing is left to
+        // write; each flush may relocate leaves that the previous one left fragmented. A failed database is leaked
+        // instead of dropped.
         for _ in 0..LAST_FLUSHES_MAX {
             match self.flush() {
                 Ok(0) => return,
@@ -113,7 +114,7 @@ pub enum SledOpenError {
     /// sled panicked.
     #[error("sled panicked while opening its database")]
     Panicked,
-    /// sled took longer than this, although the files are good.
+    /// sled exceeded this timeout, although the files are intact.
     #[error(
         "sled did not open its database within {0:?}, although the files are intact: check this machine's \
          disks"
@@ -133,15 +134,16 @@ impl SledOpenError {
 }
 
 impl SledStore {
-    /// Opens or creates the database in `directory`. Blocks. Damage is reported at once. With good files sled may take
-    /// up to `timeout`; after that the files stay as they are.
+    /// Opens or creates the database in `directory`, blocking the thread. Corruption is reported immediately. Opening
+    /// intact files may take up to `timeout`; a timeout leaves the files unchanged.
     pub fn open(directory: &Path, timeout: Duration) -> Result<Self, SledOpenError> {
         finish_replacement(directory)?;
         let database = Mutex::new(open(directory, timeout)?);
         Ok(Self { directory: directory.into(), downgrade_guard: None, timeout, database })
     }
 
-    /// Attaches the store to a node's data directory. `shut_out` marks the directory so that older versions reject it.
+    /// Attaches the store to a node's data directory. `downgrade_guard` marks the directory so that older versions
+    /// reject it.
     pub(crate) fn with_downgrade_guard(self, downgrade_guard: DowngradeGuard) -> Self {
         Self { downgrade_guard: Some(downgrade_guard), ..self }
     }
@@ -318,8 +320,7 @@ fn to_io(error: SledOpenError) -> io::Error {
     }
 }
 
-/// Opens the database on a separate thread. sled calls `sync`, which does not return while other programs keep writing
-/// much.
+/// Opens the database on a separate thread, because sled calls `sync`, which blocks while other programs write heavily.
 fn open(directory: &Path, timeout: Duration) -> Result<Database, SledOpenError> {
     sled_files::check(directory)?;
     sled_files::ensure_log_after_snapshot(directory)?;
@@ -334,7 +335,7 @@ fn open(directory: &Path, timeout: Duration) -> Result<Database, SledOpenError> 
                 .zstd_compression_level(COMPRESSION_LEVEL)
                 .open::<LEAF_FANOUT>()
         });
-        // After the timeout nobody receives this.
+        // The receiver is gone if it has timed out.
         let _ = sender.send(opened);
     })?;
     let mut waited = Duration::ZERO;

@@ -8,8 +8,8 @@ use std::os::unix::fs::{DirBuilderExt, FileExt, OpenOptionsExt, PermissionsExt};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// Zeroes are written in blocks of this many bytes. Linux may cache a file in pieces as large as its writes, and each later
-/// write and sync then walks through a whole piece.
+/// The block size for writing zeroes. Linux may cache a file in units as large as its writes, and each later write and
+/// sync must then process a whole unit.
 const ZERO_CHUNK_LEN: usize = 16 << 10;
 
 /// A directory of the file system. Its calls block the thread that polls them.

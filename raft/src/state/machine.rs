@@ -35,12 +35,11 @@ pub(crate) trait Machine: Send + Sync {
     fn history(&self) -> u64;
     /// The highest level that the program supports.
     fn program_level(&self) -> Level;
-    /// Makes the machine act as an older program that knows no level above this one: for simulated upgrades.
+    /// Emulates an older version that supports only up to `level`, for simulated upgrades.
     fn follow_up_to(&mut self, level: Level);
 }
 
-/// A result that is still to be encoded. This happens after the machine is unlocked, so that others can change it
-/// meanwhile.
+/// A result whose encoding is deferred until the state machine is unlocked, so that encoding does not block writers.
 pub(crate) struct Unencoded<T>(Box<dyn FnOnce() -> T + Send>);
 
 impl<T> Unencoded<T> {
@@ -160,7 +159,7 @@ impl<M: StateMachine> Machine for TypedMachine<M> {
 }
 
 impl dyn Machine + '_ {
-    /// Answers a query while nobody else changes the machine.
+    /// Runs all steps of a query without interleaved writes.
     pub(crate) fn query(&self, query: &[u8]) -> Result<Vec<u8>, DecodeError> {
         let mut looked = self.look(None, query)?;
         loop {
@@ -226,13 +225,13 @@ fn require_supported_level(needs: Needs, program_level: Level) -> Result<(), Dec
 
 /// The properties of a command, determined before it is proposed.
 pub(crate) struct CommandProperties {
-    /// Whether it changes the cluster itself, which only operators and nodes may do.
+    /// Whether the command changes the cluster itself, which only operators and nodes may do.
     pub(crate) is_for_operators: bool,
-    /// Whether it registers a node.
+    /// Whether the command registers a node.
     pub(crate) registers_node: bool,
-    /// The level that the group must have to apply it.
+    /// The group level that the command requires.
     pub(crate) level: Level,
-    /// The kind of permanent state that it adds, unless that state already exists.
+    /// The kind of permanent state that the command adds, unless that state already exists.
     pub(crate) growth: Option<Growth>,
 }
 

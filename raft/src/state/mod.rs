@@ -14,10 +14,10 @@ use std::time::Duration;
 use tokio::sync::{Notify, Semaphore, watch};
 use vestibule_engine::{DirtyRows, GroupId, Growth, Level, Sequence, Timestamp};
 
-/// After this many commands, changes are moved from the machine to a backlog, until they are written. So a checkpoint
-/// never has to take many at once, and applying never pauses for long.
+/// After this many commands, changed rows move from the state machine to a backlog. This keeps each drain small, so a
+/// checkpoint never blocks the apply loop for long.
 const COMMANDS_PER_SLICE: usize = 512;
-/// The most events copied at once. Applying waits meanwhile.
+/// The maximum number of events copied at once. Applying waits meanwhile.
 const EVENTS_PER_READ: usize = 64;
 
 /// By default, data that is unchanged for this long is compressed.
@@ -37,11 +37,11 @@ pub struct Progress {
     pub next_index: u64,
     /// Sequence of the last event.
     pub last_sequence: Sequence,
-    /// When the machine next needs a tick, because something expires.
+    /// The next expiry deadline, at which the leader must propose an empty command (a tick) to advance log time.
     pub next_due: Option<Timestamp>,
     /// The level that the group follows; 0 before there is a machine.
     pub level: Level,
-    /// Identifies the history of its events; 0 while it has no id.
+    /// The id of the group's event history, or 0 if it has none yet.
     pub history: u64,
 }
 
@@ -56,8 +56,8 @@ pub struct GroupState {
     dirty_bytes: OnceLock<Arc<DirtyBytes>>,
 }
 
-/// Bytes of log applied, by all groups together, since their changes were last taken for a checkpoint. Limits how much
-/// must be applied again after a crash.
+/// The bytes of log that all groups have applied since the last checkpoint. Limiting this bounds the replay after a
+/// crash.
 #[derive(Debug)]
 pub(crate) struct DirtyBytes {
     bytes: AtomicU64,
@@ -78,7 +78,7 @@ impl DirtyBytes {
 
     fn add(&self, bytes: u64) {
         let (before, max) = (self.bytes.fetch_add(bytes, Ordering::Relaxed), self.bytes_max.load(Ordering::Relaxed));
-        // Notify only once. If nothing can be written now, the next regular checkpoint takes it.
+        // Notify only once. If the changes cannot be written now, the next periodic checkpoint includes them.
         if before < max && before.saturating_add(bytes) >= max {
             self.due.notify_one();
         }
@@ -117,7 +117,7 @@ impl Applied {
         Self { machine, last, membership, backlog: Backlog::default(), cost: cost::CpuCost::default() }
     }
 
-    /// Counts the commands, and takes the changes from the machine once there were [`COMMANDS_PER_SLICE`].
+    /// Counts applied commands, and moves changed rows to the backlog after every [`COMMANDS_PER_SLICE`] commands.
     fn record_commands(&mut self, commands: usize) {
         self.backlog.commands += commands;
         if self.backlog.commands >= COMMANDS_PER_SLICE {
@@ -251,13 +251,13 @@ impl GroupState {
         }
     }
 
-    /// Recounts the machine's invariants. `Err` names the first one that does not hold. For tests only, as nothing is
-    /// applied meanwhile.
+    /// Checks the state machine's invariants. `Err` describes the first violation. For tests only, because it blocks
+    /// the apply loop.
     pub fn audit(&self) -> Result<(), String> {
         self.read().machine.audit()
     }
 
-    /// The last entry applied and the digest of the state. For tests only, as nothing is applied meanwhile.
+    /// The last applied entry and the state's digest. For tests only, because it blocks the apply loop.
     pub fn digest(&self) -> (Option<LogId>, [u8; 32]) {
         let applied = self.read();
         (applied.last, applied.machine.digest())
@@ -273,12 +273,12 @@ impl GroupState {
         self.read().cost.micros_per_second(now)
     }
 
-    /// The announced opening of a sale that is nearest to now.
+    /// The announced sale opening closest to `now`.
     pub(crate) fn opening_near(&self, now: Timestamp) -> Option<Timestamp> {
         self.read().machine.opening_near(now)
     }
 
-    /// Whether a tick at this time would evict replies or events.
+    /// Whether advancing log time to `at` would evict replies or events.
     pub(crate) fn has_expired(&self, at: Timestamp) -> bool {
         self.read().machine.has_expired(at)
     }
@@ -292,7 +292,7 @@ impl GroupState {
         self.read().machine.rows()
     }
 
-    /// From now on, counts what is applied in `dirt`.
+    /// Starts counting applied bytes in `dirty_bytes`.
     pub(crate) fn track_dirty_bytes(&self, dirty_bytes: Arc<DirtyBytes>) {
         // A group that is attached again keeps its counter.
         let _ = self.dirty_bytes.set(dirty_bytes);
@@ -343,7 +343,7 @@ impl GroupState {
         DrainedChanges { rows, last, membership }
     }
 
-    /// Takes all rows of the state as changes, for a store that has nothing of it yet.
+    /// Returns every row as a change, to populate an empty store.
     pub(crate) fn drain_all_rows(&self) -> DrainedChanges {
         let mut applied = self.write();
         applied.machine.drain_dirty();
@@ -412,7 +412,7 @@ mod tests {
         let drained = state.drain();
         assert!(drained.rows.0.len() > 10_000, "{} rows in all", drained.rows.0.len());
         assert!(left.0.len() < 4 * COMMANDS_PER_SLICE, "{} rows at once", left.0.len());
-        // Together they are the state after the last entry.
+        // The slices together form the state after the last entry.
         let mut rows = drained.rows;
         rows.merge(left);
         let rows = rows.0.into_iter().filter_map(|(key, value)| Some(Row { key, value: value? }));

@@ -64,7 +64,7 @@ mod tests {
             machine
         };
 
-        // A group refers to it once, and so does each of its showtimes.
+        // Each group holds one reference to the map, plus one per showtime.
         let (first, second) = (with_two_dates(GroupId(1)), with_two_dates(GroupId(2)));
         assert_eq!(users(), 6);
         let restarted = machine::load(GroupId(2), second.rows().into_iter()).expect("its own rows");

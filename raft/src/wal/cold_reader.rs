@@ -5,7 +5,7 @@ use super::segment::Segment;
 use std::io;
 use tokio::sync::{mpsc, oneshot};
 
-/// The most reads that may wait.
+/// The maximum number of reads that may wait.
 const JOBS_MAX: usize = 64;
 
 /// A byte range in a segment.

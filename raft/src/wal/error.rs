@@ -42,7 +42,7 @@ pub enum OpenError {
         file: String,
         /// The offset in it.
         offset: u64,
-        /// What is wrong there.
+        /// A description of the corruption.
         reason: String,
     },
     /// A group's log has a gap, or ends before its commit point.

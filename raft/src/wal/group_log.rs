@@ -4,7 +4,7 @@ use super::record::{Ballot, EntryBody};
 use crate::wal::LogPosition;
 use std::collections::VecDeque;
 
-/// The place of an entry's record on disk.
+/// The location of an entry's record on disk.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct RecordLocation {
     pub(crate) segment: u64,
@@ -12,7 +12,8 @@ pub(crate) struct RecordLocation {
     pub(crate) len: u32,
 }
 
-/// An entry. Its body is in memory while it is recent or not on disk yet. Its place is known once it is on disk.
+/// A log entry. The body stays in memory while the entry is recent or unwritten. The location is set once the entry is
+/// on disk.
 #[derive(Debug, Clone)]
 struct Slot {
     position: LogPosition,
@@ -22,7 +23,7 @@ struct Slot {
     location: Option<RecordLocation>,
 }
 
-/// The result of looking up an entry: its body, or the place to read it from.
+/// The result of looking up an entry: its body, or its location on disk.
 #[derive(Debug, Clone)]
 pub(crate) enum EntryLookup {
     InMemory(LogPosition, EntryBody),
@@ -101,7 +102,7 @@ impl GroupLog {
         self.committed.is_some_and(|committed| committed.index >= next).then_some(next)
     }
 
-    /// Notes the entry's place on disk, unless another entry has replaced it since.
+    /// Records an entry's location on disk, unless the entry has since been replaced.
     pub(crate) fn set_location(&mut self, position: LogPosition, location: RecordLocation) {
         if let Some(slot) = self.slot_of(position.index)
             && self.slots[slot].position == position
@@ -156,13 +157,13 @@ impl GroupLog {
         self.resident_bytes
     }
 
-    /// The stamp of the oldest entry that can be evicted.
+    /// The sequence number of the oldest evictable entry.
     pub(crate) fn oldest_resident(&self) -> Option<u64> {
         self.slots.get(self.resident_from).filter(|slot| slot.location.is_some()).map(|slot| slot.sequence)
     }
 
-    /// Evicts the oldest bodies that are on disk and have no stamp above `until`, until `bytes` are freed. Returns the
-    /// bytes freed.
+    /// Evicts the oldest entry bodies until `bytes` are freed. Only entries that are on disk and have a sequence number
+    /// of at most `until` qualify. Returns the bytes freed.
     pub(crate) fn evict(&mut self, bytes: usize, until: u64) -> usize {
         let mut freed = 0;
         while freed < bytes && self.oldest_resident().is_some_and(|sequence| sequence <= until) {

@@ -52,7 +52,7 @@ pub(crate) struct Manifest {
     owner: Owner,
     generation: u64,
     pub(crate) extent: Extent,
-    /// The frame that was cut off, if any: see [`super::torn_tail`].
+    /// The frame that was truncated, if any: see [`super::torn_tail`].
     pub(super) torn_frame: Option<u64>,
 }
 
@@ -83,7 +83,7 @@ impl Slots {
     }
 }
 
-/// The number of the frame that was cut off, if these bytes of a manifest have the mark. A damaged mark counts too.
+/// The number of the truncated frame, if the manifest contains a torn-tail marker. A corrupt marker counts too.
 pub(super) fn find_torn_tail(manifest: &[u8], owner: Owner) -> Option<u64> {
     let sector = manifest.get(TORN_TAIL_AT as usize..TORN_TAIL_AT as usize + TORN_TAIL_LEN)?;
     match stamp::decode(TORN_TAIL_MAGIC, owner, sector) {
@@ -94,7 +94,7 @@ pub(super) fn find_torn_tail(manifest: &[u8], owner: Owner) -> Option<u64> {
 }
 
 impl Manifest {
-    /// Makes the manifest of an empty log.
+    /// Creates the manifest of an empty log.
     pub(crate) async fn create(disk: &dyn Disk, owner: Owner) -> io::Result<Self> {
         if disk.list().await?.iter().any(|name| name == DRAFT_NAME) {
             disk.remove(DRAFT_NAME).await?;

@@ -61,19 +61,19 @@ use vestibule_engine::GroupId;
 use vestibule_sync::distribution::Distribution;
 use vestibule_sync::hand_off::HandOff;
 
-/// Sizes of the log.
+/// Size limits of the write-ahead log.
 #[derive(Debug, Clone)]
 pub struct WalConfig {
     /// Bytes of a segment file. Bounds the largest entry, see [`WalConfig::entry_len_max`].
     pub segment_len: u64,
-    /// The most bytes of entries on disk that the node also keeps in memory, for all groups together.
+    /// The size of the in-memory cache of written entries, in bytes, shared by all groups.
     pub resident_bytes_max: usize,
-    /// The most bytes that may wait for the syncer. Beyond that, callers wait.
+    /// The maximum number of bytes that may wait for the syncer. Beyond that, callers wait.
     pub queue_bytes_max: usize,
-    /// A frame that has this many bytes takes no further item.
+    /// No more writes are added to a frame once it reaches this size.
     pub frame_bytes_max: usize,
-    /// The length of a file that is deleted when the disk is full, so that the log can go on; 0 for none. The disk
-    /// counts as full when less than this is free, until three times as much is.
+    /// The size of the ballast file, which is deleted to free space when the disk is full; 0 disables it. The disk
+    /// counts as full when free space drops below this size, and recovers at three times this size.
     pub ballast_len: u64,
 }
 
@@ -98,14 +98,14 @@ impl WalConfig {
         usize::try_from(self.segment_len / 2).unwrap_or(usize::MAX)
     }
 
-    /// A frame that has this many bytes takes no further record. The largest entry fits into one frame.
+    /// The size at which a frame accepts no more records. The largest entry fits into one frame.
     fn frame_len_max(&self) -> u64 {
         let segment_room = self.segment_len - segment::SEGMENT_HEADER_LEN;
         segment_room / 2 + (self.frame_bytes_max as u64).min(segment_room / 4)
     }
 }
 
-/// Called when a write is on disk, or has failed for good.
+/// Called when a write is durable or has failed permanently.
 pub type OnFlushed = Box<dyn FnOnce(io::Result<()>) + Send>;
 
 /// A write that waits for the syncer.
@@ -113,7 +113,7 @@ struct PendingWrite {
     group: GroupId,
     bodies: Vec<RecordBody>,
     bytes: usize,
-    /// Whether it must not be split over several frames. It fits into one.
+    /// Whether the write must go into a single frame. Such a write always fits.
     is_atomic: bool,
     /// `None` for a commit point, which has no waiter and does not trigger a sync.
     on_flushed: Option<OnFlushed>,
@@ -133,7 +133,7 @@ struct Shared {
     groups: Mutex<BTreeMap<GroupId, Arc<Mutex<GroupLog>>>>,
     segments: Mutex<BTreeMap<u64, Segment>>,
     cold_reader: ColdReader,
-    /// The stamp of the next entry, counted over all groups.
+    /// The next entry's sequence number, counted across all groups.
     next_entry_sequence: AtomicU64,
     /// Bytes appended since entries in memory were last evicted.
     added_bytes: AtomicUsize,
@@ -170,12 +170,12 @@ pub(crate) struct WalInstruments {
     pub(crate) sync: Distribution,
     /// The numbers of records per sync.
     pub(crate) records: Distribution,
-    /// When the sync under way began.
+    /// When the sync in progress began.
     current_sync: Mutex<Option<Instant>>,
 }
 
 impl WalInstruments {
-    /// How long the sync under way has taken so far; zero without one.
+    /// The elapsed time of the current sync, or zero if none is running.
     pub(crate) fn current_sync(&self) -> Duration {
         lock(&self.current_sync).map_or(Duration::ZERO, |begun| begun.elapsed())
     }
@@ -186,9 +186,9 @@ impl WalInstruments {
 pub struct WalStats {
     /// Frames written and synced.
     pub frames: u64,
-    /// Records in them.
+    /// The number of records written.
     pub records: u64,
-    /// Their size in bytes.
+    /// The number of bytes written.
     pub bytes: u64,
     /// Time spent in syncs, in nanoseconds.
     pub sync_nanos: u64,
@@ -213,7 +213,7 @@ impl Wal {
     ) -> Result<(Self, RecoveryReport), OpenError> {
         let recovered = recover::recover(&disk, owner, &config).await?;
         let (generation, seen) = peer_positions::read(&*disk, owner).await.map_err(OpenError::Io)?;
-        // The frame that was cut off had a number too.
+        // A truncated frame also used up a frame number.
         let frames = (recovered.head.next_sequence - 1).max(recovered.manifest.torn_frame.unwrap_or(0));
         let is_cut = recovered.manifest.torn_frame.is_some();
         let queue_space = Arc::new(Semaphore::new(config.queue_bytes_max));
@@ -262,7 +262,7 @@ impl Wal {
         Ok((Self { shared }, recovered.report))
     }
 
-    /// Makes an empty log in `disk`. Cleans up after an earlier attempt that a crash interrupted.
+    /// Creates an empty log in `disk`. Cleans up after an earlier attempt that a crash interrupted.
     pub async fn create(disk: &dyn Disk, owner: Owner) -> io::Result<()> {
         manifest::Manifest::create(disk, owner).await.map(drop)
     }
@@ -367,7 +367,7 @@ impl Shared {
     }
 }
 
-/// Counts a task that writes files, until it ends in any way.
+/// A guard that counts a file-writing task as running until it is dropped.
 struct WriterGuard(Arc<Shared>);
 
 impl WriterGuard {
@@ -435,15 +435,14 @@ impl WalGroup {
         *self.shared.full.borrow()
     }
 
-    /// Whether the log has reached the end of the last segment that the disk has room for. The rest of that segment is
-    /// kept for votes, so the group must not accept entries from a leader. It ends when entries are purged or the disk
-    /// has room again.
+    /// Whether the log has nearly filled the last segment that fits on the disk. The remainder is reserved for votes,
+    /// so the group must reject replicated entries until entries are purged or disk space is freed.
     pub fn is_out_of_room(&self) -> bool {
         self.shared.is_out_of_room()
     }
 
-    /// Whether the disk has room for a checkpoint of about this many bytes. The checkpoint store should never meet a
-    /// full disk.
+    /// Whether the disk has space for a checkpoint of about this size. Checking first keeps the checkpoint store from
+    /// hitting a full disk.
     pub(crate) async fn has_room_for_checkpoint(&self, bytes: u64) -> io::Result<bool> {
         self.shared.has_room_for_checkpoint(bytes).await
     }

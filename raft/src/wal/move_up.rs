@@ -22,8 +22,8 @@ pub enum MovedUp {
 }
 
 impl Wal {
-    /// Whether more than half of the log on disk is no longer needed. Only then is moving entries up worth it:
-    /// otherwise the groups that cannot purge would be copied again and again.
+    /// Whether more than half of the log on disk is obsolete. Relocation is worthwhile only then; otherwise the same
+    /// entries would be copied repeatedly.
     pub fn is_mostly_purged(&self) -> bool {
         let groups: Vec<_> = lock(&self.shared.groups).values().cloned().collect();
         let needed: u64 = groups.iter().map(|log| lock(log).bytes_on_disk()).sum();
@@ -52,7 +52,7 @@ impl WalGroup {
         let space = self.shared.queue_space.clone().acquire_many_owned(want).await.map_err(io::Error::other)?;
         let flushed = {
             let log = lock(&self.log);
-            // The space left on a full disk is for votes.
+            // The space left on a full disk is reserved for votes.
             if !log.contains_exactly(&entries) || *self.shared.full.borrow() {
                 return Ok(MovedUp::NotNow);
             }
@@ -67,7 +67,7 @@ impl WalGroup {
         wait_flushed(flushed).await.map(|()| MovedUp::Done)
     }
 
-    /// Reads an entry that was looked up at `place` and moved up since. `None` if it was not moved.
+    /// Reads an entry that was relocated after being looked up at `location`. `None` if the entry was not relocated.
     pub(super) async fn read_relocated(
         &self,
         reader: Option<&ColdReader>,
@@ -96,7 +96,7 @@ mod tests {
 
     const BUSY: GroupId = GroupId(9);
 
-    /// Writes several segments, where one group that has not purged keeps the first.
+    /// Writes several segments, the first of which is pinned by one group's unpurged entries.
     async fn fill_with_pinned_segment(wal: &Wal) {
         let (log, busy) = (wal.group(GROUP), wal.group(BUSY));
         append(&log, 0..4, 700).await;

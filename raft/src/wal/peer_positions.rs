@@ -19,8 +19,8 @@ use vestibule_engine::GroupId;
 pub(crate) const PEER_POSITIONS_FILE: &str = "seen";
 const MAGIC: [u8; 8] = *b"VSTBSEEN";
 const SLOT_LEN: u64 = 4 * PAGE_LEN;
-/// As many nodes as fit into a slot. If there are more, the highest numbers are kept: the lowest have probably been
-/// replaced.
+/// The number of nodes that fit into a slot. Beyond that the highest node ids are kept, since the lowest have probably
+/// been replaced.
 const NODES_MAX: usize = 400;
 /// The number of words before the first node.
 const HEAD_WORDS: usize = 2;
@@ -33,13 +33,13 @@ const INTERVAL: Duration = Duration::from_secs(1);
 pub(crate) struct PeerPosition {
     /// The incarnation of its data.
     pub(crate) incarnation: u128,
-    /// The run of the node, which changes whenever it starts.
+    /// The peer's run id, which changes at every start.
     pub(crate) run: u64,
     /// The number of its last frame on disk.
     pub(crate) frames: u64,
 }
 
-/// The nodes that were heard from.
+/// The last known log position of each peer, by node id.
 pub(crate) type PeerPositions = BTreeMap<u64, PeerPosition>;
 
 fn encode(owner: Owner, generation: u64, positions: &PeerPositions) -> Vec<u8> {
@@ -64,7 +64,7 @@ fn decode(owner: Owner, slot: &[u8]) -> Result<(u64, PeerPositions), BadStamp> {
     Ok((words[0], words[HEAD_WORDS..].chunks_exact(NODE_WORDS).map(sighting).collect()))
 }
 
-/// The newer valid slot with its generation, and what is wrong with the others.
+/// Returns the newest valid slot with its generation, and the errors of any invalid slots.
 pub(super) fn newest_valid_slot(owner: Owner, bytes: &[u8]) -> (Option<(u64, PeerPositions)>, Vec<BadStamp>) {
     let (mut good, mut bad) = (Vec::new(), Vec::new());
     for slot in bytes.chunks(SLOT_LEN as usize) {
@@ -100,7 +100,7 @@ async fn write(shared: &Shared, generation: u64, positions: &PeerPositions) -> i
     file.sync_data().await
 }
 
-/// Writes every change until the log is closed, and then the last one.
+/// Persists changes until the log is closed, then writes the final state.
 pub(super) async fn run_writer(shared: Arc<Shared>, mut generation: u64) {
     let (mut positions, mut stopping) = (shared.peer_positions.subscribe(), shared.stopping.subscribe());
     loop {

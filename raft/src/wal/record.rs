@@ -80,7 +80,7 @@ const KIND_COMMITTED: u8 = 5;
 const KIND_TRUNCATE: u8 = 6;
 const KIND_PURGE: u8 = 7;
 
-/// A record with its group and its link in the chain.
+/// A record with its group and its hash chain value.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Record {
     /// The group that it belongs to.

@@ -1,20 +1,20 @@
-//! Opens the log: verifies every byte, cuts off an unfinished last write, and refuses to start on any other damage.
+//! Log recovery: verifies every byte, truncates a torn last write, and refuses to start on any other corruption.
 //!
-//! Two things can follow the last good frame of the last segment:
+//! There are two cases after the last valid frame of the last segment:
 //!
-//! - No later frame, and the manifest knows of none: the node stopped while it wrote a frame that was never
-//!   acknowledged. That frame is zeroed. Damage to a last frame that was durable looks the same, so it is first marked
-//!   as cut off ([`super::cut`]).
-//! - A later frame: it was written only after all before it had been synced, so durable data is damaged. The same holds
-//!   if the manifest says that the missing frame was synced, as it does after a clean stop.
+//! - Neither the segment nor the manifest shows a later frame: the node stopped while writing an unacknowledged frame,
+//!   which is zeroed. Corruption of a durable last frame looks the same, so a marker is written first
+//!   ([`super::torn_tail`]).
+//! - A later frame exists: it was written only after all earlier frames were synced, so durable data is corrupt. This
+//!   also applies if the manifest records the missing frame as synced, as it does after a clean shutdown.
 //!
-//! What is read may come from the page cache and not be on disk: the process may have been killed before the last sync,
-//! or that sync failed. After a failed sync the pages count as clean, and no later sync writes them. So the last frame
-//! and the manifest are written again and synced before anybody relies on them.
+//! Reads may return page cache data that never reached the disk, if the process was killed before the last sync or that
+//! sync failed. After a failed sync the pages count as clean, and no later sync writes them. So recovery rewrites and
+//! syncs the last frame and the manifest before the log is used.
 //!
-//! The manifest lists the segments. One segment after its last was being started, and segments before its first were
-//! being dropped: they are removed. Frames are numbered without gaps over all segments, so a segment that was exchanged
-//! is noticed. Within a group, each record carries a hash over the records before it.
+//! The manifest lists the segments. Recovery removes leftovers outside that range: one later segment that was being
+//! created, and earlier segments that were being dropped. Frames are numbered consecutively across segments, so a
+//! swapped segment is detected. Within a group, each record carries a hash of the preceding records.
 
 use super::error::OpenError;
 use super::group_log::{GroupLog, RecordLocation};
@@ -42,7 +42,7 @@ pub struct RecoveryReport {
     pub frames: u64,
     /// Records verified.
     pub records: u64,
-    /// Where an unfinished write was cut off: segment and offset.
+    /// Where an unfinished write was truncated: segment and offset.
     pub trimmed: Option<(u64, u64)>,
 }
 
@@ -130,7 +130,7 @@ pub(crate) async fn recover(disk: &Arc<dyn Disk>, owner: Owner, config: &WalConf
             return Err(OpenError::damaged(number, at, reason));
         }
     }
-    // Nothing was changed on disk until here, so that a refused log stays as it is.
+    // Disk writes start only here, so a rejected log is left unchanged.
     if let Some((number, end)) = torn {
         let frame = reader.next_sequence.unwrap_or(1);
         torn_tail::write_marker(&*manifest.file, owner, frame).await.map_err(OpenError::Io)?;
@@ -210,8 +210,8 @@ impl Reader<'_> {
                 Ok(len) => offset += len,
                 Err(Unreadable::Damaged(reason)) => return Err(damaged(offset, reason)),
                 Err(Unreadable::Unfinished(reason)) => {
-                    // A later frame in this segment proves that this one was durable. A later segment proves it by its
-                    // first number.
+                    // A later frame in this segment proves that this frame was durable. The first frame number of a
+                    // later segment can prove that too.
                     if let Some((at, sequence)) = find_later_frame(bytes, offset + 8, number) {
                         let reason = format!("{reason}, yet frame {sequence} follows it at byte {at}");
                         return Err(damaged(offset, reason));
@@ -330,8 +330,8 @@ pub(super) fn find_later_frame(bytes: &Bytes, from: usize, number: u64) -> Optio
     None
 }
 
-/// Whether the bytes after the last frame are an unfinished write of frame `due`. A reused file also holds older frames
-/// there. They mean nothing and need no zeroing.
+/// Whether the bytes after the last frame are a torn write of frame `due`. A recycled file may hold stale frames there,
+/// which are harmless and need no zeroing.
 fn has_torn_write(bytes: &[u8], number: u64, due: u64) -> bool {
     record::decode_frame_header(bytes, number).is_some() || record::is_broken_frame_header(bytes, number, due)
 }

@@ -8,12 +8,12 @@ use std::collections::BinaryHeap;
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex};
 
-/// Eviction runs each time `1 / PART` of the budget has been appended, and frees that much. It scans all groups, so it
-/// should not run more often.
+/// Eviction runs each time `1 / EVICTION_DIVISOR` of the budget has been appended, and frees that much. It scans all
+/// groups, so it should not run more often.
 const EVICTION_DIVISOR: usize = 8;
 
 impl Shared {
-    /// Notes that bytes were appended, and evicts entries if it is time. The caller must not hold a group's lock.
+    /// Records that bytes were appended, and evicts entries if it is time. The caller must not hold a group's lock.
     pub(super) fn record_appended_bytes(&self, bytes: usize) {
         let (budget, part) = budget(&self.config);
         let added = self.added_bytes.fetch_add(bytes, Ordering::Relaxed) + bytes;

@@ -16,9 +16,9 @@ const RECYCLED_SUFFIX: &str = ".used";
 /// The maximum number of recycled files. Segments are dropped several at a time, and replacing a deleted file means
 /// zeroing a new one.
 const RECYCLED_MAX: usize = 8;
-/// A segment that is being made without a spare. It is renamed when it has its full length.
+/// A segment that is being created without a spare. It is renamed when it has its full length.
 const SEGMENT_DRAFT_NAME: &str = "segment.draft";
-/// The suffix of a file that is being made.
+/// The suffix of a file that is being created.
 const DRAFT_SUFFIX: &str = ".draft";
 
 pub(crate) fn segment_name(number: u64) -> String {
@@ -42,9 +42,9 @@ pub(crate) fn check_header(bytes: &[u8], number: u64, owner: Owner) -> Result<()
 
 /// Why a segment's header is wrong.
 pub(crate) enum BadHeader {
-    /// It is damaged, or belongs to another owner.
+    /// The header is corrupt or names another owner.
     Stamp(BadStamp),
-    /// It is the header of this other segment.
+    /// The header belongs to the segment with this number.
     Number(u64),
 }
 
@@ -55,7 +55,7 @@ pub(crate) struct Segment {
     pub(crate) file: Arc<dyn DiskFile>,
 }
 
-/// Makes segment `number` from the spare file, or else from a new one, and syncs it with its header.
+/// Creates segment `number` from the spare file, or else from a new one, and syncs it with its header.
 pub(crate) async fn create_segment(disk: &dyn Disk, number: u64, owner: Owner, len: u64) -> io::Result<Segment> {
     let name = segment_name(number);
     let names = disk.list().await?;
@@ -84,7 +84,7 @@ pub(crate) async fn create_segment(disk: &dyn Disk, number: u64, owner: Owner, l
     Ok(Segment { number, file })
 }
 
-/// Takes a segment out of the log. Its file is kept for a later segment if there is no spare, or if the disk `is_roomy`.
+/// Removes a segment from the log. Its file is recycled if there is no spare file or `has_ample_space` is set.
 pub(crate) async fn drop_segment(disk: &dyn Disk, number: u64, has_ample_space: bool) -> io::Result<()> {
     let (name, names) = (segment_name(number), disk.list().await?);
     if !names.iter().any(|name| name == SPARE_NAME) {
@@ -101,7 +101,7 @@ pub(crate) async fn recycled_files(disk: &dyn Disk) -> io::Result<Vec<String>> {
     Ok(disk.list().await?.into_iter().filter(|name| name.ends_with(RECYCLED_SUFFIX)).collect())
 }
 
-/// Makes sure that there is a spare of this length: a used file, or else a new one.
+/// Ensures that a spare file of this length exists, recycling an old segment if possible.
 pub(crate) async fn ensure_spare(disk: &dyn Disk, len: u64) -> io::Result<()> {
     if has_file(disk, SPARE_NAME, len).await? {
         return Ok(());
@@ -123,13 +123,13 @@ pub(crate) async fn has_file(disk: &dyn Disk, name: &str, len: u64) -> io::Resul
     }
     match disk.open(name).await {
         Ok(file) => Ok(file.size().await? == len),
-        // The syncer has just made a segment of it.
+        // The syncer has just turned the file into a segment.
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(false),
         Err(error) => Err(error),
     }
 }
 
-/// Makes sure that a zeroed file with this name and length exists. Fails if the disk has no room for it.
+/// Ensures that a zeroed file with this name and length exists. Fails if the disk has no room for it.
 pub(crate) async fn ensure_file(disk: &dyn Disk, name: &str, len: u64) -> io::Result<()> {
     if has_file(disk, name, len).await? {
         return Ok(());

@@ -26,9 +26,9 @@ use std::time::Duration;
 pub(crate) const BALLAST_NAME: &str = "ballast";
 /// How often free space is checked when it may soon run out.
 const FAST_POLL_INTERVAL: Duration = Duration::from_millis(200);
-/// How often it is checked when [`PLENTY`] more is free than needed.
+/// The polling interval while free space exceeds the required amount by [`AMPLE_FREE_BYTES`].
 const SLOW_POLL_INTERVAL: Duration = Duration::from_secs(2);
-/// More than a fast disk can write in [`PLENTY_INTERVAL`].
+/// More than a fast disk can write in [`SLOW_POLL_INTERVAL`].
 const AMPLE_FREE_BYTES: u64 = 16 << 30;
 
 /// Dropped segments are kept for reuse only while free space is at least this multiple of the ballast or segment size.
@@ -61,8 +61,8 @@ impl Shared {
         self.is_last_segment.load(Ordering::Relaxed) && self.segment_bytes_left.load(Ordering::Relaxed) < reserve
     }
 
-    /// Whether the disk has room for a checkpoint of about this many bytes. The checkpoint store should never meet a
-    /// full disk. Asks the disk each time, because it may fill within milliseconds.
+    /// Whether the disk has space for a checkpoint of about this size. Checking first keeps the checkpoint store from
+    /// hitting a full disk. The result is not cached, because a disk can fill within milliseconds.
     pub(crate) async fn has_room_for_checkpoint(&self, bytes: u64) -> io::Result<bool> {
         let ballast_len = self.config.ballast_len;
         Ok(ballast_len == 0 || self.disk.free_bytes().await? >= (ballast_len / 2).saturating_add(bytes))
@@ -137,8 +137,8 @@ async fn check_disk_space(shared: &Shared) -> io::Result<Duration> {
     }
 }
 
-/// Watches the free space, and keeps a spare file ready so that starting a segment takes no time. Soon after a spare is
-/// used it makes another.
+/// Monitors free space and keeps a spare file ready, so that starting a segment is fast. A used spare is replaced
+/// shortly afterwards.
 pub(crate) async fn monitor_disk_space(shared: Arc<Shared>) {
     let mut stopping = shared.stopping.subscribe();
     while !*stopping.borrow() {

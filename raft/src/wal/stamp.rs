@@ -11,7 +11,7 @@ use std::fmt;
 /// The version of all formats in a node's data directory.
 pub(crate) const FORMAT: u32 = 2;
 const MAGIC_LEN: usize = 8;
-/// Length of a stamp without its words.
+/// The length of a file header (stamp), excluding its trailing `u64` fields.
 const BASE_LEN: usize = 48;
 
 /// The node that a log belongs to. Every file records its owner, so that files from another node, another cluster, or
@@ -22,7 +22,7 @@ pub struct Owner {
     pub cluster: u64,
     /// The node id.
     pub node: u64,
-    /// Random, drawn when the data directory is made: a node that lost its data never gets the same one again.
+    /// A random id, generated when the data directory is created. A node that loses its data gets a different id.
     pub incarnation: u128,
 }
 
@@ -33,16 +33,16 @@ impl fmt::Display for Owner {
     }
 }
 
-/// Why a file does not start with the right stamp.
+/// Why a file's header (stamp) is invalid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum BadStamp {
-    /// Only zeroes: it was never written.
+    /// The header is all zeroes, so it was never written.
     Blank,
     /// The magic number or the checksum is wrong.
     Damaged,
-    /// It was written by a version with this other format.
+    /// The file has this unsupported format version.
     OtherFormat(u32),
-    /// It belongs to this other owner.
+    /// The file belongs to this other owner.
     Foreign(Owner),
 }
 
@@ -74,7 +74,7 @@ fn crc(stamp: &[u8]) -> u32 {
     crc32c::crc32c_append(crc32c::crc32c(&stamp[..12]), &stamp[16..])
 }
 
-/// The words of the stamp at the start of `bytes`.
+/// Validates the header at the start of `bytes` and returns its trailing `u64` fields.
 pub(crate) fn decode<const WORDS: usize>(
     magic: [u8; MAGIC_LEN],
     owner: Owner,

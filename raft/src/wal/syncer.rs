@@ -1,4 +1,4 @@
-//! The only task that writes segments.
+//! The syncer: the only task that writes and syncs log segments.
 
 use super::manifest::{Extent, Manifest};
 use super::record::{self, Ballot, FRAME_HEADER_LEN, RecordBody};
@@ -17,7 +17,7 @@ use vestibule_engine::GroupId;
 pub(crate) struct Head {
     /// The current segment; `None` before the first.
     pub(crate) segment: Option<Segment>,
-    /// The offset of the next frame in it.
+    /// The offset of the next frame in the current segment.
     pub(crate) offset: u64,
     /// The number of the next frame.
     pub(crate) next_sequence: u64,
@@ -58,7 +58,7 @@ impl Extents {
         }
     }
 
-    /// The first segment from `from` on with an entry that is not purged on disk.
+    /// The first segment, starting at `from`, with an entry that has not been durably purged.
     fn first_needed(&self, from: u64, written: &BTreeMap<GroupId, DurableMetadata>) -> Option<u64> {
         let purged = |group: &GroupId| {
             written.get(group).and_then(|written: &DurableMetadata| written.purged).map(|purged| purged.index)
@@ -108,7 +108,7 @@ pub(crate) struct Syncer {
 }
 
 impl Drop for Syncer {
-    /// If the syncer panics, all waiting writes must fail, or the node would wait for ever.
+    /// If the syncer panics, all waiting writes must fail, or the node would wait forever.
     fn drop(&mut self) {
         if !self.ended {
             let died = io::Error::other("the log's syncer panicked");
@@ -159,7 +159,7 @@ fn take_batch(queue: &mut VecDeque<PendingWrite>, is_last: bool, bytes_max: usiz
     (!items.is_empty()).then_some(items)
 }
 
-/// An entry with the place where its frame will put it.
+/// An entry and its location on disk.
 struct WrittenEntry {
     group: GroupId,
     position: LogPosition,
@@ -190,7 +190,7 @@ impl Syncer {
             }
         }
         if self.shared.failure.get().is_none() {
-            // The next opening can then tell damage to the last frame from an interrupted write.
+            // Record the synced position, so that recovery can distinguish a corrupt last frame from a torn write.
             let synced = self.head.next_sequence;
             if let Err(error) = self.manifest.set(Extent { synced, ..self.manifest.extent }).await {
                 self.shared.fail(&error);

@@ -160,7 +160,7 @@ async fn torn_frame_is_truncated() {
         let dir = crash_image(dir.path());
         wal.close().await;
         let first = segment_files(dir.path())[0].clone();
-        // As after a power failure: the end of the last frame did not reach the disk.
+        // Simulate a power failure in which the end of the last frame did not reach the disk.
         let mut bytes = std::fs::read(&first).expect("the segment can be read");
         let end = end_of_frames(&first, 1);
         assert!(end > whole + cut);
@@ -187,7 +187,7 @@ async fn a_flipped_bit_in_the_header_of_the_last_frame_is_reported() {
     let whole = end_of_frames(&segment_files(dir.path())[0], 1);
     append(&wal.group(GROUP), 5..10, 100).await;
     for offset in whole..whole + FRAME_HEADER_LEN {
-        // As after a crash: the manifest does not know yet that this frame was synced.
+        // Simulate a crash before the manifest recorded this frame as synced.
         let dir = crash_image(dir.path());
         flip_bit(&segment_files(dir.path())[0], offset);
         let mut report = crate::findings::Report::default();
@@ -212,8 +212,7 @@ async fn bit_flip_prevents_startup_and_is_located() {
     let ends: Vec<usize> = (1..).zip(&files).map(|(number, file)| end_of_frames(file, number)).collect();
     for (number, file) in (1u64..).zip(&files) {
         let end = ends[number as usize - 1];
-        // The last frame of the last segment too: the log was closed, so the manifest knows that this frame was
-        // complete.
+        // Include the very last frame: after a clean shutdown, the manifest records it as complete.
         for offset in [3, 20, 35, 50, 4100, 4096 + 33, 4096 + 80, 9000, end - 20] {
             flip_bit(file, offset);
             match open(dir.path()).await {
@@ -238,7 +237,7 @@ async fn missing_segments_are_noticed_wherever_they_were() {
     for start in (0..300).step_by(10) {
         append(&log, start..start + 10, 700).await;
     }
-    // So that the first segment is not number 1.
+    // Purge, so that the first segment is not number 1.
     log.purge(at(150)).await.expect("the log purges");
     append(&log, 300..301, 10).await;
     wal.close().await;
@@ -260,7 +259,7 @@ async fn missing_segments_are_noticed_wherever_they_were() {
     std::fs::rename(&manifest, &hidden).expect("files can be renamed");
     assert!(matches!(open(dir.path()).await, Err(OpenError::NoManifest)));
     std::fs::rename(&hidden, &manifest).expect("files can be renamed");
-    // An extra segment: the one right after the last may have been started, but no later one.
+    // An unlisted segment is tolerated only directly after the last listed one.
     let last = files.last().expect("there are some");
     let strange = dir.path().join("00000000000000ff.wal");
     std::fs::copy(last, &strange).expect("files can be copied");
@@ -325,7 +324,7 @@ async fn manifest_survives_corrupt_older_slot() {
     };
     damage(&[older]);
     open(dir.path()).await.expect("the newer half is enough").0.close().await;
-    // Without the newer slot nobody knows that the log was closed cleanly, but the segments are still known.
+    // Losing the newer slot loses the record of the clean shutdown, but not the segment list.
     damage(&[newer]);
     open(dir.path()).await.expect("the older half is enough").0.close().await;
     let repaired = std::fs::read(&path).expect("the manifest can be read");
@@ -535,7 +534,7 @@ impl crate::seams::DiskFile for FailingFile {
     }
 }
 
-/// Notes which threads read from the disk, and how many files are being created. Creating one takes a while.
+/// Records which threads read from the disk, and how many files are being created. Creating one takes a while.
 struct WatchedDisk {
     disk: Arc<dyn Disk>,
     readers: Arc<Mutex<Vec<String>>>,

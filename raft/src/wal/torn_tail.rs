@@ -13,7 +13,7 @@ use crate::seams::{Disk, DiskFile};
 use std::io;
 use std::sync::Arc;
 
-/// Marks durably that this frame is cut off.
+/// Durably records that this frame is being truncated.
 pub(super) async fn write_marker(manifest: &dyn DiskFile, owner: Owner, frame: u64) -> io::Result<()> {
     manifest.write_at(TORN_TAIL_AT, &stamp::encode(TORN_TAIL_MAGIC, owner, &[frame])).await?;
     manifest.sync_data().await
@@ -30,7 +30,6 @@ pub async fn accept(disk: &dyn Disk) -> io::Result<()> {
     disk.sync_directory().await
 }
 
-/// Removes the mark.
 async fn clear_marker(disk: &dyn Disk) -> io::Result<()> {
     let manifest = disk.open(MANIFEST_NAME).await?;
     manifest.write_at(TORN_TAIL_AT, &[0; TORN_TAIL_LEN]).await?;

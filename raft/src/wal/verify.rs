@@ -140,7 +140,7 @@ fn verify_manifest(bytes: &[u8], owner: Owner, report: &mut Report) -> Option<Ex
     slots.newest().ok().map(|(_, extent)| extent)
 }
 
-/// Checks the file about other nodes' logs. Damage there loses nothing, so it is only a note.
+/// Checks the peer positions file. Corruption there loses no log data, so it is reported only as a note.
 fn verify_peer_positions(directory: &Path, owner: Owner, report: &mut Report) -> io::Result<()> {
     let bytes = match std::fs::read(directory.join(PEER_POSITIONS_FILE)) {
         Ok(bytes) => bytes,
@@ -197,7 +197,7 @@ impl LogVerifier<'_> {
             return;
         }
         let rest = &bytes[offset.min(bytes.len())..];
-        // In other segments a frame whose header is damaged too is noticed by the next segment's first number.
+        // In earlier segments, a frame with a corrupt header is detected from the next segment's first frame number.
         let is_begun = record::decode_frame_header(rest, self.number).is_some()
             || is_last && record::is_broken_frame_header(rest, self.number, self.next_sequence.unwrap_or(1));
         if is_begun {

@@ -3,7 +3,7 @@
 use crate::primitives::{AtomicU64, Ordering};
 use std::time::Duration;
 
-/// Buckets: up to 1, up to 2, up to 4 and so on; the last takes the rest.
+/// The number of buckets. Their upper bounds are 1, 2, 4 and so on, and the last is unbounded.
 const BUCKETS: usize = 25;
 
 /// A histogram with power-of-two buckets.
@@ -43,7 +43,7 @@ impl Distribution {
         self.observe(u64::try_from(took.as_micros()).unwrap_or(u64::MAX >> 1));
     }
 
-    /// Everything recorded so far. Values that are recorded at the same time may be in the counts and not in the sum.
+    /// Takes a snapshot. A concurrently recorded value may appear in the counts but not in the sum.
     pub fn observed(&self) -> Observed {
         let counts = std::array::from_fn(|bucket| self.counts[bucket].load(Ordering::Relaxed));
         Observed { counts, sum: self.sum.load(Ordering::Relaxed) }

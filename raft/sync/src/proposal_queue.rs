@@ -38,7 +38,7 @@ pub struct Bounds {
     pub batch_bytes_max: usize,
 }
 
-/// The waiting commands, and whose turn is next.
+/// A bounded command queue that serves sessions round-robin.
 pub struct ProposalQueue<T> {
     bounds: Bounds,
     lanes: Monitor<Lanes<T>>,
@@ -51,9 +51,9 @@ impl<T> fmt::Debug for ProposalQueue<T> {
 }
 
 struct Lanes<T> {
-    /// No lane is empty.
+    /// Each session's queued commands. Empty lanes are removed.
     lanes: BTreeMap<Asker, Lane<T>>,
-    /// Every asker that has a lane, once, in the order in which they are served.
+    /// The sessions that have a lane, in round-robin order and without duplicates.
     turns: VecDeque<Asker>,
     len: usize,
     bytes: usize,
@@ -72,12 +72,12 @@ impl<T: Waiting> ProposalQueue<T> {
         Self { bounds, lanes: Monitor::new(lanes) }
     }
 
-    /// How many commands wait.
+    /// The number of queued commands.
     pub fn len(&self) -> usize {
         self.lanes.look(|lanes| lanes.len)
     }
 
-    /// Whether nothing waits.
+    /// Whether the queue is empty.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
@@ -171,7 +171,7 @@ impl<T: Waiting> Lanes<T> {
         Some(item)
     }
 
-    /// Takes the oldest command of the lane whose turn it is, if it has at most `bytes_max`.
+    /// Takes the oldest command of the next lane, unless the command exceeds `bytes_max`.
     fn take_next(&mut self, bytes_max: usize) -> Option<T> {
         let asker = *self.turns.front()?;
         let lane = self.lanes.get_mut(&asker).expect("every turn has a lane");

@@ -1,4 +1,4 @@
-//! Tries every interleaving of threads that share something, up to a limit on preemptions: `just loom`.
+//! Loom tests, which explore every thread interleaving up to a preemption limit. Run them with `just loom`.
 #![cfg(loom)]
 
 use loom::future::block_on;
@@ -96,7 +96,7 @@ fn deferred_items_are_taken_on_finish() {
             let hand_off = hand_off.clone();
             move || hand_off.finish()
         });
-        // Like the syncer with commit points: alone they are only taken at the end.
+        // Defer the items until the queue is finishing, as the syncer does with commit points.
         let taken = block_on(hand_off.take(|items, is_last| if is_last { items.pop_front() } else { None }));
         finisher.join().expect("no thread panics");
         assert_eq!(amender.join().expect("no thread panics"), taken.is_some());

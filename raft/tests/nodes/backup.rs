@@ -1,4 +1,4 @@
-//! A backup of three nodes in one process, and three new nodes made from it.
+//! Backs up a three-node cluster and restores it to three new nodes.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -24,7 +24,7 @@ type Addresses = BTreeMap<u64, String>;
 fn config(cluster: &str, id: u64, peers: &Addresses) -> NodeConfig {
     let mut config = NodeConfig::new(id, cluster, peers.clone(), GROUPS);
     config.wal.segment_len = 1 << 20;
-    // So that checkpoints contain only what the test saves.
+    // Suppress periodic checkpoints, so that only the test triggers them.
     config.checkpoint_interval = Duration::from_secs(3_600);
     config
 }
@@ -121,7 +121,7 @@ impl TestCluster {
         self.running.values().filter_map(|(node, _)| digest(node)).collect()
     }
 
-    /// The digest of the group, if all running nodes have the same.
+    /// The group's digest, if all running nodes agree on it.
     fn agreed_digest(&self, group: GroupId) -> Option<[u8; 32]> {
         let digests = self.digests(group);
         let (first, others) = digests.split_first()?;

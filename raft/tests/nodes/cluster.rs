@@ -47,7 +47,7 @@ async fn cluster_survives_node_failure_and_full_restart() {
     }
     assert_eq!(create_organisation(&*cluster, 1).await, vestibule_engine::Reply { replayed: true, ..first.clone() });
 
-    // It comes back and catches up by a snapshot, as the entries are gone.
+    // The old leader restarts and needs a snapshot, because the entries were purged.
     world.restart(leader).await;
     let other = *world.nodes.keys().find(|id| **id != leader).expect("two others run");
     wait_until_converged(&world, leader, other).await;
@@ -64,7 +64,7 @@ async fn cluster_survives_node_failure_and_full_restart() {
     let before = rest.try_next().await.expect("events come").expect("the feed has no end").sequence;
     assert_eq!(before, last.sequence + 1);
 
-    // All stop and start again, and everything is still there. One has lost its checkpoint, and its log was purged.
+    // The state survives a full restart, even on a node with a lost checkpoint and a purged log.
     for id in 1..=3 {
         world.stop(id).await;
     }

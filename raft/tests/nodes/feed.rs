@@ -38,7 +38,7 @@ async fn a_reader_that_stops_reading_slows_nobody_and_resumes() {
     let world = TestCluster::with_nodes(1).await;
     let cluster = world.client();
     eventually("a leader", || async { world.nodes[&1].node.leader(GROUP) }).await;
-    // More than all buffers between node and reader can hold.
+    // Create more events than the buffers between node and reader can hold.
     create_many(&*cluster, 1..16_001).await;
     let alone = create_many(&*cluster, 16_001..18_001).await;
 
@@ -170,7 +170,7 @@ async fn late_reader_resyncs_from_state_without_gaps() {
                         known.insert(*organisation);
                     }
                     read.push(event);
-                    // Create more while it reads, but too few to overtake it.
+                    // Create more events during the read, but too few to evict unread ones.
                     if read.len() == 100 {
                         let all = all.clone();
                         more = Some(tokio::spawn(async move { create_many(&*all, 2_501..2_591).await }));

@@ -27,7 +27,7 @@ async fn long_a_follower_without_room_for_its_log_waits_for_room() {
         assert!(request < 5_000, "it takes entries without end");
         assert!(create_organisation(&*cluster, request).await.result.is_ok());
     }
-    // Far more than fits into the rest of its log.
+    // Write far more than fits into the follower's remaining log space.
     for request in requests.take(1_000) {
         assert!(create_organisation(&*cluster, request).await.result.is_ok(), "the others go on");
     }

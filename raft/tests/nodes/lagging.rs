@@ -40,7 +40,7 @@ async fn a_follower_catches_up_from_entries_that_are_on_disk_only() {
     world.stop_all().await;
 }
 
-/// Seed 412 of the simulator.
+/// Regression test for simulator seed 412.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn replica_reads_are_not_older_than_leader_reads() {
     let world = TestCluster::with_nodes(3).await;
@@ -142,7 +142,7 @@ async fn follower_with_full_disk_installs_snapshot_later() {
         world.stop(away).await;
         let applied = |node: &Node| node.state(GroupId::DIRECTORY).map_or(0, |state| state.progress().next_index);
         let left_at = applied(&world.nodes[&leader].node);
-        // Long enough that the entries it lacks are purged.
+        // Write until the entries that the follower lacks are purged.
         for request in requests.by_ref().take(300) {
             assert!(create_organisation(&*cluster, request).await.result.is_ok());
         }
@@ -155,7 +155,7 @@ async fn follower_with_full_disk_installs_snapshot_later() {
         world.restart(away).await;
         let was_refused = eventually("it has no room for the snapshot, again and again", || async {
             let node = &world.nodes[&away].node;
-            // It has no room for the entries after the snapshot either, so it need not get as far as the leader.
+            // The follower has no space for the entries after the snapshot either, so it may stay behind the leader.
             let has_it = applied(node) > left_at;
             (metric_value(node, failed) > 3).then_some(true).or(has_it.then_some(false))
         })

@@ -70,7 +70,7 @@ async fn a_node_joins_takes_its_share_and_replaces_one_that_leaves() {
     let taken = (1..=GROUPS).filter(|group| world.nodes[&4].node.state(GroupId(*group)).is_some()).count();
     assert!(taken >= 2, "node 4 has {taken} groups");
 
-    // One of the first nodes leaves, with everything that it leads. Earlier commands are still known.
+    // Remove a founding node that leads groups. Earlier commands are still deduplicated.
     world.admin().remove_node(1, false).await.expect("there are enough others");
     eventually("the node is removed", || async {
         let node = world.admin().nodes().await.ok()?.remove(&1)?;
@@ -130,7 +130,7 @@ async fn only_one_of_two_concurrent_drains_succeeds() {
     let cluster = world.client_with_all_seeds();
     assert!(create_organisation(&*cluster, 1).await.result.is_ok());
 
-    // One of them may leave, but not both.
+    // Either node may be drained, but not both.
     let (first, second) = (world.admin(), world.admin());
     let (first, second) = tokio::join!(first.drain(1, false), second.drain(2, false));
     let drained = match (&first, &second) {
@@ -149,7 +149,7 @@ async fn only_one_of_two_concurrent_drains_succeeds() {
     assert_eq!(world.admin().nodes().await.expect("they are known")[&drained].state, NodeState::Draining);
     assert!(create_organisation(&*cluster, 2).await.result.is_ok());
 
-    // It is still a member, and can get its share again.
+    // The drained node is still a member, and can be reactivated.
     assert_eq!(world.admin().activate(drained).await.expect("it may").state, NodeState::Active);
     assert!(!world.admin().rebalance().await.expect("the directory answers").changed.is_empty());
     wait_for_placement(&world).await;
@@ -249,7 +249,7 @@ async fn node_of_another_cluster_is_rejected() {
     world.stop_all().await;
 }
 
-/// Seed 16 of the simulator: the node's controller knew no address to send its decisions to.
+/// Regression test for simulator seed 16: the node's controller knew no address to send its decisions to.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: just long"]
 async fn long_a_node_that_was_started_without_others_can_lead_the_directory() {
@@ -366,14 +366,14 @@ async fn a_showtime_whose_gateway_died_is_finished() {
     };
     let ask = ScheduleAccessible { hours: 48, planned: Planned::Showtime(ask) };
     let envelope = Envelope { request: Some(RequestId(4)), command: DirectoryCommand::ScheduleAccessible(ask) };
-    // This works once the directory has reached the level that knows the command.
+    // This succeeds once the directory's level supports the command.
     let outcome = eventually("a showtime is scheduled", || async {
         let cluster: &dyn Cluster = &*cluster;
         cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await.ok()?.0.result.ok()
     });
     let Outcome::ShowtimeStored { showtime } = outcome.await else { panic!("a showtime is scheduled") };
     assert_eq!(showtime.state, ShowtimeState::Provisioning);
-    // No gateway finishes it.
+    // No gateway completes the showtime, so the controller must.
     eventually("the showtime is active", || async {
         let cluster: &dyn Cluster = &*cluster;
         let query = DirectoryQuery::Showtime(showtime.showtime);
@@ -406,7 +406,7 @@ async fn simultaneous_clock_jumps_do_not_advance_log_time() {
     let said = eventually("all three say so", || async { Some(ailments().await).filter(|said| said.len() == 3) }).await;
     assert!(said[0].starts_with("the clock of node 1 jumped by +120 min"), "{said:?}");
 
-    // The command is repeated until the clocks are back.
+    // The command is retried until the clocks are corrected.
     let fix_clocks = async {
         ailments().await;
         set(0);

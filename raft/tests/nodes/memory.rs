@@ -57,7 +57,8 @@ async fn schedule(cluster: &GrpcCluster) -> ShowtimeRecord {
         sale: Sale { method: Method::Fifo, ..Sale::default() },
         draw_secret: [7; 32],
     };
-    // This works once the directory knows the groups. A refusal would be remembered under the id of its request.
+    // This succeeds once the groups are registered. Each attempt needs a new request id, because refusals are stored
+    // and replayed.
     let mut requests = 100..;
     eventually("a showtime is scheduled", || {
         let reported = propose_to_directory(cluster, requests.next().expect("enough"), DirectoryCommand::ScheduleShowtime(ask.clone()));

@@ -11,7 +11,7 @@ use vestibule_raft::seams::sled_store::SledStore;
 async fn long_a_damaged_checkpoint_of_one_group_costs_the_others_nothing() {
     let mut world = TestCluster::with_nodes(3).await;
     let cluster = world.client_with_all_seeds();
-    // Long enough for the log to be purged, so that the node could not rebuild the directory's checkpoint alone.
+    // Write until the log is purged, so that the node cannot rebuild the directory's checkpoint without a peer.
     for request in 1..400 {
         assert!(create_organisation(&*cluster, request).await.result.is_ok());
     }

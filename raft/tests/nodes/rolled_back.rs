@@ -1,11 +1,11 @@
-//! Nodes whose data went back in time: an old copy was restored, or the machine was rolled back.
+//! Rollback detection: a node's data was restored from an old copy, or its machine was rolled back.
 
 use crate::support;
 use crate::support::{TestCluster, copy, create_organisation, eventually};
 use vestibule_engine::GroupId;
 use vestibule_raft::data;
 
-/// The reason why a node ends.
+/// Waits until a node fails, and returns the reason.
 async fn wait_for_failure(world: &TestCluster, id: u64) -> String {
     let failed = world.nodes[&id].node.failed();
     tokio::time::timeout(support::TIMEOUT, failed).await.expect("it ends")
@@ -55,7 +55,7 @@ async fn an_old_copy_of_a_nodes_data_is_refused_and_no_committed_entry_is_lost()
     world.stop(3).await;
     world.restart(1).await;
     let cluster = world.client_with_all_seeds();
-    // Sent again under their request ids, all of them are still known.
+    // Retrying with the same request ids shows that no command was lost.
     for organisation in 0..6 {
         assert!(create_organisation(&*cluster, organisation).await.replayed, "organisation {organisation} is gone");
     }
@@ -66,15 +66,15 @@ async fn an_old_copy_of_a_nodes_data_is_refused_and_no_committed_entry_is_lost()
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_stops_and_keeps_its_log_if_a_leader_contradicts_committed_entries() {
-    // If node 3 led, it could lead again in the same term, as it has forgotten that. It would then give the same
-    // positions to other entries.
+    // Node 3 must not have been the leader: after its rollback it could lead the same term again and reuse log
+    // positions for different entries.
     let mut world = loop {
         let (world, leader) = cluster_with_rolled_back_node(1..6).await;
         if leader == Some(1) {
             break world;
         }
     };
-    // As if no node had noticed the old data.
+    // Simulate an undetected rollback.
     for id in 1..=3 {
         data::accept(&world.directory_of(id)).expect("nobody uses it");
     }

@@ -31,7 +31,7 @@ impl Tmpfs {
         self.path().join("filler")
     }
 
-    /// Fills the disk up to `free` bytes.
+    /// Fills the disk until only `free` bytes remain.
     fn fill(&self, free: u64) {
         let found = rustix::fs::statvfs(self.path()).expect("there is a file system");
         let len = (found.f_bavail * found.f_frsize).saturating_sub(free);
@@ -55,7 +55,7 @@ fn run_blocking<T>(work: impl Future<Output = io::Result<T>>) -> io::Result<T> {
     work.now_or_never().expect("a SledStore blocks and never waits")
 }
 
-/// Writes 4 MB of rows that do not compress, with keys from `from` on, in this many calls, and flushes.
+/// Writes 4 MB of incompressible rows in `pages` calls, with keys starting at `from`, then flushes.
 fn write_pages(store: &SledStore, from: u64, pages: u64) -> io::Result<()> {
     let rows_a_page = 4_096 / pages;
     for page in 0..pages {
@@ -91,7 +91,7 @@ fn database_is_replaced_after_full_disk() {
         return;
     };
     let (tell, reported) = std::sync::mpsc::channel();
-    // On another thread, because sled may wait for ever.
+    // Run on another thread, because sled may hang.
     std::thread::spawn(move || {
         let directory = disk.path().join("checkpoint");
         let store = SledStore::open(&directory, TIMEOUT).expect("it opens");
@@ -101,7 +101,7 @@ fn database_is_replaced_after_full_disk() {
         assert_eq!(error.kind(), io::ErrorKind::StorageFull, "{error}");
         assert!(run_blocking(store.get("rows", &[0])).is_err() || write(&store, 1 << 33).is_err(), "it is of no use any more");
 
-        // As when a node is stopped in this state.
+        // Simulate stopping the node in this state.
         drop(store);
         std::fs::remove_file(disk.filler()).expect("the filler can be removed");
         // The failed database keeps its lock until this process ends.

@@ -14,12 +14,12 @@ const COMMITS: u128 = 21;
 /// The time of a sync on a slow disk: longer than the leader waits for the answer to an append.
 const SLOW: Duration = Duration::from_millis(300);
 
-/// How often to measure. On a busy machine a leader may lose its leadership meanwhile, which spoils the measurement.
+/// The maximum number of measurement attempts. On a busy machine, a leader change may invalidate a measurement.
 const ATTEMPTS: u128 = 4;
 
 /// The number of concurrent clients in a steady load. With one, the log would be idle between two commits.
 const CLIENTS: u128 = 8;
-/// The most entries in the log under a steady load: a few times the number after which a snapshot is made.
+/// The maximum log length under steady load: a few snapshot intervals.
 const LOG_ENTRIES_MAX: u64 = 1_000;
 
 /// The median time of commits, made one after the other.
@@ -121,7 +121,7 @@ async fn long_a_slow_disk_under_steady_load_starves_no_checkpoint() {
             || (directory_metric(node, "applied_index") + 1).saturating_sub(directory_metric(node, "checkpoint_lag"));
         let longest_log = AtomicU64::new(0);
         for round in 0..ROUNDS {
-            // More entries than a snapshot is made after.
+            // Advance by more than one snapshot interval.
             let target = directory_metric(node, "applied_index") + 100;
             eventually("what was applied is saved under load", || async {
                 longest_log.fetch_max(directory_metric(node, "log_entries"), Ordering::Relaxed);
@@ -143,8 +143,7 @@ async fn long_a_slow_disk_under_steady_load_starves_no_checkpoint() {
     world.stop_all().await;
 }
 
-/// openraft does not purge entries that it is still sending. So a member that answers, however slowly, could keep the
-/// log for ever.
+/// openraft does not purge in-flight entries, so a slow but responsive member could prevent purging indefinitely.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: just long"]
 async fn long_the_leaders_log_does_not_grow_for_a_follower_that_cannot_keep_up() {

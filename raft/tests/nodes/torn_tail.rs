@@ -68,7 +68,7 @@ async fn a_follower_that_lost_the_end_of_its_log_gets_it_again() {
     assert!(create_organisation(&*cluster, 9).await.result.is_ok());
     let target = applied_next_index(&world, leader);
     eventually("it catches up", || async { (applied_next_index(&world, follower) >= target).then_some(()) }).await;
-    // The mark stays removed after a restart.
+    // The torn-tail marker stays cleared after a restart.
     world.stop(follower).await;
     world.restart(follower).await;
     assert!(!world.nodes[&follower].node.is_in_doubt());

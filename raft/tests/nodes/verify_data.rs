@@ -123,7 +123,8 @@ async fn corruption_is_reported_or_harmless() {
     let (logs, checkpoints): (Vec<_>, Vec<_>) =
         before.iter().partition(|(file, _)| !file.starts_with(path.join("checkpoint")));
     for (file, bytes) in checkpoints {
-        // One byte in each of sled's files. The simulator tries many more, in processes that it can kill if they hang.
+        // Corrupt one byte in each of sled's files. The simulator tries many more, in processes that it can kill if
+        // they hang.
         let used: Vec<usize> = (0..bytes.len()).filter(|at| bytes[*at] != 0).collect();
         let Some(offset) = used.get(used.len() / 2) else { continue };
         let report = with_flip(&path, file, bytes, *offset);
@@ -133,7 +134,7 @@ async fn corruption_is_reported_or_harmless() {
         assert!(is_named || report.findings.is_empty(), "byte {offset} of {}: {report:?}", file.display());
     }
 
-    // Without checkpoints the node has only its log, which has everything here. And checking is faster.
+    // Move the checkpoints away to speed up verification. In this test the log holds all the data.
     std::fs::rename(path.join("checkpoint"), dir.path().join("elsewhere")).expect("directories can be renamed");
     let whole = verify_with_retry(&path).expect("it can be looked through");
     assert_eq!((&whole.findings, whole.rows), (&vec![], 0));
@@ -155,7 +156,7 @@ async fn corruption_is_reported_or_harmless() {
             assert_eq!(report_of(8191), whole);
         } else if name.ends_with(".wal") {
             let end = bytes.iter().rposition(|byte| *byte != 0).expect("there are frames");
-            // Some bytes of every frame, many of them in the first ones, up to the last byte that is not zero.
+            // Sample bytes up to the last non-zero one, most densely in the first frames.
             let offsets = (0..56).step_by(5).chain((4096..4096 + 600).step_by(7)).chain((5000..end).step_by(1999));
             for offset in offsets.chain([end]) {
                 let report = report_of(offset);
@@ -197,7 +198,7 @@ async fn every_corruption_is_reported_with_group_and_entry() {
     fill(dir.path(), 5_000, 150).await;
     let first = dir.path().join("wal/0000000000000001.wal");
     let mut bytes = std::fs::read(&first).expect("it can be read");
-    // The names of three organisations in their entries.
+    // Corrupt the names of three organisations in their log entries.
     let mut flipped = Vec::new();
     for wanted in ["House 20 ", "House 40 ", "House 60 "] {
         let at = bytes.windows(wanted.len()).position(|window| window == wanted.as_bytes()).expect("it is in the log");
@@ -290,7 +291,7 @@ async fn checkpoints_are_found_where_a_replacement_was_cut_short() {
     std::fs::create_dir(&old).expect("directories can be made");
     assert_eq!(verify_with_retry(&path).expect("it can be looked through"), whole, "the new one is complete");
 
-    // A start uses the same directory, and removes the other.
+    // Startup picks the same directory as verification, and removes the other one.
     std::fs::remove_dir(&old).expect("directories can be removed");
     std::fs::rename(&new, &old).expect("directories can be renamed");
     let data = open(&path);

@@ -16,7 +16,7 @@ pub(crate) struct Endpoint {
     pub(crate) port: u16,
 }
 
-/// `None` is a connection without TLS.
+/// The TLS configuration, or `None` for a plaintext connection.
 pub(crate) type Tls = Option<Arc<ClientConfig>>;
 
 impl Endpoint {

@@ -30,7 +30,7 @@ pub struct NatsSettings {
     pub user: Option<String>,
     /// The password. Requires `user`.
     pub password: Option<Secret>,
-    /// Instead of `user` and `password`.
+    /// An authentication token, as an alternative to `user` and `password`.
     pub token: Option<Secret>,
     /// A PEM file with the CAs to trust instead of the public root CAs.
     pub ca_file: Option<PathBuf>,
@@ -42,7 +42,7 @@ pub struct NatsSettings {
 pub struct KafkaSettings {
     /// The bootstrap servers, each as `host:9092`.
     pub servers: Vec<String>,
-    /// The topic of all events.
+    /// The topic that all events are published to.
     pub topic: String,
     /// Whether to use TLS.
     #[serde(default)]
@@ -88,7 +88,7 @@ pub struct RabbitmqSettings {
     /// The virtual host, `/` by default.
     #[serde(default = "default_virtual_host")]
     pub virtual_host: String,
-    /// The exchange of all events. It must route each of them to a queue.
+    /// The exchange that all events are published to. It must route every event to a queue.
     pub exchange: String,
     /// The user name.
     pub user: String,

@@ -6,7 +6,7 @@
 use lettre::Address;
 use mail_builder::encoders::base64::base64_encode;
 
-/// These keep a line below 998 bytes, even if every character has to be escaped.
+/// These limits keep a header line below 998 bytes, even if every character has to be escaped.
 const SUBJECT_CHARS_MAX: usize = 300;
 const NAME_CHARS_MAX: usize = 100;
 /// The maximum input bytes per encoded word, so that it fits in 76 columns after `Subject: `.
@@ -19,7 +19,7 @@ pub(crate) fn one_line(text: &str, chars_max: usize) -> String {
     spaced.skip(1).take(chars_max).collect()
 }
 
-/// The value of `Subject`.
+/// The value of `Targets`.
 pub(crate) fn subject(text: &str) -> String {
     let text = one_line(text, SUBJECT_CHARS_MAX);
     if is_plain(&text) { text } else { encoded_words(&text) }
@@ -59,7 +59,7 @@ fn is_plain(text: &str) -> bool {
     text.is_ascii() && !text.contains("=?")
 }
 
-/// RFC 2047, one word a line. No character is split between two words.
+/// Encodes text as RFC 2047 encoded words, one per line. No character is split between two words.
 fn encoded_words(mut text: &str) -> String {
     let mut words = Vec::new();
     while let Some((word, rest)) = (1..=WORD_LEN_MAX).rev().find_map(|len| text.split_at_checked(len)) {

@@ -65,9 +65,9 @@ pub struct Mail {
 pub struct Part {
     /// The name of the file.
     pub name: String,
-    /// Such as `application/pdf`, or `text/calendar; charset=utf-8`.
+    /// The media type, such as `application/pdf` or `text/calendar; charset=utf-8`.
     pub media_type: &'static str,
-    /// The content. It arrives byte for byte.
+    /// The content, which is delivered unchanged.
     pub bytes: Vec<u8>,
 }
 

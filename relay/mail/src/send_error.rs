@@ -44,7 +44,8 @@ const SENDER_KEYWORDS: &[&str] = &[
     "too many",
     "submissionquota",
 ];
-/// Substrings that concern the sender before the server has seen the message, and the content afterwards.
+/// Substrings that indicate a policy rejection. It is attributed to the sender if the server has not received the
+/// message yet, and otherwise to the content.
 const POLICY_KEYWORDS: &[&str] =
     &["spam", "blocked", "banned", "policy", "denied", "prohibit", "not permitted", "listed"];
 

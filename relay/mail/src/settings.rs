@@ -8,9 +8,9 @@ use std::path::PathBuf;
 #[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SmtpSettings {
-    /// Its name or IP address.
+    /// The server's host name or IP address.
     pub host: String,
-    /// By default 465 with `tls`, 587 with `starttls`, and 25 with `none`.
+    /// The port. Defaults to 465 with `tls`, 587 with `starttls`, and 25 with `none`.
     pub port: Option<u16>,
     /// How the connection is protected.
     #[serde(default)]
@@ -39,7 +39,7 @@ pub struct SmtpSettings {
 pub struct ImapSettings {
     /// The server's name or IP address.
     pub host: String,
-    /// By default 993 with `tls`, and else 143.
+    /// The port. Defaults to 993 with `tls`, and otherwise to 143.
     pub port: Option<u16>,
     /// How the connection is protected.
     #[serde(default)]

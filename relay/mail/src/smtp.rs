@@ -26,7 +26,7 @@ const IDLE_MAX: Duration = Duration::from_secs(30);
 /// How long a reused connection has to respond. The remaining time is left for a new connection.
 const REUSE_TIMEOUT: Duration = Duration::from_secs(5);
 const CONNECTIONS_MAX: usize = 64;
-/// A local part has at most 64 bytes, with the plus sign and the tag.
+/// An address's local part is limited to 64 bytes, which must include the plus sign and the tag.
 const BOUNCES_LOCAL_LEN_MAX: usize = 64 - 1 - TAG_LEN_MAX;
 
 /// Submits email to the operator's SMTP server. Connects lazily.

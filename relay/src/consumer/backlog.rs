@@ -64,7 +64,7 @@ struct Receiver {
 /// A batch to send on one lane.
 pub(super) struct Job {
     pub(super) lane: Lane,
-    /// `None` means the lane's parked messages, which the job fetches from the group.
+    /// The messages to send. If `None`, the job fetches the lane's dead-lettered messages from the group.
     pub(super) messages: Option<Vec<OutboxMessage>>,
 }
 

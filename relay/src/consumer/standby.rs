@@ -12,7 +12,8 @@ use vestibule_engine::{LeaseSink, Outcome, ShardCommand, Timestamp};
 
 /// How often an idle sink is polled. Events wake it immediately, but a watch can hang.
 const POLL_INTERVAL: Duration = Duration::from_secs(30);
-/// The delay, per lease already held, before requesting another, so that the least loaded relay wins.
+/// Before requesting a lease, a relay waits this long for each lease that it already holds, so that the least loaded
+/// relay wins.
 const DELAY_PER_LEASE: Duration = Duration::from_millis(50);
 const ACQUIRE_DELAY_MAX: Duration = Duration::from_secs(1);
 

@@ -43,7 +43,7 @@ pub(crate) struct MailDeliverer {
     composer: Arc<Composer>,
     transport: EmailTransport,
     concurrency: usize,
-    /// Shared by all groups.
+    /// Limits concurrent sends across all groups.
     slots: Semaphore,
     /// The rate limit for emails that do not go to an order's address.
     quota: Quota,

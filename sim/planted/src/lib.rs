@@ -24,7 +24,7 @@ pub mod patch;
 use std::sync::OnceLock;
 use std::sync::atomic::AtomicU64;
 
-/// What has to notice a bug.
+/// The test suite that must detect a bug.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Watcher {
     /// The tests of the engine's library.
@@ -33,7 +33,7 @@ pub enum Watcher {
     Simulator,
 }
 
-/// Every list.
+/// All bug lists, each with the suite that must detect its bugs.
 const LISTS: [(Watcher, &str); 4] = [
     (Watcher::Simulator, include_str!("../bugs/simulator.txt")),
     (Watcher::Tests, include_str!("../bugs/tests-directory.txt")),
@@ -44,26 +44,26 @@ const LISTS: [(Watcher, &str); 4] = [
 /// A bug that can be planted.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Bug {
-    /// What it is called on the command line.
+    /// The bug's name on the command line.
     pub name: &'static str,
-    /// What goes wrong, where the name does not say it.
+    /// A description, if the name is not self-explanatory.
     pub what: &'static str,
-    /// What has to notice it.
+    /// The test suite that must detect the bug.
     pub watcher: Watcher,
-    /// What it changes.
+    /// The bug's code changes.
     pub edits: Vec<Edit>,
 }
 
-/// A piece of code, and what a bug makes of it.
+/// A code snippet and its faulty replacement.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Edit {
-    /// The file, from the root of the workspace.
+    /// The file path, relative to the workspace root.
     pub file: &'static str,
-    /// The item of the file that the piece is in, by what it begins with.
+    /// The opening text of the item that contains the snippet.
     pub item: Option<&'static str>,
-    /// The piece.
+    /// The original snippet.
     pub old: String,
-    /// What the bug has instead.
+    /// The faulty replacement.
     pub new: String,
 }
 
@@ -73,7 +73,7 @@ pub fn bugs() -> Vec<Bug> {
     blocks.filter_map(|(watcher, block)| read(watcher, block)).collect()
 }
 
-/// Reads a bug, unless there are only comments.
+/// Parses a bug entry. Returns `None` if the block contains only comments.
 fn read(watcher: Watcher, block: &'static str) -> Option<Bug> {
     let mut lines = block.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
     let (name, what) = lines.next().map(|head| head.split_once(": ").unwrap_or((head, "")))?;
@@ -98,7 +98,7 @@ fn read(watcher: Watcher, block: &'static str) -> Option<Bug> {
     Some(Bug { name, what, watcher, edits })
 }
 
-/// The variable that names the bug to be switched on.
+/// The environment variable that names the bug to enable.
 pub const VARIABLE: &str = "VESTIBULE_PLANTED";
 
 /// Whether this build is the mutated copy. Other builds never check the switch.
@@ -128,7 +128,7 @@ pub fn planted() -> Option<&'static str> {
     Some(name()).filter(|name| !name.is_empty())
 }
 
-/// Switches a bug on for the whole process, before anything has asked for one. `Err` says why not.
+/// Enables a bug for the whole process. Must be called before any switch is read. `Err` gives the reason for a failure.
 pub fn plant(name: &str) -> Result<(), String> {
     if !IS_COPY {
         return Err(NO_COPY.to_owned());
@@ -153,7 +153,7 @@ mod tests {
         assert!(broken.is_empty(), "fix these in sim/planted/bugs:\n{}", broken.join("\n"));
     }
 
-    /// A piece that is no whole expression applies, and then the copy cannot be built.
+    /// A snippet that is only part of an expression can match, yet break the copy's build.
     #[test]
     #[ignore = "needs rustfmt: just integration"]
     fn mutated_files_parse() {
@@ -166,7 +166,7 @@ mod tests {
             let Ok(mut parser) = parser.spawn() else {
                 return vestibule_servers::skip_test("rustfmt is not installed");
             };
-            // One that has ended early says why below.
+            // If the parser has exited early, its error is reported below.
             let _ = parser.stdin.take().expect("it is piped").write_all(text.as_bytes());
             let said = String::from_utf8_lossy(&parser.wait_with_output().expect("it ends").stderr).into_owned();
             assert!(!said.contains("<stdin>:"), "{file}: {said}");
@@ -189,7 +189,7 @@ mod tests {
         }
     }
 
-    /// So a release has no planted bug: there is none in the code, and nothing that could switch one on.
+    /// Ensures that a release contains neither planted bugs nor the switch that enables them.
     #[test]
     fn only_simulator_references_planted_bugs() {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");

@@ -13,10 +13,10 @@ vestibule-planted copy                    makes the copy, and builds nothing
 vestibule-planted tests [WORDS]           runs the engine's tests with each bug that has these words in its name
 vestibule-planted simulator [ARGUMENTS]   does `vestibule-sim mutants ARGUMENTS` in the copy";
 
-/// How long the tests may take without a bug, at most.
+/// The timeout for the test run without a bug.
 const TIMEOUT_MAX: Duration = Duration::from_secs(3600);
 
-/// How many random commands the engine's tests play.
+/// The number of random commands that the engine's tests run.
 const RANDOM_COMMANDS: &str = "20000";
 
 fn main() -> ExitCode {
@@ -37,7 +37,8 @@ fn main() -> ExitCode {
     }
 }
 
-/// Runs the engine's tests once for each bug, and once without one: then all must pass. Says whether it went so.
+/// Runs the engine's tests once without a bug and once per bug. Returns whether they pass without a bug and detect
+/// every bug.
 fn run_tests(words: &str) -> io::Result<bool> {
     let copy = Copy::create()?;
     let built = copy.cargo(&["test", "--no-run", "--message-format=json", "-p", "vestibule-engine-tests"]).output()?;
@@ -69,7 +70,7 @@ fn run_tests(words: &str) -> io::Result<bool> {
     Ok(unnoticed == 0 && noticed > 0)
 }
 
-/// Has the simulator of the copy look for its bugs.
+/// Runs the mutated copy's simulator against the planted bugs.
 fn run_simulator(arguments: &[String]) -> io::Result<bool> {
     let copy = Copy::create()?;
     if !copy.cargo(&["build", "--release", "-p", "vestibule-sim"]).status()?.success() {
@@ -79,7 +80,7 @@ fn run_simulator(arguments: &[String]) -> io::Result<bool> {
     Ok(Command::new(simulator).arg("mutants").args(arguments).status()?.success())
 }
 
-/// What became of the tests.
+/// The outcome of a test run.
 #[derive(Debug, PartialEq, Eq)]
 enum TestOutcome {
     Passed,
@@ -90,12 +91,12 @@ enum TestOutcome {
 /// The copy of the workspace.
 struct Copy {
     root: PathBuf,
-    /// Where the original is built: what both depend on is built once.
+    /// The original's build directory, shared so that dependencies are built once.
     build: PathBuf,
 }
 
 impl Copy {
-    /// Makes it anew. Files that are as they were stay, so that little is built again.
+    /// Creates or refreshes the copy. Unchanged files are not rewritten, to minimise rebuilding.
     fn create() -> io::Result<Self> {
         let original = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").canonicalize()?;
         let mut bent: BTreeMap<&str, String> = BTreeMap::new();
@@ -113,7 +114,7 @@ impl Copy {
         std::fs::create_dir(&copy.root)?;
         let listed =
             Command::new("git").args(["ls-files", "-co", "--exclude-standard"]).current_dir(&original).output()?;
-        // The settings of the original hold here too.
+        // Skip `.cargo/`, because the original's settings also apply to the copy.
         let files = String::from_utf8_lossy(&listed.stdout);
         for file in files.lines().filter(|file| !file.starts_with(".cargo/") && original.join(file).is_file()) {
             let text = match bent.get(file) {
@@ -167,7 +168,7 @@ impl Copy {
                 let test = line.strip_prefix("test ")?.strip_suffix(" ... FAILED")?;
                 Some(test.to_owned())
             });
-            // Nobody listens any more if it took too long.
+            // The receiver is gone if the run has timed out.
             let _ = tell.send(failed);
         });
         let failed = reported.recv_timeout(timeout);
@@ -200,7 +201,7 @@ fn manifest(file: &str, text: &str, bent: &BTreeMap<&str, String>) -> Vec<u8> {
     {
         text = format!("{before}\nversion = \"{version}+planted\"{behind}");
     }
-    // Pieces stand in parentheses, needed or not.
+    // Snippets are always parenthesised, even where that is redundant.
     text = text.replacen(
         "[workspace.lints.rust]\n",
         "[workspace.lints.rust]\nwarnings = { level = \"allow\", priority = -2 }\n",

@@ -1,4 +1,4 @@
-//! Puts bugs into the text of a file, each behind its switch.
+//! Inserts planted bugs into source text, each behind a runtime switch.
 
 use crate::{Bug, Edit};
 use std::cmp::Reverse;
@@ -7,7 +7,8 @@ use std::fmt::Write;
 use std::ops::Range;
 use std::path::Path;
 
-/// Every file of the workspace that bugs change, with all of them in it; `Err` names those of the file that do not apply.
+/// Returns the mutated text of every file that the bugs change. A file's `Err` names the bugs that no longer apply to
+/// it.
 pub fn bent_files(root: &Path, bugs: &[Bug]) -> Vec<Result<(&'static str, String), String>> {
     let mut files: BTreeMap<&'static str, Vec<(&str, &Edit)>> = BTreeMap::new();
     for bug in bugs {
@@ -21,14 +22,14 @@ pub fn bent_files(root: &Path, bugs: &[Bug]) -> Vec<Result<(&'static str, String
     bent.collect()
 }
 
-/// What a bug changes in a text.
+/// An edit and its location in the source text.
 struct LocatedEdit<'a> {
     range: Range<usize>,
     bug: &'a str,
     edit: &'a Edit,
 }
 
-/// The text in which every edit is made as soon as its bug is switched on.
+/// Returns `text` with every edit inserted behind its bug's switch.
 fn mutate(text: &str, edits: &[(&str, &Edit)]) -> Result<String, String> {
     let cut = |&(bug, edit)| match locate(text, edit) {
         Ok(range) => Ok(LocatedEdit { range, bug, edit }),
@@ -45,7 +46,7 @@ fn mutate(text: &str, edits: &[(&str, &Edit)]) -> Result<String, String> {
     Ok(bent)
 }
 
-/// Writes a part of the text with the cuts in it, which are in order. A piece may be within another one.
+/// Writes `part` of the text with the edits applied. `cuts` must be sorted, and may be nested.
 fn write_mutated(text: &str, part: Range<usize>, mut cuts: &[LocatedEdit<'_>], bent: &mut String) -> Result<(), String> {
     let mut at = part.start;
     while let Some((LocatedEdit { range, bug, edit }, others)) = cuts.split_first() {
@@ -66,7 +67,7 @@ fn write_mutated(text: &str, part: Range<usize>, mut cuts: &[LocatedEdit<'_>], b
     Ok(())
 }
 
-/// Where the piece of an edit is. White space does not count, so that the code may be formatted anew.
+/// Finds an edit's snippet. White space is ignored, so reformatting does not break the match.
 fn locate(text: &str, edit: &Edit) -> Result<Range<usize>, String> {
     let item = edit.item.map_or(Ok(0..text.len()), |head| locate_item(text, head))?;
     let signs: Vec<(usize, char)> =
@@ -80,7 +81,7 @@ fn locate(text: &str, edit: &Edit) -> Result<Range<usize>, String> {
     only(ranges.filter(|range| is_at_word_boundaries(text, range)))
 }
 
-/// The range of the item that begins so: up to the brace that closes it, which is indented as it is.
+/// Finds the item that starts with `head`. The item ends at the closing brace with the same indentation.
 fn locate_item(text: &str, head: &str) -> Result<Range<usize>, String> {
     let heads = text.match_indices(head).map(|(start, _)| start..start + head.len());
     let head_range = only(heads.filter(|range| is_at_word_boundaries(text, range))).map_err(|error| format!("({head}) {error}"))?;

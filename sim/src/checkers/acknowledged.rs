@@ -1,5 +1,5 @@
-//! A node's log has every entry that the node acknowledged to its leader, also after a power cut. This holds as long as
-//! that leader leads, since only a later leader may truncate the log.
+//! A node's log contains every entry that the node acknowledged to its leader, even after a power cut. This holds until
+//! the leader changes, since only a later leader may truncate the log.
 
 use super::{Checker, Look};
 

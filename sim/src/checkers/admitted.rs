@@ -1,5 +1,5 @@
-//! If a showtime has a waiting line, only admitted users can hold seats, and only until their admission ends. This is
-//! checked with what buyers are told over HTTP.
+//! If a showtime has a queue, only admitted users can hold seats, and only until their admission expires. This is
+//! checked against buyers' HTTP responses.
 
 use super::outages::DeadlineShift;
 use super::{Checker, Look};
@@ -13,28 +13,29 @@ use vestibule_engine::{Method, Millis, ShardCommand, ShowtimeId, TicketNumber, T
 #[derive(Default)]
 pub struct Admitted {
     lines: BTreeSet<ShowtimeId>,
-    /// The longest lifetime of holds that a showtime ever had.
+    /// The longest hold TTL that each showtime has had.
     hold_ttl: BTreeMap<ShowtimeId, Millis>,
-    /// What buyers were told of their admissions. A user who joins again may be admitted again.
+    /// The admissions reported to each buyer. A user who rejoins may be admitted again.
     admissions: BTreeMap<(ShowtimeId, UserId), Vec<Admission>>,
-    /// Moves of deadlines, and when each was seen.
+    /// Deadline shifts, and when each was observed.
     moves: Vec<(Duration, DeadlineShift)>,
-    /// Until when sessions went on, because something was held with them.
+    /// The new end times of sessions that a hold extended.
     extended: BTreeMap<(ShowtimeId, TicketNumber), Timestamp>,
 }
 
-/// What a buyer was told of an admission.
+/// An admission, as reported to the buyer.
 #[derive(Debug)]
 struct Admission {
     ticket: TicketNumber,
-    /// When the buyer asked for it, and when the answer came.
+    /// The times of the request and of the response.
     asked: Duration,
     heard: Duration,
     until: Timestamp,
 }
 
 impl Admitted {
-    /// When an admission ends at the latest. The answer may have been made before a move and have come after it.
+    /// The latest possible end of an admission. The response may have been produced before a deadline shift and
+    /// delivered after it.
     fn end(&self, showtime: ShowtimeId, admission: &Admission) -> Timestamp {
         let moves = self.moves.iter().filter(|(at, moved)| *at >= admission.asked && moved.concerns(showtime));
         let extended = self.extended.get(&(showtime, admission.ticket)).copied().unwrap_or_default();

@@ -1,7 +1,7 @@
-//! Every replica passes its own audit, which recounts seats, holds, money, deadlines and the line from scratch.
+//! Every replica passes its own audit, which recounts seats, holds, money, deadlines and the queue from scratch.
 //!
-//! Replicas are compared by their stored rows only. Data that is derived from these rows can be wrong on a single node,
-//! after it loaded its state or installed a snapshot.
+//! Replicas are compared by their stored rows only. Data derived from those rows can still be wrong on a single node
+//! after it loads its state or installs a snapshot.
 
 use super::{Checker, Look};
 use std::collections::BTreeMap;

@@ -11,16 +11,16 @@ use vestibule_raft::types::NodeId;
 pub struct Chains {
     /// The events of each group as they were first seen.
     told: BTreeMap<GroupId, BTreeMap<Sequence, EventRecord>>,
-    /// The last link of each chain; events without a showtime have one of their own.
+    /// The last hash of each chain. Events without a showtime form a separate chain.
     links: BTreeMap<(GroupId, Option<ShowtimeId>), [u8; 32]>,
     /// For each replica, the node's start count and the last event compared.
     read: BTreeMap<(NodeId, GroupId), (u64, Sequence)>,
-    /// Events that sinks were sent before the entry that made them was played.
+    /// Events sent to sinks before their log entry was replayed.
     sent: Vec<Sent>,
 }
 
 impl Chains {
-    /// An event of the log, in order.
+    /// Adds the log's next event.
     fn add(&mut self, group: GroupId, record: &EventRecord) -> Result<(), String> {
         let reported = self.told.entry(group).or_default();
         let last = reported.last_key_value().map_or(0, |(&last, _)| last);
@@ -39,8 +39,7 @@ impl Chains {
         Ok(())
     }
 
-    /// Checks that sinks were sent the log's events, one after the other. Returns the events that the log does not have
-    /// yet.
+    /// Checks that sinks received the log's events in order. Returns the events that have not been replayed yet.
     fn check_sent(&self, sent: Vec<Sent>) -> Result<Vec<Sent>, String> {
         let mut early = Vec::new();
         for Sent { group, next, record } in sent {
@@ -92,7 +91,7 @@ impl Checker for Chains {
                 match reported.get(&record.sequence) {
                     Some(same) if *same == record => {}
                     Some(_) => return Err(format!("{group}: node {node} has another event {}", record.sequence)),
-                    // The entry that made it is not played yet; it is compared then.
+                    // The event is compared later, once its entry has been replayed.
                     None => break,
                 }
                 *read = record.sequence;

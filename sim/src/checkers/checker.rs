@@ -5,9 +5,9 @@ use crate::history::Ask;
 use crate::moment::Moment;
 use vestibule_engine::{Event, HoldId, OrderId, OrderPart, SeatId, ShardCommand};
 
-/// Watches one invariant.
+/// Checks one invariant.
 pub trait Checker {
-    /// Its name.
+    /// The name shown in violation reports.
     fn name(&self) -> &'static str;
 
     /// Checks the world after a step. `Err` is the violation.
@@ -18,8 +18,8 @@ pub trait Checker {
         Vec::new()
     }
 
-    /// Makes the final checks. The run is over, all nodes run and all replicas are equal, so whatever is still open is
-    /// an error.
+    /// Runs the final checks. All nodes are up and all replicas are equal by now, so anything still unresolved is an
+    /// error.
     fn finish(&mut self, _last: &Look) -> Result<(), String> {
         Ok(())
     }
@@ -36,7 +36,7 @@ pub(super) fn undone(look: &Look) -> impl Iterator<Item = HoldId> {
     })
 }
 
-/// The order whose places a command takes back, and the seats if it names them.
+/// The order whose seats a command takes back, and the seats if the command lists them.
 pub(super) fn taken_back(command: &ShardCommand) -> Option<(OrderId, Option<&[SeatId]>)> {
     match command {
         ShardCommand::RefundOrder(request) => Some((request.order, request.seats.as_deref())),

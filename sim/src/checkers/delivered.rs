@@ -1,8 +1,9 @@
-//! Every event reaches each receiver that wants it, at least once. First arrivals are in order for each showtime. A repeat has
-//! the same id, no other event has that id, and nothing arrives that is not in the log.
+//! At-least-once delivery: every event reaches each subscribed receiver. First deliveries are in order per showtime.
+//! Each event has a unique id, which redeliveries keep, and only events from the log are delivered.
 //!
-//! A sink is owed no events from before it began, and none that were dropped when it had lapsed. For those it gets
-//! stand-ins, which have a part. They are made from the orders as they stand, so they are in no order and in no log.
+//! A sink need not receive events from before it started, or events evicted while it had lapsed. It gets substitute
+//! messages instead, marked by a `part` number. Substitutes are built from the current orders, so they are unordered
+//! and not in the log.
 
 use super::{Checker, Look};
 use crate::history::Ask;
@@ -16,7 +17,7 @@ use vestibule_engine::{EventRecord, GroupId, Lane, OutboxMessageId, Outcome, Seq
 #[derive(Default, Clone)]
 pub struct Delivered {
     groups: BTreeMap<GroupId, Group>,
-    /// What each id stands for.
+    /// The message that each id identifies.
     ids: BTreeMap<String, (GroupId, OutboxMessageId)>,
 }
 
@@ -25,7 +26,7 @@ struct Group {
     log: BTreeMap<Sequence, EventRecord>,
     /// The last event that the sink has acknowledged. `None` before its first lease.
     acknowledged: Option<Sequence>,
-    /// Events that the sink is not owed.
+    /// Events that the sink need not receive.
     missed: Vec<RangeInclusive<Sequence>>,
     /// The first event of each gap.
     gaps: BTreeSet<Sequence>,
@@ -129,7 +130,7 @@ mod tests {
     use super::*;
     use vestibule_engine::{LEVEL_MAX, LeaseSink, OutboxMessage, RaiseLevel};
 
-    /// Judges a sink whose receivers get all that they want, in order, but for this change.
+    /// Applies `change` to a complete, ordered list of deliveries, and runs the checker.
     fn check_deliveries(change: impl Fn(&mut Vec<Arrival>)) -> Result<(), String> {
         let mut stage = Stage::without_queue();
         let looks = [

@@ -1,9 +1,9 @@
-//! The draw, checked as an outsider would check it, without the engine's arithmetic. The secret matches its commitment,
-//! the root covers everybody who had joined, the seed follows from both, places are a permutation, and every entrant's
-//! receipt verifies. A line with a draw never opens before its draw, and gateways show the same draw as the log.
+//! Verifies the draw as a third party would, without the engine's code. The secret matches its commitment, the Merkle
+//! root covers all entrants, and the seed derives from both. Positions form a permutation, and every entrant's receipt
+//! verifies. A queue never opens before its draw, and gateways show the same draw as the log.
 //!
-//! If a draw waits for public randomness, from level 2 on, its entrants and root are published before the randomness is
-//! known. What the log or a gateway has published never changes.
+//! From level 2, a draw that uses public randomness publishes its entrants and root before the randomness is known.
+//! Values published by the log or a gateway never change.
 
 use super::{Checker, Look};
 use crate::history::Ask;
@@ -18,7 +18,7 @@ use vestibule_engine::{
 
 type Hash = [u8; 32];
 
-/// The rounds that the contract names.
+/// The specified number of shuffle rounds.
 const ROUNDS: u8 = 90;
 
 fn sha256(parts: &[&[u8]]) -> Hash {
@@ -43,12 +43,12 @@ pub(super) fn shuffled_index(index: u64, count: u64, seed: &Hash) -> u64 {
     index
 }
 
-/// The leaf of an entrant: the ticket's number and the hash of its owner, as the contract has it.
+/// An entrant's Merkle leaf, as specified: the ticket number and the hash of its owner.
 fn leaf(number: u64, user: UserId) -> Hash {
     sha256(&[&[0], &number.to_be_bytes(), &sha256(&[&user.0.to_be_bytes()])])
 }
 
-/// MTH of RFC 6962, section 2.1.
+/// The Merkle Tree Hash of RFC 6962, section 2.1.
 fn tree_hash(leaves: &[Hash]) -> Hash {
     match leaves {
         [] => sha256(&[]),
@@ -85,7 +85,7 @@ fn verifies(leaf: &Hash, index: u64, count: u64, path: &[Hash], root: &Hash) -> 
 
 #[derive(Default)]
 struct QueueDraw {
-    /// How the sale assigns places.
+    /// How the sale assigns queue positions.
     method: Method,
     commitment: Hash,
     joined: Vec<UserId>,
@@ -218,7 +218,8 @@ fn check_bundle(line: &mut QueueDraw, bundle: &DrawBundle) -> Result<(), String>
     if bundle.commitment != line.commitment || sha256(&[&bundle.secret]) != line.commitment {
         return Err("the secret is not the one that was committed to".to_owned());
     }
-    // Without a planned beacon the entrants are all who had joined; with one, those who had when its time came.
+    // Without a planned beacon, every user who joined is an entrant. With one, only users who joined before its
+    // scheduled time are.
     let (count, joined) = (bundle.entrants, line.joined.len() as u64);
     if bundle.beacon.is_none() && count != joined {
         return Err(format!("{count} take part, but {joined} had joined"));
@@ -350,7 +351,7 @@ mod tests {
         check(|bundle| bundle.rounds -= 1).expect_err("fewer rounds");
     }
 
-    /// Eleven join a line that waits for its randomness, and two more while it does.
+    /// Eleven users enter a draw, and two more join while it waits for public randomness.
     fn awaited() -> Look {
         let beacon = Some(BeaconPlan { source: "a public beacon".to_owned(), round: 7 });
         let (prequeue_at, opens_at) = (Some(Timestamp(1)), Some(Timestamp(1_000_000)));

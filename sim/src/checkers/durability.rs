@@ -1,7 +1,7 @@
-//! Acknowledged data is durable. Every hold, order, ticket, waitlist entry, payment and refund that a client got a
-//! reply for is found on all replicas at the end, or the log says how it ended. The same goes for blocked seats, the
-//! organiser's last change of a sale, and records of the directory. A call of unknown outcome promises nothing, and
-//! where it may have undone what another call did, nothing is checked.
+//! Acknowledged data is durable. Every acknowledged hold, order, ticket, waitlist entry, payment and refund exists on
+//! all replicas at the end, or the log records how it ended. This also covers blocked seats, the latest sale settings
+//! and directory records. A call with an unknown outcome guarantees nothing, and data that it may have overwritten is
+//! not checked.
 
 use super::{Checker, Look, taken_back};
 use crate::history::{Answer, Ask, Call, Happening};
@@ -14,11 +14,11 @@ use vestibule_engine::{
 /// The state of a blocked seat in [`vestibule_engine::SeatsView`].
 const BLOCKED: u8 = 3;
 
-/// A call that unblocks seats, or changes the sale if it names none.
+/// A call that unblocks seats or, if it lists no seats, changes the sale.
 struct Undoing {
     showtime: ShowtimeId,
     seats: Vec<SeatId>,
-    /// Whether no other one for the showtime was under way meanwhile.
+    /// Whether no other such call for the showtime ran concurrently.
     is_alone: bool,
 }
 
@@ -32,21 +32,21 @@ pub struct Durability {
     payments: BTreeSet<(OrderId, PaymentId)>,
     tickets: BTreeMap<(ShowtimeId, TicketNumber), UserId>,
     waiting: BTreeMap<OfferId, UserId>,
-    /// Seats that are blocked, as far as the organiser knows.
+    /// Seats acknowledged as blocked.
     blocked: BTreeSet<(ShowtimeId, SeatId)>,
-    /// Each sale as its last change left it.
+    /// The latest settings of each sale.
     sales: BTreeMap<ShowtimeId, Sale>,
     /// Calls without a reply that may undo what other calls did.
     undoing: BTreeMap<usize, Undoing>,
     /// Records that the directory must have: name and query.
     directory: Vec<(String, DirectoryQuery)>,
-    /// Events that were deleted from the catalogue, by the log.
+    /// Catalogue events deleted according to the log.
     deleted: BTreeSet<EventId>,
-    /// Holds that ended, by the log.
+    /// Holds ended according to the log.
     ended: BTreeSet<HoldId>,
-    /// Entries of the waitlist that ended, by the log.
+    /// Waitlist entries ended according to the log.
     ended_waiting: BTreeSet<OfferId>,
-    /// Orders with refunded seats, by the log.
+    /// Orders with refunded seats according to the log.
     refunded: BTreeSet<OrderId>,
     /// Showtimes cancelled according to the log. The engine refunds their orders.
     cancelled_showtimes: BTreeSet<ShowtimeId>,
@@ -119,7 +119,7 @@ impl Durability {
         }
     }
 
-    /// A call has begun. From now on it may undo what earlier calls did.
+    /// Records the start of a call, which may undo earlier calls from now on.
     fn record_call(&mut self, call: &Call) {
         let Ask::Shard(command) = &call.ask else { return };
         let (showtime, seats) = match &**command {
@@ -144,7 +144,7 @@ impl Durability {
         }
     }
 
-    /// A call has ended, done or not. Returns whether no similar call was under way at the same time.
+    /// Records the end of a call, whether or not it was applied. Returns `true` if no similar call ran concurrently.
     fn end_call(&mut self, call: &Call) -> bool {
         let Some(undoing) = self.undoing.remove(&call.number) else { return false };
         self.undo(&undoing);

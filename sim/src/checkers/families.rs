@@ -23,13 +23,13 @@ pub struct Families {
 struct Sale {
     /// The account of each merged guest.
     merged_into: BTreeMap<UserId, UserId>,
-    /// Who has come in with each code.
+    /// The user who redeemed each code.
     codes: BTreeMap<u128, UserId>,
     /// The owner of each ticket.
     owners: BTreeMap<u64, UserId>,
-    /// Tickets that certainly have not ended. Nothing is drawn, so a number is also a place.
+    /// Tickets known to be active. There is no draw, so a ticket's number is also its queue position.
     live: BTreeSet<u64>,
-    /// The last place that was called.
+    /// The last queue position called.
     cursor: u64,
     holds: BTreeMap<HoldId, (UserId, usize)>,
 }

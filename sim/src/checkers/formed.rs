@@ -1,5 +1,5 @@
-//! A group that is added gets shows only once it is formed: it has a leader, and has agreed on its level. As the emptiest
-//! group it would get the very next show, whose organiser and buyers would wait for a group that may never come.
+//! A new group is assigned showtimes only once it is formed, meaning that it has a leader and an agreed level.
+//! Otherwise, as the emptiest group, it would get the next showtime, whose organiser and buyers might wait forever.
 
 use super::{Checker, Look};
 use crate::history::Ask;
@@ -10,9 +10,9 @@ use vestibule_engine::{DirectoryCommand, GroupId, Outcome, ShardCommand};
 /// See the module's documentation.
 #[derive(Default)]
 pub struct Formed {
-    /// The groups that the cluster began with.
+    /// The cluster's initial number of groups.
     founded: u32,
-    /// Those that have agreed on a level.
+    /// The groups that have agreed on a level.
     formed: BTreeSet<GroupId>,
 }
 
@@ -25,7 +25,7 @@ fn of_directory(reported: &Told) -> Option<&DirectoryCommand> {
     if let Ask::Directory(command) = &reported.ask { Some(command) } else { None }
 }
 
-/// The numbers of groups that were planned in this step.
+/// The target group counts set in this step.
 pub(crate) fn planned(look: &Look) -> impl Iterator<Item = u32> {
     granted(look).filter_map(|(_, reported)| match of_directory(reported)? {
         DirectoryCommand::PlanGroups(request) => Some(request.count),
@@ -72,7 +72,7 @@ mod tests {
     use super::*;
     use vestibule_engine::{LEVEL_MAX, RaiseLevel, SetGroups};
 
-    /// A look in which the directory has counted so many groups in.
+    /// A snapshot in which the directory has activated `count` groups.
     fn counted(stage: &mut Stage, count: u32) -> Look {
         let mut look = stage.run(ShardCommand::Tick);
         let command = DirectoryCommand::SetGroups(SetGroups { expected_version: None, count });

@@ -1,6 +1,6 @@
-//! Seats, recounted from the events of the log. A seat has one owner, and free + held + sold + blocked is the capacity.
-//! A sold seat becomes free only through a refund, no user gives up another user's seats, and nothing outlives its
-//! deadline. No outage ends what its buyer could not use.
+//! Seat inventory, recomputed from the log's events. A seat has one owner, and free + held + sold + blocked equals the
+//! capacity. Only a refund frees a sold seat, no user releases another user's seats, and nothing outlives its deadline.
+//! An outage never causes a hold or order to expire.
 
 use super::outages::{DeadlineShift, check_end};
 use super::{Checker, Look, taken_back};
@@ -12,7 +12,7 @@ use vestibule_engine::{
     ShardCommand, ShardQuery, ShowtimeId, Timestamp, UserId,
 };
 
-/// From this level on money that comes late does not revive an order that was cancelled.
+/// From this level, a late payment does not revive a cancelled order.
 const ENDS_ARE_FINAL: Level = 3;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -24,7 +24,7 @@ enum Seat {
 }
 
 impl Seat {
-    /// Its state in [`vestibule_engine::SeatsView`].
+    /// The seat's encoding in [`vestibule_engine::SeatsView`].
     fn byte(self) -> u8 {
         match self {
             Self::Free => 0,
@@ -38,7 +38,7 @@ impl Seat {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 struct Area {
     capacity: u32,
-    /// Places beyond the capacity.
+    /// Blocked standing places, which `capacity` excludes.
     blocked: u32,
     held: u32,
     sold: u32,
@@ -61,9 +61,9 @@ struct Hold {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Stage {
-    /// Its seats belong to this hold.
+    /// The order is unpaid, and its seats belong to this hold.
     Pending(HoldId),
-    /// It was canceled, or it expired.
+    /// The order was cancelled or has expired.
     Ended,
     Completed,
 }
@@ -71,7 +71,7 @@ enum Stage {
 struct Order {
     user: UserId,
     stage: Stage,
-    /// Whether it was cancelled at a level at which that is final.
+    /// Whether the order was cancelled at a level where cancellation is final.
     is_final: bool,
 }
 
@@ -104,7 +104,7 @@ fn requesting_user(reported: Option<&Told>) -> Option<UserId> {
     }
 }
 
-/// What a hold has after a change, in order.
+/// A hold's seats and standing places after a change, sorted.
 fn exchanged(places: &Places, added: &Places, removed: &Places) -> Places {
     let kept = places.seats.iter().copied().filter(|seat| !removed.seats.contains(seat));
     let mut seats: BTreeSet<SeatId> = kept.collect();
@@ -144,7 +144,7 @@ impl Inventory {
         }
     }
 
-    /// Notes what a command changes before its events.
+    /// Records the changes that a command makes before its events.
     pub(super) fn begin(&mut self, group: GroupId, reported: &Told) {
         let Ask::Shard(command) = &reported.ask else { return };
         match &**command {
@@ -168,14 +168,14 @@ impl Inventory {
         self.levels.get(&group).copied().unwrap_or(1)
     }
 
-    /// The free seats and places of a showtime.
+    /// The number of free seats and standing places in a showtime.
     pub(super) fn free_places(&self, showtime: ShowtimeId) -> u64 {
         let Some(venue) = self.venues.get(&showtime) else { return 0 };
         let seats = venue.seats.iter().filter(|seat| **seat == Seat::Free).count() as u64;
         seats + venue.areas.iter().map(|area| u64::from(area.capacity - area.held - area.sold)).sum::<u64>()
     }
 
-    /// The holds of a showtime that live, those of unpaid orders too.
+    /// A showtime's active holds, including those of unpaid orders.
     pub(super) fn live_holds(&self, showtime: ShowtimeId) -> impl Iterator<Item = HoldId> {
         self.holds.iter().filter(move |(_, hold)| hold.showtime == showtime).map(|(id, _)| *id)
     }
@@ -221,7 +221,7 @@ impl Inventory {
         self.move_places(hold.showtime, &hold.places, |seat| seat == Seat::Held(id), Seat::Free, change)
     }
 
-    /// Takes the next event of a group.
+    /// Applies a group's next event.
     pub(super) fn event(&mut self, group: GroupId, record: &EventRecord, reported: Option<&Told>) -> Result<(), String> {
         if let Some(moved) = DeadlineShift::of(group, record) {
             for hold in self.holds.values_mut().filter(|hold| moved.concerns(hold.showtime)) {
@@ -545,7 +545,7 @@ mod tests {
         checker.observe(&look).expect("as it was");
         let mut last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
         checker.finish(&last).expect("as it was");
-        // The replica goes on, and the checker does not see it.
+        // Change the replica without passing the events to the checker.
         stage.hold(ANN, &[SeatId(9)]);
         checker.finish(&last).expect_err("seat 9 is held there");
         last.replicas.insert((2, stage.group()), Rc::new(StubReplica::default()));

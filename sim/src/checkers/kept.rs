@@ -15,17 +15,17 @@ use vestibule_engine::{
 #[derive(Default)]
 pub struct Kept {
     holds: BTreeMap<HoldId, (HoldSeen, Option<UserId>)>,
-    /// Holds whose buyers were told that they are released.
+    /// Holds acknowledged as released.
     released: BTreeSet<HoldId>,
     orders: BTreeMap<OrderId, (OrderSeen, Option<UserId>)>,
-    /// Orders whose buyers were told that they are completed, or canceled.
+    /// Orders acknowledged as completed or cancelled.
     final_states: BTreeMap<OrderId, Seen>,
     payments: BTreeMap<(OrderId, PaymentId), PaymentStatus>,
-    /// Holds that ended, by the log: released, expired or bought.
+    /// Holds released, expired or bought according to the log.
     ended: BTreeSet<HoldId>,
-    /// Holds that were released, by the log.
+    /// Holds released according to the log.
     given_up: BTreeSet<HoldId>,
-    /// Orders with refunded seats, by the log.
+    /// Orders with refunded seats according to the log.
     refunded: BTreeSet<OrderId>,
 }
 
@@ -55,7 +55,7 @@ impl Kept {
                 if matches!(order.state, Seen::Completed | Seen::Canceled) {
                     self.final_states.insert(order.order, order.state);
                 }
-                // A page that has ended unpaid is no payment of its order.
+                // A hosted payment page that ended unpaid does not count as a payment.
                 if let Said::Payment(payment, status, _) | Said::Page(payment, status @ PaymentStatus::Succeeded, _) =
                     said
                 {
@@ -82,7 +82,7 @@ impl Kept {
             Some(Seen::Completed) if order.state != OrderState::Completed && !is_refunded => {
                 return Err(format!("{id} was completed and is {} without a refund", order.state));
             }
-            // A late payment may still complete it.
+            // A late payment may still complete a cancelled order.
             Some(Seen::Canceled) if matches!(order.state, OrderState::PendingPayment | OrderState::Expired) => {
                 return Err(format!("{id} was canceled and is {}", order.state));
             }

@@ -29,22 +29,22 @@ const LEVEL_OF_PRESENCE: Level = 3;
 struct Ticket {
     user: UserId,
     state: TicketState,
-    /// Until when it can be claimed, or used.
+    /// The deadline for claiming or using the ticket.
     until: Timestamp,
-    /// Whether it has ended because a call was missed.
+    /// Whether the ticket ended because its buyer missed the call.
     has_missed: bool,
-    /// Whether it waits to be called again.
+    /// Whether the buyer has rejoined and is waiting to be called again.
     is_back: bool,
     heard: BuyerActivity,
 }
 
-/// Tickets that were called at one moment, and what the rate allowed then.
+/// A batch of called tickets, with the rate allowance at that time.
 struct Call {
     at: Timestamp,
     count: u64,
     /// The burst that the sale allowed then.
     burst: u64,
-    /// Calls that the rate has allowed since the beginning, in 60,000ths.
+    /// The cumulative rate allowance, in units of 1/60,000 of a call.
     allowed: u128,
 }
 
@@ -59,13 +59,13 @@ struct QueueModel {
     allowed: u128,
     allowed_at: Timestamp,
     reports: Reports,
-    /// Since when somebody could have been called.
+    /// The time since which the queue could have called a buyer, but has not.
     stalled_since: Option<Timestamp>,
-    /// Whether somebody has waited without a free seat since the last call.
+    /// Whether a buyer has waited with no seats free since the last call.
     was_sold_out: bool,
 }
 
-/// Whether the owner of a ticket is inside, or may go in.
+/// Whether the ticket's owner is called or admitted.
 fn is_inside(state: TicketState) -> bool {
     matches!(state, TicketState::Called | TicketState::Shopping)
 }
@@ -103,7 +103,7 @@ impl QueueModel {
         self.tickets.get_mut(index).ok_or_else(|| format!("there is no ticket {number}"))
     }
 
-    /// The place of a ticket, from 1.
+    /// A ticket's queue position, starting at 1.
     fn place(&self, number: u64) -> u64 {
         match self.draw {
             Some((entrants, seed)) if number <= entrants => shuffled_index(number - 1, entrants, &seed) + 1,
@@ -117,7 +117,7 @@ impl QueueModel {
         self.allowed_at = at.max(self.allowed_at);
     }
 
-    /// The next places are called.
+    /// Applies a call of the next queue positions.
     fn admit(&mut self, at: Timestamp, from: u64, to: u64, claim_by: Timestamp, level: Level) -> Result<(), String> {
         if from != self.cursor + 1 || to < from || to > self.tickets.len() as u64 {
             return Err(format!("places {from} to {to} were called after {}", self.cursor));
@@ -144,7 +144,7 @@ impl QueueModel {
         self.call(at, &called, claim_by, level)
     }
 
-    /// Those who wait to be called again, by place.
+    /// The tickets waiting to be called again, ordered by position.
     fn returned(&self) -> Vec<(u64, TicketNumber)> {
         let is_back = |ticket: &Ticket| ticket.is_back && ticket.state == TicketState::Waiting;
         let back = self.tickets.iter().zip(1..).filter(|(ticket, _)| is_back(ticket));
@@ -168,7 +168,7 @@ impl QueueModel {
         self.call(at, tickets, claim_by, level)
     }
 
-    /// Checks that these may be called now, as far as the rate goes.
+    /// Checks that the admission rate allows calling these tickets now.
     fn call(
         &mut self,
         at: Timestamp,
@@ -210,7 +210,7 @@ impl QueueModel {
         Ok(ticket)
     }
 
-    /// The line waits for its opening, perhaps again.
+    /// Puts the queue in a pre-opening state, possibly after an undone opening.
     fn wait(&mut self, state: QueueState) {
         self.state = state;
         for ticket in self.tickets.iter_mut().filter(|ticket| ticket.state == TicketState::Waiting) {
@@ -225,7 +225,7 @@ impl QueueModel {
             Event::QueueScheduled => self.wait(QueueState::Scheduled),
             Event::DrawPublished(bundle) => self.draw = Some((bundle.entrants, bundle.seed)),
             Event::QueueOpened => {
-                // Every opening begins with a full burst, also after one that was taken back.
+                // Every opening starts with a full burst allowance, even after an undone opening.
                 self.calls.clear();
                 self.state = QueueState::Open;
                 for ticket in self.tickets.iter_mut().filter(|ticket| ticket.state == TicketState::Prequeue) {
@@ -322,7 +322,7 @@ impl QueueModel {
 /// See the module's documentation.
 #[derive(Default)]
 pub struct Lines {
-    /// The log time of each group. A new leader may stamp an earlier one, which does not turn it back.
+    /// The log time of each group. It never decreases, even if a new leader's timestamp is earlier.
     times: BTreeMap<GroupId, Timestamp>,
     lines: BTreeMap<ShowtimeId, QueueModel>,
     /// The ticket with which each hold was made.
@@ -333,7 +333,7 @@ pub struct Lines {
 }
 
 impl Lines {
-    /// The tickets with which something is held.
+    /// The tickets that have an active hold.
     fn holders(&self, showtime: ShowtimeId) -> BTreeSet<TicketNumber> {
         self.stock.live_holds(showtime).filter_map(|hold| self.tickets.get(&hold).copied().flatten()).collect()
     }
@@ -377,7 +377,7 @@ impl Lines {
         }
     }
 
-    /// Checks what only the reply shows, and no event.
+    /// Checks results that appear in a reply but not in any event.
     fn answer(&mut self, played: &Played, reported: &Told) -> Result<(), String> {
         let (Ask::Shard(command), false) = (&reported.ask, reported.reply.replayed) else { return Ok(()) };
         match (&**command, &reported.reply.result) {
@@ -401,7 +401,7 @@ impl Lines {
         if let Some(moved) = DeadlineShift::of(group, record) {
             self.moments.extend(record.showtime.is_none().then_some(Moment::OutageBridged));
             let lines = self.lines.iter_mut().filter(|(id, _)| moved.concerns(**id));
-            // In a closed line calls and sessions stand still, until the command that opens it moves them.
+            // Call and session deadlines are frozen while a queue is closed. Reopening the queue shifts them.
             let lines = lines.filter(|(_, line)| line.state != QueueState::Closed || moved.is_reopening());
             for ticket in lines.flat_map(|(_, line)| &mut line.tickets).filter(|ticket| is_inside(ticket.state)) {
                 ticket.until = moved.deadline(ticket.until);
@@ -533,7 +533,8 @@ pub(super) mod tests {
     use std::rc::Rc;
     use vestibule_engine::{Admission, ClaimAdmission, JoinQueue, LEVEL_MAX, LeaveQueue, Millis, RaiseLevel};
 
-    /// Ten join a line in which two are called at once and one a second, three at most inside; the first claims.
+    /// Ten buyers join a queue with a burst of two, a rate of one per second and a concurrency limit of three. The
+    /// first buyer claims admission.
     fn queue() -> (Stage, Look) {
         let admission =
             Admission { rate_per_minute: 60, active_max: 3, claim_ttl: Millis(5_000), session_ttl: Millis(9_000) };
@@ -625,7 +626,8 @@ pub(super) mod tests {
         joined([raised, opened].into_iter().chain(script(&mut stage)))
     }
 
-    /// One at a time may be inside. The first misses the call and comes back while the second shops; a third waits.
+    /// With a concurrency limit of one, the first buyer misses the call and rejoins while the second shops and a third
+    /// waits.
     fn missed_call(stage: &mut Stage) -> Vec<Look> {
         let showtime = stage.showtime();
         let mut looks: Vec<Look> = (1..=3).map(|user| stage.join(user)).collect();

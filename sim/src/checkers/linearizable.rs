@@ -1,17 +1,19 @@
-//! Linearizability of single seats and holds, by search: from calls and returns alone, trusting nothing that the server
-//! says about order.
+//! Linearizability of individual seats and holds. The search uses only calls and returns, and does not trust the order
+//! that the server reports.
 //!
-//! The calls that touch a seat are operations on one register: the seat is free, or belongs to a hold until that ends.
-//! The search is that of Wing and Gong, with Lowe's memory of visited states: J. M. Wing and C. Gong, "Testing and
-//! Verifying Concurrent Objects", J. Parallel Distrib. Comput. 17 (1993); G. Lowe, "Testing for linearizability",
+//! The calls that touch a seat are operations on one register: the seat is free, or belongs to a hold until the hold
+//! ends. The algorithm is Wing and Gong's, with Lowe's memoisation of visited states: J. M. Wing and C. Gong, "Testing
+//! and Verifying Concurrent Objects", J. Parallel Distrib. Comput. 17 (1993); G. Lowe, "Testing for linearizability",
 //! Concurrency Computat. Pract. Exper. 29 (2017). Seats are searched one by one, as linearizability is local (Herlihy
 //! and Wing, 1990).
 //!
-//! The expiry of a hold is a call that no client made: it may come at any moment from which on the hold may have
-//! expired. A call of unknown outcome may take effect at any moment after it was made, or never. A client that asked
-//! for seats and got no reply, or that was offered seats and did not look, is a *stranger*. A seat may be refused
-//! because a stranger has it, once for each stranger. A request that was done twice, because the group had forgotten
-//! the first time, is two calls of unknown outcome. A search that gives up has failed.
+//! A hold's expiry is modelled as a call that may take effect at any time after the earliest possible deadline. A call
+//! with an unknown outcome may take effect at any time after it began, or never. A request that was applied again after
+//! its id was evicted counts as two such calls.
+//!
+//! A *stranger* is a client that may hold seats without knowing it: its request got no reply, or it never read its
+//! waitlist offer. Each stranger may take a seat once, which can explain a refusal. A search that reaches its state
+//! limit counts as a failure.
 
 use super::{Checker, Look, taken_back};
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};
@@ -29,25 +31,24 @@ use vestibule_engine::{
 /// The search gives up after this many states.
 const STATES_MAX: usize = 400_000;
 
-/// What a call did to a seat, as far as its client knows.
+/// A call's effect on a seat, as observed by its client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Effect {
-    /// It was taken by this hold.
+    /// This hold took the seat.
     Take(HoldId),
-    /// It is this hold's now, and may have been before.
+    /// This hold has the seat now, and may have had it before.
     Have(HoldId),
-    /// It was seen to be this hold's: it was ordered, prolonged or paid.
+    /// An order, extension or payment showed that this hold has the seat.
     See(HoldId),
-    /// It was sold to the order made of this hold, and can no longer expire.
+    /// The seat was sold to this hold's order, and can no longer expire.
     Sell(HoldId),
-    /// It was sold to an order that may have expired. A late payment buys its seats all the same if they are still
-    /// free.
+    /// The seat was sold to an order that may have expired. A late payment still buys the seats if they are free.
     SellLate(HoldId),
-    /// A client saw that it was not free.
+    /// A client saw that the seat was not free.
     SeeTaken,
-    /// This hold, or the order made of it, gave it up.
+    /// This hold or its order released the seat.
     Free(HoldId),
-    /// It was blocked, or unblocked.
+    /// The seat was blocked. The next variant is the reverse.
     Block,
     Unblock,
 }
@@ -59,7 +60,7 @@ struct Operation {
     called: usize,
     /// `usize::MAX` if its outcome is not known.
     returned: usize,
-    /// Whether it may never have taken effect.
+    /// Whether the operation might not have taken effect.
     is_optional: bool,
 }
 
@@ -69,7 +70,7 @@ enum Register {
     Blocked,
     Held(HoldId),
     Sold(HoldId),
-    /// A stranger has it, or had it and gave it up: no client can tell.
+    /// A stranger holds the seat or has released it. Clients cannot distinguish the two cases.
     Stranger,
 }
 
@@ -99,11 +100,11 @@ impl Register {
     }
 }
 
-/// Which operations are done, what the register is then, and how many strangers have been there.
+/// A search state: the linearized operations, the register's value and the number of strangers used.
 type State = (Vec<u64>, Register, usize);
 
-/// Searches for an order of the operations that a register allows and that keeps real time. Each stranger may take the
-/// seat once, at its happening in `strangers` or later.
+/// Searches for an order of operations that is valid for a register and respects real time. Each stranger may take the
+/// seat once, at or after its history index in `strangers`.
 fn search(operations: &[Operation], strangers: &[usize], states_max: usize) -> Result<(), String> {
     let count = operations.len();
     let has = |done: &[u64], index: usize| done[index / 64] >> (index % 64) & 1 == 1;
@@ -117,7 +118,7 @@ fn search(operations: &[Operation], strangers: &[usize], states_max: usize) -> R
         let mut next: Vec<(bool, usize, State)> = Vec::new();
         for &index in open.iter().filter(|&&index| operations[index].called <= bound) {
             let operation = &operations[index];
-            // The earliest stranger excludes least.
+            // Using the earliest stranger rules out the fewest orders.
             let stranger = strangers.get(used).filter(|&&called| called <= bound && register == Register::Free);
             let (after, called, used) = match (register.after(operation.effect), stranger) {
                 (Some(after), _) => (after, operation.called, used),
@@ -130,14 +131,14 @@ fn search(operations: &[Operation], strangers: &[usize], states_max: usize) -> R
             with[index / 64] |= 1 << (index % 64);
             let mut forfeits = false;
             for &other in open.iter().filter(|&&other| operations[other].returned < called) {
-                // It had returned, so it has not taken effect and cannot do so any more.
+                // The other operation has already returned without being linearized, so it can no longer take effect.
                 with[other / 64] |= 1 << (other % 64);
                 forfeits = true;
             }
             let only_looks = matches!(operation.effect, Effect::See(_) | Effect::SeeTaken) && after == register;
             if only_looks && !operation.is_optional && !forfeits {
-                // An operation that never changes anything and rules nothing out can come now: no other order is easier
-                // to complete. A second block is not like that: it changes nothing now, but would later.
+                // A read-only operation that rules nothing out can safely be linearized now, without trying
+                // alternatives. A repeated block does not qualify: it has no effect now, but could have one later.
                 next = vec![(false, 0, (with, after, used))];
                 break;
             }
@@ -166,12 +167,12 @@ type RecordedCall = (Arc<Call>, usize, Option<(Reply, usize)>);
 /// See the module's documentation.
 #[derive(Default)]
 pub struct Linearizable {
-    /// When each happening was.
+    /// The time of each history entry.
     times: Vec<Duration>,
     calls: BTreeMap<usize, RecordedCall>,
-    /// Queries that were answered, with the happenings at which they began and ended.
+    /// Answered queries, with the history indexes of their start and end.
     reads: Vec<(Arc<Call>, usize, usize, ShardAnswer)>,
-    /// Requests that were done again, because the group had forgotten the first time.
+    /// Requests applied again after their ids were evicted.
     reapplied: BTreeSet<(GroupId, RequestId)>,
 }
 
@@ -179,11 +180,11 @@ pub struct Linearizable {
 #[derive(Default)]
 struct SeatHistory {
     operations: Vec<Operation>,
-    /// When strangers may have begun to take it, in order.
+    /// The earliest history index at which each stranger could take the seat, sorted.
     strangers: Vec<usize>,
 }
 
-/// What clients learnt of a hold.
+/// A hold, as observed by clients.
 struct Hold {
     showtime: ShowtimeId,
     user: UserId,
@@ -191,12 +192,12 @@ struct Hold {
     /// The earliest history index at which the hold may have expired.
     over_from: usize,
     is_granted: bool,
-    /// It may have given some of its seats back.
+    /// Whether the hold may have released some of its seats.
     is_changed: bool,
 }
 
 impl Linearizable {
-    /// The first happening at which clocks may have shown this time of day.
+    /// The first history index at which a clock may have shown `time`.
     fn history_index_at(&self, time: Timestamp) -> usize {
         let since = Duration::from_millis(time.0).saturating_sub(EPOCH).saturating_sub(LOG_TIME_AHEAD_MAX);
         self.times.partition_point(|&at| at < since)
@@ -218,7 +219,7 @@ impl Linearizable {
         operations.chain(strangers).collect::<Vec<_>>().join(", ")
     }
 
-    /// Makes two calls of unknown outcome of each that was done twice.
+    /// Splits each call that was applied twice into two calls with unknown outcomes.
     fn split_reapplied_calls(&mut self) {
         let anew = self.calls.values_mut().filter(|(call, ..)| self.reapplied.contains(&(call.group, call.request)));
         let second: Vec<RecordedCall> = anew
@@ -231,7 +232,7 @@ impl Linearizable {
         self.calls.extend((first..).zip(second));
     }
 
-    /// The holds that clients were told of, and the hold that each order was made of.
+    /// The holds reported to clients, and the hold behind each order.
     fn holds(&self) -> (BTreeMap<HoldId, Hold>, BTreeMap<OrderId, HoldId>) {
         let (mut holds, mut orders) = (BTreeMap::new(), BTreeMap::new());
         let mut learn = |id, showtime, user, seats: &[SeatId], until| {
@@ -274,7 +275,7 @@ impl Linearizable {
                 (ShardCommand::ChangeHold(request), None | Some((Reply { result: Ok(_), .. }, _))) => {
                     if let Some(hold) = holds.get_mut(&request.hold) {
                         hold.is_changed = true;
-                        // No reply tells whether the hold got these.
+                        // Without a reply, the hold may or may not have gained these seats.
                         if let (Some(SeatChoice::Named(seats)), None) = (&request.add, answer) {
                             hold.seats.extend(seats);
                         }
@@ -291,9 +292,9 @@ impl Linearizable {
         (holds, orders)
     }
 
-    /// When strangers may have begun to take a seat, in order.
+    /// The strangers, each with the earliest history index at which it could take a seat, sorted.
     fn strangers(&self, holds: &BTreeMap<HoldId, Hold>) -> Vec<(ShowtimeId, Option<&[SeatId]>, usize)> {
-        // An entry whose offer clients know of is no stranger.
+        // A waitlist entry is not a stranger if a client has seen its offer.
         let known: BTreeSet<OfferId> = self
             .reads
             .iter()
@@ -330,7 +331,7 @@ impl Linearizable {
         strangers
     }
 
-    /// What happened to each seat that clients were told of.
+    /// Builds the history of each seat that clients observed.
     fn seat_histories(&self) -> BTreeMap<(ShowtimeId, SeatId), SeatHistory> {
         let (holds, orders) = self.holds();
         let mut all: BTreeMap<(ShowtimeId, SeatId), SeatHistory> = BTreeMap::new();
@@ -382,7 +383,7 @@ impl Linearizable {
                     } else if let Some(SeatChoice::Named(seats)) = &request.add {
                         has.extend(seats.iter().copied());
                     } else if let Some(SeatChoice::Best(_)) = &request.add {
-                        // Any seat that the hold is known to have had may have come by this call.
+                        // This call may have added any seat that the hold is known to have had.
                         put(hold.showtime, &mut hold.seats.iter().copied(), maybe(Effect::Have(request.hold)));
                     }
                     put(hold.showtime, &mut back.difference(&has).copied(), certain(Effect::Free(request.hold)));
@@ -410,7 +411,7 @@ impl Linearizable {
                     }
                 }
                 (ShardCommand::CancelOrder(request), _) if is_done => {
-                    // Canceling a canceled order frees nothing.
+                    // Cancelling a cancelled order frees nothing.
                     if let Some((id, hold)) = orders.get(&request.order).and_then(|id| Some((*id, holds.get(id)?))) {
                         put(hold.showtime, &mut hold.seats.iter().copied(), maybe(Effect::Free(id)));
                     }

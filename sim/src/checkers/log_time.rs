@@ -1,6 +1,5 @@
-//! Log time is never far ahead of true time. Otherwise holds would expire too early, and then nothing would expire
-//! until true time has caught up. At most one clock of a run is far off at a time, so that the other nodes can notice
-//! it.
+//! Log time is never far ahead of true time. Otherwise holds would expire early, and then nothing would expire until
+//! true time caught up. At most one clock is badly skewed at a time, so that the other nodes can detect the skew.
 
 use super::{Checker, Look};
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};

@@ -1,5 +1,5 @@
-//! Log matching and leader completeness. An entry with one index and one leader (a term and its node) is the same in
-//! every log, and so is the entry before it. A new leader has every entry that was applied.
+//! Log matching and leader completeness. Entries with the same index and leader (term and node) are identical in every
+//! log, as are their predecessors. A new leader has every applied entry.
 
 use super::{Checker, Look};
 use std::collections::{BTreeMap, BTreeSet};
@@ -7,7 +7,7 @@ use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
 use vestibule_raft::wal::{EntryBody, LogPosition};
 
-/// An entry, with the position before it where that was seen.
+/// An entry, with its predecessor's position if that was observed.
 struct Known {
     node: NodeId,
     body: EntryBody,

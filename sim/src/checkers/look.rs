@@ -26,12 +26,12 @@ pub struct StateDigest {
     pub digest: [u8; 32],
 }
 
-/// A running node, as it stands now.
+/// The current state of a running node.
 #[derive(Debug, Clone, Default)]
 pub struct NodeLook {
-    /// How many times it has been started.
+    /// How many times the node has been started.
     pub life: u64,
-    /// How many times the node noticed that its log had lost its last frame, and settled what that may have held.
+    /// How many times the node has detected and recovered from the loss of its last log frame.
     pub forgot: u64,
     /// Its groups.
     pub groups: BTreeMap<GroupId, GroupView>,
@@ -44,19 +44,19 @@ pub struct NodeLook {
 pub struct Look {
     /// Simulated time.
     pub at: Duration,
-    /// The nodes that run.
+    /// The running nodes.
     pub nodes: BTreeMap<NodeId, NodeLook>,
-    /// What nodes were seen to apply in this step, in order for each.
+    /// The entries applied in this step, in order per node.
     pub applied: Vec<AppliedEntry>,
-    /// The states that this led to.
+    /// Digests of the resulting states.
     pub digests: Vec<StateDigest>,
-    /// What clients asked and were answered in this step, in order.
+    /// This step's RPC calls and replies, in order.
     pub happenings: Vec<Happening>,
     /// This step's HTTP requests and responses, and the provider's charges and refunds, in order.
     pub visits: Vec<visits::Event>,
-    /// Events that sinks were sent in this step, in order for each.
+    /// The events sent to sinks in this step, in order per sink.
     pub sent: Vec<Sent>,
-    /// What the receivers of relays have taken in this step, in order.
+    /// The messages that relays delivered in this step, in order.
     pub arrivals: Vec<Arrival>,
     /// The groups on running nodes, for queries.
     pub replicas: BTreeMap<(NodeId, GroupId), Rc<dyn Replica>>,

@@ -1,7 +1,7 @@
-//! Money adds up at every moment: what was captured, less what was refunded and what is due to be, is the price of the
-//! seats sold, less refunds whose buyers keep their seats. No payment counts twice, no order completes twice, and any
-//! excess is due to be refunded. Seats cost what they did when they were held. At the end nothing is due any more, and
-//! nothing of a showtime that was called off is sold.
+//! The accounts always balance: captured money, minus paid and due refunds, equals the price of the sold seats, minus
+//! refunds whose buyers keep their seats. No payment counts twice, no order completes twice, and any overpayment is due
+//! for refund. Seats keep the price at which they were held. At the end, no refund is due and cancelled showtimes have
+//! no sold seats.
 
 use super::{Checker, Look, taken_back};
 use crate::history::Ask;
@@ -20,7 +20,7 @@ struct Account {
     refunded: i64,
     /// The price of the seats sold.
     sold: i64,
-    /// The part of that price that was refunded, or is due to be, though the buyer keeps the seats.
+    /// The part of `sold` that is refunded or due for refund although the buyer keeps the seats.
     spared: i64,
 }
 
@@ -28,7 +28,7 @@ struct Order {
     showtime: ShowtimeId,
     /// The prices of the order's hold.
     prices: Vec<Money>,
-    /// Its seats when it was placed.
+    /// The order's original seats.
     places: Places,
     currency: Currency,
     completed: bool,
@@ -66,7 +66,8 @@ impl MoneyAtRest {
         Ok(seats.chain(areas).sum())
     }
 
-    /// The order whose places were taken back. Where a showtime was called off, it is the newest that still has them.
+    /// Finds the order whose seats were taken back. For a cancelled showtime, this is the newest order that still has
+    /// those seats.
     fn refunded(&self, showtime: ShowtimeId, places: &Places, reported: Option<&Told>) -> Option<OrderId> {
         if !self.called_off.contains(&showtime) {
             let Ask::Shard(command) = &reported?.ask else { return None };
@@ -128,7 +129,8 @@ impl MoneyAtRest {
                 let currency = known.currency;
                 let account = self.account(*order, currency)?;
                 account.sold += price;
-                // Transfers add up: what the last one lacks had come before, and is no longer due.
+                // Bank transfers accumulate. Earlier partial transfers cover the rest of the price, so they are no
+                // longer due for refund.
                 if let Some(Ask::Shard(command)) = reported.map(|reported| &reported.ask)
                     && let ShardCommand::RecordTransfer(request) = &**command
                 {
@@ -154,7 +156,7 @@ impl MoneyAtRest {
                     if matches!(**command, ShardCommand::RefundOrder(_) | ShardCommand::RefundPart(_)));
                 let is_called_off = self.called_off.contains(&showtime);
                 let account = self.account(*order, amount.currency)?;
-                // Its seats were taken back in the event before.
+                // The previous event released the order's seats.
                 let by_organiser = by_organiser || is_called_off && account.spared < 0;
                 account.due += amount.amount;
                 account.spared += if by_organiser { amount.amount } else { 0 };
@@ -167,7 +169,7 @@ impl MoneyAtRest {
                 account.refunded += amount.amount;
                 account.due -= amount.amount;
             }
-            // If the refund was recorded as done before, the money came back and is due once more.
+            // If the refund was already recorded as paid, it has bounced and is due again.
             Event::RefundFailed { order, refund, amount } => {
                 let Some((gone, has_bounced)) = self.refunds.get_mut(&(*order, *refund)) else { return Ok(()) };
                 if std::mem::replace(has_bounced, true) || gone != amount {
@@ -201,7 +203,7 @@ impl MoneyAtRest {
     }
 }
 
-/// The hold of which a command makes an order.
+/// The hold that a command turns into an order.
 fn ordered(reported: &Told) -> Option<HoldId> {
     let Ask::Shard(command) = &reported.ask else { return None };
     match &**command {
@@ -260,7 +262,8 @@ mod tests {
 
     const ANN: UserId = UserId(7);
 
-    /// An order that is paid twice and once wrongly, and refunded; all of it goes back, but for `left`.
+    /// An order is paid twice, receives a third, incorrect payment, and is refunded. Everything except `left` is paid
+    /// back.
     fn sale(left: i64) -> (Stage, Look) {
         let mut stage = Stage::without_queue();
         let mut looks = vec![stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1)];

@@ -1,5 +1,5 @@
-//! Terms, commit points and applied indexes of a running node never go back. A node's votes never go back either, not
-//! even after a restart.
+//! Monotonicity: a running node's terms, commit points and applied indexes never decrease. Its votes never regress,
+//! even across a restart.
 
 use super::{Checker, Look};
 use std::collections::BTreeMap;
@@ -12,7 +12,7 @@ pub struct Monotony {
     seen: BTreeMap<(NodeId, GroupId), Seen>,
     /// The highest vote that was acknowledged as being on disk: term, node, whether a quorum has granted it.
     promised: BTreeMap<(NodeId, GroupId), (u64, NodeId, bool)>,
-    /// How many times each node noticed that its log had lost its last frame. Its votes may go back then.
+    /// How many times each node has detected the loss of its last log frame. Votes may regress after such a loss.
     forgot: BTreeMap<NodeId, u64>,
 }
 

@@ -1,6 +1,5 @@
-//! One idempotency key, one outcome. A buyer who repeats a request under its key gets the first answer again, through
-//! any gateway, and a key works for one request only. Once groups may have forgotten a request, its key counts as
-//! unused.
+//! Each idempotency key has one outcome. A retry with the same key returns the first response through any gateway, and
+//! a key is valid for only one request. A key counts as unused once its request may have been evicted.
 
 use super::{Checker, Look};
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};
@@ -11,7 +10,7 @@ use vestibule_engine::{Event as Fact, UserId};
 
 /// The requests that were made under a key.
 struct KeyUsage {
-    /// When the first of them began.
+    /// The start time of the first request.
     since: Duration,
     /// Each different request, with its first final answer.
     all: Vec<(HttpAction, Said)>,
@@ -22,14 +21,13 @@ struct KeyUsage {
 pub struct OneAnswer {
     /// The requests under each key of each buyer.
     keys: BTreeMap<(UserId, String), KeyUsage>,
-    /// The shortest time that any group ever had to remember requests; `None` if that was never changed.
+    /// The shortest request retention time that any group has had. `None` if the default was never changed.
     age_max: Option<Duration>,
-    /// The furthest that log time ever was behind true time. It may catch up at once, and then requests are forgotten
-    /// sooner.
+    /// The largest lag of log time behind true time. Log time may catch up in one jump, which evicts requests sooner.
     lag_max: Duration,
 }
 
-/// Whether something was done.
+/// Whether the response shows that the request was applied.
 fn is_done(said: &Said) -> bool {
     matches!(said, Said::Hold(_) | Said::Order(_) | Said::Payment(..) | Said::Done)
 }
@@ -147,8 +145,8 @@ mod tests {
         check(&[(1, "k", "A", Said::Unknown(String::new())), (1, "k", "A", held(1))]).expect("now it is known");
     }
 
-    /// Whether another answer to what was asked at `since` is allowed at `at`, where requests are remembered for five
-    /// minutes and log time was late by a minute.
+    /// Whether a request first sent at `since` may get a different response at `at`, given five minutes of retention
+    /// and a log time lag of one minute.
     fn may_be_evicted(since: u64, at: u64) -> bool {
         let (since, at) = (Duration::from_secs(since), Duration::from_secs(at));
         let mut checker = OneAnswer {
@@ -163,7 +161,7 @@ mod tests {
 
     #[test]
     fn response_may_differ_only_after_eviction() {
-        // Log time may be ahead, and may have made up for having been late.
+        // Log time may be ahead of true time, and may have caught up on its lag.
         let soonest = 7 + 5 * 60 - 60 - LOG_TIME_AHEAD_MAX.as_secs();
         assert!(!may_be_evicted(7, soonest - 1));
         assert!(may_be_evicted(7, soonest + 1));

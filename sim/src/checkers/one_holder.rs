@@ -1,8 +1,8 @@
-//! While a seat belongs to one buyer, no other buyer is told that it is theirs, as far as buyers over HTTP know.
+//! No double booking as seen over HTTP: while a seat belongs to one buyer, no response grants it to another.
 //!
-//! A hold counts from when its buyer was told of it until the buyer may have released or ordered it, or until its
-//! deadline. When the other hold was made, at the latest, follows from its own deadline: if that was before the first
-//! one's deadline, both existed at once. A seat that was paid for counts for good, unless somebody asked for a refund.
+//! A hold counts from its acknowledgement until its deadline, or until the buyer may have released or ordered it. A
+//! second hold's deadline gives its latest possible creation time. If that time precedes the first hold's deadline, the
+//! holds overlapped. A paid seat counts permanently, unless a refund was requested.
 
 use super::{Checker, Look, undone};
 use crate::history::{Ask, Happening};
@@ -12,19 +12,19 @@ use std::time::Duration;
 use vestibule_client::OrderState;
 use vestibule_engine::{HoldId, Millis, OrderId, SeatId, ShardCommand, ShowtimeId, Timestamp, UserId};
 
-/// What a buyer was told of a hold.
+/// A hold, as reported to its buyer.
 #[derive(Debug, Clone)]
 struct Claim {
     hold: HoldSeen,
     user: Option<UserId>,
-    /// When it was first asked for, and when its buyer was told of it.
+    /// When the hold was first requested, and when it was acknowledged.
     called: Duration,
     heard: Duration,
-    /// When somebody first sent a request that may end it.
+    /// The time of the first request that may have ended the hold.
     open_from: Option<Duration>,
-    /// When its buyer was told that its seats are sold to them.
+    /// When the purchase was confirmed to the buyer.
     sold_from: Option<Duration>,
-    /// When somebody first asked for a refund.
+    /// When a refund was first requested.
     refunded_from: Option<Duration>,
 }
 
@@ -33,11 +33,11 @@ struct Claim {
 pub struct OneHolder {
     claims: BTreeMap<HoldId, Claim>,
     holds: BTreeMap<OrderId, HoldId>,
-    /// Holds that ended because an opening was taken back.
+    /// Holds that ended because a queue opening was undone.
     undone: BTreeSet<HoldId>,
     /// When a key was first used.
     keys: BTreeMap<(Option<UserId>, String), Duration>,
-    /// The shortest lifetime of holds that a showtime ever had.
+    /// The shortest hold TTL that each showtime has had.
     hold_ttl: BTreeMap<ShowtimeId, Millis>,
 }
 
@@ -87,7 +87,8 @@ impl OneHolder {
         }
     }
 
-    /// Whether `earlier` rules out `later`: it was known before `later` was asked for, and both had the seat at once.
+    /// Whether the claims conflict: `earlier` was acknowledged before `later` was requested, and both had the seat at
+    /// the same time.
     fn excludes(&self, earlier: &Claim, later: &Claim) -> bool {
         if earlier.hold.hold == later.hold.hold || earlier.heard > later.called {
             return false;

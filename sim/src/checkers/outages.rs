@@ -3,23 +3,24 @@
 
 use vestibule_engine::{Event, EventRecord, GroupId, Level, Millis, ShowtimeId, Timestamp};
 
-/// A leader ends what is due within this time. Whatever ends later was found by a new leader after an outage.
+/// A leader processes a deadline within this time. A later expiry implies that a new leader processed it after an
+/// outage.
 const LATE_MAX: Millis = Millis(5_000);
-/// From this level on outages cost buyers no time.
+/// From this level, buyers' deadlines are extended after an outage.
 const LEVEL: Level = 3;
 
-/// A move of deadlines that the log tells of.
+/// A shift of deadlines recorded in the log.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct DeadlineShift {
     group: GroupId,
-    /// Only those of this showtime.
+    /// If set, only this showtime's deadlines shift.
     only: Option<ShowtimeId>,
     by: Millis,
     earliest: Timestamp,
 }
 
 impl DeadlineShift {
-    /// The move that an event of this group tells of, if it does.
+    /// The shift that an event of this group records, if any.
     pub(super) fn of(group: GroupId, record: &EventRecord) -> Option<Self> {
         match record.event {
             Event::DeadlinesMoved { by, earliest } => Some(Self { group, only: record.showtime, by, earliest }),
@@ -27,23 +28,23 @@ impl DeadlineShift {
         }
     }
 
-    /// Whether it moves the deadlines of this showtime.
+    /// Whether the shift applies to this showtime.
     pub(super) fn concerns(&self, showtime: ShowtimeId) -> bool {
         self.only.map_or(showtime.group() == self.group, |only| only == showtime)
     }
 
-    /// Whether it makes up for the time in which a line was closed.
+    /// Whether the shift compensates for the time that a queue was closed.
     pub(super) fn is_reopening(&self) -> bool {
         self.only.is_some() && self.by.0 > 0
     }
 
-    /// The deadline afterwards.
+    /// Applies the shift to a deadline.
     pub(super) fn deadline(&self, at: Timestamp) -> Timestamp {
         (at + self.by).max(self.earliest)
     }
 }
 
-/// Fails if something that a buyer had until a deadline ended too early, or so late that nobody led the group meanwhile.
+/// Fails if an expiry came before its deadline, or so late that the deadline must have passed during an outage.
 pub(super) fn check_end(level: Level, until: Timestamp, at: Timestamp) -> Result<(), String> {
     if at < until {
         return Err(format!("it ended at {at:?}, and was to last until {until:?}"));

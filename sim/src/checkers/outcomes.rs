@@ -1,6 +1,6 @@
-//! A request id has one outcome. A client that asks again gets the first reply, through any gateway or leader, and
-//! nothing is done twice. A request that a client was told is not done is never done, neither before nor after. A
-//! request that the limits of its group let it forget may be done again.
+//! Each request id has one outcome. A retry gets the first reply through any gateway or leader, and nothing is applied
+//! twice. A request reported as not applied is never applied, earlier or later. A request may be applied again only
+//! once its group's retention limits allow its id to be evicted.
 
 use super::{Checker, Look};
 use crate::history::{Answer, Ask, Call, Happening};
@@ -16,18 +16,18 @@ struct RequestRetention {
     now: Timestamp,
     /// Requests so far.
     count: u64,
-    /// The fewest requests that ever had to be remembered, and the shortest time; `None` if that was never changed.
+    /// The lowest retention limits so far, by count and by age. `None` if the defaults were never changed.
     least: Option<(u64, Millis)>,
 }
 
 impl RequestRetention {
-    /// Whether a request of that time and number may be forgotten now.
+    /// Whether a request with this time and number may have been evicted by now.
     fn may_evict(&self, at: Timestamp, number: u64) -> bool {
         self.least.is_some_and(|(count, age)| self.count - number > count || at.0 + age.0 <= self.now.0)
     }
 }
 
-/// A request when it was first done, or first done again after the group forgot it.
+/// The first application of a request, or the first since its id was evicted.
 #[derive(Debug)]
 struct First {
     ask: Ask,
@@ -41,17 +41,17 @@ struct First {
 pub struct Outcomes {
     first: BTreeMap<(GroupId, RequestId), First>,
     memories: BTreeMap<GroupId, RequestRetention>,
-    /// Requests that were done again after the group forgot them.
+    /// Requests applied again after their ids were evicted.
     reapplied: BTreeSet<(GroupId, RequestId)>,
     /// The first reply that clients got.
     first_replies: BTreeMap<(GroupId, RequestId), (Ask, Result<Outcome, Refusal>)>,
-    /// The calls under each id. There are several if the first were certainly not done.
+    /// The calls with each request id. An id has several calls if the earlier ones were definitely not applied.
     calls: BTreeMap<(GroupId, RequestId), Vec<Arc<Call>>>,
-    /// Calls that ended as not done, by their numbers.
+    /// The numbers of the calls reported as not applied.
     not_done: BTreeSet<usize>,
 }
 
-/// Whether this event can fall due by itself, whatever the command is.
+/// Whether a deadline can cause this event, regardless of the command.
 fn falls_due(event: &Event) -> bool {
     matches!(
         event,
@@ -110,7 +110,7 @@ impl Outcomes {
         Ok(())
     }
 
-    /// A request that was done must belong to a call that has not ended as not done.
+    /// An applied request must belong to a call that did not end as `NotDone`.
     fn check_done(&self, id: (GroupId, RequestId)) -> Result<(), String> {
         let Some(First { ask: request, .. }) = self.first.get(&id) else { return Ok(()) };
         // Requests without a known call are the nodes' own.
@@ -153,7 +153,7 @@ impl Checker for Outcomes {
     }
 
     fn observe(&mut self, look: &Look) -> Result<(), String> {
-        // A command may be done in the same step in which its call began, so calls come first.
+        // A command may be applied in the step in which its call began, so process calls first.
         for happening in &look.happenings {
             if let Happening::Called(call) = happening
                 && matches!(call.ask, Ask::Shard(_) | Ask::Directory(_))

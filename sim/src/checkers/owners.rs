@@ -1,4 +1,4 @@
-//! A hold or an order is changed only by the buyer whom it belongs to.
+//! A buyer can change only their own holds and orders.
 
 use super::{Checker, Look};
 use crate::history::{Answer, Ask, Happening};
@@ -13,7 +13,7 @@ pub struct Owners {
 }
 
 impl Owners {
-    /// Says what is wrong if the user of a command does not own the hold or order that it changes.
+    /// Describes the violation if the command's user does not own the hold or order being changed.
     fn ownership_violation(&self, command: &ShardCommand) -> Option<String> {
         let (what, user, owner) = match command {
             ShardCommand::ExtendHold(request) => (request.hold.to_string(), request.user, self.holds.get(&request.hold)?),

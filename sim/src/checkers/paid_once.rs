@@ -13,15 +13,15 @@ const LEVEL: u32 = 2;
 /// See the module's documentation.
 #[derive(Default)]
 pub struct PaidOnce {
-    /// Groups at this level or above.
+    /// Groups at [`LEVEL`] or above.
     raised: BTreeSet<GroupId>,
-    /// Orders that were placed in these groups, with their price and the payment that took it.
+    /// Orders placed in those groups, each with its price and the payment that charged it.
     orders: BTreeMap<OrderId, (Money, Option<PaymentId>)>,
 }
 
 impl PaidOnce {
     fn record_charge(&mut self, charged: &Charged) -> Result<(), String> {
-        // A charge of nothing does not count.
+        // A zero charge does not count.
         if charged.outcome != PaymentOutcome::Succeeded || charged.amount.amount == 0 {
             return Ok(());
         }

@@ -1,4 +1,4 @@
-//! All checkers together.
+//! Registers and runs all checkers.
 
 use super::checker::Checker;
 use super::look::Look;
@@ -18,11 +18,11 @@ use vestibule_engine::{GroupId, Timestamp};
 pub struct Violation {
     /// The checker that found it.
     pub checker: &'static str,
-    /// What it saw.
+    /// A description of the violation.
     pub what: String,
 }
 
-/// All checkers, and what they share.
+/// All checkers and their shared state.
 #[derive(Default)]
 pub struct Panel {
     player: Player,
@@ -35,7 +35,7 @@ impl Panel {
         self.checkers.extend(checkers);
     }
 
-    /// When the next thing falls due in each group, by a replay of its log.
+    /// Each group's next deadline, according to the log replay.
     pub(crate) fn due(&self) -> BTreeMap<GroupId, Timestamp> {
         self.player.due()
     }
@@ -87,7 +87,7 @@ pub fn all() -> Panel {
     Panel { player: Player::sampling(), checkers }
 }
 
-/// Shows a look to all checkers. Returns the first violation.
+/// Passes a snapshot to all checkers. Returns the first violation.
 pub fn observe(panel: &mut Panel, look: &mut Look) -> Result<(), Violation> {
     look.played = panel.player.play(&look.applied).map_err(|what| Violation { checker: "player", what })?;
     panel
@@ -96,7 +96,7 @@ pub fn observe(panel: &mut Panel, look: &mut Look) -> Result<(), Violation> {
         .try_for_each(|checker| checker.observe(look).map_err(|what| Violation { checker: checker.name(), what }))
 }
 
-/// Has all checkers make their final checks. Returns the first violation.
+/// Runs every checker's final checks. Returns the first violation.
 pub fn finish(panel: &mut Panel, last: &Look) -> Result<(), Violation> {
     panel.player.finish().map_err(|what| Violation { checker: "player", what })?;
     panel

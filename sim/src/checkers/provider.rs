@@ -1,7 +1,7 @@
-//! The payment provider and the log agree. Every charge that took money is in the log once, for the same order and
-//! amount, and the log has no other payments. The same goes for refunds. A payment that a buyer was told of was
-//! recorded by a gateway, not only because of the provider's notice. At the end no order has kept more than its price,
-//! and the ledger shows what the provider has kept. Never does more go back than was taken.
+//! The payment provider and the log agree. Every successful charge or refund appears in the log once, with the same
+//! order and amount, and the log has no others. A payment reported to a buyer was recorded by a gateway, not only
+//! through a provider webhook. Refunds never exceed charges. At the end, no order's net payment exceeds its price, and
+//! the ledger matches the provider's balance.
 
 use super::{Checker, Look};
 use crate::history::{Ask, Happening};
@@ -21,23 +21,23 @@ pub struct Provider {
     charges: BTreeMap<PaymentId, Charged>,
     /// Refunds, as the provider decided them.
     refunds: BTreeMap<PaymentId, Refunded>,
-    /// Refunds that arrived and came back.
+    /// Refunds that were paid and then bounced.
     bounced: BTreeSet<PaymentId>,
-    /// What was refunded of the provider's charges, by the log.
+    /// Refunds of provider charges, according to the log.
     returned: BTreeMap<PaymentId, (OrderId, Money)>,
-    /// Payments that buyers without a gateway record themselves. No provider charged them.
+    /// Payments that RPC clients record directly, without a provider charge.
     others: BTreeSet<PaymentId>,
     /// Cluster requests caused by provider webhooks.
     webhook_requests: BTreeSet<RequestId>,
-    /// What was captured, by the log.
+    /// Captured payments, according to the log.
     captured: BTreeMap<PaymentId, (OrderId, Money)>,
-    /// Payments that gateways recorded, by the log.
+    /// Payments recorded by gateways, according to the log.
     by_gateways: BTreeSet<PaymentId>,
-    /// Payments whose outcome a visitor was told, with the visit.
+    /// Payments whose outcome was reported to an HTTP client, with the request number.
     told: BTreeMap<PaymentId, usize>,
-    /// Pages of which a visitor was told that they have failed, with the visit.
+    /// Hosted payment pages reported to an HTTP client as failed, with the request number.
     denied: BTreeMap<PaymentId, usize>,
-    /// The ledger, as a gateway has shown it at the end.
+    /// The ledger returned by a gateway at the end of the run.
     ledger: Option<BTreeMap<(OrderId, Currency), i64>>,
 }
 
@@ -78,7 +78,7 @@ impl Provider {
         self.refunds.values().filter(|refund| refund.outcome == PaymentOutcome::Succeeded)
     }
 
-    /// What the provider took for each order, less what it gave back.
+    /// The provider's charges minus its refunds, per order.
     fn net_amounts(&self) -> BTreeMap<(OrderId, Currency), i64> {
         let mut kept = BTreeMap::new();
         let moved = self.successful_charges().map(|it| (it.order, it.amount, 1));
@@ -89,7 +89,7 @@ impl Provider {
     }
 
     fn record_logged_refund(&mut self, order: OrderId, id: PaymentId, amount: Money) -> Result<(), String> {
-        // No provider charged the orders of buyers without a gateway.
+        // Orders of RPC clients have no provider charge.
         if !self.charges.values().any(|charge| charge.order == order && charge.outcome == PaymentOutcome::Succeeded) {
             return Ok(());
         }
@@ -270,12 +270,12 @@ mod tests {
         Charged { payment: PaymentId(payment), order, amount: PRICE, outcome: PaymentOutcome::Succeeded }
     }
 
-    /// What the provider did.
+    /// A snapshot with these provider charges.
     fn charges(all: &[Charged]) -> Look {
         Look { visits: all.iter().copied().map(visits::Event::Charged).collect(), ..Look::default() }
     }
 
-    /// What the visitor was told of the payment.
+    /// A snapshot in which an HTTP client receives this payment status.
     fn told(stage: &Stage, payment: u64, status: PaymentStatus) -> Look {
         let (order, hold) = (OrderId::new(stage.group(), 1), HoldId::new(stage.group(), 1));
         let (showtime, seats, state, total) = (stage.showtime(), vec![SeatId(4)], Seen::Completed, 2_500);
@@ -284,7 +284,7 @@ mod tests {
         visited(&[(Some(ANN), HttpAction::Pay(order, "tok_ok".to_owned()), said)])
     }
 
-    /// The same, with this caller.
+    /// Sets the caller of every call in `look`.
     fn by(name: &str, mut look: Look) -> Look {
         for happening in &mut look.happenings {
             let (Happening::Called(call) | Happening::Answered { call, .. }) = happening;
@@ -307,7 +307,7 @@ mod tests {
         Look { visits: vec![returned], ..Look::default() }
     }
 
-    /// Money goes back, and is recorded.
+    /// Pays a refund and records it in the log.
     fn refund(stage: &mut Stage, amount: i64) -> Look {
         joined([returned(stage, 99, amount), record_refund(stage, amount)])
     }

@@ -23,11 +23,11 @@ use vestibule_raft::wal::{EntryBody, LogPosition};
 pub struct Reads {
     /// For each group the latest index in any reply.
     latest_indexes: BTreeMap<GroupId, u64>,
-    /// The least index that each read has to show.
+    /// The minimum log index that each read must reflect.
     floors: BTreeMap<usize, u64>,
     /// The log of each group.
     log: BTreeMap<GroupId, BTreeMap<u64, (LogPosition, EntryBody)>>,
-    /// Answers by the position that they name.
+    /// Read results, keyed by their reported position.
     answers: BTreeMap<GroupId, BTreeMap<u64, Vec<Read>>>,
 }
 
@@ -35,12 +35,12 @@ struct Read {
     call: Arc<Call>,
     term: u64,
     content: Content,
-    /// When it came.
+    /// When the response arrived.
     at: Duration,
 }
 
 impl Read {
-    /// The times that the clock of the node that answered may have shown.
+    /// The possible clock readings of the responding node.
     fn times(&self) -> impl Iterator<Item = Timestamp> {
         let millis = |at: Duration| (EPOCH + at).as_millis() as u64;
         let ahead = LOG_TIME_AHEAD_MAX.as_millis() as u64;
@@ -48,14 +48,14 @@ impl Read {
     }
 }
 
-/// What was read.
+/// The result of a read.
 #[derive(Debug, PartialEq)]
 enum Content {
     Shard(ShardAnswer),
     Directory(DirectoryAnswer),
 }
 
-/// What a shard answers to a query at this time.
+/// Evaluates a query on a shard at this time.
 fn of_shard(shard: &Shard, request: &Ask, at: Timestamp) -> Option<Content> {
     let Ask::Read(query, _) = request else { return None };
     Some(Content::Shard(shard.query_at(at, query)))
@@ -95,7 +95,7 @@ impl Reads {
                 let Read { call, term, content, .. } = known;
                 let right = read(&machine, &call.ask, machine.now());
                 let is_right = |at| read(&machine, &call.ask, at).as_ref() == Some(content);
-                // Where something is overdue, the answer depends on the time.
+                // If a deadline is overdue, the result depends on the time.
                 let is_so = right.as_ref() == Some(content)
                     || machine.next_due().is_some_and(|due| known.times().any(|at| at > due && is_right(at)));
                 if !is_so || log[&index].0.term != *term {

@@ -1,8 +1,8 @@
-//! Linearizability of commands: clients get the replies that a replay of the log gives.
+//! Linearizability of commands: clients' replies match a replay of the log.
 //!
-//! [`player`](crate::player) does the replay. Each reply that a client got must be the replay's reply at the position
-//! that it names. That position must come after everything that any client had been told of or had read when the call
-//! began. The nodes' states must be the replay's at the same index, and the replay's own audit must pass.
+//! [`player`](crate::player) does the replay. Each reply must equal the replayed reply at its reported position. That
+//! position must be later than every position that any client had observed when the call began. Node states must equal
+//! the replayed state at the same index, and the replayed state must pass its audit.
 
 use super::{Checker, Look, StateDigest};
 use crate::history::{Answer, Call, Happening};
@@ -18,7 +18,7 @@ pub struct Replay {
     groups: BTreeMap<GroupId, Replayed>,
     /// For each group the latest index in any reply to a client.
     latest_indexes: BTreeMap<GroupId, u64>,
-    /// That index when each call began.
+    /// The latest index seen by any client when each call began.
     floors: BTreeMap<usize, u64>,
 }
 
@@ -27,7 +27,7 @@ struct Replayed {
     /// The term of each entry, and the state after it.
     states: BTreeMap<u64, (u64, [u8; 32])>,
     replies: BTreeMap<(u64, RequestId), Vec<Reply>>,
-    /// Replies and states that wait for more of the log.
+    /// Replies and states whose log position has not been replayed yet.
     open_replies: Vec<(Arc<Call>, Reply, Position)>,
     open_states: Vec<StateDigest>,
 }
@@ -145,7 +145,7 @@ mod tests {
     use vestibule_engine::{Refusal, SeatId, ShardAnswer, ShardQuery, UserId};
     use vestibule_raft::wal::LogPosition;
 
-    /// Puts a showtime on sale, and has a buyer hold a seat. Returns the look with that call.
+    /// Puts a showtime on sale and holds a seat. Returns the snapshot that contains the call.
     fn asked() -> (Replay, Look) {
         let mut stage = Stage::without_queue();
         let mut checker = Replay::default();

@@ -11,19 +11,19 @@ use vestibule_raft::node::Node;
 use vestibule_raft::state::GroupState;
 use vestibule_raft::wal::{EntryBody, LogPosition, WalGroup};
 
-/// What checkers can ask a replica.
+/// Read access to a replica, for checkers.
 pub trait Replica {
-    /// Asks its shard something.
+    /// Runs a shard query.
     fn ask(&self, query: &ShardQuery) -> Result<ShardAnswer, String>;
-    /// Whether the directory has what this query asks for.
+    /// Whether a directory query finds its record.
     fn ask_directory(&self, query: &DirectoryQuery) -> Result<bool, String>;
-    /// Runs its own audit.
+    /// Runs the state machine's audit.
     fn audit(&self) -> Result<(), String>;
-    /// The sequence of its last event.
+    /// The sequence number of the last event.
     fn last_sequence(&self) -> Sequence;
-    /// Its events from a sequence on; `Err` is the oldest that it keeps.
+    /// The events starting at `from`. If those were evicted, `Err` holds the oldest retained sequence number.
     fn events(&self, from: Sequence) -> Result<Vec<EventRecord>, Sequence>;
-    /// Its log from one index to before another, as far as it is there; `Err` if it cannot be read.
+    /// The available log entries in `from..to`. Returns `Err` if the log cannot be read.
     fn log(&self, from: u64, to: u64) -> Result<Vec<(LogPosition, EntryBody)>, String>;
 }
 
@@ -78,7 +78,7 @@ impl Replica for Running {
     }
 }
 
-/// Whether the answer has what was asked for.
+/// Whether the answer contains the requested record.
 fn contains_record(answer: &DirectoryAnswer) -> bool {
     match answer {
         DirectoryAnswer::Venue(venue) => venue.is_some(),

@@ -1,9 +1,9 @@
-//! A seat has at most one owner at a time. This is checked with what clients were told. The log only says which
-//! holds ended because an opening was taken back.
+//! A seat has at most one owner at a time, according to clients' replies. The log is used only to find holds that ended
+//! because a queue opening was undone.
 //!
-//! Holds, orders and their ends are known from replies alone. If a call may free seats, they count as free from its
-//! beginning on, whatever its outcome. Replies of one group are ordered by their positions. Deadlines are in log time,
-//! which replies carry.
+//! All other facts about holds and orders come from replies. If a call may free seats, they count as free from the
+//! start of the call, whatever its outcome. A group's replies are ordered by position. Deadlines are in log time, which
+//! replies carry.
 
 use super::{Checker, Look, taken_back, undone};
 use crate::history::{Answer, Ask, Call, Happening};
@@ -19,30 +19,29 @@ pub struct Seats {
     claims: BTreeMap<(ShowtimeId, SeatId), Vec<Claim>>,
     /// Holds that may have been released, or bought and refunded.
     freed: BTreeSet<HoldId>,
-    /// The hold that each order was made of.
+    /// The hold behind each order.
     orders: BTreeMap<OrderId, HoldId>,
     /// Orders for which somebody asked for a refund.
     refunded: BTreeSet<OrderId>,
-    /// Holds for which somebody tried to place an order. From then on the order's deadline counts, be it earlier or
-    /// later.
+    /// Holds for which an order was attempted. The order's deadline then applies, whether it is earlier or later.
     ordered: BTreeSet<HoldId>,
-    /// The shortest lifetime of holds that a showtime ever had.
+    /// The shortest hold TTL that each showtime has had.
     hold_ttl: BTreeMap<ShowtimeId, Millis>,
 }
 
-/// What a client was told about a seat.
+/// Ownership of a seat, as reported to a client.
 #[derive(Debug, Clone)]
 struct Claim {
-    /// The hold with which the seat was first taken; orders keep its name.
+    /// The hold that first took the seat. An order's claim keeps this id.
     hold: HoldId,
     user: UserId,
-    /// The index of the entry that says so.
+    /// The log index of the reply.
     index: u64,
-    /// When that entry was made, at the latest; `None` if that is not known.
+    /// The latest possible time of that log entry, if known.
     made_at: Option<Timestamp>,
-    /// Until when the seat is theirs; `None` if it is sold to them.
+    /// When the claim expires. `None` if the seat is sold.
     until: Option<Timestamp>,
-    /// Whether it comes from an order.
+    /// Whether the claim comes from an order.
     is_of_order: bool,
 }
 
@@ -97,7 +96,7 @@ impl Seats {
         let until = match order.state {
             OrderState::PendingPayment => Some(order.pay_by),
             OrderState::Completed => None,
-            // It has given its seats up.
+            // The order has released its seats.
             _ => {
                 self.freed.insert(order.hold);
                 return Ok(());
@@ -127,12 +126,12 @@ impl Seats {
                     self.freed.insert(request.hold);
                 }
             }
-            // Which seats it still has stands in its reply, if one comes.
+            // The reply, if one arrives, lists the hold's remaining seats.
             ShardCommand::ChangeHold(request) if request.remove.is_some() => drop(self.freed.insert(request.hold)),
             ShardCommand::PlaceOrder(request) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }) => {
                 self.ordered.insert(request.hold);
             }
-            // Only replies tell which hold an order was made of, so all holds of the buyer count.
+            // Only replies link an order to its hold, so treat all of the buyer's holds as freed.
             ShardCommand::CancelOrder(request) => self.free(|claim| claim.user == request.user),
             ShardCommand::LeaveQueue(request) => self.free(|claim| claim.user == request.user),
             command => {
@@ -162,7 +161,7 @@ impl Checker for Seats {
             match happening {
                 Happening::Called(call) => self.record_call(call),
                 Happening::Answered { call, answer: Answer::Reply(reply, at), .. } => match &reply.result {
-                    // A replayed reply tells of the past, but its position is that of the repetition.
+                    // A replayed reply describes an earlier state, but carries the position of the retry.
                     Ok(_) if reply.replayed => {}
                     Ok(Outcome::Held { hold }) => {
                         let is_new =
@@ -250,7 +249,7 @@ mod tests {
         check(vec![held(1, 1, 10, 0), release(other), held(2, 2, 12, 100)]).expect_err("another one was released");
     }
 
-    /// Seat 4 is sold to the user by the hold and the order of this number.
+    /// Sells seat 4 to the user. `number` identifies both the hold and the order.
     fn sold(user: u128, number: u64, index: u64) -> Happening {
         let Happening::Answered { call, answer: Answer::Reply(reply, _), at } = held(user, number, index, 0) else {
             unreachable!("it is an answer")

@@ -14,14 +14,15 @@ use vestibule_engine::{
 /// See the module's documentation.
 #[derive(Default)]
 pub struct Sessions {
-    /// By the log: the sessions of each account, with the token that counts. `None` once it has ended.
+    /// Each account's sessions according to the log, with the valid refresh token. The token is `None` once the session
+    /// has ended.
     accounts: BTreeMap<UserId, BTreeMap<u64, Option<u128>>>,
-    /// Those that clients were told of.
+    /// The sessions acknowledged to clients.
     acknowledged: BTreeSet<(UserId, u64)>,
     moments: Vec<Moment>,
 }
 
-/// The command, if it is about people.
+/// Extracts the identity command, if the request is one.
 pub(super) fn identity_command(request: &Ask) -> Option<&PeopleCommand> {
     let Ask::Shard(command) = request else { return None };
     if let ShardCommand::People(request) = &**command { Some(request) } else { None }
@@ -40,7 +41,7 @@ impl Sessions {
         let result = &reported.reply.result;
         if let Some((user, new)) = begun(&reported.ask).filter(|_| result.is_ok()) {
             let token = self.accounts.entry(user).or_default().entry(new.id).or_insert(Some(new.secret));
-            // A request that its group was allowed to forget is done again.
+            // A request may be applied again after its id was evicted.
             if token.is_none() && !reported.is_anew {
                 return Err(format!("session {} of {user} had ended, and began again", new.id));
             }

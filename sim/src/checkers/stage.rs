@@ -23,10 +23,10 @@ use vestibule_raft::wal::{EntryBody, LogPosition};
 
 const GROUP: GroupId = GroupId(1);
 
-/// What a seat of the floor costs: those numbered 0 to 8.
+/// The price of the floor seats, numbered 0 to 8.
 pub(super) const PRICE: Money = Money { amount: 2_500, currency: Currency(*b"EUR") };
 
-/// A showtime of 60 seats and some areas, whose log grows by one command an entry.
+/// A showtime with 60 seats and some standing areas. Each command gets its own log entry.
 pub(super) struct Stage {
     player: Player,
     shard: Rc<RefCell<Shard>>,
@@ -46,7 +46,7 @@ impl Stage {
         Self { player, shard, sale, next: 1, at: 1, last: None }
     }
 
-    /// A showtime without a waiting line: anybody may hold seats.
+    /// A showtime without a queue, so any user may hold seats.
     pub(super) fn without_queue() -> Self {
         Self::new(Sale { method: Method::Passthrough, ..Sale::default() })
     }
@@ -59,7 +59,7 @@ impl Stage {
         ShowtimeId::new(GROUP, 1)
     }
 
-    /// From now on commands come at this log time.
+    /// Sets the log time of subsequent commands.
     pub(super) fn set_time(&mut self, at: u64) {
         self.at = at;
     }
@@ -69,7 +69,7 @@ impl Stage {
         self.apply(envelope)
     }
 
-    /// The last command, asked again under its id.
+    /// Retries the last command with the same request id.
     pub(super) fn repeat(&mut self) -> Look {
         let envelope = self.last.clone().expect("something was asked");
         self.apply(envelope)
@@ -115,7 +115,7 @@ impl Stage {
         }))
     }
 
-    /// Puts the showtime on sale and opens its line, all in one look.
+    /// Puts the showtime on sale and opens its queue, in one snapshot.
     pub(super) fn open(&mut self) -> Look {
         let created = self.create();
         let showtime = self.showtime();
@@ -128,7 +128,7 @@ impl Stage {
         self.run(ShardCommand::JoinQueue(JoinQueue { showtime, user }))
     }
 
-    /// The owner of a ticket goes in.
+    /// Claims admission with a queue ticket.
     pub(super) fn claim(&mut self, user: u128, ticket: u64) -> Look {
         let (showtime, user, ticket) = (self.showtime(), UserId(user), TicketNumber(ticket));
         self.run(ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket }))
@@ -138,12 +138,12 @@ impl Stage {
         self.choose(user, SeatChoice::Named(seats.to_vec()))
     }
 
-    /// Places of an area.
+    /// Holds standing places in an area.
     pub(super) fn hold_area(&mut self, user: UserId, area: AreaId, quantity: u32) -> Look {
         self.choose(user, SeatChoice::Area { area, quantity })
     }
 
-    /// Strangers hold all places of all areas.
+    /// Holds all standing places for unrelated users.
     pub(super) fn fill_areas(&mut self) -> Look {
         joined([(201, 0), (202, 0), (203, 1)].map(|(user, area)| self.hold_area(UserId(user), AreaId(area), 6)))
     }
@@ -171,7 +171,7 @@ impl Stage {
     }
 }
 
-/// Several looks as one.
+/// Merges several snapshots into one.
 pub(super) fn joined(looks: impl IntoIterator<Item = Look>) -> Look {
     let mut all = Look::default();
     for look in looks {
@@ -184,7 +184,7 @@ pub(super) fn joined(looks: impl IntoIterator<Item = Look>) -> Look {
     all
 }
 
-/// Visits one after the other, each over before the next begins, a millisecond later: user, request and answer.
+/// A snapshot of sequential HTTP requests, a millisecond apart. Each is given as user, request and response.
 pub(super) fn visited(visits: &[(Option<UserId>, HttpAction, Said)]) -> Look {
     let mut look = Look::default();
     for (number, (user, action, said)) in visits.iter().enumerate() {
@@ -194,13 +194,13 @@ pub(super) fn visited(visits: &[(Option<UserId>, HttpAction, Said)]) -> Look {
     look
 }
 
-/// A visit with default values.
+/// An HTTP request with default values.
 pub(super) fn blank_visit() -> Visit {
     let (by, action) = ("visitor-11".to_owned(), HttpAction::SeeHealth);
     Visit { number: 0, by, user: None, key: None, through: None, deed: action, at: Duration::ZERO }
 }
 
-/// The beginning and the end of a visit; its number gives the times.
+/// The start and end events of an HTTP request. Their times derive from the request's number.
 pub(super) fn visit_of(visit: Visit, said: Said) -> [Event; 2] {
     let began = Duration::from_millis(2 * visit.number as u64);
     let visit = Arc::new(Visit { at: began, ..visit });
@@ -243,7 +243,7 @@ pub(super) struct StubReplica {
     pub(super) events: Vec<EventRecord>,
     pub(super) log: Vec<(LogPosition, EntryBody)>,
     pub(super) answer: Option<ShardAnswer>,
-    /// Whether, as the directory, it knows what it is asked about.
+    /// Whether directory queries find their record.
     pub(super) has_record: bool,
 }
 

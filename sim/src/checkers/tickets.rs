@@ -1,9 +1,9 @@
-//! The waiting line as buyers see it. A ticket belongs to one user; its number and its place never change, and no other
-//! ticket has them. The line never goes back: a view as of a later event has called at least as many tickets. A user
-//! who joins again gets the same ticket or a later one, and is not admitted with an earlier one any more.
+//! Queue invariants as buyers see them. A ticket belongs to one user, and its number and position are unique and never
+//! change. The queue never moves back: a later view shows at least as many called tickets. A user who rejoins gets the
+//! same ticket or a newer one, and is never again admitted with an older one.
 //!
-//! A gateway may be behind another one. So views through the same gateway in the same life must not go back, and all
-//! others are compared by the last event that they include.
+//! One gateway may lag behind another. Views from the same gateway process must therefore be monotonic, while other
+//! views are compared by the last event that they include.
 
 use super::{Checker, Look};
 use crate::history::Ask;
@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use vestibule_client::TicketState;
 use vestibule_engine::{ShardCommand, ShowtimeId, TicketId, UserId};
 
-/// The visitor, the gateway with its life, and the showtime.
+/// An HTTP client, a gateway with its start count, and a showtime.
 type ViewerKey = (String, (usize, u64), ShowtimeId);
 
 /// See the module's documentation.
@@ -23,10 +23,10 @@ pub struct Tickets {
     last_tickets: BTreeMap<(ShowtimeId, UserId), TicketId>,
     places: BTreeMap<TicketId, u64>,
     taken: BTreeMap<(ShowtimeId, u64), TicketId>,
-    /// Looks at each line, by sequence.
+    /// The observed views of each queue, by sequence number.
     lines: BTreeMap<ShowtimeId, BTreeMap<u64, LineSeen>>,
     last: BTreeMap<ViewerKey, u64>,
-    /// Lines that were opened early, and then told to wait. They show no places, also to those who stay called or inside.
+    /// Queues whose early opening was undone. They show no positions, even to buyers who remain called or admitted.
     undone: BTreeSet<ShowtimeId>,
 }
 
@@ -59,7 +59,7 @@ impl Tickets {
         Ok(())
     }
 
-    /// A user has joined and got this ticket, or was admitted with it.
+    /// Records that a user received this ticket or was admitted with it.
     fn use_ticket(&mut self, id: TicketId, user: UserId) -> Result<(), String> {
         let last = self.last_tickets.entry((id.showtime, user)).or_insert(id);
         if id.number < last.number {
@@ -71,8 +71,8 @@ impl Tickets {
 
     fn check_queue_view(&mut self, visit: &Visit, through: Option<(usize, u64)>, seen: &LineSeen) -> Result<(), String> {
         let looks = self.lines.entry(seen.showtime).or_default();
-        // The entrants of a draw that waits for public randomness may be fixed without an event. A line that waits for its
-        // opening again has none.
+        // A draw that waits for public randomness may fix its entrants without an event. A queue whose opening was
+        // undone has no entrants.
         let is_undone = self.undone.contains(&seen.showtime);
         let is_before = |one: &LineSeen, other: &LineSeen| {
             one.cursor <= other.cursor

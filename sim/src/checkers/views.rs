@@ -1,6 +1,5 @@
-//! Gateways show every seat as the log has it as of the event that they name, whether a client asked for all seats or
-//! only for changes: nothing is left out, repeated or invented. A client that names the last event it has seen is not
-//! shown an older state.
+//! A gateway's seat views, both full and incremental, match the log at the sequence number that they report. Nothing is
+//! omitted, repeated or invented. A client that sends its last seen sequence number never gets an older state.
 
 use super::{Checker, Look};
 use crate::visits::{Event, HttpAction, Said, SeatsSeen};
@@ -13,9 +12,9 @@ use vestibule_engine::{Event as Fact, GroupId, SeatId, Sequence, ShowtimeId};
 pub struct Views {
     /// The states of every seat, with the events that set them.
     seats: BTreeMap<(ShowtimeId, SeatId), Vec<(Sequence, SeatState)>>,
-    /// The last event of each group that is known.
+    /// The last replayed event of each group.
     known: BTreeMap<GroupId, Sequence>,
-    /// Views as of events that are not known yet.
+    /// Views whose events have not been replayed yet.
     open: Vec<(usize, SeatsSeen)>,
 }
 

@@ -1,5 +1,5 @@
-//! The waitlist, recounted from the events of the log. Of several users who wait for the same, the one who has waited
-//! longest gets the first offer. An offer is what was asked for, and nobody is forgotten.
+//! Waitlist invariants, recomputed from the log's events. Among equivalent entries, the oldest gets the first offer. An
+//! offer matches its request, and no entry is lost.
 
 use super::{Checker, Look, taken_back};
 use crate::history::Ask;
@@ -28,7 +28,7 @@ impl Entry {
     }
 }
 
-/// What the sale lets buyers take, and what each has.
+/// The sale's seat limits, and each buyer's current seat count.
 struct Counter {
     per_hold_max: u32,
     per_buyer_max: u32,
@@ -54,7 +54,7 @@ impl Counter {
 
 struct Order {
     user: UserId,
-    /// Whether it still has its hold.
+    /// Whether the order still has its hold.
     is_pending: bool,
 }
 
@@ -86,7 +86,7 @@ impl Waitlist {
         self.book(record, reported).map_err(|what| format!("event {} ({}): {what}", record.sequence, record.event.kind()))
     }
 
-    /// Keeps count of what buyers have, held and bought.
+    /// Updates each buyer's count of held and bought seats.
     fn count(&mut self, record: &EventRecord, reported: Option<&Told>) {
         let Some(showtime) = record.showtime else { return };
         let command = reported.and_then(|reported| match &reported.ask {
@@ -114,7 +114,7 @@ impl Waitlist {
                 self.orders.entry(*order).and_modify(|order| order.is_pending = false);
             }
             Event::SeatsPurchased { order, places } => match self.orders.get(order) {
-                // It was paid after it had ended, and its places were still free.
+                // The order was paid after it had ended, while its seats were still free.
                 Some(order) if !order.is_pending => give(order.user, places),
                 _ => {}
             },
@@ -123,7 +123,7 @@ impl Waitlist {
                 self.take_back(showtime, user, places);
             }
             Event::SeatsReleased { places, .. } => {
-                // Seats that no refund released were blocked.
+                // If no refund released these seats, they were unblocked and had no owner.
                 let Some((order, _)) = command.and_then(taken_back) else { return };
                 let user = self.orders.get(&order).map(|order| order.user);
                 self.take_back(showtime, user, places);
@@ -144,7 +144,7 @@ impl Waitlist {
         }
     }
 
-    /// Whether `entry` still waits and could have what `offered` gets.
+    /// Whether `entry` is still waiting and could take the seats offered to `offered`.
     fn could_have(&self, entry: &Entry, offered: &Entry) -> bool {
         let counter = self.counters.get(&entry.showtime);
         entry.offered.is_none()
@@ -299,8 +299,8 @@ mod tests {
         .expect_err("another one asked");
     }
 
-    /// Two wait for six seats each. The first buys a single one that comes free, and then the sale lets nobody have
-    /// more than six: of six that come free the second is offered all.
+    /// Two buyers each wait for six seats. The first buys a single seat, and the limit is then set to six per buyer.
+    /// When six seats become free, the second buyer gets the offer.
     #[test]
     fn buyer_over_seat_limit_may_be_skipped() {
         let sale = Sale { method: Method::Passthrough, waitlist: true, seats_per_buyer_max: 8, ..Sale::default() };

@@ -47,7 +47,7 @@ pub(crate) fn main(args: &Args) -> ExitCode {
     if bad == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-/// A run in a process of its own.
+/// The result of one run in a child process.
 struct RunOutput {
     /// The whole trace, and what the process printed.
     trace: String,

@@ -1,4 +1,4 @@
-//! `vestibule-sim explain`: what happened in a run, a line an event or as a page.
+//! `vestibule-sim explain`: shows a run's trace, as one line per event or as an HTML report.
 
 use super::play::{Planting, Program, RunSelector};
 use super::process::{commit, typed};
@@ -25,10 +25,10 @@ pub(crate) struct Args {
     /// Shows only the history of one order, hold or ticket, such as 'Order(g1.4)'.
     #[arg(long, value_name = "ID")]
     story: Option<String>,
-    /// Cuts lines after this many characters; 0 for never.
+    /// Truncates lines to this many characters. 0 disables truncation.
     #[arg(long, default_value_t = 180)]
     width: usize,
-    /// Shows the trace as it is: ids in full, and all repeated lines.
+    /// Shows the raw trace, with full ids and all repeated lines.
     #[arg(long)]
     verbatim: bool,
     #[command(flatten)]
@@ -101,13 +101,13 @@ impl TraceFormatter {
         Ok(())
     }
 
-    /// Whether a line is of a chosen host, or tells of a fault that concerns one.
+    /// Whether a line comes from a selected host, or reports a fault that affects one.
     fn concerns(&self, line: &Line, mark: Option<&Annotation>) -> bool {
         let is_chosen = |name: &String| self.hosts.iter().any(|host| name.starts_with(host));
         self.hosts.is_empty()
             || is_chosen(&line.host)
             || match mark {
-                // What happens to one machine and all the others concerns everybody.
+                // A fault between one machine and all the others affects every host.
                 Some(Annotation::Fault { hosts, .. } | Annotation::FaultEnded { hosts, .. }) => {
                     hosts.is_empty() || hosts.iter().any(is_chosen) || line.what.contains("the others")
                 }
@@ -118,8 +118,8 @@ impl TraceFormatter {
             }
     }
 
-    /// What to print for a line: nothing if the host only repeats its last one. The number of repetitions is printed
-    /// before the host's next line.
+    /// Formats a line, suppressing repeats of the host's previous line. The repeat count is printed before the host's
+    /// next different line.
     fn format_line(&mut self, line: Line) -> Vec<String> {
         if self.with.as_ref().is_some_and(|with| !line.what.contains(with)) {
             return Vec::new();

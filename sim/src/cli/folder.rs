@@ -1,9 +1,9 @@
-//! A folder in which sweeps keep what they have found.
+//! The results folder of a sweep.
 //!
 //! ```text
-//!   records.json              all that is known; it is replaced as a whole, so a kill leaves the old or the new one
-//!   index.html                the same for people
-//!   failures/COMMIT-SEED/     what the seed printed, its page, its smallest scenario, and the page of that
+//!   records.json              all results; replaced atomically, so a crash leaves the old or the new version
+//!   index.html                the results as an HTML report
+//!   failures/COMMIT-SEED/     the seed's output, its shrunk scenario, and an HTML report for each
 //! ```
 
 use crate::story::page;
@@ -15,11 +15,11 @@ use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
 const RECORDS: &str = "records.json";
-/// How many seeds that fail in the same way at one commit are kept. More are only counted.
+/// The maximum number of seeds kept per failure signature and commit. Further seeds are only counted.
 const SAME_SIGNATURE_MAX: usize = 3;
-/// How many failures are kept in all. The oldest go first.
+/// The maximum number of failures kept. The oldest are removed first.
 const FAILURES_MAX: usize = 200;
-/// The most characters of a failure in the records. Its folder has all of it.
+/// The maximum length of a failure message in the records, in characters. The failure's folder has the full text.
 const MESSAGE_LEN_MAX: usize = 600;
 
 /// The files of a failure, in the order in which they are made.
@@ -31,16 +31,16 @@ pub(super) const SMALLEST_PAGE: &str = "smallest.html";
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(super) struct Records {
     written: String,
-    /// No seed from this one on has been begun.
+    /// The first seed that has not been started.
     next: u64,
-    /// Seeds that were begun and have no result.
+    /// Seeds that were started but have no result.
     open: BTreeSet<u64>,
     pub(super) streak: Streak,
     commits: Vec<Commit>,
     pub(super) failures: Vec<Failure>,
 }
 
-/// The seeds that have passed since the last one failed, and the commit that the first of them was played at.
+/// The number of seeds passed since the last failure, and the commit at which the streak began.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(super) struct Streak {
     pub(super) commit: String,
@@ -71,12 +71,12 @@ pub(super) struct Failure {
     pub(super) todo: Vec<String>,
 }
 
-/// An open folder. Only one process has it at a time.
+/// An open results folder, locked by this process.
 pub(super) struct Folder {
     pub(super) path: PathBuf,
     pub(super) records: Records,
     commit: String,
-    /// Open seeds of an earlier sweep, which are played again.
+    /// Unfinished seeds of an earlier sweep, to be rerun.
     left: Vec<u64>,
     _lock: File,
 }
@@ -97,7 +97,7 @@ impl Folder {
             Err(error) if error.kind() == io::ErrorKind::NotFound => Records { next: first, ..Records::default() },
             Err(error) => return Err(error),
         };
-        // With another commit a seed is another run.
+        // A seed produces a different run at a different commit.
         records.failures.iter_mut().filter(|failure| failure.commit != commit).for_each(|failure| failure.todo.clear());
         if records.streak.passed == 0 {
             commit.clone_into(&mut records.streak.commit);
@@ -106,7 +106,7 @@ impl Folder {
         Ok(Self { path: path.to_owned(), records, commit: commit.to_owned(), left, _lock: lock })
     }
 
-    /// The next seed to play. It is open from now on.
+    /// Returns the next seed to run, and marks it as started.
     pub(super) fn take_seed(&mut self) -> u64 {
         self.left.pop().unwrap_or_else(|| {
             let seed = self.records.next;
@@ -139,13 +139,13 @@ impl Folder {
         failures.push(Failure { seed, commit, when: time_of_day(), what, way, folder, files, todo });
         if failures.len() > FAILURES_MAX {
             let Failure { commit, seed, .. } = failures.remove(0);
-            // Somebody may have taken it away already.
+            // The directory may already have been deleted.
             let _ = fs::remove_dir_all(self.path.join(format!("failures/{commit}-{seed}")));
         }
         Ok(())
     }
 
-    /// A seed has its result. Returns the counts of this commit.
+    /// Marks a seed as finished. Returns this commit's counters.
     fn close(&mut self, seed: u64) -> &mut Commit {
         self.records.open.remove(&seed);
         let commits = &mut self.records.commits;
@@ -162,7 +162,7 @@ impl Folder {
         commit
     }
 
-    /// Writes the records and the page.
+    /// Writes the records and the HTML report.
     pub(super) fn save(&mut self) -> io::Result<()> {
         self.records.written = time_of_day();
         self.replace(RECORDS, &serde_json::to_vec_pretty(&self.records)?)?;

@@ -1,6 +1,6 @@
 //! The simulator's command line and its extension API.
 
-/// Prints a line. A closed pipe, as behind `head`, is ignored.
+/// Prints a line. Ignores a closed pipe, for example when piped to `head`.
 macro_rules! say {
     ($($what:tt)*) => {
         $crate::cli::process::say(format_args!($($what)*))
@@ -35,27 +35,28 @@ use std::any::Any;
 use std::collections::BTreeSet;
 use std::process::ExitCode;
 
-/// The simulator as a program, with hosts and checkers of one's own. It has all commands of `vestibule-sim`.
+/// A simulator program with custom hosts and checkers. It supports all `vestibule-sim` commands.
 ///
-/// Begin one with [`simulation!`](crate::simulation). `examples/kiosk.rs` shows all of it.
+/// Create one with [`simulation!`](crate::simulation). See `examples/kiosk.rs` for a complete example.
 pub struct Simulation(Program);
 
 impl Simulation {
-    /// See [`simulation!`](crate::simulation). `take_over` gives the process these random numbers, and simulated clocks as long as its
-    /// result lives.
+    /// See [`simulation!`](crate::simulation). `take_over` must install the given random generator for the process, and
+    /// simulate the clocks until its return value is dropped.
     #[doc(hidden)]
     pub fn new(take_over: fn(StdRng) -> Box<dyn Any>) -> Self {
         Self(Program { take_over, own: Default::default(), settings: "" })
     }
 
-    /// Settings that hold in every run, a line each as in a scenario, such as `line = none`. A scenario may set others.
+    /// Sets defaults for every run, one per line in scenario syntax, such as `line = none`. A scenario may override
+    /// them.
     pub fn settings(mut self, settings: &'static str) -> Self {
         self.0.settings = settings;
         self
     }
 
-    /// Adds a host that faults cut off and kill. Then `software` begins anew: only what it shares outside lives on, as
-    /// a disk would. The run does not wait for it.
+    /// Adds a host that faults can partition and kill. After a kill, `software` restarts, and only state kept outside
+    /// it survives, like a disk. The run does not wait for this host to finish.
     pub fn service<F>(mut self, name: &'static str, software: impl Fn(Site) -> F + 'static) -> Self
     where
         F: Future<Output = HostResult> + 'static,
@@ -64,8 +65,8 @@ impl Simulation {
         self
     }
 
-    /// Adds a host that stands for people, and is never killed. The run waits until `software` ends, which it has to
-    /// within a minute once [`Site::is_closing`].
+    /// Adds a host that simulates users and is never killed. The run waits for `software`, which must finish within a
+    /// minute after [`Site::is_closing`] becomes true.
     pub fn workload<F>(mut self, name: &'static str, software: impl Fn(Site) -> F + 'static) -> Self
     where
         F: Future<Output = HostResult> + 'static,
@@ -74,7 +75,7 @@ impl Simulation {
         self
     }
 
-    /// Adds a checker to those of the product.
+    /// Adds a checker to the built-in ones.
     pub fn check(mut self, checker: impl Checker + 'static) -> Self {
         self.0.own.checkers.push(Box::new(checker));
         self
@@ -85,8 +86,8 @@ impl Simulation {
         self.check(EachStep(name, check))
     }
 
-    /// Runs the command that the command line names. Return this from `main`: the commands start this same program
-    /// again, once for each run.
+    /// Runs the command given on the command line. Return the result from `main`, because commands re-execute this
+    /// binary for each run.
     pub fn main(self) -> ExitCode {
         let command = Cli::parse().command;
         let done = self.validate().and_then(|()| match command {

@@ -29,7 +29,7 @@ pub(crate) struct Args {
 /// How a bug was caught.
 struct Catch {
     seed: u64,
-    /// How many seeds were played with it.
+    /// The number of seeds run with the bug.
     seeds: u64,
     by: String,
 }
@@ -90,7 +90,7 @@ impl Baseline {
     }
 }
 
-/// Plays seeds with the bug until one is caught that passes without it.
+/// Runs seeds until one fails with the bug and passes without it.
 fn catch(bug: &str, args: &Args, baseline: &mut Baseline) -> io::Result<Option<Catch>> {
     for seed in args.first..args.first.saturating_add(args.seeds) {
         let verdict = run_seed(seed, Some(bug), baseline.timeout)?;

@@ -5,38 +5,38 @@ use serde::de::{Deserialize, Deserializer, Error as _, Visitor};
 use std::collections::BTreeSet;
 use vestibule_engine::{DirectoryCommand, ShardCommand};
 
-/// The ways to read, as `Ask::name` calls them.
+/// The kinds of read, as named by `Ask::name`.
 const READS: [&str; 4] = ["LookUpAnywhere", "LookUpLinearizable", "ReadAnywhere", "ReadLinearizable"];
 
-/// Commands that are not made by clients whose calls are counted.
+/// Commands exempt from required coverage, because their senders' calls are not counted.
 const BY_OTHERS: &[&str] = &[
     // Sent by gateways to report active buyers.
     "ReportPresence",
-    // By nodes, as time goes by.
+    // Sent by nodes as time passes.
     "Tick",
-    // By gateways, before they serve.
+    // Sent by gateways at start-up.
     "PutTokenKeys",
-    // By gateways, when somebody wants to see a pass.
+    // Sent by gateways when a pass is requested.
     "PutPassKeys",
     // Sent by operators, and when their sign-in link is used.
     "PutSignIn",
     "TakeSignIn",
-    // By operators; what it comes to is counted under `faults`.
+    // Sent by operators. The effects are counted under `faults`.
     "PlanGroups",
-    // By gateways, for organisers who plan a sale.
+    // Sent by gateways when organisers plan a sale.
     "PutDraft",
     "PublishDraft",
     "DropDraft",
     "ScheduleAccessible",
     "ScheduleOverlapping",
-    // By relays; what they come to is counted under `relays`.
+    // Sent by relays. The effects are counted under `relays`.
     "AcknowledgeLeased",
     "LeaseSink",
     "ParkDeliveries",
     "SetStart",
-    // By nodes, once all can follow.
+    // Sent by nodes once all of them support the new level.
     "RaiseLevel",
-    // By nodes and the operator; what they come to is counted among the faults.
+    // Sent by nodes and the operator. The effects are counted under `faults`.
     "RegisterNode",
     "RetireNode",
     "SetGroups",

@@ -1,4 +1,4 @@
-//! Chooses a run, and plays it in this process.
+//! Selects a run and executes it in this process.
 
 use super::process::{commit, quoted, typed};
 use crate::extension::Extensions;
@@ -18,19 +18,19 @@ use std::sync::Arc;
 use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::util::SubscriberInitExt;
 
-/// The most bytes of a scenario's file.
+/// The maximum size of a scenario file, in bytes.
 const FILE_LEN_MAX: u64 = 1 << 20;
 /// How many faults a failure lists.
 const LATEST_FAULTS: usize = 5;
 
-/// The simulator, with what has been added to it.
+/// The simulator and its extensions.
 pub(super) struct Program {
     pub(super) take_over: fn(StdRng) -> Box<dyn Any>,
     pub(super) own: Extensions,
     pub(super) settings: &'static str,
 }
 
-/// A run, as a command line names it.
+/// The command-line arguments that select a run.
 #[derive(Debug, clap::Args)]
 pub(super) struct RunSelector {
     /// The seed, which determines the whole run. With a scenario, it determines the remaining random choices.
@@ -51,18 +51,18 @@ impl RunSelector {
     }
 }
 
-/// A run that can be played.
+/// A run that is ready to execute.
 #[derive(Clone)]
 pub(super) struct Run {
     pub(super) name: String,
-    /// The arguments that name it.
+    /// The command-line arguments that select this run.
     args: String,
     pub(super) script: Script,
     pub(super) plan: Plan,
 }
 
 impl Run {
-    /// Prints what is about to be played: of a seed all that it has drawn, of a scenario the sizes.
+    /// Prints the run's configuration: all generated options for a seed, or only the sizes for a scenario.
     pub(super) fn announce(&self) {
         let options = self.plan.options.to_string();
         let lines = if self.plan.options.scenario.is_some() { 1 } else { usize::MAX };
@@ -98,10 +98,10 @@ impl Program {
         Ok(Run { name, args, script, plan })
     }
 
-    /// Plays a run. A process can do this only once: some libraries keep counters that are never reset.
+    /// Executes a run. A process can do this only once, because some libraries keep counters that are never reset.
     ///
-    /// When it is over, `show` gets its trace and its failure. Then a failure is printed, and the result is `None`. If
-    /// the code under test panics, the process ends after that, because what is left of the run must not be touched.
+    /// Afterwards, `show` receives the trace and any failure. A failure is then printed, and the result is `None`. If
+    /// the code under test panics, the process exits after reporting, because the remaining state is unsafe to use.
     pub(super) fn execute(
         self,
         run: Run,
@@ -134,7 +134,7 @@ impl Program {
     }
 }
 
-/// The text of the scenario in this file, or of the one that is built in under this name.
+/// Reads a scenario from a file, or returns the built-in scenario with this name.
 fn read_scenario(name: &str) -> Result<String, String> {
     if !Path::new(name).is_file() {
         let built_in = SCENARIOS.iter().find(|scenario| scenario.name == name).map(|scenario| scenario.text.to_owned());
@@ -149,7 +149,7 @@ fn read_scenario(name: &str) -> Result<String, String> {
     }
 }
 
-/// Prints how and when a run failed, the faults before, and what to do next. `verdict` reads these lines.
+/// Prints how and when a run failed, the preceding faults, and follow-up commands. `verdict` parses these lines.
 fn print_failure(run: &Run, trace: &Trace, failure: &str) {
     say!("FAILED {}", brief(failure));
     let now = trace.last_step();
@@ -177,7 +177,7 @@ pub(super) struct Planting {
 }
 
 impl Planting {
-    /// Plants it, if there is one. `Err` says why it cannot be.
+    /// Enables the selected bug, if any. `Err` gives the reason for a failure.
     pub(super) fn apply(&self) -> Result<(), String> {
         if let Some(name) = &self.plant {
             vestibule_planted::plant(name)?;

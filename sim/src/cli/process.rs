@@ -1,4 +1,4 @@
-//! This process and those that it starts. Every run has one of its own.
+//! Process helpers. Every run executes in its own process.
 
 use rustix::time::{ClockId, clock_gettime};
 use std::ffi::OsStr;
@@ -12,18 +12,18 @@ use std::time::Duration;
 
 /// Prints a line. A closed pipe is ignored.
 pub(super) fn say(line: fmt::Arguments<'_>) {
-    // An error means that nobody reads the output. The exit status still tells the result.
+    // An error means that the pipe is closed. The exit status still reports the result.
     let _ = writeln!(io::stdout(), "{line}");
 }
 
-/// The commit that this was built from, with a mark if the sources had been changed.
+/// The commit of this build, marked if the working tree was dirty.
 pub(super) fn commit() -> &'static str {
     env!("VESTIBULE_COMMIT")
 }
 
 /// A command that re-executes this binary with the same planted bug.
 pub(super) fn self_command<A: AsRef<OsStr>>(args: impl IntoIterator<Item = A>) -> io::Result<Command> {
-    // This stays the same program even if a new one is built meanwhile.
+    // This path refers to the running binary even after a rebuild.
     let own = Some(PathBuf::from("/proc/self/exe")).filter(|own| own.exists());
     let mut command = Command::new(own.map_or_else(std::env::current_exe, Ok)?);
     command.arg0(std::env::args_os().next().unwrap_or_default()).args(args).stdin(Stdio::null());
@@ -31,7 +31,7 @@ pub(super) fn self_command<A: AsRef<OsStr>>(args: impl IntoIterator<Item = A>) -
     Ok(command)
 }
 
-/// A command that plays a seed in a process of its own.
+/// A command that runs a seed in a child process.
 pub(super) fn seed_command(seed: u64) -> io::Result<Command> {
     self_command(["run", "--seed", &seed.to_string()])
 }
@@ -48,7 +48,7 @@ pub(super) fn typed(args: &str) -> String {
     format!("{program} {args}{bug}")
 }
 
-/// A word as a shell needs it.
+/// Quotes a word for the shell.
 pub(super) fn quoted(word: &str) -> String {
     let is_plain = word.chars().all(|sign| sign.is_alphanumeric() || "-_./".contains(sign));
     if is_plain { word.to_owned() } else { format!("'{}'", word.replace('\'', "'\\''")) }
@@ -60,7 +60,7 @@ pub(super) fn now() -> Duration {
     Duration::new(u64::try_from(now.tv_sec).unwrap_or(0), u32::try_from(now.tv_nsec).unwrap_or(0))
 }
 
-/// A process that plays a run, and since when.
+/// A child process that executes a run, with its start time.
 pub(super) struct RunProcess {
     child: Child,
     /// Threads that read its output, so that the process never blocks on a full pipe.
@@ -90,7 +90,7 @@ impl RunProcess {
         match self.child.try_wait() {
             Ok(None) if !is_late => return Err(self),
             Ok(None) => {
-                // Ignore errors: it may have ended at this very moment.
+                // Ignore errors, because the process may have just exited.
                 let _ = self.child.kill();
                 let _ = self.child.wait();
                 let reason = format!("it took longer than {} s", timeout.as_secs());
@@ -104,12 +104,12 @@ impl RunProcess {
         }))
     }
 
-    /// Ends it.
+    /// Kills the process.
     pub(super) fn stop(self) {
         drop(self.poll(Duration::ZERO));
     }
 
-    /// Waits for it, but no longer than `timeout`.
+    /// Waits up to `timeout` for the process to exit.
     pub(super) fn wait(mut self, timeout: Duration) -> io::Result<Output> {
         loop {
             match self.poll(timeout) {
@@ -121,5 +121,5 @@ impl RunProcess {
     }
 }
 
-/// How long to wait before the next look at processes.
+/// The polling interval for child processes.
 pub(super) const PAUSE: Duration = Duration::from_millis(20);

@@ -11,11 +11,11 @@ use std::time::Duration;
 /// A line is printed after this many seeds in a row have passed.
 const LINE_EVERY: u64 = 100;
 
-/// How much is played.
+/// The limits of a sweep.
 pub(super) struct Bounds {
-    /// `None` for ever.
+    /// The number of seeds. `None` means unlimited.
     pub(super) seeds: Option<u64>,
-    /// From when on no seed is begun.
+    /// No seed is started after this time.
     pub(super) deadline: Option<Duration>,
     pub(super) jobs: usize,
     /// How long one run may take.
@@ -23,11 +23,11 @@ pub(super) struct Bounds {
     pub(super) shrink_minutes: u64,
 }
 
-/// What a process does.
+/// The task of a child process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Job {
     Play(u64),
-    /// Makes the next file of the failure of this seed.
+    /// Generates the next report file for this failed seed.
     AnalyseFailure(u64),
 }
 
@@ -38,7 +38,7 @@ pub(super) fn main(path: &Path, first: u64, bounds: &Bounds) -> io::Result<ExitC
     let (mut jobs, mut begun, mut has_failed) = (Vec::<(Job, RunProcess)>::new(), 0, false);
     loop {
         while jobs.len() < bounds.jobs {
-            // One failure at a time, so that seeds are played meanwhile.
+            // Analyse one failure at a time, so that other seeds keep running.
             let is_looking = jobs.iter().any(|(job, _)| matches!(job, Job::AnalyseFailure(_)));
             if let Some((seed, command)) = next_file(&folder, bounds)?.filter(|_| !is_looking) {
                 jobs.push((Job::AnalyseFailure(seed), RunProcess::begin(command)?));
@@ -76,7 +76,7 @@ fn print_streak(folder: &Folder) {
     say!("passed in a row since commit {}: {}", folder.records.streak.commit, folder.records.streak.passed);
 }
 
-/// Notes how a seed ended. Returns whether it passed.
+/// Records a seed's result. Returns whether it passed.
 fn record_result(folder: &mut Folder, seed: u64, ended: io::Result<Output>) -> io::Result<bool> {
     let (is_success, text) = match ended {
         Ok(Output { status, stdout, stderr }) => {
@@ -99,7 +99,7 @@ fn record_result(folder: &mut Folder, seed: u64, ended: io::Result<Output>) -> i
         .map(|()| false)
 }
 
-/// The seed of a failure that lacks a file, and the command that makes it.
+/// Finds a failed seed with a missing report file, and the command that generates the file.
 fn next_file(folder: &Folder, bounds: &Bounds) -> io::Result<Option<(u64, Command)>> {
     let Some(failure) = folder.records.failures.iter().find(|failure| !failure.todo.is_empty()) else {
         return Ok(None);
@@ -119,7 +119,7 @@ fn next_file(folder: &Folder, bounds: &Bounds) -> io::Result<Option<(u64, Comman
     Ok(Some((failure.seed, command)))
 }
 
-/// The process that was to make the next file of a failure has ended.
+/// Records that the process generating a failure's next report file has exited.
 fn record_report_file(folder: &mut Folder, seed: u64) {
     let found = folder.records.failures.iter_mut().find(|failure| failure.seed == seed && !failure.todo.is_empty());
     let Some(failure) = found else { return };

@@ -1,4 +1,4 @@
-//! `vestibule-sim run`: plays one seed or scenario.
+//! `vestibule-sim run`: runs one seed or scenario.
 
 use super::play::{Planting, Program, RunSelector};
 use crate::plan::{Step, When};
@@ -51,7 +51,7 @@ pub(super) fn main(args: &Args, program: Program) -> Result<ExitCode, String> {
     Ok(summary.inspect(report).map_or(ExitCode::FAILURE, |_| ExitCode::SUCCESS))
 }
 
-/// The script of a run that is over, with the faults that were drawn as steps, and as long a sale as it had.
+/// Builds a script that reproduces a finished run, with its random faults as explicit steps and the same sale duration.
 fn reproduction_script(script: &Script, lull: Duration, trace: &Trace) -> Script {
     let start = trace.beginning_of(SALE).unwrap_or(trace.last_step());
     let is_fault = |meaning| matches!(meaning, Meaning::Fault(_));

@@ -20,7 +20,7 @@ use std::time::Duration;
 pub(crate) struct Args {
     #[command(flatten)]
     which: RunSelector,
-    /// Writes the smallest scenario to this file too, each time that a smaller one is found.
+    /// Also writes the smallest scenario to this file whenever a smaller one is found.
     #[arg(long, value_name = "FILE")]
     into: Option<PathBuf>,
     /// Stops after this many minutes with the smallest scenario so far.
@@ -60,17 +60,17 @@ struct Shrinker<'a> {
     name: &'a str,
     added: Added,
     folder: &'a Path,
-    /// The smallest that fails, and how it does.
+    /// The smallest failing script so far.
     script: Script,
     plan: Plan,
     fall: FailureReport,
-    /// What has been played.
+    /// The scripts that have already been run.
     played: BTreeSet<String>,
     runs: u64,
 }
 
 impl<'a> Shrinker<'a> {
-    /// Plays the run as it is, and has it written down.
+    /// Executes the original run and records it as a scenario.
     fn begin(args: &'a Args, run: &'a Run, added: Added, folder: &'a Path) -> Result<Self, String> {
         let written = folder.join("written.txt");
         let played =
@@ -91,9 +91,9 @@ impl<'a> Shrinker<'a> {
         Ok(shrinking)
     }
 
-    /// Shrinks until nothing smaller fails, or until the deadline: then it returns `false`.
+    /// Shrinks until no smaller candidate fails. Returns `false` if the deadline passes first.
     fn shrink_until(&mut self, deadline: Duration) -> io::Result<bool> {
-        // What did not help is not tried again until all else has been.
+        // A rejected change is retried only after all others have been tried.
         let (mut refused, mut luck, mut has_shrunk) = (BTreeSet::new(), 0, false);
         while luck <= self.args.tries {
             if now() >= deadline {
@@ -114,7 +114,7 @@ impl<'a> Shrinker<'a> {
         Ok(true)
     }
 
-    /// Plays these at once, and takes the first that fails in the same way. Returns which that was.
+    /// Runs candidates in parallel and keeps the first with the same failure. Returns its index.
     fn try_candidates(&mut self, some: &[Candidate]) -> io::Result<Option<usize>> {
         let mut playing = Vec::new();
         for (index, Candidate { script, .. }) in some.iter().enumerate() {
@@ -165,7 +165,7 @@ impl<'a> Shrinker<'a> {
     }
 }
 
-/// Starts to play a script from this file. The run is written down in `written`.
+/// Starts running a script from `file`. The run is recorded as a scenario in `written`, if given.
 fn start(script: &Script, file: &Path, written: Option<&Path>) -> io::Result<RunProcess> {
     std::fs::write(file, script.to_string())?;
     let mut command = process::self_command(["run", "--scenario"])?;

@@ -14,7 +14,7 @@ pub(super) struct Candidate {
     pub(super) script: Script,
 }
 
-/// Times are not made shorter than this.
+/// Durations are never shrunk below this.
 const SPAN_MIN: Duration = Duration::from_millis(250);
 
 fn is_fault(step: &Step) -> bool {
@@ -42,7 +42,7 @@ pub(super) fn candidates(script: &Script, plan: &Plan) -> Vec<Candidate> {
     all
 }
 
-/// With fewer buyers and machines, and with less that is unusual.
+/// Candidates with fewer buyers, fewer machines or fewer non-default settings.
 fn fewer(script: &Script, plan: &Plan) -> Vec<Candidate> {
     let options = &plan.options;
     let counts = [
@@ -81,7 +81,7 @@ fn fewer(script: &Script, plan: &Plan) -> Vec<Candidate> {
     values.into_iter().map(set).collect()
 }
 
-/// With less time: before a fault, in it, and after the last one.
+/// Candidates with less time before a fault, during a fault, or after the last fault.
 fn shorter(script: &Script, plan: &Plan) -> Vec<Candidate> {
     let half = |span: Duration| Duration::from_millis(span.as_millis() as u64 / 2);
     let times: Vec<Duration> = script.steps.iter().filter_map(|step| step.when.time()).chain([plan.sale]).collect();

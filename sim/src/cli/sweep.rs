@@ -1,4 +1,4 @@
-//! `vestibule-sim sweep`: plays many seeds, each in a process of its own.
+//! `vestibule-sim sweep`: runs many seeds, each in its own process.
 
 use super::operations::operations;
 use super::play::{Planting, Program, RunSelector};
@@ -18,7 +18,7 @@ use std::time::Duration;
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
-    /// How many seeds.
+    /// Number of seeds to run.
     #[arg(long, default_value_t = 60, value_parser = clap::value_parser!(u64).range(1..))]
     seeds: u64,
     /// Runs more seeds, up to this total, until every kind of fault and call is covered.
@@ -52,7 +52,7 @@ pub(crate) struct Args {
     planting: Planting,
 }
 
-/// From this many seeds on, a sweep fails if a kind of fault or call never came.
+/// A sweep with at least this many seeds fails unless every kind of fault and call occurred.
 const COMPLETE_MIN: u64 = 60;
 /// This many consecutive seeds target every crash point twice.
 const EDGES_MIN: u64 = 2 * EDGE_EVERY * EDGES.len() as u64;
@@ -91,7 +91,7 @@ const VISITS: &[&str] = &[
     "SlowHead",
 ];
 
-/// The counts that are added up, by the word that `run` prints before them.
+/// The counters to sum, identified by their labels in the output of `run`.
 const COUNTED: [&str; 13] = [
     "done",
     "refused",
@@ -111,7 +111,7 @@ const COUNTED: [&str; 13] = [
 /// Evictions that must occur at least once.
 const EVICTIONS: &[&str] = &["events", "requests-asked-again"];
 
-/// What must happen with payments at least once: see `Webhooks::counts` and `Books::counts`.
+/// Payment events that must occur at least once. See `Webhooks::counts` and `Books::counts`.
 const WEBHOOKS: &[&str] = &[
     "late",
     "notice-twice",
@@ -124,11 +124,11 @@ const WEBHOOKS: &[&str] = &[
     "too-slow",
 ];
 
-/// What must happen in upgrades at least once: see `Upgrades::counts`.
+/// Upgrade events that must occur at least once. See `Upgrades::counts`.
 const UPGRADES: &[&str] =
     &["back", "dead-ticket", "forward", "led-by-new", "led-by-old", "new-ticket", "raised-in-sale"];
 
-/// What must happen to relays at least once: see `Relays::counts`.
+/// Relay events that must occur at least once. See `Relays::counts`.
 const RELAYS: &[&str] = &["crashed-after-sending", "parked", "repeated", "retried", "taken-over"];
 
 /// The results of all seeds together.
@@ -138,7 +138,7 @@ struct Totals {
     begun: Duration,
     played: u64,
     simulated_ms: u64,
-    /// By what is counted, then by name.
+    /// Counters by category, then by name.
     counts: BTreeMap<String, BTreeMap<String, u64>>,
     failures: Vec<(u64, String)>,
 }
@@ -188,7 +188,7 @@ pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
         playing = left;
         std::thread::sleep(process::PAUSE);
     }
-    // A scenario, or settings of one's own, may rule out what the product's sweep has to cover.
+    // A scenario or custom settings may make the standard coverage unreachable.
     Ok(totals.report(
         seeds,
         program.settings.is_empty() && run.is_none(),
@@ -247,7 +247,7 @@ impl Totals {
         }
     }
 
-    /// Everything that must come at least once in a sweep of this size, and never did.
+    /// The coverage that a sweep of this size requires but has not reached.
     fn missing(&self) -> Vec<String> {
         let kinds = KINDS.iter().map(|(_, name, _)| ("faults", *name));
         let edges = EDGES.iter().filter(|_| self.played >= EDGES_MIN).map(|(_, name)| ("edges", *name));

@@ -1,4 +1,4 @@
-//! The result of a run in a process of its own.
+//! Parses the result of a run from a child process's output.
 
 use super::process::{self, RunProcess};
 use crate::sentence::read_span;
@@ -10,15 +10,15 @@ use std::time::Duration;
 pub(super) enum Verdict {
     /// Nothing was wrong.
     Passed,
-    /// A checker saw an invariant that does not hold.
+    /// A checker found an invariant violation.
     Violation { checker: String },
     /// The code under test panicked, in this file.
     Panic(String),
     /// Something did not happen in time.
     TooLate(String),
-    /// It failed otherwise: it was void, or could not be played.
+    /// The run was inconclusive or could not be executed.
     Other(String),
-    /// It did not end.
+    /// The run timed out and was killed.
     Killed,
 }
 
@@ -47,7 +47,7 @@ pub(super) struct FailureReport {
     pub(super) what: String,
     /// The failure without run-specific details. Equal signatures mean the same failure.
     pub(super) signature: String,
-    /// How long after the beginning of the sale; nothing if that had not begun.
+    /// The time from the start of the sale to the failure. Zero if the sale had not started.
     pub(super) into_sale: Duration,
 }
 
@@ -55,7 +55,7 @@ pub(super) struct FailureReport {
 const SIGNATURE_WORDS: usize = 4;
 
 impl FailureReport {
-    /// `None` if the run passed, was void or could not be played.
+    /// Returns `None` if the run passed, was inconclusive or could not be executed.
     pub(super) fn of(text: &str) -> Option<Self> {
         let what = text.lines().find_map(|line| line.strip_prefix("FAILED "))?.to_owned();
         let way = match Verdict::of(false, text) {
@@ -75,7 +75,7 @@ impl FailureReport {
     }
 }
 
-/// How many simulated milliseconds a run that passed has printed.
+/// Parses the simulated milliseconds from the output of a passing run.
 pub(super) fn simulated_ms(text: &str) -> u64 {
     text.lines().find_map(|line| line.strip_prefix("passed: ")?.split(' ').next()?.parse().ok()).unwrap_or(0)
 }
@@ -87,7 +87,7 @@ fn place(what: &str) -> String {
     file.rsplit_once("/src/").map_or(file, |(start, _)| &file[start.rfind('/').map_or(0, |at| at + 1)..]).to_owned()
 }
 
-/// Plays a seed with a bug, or without one. A run that takes longer than `timeout` is ended.
+/// Runs a seed, optionally with a planted bug. The run is killed after `timeout`.
 pub(super) fn run_seed(seed: u64, bug: Option<&str>, timeout: Duration) -> io::Result<Verdict> {
     let mut command = process::seed_command(seed)?;
     command.args(bug.into_iter().flat_map(|name| ["--plant", name]));

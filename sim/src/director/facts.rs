@@ -9,11 +9,11 @@ use vestibule_engine::{Event, HoldId, OrderId, PaymentId, PaymentOutcome, Places
 
 #[derive(Default)]
 pub(super) struct Facts {
-    /// Holds that live, with their buyers and places.
+    /// Active holds, with their buyers and seats.
     holds: BTreeMap<HoldId, (UserId, Places)>,
     buyers: BTreeMap<OrderId, UserId>,
     sold: BTreeMap<(ShowtimeId, SeatId), OrderId>,
-    /// What the provider took and gave back, and for which order.
+    /// The provider's charges and refunds, each with its order.
     charges: BTreeMap<PaymentId, (OrderId, i64)>,
     refunds: BTreeMap<PaymentId, (OrderId, i64)>,
 }
@@ -26,7 +26,8 @@ impl Facts {
                 Event::SeatsHeld { hold, user, places, .. } => drop(self.holds.insert(*hold, (*user, places.clone()))),
                 Event::HoldReleased { hold, .. } | Event::HoldExpired { hold, .. } => drop(self.holds.remove(hold)),
                 Event::OrderPlaced { order, user, .. } => drop(self.buyers.insert(*order, *user)),
-                // No event says that a hold was bought. Buyers with a name never change theirs, so its places tell.
+                // No event identifies the hold that was bought. Named buyers never change their holds, so match by
+                // seats.
                 Event::OrderCompleted { user, places, .. } => {
                     self.holds.retain(|_, (of, held)| (&*of, &*held) != (user, places))
                 }

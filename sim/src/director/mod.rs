@@ -17,36 +17,36 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 use std::time::Duration;
 
-/// How long a fault may wait until it can come.
+/// How long a fault may wait to be injected.
 const TIMEOUT: Duration = Duration::from_secs(30);
-/// How often it is tried meanwhile.
+/// The retry interval for a waiting fault.
 const RETRY: Duration = Duration::from_millis(20);
 
 /// Why a scenario cannot go on.
 pub(crate) enum Halt {
     /// An expectation failed.
     Wrong(Violation),
-    /// A fault could not come, or came too late for what is expected behind it.
+    /// A fault could not be injected, or was injected too late for a subsequent expectation.
     Stuck(String),
 }
 
 pub(crate) struct Director {
     trace: Trace,
     todo: VecDeque<Step>,
-    /// What is expected by some time or in the end, as it is written and with `it` filled in.
+    /// Pending expectations, each as written and with the pronoun `it` resolved.
     awaited: Vec<(Step, Sentence)>,
     people: BTreeMap<String, Rc<Person>>,
     facts: Facts,
     /// The target of the last fault.
     it: Option<Who>,
-    /// When the next step was first tried, and when last.
+    /// The times of the first and the latest attempt at the next step.
     tried: Option<(Duration, Duration)>,
-    /// The faults that have come.
+    /// The faults injected so far.
     injected: Vec<Step>,
 }
 
 impl Director {
-    /// Sets the buyers with a name on machines of their own.
+    /// Creates the director and gives each named buyer a separate machine.
     pub(crate) fn new(plan: &Plan, plant: &mut Plant, shop: &Shop, trace: &Trace) -> Self {
         let people: BTreeMap<String, Rc<Person>> =
             plan.named_buyers().into_iter().map(|name| (name, Rc::default())).collect();
@@ -62,19 +62,19 @@ impl Director {
                 }
             });
         }
-        // The world checks what is expected of the whole sale.
+        // Expectations about the whole sale are checked by the `world` module.
         let todo =
             plan.steps.iter().filter(|step| !matches!(step.sentence.meaning, Meaning::Demand(_))).cloned().collect();
         let (awaited, facts, it, tried, struck) = Default::default();
         Self { trace: trace.clone(), todo, awaited, people, facts, it, tried, injected: struck }
     }
 
-    /// Whether no step is left but those of the end.
+    /// Whether only `in the end` steps remain.
     pub(crate) fn is_done(&self) -> bool {
         self.todo.is_empty() && self.awaited.iter().all(|(step, _)| step.when == When::End)
     }
 
-    /// A fault that has come and has not taken effect.
+    /// An injected fault that has not taken effect, if any.
     pub(crate) fn without_effect(&self, plant: &Plant) -> Option<&Step> {
         self.injected.iter().find(|step| step.sentence.kind().is_some_and(|kind: Kind| plant.tally.of(kind) == 0))
     }
@@ -83,7 +83,7 @@ impl Director {
         self.facts.observe(look);
     }
 
-    /// Takes the steps that are due `now`, counted from the beginning of the sale.
+    /// Runs the steps that are due. `now` is relative to the start of the sale.
     pub(crate) fn act(&mut self, now: Duration, faults: &mut Faults, plant: &mut Plant) -> Result<(), Halt> {
         while let Some(step) = self.todo.front().filter(|step| !matches!(step.when, When::At(at) if at > now)).cloned()
         {
@@ -111,12 +111,12 @@ impl Director {
         self.check_expectations(plant, |when| when.time().map(|time| now >= time)).map_err(Halt::Wrong)
     }
 
-    /// Checks what is expected in the end.
+    /// Checks the `in the end` expectations.
     pub(crate) fn finish(&mut self, plant: &Plant) -> Result<(), Violation> {
         self.check_expectations(plant, |_| Some(true))
     }
 
-    /// Tries a fault. Returns whether it has come.
+    /// Tries to inject a fault. Returns whether it was injected.
     fn try_inject(
         &mut self,
         step: &Step,
@@ -147,7 +147,8 @@ impl Director {
         Ok(false)
     }
 
-    /// Looks at what is awaited. `is_over` says whether the time of a step is over; `None` if it has not begun.
+    /// Checks pending expectations. `is_over` returns whether a step's time window has ended, or `None` if it has not
+    /// begun.
     fn check_expectations(&mut self, plant: &Plant, is_over: impl Fn(When) -> Option<bool>) -> Result<(), Violation> {
         for (step, fact) in std::mem::take(&mut self.awaited) {
             let user = fact.who.as_ref().and_then(Who::host).and_then(|name| self.people.get(&name)?.user.get());

@@ -48,7 +48,7 @@ impl FileState {
         }
     }
 
-    /// All that has been written so far.
+    /// The extent of all writes so far.
     pub(super) fn now(&self) -> Extent {
         Extent { writes: self.writes, len: self.cached.len() }
     }
@@ -66,7 +66,8 @@ impl FileState {
         }
     }
 
-    /// The same for a random part of the sectors. Returns how many are lost.
+    /// Copies a random subset of the unsynced sectors up to `extent` to the platter. Returns the number of sectors
+    /// lost.
     pub(super) fn settle_some(&mut self, extent: Extent, random: &mut ChaCha8Rng) -> u64 {
         let mut lost = 0;
         // The new length can be lost like any other write.

@@ -1,4 +1,4 @@
-//! What a sync covers, and when a disk counts as full.
+//! Tests of sync coverage and disk-full detection.
 
 use super::*;
 

@@ -12,7 +12,7 @@ use std::time::Duration;
 use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
 
-/// How far the clock of a gateway may be off. Two of them can differ by twice as much, and tokens allow a minute.
+/// The range of a gateway's clock skew. Two gateways can differ by twice the maximum, and tokens tolerate one minute.
 const GATEWAY_CLOCK_MS: RangeInclusive<u64> = 2_000..=20_000;
 
 /// The randomness of one fault. It depends only on the seed, the kind and the time, with one stream per parameter. A
@@ -90,7 +90,7 @@ fn is_link_fault(kind: Kind) -> bool {
     matches!(kind, Kind::Partition | Kind::PartitionOneWay | Kind::Loss | Kind::Delay)
 }
 
-/// The machine that has a role now. The one that is `taken` is not drawn.
+/// Resolves a role to the machine that currently has it. Random choices exclude `taken`.
 fn find(who: Who, taken: Option<String>, plant: &Plant, dice: &mut Dice) -> Option<Who> {
     let nodes = |nodes: Vec<NodeId>| nodes.into_iter().map(Who::Node).collect();
     let mut found: Vec<Who> = match who {
@@ -113,7 +113,7 @@ pub(super) fn pick<T: Clone>(from: &[T], dice: &mut Dice) -> Option<T> {
     (!from.is_empty()).then(|| dice.pick(from).clone())
 }
 
-/// The nodes that lead a group, as far as they know.
+/// The nodes that report themselves as leader of a group.
 fn leaders(plant: &Plant) -> Vec<NodeId> {
     let leads = |node: &NodeId| {
         let running = plant.machines[node].node();
@@ -138,7 +138,7 @@ fn amount(kind: Kind, dice: &mut Dice) -> Option<i64> {
     Some(if has_sign && dice.percent(50) { -amount } else { amount })
 }
 
-/// How many milliseconds a fault lasts, if its sentence says so.
+/// The duration range in milliseconds, for kinds of fault that take a duration.
 fn span(kind: Kind) -> Option<RangeInclusive<u64>> {
     Some(match kind {
         Kind::Kill | Kind::PowerCut => 20..=3_000,
@@ -159,7 +159,7 @@ fn span(kind: Kind) -> Option<RangeInclusive<u64>> {
     })
 }
 
-/// How long a sync that stalls takes.
+/// Chooses the duration of a stalled sync.
 pub(super) fn stall(dice: &mut Dice) -> Duration {
     let stall = STALL.as_millis() as u64;
     dice.millis(stall..=3 * stall)

@@ -12,13 +12,13 @@ use std::rc::Rc;
 use std::time::Duration;
 use vestibule_raft::types::NodeId;
 
-/// How long after it was made a copy of disks is put back, in milliseconds. By then the other nodes have mostly stored
-/// that this node's data was newer. Otherwise it waits as long again.
+/// The delay between copying a node's disks and restoring the copy, in milliseconds. By then the other nodes have
+/// usually recorded that the node had newer data. If not, the rollback is postponed by this delay.
 const OLD_COPY_AGE_MIN: u64 = 2_500;
 const OLD_COPY_AGE_MAX: u64 = 6_000;
 
 impl Faults {
-    /// Damages the data of a node, and says where. `None` if it may not lose any now.
+    /// Damages a node's data and returns the location. Returns `None` if the node must not lose data now.
     pub(super) fn damage(
         &mut self,
         node: NodeId,
@@ -72,7 +72,7 @@ impl Faults {
         let is_allowed = match kind {
             Kind::LogRot | Kind::ManifestRot => can_be_replaced(),
             Kind::DiskLoss | Kind::OldCopy => can_be_replaced() && plant.directory().0.contains_key(&node),
-            // With two at once, entries that a majority had agreed on could be lost.
+            // Truncating two nodes' logs at once could lose committed entries.
             Kind::CutTail => plant.members().iter().all(|node| {
                 let other = &plant.machines[node];
                 !other.has_lost_tail.get() && !other.node().is_some_and(|node| node.is_in_doubt())
@@ -82,8 +82,8 @@ impl Faults {
         is_allowed && plant.members().contains(&node) && plant.may_lose_storage(node)
     }
 
-    /// Whether there is a spare machine for this fault: one that does not have to replace a node, and that no other
-    /// kind of the mix needs in order to come at all.
+    /// Whether a spare machine is available for this fault. Spares are reserved for node replacements and for other
+    /// enabled faults that could not occur without one.
     pub(super) fn has_spare(&self, kind: Kind, plant: &Plant) -> bool {
         let is_waited_for = |machine: &&Rc<Machine>| {
             machine.is_rotten.get() || machine.has_rotten_manifest.get() || machine.standing.get() == Standing::Lost
@@ -93,7 +93,8 @@ impl Faults {
         plant.spares().len() > waiting + self.mix.kinds().filter(needs_one).count()
     }
 
-    /// Puts a copy back, once every other node knows that this node's data was newer. `false` if it has to wait.
+    /// Restores an old copy once every other node has recorded that this node had newer data. Returns `false` if the
+    /// rollback must wait.
     pub(super) fn roll_back_disks(&self, copy: &OldCopy, plant: &mut Plant) -> bool {
         let machine = plant.machines[&copy.node].clone();
         let knows = |node: &NodeId| {
@@ -117,5 +118,5 @@ impl Faults {
     }
 }
 
-/// How long a copy that cannot be put back yet waits.
+/// The retry interval for a postponed rollback.
 pub(super) const ROLLBACK_RETRY_INTERVAL: Duration = Duration::from_millis(OLD_COPY_AGE_MIN);

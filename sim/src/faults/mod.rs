@@ -2,17 +2,16 @@
 //!
 //! To add a fault:
 //!
-//! 1. Add a [`Kind`], and its name and weight to [`KINDS`]. This changes the run that each seed produces, so
-//!    recheck the seeds that tests name.
-//! 2. Give it a sentence in `sentence/list.rs`, fill its blanks in `choose`, and add an arm to `strike`. That returns
-//!    `None` if there was nothing to strike, and is then tried again.
-//! 3. Call `Tally::happened` where the fault takes effect: in `strike`, or in the disk, the store, the machine or the
+//! 1. Add a [`Kind`], and add its name and weight to [`KINDS`]. This changes the run that each seed produces, so
+//!    recheck the seeds used in tests.
+//! 2. Add its scenario syntax to `sentence/list.rs`, choose its parameters in `choose`, and add an arm to `strike`. If
+//!    there is no target, `strike` returns `None` and is retried.
+//! 3. Call `Tally::happened` where the fault takes effect: in `strike`, the disk, the store, the machine or the
 //!    operator.
-//! 4. A fault that lasts for a while is an `Effect`, begun with `Faults::begin`. Effects may overlap, and end before
-//!    the cluster has to converge.
-//! 5. Ask `Plant::may_lose_storage` before something durable is damaged: a majority of each group's voters must keep
-//!    its data.
-//! 6. A kind that uses up a spare machine says so in `Kind::takes_spare`.
+//! 4. For a fault with a duration, start an `Effect` with `Faults::begin`. Effects may overlap, and end before the
+//!    cluster has to converge.
+//! 5. Check `Plant::may_lose_storage` before damaging durable data: a quorum of each group must keep its data.
+//! 6. If the fault consumes a spare machine, add it to `Kind::takes_spare`.
 
 mod choose;
 mod damage;
@@ -37,7 +36,7 @@ use vestibule_raft::types::NodeId;
 /// How long to wait for a crash at the targeted crash point. The run is valid without one, because that point may never
 /// be reached.
 const CRASH_POINT_TIMEOUT: Duration = Duration::from_secs(40);
-/// How long a fault may take to take effect before it is tried again.
+/// How long to wait for a fault to take effect before retrying it.
 const EFFECT_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// How often a rolling restart checks whether a node has caught up.
@@ -48,7 +47,7 @@ const ROLL_INTERVAL: Duration = Duration::from_millis(50);
 struct Rolling {
     /// The nodes that are still to be restarted; the next one is last in the list.
     left: Vec<NodeId>,
-    /// The node whose turn it is, and the life in which it was asked to stop, if it was.
+    /// The node being restarted and, once shutdown has been requested, its start count at that time.
     turn: Option<(NodeId, Option<u64>)>,
 }
 
@@ -59,11 +58,11 @@ enum Heal {
     /// A gateway or a service starts.
     BootHost(String),
     End(u64),
-    /// Old disks come back: see [`rollback`].
+    /// An old copy of the disks is restored. See [`rollback`].
     PutBack(Rc<OldCopy>),
 }
 
-/// What is to be healed, when, and the number of the fault that it is a part of.
+/// A scheduled recovery action, with its time and the number of its fault.
 struct Pending {
     due: Duration,
     heal: Heal,
@@ -75,22 +74,22 @@ pub struct Faults {
     mix: Mix,
     /// How long all kinds of fault are injected. Afterwards only kinds that have not yet occurred are.
     chaos: Duration,
-    /// Decides when faults come, and which. Nothing else is drawn from it, so that faults which are written down play
-    /// the same run.
+    /// The random stream for the times and kinds of faults. It has no other use, so that a scenario with the same
+    /// faults reproduces the run.
     dice: Dice,
-    /// Decides all else.
+    /// The seed for all other random choices.
     seed: u64,
     trace: Trace,
     begun: Option<Duration>,
     next: Duration,
     next_roll: Duration,
-    /// All kinds of the mix in the order in which each comes for the first time, and when each was last tried.
+    /// The enabled kinds of fault, in order of first injection, each with the time of its last attempt.
     tried: Vec<(Kind, Option<Duration>)>,
     pending: Vec<Pending>,
     rolling: Option<Rolling>,
-    /// Every fault so far. Its place here is its number.
+    /// The faults injected so far, indexed by fault number.
     injected: Vec<Sentence>,
-    /// How long nodes that were asked to stop stay down, where a scenario says so.
+    /// The downtime after a graceful shutdown, for nodes where the scenario specifies one.
     stays_down: BTreeMap<NodeId, Duration>,
 }
 
@@ -107,23 +106,23 @@ impl Faults {
         Self { mix, chaos, dice, seed, trace, begun, next, next_roll, tried, pending, rolling, injected: struck, stays_down }
     }
 
-    /// Whether every kind of the mix has taken effect at least once, and the script is done.
+    /// Whether every enabled kind of fault has taken effect at least once, and the script is done.
     pub fn are_complete(&self, plant: &Plant) -> bool {
         self.missing(plant).is_empty() && self.mix.script.is_empty() && self.rolling.is_none()
     }
 
-    /// Whether the run targets an edge at which nothing has ended yet, and still waits for that.
+    /// Whether the run is still waiting for a crash at its targeted crash point.
     pub fn misses_edge(&self, plant: &Plant) -> bool {
         let waits = self.begun.is_none_or(|begun| plant.elapsed() < begun + CRASH_POINT_TIMEOUT);
         waits && self.mix.edge.is_some_and(|edge| !plant.edges().contains_key(&edge))
     }
 
-    /// The kinds of the mix that have not taken effect.
+    /// The enabled kinds of fault that have not taken effect.
     pub fn missing(&self, plant: &Plant) -> Vec<Kind> {
         self.mix.kinds().filter(|kind| plant.tally.of(*kind) == 0).collect()
     }
 
-    /// Ends faults that are due to end, and strikes if it is time.
+    /// Ends expired faults, and injects a new one if it is due.
     pub fn act(&mut self, plant: &mut Plant) {
         let now = plant.elapsed();
         let begun = *self.begun.get_or_insert(now);
@@ -144,7 +143,7 @@ impl Faults {
         let gap_max = u64::try_from(self.mix.gap_max.as_millis()).unwrap_or(u64::MAX);
         self.next = now + self.dice.millis(1..=gap_max);
         let misses_edge = self.misses_edge(plant);
-        // First each kind once, then as the weights say.
+        // Inject each kind once, then choose by weight.
         let is_wanted = |(kind, tried): &&mut (Kind, Option<Duration>)| {
             plant.tally.of(*kind) == 0 && tried.is_none_or(|tried| now >= tried + EFFECT_TIMEOUT)
         };
@@ -162,7 +161,7 @@ impl Faults {
         }
     }
 
-    /// Notes a fault that has come.
+    /// Records an injected fault.
     fn record_injected(&mut self, fault: &Sentence, details: &str) {
         let kind = fault.kind().map(|kind| kind.to_string()).unwrap_or_default();
         let details = if details.is_empty() { String::new() } else { format!(" ({details})") };
@@ -172,7 +171,7 @@ impl Faults {
         self.injected.push(fault.clone());
     }
 
-    /// Plans the end of the fault that strikes now, or of a part of it.
+    /// Schedules full or partial recovery from the fault being injected.
     fn schedule_heal(&mut self, span: Duration, heal: Heal, plant: &Plant) {
         self.pending.push(Pending { due: plant.elapsed() + span, heal, fault: Some(self.injected.len()) });
     }
@@ -207,7 +206,7 @@ impl Faults {
         }
     }
 
-    /// Nodes that are down start again a little later.
+    /// Schedules a restart for nodes that have gone down.
     pub fn note_ended(&mut self, nodes: &[NodeId], now: Duration) {
         for node in nodes {
             let span = self.stays_down.remove(node).unwrap_or_else(|| self.pause(&host_name(*node), now));

@@ -17,11 +17,11 @@ use vestibule_engine::Timestamp;
 use vestibule_raft::seams::Clock;
 use vestibule_raft::types::NodeId;
 
-/// A kill or power cut in mid-write that has not come for this long comes at any edge, not only at the one that the run
-/// targets.
+/// If no mid-write kill or power cut has occurred after this long, any crash point is used instead of only the targeted
+/// one.
 const OVERDUE: Duration = Duration::from_secs(40);
 
-/// The least number of nodes in a cluster: as many as a group has replicas.
+/// The minimum cluster size, equal to the number of replicas per group.
 const NODES_MIN: usize = 3;
 
 impl Faults {
@@ -52,7 +52,7 @@ impl Faults {
         Some(fault)
     }
 
-    /// Faults of the network. These and the functions below return what the sentence does not say.
+    /// Injects a network fault. Like the functions below, it returns details that the scenario step does not include.
     fn strike_links(&mut self, fault: &Sentence, kind: Kind, sides: (&Who, &Who), plant: &mut Plant) -> String {
         let side = |who: &Who, other: &Who| match who.host() {
             Some(host) => vec![host],
@@ -126,13 +126,13 @@ impl Faults {
                 }
                 plant.tally.happened(kind);
             }
-            // With two at once, nodes could not tell which clocks are right.
+            // With two skewed clocks at once, nodes could not determine which clocks are right.
             Kind::ClockJump if plant.has_far_clock() => return None,
             Kind::ClockSkew | Kind::ClockJump => {
                 self.begin(span, Effect::Skew(node, amount), plant);
                 plant.tally.happened(kind);
             }
-            // With two at once, one more failed node would leave no reachable majority.
+            // With two expired certificates at once, one more node failure would lose the quorum.
             Kind::ExpiredCertificate if plant.has_expired_certificate() => return None,
             Kind::ExpiredCertificate => {
                 let until = Timestamp(machine.clock.now().0 + amount.unsigned_abs());
@@ -141,7 +141,7 @@ impl Faults {
             Kind::SyncError => machine.disk.fail_after(Op::Sync, dice.within(0..=20)),
             Kind::WriteError => machine.disk.fail_after(Op::Write, dice.within(0..=20)),
             Kind::ReadError | Kind::DirectorySyncError | Kind::CreateError | Kind::NameError => {
-                // A running node rarely does this, but a node that starts and lacks a file does.
+                // These operations are rare on a running node, but occur when a node starts with a file missing.
                 let (op, after) = match kind {
                     Kind::ReadError => (Op::Read, dice.within(0..=3)),
                     Kind::DirectorySyncError => (Op::SyncDirectory, dice.within(0..=1)),
@@ -170,7 +170,7 @@ impl Faults {
             Kind::SlowDisk => self.begin(span, Effect::SlowDisk(node, delay), plant),
             Kind::DiskFull => {
                 let capacity = machine.disk.used_bytes() + dice.within(0..=200_000);
-                // Only a store that was full is made anew.
+                // A store is only rebuilt after it has been full.
                 let fills_store = dice.percent(50) || self.mix.edge == Some(Edge::StoreAnew);
                 let room = fills_store.then(|| dice.within(0..=10));
                 self.begin(span, Effect::Full(node, capacity, room), plant);
@@ -229,7 +229,7 @@ impl Faults {
         Some(String::new())
     }
 
-    /// Faults that name no machine.
+    /// Injects a fault that targets no specific machine.
     fn strike_cluster(&mut self, fault: &Sentence, kind: Kind, dice: &mut Dice, plant: &mut Plant) -> Option<String> {
         match kind {
             Kind::KillInWrite | Kind::PowerCutInWrite => return Some(arm_crash_points(fault, kind, dice, plant)),
@@ -263,7 +263,7 @@ impl Faults {
     /// node.
     fn choose_crash_point(&self, fault: &mut Sentence, kind: Kind, dice: &mut Dice, plant: &Plant) -> Option<()> {
         let share = if self.misses_edge(plant) { 85 } else { 20 };
-        // The run has waited long enough for an edge that is hardly ever passed.
+        // Stop waiting for a crash point that is rarely reached.
         let is_overdue = plant.tally.of(kind) == 0 && self.begun.is_some_and(|begun| plant.elapsed() > begun + OVERDUE);
         fault.edge = match self.mix.edge.filter(|_| dice.percent(share)) {
             _ if is_overdue => None,
@@ -283,12 +283,12 @@ impl Faults {
     }
 }
 
-/// Lets a node or its machine end in the middle of a write. With a certain edge, fuses are set on all nodes, because
-/// not every node passes it.
+/// Arms a mid-write crash or power cut. A specific crash point is armed on all nodes, because not every node reaches
+/// it.
 fn arm_crash_points(fault: &Sentence, kind: Kind, dice: &mut Dice, plant: &Plant) -> String {
     let passes_max = match fault.edge {
         Some(edge) if faults_leading_to(edge).is_empty() => 2,
-        // This edge is not passed often.
+        // This crash point is rarely reached.
         Some(_) => 0,
         None => 15,
     };

@@ -1,4 +1,4 @@
-//! Payments on the provider's page.
+//! Payments on the provider's hosted payment page.
 //!
 //! ```text
 //!   Open ──▶ Pending ──▶ Paid, Failed
@@ -12,23 +12,23 @@ use std::time::Duration;
 use vestibule_engine::{Money, OrderId, PaymentId, PaymentOutcome};
 use vestibule_payments::{BeginRequest, Cancel, Status, WebhookEvent};
 
-/// What a buyer does on the page.
+/// A buyer's action on the hosted payment page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Choice {
-    /// Pays, or is declined.
+    /// The payment succeeds or is declined immediately.
     Now(PaymentOutcome),
     /// The bank returns this outcome after this delay.
     Later(PaymentOutcome, Duration),
-    /// Pays just before a gateway ends the payment.
+    /// The buyer pays just before a gateway cancels the payment.
     LastMoment,
 }
 
 pub(super) struct Page {
-    /// What it takes when it is paid. That may not be what was asked for.
+    /// The charge made when the buyer pays. Its amount may differ from the requested one.
     charge: Charged,
     is_wrong: bool,
     status: Status,
-    /// When the bank answers, and how.
+    /// The time and outcome of the bank's response.
     bank: Option<(Duration, PaymentOutcome)>,
     pays_at_cancel: bool,
 }
@@ -45,8 +45,8 @@ pub(super) fn charge_of(reference: &str) -> String {
 }
 
 impl ProviderLedger {
-    /// Makes a page that takes this amount, and gives its reference. `None` is an error. A key that is known gets its first
-    /// answer again, an error too.
+    /// Creates a payment page for this amount and returns its reference, or `None` on error. A known idempotency key
+    /// replays its first response, even if that was an error.
     pub(crate) fn open_page(&self, begin: &BeginRequest, amount: Money, fails: bool) -> Option<String> {
         let (mut inner, key) = (self.lock(), (begin.payment, begin.begun_at));
         if let Some(known) = inner.page_keys.get(&key) {
@@ -64,7 +64,7 @@ impl ProviderLedger {
         Some(reference)
     }
 
-    /// A buyer is on a page. If it can no longer be paid, nothing happens.
+    /// Applies a buyer's action to a payment page. Does nothing if the page no longer accepts payment.
     pub(crate) fn choose(&self, reference: &str, choice: Choice) {
         let mut inner = self.lock();
         let page = inner.pages.get_mut(reference).expect("buyers are sent only to pages that the provider has made");
@@ -86,7 +86,7 @@ impl ProviderLedger {
         self.lock().pages.get(reference).map_or(Status::Unknown, |page| page.status.clone())
     }
 
-    /// Ends a page, if it is still open.
+    /// Cancels a hosted payment if it is still open.
     pub(crate) fn cancel_page(&self, reference: &str) -> Cancel {
         let mut inner = self.lock();
         let is_closed = inner.is_closed;
@@ -105,13 +105,13 @@ impl ProviderLedger {
         Cancel::Canceled
     }
 
-    /// The payments of an order that took money on a page.
+    /// An order's successful hosted payments.
     pub(crate) fn paid_pages(&self, order: OrderId) -> Vec<PaymentId> {
         let is_it = |page: &&Page| page.charge.order == order && matches!(page.status, Status::Paid { .. });
         self.lock().pages.values().filter(is_it).map(|page| page.charge.payment).collect()
     }
 
-    /// Lets the banks answer that are due by then.
+    /// Applies the bank responses that are due by `until`.
     pub(super) fn apply_bank_responses(&self, inner: &mut Inner, until: Duration) {
         let due = inner.pages.iter_mut().filter_map(|(reference, page)| {
             page.bank.take_if(|(at, _)| *at <= until).map(|(_, outcome)| (reference.clone(), outcome))

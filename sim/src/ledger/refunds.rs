@@ -8,16 +8,16 @@ use std::time::Duration;
 use vestibule_engine::{PaymentId, PaymentOutcome};
 use vestibule_payments::{Cause, ProviderRefundRequest, Return, ReturnState, WebhookEvent};
 
-/// What becomes of a new refund.
+/// The planned outcome of a new refund.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum RefundPlan {
     Arrives,
     Fails,
     /// Stays pending for this duration, then ends with this outcome.
     Hangs(Duration, PaymentOutcome),
-    /// It arrives, and comes back this much later.
+    /// The refund succeeds, then bounces after this delay.
     Bounces(Duration),
-    /// The call fails, and so does every other under its key until that is forgotten.
+    /// The call fails, and so does every retry until its idempotency key expires.
     StoredError,
 }
 
@@ -27,7 +27,7 @@ pub(super) struct Refund {
     page: String,
     made_at: Duration,
     state: ReturnState,
-    /// When its state changes, and to what.
+    /// The time and new state of the next transition.
     next: Option<(Duration, ReturnState)>,
 }
 
@@ -41,7 +41,7 @@ impl Refund {
         Return { reference, cause: Cause::Refund(self.asked.refund), amount: self.asked.amount, state: self.state }
     }
 
-    /// What checkers are shown, unless it is pending.
+    /// The refund as checkers see it, or `None` while it is pending.
     fn decided(&self) -> Option<Refunded> {
         match self.state {
             ReturnState::Pending => None,
@@ -52,8 +52,8 @@ impl Refund {
 }
 
 impl ProviderLedger {
-    /// Makes a refund. `None` is an error. A key that is younger than `keys_for` moves no more money, and another amount
-    /// under it is noted in `visits`. At most one refund of an order fails or bounces.
+    /// Creates a refund, or returns `None` on error. Reusing an idempotency key within `keys_for` moves no more money;
+    /// a reuse with a different amount is recorded in `visits`. At most one refund per order fails or bounces.
     pub(crate) fn refund(
         &self,
         repay: &ProviderRefundRequest,
@@ -103,14 +103,14 @@ impl ProviderLedger {
         Some(inner.refunds[number].to_response(number))
     }
 
-    /// The refunds of a payment on a page.
+    /// The refunds of a hosted payment.
     pub(crate) fn returns(&self, payment: PaymentId) -> Vec<Return> {
         let inner = self.lock();
         let all = inner.refunds.iter().enumerate().filter(|(_, refund)| refund.asked.of == Some(payment));
         all.map(|(number, refund)| refund.to_response(number)).collect()
     }
 
-    /// Lets the refunds end or bounce that are due by then.
+    /// Applies the refund transitions that are due by `until`.
     pub(super) fn advance_refunds(&self, inner: &mut Inner, until: Duration) {
         for number in 0..inner.refunds.len() {
             let refund = &mut inner.refunds[number];

@@ -5,46 +5,46 @@ use std::fmt;
 use std::time::Duration;
 use vestibule_engine::{Admission, Method, Millis};
 
-/// How a line opens.
+/// How a queue opens.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Opening {
-    /// The organiser opens it.
+    /// The organiser opens the queue.
     ByCommand,
-    /// It opens by itself, this long after the showtime was put on sale.
+    /// The queue opens automatically, this long after the showtime goes on sale.
     After(Duration),
-    /// Its entrants are fixed this long after the showtime was put on sale, and it opens once public randomness is
+    /// The entrants are fixed this long after the showtime goes on sale. The queue opens once the public randomness is
     /// known.
     Beacon(Duration),
 }
 
-/// The round of the public randomness that draws wait for.
+/// The randomness beacon round that draws wait for.
 pub(crate) const BEACON_ROUND: u64 = 7;
 
 /// How a run's showtimes are sold.
 #[derive(Debug, Clone)]
 pub struct Market {
-    /// How buyers get to the seats, for each showtime.
+    /// The queue method of each showtime.
     pub methods: Vec<Method>,
-    /// How the line of each showtime opens.
+    /// How each showtime's queue opens.
     pub openings: Vec<Opening>,
-    /// Whether seats that come free are offered to those who wait for them.
+    /// Whether released seats are offered to a waitlist.
     pub waitlist: bool,
     /// The queues' initial admission rate and concurrency limit.
     pub admission: Admission,
     /// Whether most buyers want the same few seats.
     pub storm: bool,
-    /// How many in a hundred want the best seats, not certain ones.
+    /// Percentage of buyers who request the best available seats instead of specific ones.
     pub best: u64,
-    /// How many commands in a hundred are sent again after they were answered.
+    /// Percentage of commands sent again after they were answered.
     pub again: u64,
-    /// Whether organisers leave rate and room of the lines as they are.
+    /// Whether organisers leave the queues' admission rates and concurrency limits unchanged.
     pub is_steady: bool,
-    /// Whether an organiser now and then takes all that is free off sale, so that lines find nothing.
+    /// Whether an organiser occasionally blocks all free seats, so that the showtime appears sold out.
     pub sells_out: bool,
 }
 
 impl Market {
-    /// Draws one for this many showtimes.
+    /// Generates random options for this many showtimes.
     pub fn draw(dice: &mut Dice, showtimes: usize) -> Self {
         let millis = |span: Duration| Millis(span.as_millis() as u64);
         let methods = [(Method::Passthrough, 4), (Method::Fifo, 3), (Method::Draw, 3)];
@@ -73,10 +73,10 @@ impl Market {
     }
 }
 
-/// The rates per minute that lines have in runs.
+/// The possible admission rates, per minute.
 const RATES: [u32; 5] = [30, 120, 600, 1_200, 6_000];
 
-/// Draws a new rate of a line, and how many may shop at once. Both stay high until enough was sold.
+/// Picks a new admission rate and concurrency limit. Both stay high until enough has been sold.
 pub(crate) fn pick_admission_limits(dice: &mut Dice, has_sold: bool) -> (u32, u32) {
     let rate = if has_sold { *dice.pick(&RATES) } else { RATES[RATES.len() - 1] };
     let active_max = dice.within(if has_sold { 1..=12 } else { 8..=20 });

@@ -1,4 +1,4 @@
-//! Which kinds of faults come in a run, and how often.
+//! The fault mix: which faults a run injects, and how often.
 
 use crate::dice::Dice;
 use crate::kind::{KINDS, Kind};
@@ -8,14 +8,14 @@ use std::fmt;
 use std::time::Duration;
 use vestibule_raft::types::NodeId;
 
-/// Which kinds come in a run, and how often.
+/// The kinds and frequency of a run's faults.
 #[derive(Debug, Clone, Default)]
 pub struct Mix {
     /// The kinds with their weights.
     pub weights: Vec<(Kind, u64)>,
-    /// The most time from one fault to the next.
+    /// The maximum interval between faults.
     pub gap_max: Duration,
-    /// Scripted faults that come in addition: when, which, and on which node (`None` for any).
+    /// Additional scripted faults: time, kind and node (`None` for any).
     pub script: Vec<(Duration, Kind, Option<NodeId>)>,
     /// The crash point that the run targets with most mid-write kills and power cuts.
     pub edge: Option<Edge>,
@@ -40,7 +40,7 @@ pub(crate) fn faults_leading_to(edge: Edge) -> &'static [Kind] {
 }
 
 impl Mix {
-    /// Draws some of all kinds; in a few runs none.
+    /// Picks a random subset of the fault kinds. In a few runs it is empty.
     pub fn draw(dice: &mut Dice) -> Self {
         let share = *dice.weighted(&[(0, 1), (10, 4), (25, 4), (60, 1)]);
         let drawn = KINDS.iter().filter(|(kind, ..)| !kind.is_growth_only() && dice.percent(share));
@@ -48,7 +48,7 @@ impl Mix {
         Self { weights, gap_max: dice.millis(400..=3_000), script: Vec::new(), edge: None }
     }
 
-    /// Makes the run target an edge, if its seed is one of those that do.
+    /// Sets the crash point to target, if the seed has one.
     pub fn draw_edge(&mut self, seed: u64) {
         if !seed.is_multiple_of(EDGE_EVERY) {
             return;
@@ -63,7 +63,7 @@ impl Mix {
         }
     }
 
-    /// Lets nodes, zones and groups come and go, whatever else goes wrong.
+    /// Adds the faults that change nodes, zones and groups to the mix.
     pub(crate) fn add_growth(&mut self) {
         let is_wanted =
             |kind: Kind| kind.is_growth_only() || matches!(kind, Kind::AddNode | Kind::RemoveNode | Kind::Rebalance);
@@ -72,7 +72,7 @@ impl Mix {
             .extend(KINDS.iter().filter(|(kind, ..)| is_wanted(*kind)).map(|(kind, _, weight)| (*kind, *weight)));
     }
 
-    /// Every kind that the run has.
+    /// The fault kinds enabled in the run.
     pub fn kinds(&self) -> impl Iterator<Item = Kind> {
         self.weights.iter().map(|(kind, _)| *kind).chain(self.script.iter().map(|(_, kind, _)| *kind))
     }

@@ -16,13 +16,13 @@ use vestibule_engine::{GroupId, LEVEL_MAX, Level, Millis, SetLimits};
 use vestibule_raft::node::{Bounds, NodeConfig};
 use web::WebOptions;
 
-/// The most showtimes of a run.
+/// The maximum number of showtimes in a run.
 const SHOWTIMES_MAX: usize = 2;
 
-/// The most milliseconds that a clock may permanently be off. Two such clocks differ by less than the tolerance.
+/// The maximum permanent clock skew, in milliseconds. Any two clocks stay within the nodes' skew tolerance.
 const BASE_SKEW_MAX: u64 = 120;
 
-/// Bounds and sizes of nodes: the defaults in some runs, tight in others.
+/// Node limits and sizes. Some runs use the defaults, and others use tight limits.
 #[derive(Debug, Clone)]
 pub struct Tuning {
     /// How many proposals may wait for a group's proposer, and how many share an entry.
@@ -35,9 +35,9 @@ pub struct Tuning {
     pub snapshot_bytes_per_second: u64,
     /// Bytes of rows in a page of a snapshot.
     pub checkpoint_page_bytes: usize,
-    /// Segments of the log above which groups are made to purge.
+    /// The number of log segments above which groups must purge.
     pub segments_max: usize,
-    /// How long a showtime may stay half-made before the controller finishes it.
+    /// How long a showtime may stay partly created before the controller completes it.
     pub showtime_patience: Duration,
 }
 
@@ -65,7 +65,7 @@ impl Tuning {
             tuning.proposals.len_max = *dice.pick(&[2, 5, 20]);
         }
         if tight[1] {
-            // Room for the longest command that the log takes.
+            // Leave room for the longest command that the log accepts.
             tuning.proposals.bytes_max = longest;
         }
         if tight[2] {
@@ -93,20 +93,20 @@ impl Tuning {
     }
 }
 
-/// How the nodes are upgraded in mid-sale.
+/// Options for a rolling upgrade during the sale.
 #[derive(Debug, Clone)]
 pub struct Upgrade {
-    /// The newest level that the version supports with which they begin.
+    /// The newest level that the nodes' initial version supports.
     pub from: Level,
-    /// The most time from one restart to the next.
+    /// The maximum interval between restarts.
     pub gap_max: Duration,
-    /// How many restarts in a hundred bring the older version back, as long as another node has it.
+    /// Percentage of restarts that roll back to the older version, provided another node still runs it.
     pub back: u64,
     /// How long the version of a disconnected client still counts.
     pub client_memory: Duration,
 }
 
-/// One seed in this many is an upgrade.
+/// One seed in this many includes a rolling upgrade.
 const UPGRADE_EVERY: u64 = 3;
 
 impl Upgrade {
@@ -120,40 +120,43 @@ impl Upgrade {
     }
 }
 
-/// One seed in this many has relays. Those seeds are odd, so they target no edge, which would need small segments.
+/// One seed in this many has relays. Those seeds are odd, so they target no crash point, which would need small
+/// segments.
 pub(crate) const RELAYS_EVERY: u64 = 10;
 
-/// One seed in this many has people with accounts. The first such seeds have none: scenarios are like them.
+/// One seed in this many runs the account workload. The lowest seeds are excluded because scenarios are based on them.
 const ACCOUNTS_EVERY: u64 = 7;
 
-/// In one seed of this many the cluster grows, and in every seed from [`GROWTH_FROM`] on.
+/// The cluster grows in one seed in this many, and in every seed from [`GROWTH_FROM`] on.
 const GROWTH_EVERY: u64 = 5;
 const GROWTH_FROM: u64 = 1_000_000;
-/// The most groups that a run adds.
+/// The maximum number of groups that a run adds.
 pub(crate) const GROUPS_ADDED_MAX: u32 = 4;
 
-/// The fewest requests that must be under way when gateways are stopped, in total, for a run to prove anything.
+/// A run is inconclusive if fewer requests than this, in total, were in flight during gateway shutdowns.
 const DRAINED_MIN: u64 = 5;
 
 /// A run's expectations, in addition to the invariants.
 #[derive(Debug, Clone, Default)]
 pub struct Demands {
-    /// Everything asked during the sale is answered.
+    /// Every request during the sale is answered.
     pub answers: bool,
-    /// Nothing that was asked over HTTP breaks off because a gateway is stopped.
+    /// No HTTP request is aborted by a gateway's graceful shutdown.
     pub outcomes: bool,
-    /// No group changes its leader from this long after the sale's beginning until the faults end.
+    /// Leaders stay unchanged from this time in the sale until the faults end.
     pub calm_after: Option<Duration>,
-    /// Something is refused because a node runs short of memory.
+    /// At least one command is rejected under memory pressure.
     pub short_of_memory: bool,
     /// The sale continues until these coverage probes are hit.
     pub moments: &'static [Moment],
 }
 
 impl Demands {
-    /// Whether a run meets them. `unanswered` calls got no answer. Of the HTTP requests that were under way when
-    /// gateways were stopped, `drained` were answered and `broken_off` were not. `calm` has the terms of the groups
-    /// once it was calm, `now` those at the end.
+    /// Checks that a run meets the expectations.
+    ///
+    /// `unanswered` counts calls without a response. `drained` and `broken_off` count the in-flight HTTP requests that
+    /// were answered and aborted during gateway shutdowns. `calm` holds the groups' Raft terms at `calm_after`, and
+    /// `now` holds their final terms.
     pub fn check(
         &self,
         unanswered: usize,
@@ -182,83 +185,84 @@ impl Demands {
 /// The options of a run, expanded from its seed.
 #[derive(Debug, Clone)]
 pub struct Options {
-    /// The seed that everything is drawn from.
+    /// The seed for all random choices.
     pub seed: u64,
-    /// The name of the scenario, if it is one.
+    /// The scenario's name, if the run is a scenario.
     pub scenario: Option<&'static str>,
-    /// Nodes, 3 to 5.
+    /// The number of nodes, from 3 to 5.
     pub nodes: u64,
     /// Spare machines, on which nodes may be added.
     pub spares: u64,
     /// Whether nodes on spare machines join by themselves instead of waiting to be added.
     pub spares_join: bool,
-    /// By how many milliseconds the clock of each node's machine is permanently off.
+    /// The permanent clock skew of each node, in milliseconds.
     pub base_skew_ms: Vec<i64>,
-    /// Shard groups, the directory not counted.
+    /// The number of shard groups, excluding the directory.
     pub groups: u32,
-    /// The zones that the founding nodes are in by turns. The first spare machine brings one more. With 0, no node names a zone.
+    /// The number of zones, assigned round-robin to the founding nodes. The first spare machine adds one more. 0
+    /// disables zones.
     pub zones: u64,
     /// Whether extra showtimes are added and removed, groups are reserved for them, and every second node compresses
     /// unchanged state immediately.
     pub grows: bool,
     /// Showtimes on sale.
     pub showtimes: usize,
-    /// Seats of the venue that all showtimes are in.
+    /// The number of seats in the venue, which all showtimes share.
     pub seats: usize,
-    /// Gateways.
+    /// The number of gateways.
     pub gateways: usize,
     /// Relays, which share one sink in every shard.
     pub relays: usize,
-    /// People with accounts who are busy at one time.
+    /// The number of concurrent users in the account workload.
     pub accounts: usize,
     /// Buyers at each gateway.
     pub buyers: usize,
-    /// The most time that a buyer thinks between two steps.
+    /// A buyer's maximum think time between two steps.
     pub think_max: Duration,
-    /// How long a hold lives.
+    /// The lifetime of a hold.
     pub hold_ttl: Duration,
     /// How long an order waits for its payment.
     pub payment_ttl: Duration,
     /// How much time passes in a step of the simulation.
     pub tick: Duration,
-    /// The least and the most time that a packet takes.
+    /// The minimum and maximum packet latency.
     pub latency: (Duration, Duration),
-    /// Raft's heartbeat, the least and the most wait for an election.
+    /// Raft's heartbeat interval.
     pub heartbeat: Duration,
-    /// See [`Options::heartbeat`].
+    /// Raft's minimum and maximum election timeout.
     pub election: (Duration, Duration),
-    /// Bytes of a segment of the log.
+    /// The size of a log segment, in bytes.
     pub segment_len: u64,
     /// Bytes of entries that a group keeps in memory.
     pub resident_bytes: usize,
-    /// Entries after which a snapshot is declared.
+    /// The number of entries that triggers a snapshot.
     pub snapshot_entries: u64,
     /// How often checkpoints are written.
     pub checkpoint_interval: Duration,
-    /// Bytes of applied log after which they are written earlier.
+    /// The number of applied log bytes that triggers an early checkpoint.
     pub checkpoint_bytes: u64,
     /// Other bounds and sizes.
     pub tuning: Tuning,
     /// Tight retention limits of the groups, in some runs.
     pub retention: Option<SetLimits>,
-    /// How the nodes are upgraded in mid-sale, if they are.
+    /// The rolling upgrade during the sale, if any.
     pub upgrade: Option<Upgrade>,
-    /// What has to hold beside the invariants.
+    /// The expectations that must hold in addition to the invariants.
     pub demands: Demands,
     /// How seats are sold.
     pub market: Market,
-    /// Gateways over HTTP, and their clients.
+    /// Options for HTTP gateways and their clients.
     pub web: WebOptions,
-    /// What goes wrong.
+    /// The faults to inject.
     pub faults: Mix,
-    /// How long faults go on, at least.
+    /// The minimum duration of fault injection.
     pub chaos: Duration,
-    /// How long the cluster may take afterwards to converge and serve.
+    /// How long the cluster may take to converge and serve requests after the faults end.
     pub calm_max: Duration,
 }
 
 impl Options {
-    /// The options that a seed stands for.
+    /// Derives the options from a seed.
     pub fn of(seed: u64) -> Self {
         let mut dice = Dice::new(seed, "options");
         let heartbeat = *dice.pick(&[50, 100, 150]);
@@ -318,12 +322,12 @@ impl Options {
         }
         options.faults.draw_edge(seed);
         if options.faults.edge.is_some() {
-            // Frequent purges and snapshots make a node pass the edge sooner.
+            // Frequent purges and snapshots make a node reach the crash point sooner.
             options.snapshot_entries = 20;
             options.segment_len = 128 << 10;
         }
         if options.faults.kinds().any(|kind| kind == Kind::LongOutage) {
-            // So that a node that comes back needs a snapshot.
+            // Ensure that a returning node needs a snapshot.
             options.snapshot_entries = options.snapshot_entries.min(50);
         }
         if options.faults.kinds().any(|kind| kind == Kind::Overload) {
@@ -364,8 +368,8 @@ impl Options {
     }
 }
 
-/// Limits near the allowed minimum: requests are forgotten soon after their clients have given up, and events a page at
-/// a time. In some runs the waiting line can be full.
+/// Picks retention limits near the allowed minimum. Request ids are evicted soon after their clients give up, and
+/// events are evicted a page at a time. In some runs the queue can fill up.
 fn draw_retention(dice: &mut Dice) -> Option<SetLimits> {
     let limits = SetLimits {
         requests_max: Some(1_000),

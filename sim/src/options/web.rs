@@ -1,5 +1,5 @@
-//! What a seed decides about gateways and their clients. Bounds and time-outs are drawn at random, some far below what
-//! anybody would use: the outcome has to be right even if a bound cuts something off.
+//! Randomised options for gateways and their clients. Some limits and timeouts are far below realistic values, because
+//! outcomes must be correct even when a limit interrupts a request.
 
 use crate::dice::Dice;
 use std::fmt;
@@ -10,29 +10,29 @@ use vestibule_gateway::{GatewayConfig, HeavyWork};
 /// The options of gateways and their clients.
 #[derive(Debug, Clone)]
 pub struct WebOptions {
-    /// Machines with visitors on them.
+    /// The number of machines that run visitors (buyers who use HTTP).
     pub hosts: usize,
-    /// Visitors at each.
+    /// The number of visitors per machine.
     pub visitors: usize,
     /// How long idle visitors stay away.
     pub away: Duration,
-    /// How gateways are set up.
+    /// The gateways' configuration.
     pub gateway: GatewayConfig,
-    /// How far a gateway's clock may be off, in milliseconds. Well within what tokens allow.
+    /// A gateway's maximum clock skew, in milliseconds. It is well within the leeway of token validation.
     pub skew_max_ms: u64,
     /// Client timeouts and retries.
     pub client: Settings,
-    /// How many commands in a hundred are sent again under their key after they were answered.
+    /// Percentage of answered commands sent again with the same idempotency key.
     pub again: u64,
     /// How reliable the payment provider is.
     pub provider: ProviderOptions,
 }
 
 impl WebOptions {
-    /// Draws them.
+    /// Generates random options.
     pub fn draw(dice: &mut Dice) -> Self {
         let (hosts, visitors) = (dice.within(1..=2) as usize, dice.within(2..=4) as usize);
-        // There is room for every visitor, even while attempts that its client gave up on are still under way.
+        // Leave capacity for every visitor, even while abandoned attempts are still in flight.
         let places = hosts * visitors * 3;
         let gateway = GatewayConfig {
             first_token_keys: Some(crate::keys::token_keys()),
@@ -116,19 +116,19 @@ impl fmt::Display for WebOptions {
 /// How reliable the payment provider is.
 #[derive(Debug, Clone, Default)]
 pub struct ProviderOptions {
-    /// How many charges in a hundred it decides without giving an answer.
+    /// Percentage of charges that are processed but whose response is lost.
     pub lost: u64,
-    /// How many in a hundred it loses before it decides them.
+    /// Percentage of charges lost before they are processed.
     pub missed: u64,
-    /// How many in a hundred are slow.
+    /// Percentage of charges that are slow.
     pub slow: u64,
-    /// The most milliseconds that a slow one takes each way. May be more than gateways and clients wait.
+    /// Maximum one-way latency of a slow charge, in milliseconds. It may exceed gateway and client timeouts.
     pub slow_max: u64,
     /// Maximum delay from a charge to its webhook, in milliseconds.
     pub notice_max: u64,
     /// Percentage of webhooks sent again.
     pub again: u64,
-    /// Of how many orders in a hundred the first refund fails.
+    /// Percentage of orders whose first refund fails.
     pub bounced: u64,
     /// Options for hosted payments and further provider faults.
     pub pages: PageOptions,
@@ -137,26 +137,26 @@ pub struct ProviderOptions {
 /// Options for the provider's hosted payment page, unused by default. All fields except `down` are percentages.
 #[derive(Debug, Clone, Default)]
 pub struct PageOptions {
-    /// Orders that are paid there.
+    /// Orders paid on the hosted page.
     pub used: u64,
-    /// Pages that take another amount or currency.
+    /// Pages that charge the wrong amount or currency.
     pub wrong: u64,
     /// Payment changes without a webhook.
     pub never: u64,
     /// Payment changes with an additional forged webhook.
     pub forged: u64,
-    /// Keys under which an error is stored.
+    /// Idempotency keys for which an error is stored.
     pub spoiled: u64,
-    /// Refunds that hang or bounce.
+    /// Refunds that stay pending for a while or bounce.
     pub slow_refunds: u64,
     /// Calls that find the provider busy.
     pub busy: u64,
-    /// For how many milliseconds it is down now and then.
+    /// The length of the provider's periodic outages, in milliseconds.
     pub down: u64,
 }
 
 impl PageOptions {
-    /// Draws them.
+    /// Generates random options.
     pub fn draw(dice: &mut Dice) -> Self {
         Self {
             used: *dice.pick(&[40, 75]),
@@ -183,7 +183,7 @@ impl fmt::Display for PageOptions {
 }
 
 impl ProviderOptions {
-    /// Draws them, far worse than for any real provider, since a run has only a few charges.
+    /// Generates random options. Failure rates far exceed a real provider's, since a run has only a few charges.
     pub fn draw(dice: &mut Dice) -> Self {
         Self {
             lost: *dice.pick(&[10, 30, 60]),

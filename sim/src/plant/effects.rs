@@ -17,7 +17,7 @@ pub enum Effect {
         /// The receiver.
         to: String,
     },
-    /// Packets between two machines wait until the effect ends.
+    /// Packets between two machines are held until the effect ends.
     Held {
         /// One machine.
         one: String,
@@ -30,10 +30,10 @@ pub enum Effect {
         one: String,
         /// The other machine.
         other: String,
-        /// How many in a hundred.
+        /// The percentage of packets lost.
         percent: u64,
     },
-    /// Packets between two machines are late.
+    /// Packets between two machines are delayed.
     Late {
         /// One machine.
         one: String,
@@ -42,34 +42,33 @@ pub enum Effect {
         /// The longest latency.
         by: Duration,
     },
-    /// A clock is off by this many more milliseconds.
+    /// Adds this many milliseconds of skew to a node's clock.
     Skew(NodeId, i64),
-    /// The clock of the gateway with this number is off by this many more milliseconds.
+    /// Adds this many milliseconds of skew to a gateway's clock.
     GatewayClock(usize, i64),
     /// Syncs take this long.
     SlowSync(NodeId, Duration),
     /// Writes and reads take this long.
     SlowDisk(NodeId, Duration),
-    /// The disk has room for this many bytes of files, and the checkpoint store, if a number is given, for this many
-    /// operations.
+    /// Limits the disk to this many bytes, and optionally the checkpoint store to this many operations.
     Full(NodeId, u64, Option<u64>),
-    /// The certificate of a node ends at this time of its clock.
+    /// A node's certificate expires at this time, by the node's clock.
     Expired(NodeId, Timestamp),
-    /// A node uses so much of its memory, in percent.
+    /// A node uses this percentage of its memory.
     Memory(NodeId, u64),
 }
 
-/// From this many milliseconds on a clock counts as far off.
+/// The threshold for a large clock skew, in milliseconds.
 pub const FAR_CLOCK: u64 = 600;
 
-/// The same two machines in the same order, however they are given.
+/// Puts two machine names into canonical order.
 fn pair(one: &str, other: &str) -> (String, String) {
     let (first, second) = if one < other { (one, other) } else { (other, one) };
     (first.to_owned(), second.to_owned())
 }
 
 impl Effect {
-    /// The link that it affects.
+    /// The affected link, if any.
     fn link(&self) -> Option<(String, String)> {
         match self {
             Self::Cut { from: one, to: other }
@@ -88,7 +87,7 @@ impl Effect {
 }
 
 impl Plant {
-    /// Begins an effect. Returns the id that ends it.
+    /// Starts an effect and returns an id with which to end it.
     pub fn begin(&mut self, effect: Effect) -> u64 {
         self.next_effect += 1;
         self.effects.insert(self.next_effect, effect.clone());
@@ -103,7 +102,7 @@ impl Plant {
         }
     }
 
-    /// Sets the link or device of an effect to the combined effect of all that affect it.
+    /// Recomputes the state of the affected link or device from all its active effects.
     fn apply(&mut self, changed: &Effect) {
         if let Some((one, other)) = changed.link() {
             return self.apply_link(&one, &other);
@@ -165,8 +164,8 @@ impl Plant {
         }
     }
 
-    /// The machines that some effect troubles. A link counts for both its ends, and a node's clock for all nodes, since
-    /// they judge each other's.
+    /// The machines affected by any active effect. A link fault affects both ends. One node's clock skew affects all
+    /// nodes, since they compare clocks.
     pub(crate) fn affected_hosts(&self) -> BTreeSet<String> {
         let hosts = |effect: &Effect| match effect {
             Effect::Skew(..) => self.machines.keys().map(|node| host_name(*node)).collect(),
@@ -183,13 +182,13 @@ impl Plant {
         self.effects.values().flat_map(hosts).collect()
     }
 
-    /// Whether some clock is far off.
+    /// Whether any clock has a large skew.
     pub fn has_far_clock(&self) -> bool {
         let is_far = |effect: &Effect| matches!(effect, Effect::Skew(_, off) if off.unsigned_abs() >= FAR_CLOCK);
         self.effects.values().any(is_far)
     }
 
-    /// Whether some node has no good certificate, or soon will have none.
+    /// Whether any node's certificate has expired or is about to.
     pub fn has_expired_certificate(&self) -> bool {
         self.effects.values().any(|effect| matches!(effect, Effect::Expired(..)))
     }
@@ -215,7 +214,7 @@ impl Plant {
             }
         }
         if self.held.remove(&link) && !is_held {
-            // Deliver the packets that waited.
+            // Deliver the held packets.
             self.sim.release(one, other);
         } else {
             self.sim.repair(one, other);

@@ -7,11 +7,11 @@ use std::io;
 use std::time::Duration;
 use vestibule_raft::types::NodeId;
 
-/// How long a node may stay unsettled before an operator has it accept its log as it is.
+/// How long a node may wait to recover a lost log tail before the operator makes it accept the log as it is.
 const RECOVERY_TIMEOUT: Duration = Duration::from_secs(20);
-/// How long a node may take to end after the first error of a device.
+/// How long a node may take to exit after its first device error.
 const FAILURE_TIMEOUT: Duration = Duration::from_secs(1);
-/// Phrases in the reasons for which any node may end.
+/// Substrings of the exit reasons that are valid for any node.
 const VALID_EXIT_REASONS: [&str; 4] = [
     // The node cannot read its checkpoints, and must not go on without them.
     "it cannot start: the checkpoints cannot be read, but may be intact: \
@@ -20,12 +20,12 @@ const VALID_EXIT_REASONS: [&str; 4] = [
     "the device failed",
     "the power is gone",
 ];
-/// Phrases in the reasons for which a node may end that is being added or removed, or does not belong to the cluster.
+/// Substrings of the exit reasons that are valid for a joining node, a leaving node or a non-member.
 pub(super) const MEMBERSHIP_EXIT_REASONS: [&str; 4] =
     ["was removed from the cluster", "is registered with other data", "refuses to register", "is older than it was"];
 
-/// Whether a flipped bit of the manifest may be the reason. The node then uses the older slot, which may lack the
-/// newest segment, or list segments that were dropped since.
+/// Whether a flipped bit in the manifest could explain this exit reason. The node falls back to the older slot, which
+/// may lack the newest segment or list segments that have since been dropped.
 fn is_manifest_error(reason: &str) -> bool {
     let is_missing = reason.starts_with("it cannot start: segment ") && reason.ends_with(" is missing");
     is_missing
@@ -34,13 +34,13 @@ fn is_manifest_error(reason: &str) -> bool {
             .any(|words| reason.contains(words))
 }
 
-/// The text of a full disk's error.
+/// The text of a disk-full error.
 pub(super) fn disk_full_message() -> String {
     io::Error::from(io::ErrorKind::StorageFull).to_string()
 }
 
 impl Plant {
-    /// Whether a node has been unsettled for too long: the nodes that could tell what its log has lost are gone.
+    /// Whether a node has waited too long to recover a lost log tail, because the peers that it needs are gone.
     pub(super) fn is_recovery_stuck(&self, machine: &Machine) -> bool {
         let now = self.elapsed();
         let is_in_doubt = machine.node().is_some_and(|node| node.is_in_doubt());
@@ -49,7 +49,7 @@ impl Plant {
         since.is_some_and(|since| now > since + RECOVERY_TIMEOUT)
     }
 
-    /// Reports a node that keeps running after an operation of its devices failed. It has to end at the first error.
+    /// Reports a node that keeps running after a device error. A node must exit at the first such error.
     pub(super) fn check_ignored_error(&self, machine: &Machine) -> Option<String> {
         if machine.node().is_none() || !machine.power.has_failed() {
             machine.failed_since.set(None);
@@ -62,9 +62,8 @@ impl Plant {
             .then(|| format!("node {} has kept running for {:?} on a failed device", machine.id, now - since))
     }
 
-    /// Whether a node whose process ended is to be started again. Reports an end without a good reason. Good reasons
-    /// are a failed device, damage, and that the node does not belong to the cluster; a full disk or a slow operation
-    /// is none.
+    /// Checks a node's exit, and returns the node if it should be restarted. Reports an exit without a valid reason.
+    /// Device errors, corruption and not being a member are valid reasons; a full disk or a slow operation is not.
     pub(super) fn check_exit(&mut self, machine: &Machine, ended: &Ended) -> Option<NodeId> {
         if !ended.names_damage && !self.is_valid_exit(machine, &ended.reason) {
             self.losses.push(format!("node {} ended without need: {}", machine.id, ended.reason));
@@ -92,15 +91,15 @@ impl Plant {
         comes_again.then_some(machine.id)
     }
 
-    /// Whether a node may end for this reason.
+    /// Whether a node may exit for this reason.
     pub(super) fn is_valid_exit(&self, machine: &Machine, reason: &str) -> bool {
         let says = |words: &[&str]| words.iter().any(|words| reason.contains(words));
         if let Some(error) = reason.strip_prefix("it was asked to stop") {
             let was_full = says(&["the disk was full", &disk_full_message()]);
             return error.is_empty() || machine.power.has_failed() || was_full || says(&VALID_EXIT_REASONS);
         }
-        // A received snapshot cannot be installed because the disk has become full since. Raft may neither go on
-        // without it nor report it as installed.
+        // The disk filled up after a snapshot was received, so the snapshot cannot be installed. Raft may neither
+        // continue without it nor report it as installed.
         let has_no_room = reason.contains("when Write Snapshot")
             && (reason.ends_with(&disk_full_message())
                 || reason.contains("the checkpoints cannot be used until they are rebuilt"));

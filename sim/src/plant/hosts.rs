@@ -1,10 +1,10 @@
-//! Any host by its name: adding it, killing it, starting it.
+//! Adds, kills and starts hosts by name.
 
 use super::Plant;
 use crate::trace::{self, Annotation};
 
 impl Plant {
-    /// Adds a host on which `software` runs from each start on. Faults may kill it if it `is_service`.
+    /// Adds a host that runs `software` on every start. Faults may kill the host if `is_service` is set.
     pub(crate) fn add_host<F: Future<Output = ()> + 'static>(
         &mut self,
         name: &str,
@@ -24,7 +24,7 @@ impl Plant {
         self.services.extend(is_service.then(|| name.to_owned()));
     }
 
-    /// Ends all that runs on a host.
+    /// Kills all tasks on a host.
     pub(crate) fn kill_host(&mut self, name: &str) {
         if self.down.insert(name.to_owned()) {
             self.sim.crash(name);
@@ -33,7 +33,7 @@ impl Plant {
         }
     }
 
-    /// Starts a host on which nothing runs.
+    /// Starts a host that is down.
     pub(crate) fn boot_host(&mut self, name: &str) {
         if self.down.remove(name) {
             self.trace.mark("world", format!("{name} starts"), Annotation::ProcessState { host: name.to_owned(), is_up: true });

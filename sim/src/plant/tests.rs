@@ -1,11 +1,11 @@
-//! Which ends of a node's process count as findings.
+//! Tests of which node exits are reported as violations.
 
 use super::exit_checks::{MEMBERSHIP_EXIT_REASONS, disk_full_message};
 use super::*;
 use crate::history::History;
 use crate::host::Ended;
 
-/// The finding when node 1 ends for this reason, and whether the node is started again.
+/// Simulates an exit of node 1 with this reason. Returns the violation, if any, and whether the node is restarted.
 fn ended(names_damage: bool, reason: &str, prepare: impl Fn(&Plant, &Machine)) -> (Option<String>, bool) {
     let (options, trace) = (Options::of(3), Trace::default());
     let shop = Shop::new(History::new(trace.clone()));

@@ -13,7 +13,7 @@ use vestibule_cluster::CallError;
 use vestibule_engine::{EventRecord, GroupId, Lane};
 use vestibule_relay::{Deliverer, Delivery, DeliveryOptions, Failure, Sent};
 
-/// A parked lane is given up after so many failures.
+/// Retries of a dead-lettered lane stop after this many failures.
 const FAILURES_MAX: u32 = 3;
 
 /// How a receiver behaves.
@@ -21,41 +21,41 @@ const FAILURES_MAX: u32 = 3;
 pub(super) enum ReceiverBehaviour {
     #[default]
     Well,
-    /// It takes nothing now.
+    /// Rejects deliveries temporarily.
     Down,
-    /// It takes long, and some of its answers are lost.
+    /// Responds slowly, and some responses are lost.
     Slow,
     /// Rejects deliveries permanently.
     Refusing,
 }
 
-/// What can happen to a relay in the middle of a send.
+/// A fault injected into a relay during a send.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum RelayFault {
-    /// It crashes when the delivery has arrived, and is not acknowledged.
+    /// The relay crashes after the delivery arrives, but before acknowledging it.
     CrashAfter,
-    /// It crashes while the delivery is on its way, which then never arrives.
+    /// The relay crashes while the delivery is in flight, and the delivery is lost.
     CrashBefore,
-    /// It reaches no node for longer than its lease, but it still reaches the receivers.
+    /// The relay is partitioned from all nodes for longer than its lease, but still reaches the receivers.
     CutOff,
-    /// Its packets and its sends wait for longer than its lease. Its timers go on.
+    /// The relay's packets and sends stall for longer than its lease. Its timers keep running.
     Freeze,
-    /// It is asked to stop, and starts again.
+    /// The relay shuts down gracefully and restarts.
     Stop,
 }
 
 /// State shared by all deliverers and the fault injector.
 #[derive(Default)]
 pub(super) struct RelayEnvironment {
-    /// By receiver.
+    /// Each receiver's current behaviour.
     pub(super) behaviours: BTreeMap<u64, ReceiverBehaviour>,
-    /// What happens to the relay that sends next.
+    /// The fault to inject into the next relay that sends.
     pub(super) next_fault: Option<RelayFault>,
-    /// What has happened in this step, and to which relay.
+    /// The faults triggered in this step, each with its relay.
     pub(super) faults: Vec<(&'static str, RelayFault)>,
-    /// Until when a relay is frozen.
+    /// When each relay's stall ends.
     pub(super) frozen: BTreeMap<&'static str, Duration>,
-    /// What no checker has seen yet.
+    /// Deliveries that the checkers have not seen yet.
     pub(super) arrivals: Vec<Arrival>,
 }
 
@@ -70,7 +70,7 @@ pub(super) struct SimDeliverer {
     pub(super) outside: Arc<Mutex<RelayEnvironment>>,
     pub(super) dice: Mutex<Dice>,
     pub(super) trace: Trace,
-    /// Tells the relay to stop.
+    /// Signals the relay to stop.
     pub(super) stop: Notify,
 }
 
@@ -86,7 +86,7 @@ impl SimDeliverer {
         }
         let fault = lock(&self.outside).next_fault.take();
         if fault == Some(RelayFault::CrashBefore) {
-            // Meanwhile the relay acknowledges what it takes for done.
+            // Give the relay time to acknowledge the deliveries that it treats as complete.
             sleep(Duration::from_millis(600)).await;
             return self.crash(RelayFault::CrashBefore).await;
         }

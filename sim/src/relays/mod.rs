@@ -28,7 +28,7 @@ use vestibule_cluster::GrpcCluster;
 use vestibule_engine::{GroupId, Outcome, ShardAnswer, ShardCommand, ShardQuery, SinkView};
 use vestibule_relay::Relay;
 
-/// How long a lane may fail before it is parked.
+/// How long a lane may fail before it is dead-lettered.
 const PARK_AFTER: Duration = Duration::from_secs(1);
 /// Longer than the lease of a relay.
 const PAST_LEASE: Duration = Duration::from_secs(17);
@@ -49,16 +49,16 @@ pub(crate) struct Relays {
     outside: Arc<Mutex<RelayEnvironment>>,
     dice: Dice,
     trace: Trace,
-    /// The place of the next mishap in [`MISHAPS`].
+    /// The index of the next fault in [`RELAY_FAULTS`].
     next_fault_index: usize,
-    /// When it is due. `None` until something arrives: there may be no relay at work.
+    /// When the next fault is due. `None` until a delivery arrives, since no relay may be active yet.
     next_fault_at: Option<Duration>,
-    /// When each receiver changes its mood.
+    /// When each receiver next changes its behaviour.
     behaviours_until: BTreeMap<u64, Duration>,
     heals: Vec<(Duration, Heal)>,
-    /// Groups whose lease was taken and not given back.
+    /// Groups whose lease was acquired and not released.
     leased: BTreeSet<GroupId>,
-    /// The receivers and ids of all that has arrived.
+    /// The receiver and id of every delivery so far.
     arrived: BTreeSet<(u64, String)>,
     counts: BTreeMap<&'static str, u64>,
 }
@@ -69,7 +69,7 @@ enum Heal {
 }
 
 impl Relays {
-    /// Puts them on the network.
+    /// Adds the relays to the network.
     pub(crate) fn new(options: &Options, plant: &mut Plant, history: &History) -> Self {
         let (outside, trace) = (Arc::<Mutex<RelayEnvironment>>::default(), history.trace());
         for host in RELAYS.into_iter().take(options.relays) {
@@ -111,14 +111,14 @@ impl Relays {
         }
     }
 
-    /// From now on receivers are well, and no mishap begins. Those under way last as long as they were to.
+    /// Restores all receivers and stops injecting faults. Active faults last for their planned duration.
     pub(crate) fn stop_faults(&mut self) {
         let mut outside = lock(&self.outside);
         outside.behaviours.clear();
         outside.next_fault = None;
     }
 
-    /// Carries out the mishaps of this step, and ends those that are over.
+    /// Injects the faults triggered in this step, and heals those that have expired.
     pub(crate) fn act(&mut self, plant: &mut Plant) {
         let (now, mishaps) = (plant.elapsed(), std::mem::take(&mut lock(&self.outside).faults));
         mishaps.into_iter().for_each(|(host, mishap)| self.inject(host, mishap, plant));
@@ -160,12 +160,12 @@ impl Relays {
         self.heals.extend(effects.into_iter().map(|effect| (now + PAST_LEASE, Heal::End(plant.begin(effect)))));
     }
 
-    /// What receivers have taken since the last call.
+    /// Takes the deliveries that receivers have accepted since the last call.
     pub(crate) fn take_arrivals(&self) -> Vec<Arrival> {
         std::mem::take(&mut lock(&self.outside).arrivals)
     }
 
-    /// Counts what relays did.
+    /// Updates the relay counters.
     pub(crate) fn observe(&mut self, look: &Look) {
         for Arrival { lane, id, parcel: message, .. } in &look.arrivals {
             let is_first = self.arrived.insert((lane.receiver, id.clone()));
@@ -200,7 +200,7 @@ impl Relays {
         *self.counts.entry(what).or_default() += 1;
     }
 
-    /// Whether every event of every shard is acknowledged, and nothing is parked.
+    /// Whether every event of every shard is acknowledged and no dead letters remain.
     pub(crate) fn are_done(&self, plant: &Plant, groups: u32) -> bool {
         let is_done = |sink: &SinkView| sink.waits_since.is_none() && sink.parked == 0;
         let query = ShardQuery::Sinks(Some(SINK.to_owned()));
@@ -213,14 +213,14 @@ impl Relays {
         (1..=groups).all(is_served)
     }
 
-    /// How often each mishap came, how many deliveries arrived and were repeated, and how often a sink was leased, taken
-    /// over from a relay that had not given it back, found lapsed, had something parked, and had that retried.
+    /// Counts of injected faults, deliveries, duplicates, leases, takeovers of unreleased leases, lapsed sinks, dead
+    /// letters and dead-letter retries.
     pub(crate) fn counts(&self) -> BTreeMap<&'static str, u64> {
         self.counts.clone()
     }
 }
 
-/// Runs a relay, and another one whenever it has stopped.
+/// Runs a relay and restarts it whenever it stops.
 async fn run(host: &'static str, nodes: u64, mut dice: Dice, outside: Arc<Mutex<RelayEnvironment>>, history: History) {
     let trace = history.trace();
     loop {

@@ -1,4 +1,4 @@
-//! Makes the plan of a run from its script, and refuses what could not be played.
+//! Validates a scenario script and builds a run's plan from it.
 
 use super::script::Script;
 use super::settings::{SETTINGS, plain};
@@ -13,10 +13,10 @@ use vestibule_engine::{GroupId, Method};
 
 /// How long a sale goes on after its last step, unless its length is set.
 const AFTER_LAST: Duration = Duration::from_secs(3);
-/// The most buyers with a name. Each has a machine, and the network has a link between any two.
+/// The maximum number of named buyers. Each has a machine, and the network needs a link for every pair of machines.
 const PEOPLE_MAX: usize = 30;
 
-/// The hosts that a program has added to the simulator.
+/// The hosts that a custom simulation has added.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Added {
     pub(crate) services: Vec<&'static str>,
@@ -28,7 +28,7 @@ impl Script {
     pub(crate) fn plan(&self, added: &Added) -> Result<Plan, String> {
         let mut plan = plain();
         for setting in SETTINGS {
-            // The faults of a seed come only where they are asked for.
+            // Random faults are injected only if the scenario enables them.
             let unset = (setting.name == "faults").then_some(setting.plain);
             if let Some(value) = self.settings.get(setting.name).map(String::as_str).or(unset) {
                 (setting.apply)(&mut plan, value).map_err(|error| format!("`{} = {value}`: {error}", setting.name))?;
@@ -73,7 +73,7 @@ impl Script {
     }
 }
 
-/// Puts what is expected of the whole sale into the options.
+/// Copies the expectations about the whole sale into the options.
 fn demand(plan: &mut Plan) {
     let (demands, mut moments) = (&mut plan.options.demands, Vec::new());
     for Step { sentence, .. } in &plan.steps {
@@ -89,7 +89,7 @@ fn demand(plan: &mut Plan) {
     demands.moments = moments.leak();
 }
 
-/// Whether all that a step names exists, and its numbers make sense.
+/// Checks that everything a step names exists and that its numbers are in range.
 fn check(step: &Step, plan: &Plan, people: &BTreeSet<String>, added: &Added) -> Result<(), String> {
     let (sentence, options) = (&step.sentence, &plan.options);
     let group = |group: GroupId| within("group", group.0.into(), 0..=options.groups.into());
@@ -121,7 +121,8 @@ fn check(step: &Step, plan: &Plan, people: &BTreeSet<String>, added: &Added) -> 
         }
         Meaning::Act(_) => limit("number of seats", 1..=4),
         Meaning::Fault(Kind::Loss) => limit("percentage", 1..=100),
-        // Beyond these the product promises nothing: nodes take a larger error for a jump, and tokens allow a minute.
+        // Nothing is guaranteed beyond these limits: nodes treat a larger skew as a clock jump, and tokens allow one
+        // minute.
         Meaning::Fault(Kind::ClockSkew) => limit("offset in ms of a clock that does not jump", 1..=450),
         Meaning::Fault(Kind::ClockJump) => limit("jump in ms", 600..=3_600_000),
         Meaning::Fault(Kind::GatewayClock) => limit("offset in ms", 1..=20_000),

@@ -7,33 +7,33 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::time::Duration;
 
-/// The most steps of a scenario.
+/// The maximum number of steps in a scenario.
 const STEPS_MAX: usize = 2_000;
-/// The most characters of a line that is no comment.
+/// The maximum length of a non-comment line, in characters.
 const LINE_LEN_MAX: usize = 200;
 
-/// A scenario as it is written.
+/// A parsed scenario file.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Script {
-    /// The comment at its top.
+    /// The comment at the top of the file.
     pub(crate) about: String,
     pub(crate) settings: BTreeMap<&'static str, String>,
     pub(crate) steps: Vec<Step>,
 }
 
 impl Script {
-    /// The run that a seed draws.
+    /// The script equivalent to a seed's run.
     pub(crate) fn of_seed(seed: u64) -> Self {
         Self::default().with("like", format!("seed {seed}")).with("faults", "random")
     }
 
-    /// The same with another value of a setting.
+    /// Overrides one setting.
     pub(crate) fn with(mut self, setting: &'static str, value: impl ToString) -> Self {
         self.settings.insert(setting, value.to_string());
         self
     }
 
-    /// Reads one. `Err` names the first line that is wrong, and why.
+    /// Parses a script. `Err` gives the first invalid line and the reason.
     pub(crate) fn parse(text: &str) -> Result<Self, String> {
         let text = text.trim_start_matches('\u{feff}');
         let top = text.lines().map_while(|line| line.strip_prefix('#')).map(str::trim);
@@ -117,7 +117,7 @@ impl Script {
         Ok(())
     }
 
-    /// The time of the last step that has one.
+    /// The time of the last timed step.
     pub(crate) fn last_time(&self) -> Option<Duration> {
         self.steps.iter().filter_map(|step| step.when.time()).max()
     }

@@ -12,7 +12,7 @@ use std::time::Duration;
 use vestibule_engine::{Method, Millis};
 use vestibule_gateway::GatewayConfig;
 
-/// A line `name = value`.
+/// A setting, written as `name = value`.
 pub(crate) struct Setting {
     pub(crate) name: &'static str,
     /// The default value.
@@ -21,7 +21,7 @@ pub(crate) struct Setting {
     pub(super) apply: fn(&mut Plan, &str) -> Result<(), String>,
 }
 
-/// A row of [`SETTINGS`], whose last part is what the setting does.
+/// Defines a row of [`SETTINGS`]. The last argument applies the setting.
 macro_rules! setting {
     ($name:literal, $plain:literal, $about:literal, |$plan:pat_param, $value:ident| $does:expr) => {
         Setting {
@@ -229,7 +229,7 @@ pub(crate) const SETTINGS: &[Setting] = &[
 
 const YES: &[(&str, bool)] = &[("yes", true), ("no", false)];
 
-/// The world of a scenario that sets nothing: small, and with nothing wrong in it.
+/// The default plan of a scenario: a small cluster with no faults.
 pub(super) fn plain() -> Plan {
     let mut options = Options::of(0);
     (options.spares, options.spares_join, options.faults) = (0, false, Mix::default());

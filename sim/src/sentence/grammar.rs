@@ -1,4 +1,4 @@
-//! Reads and writes sentences by their patterns.
+//! Parses and formats scenario sentences using their patterns.
 
 use super::list::patterns;
 use super::words::{Span, millis, split};
@@ -8,18 +8,18 @@ use std::fmt;
 use std::time::Duration;
 use vestibule_engine::GroupId;
 
-/// Words that are no names.
+/// Reserved words, which cannot be used as names.
 const RESERVED: [&str; 10] = ["a", "all", "expect", "gateway", "it", "its", "leader", "node", "nodes", "the"];
-/// The most letters of a name.
+/// The maximum length of a name.
 const NAME_LEN_MAX: usize = 24;
-/// How many patterns are suggested for a sentence that fits none.
+/// How many patterns are suggested when a sentence matches none.
 const SUGGESTED: usize = 3;
 
 impl Sentence {
     /// Parses a sentence whose meaning passes `is_wanted`. `it` is the target of the last fault.
     pub(crate) fn read(text: &str, it: Option<&Who>, is_wanted: fn(Meaning) -> bool) -> Result<Self, String> {
         let mut words = split(text);
-        // "Its disk" is "the disk of it".
+        // Rewrite "its disk" as "the disk of it".
         if let [first, thing, ..] = &words[..]
             && first == "its"
         {
@@ -47,7 +47,7 @@ impl Sentence {
         })
     }
 
-    /// The sentence in this form, if that has a blank for all that it says, and no other.
+    /// Formats the sentence in this form, if the form's placeholders match the sentence's values exactly.
     fn write(&self, form: &[&str]) -> Option<String> {
         let mut left = self.clone();
         let mut words = Vec::new();
@@ -85,9 +85,9 @@ impl fmt::Display for Sentence {
     }
 }
 
-/// The words of a pattern, with and without each part in brackets.
+/// Expands a pattern into its forms: word lists with and without each optional part.
 fn forms(pattern: &str) -> impl Iterator<Item = Vec<&str>> {
-    // Every second part stood in brackets.
+    // Every second part was in brackets.
     let parts: Vec<&str> = pattern.split(['[', ']']).collect();
     (0..1_u32 << (parts.len() / 2)).map(move |taken| {
         let kept = parts.iter().enumerate().filter(|(index, _)| index % 2 == 0 || taken >> (index / 2) & 1 == 1);
@@ -95,7 +95,7 @@ fn forms(pattern: &str) -> impl Iterator<Item = Vec<&str>> {
     })
 }
 
-/// Fills the blanks of a form from the words, if they are of that form.
+/// Fills a form's placeholders from the words. Returns `None` if the words do not match the form.
 fn fill(mut sentence: Sentence, form: &[&str], mut words: &[&str], it: Option<&Who>) -> Option<Sentence> {
     for blank in form {
         let len = match (*blank, words) {
@@ -152,7 +152,7 @@ fn who(words: &[&str]) -> Option<(Who, usize)> {
     })
 }
 
-/// Whether a machine can be called so.
+/// Whether a word is a valid host name.
 pub(crate) fn is_name(word: &str) -> bool {
     word.len() <= NAME_LEN_MAX
         && word.starts_with(|sign: char| sign.is_ascii_lowercase())
@@ -176,7 +176,7 @@ fn fits(blank: &str, who: &Who) -> bool {
     }
 }
 
-/// How much a pattern has in common with words. Long words count more, and so do their first letters alone.
+/// Scores a pattern's similarity to the words by their common prefixes. Longer matches count more.
 fn similarity(pattern: &str, words: &[&str]) -> usize {
     let own: Vec<String> = pattern.split([' ', '[', ']']).map(str::to_lowercase).collect();
     let shared = |word: &&str| {

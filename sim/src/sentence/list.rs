@@ -4,7 +4,7 @@ use super::{Act, Demand, Fact, Meaning};
 use crate::kind::Kind;
 use crate::moment::Moment;
 
-/// What may stand in each blank.
+/// The values that each placeholder accepts.
 pub(crate) const PLACEHOLDERS: &[(&str, &str)] = &[
     ("NODE", "node 2, a node, a leader, the leader of g1, a follower of g1, it"),
     ("GATEWAY", "gateway 1, a gateway, it"),
@@ -19,7 +19,8 @@ pub(crate) const PLACEHOLDERS: &[(&str, &str)] = &[
     ("COUNT", "3"),
 ];
 
-/// Faults. The first pattern of a kind that has room for all that a sentence says is the one that writes it.
+/// Fault patterns. A sentence is formatted with the first pattern of its kind that has a placeholder for each of its
+/// values.
 pub(crate) const FAULTS: &[(Kind, &str)] = &[
     (Kind::Stop, "NODE is stopped [for TIME]"),
     (Kind::Kill, "NODE is killed [for TIME]"),
@@ -77,7 +78,7 @@ pub(crate) const FAULTS: &[(Kind, &str)] = &[
     (Kind::GatewayRush, "GATEWAY gets a rush"),
 ];
 
-/// What buyers with a name do.
+/// Actions of named buyers.
 pub(crate) const ACTS: &[(Act, &str)] = &[
     (Act::Join, "NAME joins the line"),
     (Act::Hold, "NAME holds COUNT seats"),
@@ -89,7 +90,7 @@ pub(crate) const ACTS: &[(Act, &str)] = &[
     (Act::Buy, "NAME buys COUNT seats"),
 ];
 
-/// What can be expected at any moment.
+/// Expectations that can be checked at any time.
 pub(crate) const FACTS: &[(Fact, &str)] = &[
     (Fact::HasHold(true), "NAME has a hold"),
     (Fact::HasHold(false), "NAME has no hold"),
@@ -110,7 +111,7 @@ pub(crate) const FACTS: &[(Fact, &str)] = &[
     (Fact::Runs(false), "MACHINE is down"),
 ];
 
-/// What can be expected of the whole sale.
+/// Expectations about the whole sale.
 pub(crate) const DEMANDS: &[(Demand, &str)] = &[
     (Demand::Answers, "the cluster answered every request"),
     (Demand::Outcomes, "no stopped gateway broke a request off"),
@@ -135,7 +136,7 @@ pub(super) fn patterns() -> impl Iterator<Item = (Meaning, &'static str)> {
     faults.chain(acts).chain(facts).chain(demands)
 }
 
-/// Whether a fault of this kind can name the node that it strikes.
+/// Whether a fault of this kind can name its target node.
 pub(crate) fn targets_node(kind: Kind) -> bool {
     FAULTS.iter().any(|(of, pattern)| *of == kind && (pattern.contains("NODE") || pattern.contains("MACHINE")))
 }

@@ -17,29 +17,29 @@ use std::time::Duration;
 use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
 
-/// A sentence: what it means, and what stands in the blanks of its pattern. An empty blank is left to the seed.
+/// A parsed sentence: its meaning and its placeholder values. Missing values are chosen from the seed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Sentence {
     pub(crate) meaning: Meaning,
-    /// Who is named first.
+    /// The first target named.
     pub(crate) who: Option<Who>,
-    /// Who is named second.
+    /// The second target named.
     pub(crate) other: Option<Who>,
     pub(crate) group: Option<GroupId>,
     /// Milliseconds, a percentage or a count.
     pub(crate) amount: Option<i64>,
-    /// How long it lasts.
+    /// The duration.
     pub(crate) span: Option<Duration>,
     pub(crate) edge: Option<Edge>,
 }
 
 impl Sentence {
-    /// A sentence with empty blanks.
+    /// Creates a sentence with no placeholder values.
     pub(crate) fn open(meaning: Meaning) -> Self {
         Self { meaning, who: None, other: None, group: None, amount: None, span: None, edge: None }
     }
 
-    /// A fault of this node, or for faults of gateways, of the gateway with this number.
+    /// Creates a fault that targets the node with this number, or the gateway if it is a gateway fault.
     pub(crate) fn fault(kind: Kind, number: Option<NodeId>) -> Self {
         let open = Self::open(Meaning::Fault(kind));
         match kind {
@@ -49,18 +49,18 @@ impl Sentence {
         }
     }
 
-    /// The kind of fault, if it is one.
+    /// The kind of fault, if the sentence describes a fault.
     pub(crate) fn kind(&self) -> Option<Kind> {
         if let Meaning::Fault(kind) = self.meaning { Some(kind) } else { None }
     }
 
-    /// Everybody whom it names.
+    /// All targets that the sentence names.
     pub(crate) fn named(&self) -> impl Iterator<Item = &Who> {
         self.who.iter().chain(&self.other)
     }
 }
 
-/// What a sentence means.
+/// The fault, action or expectation that a sentence describes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Meaning {
     Fault(Kind),
@@ -69,7 +69,7 @@ pub(crate) enum Meaning {
     Demand(Demand),
 }
 
-/// What a buyer with a name does.
+/// An action of a named buyer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Act {
     Join,
@@ -82,7 +82,7 @@ pub(crate) enum Act {
     Buy,
 }
 
-/// What is true or not at any moment.
+/// An expectation that can be checked at any time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Fact {
     HasHold(bool),
@@ -97,7 +97,7 @@ pub(crate) enum Fact {
     SoldMax,
 }
 
-/// What is true or not of a whole sale.
+/// An expectation about the whole sale.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Demand {
     Answers,
@@ -117,16 +117,16 @@ pub(crate) enum Who {
     Follower(GroupId),
     Gateway(usize),
     AnyGateway,
-    /// A buyer with a name, a machine of visitors, or a host that a program has added.
+    /// A named buyer, an HTTP client machine, or a host added by a custom simulation.
     Named(String),
-    /// All machines but the one that is named beside them.
+    /// All machines except the sentence's other target.
     Others,
-    /// Whom the last fault has struck.
+    /// The target of the last fault.
     It,
 }
 
 impl Who {
-    /// The name of the machine, if this is a certain one.
+    /// The host name, if the target is a specific machine.
     pub(crate) fn host(&self) -> Option<String> {
         match self {
             Self::Node(node) => Some(host_name(*node)),
@@ -136,7 +136,7 @@ impl Who {
         }
     }
 
-    /// The machine of this name.
+    /// The target with this host name.
     pub(crate) fn of_host(name: &str) -> Self {
         let node = name.strip_prefix("node-").and_then(|number| number.parse().ok()).map(Self::Node);
         let gateway = || name.strip_prefix("gateway-").and_then(|number| number.parse().ok()).map(Self::Gateway);

@@ -1,9 +1,9 @@
-//! Words and spans of time, read and written.
+//! Splits scenario text into words, and parses and formats durations.
 
 use std::fmt;
 use std::time::Duration;
 
-/// The longest span that can be written.
+/// The longest duration that a scenario accepts.
 const SPAN_MAX: Duration = Duration::from_secs(3_600);
 
 /// The words of a text, in lower case. `3s`, `10%` and `node-2` are two words each.
@@ -21,7 +21,7 @@ pub(super) fn split(text: &str) -> Vec<String> {
     words
 }
 
-/// The milliseconds of a number and its unit, if they are whole.
+/// Converts a number and unit to milliseconds, if the result is a whole number.
 pub(super) fn millis(number: &str, unit: &str) -> Option<i64> {
     let factor = match unit {
         "ms" => 1,
@@ -34,7 +34,7 @@ pub(super) fn millis(number: &str, unit: &str) -> Option<i64> {
     is_fit.then_some(millis.round() as i64)
 }
 
-/// Reads a span such as `1.5 s`.
+/// Parses a duration such as `1.5 s`.
 pub(crate) fn read_span(text: &str) -> Result<Duration, String> {
     let millis = match &split(text)[..] {
         [number, unit] => millis(number, unit).and_then(|millis| u64::try_from(millis).ok()),
@@ -44,7 +44,7 @@ pub(crate) fn read_span(text: &str) -> Result<Duration, String> {
     millis.map(Duration::from_millis).ok_or_else(wrong)
 }
 
-/// A span as scenarios write it.
+/// Displays a duration in scenario syntax.
 pub(crate) struct Span(pub(crate) Duration);
 
 impl fmt::Display for Span {

@@ -11,17 +11,17 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Id prefixes of the objects that have a history.
 const SORTS: [&str; 3] = ["Order(g", "Hold(g", "Ticket(g"];
 
-/// The lines of a run, and which of them belong together.
+/// A run's trace lines, indexed by the objects that they mention.
 pub(crate) struct TraceIndex {
     pub(crate) lines: Vec<Line>,
-    /// For each order, hold and ticket the lines about it: questions with their answers, and for an order those about
-    /// its hold too.
+    /// The indexes of the request and response lines for each order, hold and ticket. An order's history includes that
+    /// of its hold.
     pub(crate) stories: BTreeMap<String, BTreeSet<usize>>,
 }
 
 impl TraceIndex {
     pub(crate) fn new(mut lines: Vec<Line>) -> Self {
-        // A call and its answers begin with the same `#7`, a visit and its answer with the same `@7`.
+        // A call and its responses share a prefix such as `#7`. For HTTP requests the prefix is `@7`.
         let mut exchanges: BTreeMap<String, Vec<usize>> = BTreeMap::new();
         for (index, line) in lines.iter_mut().enumerate() {
             line.what = brief(&line.what);
@@ -58,7 +58,7 @@ impl TraceIndex {
         of_call.or_else(of_story).unwrap_or(self.lines.len().saturating_sub(1))
     }
 
-    /// The last event of the log in a story; its last line if it has none.
+    /// The last log event in an object's history, or the history's last line if it has no events.
     fn last_in_log(&self, id: &str) -> Option<usize> {
         let story = self.stories.get(id)?;
         story.iter().rfind(|index| self.lines[**index].what.starts_with("event ")).or(story.last()).copied()
@@ -72,12 +72,12 @@ fn exchange(text: &str) -> Option<&str> {
     (len > 0).then(|| &text[..=len])
 }
 
-/// All ids in a text that begin so.
+/// All ids in a text that have the prefix `sort`.
 fn ids<'a>(text: &'a str, sort: &'a str) -> impl Iterator<Item = &'a str> {
     text.match_indices(sort).filter_map(|(at, _)| Some(&text[at..=at + text[at..].find(')')?]))
 }
 
-/// Commands and events name a ticket by its number alone. Gives those in these lines their showtime, if they name one.
+/// Commands and events identify a ticket only by its number. Adds the showtime to each ticket, if these lines name one.
 fn qualify_tickets(lines: &mut [Line], indexes: &[usize]) {
     let showtimes: BTreeSet<&str> = indexes.iter().flat_map(|index| ids(&lines[*index].what, "Showtime(g")).collect();
     let Some(showtime) = showtimes.first().filter(|_| showtimes.len() == 1) else { return };

@@ -14,7 +14,7 @@ const TEMPLATES: [(&str, &str); 3] = [
 const SCRIPT: &str = include_str!("../../page/run.js");
 const STYLE: &str = include_str!("../../page/page.css");
 
-/// The organisation's and the simulator's background clients, which share one lane.
+/// The organisation's and the simulator's background clients, which share one lane of the timeline.
 const STAFF: [&str; 12] = [
     "accounts",
     "caretaker",
@@ -30,10 +30,10 @@ const STAFF: [&str; 12] = [
     "sink",
 ];
 
-/// What stands above the lanes.
+/// The heading above the timeline.
 #[derive(Debug, Clone, Serialize)]
 pub(crate) struct Heading {
-    /// `Seed 7`, or the scenario.
+    /// A title such as `Seed 7`, or the scenario's name.
     pub(crate) name: String,
     pub(crate) about: String,
     pub(crate) options: String,
@@ -41,7 +41,7 @@ pub(crate) struct Heading {
     pub(crate) replay: String,
 }
 
-/// What the script draws. Times are milliseconds.
+/// The data that the page's script renders. Times are in milliseconds.
 #[derive(Default, Serialize)]
 struct TimelineData {
     end: u64,
@@ -50,7 +50,7 @@ struct TimelineData {
     lines: Vec<(u64, usize, String, String)>,
     stories: BTreeMap<String, BTreeSet<usize>>,
     faults: Vec<Bar>,
-    /// Who led which group; the text is the group.
+    /// Periods of leadership, each labelled with its group.
     leads: Vec<Bar>,
     downs: Vec<Bar>,
     stages: Vec<(u64, &'static str)>,
@@ -58,7 +58,7 @@ struct TimelineData {
     broken: Option<(usize, String)>,
 }
 
-/// Something that lasts, and the line at which it begins.
+/// An interval on the timeline, and the trace line at which it begins.
 #[derive(Serialize)]
 struct Bar {
     from: u64,
@@ -68,7 +68,7 @@ struct Bar {
     line: usize,
 }
 
-/// The page of a run that has ended, with this failure if it has one.
+/// Renders the report of a finished run, including its failure, if any.
 pub(crate) fn render_run(heading: &Heading, trace: &Trace, failure: Option<&str>) -> Result<String, minijinja::Error> {
     let failure = failure.map(brief);
     let drawing = draw(trace, failure.as_deref());
@@ -81,7 +81,7 @@ pub(crate) fn render_run(heading: &Heading, trace: &Trace, failure: Option<&str>
     render("run", context! { run, failure, seconds, events, faults, elections, data, script })
 }
 
-/// The page of a folder, from its records.
+/// Renders the report of a sweep folder from its records.
 pub(crate) fn render_folder(folder: &impl Serialize) -> Result<String, minijinja::Error> {
     render("folder", Value::from(minijinja::value::Serde(folder)))
 }
@@ -96,7 +96,7 @@ fn render(name: &str, context: Value) -> Result<String, minijinja::Error> {
     pages.get_template(name)?.render(context)
 }
 
-/// A number with its thousands set apart.
+/// Formats a number with thousands separators.
 fn grouped(number: u64) -> String {
     match number {
         0..1_000 => number.to_string(),
@@ -155,7 +155,7 @@ fn lane(host: &str) -> &str {
     }
 }
 
-/// Where a lane stands: nodes first, then what they agree on, and buyers without a name last.
+/// A lane's sort key: nodes first, then the replicated log, and unnamed buyers last.
 fn rank(name: &str) -> (u8, usize) {
     let sorts = [
         ("world", 0),

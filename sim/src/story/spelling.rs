@@ -1,4 +1,4 @@
-//! One spelling for every id, however the code that wrote a line prints it.
+//! Normalises the ids in trace lines, so that each id has a single format.
 
 use crate::clock::EPOCH;
 use std::fmt::Debug;
@@ -9,8 +9,8 @@ use vestibule_engine::{
 
 const COUNTER_BITS: u32 = 48;
 
-/// The text with short ids. Order 41 of group 1 is `Order(g1.41)`, ticket 45 of a line is `Ticket(g1.1#45)`, and long
-/// random ids are cut to their last digits. Times of day are those of the run.
+/// Shortens the ids in a text. Order 41 of group 1 becomes `Order(g1.41)`, queue ticket 45 becomes `Ticket(g1.1#45)`,
+/// and long random ids keep only their last digits. Timestamps become seconds since the start of the run.
 pub(crate) fn brief(text: &str) -> String {
     const TICKET: (&str, &str, &str) = ("TicketId { showtime: Showtime(", "), number: TicketNumber(", ") }");
     let mut text = shorten(&as_numbers(text));
@@ -28,7 +28,7 @@ pub(crate) fn brief(text: &str) -> String {
     rewrite(&rewrite(&text, ("Currency([", "])"), currency), ("Timestamp(", ")"), time)
 }
 
-/// Replaces what stands between two marks, with them, wherever `new` has something for it.
+/// Replaces each span from `open` to `close`, delimiters included, for which `new` returns a replacement.
 fn rewrite(text: &str, (open, close): (&str, &str), new: impl Fn(&str) -> Option<String>) -> String {
     let mut pieces = text.split(open);
     let mut out = pieces.next().unwrap_or_default().to_owned();
@@ -41,7 +41,7 @@ fn rewrite(text: &str, (open, close): (&str, &str), new: impl Fn(&str) -> Option
     out
 }
 
-/// Writes the ids of the HTTP API as `Debug` does.
+/// Converts the ids of the HTTP API to their `Debug` format.
 fn as_numbers(text: &str) -> String {
     fn read<T: FromStr + Debug>(word: &str) -> Option<String> {
         word.parse::<T>().ok().map(|id| format!("{id:?}"))

@@ -1,4 +1,4 @@
-//! The real HTTP client, which notes its requests and their answers.
+//! Wraps the real HTTP client and records its requests and responses.
 
 use super::net::{HttpConnector, PORT};
 use super::raw_http::Request;
@@ -17,19 +17,19 @@ use std::time::Duration;
 use vestibule_client::{Client, Error, IdempotencyKey, PricedSeat, SeatState, Token};
 use vestibule_engine::{HoldId, OrderId, SeatId, ShowtimeId, TicketId, Timestamp, UserId};
 
-/// How often a command of unknown outcome is sent again under its key.
+/// The maximum number of retries, with the same idempotency key, of a command whose outcome is unknown.
 const RETRIES_MAX: usize = 4;
 
-/// Through which gateway.
+/// The gateway to which a request is sent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum GatewayChoice {
-    /// Any that answers.
+    /// Any gateway that responds.
     Any,
-    /// This one, counted from 1 on.
+    /// The gateway with this number, starting at 1.
     Gateway(usize),
 }
 
-/// An answer as it is noted; `None` if it breaks the contract.
+/// A parsed response, or `None` if it violates the API contract.
 pub(super) type ParsedResponse = Option<Said>;
 
 /// One person's client.
@@ -37,15 +37,15 @@ pub(super) struct Browser {
     name: String,
     pub(super) web: Web,
     trace: Trace,
-    /// Through all gateways.
+    /// A client that may use any gateway.
     roaming: Client<HttpConnector>,
-    /// Through one gateway each.
+    /// One client per gateway.
     pinned: Vec<Client<HttpConnector>>,
     pub(super) catalogue: Arc<SaleCatalogue>,
     seats: BTreeMap<String, SeatId>,
-    /// The user that this person is for the gateways.
+    /// This person's user id.
     pub(super) user: Option<UserId>,
-    /// The seats as this client last saw them, and as of which sequence.
+    /// The seat states that this client last received, with their sequence number.
     seen: BTreeMap<ShowtimeId, (u64, BTreeMap<SeatId, SeatState>)>,
     pub(super) dice: Dice,
 }
@@ -101,12 +101,12 @@ impl Browser {
         self.pinned.len()
     }
 
-    /// Draws one certain gateway, or any.
+    /// Randomly chooses between a specific gateway and any gateway.
     pub(super) fn random_gateway_choice(&mut self) -> GatewayChoice {
         if self.dice.percent(50) { GatewayChoice::Any } else { GatewayChoice::Gateway(self.random_gateway()) }
     }
 
-    /// Draws the number of a gateway.
+    /// Picks a random gateway number.
     pub(super) fn random_gateway(&mut self) -> usize {
         1 + self.dice.index(self.pinned.len())
     }
@@ -115,12 +115,12 @@ impl Browser {
         tokio::time::sleep(self.dice.millis(millis)).await;
     }
 
-    /// The name of a seat, as people see it.
+    /// A seat's display label.
     pub(super) fn label(&self, seat: SeatId) -> String {
         self.catalogue.seat_map.label(seat).unwrap_or_default()
     }
 
-    /// Makes a call and notes it.
+    /// Makes a call and records it.
     pub(super) async fn record_call<T>(
         &self,
         way: GatewayChoice,
@@ -138,7 +138,7 @@ impl Browser {
         (self.end(&visit, said), answered.ok())
     }
 
-    /// Sends a request that is written by hand, and notes it.
+    /// Sends a raw HTTP request and records it.
     pub(super) async fn send(
         &self,
         gateway: usize,
@@ -173,8 +173,8 @@ impl Browser {
         said
     }
 
-    /// Makes a request under a key. Repeats it while its outcome is unknown, and now and then afterwards too, maybe
-    /// through another gateway. Returns the first answer.
+    /// Sends a request with an idempotency key and retries while its outcome is unknown. Occasionally repeats an
+    /// answered request too, possibly through another gateway. Returns the first response.
     pub(super) async fn send_with_retries<T, F: Future<Output = Result<T, Error>>>(
         &mut self,
         again: u64,
@@ -200,7 +200,7 @@ impl Browser {
         Said::Unknown("it stays unknown".to_owned())
     }
 
-    /// Becomes a new guest.
+    /// Signs in as a new guest.
     pub(super) async fn become_guest(&mut self) -> Option<Token> {
         self.user = None;
         let client = self.client(GatewayChoice::Any);
@@ -213,7 +213,7 @@ impl Browser {
         guest.filter(|_| self.user.is_some()).map(|guest| guest.access_token)
     }
 
-    /// Looks at the seats: at all of them, or at what has changed since the last look.
+    /// Fetches all seats, or the changes since the last fetch.
     pub(super) async fn get_seats(&mut self, way: GatewayChoice, showtime: ShowtimeId, afresh: bool) -> Said {
         let known = self.seen.get(&showtime).filter(|_| !afresh).cloned();
         let since = known.as_ref().map(|(sequence, _)| *sequence);
@@ -236,7 +236,7 @@ impl Browser {
         said
     }
 
-    /// Looks at the line.
+    /// Fetches the queue's status.
     pub(super) async fn get_queue(&mut self, way: GatewayChoice, showtime: ShowtimeId) -> Said {
         let client = self.client(way);
         let id = vestibule_client::ShowtimeId(showtime.to_string());
@@ -291,7 +291,7 @@ impl Browser {
         Some(seats)
     }
 
-    /// Looks at an order.
+    /// Fetches an order.
     pub(super) async fn get_order(&mut self, token: &Token, order: OrderId) -> Said {
         let way = self.random_gateway_choice();
         let client = self.client(way);
@@ -308,7 +308,7 @@ fn subject(token: &str) -> Option<UserId> {
     claims.get("sub")?.as_str()?.parse().ok()
 }
 
-/// What an error tells about the outcome of the call.
+/// Maps a client error to the request's outcome.
 fn said(error: &Error) -> Said {
     if let Some(problem) = error.problem()
         && (problem.status == 500 || problem.code.is_empty())

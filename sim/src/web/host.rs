@@ -1,5 +1,5 @@
-//! A simulated machine with HTTP clients on it: visitors, and on the first one the organiser, the offender, the
-//! inspector, and the sender of the payment provider's notices.
+//! A simulated machine that runs visitors (buyers who use HTTP). The first machine also runs the organiser, the
+//! misbehaving client, the final gateway check and the provider's webhook sender.
 
 use super::browser::Browser;
 use super::{inspector, offender, organiser, provider, visitor, webhook_sender};
@@ -12,14 +12,14 @@ use crate::workload::{Client, Shop};
 use std::sync::Arc;
 use vestibule_cluster::GrpcCluster;
 
-/// The name of a visitors' machine.
+/// The name of a machine that runs HTTP clients.
 pub fn host_name(number: usize) -> String {
     visitors_name(number)
 }
 
-/// A machine that never dies: it stands for people.
+/// An HTTP client machine. It represents people, so it never crashes.
 pub struct Host {
-    /// The machine's number, from 1 on.
+    /// The machine's number, starting at 1.
     pub number: usize,
     options: Options,
     trace: Trace,
@@ -27,7 +27,7 @@ pub struct Host {
 }
 
 impl Host {
-    /// A machine on which nothing runs yet. From now on the run waits for its visitors.
+    /// Creates an idle machine and registers its visitors, so that the run waits for them.
     pub fn new(number: usize, options: Options, trace: Trace, shop: Shop) -> Self {
         shop.web.expect_visitors(options.web.visitors + if number == 1 { 3 } else { 0 });
         Self { number, options, trace, shop }

@@ -1,5 +1,5 @@
-//! Checks, once nothing happens any more, that every gateway shows the last event of every showtime. Then reads
-//! the ledger, for a checker to compare.
+//! Checks at the end of a run that every gateway shows the last event of every showtime. Then reads the ledger for a
+//! checker to compare.
 
 use super::browser::{Browser, GatewayChoice};
 use super::raw_http::Request;
@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_engine::Currency;
 
-/// Waits until nothing happens any more, and then until no gateway is behind.
+/// Waits until the cluster is idle, and then until every gateway has caught up.
 pub(super) async fn inspect(mut browser: Browser, shop: &Shop) {
     while shop.stage() < Stage::Still {
         tokio::time::sleep(Duration::from_millis(100)).await;

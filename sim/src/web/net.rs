@@ -15,10 +15,10 @@ use turmoil::net::{TcpListener, TcpStream};
 /// The port that gateways listen on.
 pub const PORT: u16 = 8080;
 
-/// The pause after a listener could not accept.
+/// The backoff after a failed accept.
 const ACCEPT_BACKOFF: Duration = Duration::from_millis(10);
 
-/// Takes connections that arrive at a port of this host.
+/// Accepts connections on a port of this host.
 pub struct HttpListener {
     listener: TcpListener,
     trace: Trace,
@@ -62,7 +62,7 @@ pub struct HttpConnector {
 }
 
 impl HttpConnector {
-    /// Connections whose bytes go into this trace.
+    /// Creates a connector whose received bytes are added to this trace.
     pub fn new(trace: Trace) -> Self {
         Self { trace }
     }

@@ -16,12 +16,12 @@ use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::time::{Instant, sleep, timeout};
 
-/// How much longer than its time-out a gateway may tolerate a client, since packets take a while.
+/// The allowance for network latency, added to the gateway's timeouts.
 const SLACK: Duration = Duration::from_millis(1_000);
-/// How soon after an offence others have to be served.
+/// How soon the gateway must serve other clients after the misbehaviour ends.
 const SERVED_MAX: Duration = Duration::from_millis(2_000);
 
-/// Commits the ordered offences until the run closes.
+/// Performs the requested misbehaviour until the run closes.
 pub(super) async fn run_misbehaving_client(options: &Options, shop: &Shop, catalogue: Arc<SaleCatalogue>, trace: &Trace) {
     let dice = Dice::new(options.seed, "offender");
     let mut offender = Offender { options, web: shop.web.clone(), catalogue, trace: trace.clone(), dice };
@@ -75,7 +75,7 @@ impl Offender<'_> {
         timeout(SERVED_MAX, connect(host, PORT, self.trace.clone())).await?
     }
 
-    /// Some connections send nothing at all, others begin a head and never end it.
+    /// Opens connections that send either nothing or incomplete request headers.
     async fn slow_heads(&mut self, host: &str) -> io::Result<Outcome> {
         let limit = self.options.web.gateway.head_timeout + SLACK;
         let mut all = Vec::new();
@@ -89,7 +89,7 @@ impl Offender<'_> {
         Ok((borne.map(|borne| (borne, limit)), (0, 0)))
     }
 
-    /// A body is announced and comes a byte at a time.
+    /// Announces a request body and sends it a byte at a time.
     async fn slow_bodies(&mut self, host: &str) -> io::Result<Outcome> {
         let limit = self.options.web.gateway.body_timeout + SLACK;
         let mut all = Vec::new();
@@ -102,7 +102,7 @@ impl Offender<'_> {
         Ok((borne.map(|borne| (borne, limit)), (0, 0)))
     }
 
-    /// Asks for all seats time and again, and reads nothing.
+    /// Repeatedly requests all seats and never reads the responses.
     async fn never_read(&mut self, host: &str) -> io::Result<Outcome> {
         let mut connection = self.connect(host).await?;
         let showtime = *self.dice.pick(&self.catalogue.showtimes);
@@ -116,7 +116,7 @@ impl Offender<'_> {
         Ok((None, (0, 0)))
     }
 
-    /// Uses up all room for requests, and sends some more.
+    /// Sends more concurrent requests than the gateway's limit allows.
     async fn flood(&mut self, host: &str) -> io::Result<Outcome> {
         let room = self.options.web.gateway.requests_max as u64;
         let extra = self.dice.within(4..=16);
@@ -155,7 +155,8 @@ impl Offender<'_> {
     }
 }
 
-/// How long the gateway tolerated it, with the limit; and how many requests it turned away, with the least number.
+/// How long the gateway tolerated the client and the allowed maximum, then the number of requests shed and the required
+/// minimum.
 type Outcome = (Option<(Duration, Duration)>, (u64, u64));
 
 /// The head of a request that has a body.
@@ -163,9 +164,8 @@ fn announce(host: &str) -> Vec<u8> {
     format!("POST /api/v1/auth/guest HTTP/1.1\r\nhost: {host}\r\ncontent-length: 4096\r\n\r\n").into_bytes()
 }
 
-/// Sends `at_once`, then `slowly` a byte at a time and its last byte again and again, until there is an answer, or the
-/// connection is closed, or the gateway has tolerated it for twice the limit. Returns how long that took, and the
-/// answer.
+/// Sends `at_once`, then sends `slowly` a byte at a time, repeating its last byte. Stops when a response arrives, the
+/// connection closes or twice the limit has passed. Returns the elapsed time and the response.
 async fn drip(
     mut connection: Connection,
     at_once: Vec<u8>,

@@ -1,4 +1,4 @@
-//! The organiser over HTTP: changes the sale, pauses the line, blocks seats, refunds orders.
+//! The organiser's HTTP workload: changes the sale, pauses the queue, blocks seats and refunds orders.
 
 use super::browser::{Browser, GatewayChoice};
 use crate::options::Options;
@@ -34,7 +34,7 @@ struct HttpOrganiser {
 }
 
 impl HttpOrganiser {
-    /// Makes a request. If `must_be`, repeats it until it is answered.
+    /// Sends a request. If `is_required` is set, retries until it is answered.
     async fn send_request<T, F: Future<Output = Result<T, Error>>>(
         &mut self,
         showtime: ShowtimeId,
@@ -81,7 +81,7 @@ impl HttpOrganiser {
                 let key = &key;
                 let request =
                     |client: Client<_>| async move { client.order_queue(token, id, QueueOrder::Resume, key).await };
-                // A line that stays paused would end the sale.
+                // A queue that stayed paused would end the sale.
                 self.send_request(showtime, "resume", true, request).await;
             }
             50..=69 => {
@@ -101,7 +101,8 @@ impl HttpOrganiser {
                 let Some(order) = self.browser.web.take_sold() else { return };
                 let (key, order_id) =
                     (self.browser.client(GatewayChoice::Any).new_key(), vestibule_client::OrderId(order.to_string()));
-                // The whole order, a place in an area that it may have, or a small amount as compensation.
+                // Refund the whole order, one standing place (which the order may not have), or a small amount as
+                // compensation.
                 let part = match self.browser.dice.within(0..=2) {
                     0 => None,
                     1 => {

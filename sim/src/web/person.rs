@@ -14,10 +14,10 @@ use tokio::sync::Notify;
 use vestibule_client::{self as api, BestSeats, Client, Error, HoldRequest, IdempotencyKey, TicketState, Token};
 use vestibule_engine::{HoldId, Method, OrderId, ShowtimeId, TicketId, Timestamp, UserId};
 
-/// The pause before a request that got no answer is made again, and between two looks at the line.
+/// The interval between retries of an unanswered request, and between polls of the queue.
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// What the scenario knows of the buyer.
+/// The buyer's state, shared with the scenario.
 #[derive(Default)]
 pub(crate) struct Person {
     /// Pending actions with their seat counts, run in sequence.
@@ -32,7 +32,7 @@ impl Person {
         self.action_queued.notify_one();
     }
 
-    /// Does all that it is told until the run closes.
+    /// Performs the queued actions until the run closes.
     pub(crate) async fn run(&self, name: &str, options: &Options, shop: &Shop, trace: &Trace) {
         let catalogue = shop.await_catalogue().await;
         let (showtime, has_line) = (catalogue.showtimes[0], options.market.methods[0] != Method::Passthrough);
@@ -62,7 +62,7 @@ impl Person {
     }
 }
 
-/// How far the buyer has come.
+/// The buyer's progress through a purchase.
 struct Buying<'a> {
     browser: Browser,
     shop: &'a Shop,
@@ -95,7 +95,7 @@ impl Buying<'_> {
         }
     }
 
-    /// Asks until there is an answer, under one key if it `is_keyed`. `Err` is a refusal.
+    /// Retries until a response arrives, with one idempotency key if `is_keyed` is set. Returns `Err` for a refusal.
     async fn send_with_retries<T>(
         &self,
         action: HttpAction,
@@ -119,7 +119,7 @@ impl Buying<'_> {
         api::ShowtimeId(self.showtime.to_string())
     }
 
-    /// The token that allows to shop.
+    /// The token that authorises shopping.
     fn token(&self) -> &Token {
         self.admission.as_ref().unwrap_or(&self.access)
     }
@@ -132,7 +132,7 @@ impl Buying<'_> {
         Ok(seen.ticket)
     }
 
-    /// Joins the line if that is not done yet, waits for the call, and goes in.
+    /// Joins the queue if necessary, waits to be called and claims admission.
     async fn obtain_admission(&mut self) -> Result<Token, String> {
         loop {
             let ticket = match self.ticket {

@@ -1,10 +1,13 @@
-//! The payment provider of a run. All gateways share it, and it outlives them. It has a page, and takes tokens too. It can
-//! be slow, busy or down, do something without an answer, store an error under a key, forget a key, or take a wrong sum.
-//! Its refunds fail, hang and bounce. Once a run closes, it answers at once and loses nothing.
+//! The simulated payment provider. All gateways share it, and it survives their restarts. It supports hosted payment
+//! pages and card tokens.
+//!
+//! The provider can be slow, busy or down, lose a response, store an error for an idempotency key, expire a key, or
+//! charge the wrong amount. Refunds can fail, stay pending or bounce. Once a run closes, the provider responds
+//! immediately and reliably.
 //!
 //! ```text
-//!   gateway ──▶ SimProvider ──▶ Books ──▶ notices ──▶ gateway
-//!   visitor ──── on the page ─────┘
+//!   gateway ──▶ SimProvider ──▶ ProviderLedger ──▶ webhooks ──▶ gateway
+//!   visitor ──── hosted page ─────┘
 //! ```
 
 pub use crate::names::PROVIDER as NAME;
@@ -24,30 +27,30 @@ use vestibule_payments::{
     ProviderRefundRequest, Return, Status, WebhookEvent,
 };
 
-/// The name of its account at the gateways.
+/// The provider's account name in the gateways' configuration.
 pub(super) const ACCOUNT: &str = "bank";
-/// How the address of each of its pages begins. The reference follows.
+/// The URL prefix of hosted payment pages. The payment's reference follows it.
 pub(super) const PAGES: &str = "https://provider.example/";
-/// The header with the signature of a notice.
+/// The header that carries a webhook's signature.
 pub(super) const SIGNATURE: &str = "provider-signature";
-/// The most milliseconds that a call takes each way when it is not slow.
+/// The maximum one-way latency of a normal call, in milliseconds.
 const NORMAL_LATENCY_MAX_MS: u64 = 50;
-/// It is down once in so many milliseconds.
+/// The interval between the provider's outages, in milliseconds.
 const DOWN_EVERY: u128 = 12_000;
-/// How long it keeps the key of a refund, besides the time that slow calls take. A gateway that has looked for a refund
-/// asks for it sooner than this.
+/// The TTL of a refund's idempotency key, excluding the allowance for slow calls. It exceeds the time between a
+/// gateway's lookup of a refund and its request to create one.
 const REFUND_KEY_TTL: Duration = Duration::from_secs(12);
-/// The most milliseconds until a refund that hangs ends, or one that bounces comes back.
+/// The maximum delay until a pending refund finishes or a refund bounces, in milliseconds.
 const REFUND_DELAY_MAX_MS: u64 = 6_000;
 
-/// The provider as one gateway reaches it.
+/// One gateway's client for the provider.
 pub(super) struct SimProvider {
     options: ProviderOptions,
     shop: Shop,
     dice: Mutex<Dice>,
 }
 
-/// The body of a notice, and its signature.
+/// A webhook's body and signature.
 pub(super) fn signed(notice: &WebhookEvent) -> (String, String) {
     let body = format!("{} {}", notice.of_returns, notice.reference);
     let signature = signature_of(body.as_bytes());
@@ -55,19 +58,19 @@ pub(super) fn signed(notice: &WebhookEvent) -> (String, String) {
 }
 
 impl SimProvider {
-    /// A provider that uses the books of this shop.
+    /// Creates a client for the provider ledger in `shop`.
     pub(super) fn new(options: ProviderOptions, shop: Shop, dice: Dice) -> Self {
         Self { options, shop, dice: Mutex::new(dice) }
     }
 
-    /// Draws something by the options that hold now.
+    /// Makes a random choice using the options currently in effect.
     fn draw<T>(&self, draw: impl FnOnce(&ProviderOptions, &mut Dice) -> T) -> T {
         let reliable = ProviderOptions::default();
         let options = if self.shop.stage() >= Stage::Closing { &reliable } else { &self.options };
         draw(options, &mut self.dice.lock().expect("no holder of this lock panics"))
     }
 
-    /// Carries a call to the books and its answer back. `work` gives `None` for an error of the provider's own.
+    /// Simulates a round trip to the provider's ledger. `work` returns `None` for an internal provider error.
     fn call<'a, T: Send>(
         &'a self,
         is_page: bool,
@@ -78,7 +81,7 @@ impl SimProvider {
             let ([there, back], is_down, is_busy, is_missed, is_lost) = self.draw(|options, dice| {
                 let way_max = if dice.percent(options.slow) { options.slow_max } else { NORMAL_LATENCY_MAX_MS };
                 let ways = [(); 2].map(|()| dice.millis(0..=way_max));
-                // A page takes several calls, and enough of them have to get through.
+                // A hosted payment needs several calls, so lower the loss rate to let enough payments succeed.
                 let lost = if is_page { options.lost / 3 } else { options.lost };
                 let is_down = now % DOWN_EVERY < u128::from(options.pages.down);
                 (ways, is_down, dice.percent(options.pages.busy), dice.percent(options.missed), dice.percent(lost))
@@ -122,7 +125,7 @@ impl SimProvider {
                 RefundPlan::Arrives
             }
         });
-        // A refund of a card that was charged by its token cannot be looked up, so its key is kept.
+        // A refund of a token charge cannot be looked up, so its idempotency key never expires.
         let keys_for =
             if is_page { REFUND_KEY_TTL + Duration::from_millis(2 * self.options.slow_max) } else { Duration::MAX };
         self.shop.web.books.refund(repay, course, keys_for)
@@ -167,7 +170,7 @@ impl Provider for SimProvider {
 
     fn refund<'a>(&'a self, repay: &'a ProviderRefundRequest) -> ProviderFuture<'a, Return> {
         if !self.shop.web.books.has_charged(repay.of.order) {
-            // Buyers without a gateway record their refunds themselves.
+            // Buyers who call the cluster directly record their own refunds.
             return Box::pin(async { Err(ProviderError::ByHand) });
         }
         self.call(false, || self.create_refund(repay))

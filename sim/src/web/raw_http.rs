@@ -9,20 +9,21 @@ use std::io;
 use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
-/// How long a connection may take to open, and a whole request.
+/// The timeouts for connecting and for a whole request.
 const CONNECT_MAX: Duration = Duration::from_secs(1);
 const TIMEOUT: Duration = Duration::from_secs(5);
 
 pub(super) struct Request {
     pub(super) method: &'static str,
-    /// Under `/api/v1`.
+    /// The path relative to `/api/v1`.
     pub(super) path: String,
     pub(super) headers: Vec<(&'static str, String)>,
     pub(super) body: String,
 }
 
 impl Request {
-    /// Sends it to a gateway. `read` gets the body of a success, and gives `None` if that breaks the contract.
+    /// Sends the request to a gateway. `read` parses a successful response's body, and returns `None` if it violates
+    /// the API contract.
     pub(super) async fn send(&self, gateway: usize, trace: &Trace, read: impl FnOnce(&Value) -> Option<Said>) -> Said {
         let answer = tokio::time::timeout(TIMEOUT, self.exchange(&gateway_name(gateway), trace)).await;
         let Some((status, body)) = answer.ok().and_then(Result::ok).as_deref().and_then(parse) else {
@@ -31,7 +32,7 @@ impl Request {
         match (status, body["code"].as_str()) {
             (200..=299, _) => read(&body).unwrap_or_else(|| Said::Unfit(format!("{body} cannot be read"))),
             (500, _) | (_, None) => Said::Unfit(format!("{status} {body}")),
-            // A body that the network has held up gets 408.
+            // The gateway returns 408 if the network delays the request body.
             (408 | 429 | 501.., Some(code)) => Said::Unknown(format!("{status} {code}")),
             (_, Some(code)) => Said::Refused(status, code.to_owned()),
         }
@@ -50,7 +51,7 @@ impl Request {
     }
 }
 
-/// The status and the body of an answer, if all of it has come.
+/// Parses a response's status and body. Returns `None` if the response is incomplete.
 fn parse(answer: &str) -> Option<(u16, Value)> {
     let (head, body) = answer.split_once("\r\n\r\n")?;
     let status = head.split(' ').nth(1)?.parse().ok()?;

@@ -1,5 +1,4 @@
-//! A cluster client that notes the calls of a gateway, so that everything that is checked for clients is checked for
-//! gateways too.
+//! A cluster client that records a gateway's calls, so that the checkers for clients also cover gateways.
 
 use crate::history::{Answer, Ask, ObservedPositions, History};
 use futures::future::BoxFuture;
@@ -11,7 +10,7 @@ use vestibule_engine::{
     Directory, Envelope, EventRecord, GroupId, Reply, RequestId, Sequence, Shard, StateMachine, codec,
 };
 
-/// The real client of the cluster, with its calls noted.
+/// Wraps the real cluster client and records its calls.
 pub struct Recorder {
     /// The gateway's name.
     name: String,
@@ -21,7 +20,7 @@ pub struct Recorder {
 }
 
 impl Recorder {
-    /// Notes what is asked of `cluster` under this name.
+    /// Records the calls to `cluster` under this name.
     pub fn new(name: String, cluster: Arc<dyn Cluster>, history: History) -> Self {
         Self { name, cluster, history, heard: ObservedPositions::default() }
     }

@@ -1,4 +1,4 @@
-//! A gateway's process: what `vestibule gateway` runs, over simulated seams.
+//! A gateway's process: the code of `vestibule gateway` in a simulated environment.
 
 use super::net::HttpListener;
 use super::provider::{ACCOUNT, SimProvider};
@@ -18,7 +18,7 @@ use vestibule_gateway::{Gateway, serve};
 use vestibule_payments::Accounts;
 use vestibule_payments::direct::NoPayments;
 
-/// Serves HTTP until the machine is taken down, or until `stop` is done and requests under way are answered.
+/// Serves HTTP until the machine is taken down, or until `stop` completes and in-flight requests are answered.
 pub async fn run(
     (number, life): (usize, u64),
     (cluster, clock): (Arc<dyn Cluster>, SimClock),
@@ -50,7 +50,7 @@ pub async fn run(
     }
 }
 
-/// Makes a token for the organiser, as an operator of the cluster does.
+/// Issues a token for the organiser, as a cluster operator would.
 async fn issue_organiser_token(gateway: Gateway, web: Web, shop: Shop) {
     while web.token().is_none() {
         tokio::time::sleep(Duration::from_millis(100)).await;

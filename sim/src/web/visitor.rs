@@ -1,5 +1,5 @@
-//! Buyers who come over HTTP: they stand in line, look at seats, hold, order and pay as people do, repeat requests that
-//! got no answer, and now and then try what is not allowed.
+//! Visitors: buyers who use the HTTP API. They queue, view and hold seats, order and pay. They retry unanswered
+//! requests and occasionally attempt forbidden actions.
 
 mod hosted_payment;
 
@@ -14,12 +14,12 @@ use vestibule_engine::{
     DrawBundle, Entrants, HoldId, Inclusion, Method, OrderId, SeatId, ShowtimeId, TicketId, TicketNumber,
 };
 
-/// How long before the end of their order slow buyers pay.
+/// How long before their order expires slow buyers pay.
 const PAY_BEFORE: Duration = Duration::from_millis(500);
 /// How many times a visitor checks whether it is their turn.
 const POLLS_MAX: usize = 20;
 
-/// Buys until the run closes; then every gateway has to serve every showtime once more.
+/// Buys until the run closes, then checks that every gateway still serves every showtime.
 pub(super) async fn visit(browser: Browser, options: &Options, shop: &Shop) {
     let mut visitor = Visitor { browser, options, shop };
     while shop.stage() < Stage::Closing {
@@ -52,12 +52,12 @@ impl Visitor<'_> {
         let way = self.browser.random_gateway_choice();
         self.browser.get_queue(way, showtime).await;
         if self.options.market.methods[index] == Method::Passthrough || self.percent(6) {
-            // If there is a line, this visitor tries to skip it.
+            // If there is a queue, this visitor tries to skip it.
             self.shop(&access, &access, showtime).await;
         } else {
             self.queue_and_shop(&access, showtime).await;
             while self.percent(30) && self.shop.stage() < Stage::Closing {
-                // The same person comes again: whether they had bought, missed their turn or given up.
+                // The visitor rejoins, whether they bought, missed their turn or gave up.
                 self.queue_and_shop(&access, showtime).await;
             }
         }
@@ -70,13 +70,13 @@ impl Visitor<'_> {
         }
         // The ticket's own token works too.
         let mut token = if self.percent(50) { own } else { access.clone() };
-        // Some look at the entrants before anybody can know the result of the draw.
+        // Some visitors fetch the entrants before the result of the draw can be known.
         if ticket.number.0.is_multiple_of(3) {
             self.get_draw(&token, ticket).await;
         }
         let mut has_timeout = self.wait(&token, ticket).await;
         if has_timeout && self.percent(10) {
-            // They look away for too long and miss the call. Joining again gives them their place back.
+            // The visitor is idle for too long and misses their turn. Rejoining restores their queue position.
             self.stay_idle(Duration::from_millis(self.options.market.admission.claim_ttl.0)).await;
             let Some((again, own)) = self.join(access, showtime).await else { return };
             (ticket, token) = (again, own);
@@ -94,7 +94,7 @@ impl Visitor<'_> {
         }
         let Some(admission) = self.claim(&token, ticket).await else { return };
         if self.percent(12) {
-            // They walk away without a word. Some come back, and go on where they were.
+            // The visitor goes idle without leaving the queue. Some return and continue.
             self.stay_idle(self.options.web.away).await;
             if self.percent(50) {
                 return;
@@ -212,14 +212,14 @@ impl Visitor<'_> {
         self.browser.send_with_retries(again, key, action, request, |browser, hold| browser.read_hold(hold)).await
     }
 
-    /// Looks at seats, holds some, and maybe orders them. `token` is the one that allows to hold seats.
+    /// Fetches the seats, holds some and may order them. `token` authorises the hold.
     async fn shop(&mut self, access: &Token, token: &Token, showtime: ShowtimeId) {
         let (way, afresh) = (self.browser.random_gateway_choice(), self.percent(30));
         self.browser.get_seats(way, showtime, afresh).await;
         let (wish, key) = (self.random_hold_request(), self.browser.client(GatewayChoice::Any).new_key());
         let said = self.hold(token, showtime, &wish, &key).await;
         if self.percent(8) {
-            // The key is used up: it must not work for a different request.
+            // A used idempotency key must not work for a different request.
             let other = self.random_hold_request();
             self.hold(token, showtime, &other, &key).await;
         }
@@ -283,7 +283,7 @@ impl Visitor<'_> {
             0..=39 => self.pay(access, order.order, "tok_ok").await,
             40..=54 => self.pay_twice(access, order.order).await,
             55..=59 => {
-                // In the last moment: while the provider thinks about it the order may expire.
+                // Pay at the last moment, so that the order may expire while the provider processes the charge.
                 tokio::time::sleep(self.options.payment_ttl.saturating_sub(PAY_BEFORE)).await;
                 self.pay_once(access, order.order, "tok_ok").await;
             }
@@ -303,7 +303,8 @@ impl Visitor<'_> {
         self.browser.get_seats(way, hold.showtime, false).await;
     }
 
-    /// Pays. If the outcome stays unknown, some pay once more, and one of the two payments has to be refunded.
+    /// Pays for an order. If the outcome stays unknown, some visitors pay again, and one of the two payments must be
+    /// refunded.
     async fn pay(&mut self, access: &Token, order: OrderId, card: &str) {
         if matches!(self.pay_once(access, order, card).await, Said::Unknown(_)) && self.percent(50) {
             self.pay_once(access, order, card).await;
@@ -323,8 +324,8 @@ impl Visitor<'_> {
         said
     }
 
-    /// Clicks twice, or pays in two tabs: two payments at once, each under a key of its own. If neither is known to
-    /// have succeeded, some pay once more.
+    /// Simulates a double click or two tabs: two concurrent payments with different idempotency keys. If neither is
+    /// known to have succeeded, some visitors pay again.
     async fn pay_twice(&mut self, access: &Token, order: OrderId) {
         let ways = [self.browser.random_gateway_choice(), self.browser.random_gateway_choice()];
         let keys = [(); 2].map(|()| self.browser.client(GatewayChoice::Any).new_key());
@@ -341,7 +342,7 @@ impl Visitor<'_> {
         }
     }
 
-    /// Tells the organiser about an order that was paid. Returns whether it was.
+    /// Records a paid order for the organiser to refund. Returns whether the order was paid.
     fn record_paid(&self, said: &Said) -> bool {
         let (Said::Payment(_, status, seen) | Said::Page(_, status, seen)) = said else { return false };
         let is_sold = *status == vestibule_client::PaymentStatus::Succeeded
@@ -364,7 +365,7 @@ impl Visitor<'_> {
             .await;
     }
 
-    /// The last visit, after all faults: every gateway has to answer for every showtime.
+    /// Checks, after all faults have ended, that every gateway responds for every showtime.
     async fn check_all_gateways(&mut self) {
         for gateway in 1..=self.browser.gateways() {
             let way = GatewayChoice::Gateway(gateway);
@@ -400,7 +401,7 @@ impl Visitor<'_> {
     }
 }
 
-/// A draw as far as it is published.
+/// Parses the parts of a draw that are published so far.
 fn read_draw(draw: &Value) -> ParsedResponse {
     let commitment = hash(draw.get("commitment")?)?;
     if draw.get("entrants").is_none() {
@@ -446,7 +447,7 @@ fn hash(value: &Value) -> Option<[u8; 32]> {
     bytes(value)?.try_into().ok()
 }
 
-/// Bytes as hexadecimal digits.
+/// Decodes a hexadecimal string.
 fn bytes(value: &Value) -> Option<Vec<u8>> {
     let pairs = value.as_str()?.as_bytes().chunks_exact(2);
     if !pairs.remainder().is_empty() {
@@ -455,7 +456,7 @@ fn bytes(value: &Value) -> Option<Vec<u8>> {
     pairs.map(|pair| u8::from_str_radix(std::str::from_utf8(pair).ok()?, 16).ok()).collect()
 }
 
-/// The showtime that a hold of this group may be in, for a look at the seats.
+/// Picks a showtime in the hold's group, to fetch its seats.
 fn hold_showtime(visitor: &Visitor<'_>, hold: HoldId) -> ShowtimeId {
     let all = &visitor.browser.catalogue.showtimes;
     all.iter().copied().find(|showtime| showtime.group() == hold.group()).unwrap_or(all[0])

@@ -16,7 +16,7 @@ use tokio::time::Instant;
 use vestibule_engine::{RecordPayment, ShardCommand};
 use vestibule_payments::WebhookEvent;
 
-/// The most notices that are under way over HTTP at once.
+/// The maximum number of concurrent webhook requests.
 const CONCURRENCY: usize = 4;
 
 /// A webhook that no gateway has accepted yet.
@@ -26,7 +26,7 @@ struct PendingWebhook {
     is_forged: bool,
 }
 
-/// Sends notices until visitors have finished and none is left.
+/// Sends webhooks until all visitors have finished and no webhook is pending.
 pub(super) async fn notify(browser: Browser, client: &Client, options: &ProviderOptions, shop: &Shop, dice: Dice) {
     tokio::join!(post_all(browser, options, shop), report_charges(client, options, shop, dice));
 }
@@ -38,7 +38,7 @@ async fn post_all(mut browser: Browser, options: &ProviderOptions, shop: &Shop) 
         for notice in books.take_page_webhooks(is_closing) {
             pending_webhooks.extend(plan(notice, options, shop, &mut browser.dice));
         }
-        // Refunds that are due are made once everybody has finished, so all notices must be sent before that.
+        // Outstanding refunds are paid once all clients have finished, so all webhooks must be sent before then.
         if pending_webhooks.is_empty() && is_closing && shop.web.is_last() && books.close() {
             return;
         }
@@ -82,7 +82,7 @@ async fn post(browser: &Browser, gateway: usize, webhook: &PendingWebhook) -> Sa
     browser.send(gateway, None, action, Request { method: "POST", path, headers, body }, |_| Some(Said::Done)).await
 }
 
-/// Tells the cluster of every card that was charged by its token.
+/// Reports the outcome of every token charge to the cluster.
 async fn report_charges(client: &Client, options: &ProviderOptions, shop: &Shop, mut dice: Dice) {
     let books = &shop.web.books;
     while !books.is_closed() {

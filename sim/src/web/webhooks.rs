@@ -8,12 +8,12 @@ use crate::visits::{self, Charged, Refunded, Said};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{Event, GroupId, OrderId, PaymentId, PaymentOutcome, RequestId, ShardCommand};
 
-/// See the module's documentation.
+/// Counters of rare payment cases.
 #[derive(Default)]
 pub struct Webhooks {
-    /// Requests that the provider's notices made.
+    /// Requests caused by provider webhooks.
     requests: BTreeSet<(GroupId, RequestId)>,
-    /// The last answered call with a notice of each payment.
+    /// The last answered webhook call for each payment.
     last_calls: BTreeMap<PaymentId, usize>,
     /// Orders that have expired or been cancelled.
     ended: BTreeSet<OrderId>,
@@ -21,7 +21,7 @@ pub struct Webhooks {
 }
 
 impl Webhooks {
-    /// Looks at what happened in a step, once its entries have been played.
+    /// Updates the counters after a step's entries have been replayed.
     pub fn observe(&mut self, look: &Look) {
         for happening in &look.happenings {
             let (Happening::Called(call) | Happening::Answered { call, .. }) = happening;
@@ -64,7 +64,7 @@ impl Webhooks {
     fn count_event(&mut self, event: &Event, is_notice: bool) {
         match event {
             Event::OrderExpired { order, .. } | Event::OrderCanceled { order, .. } => drop(self.ended.insert(*order)),
-            // Its seats were free, and it has them again.
+            // The order's seats were still free, so the order was reinstated.
             Event::OrderCompleted { order, .. } => drop(self.ended.remove(order)),
             Event::PaymentSucceeded { order, .. } if is_notice && self.ended.contains(order) => self.count("late"),
             _ => {}
@@ -75,7 +75,7 @@ impl Webhooks {
         *self.counts.entry(what).or_default() += 1;
     }
 
-    /// How many there were of each.
+    /// The count of each case.
     pub fn counts(&self) -> BTreeMap<&'static str, u64> {
         self.counts.clone()
     }
@@ -96,7 +96,7 @@ mod tests {
     const ORDER: OrderId = OrderId::new(GROUP, 1);
     const TOTAL: Money = Money { amount: 2_500, currency: Currency(*b"EUR") };
 
-    /// A payment of the order is recorded for the first time, and makes these events.
+    /// Builds a step in which a payment for the order is first recorded and emits these events.
     fn told(by: &str, number: usize, payment: u64, events: Vec<Event>) -> Look {
         let (payment, outcome, amount) = (PaymentId(payment), PaymentOutcome::Succeeded, TOTAL);
         let ask = RecordPayment { order: ORDER, payment, outcome, amount };

@@ -15,13 +15,13 @@ use vestibule_engine::{
     Timestamp, UserId,
 };
 
-/// The invitation codes are the numbers below this. People pick them blindly, so some pick one that was used.
+/// The invitation codes are the numbers below this. Users pick them at random, so some pick a used code.
 const CODES: u64 = 200;
 const PASSWORD: PasswordHash = PasswordHash { memory: 19_456, passes: 2, salt: [1; 16], hash: [2; 32] };
-/// The steps of one person. They are too few for more sessions than an account keeps.
+/// The number of steps per person, low enough to stay within an account's session limit.
 const STEPS: usize = 16;
 
-/// Puts the sale on, and plays its people until the run closes.
+/// Opens the sale and simulates its users until the run closes.
 pub async fn keep_accounts(client: Client, options: Options, shop: Shop, mut dice: Dice) {
     let catalogue = shop.await_catalogue().await;
     let caller = Caller { client, shop };
@@ -52,7 +52,7 @@ impl Caller {
         self.shop.stage() < Stage::Closing
     }
 
-    /// Asks under ever new request ids until there is an answer. `None` once the run closes.
+    /// Retries with a new request id each time until a response arrives. Returns `None` once the run closes.
     async fn retry<F>(&self, request: impl Fn() -> F) -> Option<Result<Outcome, Refusal>>
     where
         F: Future<Output = Option<Result<Outcome, Refusal>>>,
@@ -78,7 +78,8 @@ impl Caller {
         self.shard(user.home()?, people(PeopleCommand::Change(user, change))).await
     }
 
-    /// Gives the number of groups that keep accounts, and the showtime. In an upgrade that waits for the level.
+    /// Sets up the sale, and returns the number of account groups and the showtime. During an upgrade, waits for the
+    /// required level.
     async fn open(&self, catalogue: &SaleCatalogue, dice: &mut Dice) -> Option<(u32, ShowtimeId)> {
         let staff = |command| self.directory(DirectoryCommand::Staff(Box::new(command)));
         let Outcome::Stored { version: groups } = staff(StaffCommand::FixAccountGroups).await? else { return None };
@@ -90,7 +91,8 @@ impl Caller {
         let sale = Sale { method: Method::Fifo, admission, hold_ttl: Millis(4_000), ..Sale::default() };
         let sale = Sale { seats_per_hold_max: 2, seats_per_buyer_max: 2, ..sale };
         let showtime = loop {
-            // Later than all other showtimes. The slot is taken if an earlier attempt succeeded after all.
+            // Start later than all other showtimes. The slot may be taken by an earlier attempt whose response was
+            // lost.
             let day = Duration::from_secs(86_400 * dice.within(300..=600));
             let request = ScheduleShowtime {
                 by: UserId(1),
@@ -138,9 +140,10 @@ struct Person<'a> {
     dice: Dice,
     showtime: ShowtimeId,
     seats: usize,
-    /// All their ids.
+    /// All of this person's user ids.
     user_ids: Vec<UserId>,
-    /// Each with its token. The token before is one less. Those that have ended stay, and are tried again.
+    /// Session ids with their refresh tokens. A token's predecessor is the token minus one. Ended sessions are kept and
+    /// tried again.
     sessions: Vec<(u64, u128)>,
 }
 
@@ -190,7 +193,7 @@ impl Person<'_> {
         Some(())
     }
 
-    /// A new guest tries a code. Gives the session with which they would sign in.
+    /// Tries an invitation code as a new guest. Returns the session with which the guest would sign in.
     async fn enter_as_guest(&mut self) -> Option<NewSession> {
         let (showtime, user) = (self.showtime, UserId(self.dice.wide()));
         let credentials = Credentials { code: Some(self.dice.within(0..=CODES).into()), ..Credentials::default() };
@@ -200,7 +203,7 @@ impl Person<'_> {
         Some(NewSession { id: self.dice.number(), secret, device: String::new(), former: Some(user) })
     }
 
-    /// A session id goes under one request id only: a try that came late would begin the session again.
+    /// Each session id is sent under only one request id. Otherwise a delayed attempt would recreate the session.
     async fn sign_in(&mut self, user: UserId) -> Option<()> {
         let session = self.enter_as_guest().await?;
         let request = AccountChange::SignIn(Proof::Password(PASSWORD.salt), None, session.clone());
@@ -215,18 +218,18 @@ impl Person<'_> {
         let (former, showtimes) = (session.former?, vec![self.showtime]);
         self.caller.shard(self.showtime.group(), people(PeopleCommand::Adopt { former, heir, showtimes })).await?.ok();
         self.caller.change(heir, AccountChange::Adopted(former)).await?.ok();
-        // If they are inside under two ids, only the limit stops them.
+        // If the person is admitted under two ids, only the seat limit stops them.
         self.shop(former, ShardCommand::JoinQueue(JoinQueue { showtime: self.showtime, user: former })).await
     }
 
-    /// Joins the line with this command, and holds a seat or two if it is their turn.
+    /// Joins the queue with this command, and holds one or two seats if admitted.
     async fn shop(&mut self, user: UserId, join: ShardCommand) -> Option<()> {
         let (caller, showtime) = (self.caller, self.showtime);
         let Ok(Outcome::Queued { ticket, .. }) = caller.shard(showtime.group(), join).await? else { return Some(()) };
         let ticket = ticket.number;
         let claim = ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket });
         let mut claimed = caller.shard(showtime.group(), claim.clone()).await?;
-        // Some go on while they wait, and so come to have two places.
+        // Some people take their next step while still queued, and so get two queue positions.
         for _ in 0..*self.dice.pick(&[0, 8, 8]) {
             if matches!(claimed, Err(Refusal::NotCalledYet { .. })) {
                 sleep(Duration::from_millis(200)).await;

@@ -1,5 +1,5 @@
-//! Buyers: they hold seats that others want too, order, pay (late, twice, not at all), cancel, and are refunded. Those
-//! who come to a line are in [`crowd`](super::crowd).
+//! Buyer workload: buyers compete for seats, order, pay (late, twice or not at all), cancel and are refunded. Their
+//! queueing behaviour is in [`crowd`](super::crowd).
 
 use super::SaleCatalogue;
 use super::closing::due;
@@ -14,7 +14,7 @@ use vestibule_engine::{
     SeatChoice, SeatId, ShardCommand, ShowtimeId, TicketNumber, UserId,
 };
 
-/// Buys until the run closes; then every group that sells has to answer once more.
+/// Buys until the run closes, then checks that every group with a sale still responds.
 pub async fn buy(client: Client, user: UserId, options: Options, shop: Shop, dice: Dice) {
     let mut buyer = Buyer { client, shop: shop.clone(), user, think_max: options.think_max, dice };
     let catalogue = shop.await_catalogue().await;
@@ -58,7 +58,7 @@ impl Buyer {
                 BestSeats { quantity, category: None, section: None, accessible: false, companion: false, together };
             return SeatChoice::Best(best);
         }
-        // Most want the same few seats.
+        // Most buyers want the same few seats.
         let wanted = if options.market.storm && self.dice.percent(80) { seats.min(12) } else { seats };
         let named = (0..quantity).map(|_| SeatId(self.dice.index(wanted) as u32)).collect();
         SeatChoice::Named(named)
@@ -81,7 +81,7 @@ impl Buyer {
         }
     }
 
-    /// Holds seats, and goes on from there.
+    /// Holds seats and continues with the purchase.
     pub(super) async fn shop(
         &mut self,
         showtime: ShowtimeId,
@@ -94,14 +94,14 @@ impl Buyer {
         let hold = match self.client.shard(showtime.group(), ShardCommand::HoldSeats(request)).await {
             Some(Ok(Outcome::Held { hold })) => hold,
             Some(Err(Refusal::BuyerLimit { .. })) => {
-                // This buyer has reached the limit, so another one comes.
+                // This buyer has reached the limit, so continue as a new user.
                 self.user = UserId(self.dice.wide());
                 return;
             }
             _ => return,
         };
         if let Some(other) = self.shop.share_hold(hold.hold).filter(|_| self.dice.percent(10)) {
-            // Try to release another buyer's hold, or an own one that may have ended.
+            // Try to release another buyer's hold, or one of this buyer's that may have ended.
             let request = ReleaseHold { hold: other, user: self.user };
             self.client.shard(other.group(), ShardCommand::ReleaseHold(request)).await;
         }
@@ -123,10 +123,10 @@ impl Buyer {
         }
     }
 
-    /// Takes other seats, more, or fewer, under the same hold.
+    /// Adds, removes or swaps seats in an existing hold.
     async fn change(&mut self, hold: &HoldView, catalogue: &SaleCatalogue, options: &Options) {
         let add = self.dice.percent(70).then(|| self.choice(catalogue, options));
-        // One seat goes back, now and then one that is not theirs.
+        // Remove one seat, occasionally one that is not in the hold.
         let seat = hold.places.seats.first().copied().filter(|_| self.dice.percent(90)).unwrap_or(SeatId(7));
         let remove = (add.is_none() || self.dice.percent(50)).then(|| SeatChoice::Named(vec![seat]));
         let request = ChangeHold { hold: hold.hold, user: self.user, add, remove };
@@ -148,7 +148,7 @@ impl Buyer {
             0..=11 => self.pay_by_transfer(&order).await,
             12..=59 => self.pay(&order, order.total, PaymentOutcome::Succeeded).await,
             60..=67 => {
-                // Late: the order may have expired meanwhile.
+                // Pay late: the order may have expired by then.
                 tokio::time::sleep(options.payment_ttl).await;
                 self.pay(&order, order.total, PaymentOutcome::Succeeded).await;
             }
@@ -157,7 +157,7 @@ impl Buyer {
                 self.pay(&order, order.total, PaymentOutcome::Succeeded).await;
             }
             76..=81 => {
-                // Twice: one of the two has to go back.
+                // Pay twice: one payment must be refunded.
                 self.pay(&order, order.total, PaymentOutcome::Succeeded).await;
                 self.pay(&order, order.total, PaymentOutcome::Succeeded).await;
             }
@@ -170,7 +170,7 @@ impl Buyer {
                 self.client.shard(group, ShardCommand::CancelOrder(request)).await;
             }
             93..=95 => {
-                // In another currency: all of it has to go back.
+                // Pay in another currency: the whole payment must be refunded.
                 let foreign = Money { currency: Currency(*b"USD"), ..order.total };
                 self.pay(&order, foreign, PaymentOutcome::Succeeded).await;
                 if self.dice.percent(50) {
@@ -188,7 +188,7 @@ impl Buyer {
             let begin = BeginPayment { order: order.order, user: self.user, payment };
             self.client.shard(group, ShardCommand::BeginPayment(begin.clone())).await;
             if self.dice.percent(20) {
-                // Give the payment up, as if the provider knew nothing of it, and begin it again.
+                // Abandon the payment, as if the provider had no record of it, and start it again.
                 let request = GiveUpPayment { order: order.order, payment };
                 self.client.shard(group, ShardCommand::GiveUpPayment(request)).await;
                 self.client.shard(group, ShardCommand::BeginPayment(begin)).await;
@@ -197,7 +197,7 @@ impl Buyer {
         let request = RecordPayment { order: order.order, payment, outcome, amount };
         let paid = self.client.shard(group, ShardCommand::RecordPayment(request.clone())).await;
         if self.dice.percent(20) {
-            // The provider repeats its notice.
+            // The provider repeats its webhook.
             self.client.shard(group, ShardCommand::RecordPayment(request)).await;
         }
         let Some(Ok(Outcome::Ordered { order } | Outcome::PaymentKnown { order, .. })) = paid else { return };
@@ -211,12 +211,12 @@ impl Buyer {
         if order.state == OrderState::Completed && self.dice.percent(50) {
             self.think().await;
             let small = Money { amount: 100, ..order.total };
-            // One seat, or all.
+            // Refund one seat or all of them.
             let one = order.places.seats.iter().take(1).copied().collect();
             let seats = Some(one).filter(|one: &Vec<SeatId>| !one.is_empty() && self.dice.percent(40));
             let (order, reason) = (order.order, "ill".to_owned());
             let request = if self.dice.percent(30) {
-                // A compensation, or the whole price, for a buyer who keeps the seats.
+                // Refund a small amount or the whole price, while the buyer keeps the seats.
                 let part = if self.dice.percent(50) { OrderPart::Amount(small) } else { OrderPart::Whole };
                 ShardCommand::RefundPart(RefundPart { order, part, keeps_places: true, reason })
             } else {
@@ -244,7 +244,7 @@ impl Buyer {
         if self.dice.percent(20) {
             // The provider fails at first.
             if self.client.shard(group, failed.clone()).await.is_none() {
-                // The failure may still be recorded. After a success that would mean that the money came back.
+                // The failure may still be recorded. If it followed a success, it would count as a bounced refund.
                 return;
             }
         }
@@ -253,8 +253,8 @@ impl Buyer {
             self.client.shard(group, gone).await;
         }
         if matches!(recorded, Some(Ok(_))) && self.dice.percent(15) {
-            // The buyer's bank rejects the refund, so it is due again, and [`closing`](super::closing) makes it. Repeat
-            // this until the outcome is known: it must not be recorded after `closing` has looked at the order.
+            // The buyer's bank rejects the refund, so it is due again and [`closing`](super::closing) pays it. Retry
+            // until the outcome is known: the rejection must not be recorded after `closing` has checked the order.
             self.think().await;
             while self.client.shard(group, failed.clone()).await.is_none() {
                 tokio::time::sleep(Duration::from_millis(100)).await;

@@ -9,10 +9,10 @@ use vestibule_engine::{
     ShowtimeId, UpdateSale, UserId,
 };
 
-/// Buyers whom no other client plays.
+/// The start of a range of user ids that no other client uses.
 const FIRST_BUYER: u128 = 900_000;
 
-/// Plays it in a showtime that has just been made, with these prices.
+/// Runs the workload in a newly created showtime with these prices.
 pub(super) async fn run(client: &Client, showtime: ShowtimeId, prices: &[Money], dice: &mut Dice) {
     let request = async |command| client.shard(showtime.group(), command).await?.ok();
     let patch = SalePatch { method: Some(Method::Passthrough), ..SalePatch::default() };
@@ -38,7 +38,7 @@ pub(super) async fn run(client: &Client, showtime: ShowtimeId, prices: &[Money],
         }
     }
     let cancel = ShardCommand::CancelShowtime(CancelShowtime { showtime, reason: "a storm".to_owned() });
-    // A group of an older level refuses it.
+    // A group at an older level refuses the cancellation.
     if matches!(client.shard(showtime.group(), cancel).await, Some(Ok(_))) {
         for id in orders {
             refund_order(client, id, dice).await;

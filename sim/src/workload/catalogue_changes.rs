@@ -1,5 +1,5 @@
-//! Catalogue workload: changes events, venues, users, roles and token keys during the sale, and cancels showtimes. Only
-//! those showtimes sell anything here, and only briefly.
+//! Catalogue workload: changes events, venues, users, roles and token keys during the sale. It also creates showtimes,
+//! sells from them briefly and cancels them.
 
 use super::{Client, SaleCatalogue, Shop, Stage};
 use crate::clock::EPOCH;
@@ -14,7 +14,7 @@ use vestibule_engine::{
     ShardCommand, Timestamp, UpdateEvent, UpdateOrganisation, UpdateUser, UpdateVenue, UserId,
 };
 
-/// The most token keys that are added.
+/// The maximum number of token keys to add.
 const KEYS_MAX: usize = 3;
 
 /// Changes the catalogue until the run closes.
@@ -53,7 +53,7 @@ impl CatalogueEditor {
         match self.dice.within(0..=99) {
             0..=24 => self.exercise_event(organisation).await,
             25..=34 => {
-                // Not the organisation that sells: that one is looked up by its name.
+                // Use a different name from the selling organisation, which is looked up by name.
                 let create = CreateOrganisation { by: BY, name: "The Annex".to_owned() };
                 let created = self.propose(DirectoryCommand::CreateOrganisation(create)).await;
                 let Some(Outcome::OrganisationCreated { organisation }) = created else { return };
@@ -62,7 +62,7 @@ impl CatalogueEditor {
                 self.propose(DirectoryCommand::UpdateOrganisation(request)).await;
             }
             35..=49 => {
-                // The same layout, sent again, is a new version; showtimes keep theirs.
+                // Resending the same layout creates a new version. Showtimes keep their existing version.
                 let map = self.dice.percent(10).then(|| self.catalogue.seat_map.clone());
                 let city = Some(format!("Town {}", self.dice.within(1..=99)));
                 let (venue, country) = (self.catalogue.venue, None);
@@ -80,14 +80,14 @@ impl CatalogueEditor {
                 }
             }
             50..=79 => self.exercise_user(organisation).await,
-            // Rarely: every showtime adds a whole layout of seats, and the state is hashed after every entry.
+            // Keep this rare: every showtime adds a whole seat layout, which makes hashing the state slower.
             80..=84 => self.create_and_cancel_showtime(options).await,
             85..=94 if options.grows => self.create_and_cancel_showtime(options).await,
             _ => self.rotate_key().await,
         }
     }
 
-    /// Creates an event, changes it, and mostly deletes it.
+    /// Creates an event, updates it and usually deletes it.
     async fn exercise_event(&mut self, organisation: OrganisationId) {
         let title = format!("Gala {}", self.dice.within(1..=999));
         let details = EventDetails { title, ..EventDetails::default() };
@@ -107,7 +107,7 @@ impl CatalogueEditor {
         };
         self.propose(DirectoryCommand::UpdateEvent(update(Some(version)))).await;
         if self.dice.percent(50) {
-            // With a version that is outdated.
+            // Update with a stale version.
             self.propose(DirectoryCommand::UpdateEvent(update(Some(version)))).await;
         }
         if self.dice.percent(70) {
@@ -115,7 +115,7 @@ impl CatalogueEditor {
         }
     }
 
-    /// Creates a user, changes one, gives them a role, and mostly takes it back.
+    /// Creates a user, updates one, grants them a role and usually revokes it.
     async fn exercise_user(&mut self, organisation: OrganisationId) {
         let user = UserId(self.dice.wide());
         let email = format!("staff{}@example.org", self.dice.within(1..=12));
@@ -146,7 +146,7 @@ impl CatalogueEditor {
         let mut draw_secret = [0; 32];
         draw_secret[..16].copy_from_slice(&self.dice.wide().to_le_bytes());
         let (prices, sale) = (super::setup::prices(&self.catalogue.seat_map), Sale::default());
-        // Some evening, an hour after another show in the venue.
+        // Start on a random day, an hour after another showtime in the venue.
         let day = Duration::from_secs(86_400) * (1 + u32::from(draw_secret[0]));
         let request = ScheduleShowtime {
             by: BY,
@@ -185,12 +185,12 @@ impl CatalogueEditor {
                 self.client.shard(showtime.group(), ShardCommand::CloseUnused(CloseUnused { showtime })).await;
             }
         }
-        // This is refused as long as the showtime is half-made.
+        // This is refused while the showtime is only partly created.
         let request = ArchiveShowtime { showtime, expected_version: None };
         self.propose(DirectoryCommand::ArchiveShowtime(request)).await;
     }
 
-    /// Adds a token key, or retires one that was added. The first ones stay.
+    /// Adds a token key, or retires one that was added. The initial keys are never retired.
     async fn rotate_key(&mut self) {
         let is_over = self.keys.len() >= KEYS_MAX || self.dice.percent(40);
         let retire = if is_over { self.keys.pop() } else { None };

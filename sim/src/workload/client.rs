@@ -1,4 +1,4 @@
-//! A client of the cluster that notes every call, and repeats it while its outcome is unknown.
+//! A cluster client that records every call and retries it while its outcome is unknown.
 
 use crate::dice::Dice;
 use crate::history::{Answer, Ask, Call, ObservedPositions, History};
@@ -10,12 +10,12 @@ use vestibule_engine::{
     ShardCommand, ShardQuery,
 };
 
-/// How long a call may take before its outcome counts as unknown, for now.
+/// The timeout of one attempt, after which its outcome is unknown.
 const TIMEOUT: Duration = Duration::from_secs(3);
-/// How many times a call of unknown outcome is made again under the same id.
+/// The maximum number of retries, with the same request id, of a call whose outcome is unknown.
 const RETRIES_MAX: usize = 3;
 
-/// A client of the cluster that notes what it does.
+/// A cluster client that records its calls.
 #[derive(Clone)]
 pub struct Client {
     name: String,
@@ -23,18 +23,18 @@ pub struct Client {
     history: History,
     heard: ObservedPositions,
     dice: Arc<Mutex<Dice>>,
-    /// How many commands in a hundred are sent again after they were answered.
+    /// Percentage of commands sent again after they were answered.
     again: u64,
 }
 
 impl Client {
-    /// A client called `name`, which draws its request ids from `dice` and sends `again` commands in a hundred once
-    /// more.
+    /// Creates a client called `name` that generates request ids from `dice` and resends `again` percent of its
+    /// commands.
     pub fn new(name: String, cluster: Arc<dyn Cluster>, history: History, dice: Dice, again: u64) -> Self {
         Self { name, cluster, history, heard: ObservedPositions::default(), dice: Arc::new(Mutex::new(dice)), again }
     }
 
-    /// Sends a command to a shard. `None` if it was not done, or its outcome is unknown.
+    /// Sends a command to a shard. Returns `None` if the command was not applied or its outcome is unknown.
     pub(crate) async fn shard(&self, group: GroupId, command: ShardCommand) -> Option<Result<Outcome, Refusal>> {
         let request = self.next_request_id();
         let envelope = Envelope { request: Some(request), command: command.clone() };
@@ -83,7 +83,7 @@ impl Client {
         F: Future<Output = Result<(Reply, Position), ProposeError>>,
     {
         let call = self.history.call(&self.name, group, request, ask);
-        // Once an attempt may have taken effect, a later one that was not done says nothing about it.
+        // Once an attempt may have taken effect, a later failed attempt leaves the outcome unknown.
         let mut is_open = false;
         for _ in 0..=RETRIES_MAX {
             match attempt().await {
@@ -105,7 +105,7 @@ impl Client {
         None
     }
 
-    /// Now and then repeats a command that was answered, as a client does that missed the answer.
+    /// Occasionally resends an answered command, like a client that missed the response.
     async fn send_again<F>(&self, call: &Arc<Call>, attempt: &impl Fn() -> F)
     where
         F: Future<Output = Result<(Reply, Position), ProposeError>>,

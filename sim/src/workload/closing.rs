@@ -1,5 +1,5 @@
-//! The end of the sale: the directory has to serve once more, and all refunds that are due are made. Gateways refund by
-//! themselves what was paid over HTTP. The rest is refunded here.
+//! The end of the sale: checks that the directory still responds, and pays all outstanding refunds. Gateways
+//! automatically refund payments made over HTTP. The rest are refunded here.
 
 use super::{Client, Shop};
 use crate::dice::Dice;
@@ -41,7 +41,7 @@ pub async fn close(client: Client, shop: Shop, mut dice: Dice) {
             for amount in due(&order) {
                 let (refund, outcome) = (PaymentId(dice.number()), PaymentOutcome::Succeeded);
                 let request = ShardCommand::RecordRefund(RecordRefund { order: id, refund, outcome, amount });
-                // Somebody else may have been faster; then it is refused.
+                // The command is refused if another client has already recorded the refund.
                 while client.shard(group, request.clone()).await.is_none() {
                     pause().await;
                 }
@@ -68,7 +68,7 @@ pub(super) async fn order(client: &Client, id: OrderId) -> Option<Box<OrderView>
     }
 }
 
-/// Whether this payment may still be under way.
+/// Whether this payment may still be pending.
 async fn is_under_way(client: &Client, id: OrderId, payment: PaymentId) -> bool {
     let query = ShardQuery::PaymentsUnderWay { after: Some(OrderId::new(id.group(), id.counter() - 1)), limit: 1 };
     let Some(ShardAnswer::PaymentsUnderWay(page)) = client.read(id.group(), query, true).await else { return true };

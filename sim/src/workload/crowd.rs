@@ -1,5 +1,4 @@
-//! Buyers at a showtime with a waiting line: they join, wait, claim their admission and shop, or give up on the way,
-//! and may come again. Also buyers who wait for seats that come free.
+//! Queue and waitlist workload. Buyers join, wait, claim admission and shop. Some give up, and some rejoin later.
 
 use super::SaleCatalogue;
 use super::Stage;
@@ -15,7 +14,7 @@ use vestibule_engine::{
 const POLLS_MAX: usize = 25;
 
 impl Buyer {
-    /// Another person comes. Some come again later: whether they had bought, missed their turn or given up.
+    /// Queues as a new user. Some rejoin later, whether they bought, missed their turn or gave up.
     pub(super) async fn queue_and_shop(&mut self, showtime: ShowtimeId, catalogue: &SaleCatalogue, options: &Options) {
         self.user = UserId(self.dice.wide());
         self.use_ticket(showtime, catalogue, options).await;
@@ -39,7 +38,7 @@ impl Buyer {
             return;
         }
         if self.dice.percent(8) {
-            // Miss the time to claim, and join again: that gives the place back.
+            // Miss the claim deadline and rejoin, which restores the queue position.
             tokio::time::sleep(Duration::from_millis(options.market.admission.claim_ttl.0)).await;
             if self.dice.percent(70) {
                 let join = ShardCommand::JoinQueue(JoinQueue { showtime, user });
@@ -88,15 +87,15 @@ impl Buyer {
         false
     }
 
-    /// Waits for seats that come free, and buys those that are offered.
+    /// Joins the waitlist and buys the seats that are offered.
     pub(super) async fn wait_for_seats(&mut self, showtime: ShowtimeId, catalogue: &SaleCatalogue, options: &Options) {
         let (group, user) = (showtime.group(), self.user);
         let (quantity, together) = (self.dice.within(1..=3) as u32, self.dice.percent(50));
-        // Some categories have no areas. They sell out first.
+        // Categories without standing areas sell out first.
         let category = self.dice.percent(50).then(|| self.dice.pick(&catalogue.seat_map.categories).name.clone());
         let request = JoinWaitlist { showtime, user, quantity, category, together };
         let Some(entry) = self.join_waitlist(request.clone()).await else { return };
-        // Others wait for the same, so that there is an order in which offers have to come.
+        // Add other buyers to the same waitlist, to test the order of offers.
         let mut others = Vec::new();
         for _ in 0..self.dice.within(0..=2) {
             let user = UserId(self.dice.wide());
@@ -115,7 +114,7 @@ impl Buyer {
         }
     }
 
-    /// Waits for an offer, and mostly buys it.
+    /// Waits for an offer and usually accepts it.
     async fn wait_for_offer(&mut self, group: GroupId, entry: OfferId, options: &Options) {
         for _ in 0..self.dice.within(1..=10) {
             tokio::time::sleep(Duration::from_millis(200)).await;

@@ -14,7 +14,7 @@ use vestibule_engine::{
 
 const LANGUAGE: LanguageCode = LanguageCode(*b"de");
 
-/// Writes to buyers until the run closes, and retries dead letters until it ends.
+/// Requests emails to buyers until the run starts closing, and retries dead letters until the run ends.
 pub async fn correspond(client: Client, options: Options, shop: Shop, mut dice: Dice) {
     let catalogue = shop.await_catalogue().await;
     loop {
@@ -37,7 +37,7 @@ async fn retry(client: &Client, group: GroupId) {
     }
 }
 
-/// Much of this is refused: the order may not be there, or the line full.
+/// Many of these commands are refused, because the order does not exist or the queue is full.
 async fn request_email(client: &Client, organisation: OrganisationId, showtime: ShowtimeId, dice: &mut Dice) {
     let (group, receiver) = (showtime.group(), *dice.pick(&RECEIVERS));
     let request = async |command| _ = client.shard(group, command).await;

@@ -1,9 +1,10 @@
 //! The workload: simulated users that call the real cluster client.
 //!
-//! To add a task, take a [`Client`], which records every call and retries it under its id while the outcome is unknown.
-//! Start the task in `gateway.rs`; over HTTP take a `Browser`, and start it in `web/host.rs`. End when the stage is
-//! [`Stage::Closing`]. Draw everything from a `Dice` of its own name, so that the rest of the run stays the same. A
-//! sweep demands every command of the engine. List a visitor's allowed refusals in `checkers/contract.rs`.
+//! To add a task, use a [`Client`], which records every call and retries it with the same id while the outcome is
+//! unknown. Start the task in `gateway.rs`. For an HTTP task, use a `Browser` and start it in `web/host.rs`. Stop when
+//! the stage is [`Stage::Closing`]. Take all randomness from a `Dice` with a unique name, so that the rest of the run
+//! stays the same. A sweep must cover every engine command. List an HTTP client's allowed refusals in
+//! `checkers/contract.rs`.
 
 mod accounts;
 mod buyers;

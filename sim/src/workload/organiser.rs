@@ -24,12 +24,12 @@ pub async fn organise(client: Client, options: Options, shop: Shop, dice: Dice) 
         if options.market.methods[index] == Method::Passthrough {
             continue;
         }
-        // Some join before the line opens. An organiser that was restarted opens it once more.
+        // Let some buyers join before the queue opens. A restarted organiser opens it again.
         organiser.pause(200, 2_500).await;
         match opening {
             Opening::ByCommand => {
                 organiser.send_until_answered(showtime, ShardCommand::OpenQueue(OpenQueue { showtime })).await;
-                // Undo the opening, then open the line after all.
+                // Undo the opening, then reopen the queue.
                 organiser.send_until_answered(showtime, ShardCommand::AwaitOpening(AwaitOpening { showtime })).await;
                 organiser.send_until_answered(showtime, ShardCommand::OpenQueue(OpenQueue { showtime })).await;
             }
@@ -45,7 +45,7 @@ pub async fn organise(client: Client, options: Options, shop: Shop, dice: Dice) 
         let has_line = options.market.methods[index] != Method::Passthrough;
         let may_close = tokio::time::Instant::now() > last_orders && shop.has_sold();
         if has_line && may_close && organiser.dice.percent(10) {
-            // Buyers who are inside go on; nobody else is admitted.
+            // Admitted buyers continue, but nobody else is admitted.
             organiser.client.shard(showtime.group(), ShardCommand::CloseQueue(CloseQueue { showtime })).await;
         }
         organiser.act(showtime, catalogue.seat_map.seat_count(), shop.has_sold(), &options).await;
@@ -62,11 +62,11 @@ impl Organiser {
         tokio::time::sleep(self.dice.millis(min..=max)).await;
     }
 
-    /// Records the public beacon's randomness as soon as the line accepts it.
+    /// Records the public beacon's randomness as soon as the queue accepts it.
     async fn record_beacon(&mut self, showtime: ShowtimeId) {
         let randomness = format!("round {BEACON_ROUND} for {showtime}").into_bytes();
         let command = ShardCommand::RecordBeacon(RecordBeacon { showtime, round: BEACON_ROUND, randomness });
-        // It is refused until its time has come.
+        // The command is refused until the beacon is due.
         while !matches!(self.client.shard(showtime.group(), command.clone()).await, Some(Ok(_))) {
             self.pause(100, 500).await;
         }
@@ -107,7 +107,7 @@ impl Organiser {
             40..=64 => {
                 self.client.shard(group, ShardCommand::PauseQueue(PauseQueue { showtime })).await;
                 self.pause(100, 1_500).await;
-                // A line that stays paused would end the sale.
+                // A queue that stayed paused would end the sale.
                 self.send_until_answered(showtime, ShardCommand::ResumeQueue(ResumeQueue { showtime })).await;
             }
             65..=84 if options.market.sells_out => self.sell_out(showtime, seats).await,
@@ -121,7 +121,7 @@ impl Organiser {
                 self.client.shard(group, ShardCommand::UnblockSeats(UnblockSeats { showtime, seats: blocked })).await;
             }
             85..=89 if has_sold => {
-                // All buyers give the same address, so few can order meanwhile.
+                // All buyers use the same email address, so few can order while the per-address limit is on.
                 for counts in [true, false] {
                     self.client.shard(group, ShardCommand::CountAddresses(CountAddresses { showtime, counts })).await;
                     self.pause(100, 500).await;

@@ -13,7 +13,7 @@ use vestibule_engine::{
     ShardCommand,
 };
 
-/// How long a sink waits for one more event before it acknowledges what it has.
+/// How long a sink waits for another event before acknowledging those it has received.
 const TIMEOUT: Duration = Duration::from_millis(700);
 
 /// Sends a command that both the directory and the shards have.
@@ -26,10 +26,10 @@ macro_rules! in_group {
     };
 }
 
-/// Changes how much groups remember, until the run closes.
+/// Changes the groups' retention limits until the run closes.
 pub async fn bound(client: Client, options: Options, shop: Shop, mut dice: Dice) {
     let Some(tight) = options.retention.clone() else { return };
-    // The default limits. `None` leaves the limit of tickets as it is.
+    // The default limits. `None` leaves the ticket limit unchanged.
     let usual = SetLimits {
         requests_max: Some(1_000_000),
         request_age_max: Some(Millis(24 * 60 * 60 * 1_000)),
@@ -37,7 +37,7 @@ pub async fn bound(client: Client, options: Options, shop: Shop, mut dice: Dice)
         events_max: Some(4_000_000),
         tickets_max: None,
     };
-    // Lines have room until enough was sold.
+    // Do not restrict the queue length until enough has been sold.
     let roomy = SetLimits { tickets_max: None, ..tight.clone() };
     for group in (0..=options.groups).map(GroupId) {
         while in_group!(client, group, SetLimits, roomy.clone()).is_none() && shop.stage() < Stage::Closing {
@@ -76,7 +76,8 @@ async fn read_events(client: &Client, group: GroupId, sink: &str, rounds: u64, s
                     shop.record_sent(Sent { group, next, record });
                     next = after;
                 }
-                // Events that are gone were acknowledged, or this sink has lapsed. It goes on with the oldest one left.
+                // The evicted events were acknowledged, or this sink has lapsed. Resume from the oldest remaining
+                // event.
                 Ok(Some(Err(WatchError::TooOld(oldest)))) => next = oldest,
                 Ok(Some(Err(WatchError::Interrupted(_))) | None) | Err(_) => break,
             }

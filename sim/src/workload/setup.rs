@@ -1,4 +1,4 @@
-//! The organiser: puts showtimes on sale.
+//! Workload setup: creates the catalogue and puts showtimes on sale.
 
 use super::{Client, SaleCatalogue, Shop};
 use crate::clock::EPOCH;
@@ -14,10 +14,10 @@ use vestibule_engine::{
     plan::{self, ExtraArea},
 };
 
-/// Areas beside the seats of the plan: name, places, category. They are small, so that they sell out now and then.
+/// Standing areas: name, capacity and category. They are small, so that they sometimes sell out.
 const AREAS: [(&str, u32, &str); 2] = [("Terrace", 12, "Lower"), ("Gallery", 6, "Upper")];
 
-/// Each showtime is on an evening of its own.
+/// Each showtime is on a different day.
 const DAY: Duration = Duration::from_secs(86_400);
 
 /// The organisation that sells.
@@ -33,7 +33,7 @@ pub(crate) fn layout(seats: usize) -> SeatMap {
     plan::import_with_areas(plan.as_bytes(), &areas).expect("a plan that was drawn by rule")
 }
 
-/// The prices: a different one for each category, so that a mix-up of categories shows.
+/// A different price for each category, so that mixing up categories is detected.
 pub(crate) fn prices(map: &SeatMap) -> Vec<Money> {
     let amounts = (2_400..).step_by(100).take(map.categories.len());
     amounts.map(|amount| Money { amount, currency: Currency(*b"EUR") }).collect()

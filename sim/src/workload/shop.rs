@@ -7,37 +7,37 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use vestibule_engine::{EventId, HoldId, OrganisationId, SeatMap, ShowtimeId, VenueId};
 
-/// How far a run has come, for its clients.
+/// The stage of a run, as its clients see it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Stage {
     /// Nothing is on sale yet.
     Opening,
-    /// Buyers buy, and things break.
+    /// Buyers shop while faults are injected.
     Selling,
-    /// Buyers finish; each group has to serve once more.
+    /// Buyers finish, and each group must serve one more request.
     Closing,
-    /// Nothing happens any more, and gateways have to show all events.
+    /// The cluster is idle, and gateways must catch up with all events.
     Still,
 }
 
 /// State shared by a run's clients.
 #[derive(Clone)]
 pub struct Shop {
-    /// The history of their calls.
+    /// The history of the clients' calls.
     pub history: History,
-    /// What clients over HTTP share.
+    /// State shared by HTTP clients.
     pub web: Web,
     catalogue: Arc<Mutex<Option<Arc<SaleCatalogue>>>>,
     stage: Arc<AtomicU8>,
-    /// Whether enough was sold for the run to prove anything.
+    /// Whether enough has been sold for the run to be conclusive.
     has_sold: Arc<AtomicBool>,
-    /// The shard groups that were asked for while the cluster runs, in all.
+    /// The total number of shard groups requested while the cluster runs.
     pub(crate) groups_planned: Arc<AtomicU32>,
     /// Whether organisers leave the sale alone once it is open.
     pub(crate) is_organiser_idle: bool,
-    /// The hold of some buyer.
+    /// The hold most recently shared with other buyers.
     shared_hold: Arc<Mutex<Option<HoldId>>>,
-    /// Events that sinks were sent and that no checker has seen yet.
+    /// Events sent to sinks that the checkers have not seen yet.
     sent: Arc<Mutex<Vec<Sent>>>,
 }
 
@@ -49,7 +49,7 @@ impl Shop {
         Self { history, web, catalogue, stage, has_sold, groups_planned, is_organiser_idle: false, shared_hold: some_hold, sent }
     }
 
-    /// How far the run has come.
+    /// The current stage.
     pub fn stage(&self) -> Stage {
         match self.stage.load(Ordering::SeqCst) {
             0 => Stage::Opening,
@@ -59,27 +59,27 @@ impl Shop {
         }
     }
 
-    /// Sets how far the run has come.
+    /// Sets the current stage.
     pub fn set_stage(&self, stage: Stage) {
         self.stage.store(stage as u8, Ordering::SeqCst);
     }
 
-    /// Notes that enough was sold. From now on the organiser may slow a sale down or end it.
+    /// Records that enough has been sold. The organiser may then slow a sale down or end it.
     pub fn note_has_sold(&self) {
         self.has_sold.store(true, Ordering::SeqCst);
     }
 
-    /// Whether enough was sold already.
+    /// Whether enough has been sold for the run to be conclusive.
     pub(crate) fn has_sold(&self) -> bool {
         self.has_sold.load(Ordering::SeqCst)
     }
 
-    /// What is on sale.
+    /// The catalogue, once it is on sale.
     pub fn catalogue(&self) -> Option<Arc<SaleCatalogue>> {
         self.catalogue.lock().expect("no holder of this lock panics").clone()
     }
 
-    /// What is on sale, as soon as it is.
+    /// Waits until the catalogue is on sale and returns it.
     pub(crate) async fn await_catalogue(&self) -> Arc<SaleCatalogue> {
         loop {
             match self.catalogue() {
@@ -89,18 +89,18 @@ impl Shop {
         }
     }
 
-    /// Shows a hold to other buyers. Returns the one that was shown before.
+    /// Shares a hold with other buyers and returns the previously shared one.
     pub(super) fn share_hold(&self, hold: HoldId) -> Option<HoldId> {
         self.shared_hold.lock().expect("no holder of this lock panics").replace(hold)
     }
 
-    /// Notes an event that a sink was sent.
+    /// Records an event sent to a sink.
     pub(super) fn record_sent(&self, sent: Sent) {
         self.history.trace().note("sink", format!("{} sent event {}", sent.group, sent.record.sequence));
         self.sent.lock().expect("no holder of this lock panics").push(sent);
     }
 
-    /// What sinks were sent since the last call.
+    /// Takes the events sent to sinks since the last call.
     pub fn take_sent(&self) -> Vec<Sent> {
         std::mem::take(&mut *self.sent.lock().expect("no holder of this lock panics"))
     }
@@ -119,8 +119,8 @@ pub struct SaleCatalogue {
     pub venue: VenueId,
     /// The event.
     pub event: EventId,
-    /// The layout, the same for all.
+    /// The seat layout, which all showtimes share.
     pub seat_map: Arc<SeatMap>,
-    /// The showtimes, with their groups inside.
+    /// The showtimes. Each id includes its group.
     pub showtimes: Vec<ShowtimeId>,
 }

@@ -15,7 +15,7 @@ const NOW: Timestamp = Timestamp(u64::MAX);
 impl Buyer {
     pub(super) async fn pay_by_transfer(&mut self, order: &OrderView) {
         let (id, group, total) = (order.order, order.order.group(), order.total.amount);
-        // Days are too long for a run, so the show begins soon.
+        // A payment deadline of days is too long for a run, so act as if the show begins soon.
         let latest = order.pay_by + Millis(self.dice.within(0..=3_000));
         let terms = self.dice.percent(90).then_some(TransferTerms { days: 1, until: latest + Millis(60_000) });
         self.client.shard(group, ShardCommand::OfferTransfer(OfferTransfer { showtime: order.showtime, terms })).await;
@@ -36,13 +36,13 @@ impl Buyer {
         }
     }
 
-    /// Books a line of a statement. Gives what the order owes then.
+    /// Records one line of a bank statement. Returns the refunds then due for the order.
     async fn transfer(&mut self, order: OrderId, amount: Money) -> Vec<Money> {
         let (group, payment) = (order.group(), PaymentId(self.dice.number()));
         let request = RecordTransfer { order, payment, amount, at: NOW, line: payment.to_string(), memo: String::new() };
         let booked = self.client.shard(group, ShardCommand::RecordTransfer(request.clone())).await;
         if self.dice.percent(30) {
-            // The statement is loaded again.
+            // Simulate importing the statement twice.
             self.client.shard(group, ShardCommand::RecordTransfer(request)).await;
         }
         if self.dice.percent(30) {

@@ -15,13 +15,14 @@ const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 #[derive(Default)]
 pub(super) struct HealthTracker {
-    /// Every node that takes itself for the leader of a group, with its term, and since when.
+    /// Every node that claims a group's leadership, with its term and the time it became leader.
     leaders: BTreeMap<(GroupId, u64, NodeId), Duration>,
-    /// Nodes that run without a fault.
+    /// When each healthy node became healthy.
     healthy_since: BTreeMap<NodeId, Duration>,
-    /// Those that have a replica of a group. One whose checkpoint was damaged has none until it has fetched another.
+    /// When each healthy node began to host each group. A node with a corrupt checkpoint has no replica until it
+    /// fetches a new checkpoint.
     hosts_since: BTreeMap<(GroupId, NodeId), Duration>,
-    /// The operator has nothing to do.
+    /// When the operator became idle.
     idle_since: Option<Duration>,
     next: Duration,
     pub(super) health: Health,
@@ -41,7 +42,7 @@ impl HealthTracker {
         let hosts = look.nodes.iter().flat_map(|(node, seen)| seen.groups.keys().map(move |group| (*group, *node)));
         self.hosts_since = hosts.map(|host| (host, self.hosts_since.get(&host).copied().unwrap_or(look.at))).collect();
         self.idle_since = (!plant.operator.is_busy()).then(|| self.idle_since.unwrap_or(look.at));
-        // Of several leaders the last is that of the highest term.
+        // If a group has several leaders, the last one has the highest term.
         let leaders: BTreeMap<_, _> =
             self.leaders.iter().map(|(&(group, _, node), since)| (group, (node, *since))).collect();
         let led = leaders.into_iter().filter_map(|(group, (node, since))| {
@@ -62,7 +63,7 @@ impl HealthTracker {
         self.health.calm_since = is_calm.then_some(since);
     }
 
-    /// Since when the same majority of these has been well, and has had the group.
+    /// The time since which one quorum of `voters` has been continuously healthy and hosting the group.
     fn majority_since(&self, group: GroupId, voters: &BTreeSet<NodeId>) -> Option<Duration> {
         let since = |voter: &NodeId| Some(*self.healthy_since.get(voter)?.max(self.hosts_since.get(&(group, *voter))?));
         let mut times: Vec<Duration> = voters.iter().filter_map(since).collect();

@@ -1,4 +1,4 @@
-//! Looks into the nodes between two steps.
+//! Inspects the nodes' state between simulation steps.
 
 use super::World;
 use crate::checkers::replica::Running;
@@ -21,8 +21,8 @@ impl World {
     pub(super) fn observe_nodes(&mut self) -> Look {
         let mut look = Look { at: self.plant.elapsed(), ..Look::default() };
         for (&id, machine) in &self.plant.machines {
-            // Skip a node that lost its data. It is a new node, and must not be compared with the old one of its
-            // number.
+            // Skip a node that lost its data. It is a new node and must not be compared with the previous one of the
+            // same id.
             let Some(node) = machine.node_or_stopping().filter(|_| machine.standing.get() != Standing::Lost) else {
                 continue;
             };
@@ -57,9 +57,11 @@ impl World {
         look
     }
 
-    /// Whether all nodes run, every group has a leader, every voter of a group hosts it and every node the directory,
-    /// and all replicas of a group stand at the same entry, the last of their logs, and follow the newest level. Notes
-    /// the states if so.
+    /// Whether the cluster has converged. If it has, records the groups' states. Convergence requires that:
+    ///
+    /// - all nodes are running and every group has a leader;
+    /// - every voter hosts its group, and every node hosts the directory;
+    /// - all replicas of a group are at the newest level and at the same entry, which is the last in their logs.
     pub(super) fn has_converged(&mut self) -> bool {
         // This reads every state in full, so it is not done at every step.
         let now = self.plant.elapsed();
@@ -76,13 +78,13 @@ impl World {
         let mut voters: BTreeSet<(GroupId, NodeId)> = BTreeSet::new();
         for id in self.plant.members() {
             let Some(node) = self.plant.machines[&id].node() else { return false };
-            // The directory is everywhere.
+            // Every node has a replica of the directory.
             voters.insert((GroupId::DIRECTORY, id));
             for group in node.hosted() {
                 let Some(state) = node.state(group) else { return false };
                 let (Some(applied), digest) = state.digest() else { return false };
                 let Some(view) = node.view(group) else { return false };
-                // An entry that is not agreed on yet may still be, or may be truncated.
+                // An uncommitted entry may still be committed or truncated.
                 let last = node.log(group).last();
                 if [view.committed, last].into_iter().any(|at| at.is_none_or(|at| at.index != applied.index)) {
                     return false;
@@ -111,8 +113,8 @@ impl World {
     }
 }
 
-/// Reads the entries that a node has newly applied. Entries that it has purged already came in a snapshot, and were
-/// seen on other nodes. Returns the error if the log cannot be read.
+/// Reads the entries that a node has newly applied. Any that are already purged arrived in a snapshot and were seen on
+/// other nodes. Returns the error if the log cannot be read.
 fn read_applied_entries(
     node: &Node,
     id: NodeId,

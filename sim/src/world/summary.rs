@@ -1,4 +1,4 @@
-//! Counts what a run has done, and says whether that is enough to prove anything.
+//! A run's statistics, and the check that the run did enough to be conclusive.
 
 use super::World;
 use crate::checkers::Violation;
@@ -29,27 +29,27 @@ const SHORT_OF_MEMORY: &str = "short of memory";
 pub struct Summary {
     /// Simulated time.
     pub elapsed: Duration,
-    /// For each group the last index applied, and the state there.
+    /// Each group's last applied index and its state at that index.
     pub states: BTreeMap<GroupId, (u64, String)>,
-    /// Calls of clients that were done, by command.
+    /// Successful client calls, by command.
     pub operations: BTreeMap<String, u64>,
-    /// Commands that shards have done during the sale.
+    /// The number of commands that shards applied during the sale.
     pub commands: u64,
     /// Commands applied during the sale, by name.
     pub sold: BTreeMap<String, u64>,
     /// Calls that were refused, by command.
     pub refusals: BTreeMap<String, u64>,
-    /// When each call began that ended without a reply.
+    /// The start time of each unanswered call.
     pub unanswered: Vec<Duration>,
-    /// Calls over HTTP that got an answer, by what was asked.
+    /// Answered HTTP requests, by kind.
     pub visits: BTreeMap<String, u64>,
-    /// How many of them changed something during the sale.
+    /// The number of HTTP requests that changed state during the sale.
     pub deeds: u64,
     /// Changes over HTTP during the sale, by request kind.
     pub sold_online: BTreeMap<String, u64>,
-    /// Calls over HTTP that got no answer, or one that leaves their outcome open.
+    /// HTTP requests with no response or an unknown outcome.
     pub visits_unanswered: u64,
-    /// Calls over HTTP that had reached a gateway before it was asked to stop, and were answered after that.
+    /// HTTP requests that reached a gateway before its shutdown began, and were answered during it.
     pub drained: u64,
     /// HTTP requests that reached a gateway before its shutdown began, and were aborted.
     pub broken_off: u64,
@@ -61,11 +61,11 @@ pub struct Summary {
     pub edges: BTreeMap<Edge, u64>,
     /// Evictions: requests applied again after their id was evicted, and events dropped by the end of the run.
     pub forgotten: BTreeMap<&'static str, u64>,
-    /// How often each rare case of payments came.
+    /// The count of each rare payment case.
     pub webhooks: BTreeMap<&'static str, u64>,
-    /// Counts of an upgrade in mid-sale, see [`Upgrades::counts`](crate::upgrade::Upgrades::counts).
+    /// Rolling upgrade counters: see [`Upgrades::counts`](crate::upgrade::Upgrades::counts).
     pub upgrades: BTreeMap<&'static str, u64>,
-    /// What relays did, and what happened to them.
+    /// Counts of relay activity and relay faults.
     pub relays: BTreeMap<&'static str, u64>,
     /// Hits per coverage probe.
     pub moments: BTreeMap<Moment, u64>,
@@ -79,7 +79,7 @@ impl Summary {
 }
 
 impl World {
-    /// Checks the demands of the options for the time with faults, which began at `start`.
+    /// Checks the run's expectations for the fault injection period, which began at `start`.
     pub(super) fn check_expectations(&self, start: Duration) -> Result<(), Violation> {
         if self.options.demands.short_of_memory && !self.summary.refusals.contains_key(SHORT_OF_MEMORY) {
             let what = "nothing was refused for want of memory".to_owned();
@@ -106,10 +106,10 @@ impl World {
         self.options.demands.moments.iter().copied().find(|moment| !self.summary.moments.contains_key(moment))
     }
 
-    /// What was done too rarely for the run to prove anything.
+    /// Describes the missing coverage that makes the run inconclusive, if any.
     pub(super) fn missing_coverage(&self) -> Option<String> {
         let Summary { sold, sold_online, commands, deeds: http_changes, .. } = &self.summary;
-        // A scenario may do without either sort of buyers.
+        // A scenario may have no RPC buyers or no HTTP buyers.
         let (has_buyers, has_visitors) = (self.options.buyers > 0, self.options.web.visitors > 0);
         if has_buyers && *commands < OPERATIONS_MIN {
             return Some(format!("shards have done {commands} commands, not {OPERATIONS_MIN}"));
@@ -142,7 +142,7 @@ impl World {
                 }
                 *self.summary.operations.entry(call.ask.name()).or_default() += 1
             }
-            // That is an answer, too.
+            // A rejection under memory pressure counts as an answer.
             Answer::NotDone(why) if why.contains(SHORT_OF_MEMORY) => {
                 *self.summary.refusals.entry(SHORT_OF_MEMORY.to_owned()).or_default() += 1;
             }
@@ -150,8 +150,8 @@ impl World {
         }
     }
 
-    /// Whether a gateway was asked to stop after the visit must have reached it. A request that is still on its way at
-    /// that moment, on a kept-alive connection, breaks off: HTTP/1 cannot prevent that.
+    /// Whether a gateway's shutdown began after the request must have reached it. A request still in transit on a
+    /// keep-alive connection at that moment is aborted, which HTTP/1 cannot prevent.
     fn was_stopped_during(&self, visit: &Visit) -> bool {
         let reached = visit.at + 4 * self.options.latency.1;
         self.plant.gateway_stops().iter().any(|&stop| stop >= reached)

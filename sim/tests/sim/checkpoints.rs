@@ -1,4 +1,4 @@
-//! The real checkpointer on a simulated store: the power is cut, or the disk is full, at every step.
+//! Tests the real checkpointer on a simulated store, with a power cut or a full disk at every step.
 
 use futures::future::BoxFuture;
 use futures::stream;
@@ -29,7 +29,7 @@ const PAGE_ROWS: usize = 9;
 
 type Digest = (Option<LogId>, [u8; 32]);
 
-/// A group on a store, opened as a node opens it at its start.
+/// A group on a store, opened as at node startup.
 struct World {
     checkpoints: Checkpoints,
     state: Arc<GroupState>,
@@ -52,7 +52,7 @@ impl World {
         Self { checkpoints, state, _wal: wal }
     }
 
-    /// Applies entries that make organisations.
+    /// Applies entries that create organisations.
     async fn apply(&self, indexes: std::ops::Range<u64>) {
         let entries = indexes.map(|index| {
             let request = CreateOrganisation { by: UserId(7), name: format!("House {index}") };
@@ -98,7 +98,7 @@ impl World {
     }
 }
 
-/// A store with small pages, which is slow to read each one.
+/// A store with small pages and slow page reads.
 struct SlowStore {
     store: SimStore,
     page_takes: Duration,
@@ -134,7 +134,7 @@ impl CheckpointStore for SlowStore {
     }
 }
 
-/// The state that a node finds on the store at its start.
+/// The state that a node would load from the store at startup.
 async fn load(store: &SimStore) -> Digest {
     World::open(store, Duration::MAX / 4).await.state.digest()
 }
@@ -156,7 +156,7 @@ async fn snapshot_install_is_atomic_under_power_cuts() {
             let old = here.state.digest();
             store.cut_power_after(cut);
             let installed = here.install(&snapshot).await;
-            // A cut after the snapshot took effect is an error too.
+            // The install also returns an error if the power is cut after the snapshot took effect.
             let has_power = store.operations() > 0 && installed.is_ok();
             store.restore_power();
             drop(here);
@@ -164,7 +164,7 @@ async fn snapshot_install_is_atomic_under_power_cuts() {
             assert!(loaded == old || loaded == new, "seed {seed}, cut {cut}: neither the old nor the new state");
             assert!(installed.is_err() || loaded == new, "seed {seed}, cut {cut}: what was installed is lost");
             found.insert(loaded == new);
-            // Remains of the cut attempt must not get into a later snapshot.
+            // Leftovers from the interrupted attempt must not end up in a later snapshot.
             let again = World::open(&store, NEVER).await;
             again.install(&snapshot).await.expect("with power it is installed");
             again.apply(60..70).await;
@@ -188,7 +188,7 @@ async fn store_is_rebuilt_after_full_disk_without_stopping() {
         here.until_saved(20).await;
         let before = here.state.digest();
         store.fill_after(Some(room));
-        // Until the disk is full; some checkpoints still find room.
+        // Apply entries until the disk is full. Some checkpoints still fit.
         let mut next = 20;
         while here.checkpoints.begin_receive(GROUP).await.is_ok() {
             here.apply(next..next + 3).await;
@@ -199,7 +199,7 @@ async fn store_is_rebuilt_after_full_disk_without_stopping() {
         here.apply(next..next + 50).await;
         next += 50;
         tokio::time::sleep(20 * INTERVAL).await;
-        // Raft is told what is durable, and nothing has failed.
+        // Saving reports the durable position to Raft instead of failing.
         let reported = here.checkpoints.save(GROUP).await.expect("a full disk is no failure");
         assert_eq!(reported.last.map(|last| last.index + 1), Some(saved));
         let mut pinned = here.checkpoints.begin_read(GROUP).await.expect("nor is it for readers");
@@ -208,7 +208,7 @@ async fn store_is_rebuilt_after_full_disk_without_stopping() {
         assert!(saved < next && saved >= before.0.map_or(0, |last| last.index + 1));
         assert!(futures::FutureExt::now_or_never(here.checkpoints.failed()).is_none());
 
-        // With room everything is there again, and goes on as before.
+        // Once space is freed, the whole state is saved again and checkpointing resumes.
         store.fill_after(None);
         here.until_saved(next).await;
         here.apply(next..next + 5).await;
@@ -217,7 +217,7 @@ async fn store_is_rebuilt_after_full_disk_without_stopping() {
         store.cut_power_after(0);
         store.restore_power();
         assert_eq!(load(&store).await, expected, "room for {room}");
-        // A reader of the old store must not go on in the new one.
+        // A reader of the old store must not continue in the new one.
         assert!(pinned.next_page().await.is_err());
     }
 }
@@ -276,7 +276,7 @@ async fn slow_store_does_not_time_out_while_making_progress() {
     assert_eq!(here.state.digest(), expected);
     assert!(begun.elapsed() > Duration::from_secs(150), "it was not slow: {:?}", begun.elapsed());
 
-    // A replica that is started while another group's snapshot is installed waits for that too, and nothing fails.
+    // A replica started during another group's snapshot install waits for the install without failing.
     let (install, started) = tokio::join!(here.install(&snapshot), async {
         tokio::time::sleep(Duration::from_secs(100)).await;
         let begun = tokio::time::Instant::now();
@@ -288,7 +288,7 @@ async fn slow_store_does_not_time_out_while_making_progress() {
     assert!(waited > Duration::from_secs(100), "it did not have to wait: {waited:?}");
 }
 
-/// A group whose entries are agreed on elsewhere, and applied before this node's disk has them.
+/// A group whose entries are committed by other nodes and applied before they reach this node's disk.
 struct LaggingLog {
     disk: SimDisk,
     wal: Wal,
@@ -330,7 +330,7 @@ impl LaggingLog {
 #[tokio::test(start_paused = true)]
 async fn checkpoints_keep_up_with_a_log_that_never_catches_up() {
     const SYNC_TAKES: Duration = Duration::from_millis(200);
-    // Some thirty entries for each sync: the newest one applied is never on disk.
+    // About thirty entries are applied per sync, so the newest is never on disk.
     const PERIOD: Duration = Duration::from_millis(7);
     const LAG_MAX: u64 = 150;
     let mut here = LaggingLog::open().await;
@@ -347,7 +347,7 @@ async fn checkpoints_keep_up_with_a_log_that_never_catches_up() {
         tokio::time::sleep(PERIOD).await;
     }
 
-    // A request for a checkpoint waits for what is applied now, and for no later entry.
+    // A checkpoint request waits only for the entries applied so far.
     let wanted = here.next;
     let checkpoints = here.checkpoints.clone();
     let asked = tokio::spawn(async move {

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-/// Whether it succeeded, and what it printed on its standard output and its standard error.
+/// Runs the simulator. Returns whether it succeeded, its stdout and its stderr.
 fn sim(folder: &Path, args: &[&str]) -> (bool, String, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_vestibule-sim"));
     let output = command.args(args).current_dir(folder).output().expect("the binary starts");
@@ -12,7 +12,7 @@ fn sim(folder: &Path, args: &[&str]) -> (bool, String, String) {
     (output.status.success(), text(&output.stdout), text(&output.stderr))
 }
 
-/// A folder with a scenario called `it.txt`, in which nobody buys but those with a name.
+/// Creates a folder with the scenario `it.txt`, in which only named buyers shop.
 fn with_scenario(text: &str) -> tempfile::TempDir {
     let folder = tempfile::tempdir().expect("a folder");
     fs::write(folder.path().join("it.txt"), format!("buyers = 0\nvisitors = 0\n{text}")).expect("it can be written");

@@ -1,4 +1,4 @@
-//! The tests of the simulator, in one program: whole runs, and parts of a node on a simulated disk or store.
+//! The simulator's integration tests: whole runs, and node components on a simulated disk or store.
 
 mod checkpoints;
 mod commands;

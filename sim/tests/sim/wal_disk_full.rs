@@ -1,5 +1,5 @@
-//! The real log on a simulated disk that is full: it reports that, still takes votes and purges, and recovers when
-//! there is room.
+//! Tests the real write-ahead log on a full simulated disk. The log reports the condition, still accepts votes and
+//! purges, and recovers when space is freed.
 
 use bytes::Bytes;
 use std::sync::Arc;
@@ -64,7 +64,7 @@ async fn log_detects_and_recovers_from_full_disk() {
     disk.set_capacity(disk.used_bytes() + BALLAST_LEN - 1);
     until(&wal, true).await;
     assert!(!has_ballast(&disk).await, "it was given up");
-    // Votes go on, and entries of other leaders, in steady state without end: what is purged makes room.
+    // Votes and entries from other leaders can be written indefinitely, because purging frees space.
     for index in 1..300 {
         append(&log, index).await.expect("the log goes on");
         if index % 10 == 0 {
@@ -74,7 +74,8 @@ async fn log_detects_and_recovers_from_full_disk() {
     }
     assert!(log.is_disk_full());
 
-    // A little more room is not enough, so that the ballast does not come and go.
+    // A little free space is not enough. This hysteresis keeps the ballast file from being repeatedly created and
+    // deleted.
     disk.set_capacity(disk.used_bytes() + 3 * BALLAST_LEN - 1);
     tokio::time::sleep(Duration::from_secs(5)).await;
     assert!(log.is_disk_full() && !has_ballast(&disk).await);
@@ -97,7 +98,7 @@ async fn the_ballast_makes_room_for_a_segment_at_once() {
     while !has_ballast(&disk).await {
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
-    // The disk is full at once, and no time passes in which the log could notice.
+    // The disk fills instantly, before the log can detect it.
     disk.set_capacity(disk.used_bytes());
     let mut index = 0;
     let error = loop {
@@ -106,14 +107,14 @@ async fn the_ballast_makes_room_for_a_segment_at_once() {
             break error;
         }
     };
-    // The spare and two segments in place of the ballast were filled before there was no room at all.
+    // Before space ran out, the log filled the spare segment and two segments in the space freed by the ballast.
     let filled = index * 1_048 / SEGMENT_LEN;
     assert_eq!(filled, 3, "{index} entries");
     assert_eq!(error.kind(), std::io::ErrorKind::StorageFull);
     assert!(log.is_disk_full());
     wal.failed().await;
     disk.restore_power();
-    // With some room again nothing that was acknowledged is missing.
+    // After space is freed, every acknowledged entry is still present.
     disk.set_capacity(u64::MAX);
     let wal = open(&disk).await;
     assert_eq!(wal.group(GroupId(1)).last(), Some(at(index - 1)));

@@ -1,5 +1,4 @@
-//! The real log on the simulated disk: the power is cut at every kind of moment, and whatever had been acknowledged is
-//! found again.
+//! Tests that the real write-ahead log loses no acknowledged write, whenever the simulated disk loses power.
 
 use bytes::Bytes;
 use rand_chacha::ChaCha8Rng;
@@ -26,16 +25,16 @@ fn small() -> WalConfig {
     }
 }
 
-/// What a group's user knows: everything it asked for, and how much of that was acknowledged.
+/// The test's model of a group's log: all requested writes, and which of them were acknowledged.
 #[derive(Default)]
 struct LogModel {
-    /// Terms of all entries appended, by index; truncated ones are cut off.
+    /// The terms of all appended entries, by index, excluding truncated entries.
     terms: Vec<u64>,
     /// Entries below this index have been acknowledged as durable.
     acknowledged: Arc<AtomicU64>,
     vote_asked: u64,
     vote_acknowledged: u64,
-    /// Entries below this index were noted as committed, mostly before they were on disk.
+    /// Entries below this index were marked as committed, usually before they were on disk.
     committed: u64,
     purge_asked: Option<u64>,
     purge_acknowledged: Option<u64>,
@@ -52,7 +51,7 @@ fn body(index: u64, term: u64, len: usize) -> EntryBody {
     EntryBody::Batch(Bytes::from(bytes))
 }
 
-/// Works on the log until the disk fails.
+/// Runs random log operations until the disk fails.
 async fn work(wal: &Wal, known: &mut [LogModel], random: &mut ChaCha8Rng) {
     for _ in 0..400 {
         let group = random.next_u32() % GROUPS;
@@ -65,7 +64,7 @@ async fn work(wal: &Wal, known: &mut [LogModel], random: &mut ChaCha8Rng) {
                 let saved = log.save_vote(Ballot { term: asked, node: 2, committed: false }).await;
                 saved.map(|()| known.vote_acknowledged = asked)
             }
-            // Only what is acknowledged is purged, as behind a checkpoint.
+            // Purge only acknowledged entries, as a node does after a checkpoint.
             1 if known.acknowledged.load(Ordering::SeqCst) > known.purge_asked.map_or(0, |asked| asked + 1) + 3 => {
                 let upto = known.acknowledged.load(Ordering::SeqCst) - 2;
                 known.purge_asked = Some(upto);
@@ -73,7 +72,7 @@ async fn work(wal: &Wal, known: &mut [LogModel], random: &mut ChaCha8Rng) {
                 purged.map(|()| known.purge_acknowledged = Some(upto))
             }
             2 if known.terms.len() as u64 > known.purge_asked.map_or(0, |asked| asked + 1).max(known.committed) + 2 => {
-                // A new leader truncates the tail: from then on those entries may be there or not.
+                // A new leader truncates the tail. From now on those entries may or may not survive.
                 let keep = known.terms.len() - 2;
                 known.terms.truncate(keep);
                 // The callback of a truncated entry may still come, and must not count that entry as acknowledged.
@@ -115,7 +114,7 @@ async fn work(wal: &Wal, known: &mut [LogModel], random: &mut ChaCha8Rng) {
     }
 }
 
-/// Checks what the log has against what its user knows. From then on the user goes by the log.
+/// Checks the log against the model, then updates the model to match the log.
 async fn check(wal: &Wal, known: &mut [LogModel], seed: u64) {
     for (group, known) in (0..).zip(known) {
         let log = wal.group(GroupId(group));
@@ -130,7 +129,7 @@ async fn check(wal: &Wal, known: &mut [LogModel], seed: u64) {
         known.purge_asked = purged;
         known.purge_acknowledged = purged;
 
-        // Opening has refused a commit point without its entry.
+        // Opening the log would have failed if the commit point's entry were missing.
         let committed = log.committed().map_or(0, |committed| committed.index + 1);
         assert!(committed <= known.committed, "{at}: committed {committed}");
         known.committed = committed;
@@ -163,7 +162,7 @@ async fn run(seed: u64) -> (u64, u64) {
     let mut known: Vec<LogModel> = (0..GROUPS).map(|_| LogModel::default()).collect();
     let mut trims = 0;
     for life in 0..LIVES {
-        // The power goes at any moment, also while the log is being opened.
+        // The power may be cut at any time, even while the log is being opened.
         disk.cut_power_after(u64::from(random.next_u32() % 120));
         match Wal::open(Arc::new(disk.clone()), OWNER, small(), &TaskSpawner).await {
             Ok((wal, report)) => {
@@ -195,8 +194,8 @@ async fn acknowledged_writes_survive_power_cuts() {
     assert!(trims > 10, "only {trims} torn tails were trimmed");
 }
 
-/// Appends to one group and saves votes in another, in segments so small that they are begun, dropped and made again
-/// all the time. Returns what was acknowledged: entries, and the vote.
+/// Appends to one group and saves votes in another. Segments are so small that they are constantly created, dropped and
+/// recycled. Returns the acknowledged entries and vote.
 async fn churn(wal: &Wal, rounds: std::ops::Range<u64>) -> (u64, u64) {
     let (log, voter) = (wal.group(GroupId(1)), wal.group(GroupId(2)));
     let mut next = log.last().map_or(0, |last| last.index + 1);
@@ -209,7 +208,7 @@ async fn churn(wal: &Wal, rounds: std::ops::Range<u64>) -> (u64, u64) {
             break;
         }
         next += 1;
-        // Rarely: for long stretches the vote is only in the frames that begin the segments.
+        // Vote rarely, so that for long periods the vote exists only in the first frame of each segment.
         if round % 20 == 0 {
             if voter.save_vote(Ballot { term: vote + 1, node: 1, committed: false }).await.is_err() {
                 break;
@@ -243,8 +242,8 @@ async fn segment_rotation_is_crash_safe() {
                 wal.close().await;
             }
             disk.restore_power();
-            // Data that is written behind the place of the cut must be found too, and so must everything from older
-            // segments once they are dropped. The first life does little more than drop them.
+            // Data written after the power cut must survive too, and so must the state carried over from dropped
+            // segments. The first restart does little more than drop those segments.
             for (life, rounds) in [3..8, 0..40, 0..0].into_iter().enumerate() {
                 let at = format!("cut {cut}, seed {seed}, life {life}");
                 let opened = open(&disk).await;

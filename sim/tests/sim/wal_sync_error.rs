@@ -1,5 +1,5 @@
-//! The real log on a disk whose sync has failed: the pages count as clean, so nothing but writing them again makes them
-//! durable. A log that is opened again has to make durable what it finds.
+//! Tests the real write-ahead log after a failed fsync. The kernel marks the pages as clean, so only rewriting them
+//! makes them durable. A reopened log must therefore make all recovered data durable.
 
 use bytes::Bytes;
 use std::sync::Arc;
@@ -24,13 +24,13 @@ async fn append(log: &WalGroup, index: u64) -> std::io::Result<()> {
     reported.await.unwrap_or_else(|_| Err(std::io::Error::other("the log stopped")))
 }
 
-/// Appends entries 0 to 9 with one failing sync, on a disk whose losses are drawn from `seed`.
+/// Appends entries 0 to 9 with one failing sync. `seed` determines which data the disk loses.
 async fn run_case(seed: u64, syncs: u64) {
     let disk = SimDisk::new(seed);
     let mut next = 0;
     disk.fail_sync_after(syncs);
     for _ in 0..2 {
-        // The process ends with the first error, and starts again on the same page cache.
+        // The process exits at the first error and restarts with the same page cache.
         let Ok((opened, _)) = Wal::open(
             Arc::new(disk.clone()),
             OWNER,
@@ -42,7 +42,7 @@ async fn run_case(seed: u64, syncs: u64) {
             continue;
         };
         let log = opened.group(GROUP);
-        // Whatever the log finds has to be durable from now on.
+        // Every recovered entry must be durable from now on.
         next = log.last().map_or(0, |last| last.index + 1);
         while next < 10 && append(&log, next).await.is_ok() {
             next += 1;

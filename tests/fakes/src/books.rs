@@ -34,7 +34,7 @@ pub(crate) struct Books {
     pub(crate) fate: RefundFate,
     /// The bodies of webhooks not yet collected.
     pub(crate) webhooks: Vec<Vec<u8>>,
-    /// The index of each payment, by its id and by that of its intent.
+    /// Maps payment ids and payment intent ids to the payment's index.
     names: BTreeMap<String, usize>,
     expiries: BTreeSet<(u64, usize)>,
     seed: String,
@@ -88,7 +88,7 @@ pub(crate) struct Outflow {
     pub(crate) description: String,
     pub(crate) metadata: Value,
     pub(crate) created_at: u64,
-    /// When the money returned to the organisation, if it had left.
+    /// When the refund or dispute was reversed, if the money had already been debited.
     pub(crate) undone_at: Option<u64>,
 }
 

@@ -46,7 +46,7 @@ pub struct Sent {
 pub struct Page {
     /// The title shown to the buyer.
     pub title: String,
-    /// Such as `95.50 EUR`.
+    /// The formatted price, such as `95.50 EUR`.
     pub price: String,
     /// The redirect URL after payment.
     pub return_url: String,

@@ -1,4 +1,4 @@
-//! Our adapters, against the fakes of both services.
+//! Tests the payment adapters against the Stripe and Mollie fakes.
 
 use futures::future::join_all;
 use std::sync::Arc;

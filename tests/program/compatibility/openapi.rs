@@ -3,7 +3,8 @@
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-/// A request schema may accept more than it did. A response schema may promise more.
+/// Whether a schema describes a request or a response. Request schemas may become looser, and response schemas
+/// stricter.
 #[derive(Clone, Copy, PartialEq)]
 enum Direction {
     Request,

@@ -14,6 +14,6 @@ pub enum Trouble {
 }
 
 impl Trouble {
-    /// Every fault, for a test to go through.
+    /// All faults, for tests to iterate over.
     pub const ALL: [Self; 4] = [Self::Killed, Self::Slow, Self::Wrong, Self::Full];
 }

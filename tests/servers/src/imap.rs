@@ -37,7 +37,7 @@ impl ImapServer {
         let directory = TempDir::new().expect("there is a place for temporary files");
         let home = directory.path();
         let owner = home.metadata().expect("the directory exists");
-        // Dovecot refuses to touch mail as root. Started as nobody, it needs the same settings as for any other user.
+        // Dovecot refuses to access mail as root, so run it as the user `nobody`, which needs no special settings.
         let (uid, gid) = if owner.uid() == 0 { (NOBODY, NOBODY) } else { (owner.uid(), owner.gid()) };
         if owner.uid() == 0 {
             command.uid(uid).gid(gid);
@@ -107,7 +107,7 @@ impl ImapServer {
     }
 }
 
-/// Every process of the server runs as `uid`. A port of 0 is not opened.
+/// Returns the Dovecot configuration. All its processes run as `uid`, and port 0 disables a listener.
 fn settings(home: &str, uid: u32, port: u16, tls_port: u16) -> String {
     let name = |option: &str| {
         let output = Command::new("id").args([option, &uid.to_string()]).output().expect("`id` runs");

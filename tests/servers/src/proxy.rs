@@ -67,7 +67,7 @@ async fn serve(
     };
     if is_wrong {
         client.write_all(GARBAGE).await?;
-        // Closing with unread bytes would reset the connection, and the client might never see the rubbish.
+        // Closing with unread bytes would reset the connection, and the client might never see the invalid response.
         client.shutdown().await?;
         tokio::io::copy(&mut client, &mut tokio::io::sink()).await?;
     }

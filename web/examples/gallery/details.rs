@@ -14,7 +14,7 @@ pub(super) fn copy_sample<'a>(samples: &'a mut Vec<Sample>, base: &str, name: &s
     samples.last_mut().expect("it was just added")
 }
 
-/// Adds a copy of `base` named `base-what`, and returns its details.
+/// Adds a copy of the sample `base`, named `{base}-{suffix}`, and returns the copy's details.
 pub(super) fn add_variant<'a>(samples: &'a mut Vec<Sample>, base: &str, suffix: &str) -> &'a mut PageDetails {
     &mut copy_sample(samples, base, &format!("{base}-{suffix}")).details
 }

@@ -34,7 +34,7 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View)) {
     };
     step("show", PlanStep::Show(show.clone()), none());
     step("another", PlanStep::Show(ShowStep { known: Some("The Tempest".to_owned()), ..show.clone() }), none());
-    // Every kind of error is shown at some field.
+    // Show each kind of error on at least one field.
     let fields = ["title", "category", "city", "description", "date"];
     for (page, kinds) in PlannerFieldError::ALL.chunks(fields.len()).enumerate() {
         let wrong = fields.iter().map(|&field| field.to_owned()).zip(kinds.iter().copied()).collect();

@@ -1,4 +1,4 @@
-//! Every page in every state, with data of an invented venue. The gallery shows them, and the tests use them.
+//! Sample data for every page in every state, set in a fictional venue. Used by the gallery and the tests.
 
 #[path = "about.rs"]
 mod about;
@@ -166,7 +166,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
 /// A change to the frame of a sample.
 type Change<'a> = &'a dyn Fn(&mut Frame);
 
-/// The pages of organisers.
+/// Adds the organiser pages.
 fn add_organiser_pages(add: &mut dyn FnMut(&str, View, Change<'_>)) {
     let of_organisation = |frame: &mut Frame| frame.path = "/organiser".to_owned();
     let sign_in = |code: Option<&str>, over| View::SignIn(SignIn { code: code.map(str::to_owned), over });
@@ -592,7 +592,7 @@ fn arena() -> Seats {
     }
 }
 
-/// An event with areas only.
+/// An event with standing areas only.
 fn areas_only() -> Seats {
     let standing = Area { name: "Standing".to_owned(), price: 3, free: 1 };
     let places = HoldItem::Places { area: "Standing".to_owned(), quantity: 3, price: euros(84) };
@@ -609,7 +609,7 @@ fn areas_only() -> Seats {
 
 fn pay(email: &str, email_problem: Option<FieldProblem>, card_problem: Option<FieldProblem>) -> Pay {
     let card = |token: &str, pays| TestCard { token: token.to_owned(), pays };
-    // A name needs no @.
+    // The "missing @" error does not apply to names.
     let name_problem = email_problem.filter(|problem| *problem != FieldProblem::NoAt);
     Pay {
         name: FormField { value: "Ann Byrne".to_owned(), problem: name_problem },

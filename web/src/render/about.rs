@@ -20,7 +20,7 @@ pub(super) fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>
     pages.add_filter("dial", normalise_phone);
 }
 
-/// The beginning of a text, as one line.
+/// Shortens a text to a single-line excerpt.
 fn excerpt(text: &str) -> String {
     let mut line = String::new();
     for word in text.split_whitespace() {

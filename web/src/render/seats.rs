@@ -21,7 +21,7 @@ struct ListedRow<'a> {
     has_space: bool,
     /// Whether the row's seats differ in price, including taken seats.
     has_several_prices: bool,
-    /// Indices of the prices of its seats, without duplicates.
+    /// The distinct price indices of the row's seats.
     prices: Vec<usize>,
     seats: Vec<ListedSeat<'a>>,
 }
@@ -34,7 +34,7 @@ struct ListedSeat<'a> {
     state: SeatState,
     wheelchair: bool,
     restricted: bool,
-    /// Whether the next listed seat is not directly beside it.
+    /// Whether there is a gap between this seat and the next listed seat.
     gap: bool,
 }
 
@@ -50,7 +50,7 @@ struct Sections<'a> {
     links: Vec<Link<'a>>,
     before: Option<String>,
     after: Option<String>,
-    /// Free seats in the open section.
+    /// The number of free seats in the selected section.
     free: u32,
     rows_before: Option<String>,
     rows_after: Option<String>,

@@ -23,15 +23,15 @@ pub struct Forms {
 pub struct ChangeShow {
     /// The showtime.
     pub show: Show,
-    /// `starts`, `why`, `reason`, and `price-0` and so on.
+    /// The form fields: `starts`, `why`, `reason`, and one price per category, starting with `price-0`.
     pub forms: Forms,
-    /// The names of its categories.
+    /// The names of the price categories.
     pub categories: Vec<String>,
-    /// The ISO 4217 code of its currency.
+    /// The ISO 4217 currency code.
     pub currency: String,
     /// Refund progress.
     pub repayment: Repayment,
-    /// When its sale ends, if that is still to come.
+    /// When the sale ends, if that time is in the future.
     pub sale_ends_at: Option<super::Moment>,
 }
 

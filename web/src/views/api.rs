@@ -28,7 +28,7 @@ pub struct ApiRule {
 /// Operations that share an OpenAPI tag.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiGroup {
-    /// Its anchor.
+    /// The HTML anchor id.
     pub id: String,
     /// Its heading.
     pub name: String,
@@ -41,13 +41,13 @@ pub struct ApiGroup {
 /// One API operation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiCall {
-    /// Its anchor.
+    /// The HTML anchor id.
     pub id: String,
-    /// Its name in the list of contents.
+    /// The label in the table of contents.
     pub name: String,
-    /// `GET`
+    /// The HTTP method, such as `GET`.
     pub method: String,
-    /// `/api/v1/events/{event}`
+    /// The path, such as `/api/v1/events/{event}`.
     pub path: String,
     /// The one-sentence summary.
     pub summary: String,
@@ -74,7 +74,7 @@ pub struct ApiMember {
     pub within: String,
     /// The name.
     pub name: String,
-    /// Its type and its bounds.
+    /// The type and its constraints.
     pub kind: String,
     /// Whether it is required.
     pub required: bool,

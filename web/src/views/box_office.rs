@@ -23,9 +23,9 @@ pub struct FoundOrders {
 pub struct Search {
     /// Part of a name or address, a seat, or the id of an order.
     pub q: String,
-    /// Only this showtime; empty: all.
+    /// The showtime to filter by. Empty for all showtimes.
     pub showtime: String,
-    /// Only this state, as the API names it; empty: any.
+    /// The order state to filter by, using the API's name. Empty for all states.
     pub state: String,
 }
 
@@ -44,7 +44,7 @@ pub struct FoundOrder {
     pub places: Vec<String>,
     /// Its state.
     pub standing: OrderStatusView,
-    /// When it was placed.
+    /// When the order was placed.
     pub placed_at: Moment,
     /// The price of the whole order.
     pub total: Money,
@@ -54,23 +54,23 @@ pub struct FoundOrder {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum OrderStatusView {
-    /// It is not paid yet.
+    /// Awaiting payment.
     ToPay,
-    /// It is paid.
+    /// Paid.
     Paid,
-    /// It is paid, and partly refunded.
+    /// Paid and partially refunded.
     PartBack,
-    /// It is being refunded as a whole.
+    /// A full refund is in progress.
     Refunding,
-    /// It was refunded as a whole.
+    /// Fully refunded.
     Refunded,
-    /// It was canceled.
+    /// Cancelled.
     Canceled,
-    /// It was not paid in time.
+    /// Not paid in time.
     Expired,
 }
 
-/// The result of one refund out of several.
+/// The result for one order in a bulk refund.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Outcome {
     /// The order id.
@@ -134,9 +134,9 @@ pub struct OrganiserOrder {
     pub items: Vec<HoldItem>,
     /// The refundable amount, if any.
     pub left: Option<Money>,
-    /// Its history, the oldest entry first.
+    /// The order's history, oldest first.
     pub history: Vec<OrderHistoryEntry>,
-    /// A link that opens its tickets, if it was just made.
+    /// A newly created link to the order's tickets.
     pub link: Option<TicketLink>,
     /// The action that just succeeded.
     pub done: Option<OrderDone>,
@@ -147,7 +147,7 @@ pub struct OrganiserOrder {
 pub struct OrderHistoryEntry {
     /// The event.
     pub what: OrderHistoryEvent,
-    /// When, if that is known.
+    /// The time of the event, if known.
     pub at: Option<Moment>,
 }
 
@@ -160,12 +160,12 @@ pub enum OrderHistoryEvent {
         /// The queue position.
         place: u64,
     },
-    /// It was placed.
+    /// The order was placed.
     Ordered {
         /// The channel through which its seats were held.
         channel: Option<String>,
     },
-    /// It was paid.
+    /// The order was paid.
     Paid {
         /// The amount.
         amount: Money,
@@ -190,14 +190,14 @@ pub enum OrderHistoryEvent {
         /// The amount.
         amount: Money,
     },
-    /// Seats and places were taken back.
+    /// Seats or standing places were returned.
     Returned {
         /// The seats and places, by row.
         places: Vec<String>,
     },
-    /// It was canceled.
+    /// The order was cancelled.
     Canceled,
-    /// It was not paid in time.
+    /// The order was not paid in time.
     Expired,
 }
 

@@ -8,9 +8,9 @@ use serde::Serialize;
 pub struct Home {
     /// The search, as it was typed.
     pub filters: Filters,
-    /// Cities to choose from; if empty, the city is typed.
+    /// The cities to choose from. If empty, the page shows a text field instead.
     pub cities: Vec<String>,
-    /// Categories to choose from; if empty, the category is typed.
+    /// The categories to choose from. If empty, the page shows a text field instead.
     pub categories: Vec<String>,
     /// The events.
     pub events: Vec<Card>,
@@ -46,7 +46,7 @@ pub struct Card {
     pub city: Option<String>,
     /// Its next showtime.
     pub next_at: Option<Moment>,
-    /// How many more showtimes it has after that one.
+    /// The number of further showtimes after the next one.
     pub more: u32,
     /// The lowest price.
     pub price_from: Option<Money>,
@@ -86,17 +86,17 @@ pub struct ShowtimeRow {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "state", rename_all = "snake_case")]
 pub enum ShowtimeState {
-    /// It opens later.
+    /// The sale has not opened yet.
     Soon {
-        /// When, if that is known.
+        /// The opening time, if known.
         opens_at: Option<Moment>,
     },
-    /// It is open.
+    /// The sale is open.
     Open,
-    /// It is open, but nobody is admitted for now.
+    /// The sale is open, but admissions are paused.
     Paused,
     /// No seats are available.
     SoldOut,
-    /// It has ended.
+    /// The sale has ended.
     Closed,
 }

@@ -14,7 +14,7 @@ pub struct Cluster {
     pub moving: u64,
     /// How many more nodes can fail, in the worst case, before a group loses quorum.
     pub spare: u64,
-    /// All nodes, by number.
+    /// All nodes, sorted by id.
     pub nodes: Vec<ClusterNode>,
     /// All groups, by id. Group 0 is the metadata group.
     pub groups: Vec<ClusterGroup>,
@@ -22,7 +22,7 @@ pub struct Cluster {
     pub lag: u64,
     /// The difference between the slowest and the fastest clock, in milliseconds.
     pub clocks_apart: u64,
-    /// How long the slowest disk takes for a write, in microseconds.
+    /// The write latency of the slowest disk, in microseconds.
     pub slowest_disk: u64,
     /// Whether the nodes accept changes from this gateway.
     pub may_change: bool,
@@ -42,7 +42,7 @@ pub enum ClusterIssue {
     Nobody,
     /// Some nodes are unreachable.
     Silent {
-        /// Their numbers.
+        /// The node ids.
         nodes: Vec<String>,
         /// The number of groups that have lost quorum and cannot accept commands.
         stuck: u64,
@@ -109,7 +109,7 @@ pub enum ClusterIssue {
 /// A node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ClusterNode {
-    /// Its number.
+    /// The node id.
     pub id: u64,
     /// Its address.
     pub address: String,
@@ -117,7 +117,7 @@ pub struct ClusterNode {
     pub state: NodeState,
     /// The action that the page offers for this node.
     pub order: Option<NodeAction>,
-    /// Whether it may be removed now.
+    /// Whether the node can be removed now.
     pub may_go: bool,
     /// The node's statistics. `None` while it is unreachable.
     pub figures: Option<NodeStatsView>,
@@ -126,7 +126,7 @@ pub struct ClusterNode {
 /// The statistics that a node reports.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct NodeStatsView {
-    /// Groups that it leads.
+    /// The number of groups that the node leads.
     pub leads: u64,
     /// Disk usage, if known.
     pub disk: Option<DiskRoom>,
@@ -155,14 +155,14 @@ pub enum NodeState {
     Silent,
     /// Reachable, but with a disk or clock problem.
     Unwell,
-    /// Its groups are being moved away.
+    /// The node's replicas are moving to other nodes.
     Draining {
         /// The number of replicas still on the node.
         left: u64,
     },
-    /// All its groups have been moved away.
+    /// All of the node's replicas have moved to other nodes.
     Drained,
-    /// It is being replaced in all its groups, and will then be removed.
+    /// The node is being replaced in all its groups, and will then be removed.
     Leaving {
         /// The number of replicas still on the node.
         left: u64,
@@ -173,7 +173,7 @@ pub enum NodeState {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum NodeAction {
-    /// Move its groups away.
+    /// Move the node's replicas to other nodes.
     Drain,
     /// Let the node host replicas again.
     Activate,
@@ -185,7 +185,7 @@ impl NodeAction {
     /// All variants.
     pub const ALL: [Self; 3] = [Self::Drain, Self::Activate, Self::Remove];
 
-    /// The name in forms.
+    /// The value that forms submit for this action.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Drain => "drain",
@@ -204,7 +204,7 @@ impl NodeAction {
     }
 }
 
-/// The last change.
+/// The operator's most recent action.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct NodeChange {
     /// The action taken. `None` for a rebalance.
@@ -238,7 +238,7 @@ pub enum ClusterRefusal {
 /// A group.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ClusterGroup {
-    /// Its number.
+    /// The group id.
     pub id: u32,
     /// Each node's role in the group, in node order.
     pub parts: Vec<GroupPart>,

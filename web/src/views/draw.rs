@@ -1,4 +1,4 @@
-//! The page that explains a queue's draw.
+//! The page that explains a queue's draw (the lottery for queue positions).
 
 use super::{Moment, Show};
 use serde::Serialize;
@@ -35,7 +35,7 @@ pub enum DrawState {
 pub struct Entrants {
     /// The number of entrants.
     pub count: u64,
-    /// The Merkle root of all entrants, in hex: it would differ for any other list.
+    /// The Merkle root that uniquely identifies the list of entrants, in hex.
     pub fingerprint: String,
 }
 
@@ -55,7 +55,7 @@ pub enum Randomness {
         /// The number of the round.
         round: u64,
     },
-    /// There is none.
+    /// The draw uses no public randomness.
     None,
 }
 

@@ -22,7 +22,7 @@ pub struct EmailView {
     pub shows_subject: bool,
     /// The heading.
     pub head: String,
-    /// The organisation's text, as paragraphs of lines.
+    /// The organisation's text. Each paragraph is a list of lines.
     pub paragraphs: Vec<Vec<String>>,
     /// Highlighted sentences.
     pub said: Vec<String>,

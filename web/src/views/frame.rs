@@ -8,8 +8,9 @@ use serde::Serialize;
 pub struct Frame {
     /// The language of the page.
     pub language: Language,
-    /// The path and query that GET this page, without `lang` and `still`. Used for the language links, the link that
-    /// stops auto-refresh, and refreshing without scripts. After a rejected form, this is the form's page.
+    /// This page's path and query, without the `lang` and `still` parameters. Used for the language links, the link
+    /// that stops auto-refresh, and refreshing without scripts. After a rejected submission, this is the path of the
+    /// page that contains the form.
     pub path: String,
     /// The name of the organisation or site operator, for the header. Defaults to Vestibule.
     #[doc(alias = "organisation")]
@@ -61,26 +62,26 @@ pub enum Language {
 pub enum Notice {
     /// Somebody else took these seats (`seats_unavailable`).
     SeatsTaken {
-        /// Their names.
+        /// The seat labels.
         seats: Vec<String>,
     },
     /// No free seats match the request (`no_seats_fit`).
     NoSeatsFit,
     /// The choice would leave a single free seat between taken ones (`leaves_orphan`).
     LeavesOrphan,
-    /// More seats than one hold may have (`too_many_seats`).
+    /// The seat limit per hold would be exceeded (`too_many_seats`).
     TooManySeats {
         /// The limit.
         max: u32,
     },
-    /// More seats than one buyer may have (`buyer_limit`).
+    /// The seat limit per buyer would be exceeded (`buyer_limit`).
     BuyerLimit {
         /// The limit.
         max: u32,
         /// Seats that the buyer holds or has bought.
         taken: u32,
     },
-    /// The area has fewer places left (`area_full`).
+    /// The area has fewer places left than requested (`area_full`).
     AreaFull {
         /// The free places.
         available: u32,
@@ -99,7 +100,7 @@ pub enum Notice {
     CardDeclined,
     /// The ticket is not called yet (`not_called_yet`).
     NotCalledYet {
-        /// How many tickets are called before it.
+        /// The number of tickets ahead in the queue.
         ahead: u64,
     },
     /// The shopping session has expired, or the buyer was never admitted (`not_admitted`).
@@ -168,13 +169,13 @@ pub struct RefusalInfo {
     pub code: String,
     /// The names of the seats in question.
     pub seats: Vec<String>,
-    /// `max` of the problem.
+    /// The error's `max` field.
     pub max: Option<u32>,
-    /// `taken` of the problem.
+    /// The error's `taken` field.
     pub taken: Option<u32>,
-    /// `ahead` of the problem.
+    /// The error's `ahead` field.
     pub ahead: Option<u64>,
-    /// `available` of the problem.
+    /// The error's `available` field.
     pub available: Option<u32>,
 }
 

@@ -63,7 +63,7 @@ pub enum Topic {
         /// The recovery codes.
         codes: Vec<String>,
     },
-    /// The organisation picker for a member of several.
+    /// The organisation picker, for a user who belongs to several organisations.
     Work {
         /// The organisations, with the user's role in each.
         #[doc(alias = "organisations")]
@@ -119,8 +119,8 @@ pub enum Topic {
         show: Show,
         /// The entry requirements.
         asks: EntryRequirements,
-        /// A step to complete elsewhere first: `sign-in`, `confirm`, `provider`, `link` or `shop`. The form value `url`
-        /// leads there.
+        /// A step that the buyer must first complete on another page: `sign-in`, `confirm`, `provider`, `link` or
+        /// `shop`. The form value `url` links to that page.
         lacks: Option<&'static str>,
         /// The proof-of-work challenge, as JSON.
         challenge: Option<String>,
@@ -142,9 +142,9 @@ pub struct AccountView {
     pub is_confirmed: bool,
     /// A new email address that is awaiting confirmation.
     pub new_email: Option<String>,
-    /// Whether it has a password.
+    /// Whether the account has a password.
     pub has_password: bool,
-    /// Whether it has an authenticator app.
+    /// Whether the account has a TOTP authenticator.
     pub has_app: bool,
     /// How many recovery codes are left.
     pub recovery: u64,
@@ -186,7 +186,7 @@ pub struct Listed {
     pub role: &'static str,
     /// The time shown in the row.
     pub at: Option<Moment>,
-    /// Whether it is the visitor's own.
+    /// Whether the row is marked as the visitor's own, such as the current session or a linked provider.
     pub is_marked: bool,
 }
 
@@ -218,9 +218,9 @@ pub struct AuditEntryRow {
     pub name: String,
     /// The action's identifier, shown as is if it has no translation.
     pub action: String,
-    /// A name or a number, and perhaps a role.
+    /// The details of the action: a name or number, and optionally a role.
     pub detail: Vec<String>,
-    /// The first affected resources, each with the URL of its page.
+    /// The first few affected resources, each with the URL of its page.
     pub subjects: Vec<(String, Option<String>)>,
     /// The number of further affected resources.
     pub more: u64,

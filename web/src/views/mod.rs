@@ -90,7 +90,7 @@ pub enum View {
     Draw(DrawPage),
     /// Seat selection and the current hold (`/showtimes/{showtime}`).
     Seats(Seats),
-    /// Pay for a hold (`/showtimes/{showtime}`, and `POST /holds/{hold}/order` if it is refused).
+    /// The checkout for a hold (`/showtimes/{showtime}`). Also shown when `POST /holds/{hold}/order` is refused.
     Checkout(Checkout),
     /// An order, unpaid or with its tickets (`/orders/{order}`).
     Order(Order),

@@ -56,7 +56,7 @@ pub struct Invoice {
 /// The page of a payment in the sandbox.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SandboxPage {
-    /// The number of its order.
+    /// The order number.
     pub number: String,
     /// The amount.
     pub amount: Money,
@@ -73,7 +73,7 @@ pub struct SandboxPage {
 /// A payment's status, shown in a browser other than the buyer's.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PaidElsewhere {
-    /// The number of its order.
+    /// The order number.
     pub number: String,
     /// `paid`, `pending` or `unpaid`.
     pub state: &'static str,
@@ -86,9 +86,9 @@ pub struct MoneyPage {
     pub forms: Forms,
     /// `None` if the date range is invalid.
     pub ledger: Option<LedgerPart>,
-    /// The first orders with an open balance.
+    /// A truncated list of the orders with an outstanding balance.
     pub owing: Vec<OwingRow>,
-    /// The number of further such orders.
+    /// The number of orders omitted from `owing`.
     pub owing_more: u64,
     /// The organisation id, for configuring its provider account.
     pub organisation: String,
@@ -101,11 +101,11 @@ pub struct MoneyPage {
 /// Why a file was refused.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Unreadable {
-    /// `statement` or `payout`.
+    /// The kind of file: `statement` or `payout`.
     pub of: &'static str,
     /// The suffix of the Fluent key `money-file-`.
     pub why: String,
-    /// The line number of the error, or the limit on lines.
+    /// The line number of the error or, if the file is too long, the maximum number of lines.
     pub line: u64,
 }
 
@@ -136,11 +136,11 @@ pub struct MoneyRow {
     pub kind: &'static str,
     /// `open`, `pending`, `done`, `failed` or `ended`.
     pub state: &'static str,
-    /// The name of an account, `transfer` or `cash`.
+    /// The payment method: a provider account's name, `transfer` or `cash`.
     pub way: String,
     /// The amount.
     pub amount: Money,
-    /// The id and the number of its order.
+    /// The order's id and number.
     pub order: (String, String),
     /// The provider's or organisation's reference.
     pub reference: String,
@@ -149,7 +149,7 @@ pub struct MoneyRow {
 /// An order with a refund due or a partial payment.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct OwingRow {
-    /// Its id and its number.
+    /// The order's id and number.
     pub order: (String, String),
     /// The buyer's email address.
     pub email: String,
@@ -162,7 +162,7 @@ pub struct OwingRow {
 /// The transactions and balances of one order, for organisers.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct OrderFinances {
-    /// The oldest first.
+    /// The transactions, oldest first.
     pub rows: Vec<MoneyRow>,
     /// For an unfulfilled bank transfer order: the reference, outstanding amount and deadline.
     pub transfer: Option<(String, Money, Moment)>,
@@ -177,9 +177,9 @@ pub struct OrderFinances {
 pub struct StatementPage {
     /// How many lines have each result.
     pub counts: Vec<(&'static str, u64)>,
-    /// The first lines, starting with those that need manual review.
+    /// The lines to display, starting with those that need manual review.
     pub rows: Vec<StatementRow>,
-    /// How many are not shown.
+    /// The number of lines that are not shown.
     pub more: u64,
     /// The number of lines that are not incoming payments.
     pub others: u64,
@@ -188,7 +188,7 @@ pub struct StatementPage {
 /// A line of a bank statement.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct StatementRow {
-    /// The day on which the bank booked it.
+    /// The bank's booking date.
     pub day: Moment,
     /// The amount.
     pub amount: Money,
@@ -198,9 +198,9 @@ pub struct StatementRow {
     pub text: String,
     /// The suffix of the Fluent key `statement-`.
     pub result: &'static str,
-    /// The id and the number of its order.
+    /// The matched order's id and number.
     pub order: Option<(String, String)>,
-    /// If it is not booked: the line, encoded by the gateway. The form sends it back unchanged.
+    /// The statement line as encoded by the gateway, if it is not booked yet. The form sends this value back unchanged.
     pub carried: String,
     /// A rejected order number entered for this line.
     pub refused: Option<String>,
@@ -215,9 +215,9 @@ pub struct PayoutPage {
     pub sums: Vec<[Money; 3]>,
     /// The number of unmatched lines on either side.
     pub differences: u64,
-    /// The first lines, starting with the differences.
+    /// The lines to display, starting with the differences.
     pub rows: Vec<PayoutRow>,
-    /// How many are not shown.
+    /// The number of lines that are not shown.
     pub more: u64,
 }
 

@@ -29,12 +29,12 @@ pub enum NotificationsPage {
         show: Show,
         /// The queue ticket's id.
         ticket: String,
-        /// `email` and `phone`.
+        /// The form fields `email` and `phone`.
         forms: Forms,
     },
     /// An organisation's email templates.
     Mails {
-        /// `colour`.
+        /// The form field `colour`.
         forms: Forms,
         /// Each kind of email, with the codes of the languages that have a custom template.
         kinds: Vec<(&'static str, Vec<&'static str>)>,
@@ -47,14 +47,14 @@ pub enum NotificationsPage {
         written_in: &'static str,
         /// Whether the template is customised.
         is_own: bool,
-        /// `subject`, `text` and `to`.
+        /// The form fields `subject`, `text` and `to`.
         forms: Forms,
     },
     /// Messages to the ticket holders of a showtime.
     Messages {
         /// The showtime.
         show: Show,
-        /// `subject` and `text`.
+        /// The form fields `subject` and `text`.
         forms: Forms,
         /// How many orders have tickets.
         orders: u64,
@@ -67,9 +67,9 @@ pub enum NotificationsPage {
     },
     /// An organisation's webhook endpoints.
     Endpoints {
-        /// The oldest first.
+        /// The endpoints, oldest first.
         endpoints: Vec<EndpointRow>,
-        /// `url`.
+        /// The form field `url`.
         forms: Forms,
         /// All event types, and whether each is selected.
         types: Vec<(String, bool)>,
@@ -80,7 +80,7 @@ pub enum NotificationsPage {
     Endpoint {
         /// The endpoint.
         endpoint: EndpointRow,
-        /// `url`.
+        /// The form field `url`.
         forms: Forms,
         /// All event types, and whether each is selected.
         types: Vec<(String, bool)>,
@@ -108,7 +108,7 @@ pub enum NotificationsPage {
     },
     /// The mailbox of the demo.
     Mailbox {
-        /// The newest first.
+        /// The emails, newest first.
         mails: Vec<MailRow>,
         /// The open email, with its plain text and attachment names.
         open: Option<(MailRow, String, Vec<String>)>,
@@ -124,7 +124,7 @@ pub struct EndpointRow {
     pub url: String,
     /// The subscribed event types.
     pub events: Vec<String>,
-    /// `on`, or why it is off: `byHand`, `gone`, `failing`.
+    /// `on`, or the reason why the endpoint is disabled: `byHand`, `gone` or `failing`.
     pub state: &'static str,
 }
 
@@ -147,7 +147,7 @@ pub struct DeliveryAttemptRow {
     pub said: String,
 }
 
-/// A sink, summed over all groups.
+/// A sink: the outbox for one kind of receiver. Counts are summed over all Raft groups.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SinkRow {
     /// Its name.
@@ -160,7 +160,7 @@ pub struct SinkRow {
     pub given_up: u64,
 }
 
-/// A dead-lettered lane.
+/// A dead-lettered lane: ordered deliveries that are waiting behind a failed one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct LaneRow {
     /// The lane id, for retrying or dropping.

@@ -3,7 +3,7 @@
 use super::{Hold, HoldItem, Moment, Money, SeatName, Show};
 use serde::Serialize;
 
-/// The page for paying a hold.
+/// The checkout page for a hold.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Checkout {
     /// Event, time and venue.
@@ -23,7 +23,7 @@ pub struct Pay {
     pub name: FormField,
     /// The email address for the tickets.
     pub email: FormField,
-    /// The card, as its token.
+    /// The card token.
     pub card: FormField,
     /// The test cards of the sandbox, which moves no money.
     pub cards: Vec<TestCard>,
@@ -44,11 +44,11 @@ pub struct FormField {
 pub enum FieldProblem {
     /// Nothing was typed or chosen.
     Missing,
-    /// An e-mail address without an @.
+    /// The email address has no @.
     NoAt,
-    /// It is invalid.
+    /// The value is invalid.
     Wrong,
-    /// It is too long.
+    /// The value is too long.
     TooLong,
 }
 
@@ -95,23 +95,23 @@ pub struct RefundView {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "state", rename_all = "snake_case")]
 pub enum OrderState {
-    /// It is not paid yet.
+    /// The order is awaiting payment.
     ToPay {
         /// The form for `POST /orders/{order}/pay`. It does not ask for the e-mail address again.
         pay: Pay,
-        /// Seconds left.
+        /// The seconds left to pay.
         left: u64,
     },
-    /// It is paid. A part may have been refunded.
+    /// The order is paid, and may be partially refunded.
     Paid {
-        /// One for each seat or place.
+        /// One pass per seat or standing place.
         passes: Vec<Pass>,
     },
-    /// It was cancelled. Nothing was charged, or it is refunded.
+    /// The order was cancelled. Any payment is refunded.
     Canceled,
-    /// It was not paid in time.
+    /// The order was not paid in time.
     Expired,
-    /// It was refunded, or will be.
+    /// The order has been or will be refunded.
     Refunded(RefundView),
 }
 
@@ -131,7 +131,7 @@ pub struct Pass {
     pub price: Option<Money>,
     /// The name of the guest.
     pub holder: Option<String>,
-    /// Whether it is valid.
+    /// Whether the pass is valid.
     pub state: PassState,
 }
 
@@ -143,14 +143,14 @@ pub enum PassState {
     Valid,
     /// Already used for entry.
     Used,
-    /// It was refunded or replaced.
+    /// The pass was refunded or replaced.
     Void,
 }
 
 /// All orders of this visitor.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct MyTickets {
-    /// The next show first.
+    /// The orders, starting with the next showtime.
     pub orders: Vec<OrderCard>,
     /// Showtimes for which the visitor is queuing or has an unpaid hold.
     pub places: Vec<Show>,
@@ -167,9 +167,9 @@ pub struct OrderCard {
     pub quantity: u32,
     /// The price of the whole order.
     pub total: Money,
-    /// Whether it is not paid yet.
+    /// Whether the order is awaiting payment.
     pub to_pay: bool,
-    /// Whether it was refunded as a whole, or will be.
+    /// Whether the order has been or will be fully refunded.
     pub refunded: bool,
 }
 

@@ -6,7 +6,7 @@ use serde::Serialize;
 /// The page for signing in.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SignIn {
-    /// The secret of the link. Without it, the page explains how to get a link.
+    /// The secret from the sign-in link. If `None`, the page explains how to get a link.
     pub code: Option<String>,
     /// Whether the link was used or has expired.
     pub over: bool,
@@ -15,7 +15,7 @@ pub struct SignIn {
 /// An organisation's showtime list.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct ShowtimeListPage {
-    /// Future showtimes, the next one first; or past ones, the last one first.
+    /// Either upcoming showtimes (soonest first) or past showtimes (most recent first).
     pub rows: Vec<ShowtimeListRow>,
     /// Whether these are past showtimes.
     pub past: bool,
@@ -78,15 +78,15 @@ pub struct QueueStatsView {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SaleState {
-    /// It has not opened.
+    /// The sale has not opened yet.
     Soon,
     /// Seats are on sale.
     Selling,
-    /// Nobody is admitted for now.
+    /// Admissions are paused.
     Paused,
     /// No seats are available.
     SoldOut,
-    /// It has ended.
+    /// The sale has ended.
     Closed,
 }
 
@@ -111,11 +111,11 @@ pub struct Console {
     pub early: Option<Moment>,
     /// The last change, with the previous values.
     pub undo: Option<Undo>,
-    /// Whether it was just published.
+    /// Whether the showtime was just published.
     pub is_new: bool,
 }
 
-/// The last change. The form that undoes it sends the previous values.
+/// The organiser's most recent change, with the previous values that the undo form submits.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "undo", rename_all = "snake_case")]
 pub enum Undo {
@@ -144,15 +144,15 @@ pub enum Undo {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum QueueAction {
-    /// Admit nobody for now.
+    /// Pause admissions.
     Pause,
-    /// Admit people again.
+    /// Resume admissions.
     Resume,
-    /// Open the sale, or open it again.
+    /// Open or reopen the sale.
     Open,
     /// End the sale.
     Close,
-    /// Wait for the planned opening again, after an early one.
+    /// Undo an early opening, so that the sale opens at its scheduled time.
     Wait,
 }
 
@@ -160,7 +160,7 @@ impl QueueAction {
     /// All variants.
     pub const ALL: [Self; 5] = [Self::Pause, Self::Resume, Self::Open, Self::Close, Self::Wait];
 
-    /// The name in forms.
+    /// The value that forms submit for this action.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Pause => "pause",

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 pub struct Planner {
     /// The id of the draft. `None` until its first step is saved.
     pub draft: Option<String>,
-    /// When it was last saved.
+    /// When the draft was last saved.
     pub saved_at: Option<Moment>,
     /// The version and fields that the page shows, encoded by the gateway. Forms send it back unchanged.
     pub seen: String,
@@ -25,9 +25,9 @@ pub struct Planner {
 /// A field that another user has changed concurrently.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SavedField {
-    /// Its name in the form; `price` for a price.
+    /// The form field's name. All price fields use `price`.
     pub field: String,
-    /// The price category, if it is a price.
+    /// The price category, for a price field.
     pub group: Option<String>,
     /// Its saved value.
     pub value: String,
@@ -49,7 +49,7 @@ pub enum PlannerFieldError {
     Time,
     /// The time is in the past.
     Passed,
-    /// The time is earlier than one that must precede it.
+    /// The time is out of order relative to another time field.
     Order,
     /// The file cannot be imported as a venue.
     File,
@@ -103,7 +103,7 @@ pub enum PlanStep {
 /// The event and its dates.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct ShowStep {
-    /// The title of an existing event, if this adds a showtime to one.
+    /// The event's title, if the showtime is being added to an existing event.
     pub known: Option<String>,
     /// The title of a new event.
     pub title: String,
@@ -113,7 +113,7 @@ pub struct ShowStep {
     pub city: String,
     /// Its description.
     pub description: String,
-    /// Dates in the format of form fields: `2027-03-13T19:30`. Empty ones can be filled in.
+    /// The dates as form values, such as `2027-03-13T19:30`. An empty string renders a blank field.
     pub dates: Vec<String>,
 }
 
@@ -147,7 +147,7 @@ pub struct VenueStep {
 /// The chosen venue.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct ChosenVenue {
-    /// Its name.
+    /// The venue's name.
     pub name: String,
     /// Its city.
     pub city: String,
@@ -223,7 +223,7 @@ pub struct PricesStep {
     pub missing: Vec<String>,
     /// All categories, in the order of the layout.
     pub groups: Vec<PriceField>,
-    /// The number of all seats and places.
+    /// The total number of seats and standing places.
     pub seats: u64,
     /// The revenue if everything is sold, once every category has a price.
     pub total: Option<Money>,
@@ -247,7 +247,7 @@ pub struct PriceField {
     pub seats: u64,
     /// Its price, as typed.
     pub price: String,
-    /// The revenue if all of them are sold.
+    /// The revenue if the category sells out.
     pub total: Option<Money>,
 }
 
@@ -256,22 +256,22 @@ pub struct PriceField {
 pub struct ScheduleStep {
     /// `draw`, `fifo` or `passthrough`.
     pub method: String,
-    /// When people can join, in the format of form fields.
+    /// When buyers can start joining, as a form value.
     pub joins: String,
     /// When the sale opens.
     pub opens: String,
-    /// When it ends.
+    /// When the sale closes.
     pub closes: String,
-    /// The time zone of all times.
+    /// The time zone of the times in this form.
     pub zone: String,
 }
 
 /// Limits for buyers and the queue.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct LimitsStep {
-    /// The most seats for one person.
+    /// The maximum number of seats per buyer.
     pub seats: String,
-    /// Minutes for paying.
+    /// The time allowed for payment, in minutes.
     pub minutes: String,
     /// Whether to reject selections that leave a single isolated seat.
     pub no_single: bool,
@@ -281,11 +281,11 @@ pub struct LimitsStep {
     pub rate: String,
     /// The limit on concurrent buyers.
     pub inside: String,
-    /// Minutes for entering after being called.
+    /// The time that a called buyer has to enter the sale, in minutes.
     pub claim: String,
 }
 
-/// All settings.
+/// The review step, which summarises all settings.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct ReviewStep {
     /// The title of the event.
@@ -307,11 +307,11 @@ pub struct ReviewStep {
     pub joins_at: Option<Moment>,
     /// When the sale opens. `None` if an organiser will open it by hand.
     pub opens_at: Option<Moment>,
-    /// When it ends.
+    /// When the sale closes.
     pub closes_at: Option<Moment>,
-    /// The most seats for one person.
+    /// The maximum number of seats per buyer.
     pub seats_max: u32,
-    /// Seconds for paying.
+    /// The time allowed for payment, in seconds.
     pub pay_seconds: u64,
     /// The admission rate limit per minute.
     pub rate: u32,
@@ -332,12 +332,12 @@ pub struct PricedGroup {
     pub price: Option<Money>,
 }
 
-/// Something that is missing before the draft can be published.
+/// An issue that prevents the draft from being published.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Missing {
     /// `title`, `date`, `passed`, `house`, `price`, `opens_late` or `ended`.
     pub what: String,
-    /// The step in which it can be entered.
+    /// The wizard step in which the issue can be fixed.
     pub step: String,
     /// The price category, if its price is missing.
     pub name: Option<String>,
@@ -352,8 +352,8 @@ pub struct DraftRow {
     pub title: String,
     /// When the first show begins.
     pub starts_at: Option<Moment>,
-    /// How many more dates it has.
+    /// The number of dates after the first.
     pub more: u64,
-    /// When it was last saved.
+    /// When the draft was last saved.
     pub saved_at: Moment,
 }

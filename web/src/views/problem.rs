@@ -9,19 +9,19 @@ use serde::Serialize;
 pub enum Problem {
     /// There is no such page, event or order, or it is somebody else's (404).
     NotFound,
-    /// It no longer exists (410).
+    /// The resource no longer exists (410).
     Gone {
-        /// Its showtime, for a link back.
+        /// The showtime to link back to.
         show: Option<Show>,
     },
     /// Too many requests (429).
     TooMany {
-        /// Seconds until the next try.
+        /// The seconds to wait before retrying.
         retry_after: u32,
     },
     /// The service is temporarily unavailable (503).
     Unavailable {
-        /// Seconds until the next try.
+        /// The seconds to wait before retrying.
         retry_after: u32,
     },
     /// The outcome of a payment is unknown: do not pay again.

@@ -16,7 +16,7 @@ pub struct QueuePage {
     pub message: Option<Message>,
     /// The link that opens this queue ticket on another device.
     pub link: Option<PlaceLink>,
-    /// The id of the visitor's ticket, which the forms `claim` and `leave` send.
+    /// The id of the visitor's queue ticket, which the `claim` and `leave` forms submit.
     pub ticket: Option<String>,
 }
 
@@ -24,24 +24,24 @@ pub struct QueuePage {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "state", rename_all = "snake_case")]
 pub enum QueueViewState {
-    /// The visitor has not joined the queue, but can.
+    /// The visitor can join the queue but has not done so yet.
     Outside {
-        /// When the sale opens, if it has not.
+        /// The opening time, if the sale has not opened yet.
         opens_at: Option<Moment>,
-        /// Seconds until then.
+        /// The seconds until the sale opens.
         opens_in: Option<u64>,
         /// Whether positions are drawn among all buyers who join before the opening.
         draw: bool,
         /// The queue length.
         waiting: Option<u64>,
-        /// Whether nobody is admitted for now.
+        /// Whether admissions are paused.
         paused: bool,
     },
     /// Nobody can join yet.
     NotYet {
-        /// When joining begins, if that is known.
+        /// When buyers can start joining, if known.
         joins_at: Option<Moment>,
-        /// Seconds until then.
+        /// The seconds until buyers can start joining.
         joins_in: Option<u64>,
         /// When the sale opens, if that is known.
         opens_at: Option<Moment>,
@@ -52,11 +52,11 @@ pub enum QueueViewState {
         number: u64,
         /// When the sale opens; `None` if the organiser will open it by hand.
         opens_at: Option<Moment>,
-        /// Seconds until then.
+        /// The seconds until the sale opens.
         opens_in: Option<u64>,
         /// Whether positions are assigned by a draw.
         draw: bool,
-        /// Whether this visitor joined too late for the draw, and comes after everybody in it.
+        /// Whether the visitor joined too late for the draw, and is therefore queued behind all entrants.
         late: bool,
         /// People who have joined.
         joined: Option<u64>,
@@ -66,7 +66,7 @@ pub enum QueueViewState {
         claim_seconds: u64,
         /// How many seconds the visitor will have to choose seats.
         session_seconds: u64,
-        /// The most seats for one buyer.
+        /// The maximum number of seats per buyer.
         max_seats: u32,
     },
     /// The visitor is waiting in a moving queue.
@@ -89,10 +89,10 @@ pub enum QueueViewState {
         claim_left: u64,
         /// How many seconds the visitor will have to choose seats.
         session_seconds: u64,
-        /// The most seats for one buyer.
+        /// The maximum number of seats per buyer.
         max_seats: u32,
     },
-    /// The visitor did not enter in time, or the time for shopping is over.
+    /// The visitor missed their turn, or their shopping session has expired.
     Missed {
         /// Whether the visitor can join again.
         rejoin: bool,
@@ -120,7 +120,7 @@ pub enum QueueViewState {
         /// Seconds until the page reloads.
         retry_after: u32,
     },
-    /// Sold out, but returned seats go to the front of the queue.
+    /// Sold out, but returned seats are offered to the buyers at the front of the queue.
     Returns {
         /// The visitor's position. If `None`, the visitor can join.
         place: Option<Place>,
@@ -136,9 +136,9 @@ pub struct Place {
     pub place: u64,
     /// The number of positions ahead.
     pub ahead: u64,
-    /// The last position called. Equals `place` if the visitor missed their call and is called next.
+    /// The last position called. Equals `place` if the visitor missed their turn and will be called next.
     pub called: u64,
-    /// The number that this visitor had in the draw.
+    /// The visitor's ticket number in the draw.
     pub number: Option<u64>,
 }
 

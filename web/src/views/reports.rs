@@ -8,11 +8,11 @@ use serde::Serialize;
 pub struct SalesReport {
     /// Event, time and venue.
     pub show: Show,
-    /// By price category.
+    /// Sales by price category.
     pub categories: Vec<SoldLine>,
-    /// By order date.
+    /// Sales by order date.
     pub days: Vec<SoldLine>,
-    /// By sales channel.
+    /// Sales by channel.
     pub channels: Vec<SoldLine>,
     /// Seats and places sold.
     pub quantity: u64,
@@ -61,9 +61,9 @@ pub enum SoldBy {
 pub struct GuestList {
     /// Event, time and venue.
     pub show: Show,
-    /// A plan of the seats; `None` if there are none.
+    /// The seating plan. `None` if the venue has no numbered seats.
     pub plan: Option<VenuePlanView>,
-    /// One row for each order, by name.
+    /// One row per order, sorted by name.
     pub rows: Vec<Guest>,
     /// Whether the list is truncated.
     pub is_cut: bool,
@@ -91,17 +91,17 @@ pub struct VenuePlanView {
     pub width: i64,
     /// Its height.
     pub height: i64,
-    /// Seats that are sold.
+    /// The SVG path of sold seats.
     pub sold: String,
-    /// Free seats.
+    /// The SVG path of available seats.
     pub free: String,
-    /// Held and blocked seats.
+    /// The SVG path of held and blocked seats.
     pub others: String,
     /// The names of sections and rows.
     pub texts: Vec<PlanText>,
 }
 
-/// A text in the drawing.
+/// A label in the drawing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PlanText {
     /// Its horizontal position.
@@ -125,11 +125,11 @@ pub struct BlockedSeatsPage {
     pub has_seats: bool,
     /// The blocks.
     pub blocks: Vec<BlockRow>,
-    /// The form, if it was refused.
+    /// The submitted values, if the form was rejected.
     pub typed: SeatsTyped,
     /// Seats in the form that are sold or held, by row.
     pub taken: Vec<String>,
-    /// A code that was just made.
+    /// A newly created access code.
     pub code: Option<ChannelCode>,
     /// The action that just succeeded.
     pub done: Option<SeatsDone>,
@@ -142,13 +142,13 @@ pub struct BlockRow {
     pub seat: String,
     /// The reason for the block.
     pub reason: String,
-    /// The channel for which they are reserved, if any.
+    /// The sales channel that the seats are reserved for, if any.
     pub channel: Option<String>,
     /// The number of seats.
     pub quantity: u64,
-    /// The names of the first rows.
+    /// Labels for the first few rows of the block.
     pub places: Vec<String>,
-    /// How many more rows there are.
+    /// The number of further rows that are not listed.
     pub more: u64,
 }
 
@@ -168,7 +168,7 @@ pub struct SeatsTyped {
 /// An access code for a channel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ChannelCode {
-    /// The code, for typing.
+    /// The code that buyers enter.
     pub code: String,
     /// A link to the showtime's page with the code.
     pub url: String,
@@ -176,7 +176,7 @@ pub struct ChannelCode {
     pub ends_at: Moment,
 }
 
-/// The last change.
+/// The action that just succeeded on the blocked seats page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SeatsDone {

@@ -21,7 +21,7 @@ const DAY: i64 = 24 * 60 * 60 * 1_000;
 /// A chart of seats sold over time.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SalesChart {
-    /// Seats and places sold by now.
+    /// Seats and standing places sold so far.
     pub sold: u64,
     /// All seats and places.
     pub seats: u64,
@@ -29,7 +29,7 @@ pub struct SalesChart {
     pub full_at: Option<Moment>,
     /// The sales curve, as an SVG path.
     pub curve: String,
-    /// The position of the last point, which is now.
+    /// The coordinates of the last point, which represents the current time.
     pub now: (i64, i64),
     /// The forecast from now to sell-out, as an SVG path.
     pub ahead: Option<String>,
@@ -41,7 +41,7 @@ pub struct SalesChart {
     pub levels: Vec<(i64, u64)>,
     /// Admissions over the same period, if there is a queue.
     pub let_in: Option<AdmissionChart>,
-    /// The times of the left edge, now and the right edge, in milliseconds.
+    /// The chart's start time, the current time and the chart's end time, in milliseconds.
     #[serde(skip)]
     pub span: [i64; 3],
 }
@@ -58,7 +58,7 @@ pub struct AdmissionChart {
 }
 
 impl SalesChart {
-    /// Builds the chart from evenly spaced samples, the last of which is now.
+    /// Builds the chart from evenly spaced samples that end at the current time.
     pub fn draw(from: &Moment, step_millis: u32, sold: &[u64], seats: u64, full_at: Option<Moment>) -> Option<Self> {
         let (&last, steps) = (sold.last()?, i64::try_from(sold.len()).ok()? - 1);
         let (ceiling, step) = (seats.max(last).max(1), i64::from(step_millis.max(1)));
@@ -112,7 +112,7 @@ impl SalesChart {
         let x_of = |at: i64| LEFT + (RIGHT - LEFT) * (at - begins) as f64 / (ends - begins) as f64;
         let steps = counts.iter().zip(0..).map(|(&count, index)| {
             let from = since.saturating_add(step.saturating_mul(index));
-            // The last step is not complete yet.
+            // The last interval is not complete yet.
             let minutes = now.saturating_sub(from).clamp(MINUTE, step) as f64 / MINUTE as f64;
             (from.max(begins), from.saturating_add(step).min(ends), count as f64 / minutes)
         });
@@ -121,7 +121,7 @@ impl SalesChart {
         let y_of = |rate: f64| ADMISSIONS_BOTTOM - (ADMISSIONS_BOTTOM - ADMISSIONS_TOP) * rate / most;
         let bar = |&(from, to, rate): &(i64, i64, f64)| {
             let (left, right) = (x_of(from), x_of(to));
-            // Even the smallest number is visible.
+            // Enforce a minimum bar height, so that small values stay visible.
             let top = y_of(rate).min(ADMISSIONS_BOTTOM - 1.0);
             format!("M{left:.1} {top:.1}H{:.1}V{ADMISSIONS_BOTTOM}H{left:.1}Z", left + (right - left) * 0.8)
         };

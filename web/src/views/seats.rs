@@ -12,19 +12,19 @@ pub struct Seats {
     pub venue: String,
     /// Prices in the order of the layout, which also determines their colours.
     pub prices: Vec<PriceGroup>,
-    /// All sections, in the order of the layout. The page links to a limited number of them around the open one.
+    /// All sections, in layout order. The page links only to those near the selected section.
     pub sections: Vec<SectionLink>,
     /// The section whose rows are listed (`?section=`); `None` if the venue has only areas.
     pub open: Option<OpenSection>,
     /// Standing areas.
     pub areas: Vec<Area>,
-    /// Whether the page offers a field for a code.
+    /// Whether the page shows an access code field.
     pub code: Code,
     /// The seat ids that the visitor's access code unlocks. Other visitors see them as not for sale.
     pub opened: Vec<u32>,
     /// Whether buyers have to confirm the need for wheelchair spaces and the seats beside them.
     pub asks_need: bool,
-    /// The form for the best seats, with the last input.
+    /// The best-available form, with its last submitted values.
     pub best: BestForm,
     /// The current hold.
     pub hold: Option<Hold>,
@@ -66,7 +66,7 @@ pub struct OpenSection {
     /// Its name.
     pub name: String,
     pub(crate) rows: Vec<Row>,
-    /// The index within the section of this page's first row.
+    /// The index of this page's first row, counted from the start of the section.
     pub(crate) first: usize,
     /// The index of the first row on the next page.
     pub(crate) next: Option<usize>,
@@ -78,8 +78,8 @@ impl OpenSection {
     /// The maximum number of seats per page. A longer row is truncated, with a note on the page.
     pub const SEATS_MAX: usize = 1_500;
 
-    /// Takes as many `rows` as fit on a page. `rows` must start at row `first` of the section (`?row=`). It is consumed
-    /// lazily, so pass an iterator such as `section.rows.iter().skip(first).map(…)`.
+    /// Takes as many `rows` as fit on a page. `rows` must start at row `first` of the section (`?row=`). Rows are
+    /// consumed lazily, so pass an iterator such as `section.rows.iter().skip(first).map(…)`.
     pub fn new(name: impl Into<String>, first: usize, rows: impl IntoIterator<Item = Row>) -> Self {
         let mut taken: Vec<Row> = Vec::new();
         let mut seats = 0;
@@ -131,11 +131,11 @@ pub struct Seat {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SeatState {
-    /// It is free.
+    /// The seat is available.
     Free,
-    /// This visitor holds it.
+    /// The seat is held by this visitor.
     Mine,
-    /// It is held by somebody else, sold or blocked.
+    /// The seat is sold, blocked or held by another buyer.
     Taken,
 }
 
@@ -150,16 +150,16 @@ pub struct Area {
     pub free: u32,
 }
 
-/// The form for the best seats.
+/// The form for finding the best available seats.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct BestForm {
     /// The number of seats.
     pub quantity: u32,
-    /// The section; empty: any.
+    /// The section to search. Empty for any section.
     pub section: String,
-    /// The category; empty: any.
+    /// The price category to search. Empty for any category.
     pub category: String,
-    /// With a wheelchair space.
+    /// Whether to include a wheelchair space.
     pub accessible: bool,
 }
 
@@ -172,13 +172,13 @@ pub struct Hold {
     pub items: Vec<HoldItem>,
     /// The price of everything, including all fees.
     pub total: Money,
-    /// Seconds left.
+    /// The seconds until the hold expires.
     pub left: u64,
     /// The seconds by which the hold can be extended. `None` at the maximum duration.
     pub extend_seconds: Option<u64>,
 }
 
-/// A seat, or places of an area, in a hold.
+/// An item in a hold: a seat, or standing places in an area.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum HoldItem {

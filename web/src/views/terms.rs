@@ -4,12 +4,12 @@ use super::{Moment, PlannerFieldError, Show};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// The settings, in the format of form fields.
+/// The sale settings, as form values.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SaleTerms {
     /// Event, time and venue.
     pub show: Show,
-    /// The time zone of all times.
+    /// The time zone of the times in this form.
     pub zone: String,
     /// When the sale opens. Empty if an organiser opens it by hand.
     pub opens: String,
@@ -19,11 +19,11 @@ pub struct SaleTerms {
     pub closes: String,
     /// Set if the closing time can no longer be changed.
     pub closes_fixed: Option<Fixed>,
-    /// The most seats for one person.
+    /// The maximum number of seats per buyer.
     pub seats: String,
-    /// Minutes for choosing seats. `None` without a queue.
+    /// The time allowed for choosing seats, in minutes. `None` if the sale has no queue.
     pub choose: Option<String>,
-    /// Minutes for paying.
+    /// The time allowed for payment, in minutes.
     pub minutes: String,
     /// Errors by field.
     pub wrong: BTreeMap<String, PlannerFieldError>,

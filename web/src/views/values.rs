@@ -16,8 +16,8 @@ pub struct Money {
 pub struct Moment {
     /// Milliseconds since 1970, UTC.
     pub millis: i64,
-    /// The IANA name of the zone in which it is shown, such as `Europe/Dublin`. If it is missing or unknown, the time
-    /// is shown in UTC, with a note.
+    /// The IANA name of the display time zone, such as `Europe/Dublin`. If the zone is missing or unknown, the time is
+    /// shown in UTC and labelled as such.
     pub zone: Option<String>,
 }
 
@@ -26,11 +26,11 @@ pub struct Moment {
 pub struct Show {
     /// The showtime's id.
     pub showtime: String,
-    /// The event's id; without one, nothing links to the event.
+    /// The event's id. If `None`, the page does not link to the event.
     pub event: Option<String>,
     /// The event's title.
     pub title: String,
-    /// When it begins, in the venue's zone.
+    /// The start time, in the venue's time zone.
     pub starts_at: Moment,
     /// The venue's name.
     pub venue: Option<String>,

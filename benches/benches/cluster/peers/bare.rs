@@ -1,4 +1,4 @@
-//! A bare axum: the least that a request over HTTP costs here.
+//! A bare axum server: the baseline cost of an HTTP request.
 
 use super::servers::{Server, free_address};
 use axum::Router;
@@ -8,10 +8,10 @@ use bytes::Bytes;
 use std::net::SocketAddr;
 use std::process::Command;
 
-/// About as long as the status of a line.
+/// A body about the size of a queue status response.
 static STATUS: [u8; 780] = [b' '; 780];
 
-/// Starts this program again, as that server.
+/// Re-executes this binary as the bare server.
 pub(super) async fn start() -> (Server, SocketAddr) {
     let address = free_address();
     let mut command = Command::new(std::env::current_exe().expect("a program knows where it is"));

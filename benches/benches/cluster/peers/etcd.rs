@@ -1,5 +1,5 @@
-//! Three nodes of etcd. A hold is a transaction that writes a seat's key unless it exists; a release deletes it if it is
-//! the buyer's.
+//! A three-node etcd cluster. A hold is a transaction that creates the seat's key if absent. A release deletes the key
+//! if the buyer owns it.
 
 use super::servers::{Server, find, free_address};
 use crate::load::{Client, timed};
@@ -21,7 +21,7 @@ struct TxnRequest {
     success: Option<RequestOp>,
 }
 
-/// Whether something of a key equals a value.
+/// A transaction condition that compares an attribute of a key with a value.
 #[derive(Clone, prost::Message)]
 struct Compare {
     #[prost(int32, tag = "2")]
@@ -91,7 +91,7 @@ pub(super) struct Etcd {
 }
 
 impl Etcd {
-    /// `None` if it is not installed.
+    /// Starts the cluster. Returns `None` if etcd is not installed.
     pub(super) async fn start(directory: &Path) -> Option<Self> {
         let program = find("etcd")?;
         let url = |address: SocketAddr| format!("http://{address}");

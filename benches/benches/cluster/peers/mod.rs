@@ -24,10 +24,10 @@ pub(crate) struct Sizes {
     /// Concurrent buyers for direct access to a store.
     #[arg(long, default_value_t = 1_024)]
     in_flight: u32,
-    /// Connections, over HTTP.
+    /// Number of concurrent HTTP connections.
     #[arg(long, default_value_t = 256)]
     connections: u32,
-    /// How long each figure is measured.
+    /// Duration of each measurement, in seconds.
     #[arg(long, default_value_t = 3)]
     seconds: u64,
     /// Number of rounds.
@@ -36,7 +36,7 @@ pub(crate) struct Sizes {
 }
 
 const GROUPS: u32 = 8;
-/// After this time the nodes have written the checkpoints of a load, which must not count against the next.
+/// The time that nodes need to finish checkpointing after a run. That work must not affect the next run.
 const CHECKPOINT_PAUSE_MAX: Duration = Duration::from_secs(3);
 
 fn or_skipped<T>(peer: Option<T>, name: &str, package: &str) -> Option<T> {

@@ -1,5 +1,5 @@
-//! One PostgreSQL, as it comes, under its own `pgbench`. A hold updates a seat's row if it is free; a release if it is the
-//! buyer's.
+//! A single PostgreSQL server with default settings, driven by `pgbench`. A hold updates the seat's row if the seat is
+//! free. A release updates the row if the buyer owns the seat.
 
 use super::servers::{Server, find, free_address};
 use crate::gateway::capture_output;
@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 
 /// The user id to use when run as root, because PostgreSQL refuses to run as root.
 const NOBODY: u32 = 65_534;
-/// It takes 100 connections, and gets slower with more.
+/// PostgreSQL accepts 100 connections, and slows down as connections are added.
 const CONNECTIONS_MAX: u32 = 64;
 
 const TABLE: &str = "CREATE TABLE seats (seat int PRIMARY KEY, buyer int); \
@@ -32,9 +32,9 @@ pub(super) struct Postgres {
 }
 
 impl Postgres {
-    /// `None` if it is not installed.
+    /// Starts the server. Returns `None` if PostgreSQL is not installed.
     pub(super) async fn start(directory: &Path) -> Option<Self> {
-        // Only some of its programs may have links on `PATH`.
+        // Resolve the symlink, because `PATH` may not contain all PostgreSQL programs.
         let programs = find("initdb")?.canonicalize().ok()?.parent()?.to_owned();
         let data = crate::processes::directory();
         let is_root = rustix::process::geteuid().is_root();

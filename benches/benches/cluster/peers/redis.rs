@@ -15,7 +15,7 @@ pub(super) struct Redis {
 }
 
 impl Redis {
-    /// `None` if it is not installed.
+    /// Starts the server. Returns `None` if Redis is not installed.
     pub(super) async fn start(directory: &Path) -> Option<Self> {
         let address = free_address();
         let mut command = Command::new(find("redis-server")?);
@@ -24,7 +24,7 @@ impl Redis {
         Some(Self { address, _server: Server::start(&mut command, address).await })
     }
 
-    /// Each has a connection of its own.
+    /// Creates buyers with one connection each.
     pub(super) async fn buyers(&self, count: u32) -> Vec<Buyer> {
         let mut buyers = Vec::new();
         for number in 0..count {

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-/// What is compared.
+/// The unit of a comparison.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Unit {
     /// More is better.
@@ -15,9 +15,9 @@ pub(super) enum Unit {
 pub(super) struct Comparison {
     pub(super) what: &'static str,
     pub(super) unit: Unit,
-    /// The ratio to reach.
+    /// The target ratio.
     pub(super) goal: f64,
-    /// Our figure and that of the peer, for each round. Empty if the peer is missing.
+    /// Vestibule's result and the peer's result for each round. Empty if the peer is not installed.
     pub(super) rounds: Vec<(f64, f64)>,
 }
 
@@ -42,7 +42,7 @@ fn ratio((ours, theirs): (f64, f64)) -> f64 {
     ours / theirs
 }
 
-/// A table in Markdown. The figures are those of the round with the median ratio.
+/// Renders a Markdown table, using the round with the median ratio.
 pub(super) fn table(comparisons: &[Comparison]) -> String {
     let row = |it: &Comparison| {
         let Comparison { what, goal, .. } = it;

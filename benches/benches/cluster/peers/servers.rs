@@ -1,4 +1,4 @@
-//! Other programs, started for one run: on loopback, with their data on the disk of the nodes.
+//! Starts external servers for one run, on loopback, with their data on the same disk as the nodes.
 
 use crate::processes::TIMEOUT;
 use std::net::{SocketAddr, TcpListener};
@@ -6,11 +6,11 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-/// A process that is ended when this is dropped.
+/// A server process, stopped on drop.
 pub(crate) struct Server(Child);
 
 impl Server {
-    /// Starts it, and waits until it listens at `address`.
+    /// Starts the server and waits until it listens on `address`.
     pub(crate) async fn start(command: &mut Command, address: SocketAddr) -> Self {
         let mut server = Self(command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().expect("it starts"));
         let deadline = Instant::now() + TIMEOUT;
@@ -33,12 +33,12 @@ impl Drop for Server {
     }
 }
 
-/// An address at which nobody listens.
+/// An unused local address.
 pub(crate) fn free_address() -> SocketAddr {
     TcpListener::bind("127.0.0.1:0").and_then(|listener| listener.local_addr()).expect("loopback has free ports")
 }
 
-/// Where a program is: on `PATH`, or where Debian puts those of PostgreSQL.
+/// Finds a program on `PATH` or in Debian's PostgreSQL directories.
 pub(crate) fn find(program: &str) -> Option<PathBuf> {
     let versions = Path::new("/usr/lib/postgresql").read_dir().into_iter().flatten().flatten();
     let path = std::env::var_os("PATH").unwrap_or_default();

@@ -19,7 +19,7 @@ use vestibule_engine::GroupId;
 
 #[derive(Debug, Args)]
 pub(crate) struct Sizes {
-    /// How long each column is measured.
+    /// Sampling time per workload, in seconds.
     #[arg(long, default_value_t = 5)]
     seconds: u64,
 }
@@ -31,11 +31,11 @@ const GROUPS: u32 = 8;
 /// A process role and a category of work.
 type Stage = (&'static str, &'static str);
 
-/// One kind of load.
+/// The profile of one workload, printed as a table column.
 struct Column {
     name: &'static str,
     measured: Measured,
-    /// Microseconds for each request.
+    /// CPU microseconds per request, by stage.
     stages: BTreeMap<Stage, f64>,
 }
 
@@ -55,7 +55,8 @@ impl Sampler {
         let mut perf = Command::new("perf");
         perf.args(["record", "--quiet", "--event", "cpu-clock", "--count", &PERIOD.as_nanos().to_string()]);
         perf.args(["-g", "--kernel-callchains", "--pid", &pids.join(","), "--output"]).arg(&file);
-        // perf runs this once it samples, and stops when it ends: at the end of its input.
+        // perf starts `cat` once sampling has begun, and stops sampling when `cat` exits. Closing stdin therefore ends
+        // the profile.
         let mut perf =
             perf.args(["--", "cat"]).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("perf starts");
         let (mut input, output) = perf.stdin.take().zip(perf.stdout.take()).expect("they are pipes");
@@ -68,7 +69,7 @@ impl Sampler {
         let script = |fields: &str, more: &[&str]| {
             capture_output(Command::new("perf").args(["script", "--fields", fields]).args(more).arg("--input").arg(&file))
         };
-        // A sample outside the kernel has no stack, so the function that runs is read separately.
+        // User-space samples have no stack, so the running function is read separately.
         let (running, stacks) = (script("pid,comm,ip,sym", &["--hide-call-graph"]), script("pid,ip,sym", &[]));
         let each = PERIOD.as_secs_f64() * 1e6 / measured.count as f64;
         let mut stages = BTreeMap::new();
@@ -80,7 +81,7 @@ impl Sampler {
         Column { name, measured, stages }
     }
 
-    /// Reads `thread pid address function`, and the lines of its stack.
+    /// Classifies a sample from its `thread pid address function` line and its stack.
     fn stage(&self, running: &str, stack: &str) -> Option<Stage> {
         let (thread, rest) = running.trim_start().split_once(' ')?;
         let (pid, running) = rest.trim_start().split_once(' ')?;
@@ -95,7 +96,7 @@ fn frame(line: &str) -> Option<Frame<'_>> {
     Some(Frame { function, is_in_kernel: u64::from_str_radix(address, 16).ok()? >> 63 == 1 })
 }
 
-/// Measures and prints.
+/// Runs the benchmark and prints the results.
 pub(crate) async fn run(args: &Sizes) {
     if find("perf").is_none() {
         println!("SKIPPED: perf is not installed, and NOTHING was measured. Debian has it as `linux-perf`.");
@@ -123,7 +124,7 @@ pub(crate) async fn run(args: &Sizes) {
     ]);
 }
 
-/// A table in Markdown. Within each role the stage comes first that has the largest share of any load.
+/// Prints a Markdown table. Each role's stages are sorted by their largest share in any workload, in descending order.
 fn print(columns: &[Column]) {
     let row = |name: &str, cell: &dyn Fn(&Column) -> String| {
         println!("| {name:<38} |{}", columns.iter().map(|it| format!(" {:>11} |", cell(it))).collect::<String>());

@@ -1,6 +1,6 @@
 //! Classifies `perf` samples into stages by thread and function name.
 
-/// Threads that do one thing.
+/// Stages identified by thread name alone.
 const BY_THREAD: [(&str, &str); 3] =
     [("checkpointer", "checkpoints"), ("sled-", "checkpoints"), ("wal-", "writing the log")];
 
@@ -34,7 +34,7 @@ pub(super) struct Frame<'a> {
     pub(super) is_in_kernel: bool,
 }
 
-/// The stage of a sample of this thread. `stack` begins with the function that runs.
+/// Classifies a sample. `stack` begins with the running function.
 pub(super) fn stage_of(thread: &str, stack: &[Frame<'_>]) -> &'static str {
     if let Some((_, stage)) = BY_THREAD.iter().find(|(name, _)| thread.starts_with(name)) {
         return stage;

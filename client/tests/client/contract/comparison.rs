@@ -22,10 +22,10 @@ pub(super) struct Comparison<'a> {
     pub(super) client: Client,
     document: &'a Value,
     recorder: Recorder,
-    /// The calls of the client that were made.
+    /// The names of the client methods that were called.
     called: BTreeSet<&'static str>,
     differences: BTreeSet<String>,
-    /// The items that some call must cover, each stored as the difference to report if none does.
+    /// Everything that the client must cover. Each item is stored as the message to report if no call covers it.
     required: BTreeSet<String>,
     covered: BTreeSet<String>,
 }
@@ -59,7 +59,7 @@ impl<'a> Comparison<'a> {
             if status.starts_with('2') {
                 self.check_response(name, make, operation, status.parse().unwrap(), &response["content"]).await;
             } else if status == "default" && is_first_call {
-                // All calls read problems in the same way.
+                // All calls parse error responses in the same way.
                 let schema = self.schema(&response["content"]["application/problem+json"], "Problem");
                 if let Err(why) = self.check_variations(make, StatusCode::CONFLICT, &schema).await {
                     self.differences.insert(format!("{name} cannot read a problem: {why}"));
@@ -68,14 +68,15 @@ impl<'a> Comparison<'a> {
         }
     }
 
-    /// Records an argument of a call. A field that no argument sets is never sent, so nothing would check it.
+    /// Records an argument of a call, in order to detect fields that are never set. Such fields are never sent, so they
+    /// would go unchecked.
     pub(super) fn argument(&mut self, printed: &str) {
         for (field, is_set) in fields(printed) {
             self.require_coverage(format!("{field} is never set in every_call.rs"), is_set);
         }
     }
 
-    /// Returns all differences, including any of `calls` that was never made.
+    /// Returns all differences. A method in `calls` that was never called also counts as a difference.
     pub(super) fn finish(mut self, calls: &[String]) -> BTreeSet<String> {
         assert!(
             self.called.iter().all(|made| calls.iter().any(|call| call == made)),
@@ -134,7 +135,8 @@ impl<'a> Comparison<'a> {
         Ok(())
     }
 
-    /// Checks that a call can parse a documented response. Of several alternative schemas, one must parse.
+    /// Checks that a call can parse a documented response. If there are alternative schemas, the call must parse at
+    /// least one.
     async fn check_response(
         &mut self,
         name: &str,
@@ -159,7 +161,7 @@ impl<'a> Comparison<'a> {
         }
     }
 
-    /// Feeds a call a response with every field, then every variation that changes a single value.
+    /// Runs a call against a response that has every field, then against each variation that changes a single value.
     async fn check_variations(
         &mut self,
         make: CallFn<'_>,
@@ -170,7 +172,8 @@ impl<'a> Comparison<'a> {
         self.required.extend(spots.iter().map(|spot| format!("{} is not known", spot.name)));
         let read = self.call_with_response(make, status, &full).await?;
         let result = read.split(|letter: char| !letter.is_alphanumeric()).find(|word| !word.is_empty()).unwrap_or("()");
-        // The example has no empty values, so an empty field in the result was not read from it.
+        // The example has no empty values, so an empty field in the result means that the client did not parse that
+        // field.
         let empty = fields(&read).into_iter().filter(|(_, is_set)| !is_set);
         self.differences.extend(empty.map(|(field, _)| format!("{field} is not described")));
 

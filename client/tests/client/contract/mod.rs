@@ -114,7 +114,7 @@ fn allowed_differences() -> BTreeSet<String> {
     EXCEPTIONS.iter().flat_map(|(_, differences)| *differences).map(ToString::to_string).chain(left_out).collect()
 }
 
-/// The names of all calls in the source of the client, so that none is missing from `every_call`.
+/// Collects the names of all API methods from the client's source, to check that `every_call` omits none.
 fn public_calls(path: &Path) -> Vec<String> {
     if path.ends_with("rush") || path.ends_with("compat.rs") {
         return Vec::new();

@@ -17,7 +17,7 @@ pub(super) struct Schema<'a> {
 
 /// A value in an example: an object field, an array item or a map entry.
 pub(super) struct ExampleValue {
-    /// Where it is in the example, as a JSON pointer.
+    /// The value's location in the example, as a JSON pointer.
     pub(super) pointer: String,
     pub(super) name: String,
     pub(super) is_optional: bool,
@@ -29,7 +29,7 @@ pub(super) struct ExampleValue {
 }
 
 impl<'a> Schema<'a> {
-    /// Follows a reference. `name` is for a schema that has none of its own.
+    /// Resolves a `$ref`, if there is one. `name` is the fallback name for an inline schema.
     pub(super) fn new(document: &'a Value, json: &'a Value, name: &str) -> Self {
         assert!(json["allOf"].is_null(), "{name}: this test does not read allOf");
         match json["$ref"].as_str() {
@@ -182,7 +182,7 @@ impl<'a> Schema<'a> {
     }
 }
 
-/// The items of an array; none for any other value.
+/// The items of an array, or an empty slice for any other value.
 pub(super) fn list(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }

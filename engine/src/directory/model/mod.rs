@@ -1,10 +1,10 @@
-//! A naive model of the directory, written to be obviously right: plain lists and maps, scanned from end to end,
-//! nothing derived and nothing counted in advance. After every command, replies, events, answers and audit of the
-//! machine must equal those of the model.
+//! A naive reference model of the directory, written to be obviously correct. It scans plain lists and maps, and has no
+//! indexes or cached counts. After every command, the state machine's replies, events, query results and audit must
+//! equal the model's.
 //!
-//! The commands are sorted by topic into [`catalogue`], [`drafts`], [`overlap`], [`amend`], [`settings`], [`identity`],
-//! [`staff`], [`cluster`], [`scaling`] and [`group`]. In tests, `answers` answers queries, and `random` applies
-//! random commands to the state machine and the model side by side.
+//! The commands are grouped by topic into [`catalogue`], [`drafts`], [`overlap`], [`amend`], [`settings`],
+//! [`identity`], [`staff`], [`cluster`], [`scaling`] and [`group`]. In tests, `answers` answers queries, and `random`
+//! applies random commands to the state machine and the model side by side.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
 #![cfg_attr(not(test), allow(dead_code, reason = "tests look at the rest of it"))]
@@ -248,7 +248,7 @@ impl Model {
         self.records.push(EventRecord { sequence, at, showtime, event, chain });
     }
 
-    /// A cluster restored from a backup: see [`Directory::refound`].
+    /// Models a restore from backup. See [`Directory::refound`].
     fn refound(&mut self, last_showtime: u64) {
         self.nodes.clear();
         self.placements.clear();

@@ -12,7 +12,6 @@ pub(super) struct DeclaredOverlaps {
     pub(super) replaced: Vec<ShowtimeId>,
 }
 
-/// How many milliseconds lie between two times.
 fn millis_between(one: Timestamp, other: Timestamp) -> u64 {
     one.0.max(other.0) - one.0.min(other.0)
 }
@@ -27,7 +26,7 @@ impl Model {
         result.map(Some)
     }
 
-    /// The showtimes that a venue has less than an hour before or after one of these times.
+    /// The venue's showtimes that start less than an hour before or after one of these times.
     pub(in crate::directory) fn overlapping_showtimes(&self, venue: VenueId, starts: &[Timestamp]) -> Vec<ShowtimeRecord> {
         let mut found = self.showtimes.clone();
         found.retain(|record| record.venue == venue && record.state != ShowtimeState::Archived);

@@ -259,7 +259,7 @@ struct CommandGenerator {
     made: Vec<Envelope<DirectoryCommand>>,
     /// A stack of commands to issue next.
     planned: Vec<Envelope<DirectoryCommand>>,
-    /// One of each command, and more copies of those that this run favours.
+    /// The command kinds to pick from. Kinds that this run favours are listed several times.
     kinds: Vec<DirectoryCommand>,
 }
 
@@ -315,7 +315,7 @@ impl CommandGenerator {
             // Register many nodes, to reach their limit too.
             like(|command| matches!(command, DirectoryCommand::RegisterNode(_)));
         } else if seed % 20 >= 18 {
-            // Hot sales, which compete for the few groups.
+            // Schedule high-demand sales, which compete for the few groups.
             like(|command| {
                 matches!(command, DirectoryCommand::KeepGroup(_) | DirectoryCommand::ScheduleOverlapping(_))
             });

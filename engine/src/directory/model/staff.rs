@@ -1,4 +1,4 @@
-//! Model of teams and key rotation: passes the roster the directory state that it needs.
+//! Model of teams and key rotation. It delegates to the production `Roster`.
 
 use super::Model;
 use crate::identity::roster::DirectoryContext;

@@ -1,6 +1,6 @@
-//! Every command of the directory is in some transcript, and so is every reason to refuse it.
+//! Checks that the transcripts cover every directory command and each of its refusals.
 //!
-//! The commands and the reasons come from the list in `commands`.
+//! The commands and refusals come from the list in `commands`.
 
 use super::commands::ENTRIES;
 use super::precedence;
@@ -21,7 +21,7 @@ const TRANSCRIPTS: [&str; 10] = [
     include_str!("staff.rs"),
 ];
 
-/// Verbs by the name of their command.
+/// Maps command names to transcript verbs.
 fn verbs() -> BTreeMap<String, &'static str> {
     ENTRIES.iter().map(|(name, entry)| ((*name).to_owned(), entry.verb)).collect()
 }

@@ -82,7 +82,7 @@ fn publishing_is_atomic() {
     "#]]);
 }
 
-/// A gateway that resumes provisioning a showtime needs the hours for the showtime's group.
+/// A gateway that resumes provisioning a showtime must pass the accessible-seating hours to the showtime's group.
 #[test]
 fn accessible_hours_are_stored_until_activation() {
     check_bounds(expect![[r#"

@@ -89,7 +89,7 @@ impl LineArgs {
     }
 }
 
-/// `x*3` is `xxx`.
+/// Expands `x*3` to `xxx`.
 fn expand_repeats(word: &str) -> String {
     let repeated = word.split_once('*').and_then(|(letter, count)| Some(letter.repeat(count.parse().ok()?)));
     repeated.unwrap_or_else(|| word.to_owned())
@@ -110,7 +110,7 @@ pub(super) fn millis(text: &str) -> u64 {
     }
 }
 
-/// `hall` has 10 places, `hall5` 5 more on a balcony, `none` has nothing.
+/// Returns a named layout: `hall` has 10 places, `hall5` adds 5 on a balcony, and `none` is empty.
 pub(super) fn layout(name: &str) -> Arc<SeatMap> {
     match name.strip_prefix("hall") {
         None => Arc::new(SeatMap { name: name.into(), categories: vec![], sections: vec![], areas: vec![] }),
@@ -119,7 +119,7 @@ pub(super) fn layout(name: &str) -> Arc<SeatMap> {
     }
 }
 
-/// `r1/rs256`, or `r1/rs256/` with an empty key.
+/// Parses a key such as `r1/rs256`. A trailing slash gives an empty key.
 pub(super) fn key(text: &str) -> TokenKey {
     let mut parts = text.split('/');
     let (kid, algorithm) = (parts.next().unwrap_or_default(), parts.next());
@@ -142,7 +142,7 @@ pub(super) fn state(text: &str) -> NodeState {
     states.into_iter().find(|state| state.as_str() == text).unwrap_or_else(|| panic!("no such state: {text}"))
 }
 
-/// `g2/3`: the third showtime, in the second group.
+/// Parses a showtime id: `g2/3` is showtime 3 in group 2.
 pub(super) fn showtime_id(text: &str) -> ShowtimeId {
     let (group, counter) =
         text.strip_prefix('g').and_then(|text| text.split_once('/')).expect("a showtime is like g1/1");

@@ -8,7 +8,7 @@ const DONE: Result<Outcome, Refusal> = Ok(Outcome::Done);
 const NO_LINK: Result<Outcome, Refusal> = Err(Refusal::NoSuchSignIn);
 
 impl Harness<Shard> {
-    /// Account 1 has registered.
+    /// A shard on which account 1 has registered.
     fn registered() -> Self {
         let mut bench = Self::of(HOME);
         bench.submit_identity(PeopleCommand::Register(registration(1, ANN))).unwrap();

@@ -62,7 +62,7 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    /// Called when the result of a payment is known, whether or not the payment was begun.
+    /// Stops tracking a payment once its result is known. The payment need not have been begun.
     pub(crate) fn end_payment(&mut self, order: OrderId, payment: PaymentId) {
         if self.pending_payments.get(order.counter()).is_some_and(|begun| begun.payment == payment) {
             self.pending_payments.remove(order.counter());

@@ -1,4 +1,4 @@
-//! `ChangeHold`: changes the places of a hold, all or nothing. Its id and its deadline stay.
+//! `ChangeHold`: atomically changes a hold's places, keeping its id and deadline.
 
 use super::hold_seats::check_choice;
 use super::leave_queue::standing_of;
@@ -129,7 +129,7 @@ fn prefix_field(part: &str, refusal: Refusal) -> Refusal {
     }
 }
 
-/// The places taken out of a hold, and those that stay.
+/// Splits a hold's places into those removed and those kept.
 fn split_removed_places(places: &Places, choice: Option<&SeatChoice>) -> Result<(Places, Places), Refusal> {
     let (mut removed, mut kept) = (Places::default(), places.clone());
     match choice {

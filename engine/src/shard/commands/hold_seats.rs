@@ -146,7 +146,7 @@ impl Showtime {
         }
     }
 
-    /// The best seats for a request that are not reserved for the waitlist. Seats `given_back` count as free.
+    /// The best seats for a request, excluding seats reserved for the waitlist. Seats in `given_back` count as free.
     pub(crate) fn best_free_seats(
         &self,
         best: &BestSeats,
@@ -154,13 +154,14 @@ impl Showtime {
         given_back: &[SeatId],
     ) -> Result<Vec<SeatId>, Refusal> {
         let seats = self.best_seats(best, channel, given_back)?;
-        // Other seats may fit, but which ones is known only after the next waitlist offers, a moment later.
+        // Other seats may match, but they cannot be identified until the waitlist has made its next offers, a moment
+        // later.
         let promised = self.waitlist_reserved_categories();
         if seats.iter().any(|&seat| self.is_reserved_for_waitlist(&promised, seat)) { Err(Refusal::NoSeatsFit) } else { Ok(seats) }
     }
 }
 
-/// Refuses a choice outside the bounds of any sale.
+/// Validates a seat choice against the limits that apply to every sale.
 pub(crate) fn check_choice(choice: &SeatChoice) -> Result<(), Refusal> {
     let (field, wanted) = match choice {
         SeatChoice::Named(seats) => ("seats", seats.len() as u64),

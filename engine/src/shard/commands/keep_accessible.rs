@@ -3,7 +3,7 @@
 use crate::shard::Shard;
 use crate::{KeepAccessible, Outcome, Refusal};
 
-/// A year.
+/// The maximum reservation period: one year.
 const HOURS_MAX: u32 = 8_760;
 
 /// Refuses more hours than allowed.

@@ -1,4 +1,4 @@
-//! `LeaveQueue`: gives up a ticket.
+//! `LeaveQueue`: abandons a queue ticket.
 
 use crate::group_state::Events;
 use crate::shard::Shard;

@@ -17,7 +17,7 @@ impl Shard {
     }
 }
 
-/// Refuses an invalid name of a buyer: too short, too long, or with control characters.
+/// Refuses a buyer name that is too short, is too long or contains control characters.
 pub(crate) fn check_name(rules: crate::Rules, name: &str) -> Result<(), Refusal> {
     check_user_text(rules, "name", name, 1, BUYER_LEN_MAX)?;
     match name.chars().any(char::is_control) {

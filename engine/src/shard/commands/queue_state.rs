@@ -183,14 +183,14 @@ impl Shard {
         self.schedule_step(id);
     }
 
-    /// Lets buyers join. The deadline is already removed.
+    /// Starts accepting buyers into the queue. The caller has already removed the deadline.
     pub(crate) fn start_prequeue(&mut self, id: ShowtimeId, events: &mut Events) {
         self.showtime_mut(id).queue.set_state(QueueState::Prequeue);
         events.push(id, Event::PrequeueStarted);
     }
 
-    /// Starts joining at once for a draw whose sale sets no time for it, because buyers who join after the opening are
-    /// not drawn.
+    /// Lets buyers join a draw immediately if the sale has no `prequeue_at`. Otherwise the draw would be empty, because
+    /// only buyers who join before the opening take part.
     pub(crate) fn start_prequeue_if_unscheduled(&mut self, id: ShowtimeId, events: &mut Events) {
         let showtime = &self.showtimes[&id];
         let has_no_time = showtime.sale().method == Method::Draw && showtime.sale().prequeue_at.is_none();
@@ -270,8 +270,8 @@ impl Shard {
         }
     }
 
-    /// Calls the next buyers or, in a closed queue, ends the next waitlist entries. The caller has already removed the
-    /// deadline.
+    /// Calls the next buyers. If the queue is closed, expires the next batch of waitlist entries instead. The caller
+    /// has already removed the deadline.
     pub(crate) fn admit(&mut self, id: ShowtimeId, events: &mut Events) {
         let now = self.state.now;
         let showtime = self.showtime_mut(id);

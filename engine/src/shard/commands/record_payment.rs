@@ -1,4 +1,4 @@
-//! `RecordPayment`: a payment succeeded or failed, as the payment provider reports it.
+//! `RecordPayment`: records a payment's success or failure, as reported by the provider.
 
 use crate::group_state::Events;
 use crate::shard::Shard;
@@ -35,7 +35,8 @@ impl Shard {
         self.book_payment(args, false, events)
     }
 
-    /// Records a payment. With `adds_up`, the order's outstanding refund amount also counts towards its total.
+    /// Records a payment. With `accumulates`, money already received and due for refund also counts towards the order's
+    /// total.
     pub(super) fn book_payment(
         &mut self,
         args: &RecordPayment,
@@ -85,7 +86,7 @@ impl Shard {
             OrderState::PendingPayment if is_right => PaymentEffect::Complete,
             _ if !is_right => PaymentEffect::Refund("the amount is not that of the order"),
             OrderState::PendingPayment | OrderState::Completed => PaymentEffect::Refund("the order was paid already"),
-            // The first two owe nothing, the others owe or owed money. All have lost their hold.
+            // Orders in these states have lost their hold, whether or not a refund is due.
             OrderState::Canceled | OrderState::Expired | OrderState::RefundDue | OrderState::Refunded => {
                 self.check_rebook(order).map_or_else(PaymentEffect::Refund, |()| PaymentEffect::Rebook)
             }

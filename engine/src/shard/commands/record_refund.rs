@@ -1,4 +1,4 @@
-//! `RecordRefund`: a refund succeeded or failed, as the payment provider reports it.
+//! `RecordRefund`: records a refund's success or failure, as reported by the provider.
 
 use super::record_payment::check_amount;
 use crate::group_state::Events;

@@ -10,9 +10,9 @@ use crate::{
 
 /// A validated refund.
 pub(crate) struct Refund {
-    /// The part of the order.
+    /// The places that the refund covers.
     part: Places,
-    /// The places of that part that were not refunded yet.
+    /// The places in `part` that have not been refunded yet.
     charged: Places,
     /// Whether the buyer keeps the places.
     keeps_places: bool,

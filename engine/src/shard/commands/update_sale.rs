@@ -20,12 +20,12 @@ impl Shard {
             (
                 "beacon",
                 sale.beacon != before.beacon,
-                // A queue past its opening time is waiting for this round, and would never open without it.
+                // A queue past its opening time is waiting for this beacon round, and would never open without it.
                 !is_ahead || head.joined > 0 || head.awaits_beacon || showtime.beacon().is_some(),
             ),
             ("prequeueAt", sale.prequeue_at != before.prequeue_at, head.state != QueueState::Scheduled),
-            // The round was chosen to come after this time. If the opening moved, buyers could still join once the
-            // randomness is known.
+            // The beacon round was chosen to come after the opening time. If the opening moved, buyers could still join
+            // once the randomness is known.
             (
                 "opensAt",
                 sale.opens_at != before.opens_at,

@@ -10,7 +10,7 @@ use crate::{
 
 /// The maximum number of invitation codes per sale.
 const CODES_MAX: usize = 200_000;
-/// The maximum number of records of passed gates per group. Each counts until `Forget` purges its showtime.
+/// The maximum number of buyer qualifications stored per group. Each is kept until `Forget` purges its showtime.
 const PASSED_MAX: usize = 10_000_000;
 
 fn key(showtime: ShowtimeId, id: u128) -> [u64; 3] {

@@ -26,7 +26,7 @@ pub(super) const TABLES: std::ops::RangeInclusive<u8> = account_store::TABLES[0]
 #[derive(Debug, Default)]
 pub(super) struct IdentityState {
     register: AccountStore,
-    /// By showtime.
+    /// The gate of each showtime.
     gates: StoredMap<1, GateView>,
     /// The user who claimed each invitation code, mailbox or login; `None` for an unused code. Keyed by showtime and
     /// the credential's two 64-bit halves.
@@ -37,7 +37,7 @@ pub(super) struct IdentityState {
     merged_guests: StoredMap<2, Vec<UserId>>,
     /// The account into which each guest was merged. Derived.
     merged_into: BTreeMap<UserId, UserId>,
-    /// By showtime.
+    /// The erasure level that each showtime has reached.
     erasure_levels: StoredMap<1, ErasureLevel>,
     /// An index of orders by email address: truncated address hash, truncated organisation id and order counter.
     /// Derived.

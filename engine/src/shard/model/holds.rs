@@ -184,7 +184,7 @@ impl Model {
         }
     }
 
-    /// Seats and places of a buyer, held and bought.
+    /// Counts the seats and standing places that a buyer holds or has bought.
     pub(super) fn taken(&self, id: ShowtimeId, user: UserId) -> u32 {
         let holds = self.holds.values().filter(|hold| hold.showtime == id && hold.user == user);
         let held: u32 = holds.map(|hold| count_places(&hold.places)).sum();
@@ -362,7 +362,7 @@ impl Model {
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }
-        // An offer has a deadline of its own.
+        // A waitlist offer has its own deadline.
         if self.entries.iter().any(|entry| entry.hold == Some(args.hold)) {
             return Err(Refusal::HoldTotalReached);
         }

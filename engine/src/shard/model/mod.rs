@@ -1,10 +1,9 @@
-//! A naive model of the shard, written to be obviously right: plain vectors, scanned from end to end, nothing counted
-//! in advance, nothing sorted by due time. After every command, replies, events and state of the machine must equal
-//! those of the model.
+//! A naive reference model of the shard, written to be obviously correct. It scans plain vectors, and has no cached
+//! counts or sorted timers. After every command, the state machine's replies, events and state must equal the model's.
 //!
-//! [`show`] is one showtime in its simplest form, [`layout`] its seats. The commands are sorted by topic into [`group`],
-//! [`sale`], [`queue`], [`holds`], [`money`], [`transactions`], [`amend`], [`waitlist`], [`notifications`],
-//! [`relays`], [`presence`], [`buyer_limits`] and [`identity`]; [`views`] answers queries.
+//! [`show`] models one showtime, and [`layout`] models its seats. The commands are grouped by topic into [`group`],
+//! [`sale`], [`queue`], [`holds`], [`money`], [`transactions`], [`amend`], [`waitlist`], [`notifications`], [`relays`],
+//! [`presence`], [`buyer_limits`] and [`identity`]. [`views`] answers queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
 #![cfg_attr(not(test), allow(dead_code, reason = "tests look at the rest of it"))]
@@ -79,7 +78,7 @@ pub struct Model {
     names: BTreeMap<OrderId, String>,
     /// The prices of every hold that was ever made.
     pub(crate) hold_prices: BTreeMap<HoldId, Vec<Money>>,
-    /// The order's id, once for each renewal of its link.
+    /// An order's id is appended here each time its link is renewed.
     renewed_links: Vec<OrderId>,
     /// The latest picture command for each event.
     pub(crate) pictures: Vec<PutPicture>,
@@ -111,7 +110,7 @@ pub struct Model {
     events_max: u64,
     tickets_max: u64,
     pub(crate) sinks: BTreeMap<String, ModelSink>,
-    /// The sinks that relays serve, all dead-lettered lanes in order, and the logs of all receivers.
+    /// The leases of relay sinks. The next fields hold the dead-lettered lanes in order, and the delivery logs.
     pub(crate) leases: BTreeMap<String, ModelLease>,
     pub(crate) lanes: Vec<ModelLane>,
     pub(crate) logs: Vec<ModelLog>,
@@ -242,8 +241,8 @@ impl Model {
         let mut bytes = before.map_or([0; 32], |record| record.chain).to_vec();
         bytes.extend(codec::encode(&(sequence, self.now, showtime, &event)));
         let chain = Sha256::digest(&bytes).into();
-        // The stored and the hashed form have the same length: the hashed form starts with the previous link, and the
-        // stored form ends with the new one.
+        // An event's stored and hashed encodings have the same length: the hashed one starts with the previous hash,
+        // and the stored one ends with the new hash.
         self.record_lens.push(bytes.len() as u64);
         self.records.push(EventRecord { sequence, at: self.now, showtime, event, chain });
     }

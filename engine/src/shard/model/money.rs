@@ -186,7 +186,7 @@ impl Model {
         Ok(Outcome::Ordered { order: Box::new(order) })
     }
 
-    /// Changes the e-mail address of an order.
+    /// Changes the email address of an order.
     pub(super) fn readdress(&mut self, args: &ReaddressOrder) -> Result<Outcome, Refusal> {
         check_address(&args.email)?;
         let index = self.order_index(args.order)?;

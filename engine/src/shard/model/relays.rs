@@ -8,7 +8,7 @@ use crate::*;
 pub(crate) struct ModelLease {
     pub(crate) owner: u128,
     until: Timestamp,
-    /// The start of the gap if the sink lapses.
+    /// If the sink lapses, its gap of missed events starts at this time.
     reached: Timestamp,
     gap: Option<Gap>,
     /// Breaks ties in eviction: of two equally idle logs, the one with the lower sink number is evicted.

@@ -16,7 +16,7 @@ pub(crate) enum ModelTicketState {
     Left,
     /// Called, and not claimed in time.
     Missed,
-    /// Its session ended without a purchase.
+    /// The buyer's session ended without a purchase.
     Expired,
 }
 
@@ -105,7 +105,7 @@ pub(crate) struct ModelShowtime {
     pub(super) reports: Vec<Timestamp>,
     /// A sample of the presence reports since the last pause, each with the number of steps before it.
     pub(super) presence_samples: Vec<(Timestamp, u64)>,
-    /// How many seats are free for those in the queue.
+    /// The number of seats available to buyers in the queue.
     pub(super) free: u64,
     /// Whether any seats have been on public sale since the queue opened.
     pub(super) had_public_sale: bool,
@@ -116,7 +116,8 @@ pub(crate) struct ModelShowtime {
     pub(super) ended_at: Timestamp,
     /// When the next offers to the waitlist are due, if the last step left some.
     pub(super) offers_due: Option<Timestamp>,
-    /// The start of the measurement for wait estimates. `steps` has each later step's time and the count before it.
+    /// When the measurement for wait estimates started. `steps` records each later admission step's time and the
+    /// progress count before that step.
     pub(super) counted_since: Option<Timestamp>,
     pub(super) steps: Vec<(Timestamp, u64)>,
     /// The start of the call history, and each step's time and number of calls.
@@ -126,7 +127,8 @@ pub(crate) struct ModelShowtime {
     pub(super) skips_leavers: bool,
     /// Wheelchair spaces are reserved until this many hours before the show.
     pub(crate) accessible_hours: Option<u32>,
-    /// The number of buyers who joined a FIFO queue in its first minute. Their positions are drawn.
+    /// The number of buyers who joined a FIFO queue in its first minute. Unlike later buyers, they get random
+    /// positions.
     pub(super) early_joiners: u64,
     /// When the draw's entrant list became final.
     pub(super) closed_at: Option<Timestamp>,
@@ -448,7 +450,7 @@ impl ModelShowtime {
         marks
     }
 
-    /// The seconds since the last sample, if at least 90.
+    /// The seconds since the last progress sample. `None` below level 3, or if fewer than 90 seconds have passed.
     pub(super) fn stalled_secs(&self, now: Timestamp, level: Level) -> Option<u64> {
         self.progress_samples().last().map(|mark| (now.0 - mark.0.0) / 1_000).filter(|secs| level >= 3 && *secs >= 90)
     }

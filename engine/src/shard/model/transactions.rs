@@ -124,7 +124,7 @@ impl Model {
         self.store(args.order, Transaction { of: args.of, ..fresh })
     }
 
-    /// `Some` if the transaction needs polling: `true` for a refund.
+    /// Returns `Some(true)` for a refund that needs polling, `Some(false)` for such a payment, and otherwise `None`.
     fn needs_polling(&self, order: OrderId, id: PaymentId) -> Option<bool> {
         let payment = self.pending_payments.get(&order).filter(|begun| begun.0 == id).map(|_| false);
         payment.or(self.due_refunds.get(&order).filter(|due| due.refund == id).map(|_| true))

@@ -21,7 +21,7 @@ pub(super) struct NotificationSchedule {
     pub(super) remind_at: Option<Timestamp>,
     /// Pending announcements. The first is in progress.
     pub(super) announcements: VecDeque<Announcement>,
-    /// No step is taken before this.
+    /// The earliest time for the next batch.
     pub(super) step_at: Timestamp,
 }
 

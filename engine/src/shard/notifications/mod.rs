@@ -26,11 +26,11 @@ const STEP_PAUSE: Millis = Millis(20);
 
 #[derive(Debug, Default)]
 pub(super) struct Notifications {
-    /// By showtime.
+    /// The notification schedule of each showtime.
     schedules: StoredMap<1, NotificationSchedule>,
-    /// By showtime and index.
+    /// Announcements by showtime and index.
     messages: StoredMap<2, HolderMessage>,
-    /// By showtime and user id.
+    /// Contact details by showtime and user id.
     contacts: StoredMap<3, Contact>,
     /// Non-default languages, by order counter.
     languages: Table<LanguageCode>,

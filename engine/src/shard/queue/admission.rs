@@ -1,4 +1,5 @@
-//! Admission control: an exact leaky-bucket rate limit and a cap on active buyers. Each step records one segment.
+//! Admission control: an exact leaky-bucket rate limit and a cap on active buyers. Each admission step calls a range of
+//! queue positions, which is recorded as one *segment*.
 
 use super::ticket::Flag;
 use super::{Queue, Segment};
@@ -160,7 +161,7 @@ impl Queue {
         self.head_dirty = true;
     }
 
-    /// The earliest time for the next step, whatever it does.
+    /// The earliest time at which another step may run.
     pub(crate) fn after_last_step(&self) -> Option<Timestamp> {
         self.head.stepped_at.map(|stepped| stepped + ADMISSION_STEP_MIN)
     }
@@ -171,8 +172,8 @@ impl Queue {
         self.head_dirty = true;
     }
 
-    /// The measure of progress: the number of calls or, without the `skips_leavers` rule, the cursor, which also counts
-    /// abandoned tickets.
+    /// The counter from which the admission rate is measured. It is the number of calls under the `skips_leavers` rule.
+    /// Otherwise it is the cursor, which also counts abandoned tickets.
     fn progress_counter(&self) -> u64 {
         if self.rules.skips_leavers { self.head.report.called } else { self.head.cursor }
     }

@@ -22,7 +22,7 @@ impl Queue {
             }
             next = segment.to.saturating_add(1);
         }
-        // In a head loaded from corrupt rows, the range may be inverted.
+        // The range may be inverted if the queue head was loaded from corrupt rows.
         let count = head.next_segment.checked_sub(head.first_segment);
         if next != head.cursor + 1 || count != Some(self.segments.len()) {
             return Err("the segments do not end at the cursor".into());

@@ -54,8 +54,8 @@ impl Queue {
         before.map(|number| TicketNumber(u64::from(number)))
     }
 
-    /// Clears the positions of tickets abandoned while the queue was closed before its draw, because the draw will
-    /// assign them.
+    /// Clears the positions of tickets that were abandoned while the queue was closed and not yet drawn. The draw will
+    /// assign their positions.
     pub(crate) fn clear_undrawn_places(&mut self) {
         for number in self.gaps.take_until(self.head.frontier.count()) {
             self.unplaced.insert(number);

@@ -51,7 +51,7 @@ pub(crate) struct Segment {
     pub(crate) to: u64,
     /// The claim deadline.
     pub(crate) claim_by: Timestamp,
-    /// How many are called and have neither claimed nor left.
+    /// The number of called buyers who have neither claimed nor left.
     pub(crate) called: u64,
     /// Whether the claim deadline has passed.
     pub(crate) is_over: bool,
@@ -71,7 +71,7 @@ pub(crate) struct QueueHead {
     dropped_to: u64,
     first_segment: u64,
     next_segment: u64,
-    /// Credit for calls at `credit_at`. One call costs `CALL_COST`, see [`admission`].
+    /// The rate limiter's credit as of `credit_at`. One call costs `CALL_COST`: see [`admission`].
     credit: u64,
     credit_at: Timestamp,
     /// The time of the last admission step or, in a closed queue, of the last step that ended waitlist entries.
@@ -85,7 +85,8 @@ pub(crate) struct QueueHead {
     pub(crate) draw: Option<Drawn>,
     /// Whether the queue is waiting for the beacon, and opens as soon as it is recorded.
     pub(crate) awaits_beacon: bool,
-    /// Samples of [`Queue::counted`] from the start of the measurement and over the last minute, oldest first.
+    /// Samples of [`Queue::progress_counter`], oldest first. They cover the start of the measurement and the last
+    /// minute.
     samples: Vec<(Timestamp, u64)>,
 }
 
@@ -112,7 +113,7 @@ pub(crate) struct Queue {
     roots: Table<Hash>,
     /// Cached Merkle roots over 2, 4, … full pages, so that receipts need not rehash them. Derived.
     upper_roots: Vec<Vec<Hash>>,
-    /// The shuffle of the draw, ready to be used. Derived.
+    /// The draw's precomputed shuffle. Derived.
     shuffle: Option<Shuffle>,
     /// The call history since the queue opened.
     pub(crate) calls: Option<Calls>,
@@ -122,8 +123,8 @@ pub(crate) struct Queue {
     /// Whether any seats have been on public sale, not only through a channel, since the queue opened.
     has_public_sale: bool,
     attendance_dirty: bool,
-    /// The group's rules up to level 3, because later level changes do not visit the queue. Newer rules must be read
-    /// from the group's state. Derived.
+    /// A copy of the group's rules up to level 3. Later level changes do not update this copy, so read newer rules from
+    /// the group's state. Derived.
     rules: Rules,
     /// See [`Bounds::look_ups_per_step`].
     look_ups_per_step: usize,
@@ -142,11 +143,11 @@ pub(crate) enum TicketStanding {
     Called { segment: Option<u64>, claim_by: Timestamp },
     /// Admitted.
     Shopping { until: Timestamp },
-    /// Bought.
+    /// The buyer completed a purchase.
     Done,
     /// Abandoned by the buyer.
     Left,
-    /// Not claimed in time, or nothing bought in time.
+    /// The claim window expired, or the session expired without a purchase.
     Expired,
 }
 
@@ -234,7 +235,7 @@ impl Queue {
         self.ticket(number).map(Ticket::user)
     }
 
-    /// The ticket of a buyer. If the buyer joined again, the last one.
+    /// A buyer's most recent ticket.
     pub(crate) fn ticket_of(&self, user: UserId) -> Option<TicketNumber> {
         let same = |&number: &u32| self.owner(TicketNumber(u64::from(number))) == Some(user);
         self.index.find(hash_of(user), same).map(|&number| TicketNumber(u64::from(number)))
@@ -363,7 +364,7 @@ impl Queue {
         self.head_dirty = true;
     }
 
-    /// Tickets that wait to be called.
+    /// The number of tickets waiting to be called.
     pub(crate) fn waiting(&self) -> u64 {
         let never_called = self.head.joined - self.head.cursor;
         never_called.saturating_sub(self.gaps.len() + self.unplaced.len() as u64) + self.returned_waiting()

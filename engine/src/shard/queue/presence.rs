@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The idle timeout after which a buyer counts as absent.
 const IDLE_TIMEOUT: Millis = Millis(60_000);
-/// A longer gap between two reports restarts every buyer's idle timer.
+/// The maximum gap between presence reports. A longer gap restarts every buyer's idle timer.
 const REPORT_GAP_MAX: Millis = Millis(45_000);
 /// The minimum interval between entries of `Reports::marks`.
 const MARK_EVERY: Millis = Millis(5_000);
@@ -23,9 +23,9 @@ const MARK_EVERY: Millis = Millis(5_000);
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Reports {
     last: Timestamp,
-    /// Reports of the last minute, and the number of the next segment at each, oldest first.
+    /// The times of the last minute's reports, oldest first, each with the next segment number at that time.
     marks: Vec<(Timestamp, u64)>,
-    /// Buyers called in earlier segments count as absent until they are seen.
+    /// Buyers called in segments before this number count as absent until they are seen.
     silent_before: u64,
 }
 
@@ -40,7 +40,7 @@ pub(super) struct LastSeen {
 #[derive(Debug, Default)]
 pub(super) struct Presence {
     pub(super) reports: Reports,
-    /// By ticket number.
+    /// When each buyer was last seen, by ticket number.
     pub(super) last_seen: Table<LastSeen>,
     counts: Counts,
     /// Admitted tickets that have a hold. Derived.

@@ -35,7 +35,7 @@ impl Queue {
         self.returned.waiting.insert(place, number);
     }
 
-    /// How many wait to be called again.
+    /// The number of tickets waiting to be called again.
     pub(super) fn returned_waiting(&self) -> u64 {
         self.returned.waiting.len() as u64
     }

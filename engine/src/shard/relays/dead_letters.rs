@@ -18,7 +18,7 @@ const QUOTA_SIZE_MIN: usize = 256;
 /// The size in bytes at which a query answer stops adding messages.
 const ANSWER_LEN: usize = 256 << 10;
 
-/// The number of the sink, the receiver, the showtime or 0, and the key.
+/// A lane's storage key: sink number, receiver, showtime (0 for none) and ordering key.
 type LaneKey = [u64; 4];
 
 #[derive(Debug, Default)]
@@ -40,7 +40,7 @@ struct QuotaUsage {
 }
 
 impl QuotaUsage {
-    /// Whether `more` fits. A receiver may use at most half of the quota that the other receivers leave.
+    /// Whether the quota has room for `more`. A receiver may use at most half of the quota not used by other receivers.
     fn has_room(&self, [sink, receiver, ..]: LaneKey, more: usize, max: usize) -> bool {
         let own = self.each.get(&[sink, receiver]).copied().unwrap_or(0);
         2 * (own + more) + (self.all - own) <= max

@@ -1,10 +1,11 @@
-//! A cache of the best run of seats in each stretch, invalidated when a seat in the stretch changes. Most best-seat
-//! requests are for a few ordinary seats, and most stretches do not change between requests.
+//! A cache of the best run of adjacent seats in each stretch (the part of a row between aisles). An entry is
+//! invalidated when one of the stretch's seats changes. Most best-seat requests are for a few ordinary seats, and most
+//! stretches do not change between requests.
 
 /// The largest quantity for which runs are cached.
 pub(crate) const CACHED_QUANTITY_MAX: u32 = 8;
 
-/// Seats side by side, with the sum of their distances. The lowest is the best.
+/// A run of adjacent seats, with their total distance from the point with the best view. A lower distance is better.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Run {
     pub(crate) distance: u64,
@@ -45,7 +46,7 @@ impl BestRuns {
         self.stale[stretch / 64] |= 1 << (stretch % 64);
     }
 
-    /// Searches the stretches that have changed.
+    /// Recomputes the best run of each stale stretch.
     pub(crate) fn refresh(&mut self, find: impl Fn(usize) -> Option<Run>) {
         for word in 0..self.stale.len() {
             let mut bits = std::mem::take(&mut self.stale[word]);
@@ -63,7 +64,7 @@ impl BestRuns {
         self.distances.chunks(64).zip(self.stale.iter().copied())
     }
 
-    /// The best run of a stretch that has one and has not changed.
+    /// A stretch's cached best run. The run must exist and must not be stale.
     pub(crate) fn run(&self, stretch: usize) -> Run {
         Run { distance: self.distances[stretch], first: self.firsts[stretch] }
     }

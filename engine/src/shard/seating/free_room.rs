@@ -1,5 +1,5 @@
-//! A cache of the free-seat count and the longest free run. It is updated per stretch, so that releasing ten thousand
-//! seats one by one does not rescan all seats each time.
+//! A cache of the free-seat count and the longest run of adjacent free seats. It is updated per stretch (the part of a
+//! row between aisles), so that releasing ten thousand seats one by one does not rescan all seats each time.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ pub(crate) struct FreeSeatCache {
     /// The free-seat count and longest free run of each stretch, nearest first.
     stretches: Vec<(u32, u32)>,
     seats: u32,
-    /// How many stretches have a longest run of this length.
+    /// A histogram of the stretches by the length of their longest run.
     runs: BTreeMap<u32, u32>,
     /// A bit for each stretch that changed since the last refresh.
     stale: Vec<u64>,

@@ -7,16 +7,16 @@
 use crate::neighbours::{as_listed, by_position};
 use crate::{SEAT_COMPANION, SEAT_WHEELCHAIR, SeatId, SeatMap};
 
-/// Spots side by side without an aisle between: a row, or a part of one.
+/// A row, or part of a row, that no aisle interrupts.
 #[derive(Debug, Clone)]
 pub(crate) struct Stretch {
     /// First spot.
     pub(crate) first: u32,
-    /// How many seats.
+    /// The number of seats.
     pub(crate) len: u32,
     /// The index of the stretch's first word in the seat bitmaps. No two stretches share a word.
     pub(crate) word: u32,
-    /// How many stretches are nearer.
+    /// The number of stretches nearer to the focus.
     pub(crate) rank: u32,
     /// Its section, by position in the map.
     pub(crate) section: u16,
@@ -24,15 +24,15 @@ pub(crate) struct Stretch {
     pub(crate) row: u32,
     /// The category of all its seats, if they share one.
     pub(crate) category: Option<u16>,
-    /// Distance of its nearest seat.
+    /// The distance from the focus to the stretch's nearest seat.
     pub(crate) nearest: u64,
-    /// The index of that seat in the stretch, if distances only grow from it in both directions, as they do in all
-    /// straight rows. The same then holds for runs of equal length.
+    /// The index of the nearest seat within the stretch. Set only if distances grow in both directions from that seat,
+    /// as in any straight row. The total distances of equally long runs then grow in the same way.
     pub(crate) valley: Option<u32>,
 }
 
 impl Stretch {
-    /// The word and the bit of one of its spots.
+    /// The word index and bit index of a spot in the seat bitmaps.
     pub(crate) fn bit(&self, spot: u32) -> (usize, u32) {
         let offset = spot - self.first;
         ((self.word + offset / 64) as usize, offset % 64)
@@ -47,11 +47,11 @@ impl Stretch {
 /// The seats of a showtime, laid out for searching.
 #[derive(Debug)]
 pub(crate) struct Layout {
-    /// In order of spots.
+    /// The stretches, sorted by spot.
     pub(crate) stretches: Vec<Stretch>,
     /// The stretches sorted by distance, then by spot.
     pub(crate) by_distance: Vec<Stretch>,
-    /// Which seat is at which spot; `None` if spots are numbered like seats.
+    /// The mapping between seats and spots. `None` if each spot equals its seat id.
     order: Option<SpotMapping>,
     /// Stretch of each spot.
     stretch_of: Vec<u32>,
@@ -184,7 +184,7 @@ impl Layout {
         layout
     }
 
-    /// How many seats.
+    /// The number of seats.
     pub(crate) fn len(&self) -> usize {
         self.categories.len()
     }
@@ -206,7 +206,7 @@ impl Layout {
         &self.stretches[self.stretch_of[spot as usize] as usize]
     }
 
-    /// The word and the bit of a spot.
+    /// The word index and bit index of a spot in the seat bitmaps.
     pub(crate) fn bit(&self, spot: u32) -> (usize, u32) {
         self.stretch(spot).bit(spot)
     }

@@ -26,10 +26,10 @@ pub(crate) const PAGE_LEN: usize = 256;
 /// A block's number within its showtime; 0 means no block.
 pub(crate) type BlockId = u16;
 
-/// The maximum number of blocks per showtime, limited by the 14 bits beside a seat's state.
+/// The maximum number of blocks per showtime. A seat stores its block id in 14 bits.
 pub(crate) const BLOCKS_MAX: usize = (1 << 14) - 1;
 
-/// A seat: its state in the low two bits (available, held, sold), its block above.
+/// A seat's state (available, held or sold) in the low two bits, and its block id in the remaining bits.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 struct Seat(u16);
 
@@ -102,7 +102,7 @@ pub(crate) struct Seats {
 }
 
 impl Seats {
-    /// All seats and places, available.
+    /// Creates the initial state, with all seats and standing places available.
     pub(crate) fn new(map: &SeatMap, layout: Arc<Layout>) -> Self {
         let mut counts = vec![Counts::default(); map.categories.len()];
         for &category in &layout.categories {
@@ -158,7 +158,7 @@ impl Seats {
         self.seats[seat.0 as usize].state()
     }
 
-    /// The block over a seat, 0 for none.
+    /// A seat's block id, or 0 if it is not blocked.
     pub(crate) fn block(&self, seat: SeatId) -> BlockId {
         self.seats[seat.0 as usize].block()
     }
@@ -208,7 +208,7 @@ impl Seats {
         self.best_runs.iter().find(|runs| (runs.quantity, runs.avoid_orphans) == (quantity, avoid_orphans))
     }
 
-    /// Takes the best runs of `quantity` seats out, to be updated and put back.
+    /// Takes the best-run cache for `quantity` seats, for the caller to refresh and put back.
     pub(super) fn take_best_runs(&mut self, quantity: u32, avoid_orphans: bool) -> BestRuns {
         let same = |runs: &BestRuns| (runs.quantity, runs.avoid_orphans) == (quantity, avoid_orphans);
         match self.best_runs.iter().position(same) {
@@ -257,7 +257,7 @@ impl Seats {
         self.change(seat, Seat::HELD, |seat| seat.with_raw(Seat::AVAILABLE));
     }
 
-    /// Sells a held seat. Its block, if it had one, is used up.
+    /// Sells a held seat and removes its block, if any.
     pub(crate) fn sell(&mut self, seat: SeatId) {
         self.change(seat, Seat::HELD, |_| Seat(Seat::SOLD));
     }
@@ -339,12 +339,12 @@ impl Seats {
     }
 }
 
-/// The index in `rooms` of a category, or of all.
+/// The index of a category's cache in `free_seat_caches`. `None` selects the cache for all categories.
 fn free_seat_cache_index(category: Option<u16>) -> usize {
     category.map_or(0, |category| 1 + usize::from(category))
 }
 
-/// A set of page numbers, one bit each. It is fast, because nearly every command changes a seat and marks its page.
+/// A bitset of page numbers. It must be fast, because nearly every command changes a seat and marks its page dirty.
 #[derive(Debug)]
 struct PageSet(Vec<u64>);
 

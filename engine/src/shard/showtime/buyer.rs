@@ -15,8 +15,8 @@ pub(crate) struct Buyer {
     pub(crate) orders: SmallVec<[OrderId; 2]>,
 }
 
-/// Live holds of one buyer, in order. Nearly all buyers have one, which needs no allocation. A buyer with thousands can
-/// release each without a search through the others.
+/// A buyer's active holds, in order. The common case of one hold needs no allocation, and removal needs no linear
+/// search even with thousands of holds.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct BuyerHolds {
     first: Option<HoldId>,

@@ -112,7 +112,7 @@ impl Showtime {
         self.seats.counts.iter().any(|counts| counts.of(SeatState::Available) > 0)
     }
 
-    /// The number of free seats and standing places for queued buyers. Most of them have no channel code, so
+    /// The number of free seats and standing places for queued buyers. Most buyers have no channel code, so
     /// channel-only seats count only if nothing else was ever on sale.
     fn free_for_queue(&self) -> u64 {
         let count = |state| self.seats.counts.iter().map(|counts| u64::from(counts.of(state))).sum::<u64>();

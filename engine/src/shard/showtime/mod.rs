@@ -45,7 +45,7 @@ pub(crate) struct Showtime {
     pub(crate) queue: Queue,
     pub(crate) chain: [u8; 32],
     pub(crate) updated_at: Timestamp,
-    /// Iterated only where the order does not matter.
+    /// Each buyer's holds and orders. Iterate over this map only where the order does not matter.
     pub(crate) buyers: HashMap<UserId, Buyer, FixedState>,
     /// The counters of the showtime's orders, ascending. Derived.
     pub(crate) orders: Vec<u64>,
@@ -67,7 +67,7 @@ pub(crate) struct Showtime {
     pub(super) transfer: OptionalField<TransferTerms>,
     /// The state recorded when the queue was closed, while it stays closed.
     pub(super) closing: OptionalField<Closing>,
-    /// Derived.
+    /// The number of ordered places per email address. Derived.
     pub(super) addresses: Addresses,
     /// The total extension granted to each session, by ticket number.
     pub(crate) session_extensions: Table<Millis>,
@@ -87,9 +87,9 @@ struct Settings {
     sale: Sale,
     draw_secret: [u8; 32],
     message: Option<String>,
-    /// The randomness of the planned round.
+    /// The value of the planned randomness beacon round.
     beacon: Option<Vec<u8>>,
-    /// SHA-256 of the command that created it.
+    /// The SHA-256 of the command that created the showtime.
     created_by: [u8; 32],
 }
 
@@ -98,7 +98,7 @@ struct Settings {
 pub(crate) struct Block {
     pub(crate) reason: String,
     pub(crate) channel: Option<String>,
-    /// How many seats it covers, including those held through its channel.
+    /// The number of seats in the block, including those held through its channel.
     pub(crate) seats: u32,
 }
 
@@ -118,11 +118,11 @@ pub(crate) struct CancellationProgress {
     /// The number of orders still to process, counted from the oldest. The newest are processed first, because they may
     /// be about to be paid.
     pub(crate) left: u64,
-    /// When the next step is due, if any are left.
+    /// When the next batch is due, if any orders remain.
     pub(crate) step_at: Timestamp,
 }
 
-/// The number of places in pending and completed orders, by mailbox.
+/// The number of places in pending and completed orders, by normalised email address.
 pub(super) type Addresses = BTreeMap<Mailbox, u32>;
 
 /// The SHA-256 of a `CreateShowtime` command, which distinguishes a retry from a different showtime with the same id.

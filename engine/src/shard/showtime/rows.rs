@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 /// Settings, prices and the draw secret, which only an organiser's command changes.
 pub(in crate::shard) const TABLE_SETTINGS: u8 = 0x10;
-/// The seat map in pieces.
+/// The seat map, split into chunks.
 pub(in crate::shard) const TABLE_SEAT_MAP: u8 = 0x11;
 /// The event hash chain and the queue head, which are small and change often.
 pub(in crate::shard) const TABLE_PROGRESS: u8 = 0x12;
@@ -72,7 +72,7 @@ const QUEUE_TABLES: QueueTables = QueueTables {
     returned: TABLE_RETURNED,
 };
 
-/// Bytes of one piece of a seat map.
+/// The size of one seat map chunk, in bytes.
 const SEAT_MAP_CHUNK_LEN: usize = 32 << 10;
 
 #[derive(Serialize, Deserialize)]

@@ -590,7 +590,7 @@ fn wait_estimate_grows_while_nobody_is_called() {
     "#]]);
 }
 
-/// Below level 2 the old ticket is returned for ever.
+/// Below level 2, joining again always returns the old ticket.
 #[test]
 fn rejoining_buyer_goes_to_the_back() {
     check(expect![[r#"

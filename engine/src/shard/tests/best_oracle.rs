@@ -9,7 +9,7 @@ struct OracleSeat {
     seat: SeatId,
     section: usize,
     row: usize,
-    /// Seats are side by side if they are consecutive and have the same part.
+    /// Consecutive seats are adjacent if they have the same value here.
     part: usize,
     category: usize,
     flags: u8,
@@ -274,7 +274,7 @@ fn best_seats_match_exhaustive_search() {
                     together: wishes >= 8,
                 };
                 if best.companion && quantity == 1 {
-                    // Refused before any search.
+                    // This request is refused before any search.
                     continue;
                 }
                 // The second channel has no block.

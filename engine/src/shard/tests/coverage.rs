@@ -1,7 +1,7 @@
-//! Every command and every refusal of a shard is in some transcript.
+//! Checks that the transcripts cover every shard command and refusal.
 //!
-//! The match over the refusals in [`transcript`](crate::transcript) does not compile until a new one is added to it.
-//! The tables of precedence say which refusals belong to a shard, and which to the directory.
+//! The exhaustive match in [`transcript`](crate::transcript) fails to compile if a refusal is missing. The precedence
+//! tables define which refusals belong to a shard and which to the directory.
 
 use super::commands::ENTRIES;
 use super::*;

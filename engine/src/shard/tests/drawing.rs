@@ -335,7 +335,7 @@ fn a_receipt_hashes_no_more_than_the_leaves_of_its_page() {
                 known.or_else(|| line.owner(TicketNumber(from + 1)).filter(|_| count == 1).map(leaf))
             });
             assert_eq!(proof, receipt.proof);
-            // At most the other leaves of its page, and the nodes between them.
+            // A proof hashes at most the other leaves of the ticket's page and their inner nodes.
             assert!(unknown <= 1_023 + 1_013, "{number} needs {unknown} hashes");
         }
     }

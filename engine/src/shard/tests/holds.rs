@@ -1,4 +1,4 @@
-//! Holding, extending, releasing, expiring.
+//! Creating, extending, releasing and expiring holds.
 
 use super::check;
 use expect_test::expect;
@@ -45,7 +45,7 @@ fn holds_are_extended_up_to_their_maximum_lifetime() {
     "#]]);
 }
 
-/// A buyer who needs more time extends the hold when its end is near. The session in the queue ends long before.
+/// A buyer who needs more time extends the hold just before it expires. The buyer's queue session ends much earlier.
 #[test]
 fn lifetime_of_eleven_ttls_allows_ten_extensions() {
     check(expect![[r#"

@@ -508,7 +508,7 @@ impl World {
     }
 }
 
-/// `A1 A2`, `floor x2` or `best 2 together`.
+/// Parses a seat choice: `A1 A2`, `floor x2` or `best 2 together`.
 fn choice(words: &[&str], area: AreaId) -> SeatChoice {
     match words.first().copied() {
         Some("floor") => SeatChoice::Area { area, quantity: words[1][1..].parse().unwrap() },

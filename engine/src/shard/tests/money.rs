@@ -113,7 +113,7 @@ fn refunds_are_full_or_per_seat() {
     "#]]);
 }
 
-/// This also applies after a restart, and when the order no longer lists the refund.
+/// A bounced refund becomes due again even after a restart, or when the order no longer lists the refund.
 #[test]
 fn bounced_refund_is_due_again() {
     check(expect![[r#"

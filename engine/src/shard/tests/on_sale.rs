@@ -1,4 +1,4 @@
-//! On-sale scenarios: announced times and rules hold, and organiser mistakes can be undone.
+//! On-sale scenarios: announced times and rules are honoured, and organiser mistakes can be undone.
 
 use super::*;
 use expect_test::expect;

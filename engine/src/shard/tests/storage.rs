@@ -1,4 +1,4 @@
-//! Rows and batches.
+//! Tests of row storage and command batching.
 
 use super::*;
 
@@ -186,17 +186,17 @@ fn event_retention_respects_sinks_age_and_limits() {
         args(&mut shard, 2, message(number)).unwrap();
     }
     assert!(args(&mut shard, 2, acknowledge(5_000)).is_err(), "events to come");
-    // Old enough, but not acknowledged.
+    // The events are old enough to prune, but not acknowledged.
     args(&mut shard, 20_000, ShardCommand::Tick).unwrap();
     assert_eq!(shard.events(1, 1).map(|events| events.len()), Ok(1));
-    // Acknowledged in part: only whole pages are dropped.
+    // Some events are acknowledged. Only whole pages are pruned.
     args(&mut shard, 20_000, acknowledge(600)).unwrap();
     args(&mut shard, 20_000, ShardCommand::Tick).unwrap();
     assert_eq!(shard.events(1, 1), Err(513));
     assert_eq!(shard.events(513, 2).map(|events| events.len()), Ok(2));
     let loaded = Shard::load(GROUP, shard.rows().into_iter()).unwrap();
     assert_eq!(loaded.events(1, 1), Err(513));
-    // Acknowledged, but too recent.
+    // The events are acknowledged, but too recent to prune.
     args(&mut shard, 20_001, message(1_000_000)).unwrap();
     args(&mut shard, 20_001, acknowledge(1_000)).unwrap();
     for number in 0..300 {

@@ -164,8 +164,8 @@ impl PaymentService {
         account: &Account,
     ) -> Result<Option<Transaction>, ServiceError> {
         let open = OpenPayment { order: order.order, user: order.user, payment, way: account.name.clone() };
-        // Do not use the caller's idempotency key: after the payment is abandoned, a retry would replay the stale
-        // response that it is open.
+        // Do not use the caller's idempotency key: a retry would replay the stored response and report an abandoned
+        // payment as still open.
         let request = RequestId(self.ctx.ids.draw());
         match self.ctx.cluster.shard(order.order.group(), request, ShardCommand::OpenPayment(open)).await?.outcome()? {
             Outcome::Transacted { transaction } => Ok(Some(*transaction)),

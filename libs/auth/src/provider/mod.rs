@@ -28,7 +28,7 @@ pub struct Provider {
     issuer: String,
     client_id: String,
     client_secret: String,
-    /// `None` for GitHub.
+    /// The OpenID Connect discovery cache. `None` for GitHub.
     discovery: Option<oidc::Discovery>,
     outbound: Outbound,
 }
@@ -46,11 +46,11 @@ pub struct Attempt<'a> {
 /// A user's identity, as reported by a provider.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Identity {
-    /// Issuer and subject.
+    /// The lookup key, derived from the issuer and the subject.
     pub key: AddressKey,
     /// The email address, if the provider has verified it.
     pub email: Option<String>,
-    /// Their name; it may be empty.
+    /// The user's name, which may be empty.
     pub name: String,
 }
 

@@ -23,7 +23,7 @@ pub(super) struct Heading {
 
 /// A row of a table.
 pub(super) struct Record {
-    /// The line of the file on which it begins, from 1.
+    /// The line number at which the record starts, counted from 1.
     pub(super) line: usize,
     cells: StringRecord,
 }
@@ -54,12 +54,12 @@ impl Table {
         Ok(Self { headings, records })
     }
 
-    /// The column of the first of these names that the table has.
+    /// Returns the column for the first of `names` that is in the header.
     pub(super) fn column(&self, names: &[&str]) -> Option<usize> {
         self.columns(names).first().copied()
     }
 
-    /// A column for each of these names that the table has.
+    /// Returns the columns for all of `names` that are in the header.
     pub(super) fn columns(&self, names: &[&str]) -> Vec<usize> {
         names.iter().filter_map(|name| self.headings.iter().position(|heading| heading.name == *name)).collect()
     }
@@ -82,7 +82,7 @@ impl Heading {
 }
 
 impl Record {
-    /// Empty if there is no such column.
+    /// Returns a cell's text, or an empty string if the column does not exist.
     pub(super) fn cell(&self, column: impl Into<Option<usize>>) -> &str {
         column.into().and_then(|at| self.cells.get(at)).map_or("", str::trim)
     }

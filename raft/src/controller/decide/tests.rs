@@ -134,7 +134,7 @@ fn absent_founder_is_skipped() {
     assert_eq!(steps(&young(&[1, 3, 4])), [place(0, &[1, 3, 4]), place(1, &[1, 3, 4])]);
 }
 
-/// If a group may have been placed anew before it was formed, a silent node may have formed it for the old placement.
+/// If a group was reassigned before its formation, an unreachable node may have formed it under the old placement.
 #[test]
 fn reassigned_group_forms_once_all_nodes_have_its_placement() {
     let states = [(1, ACTIVE), (2, NodeState::Leaving), (3, ACTIVE), (4, ACTIVE)];
@@ -155,7 +155,7 @@ fn reassigned_group_forms_once_all_nodes_have_its_placement() {
     let (mut first, mut second) = (of(1), of(2));
     assert_eq!((steps(&first), steps(&second)), (vec![form(1)], vec![form(2)]));
     for view in [&mut first, &mut second] {
-        // It may have been asked to form the group, and may still do so.
+        // Node 2 may still execute an earlier request to form the group.
         view.nodes.get_mut(&2).expect("it is there").is_current = false;
     }
     assert_eq!((steps(&first), steps(&second)), (vec![form(1)], vec![]));
@@ -365,7 +365,7 @@ fn no_replica_is_removed_before_the_membership_is_committed() {
 fn obstacles_are_reported() {
     let states = [(1, ACTIVE), (2, NodeState::Draining)];
     let stuck = decide(&view(&states, vec![group(&[2], 2, &[2])]), true);
-    // The one active node can take it.
+    // The only active node can host the group.
     assert_eq!(stuck.steps[0], Step::Place { group: GroupId(0), voters: nodes([1]), expected: 1 });
     let none = decide(&view(&[(2, NodeState::Draining)], vec![group(&[2], 2, &[2])]), true);
     assert!(none.steps.is_empty());

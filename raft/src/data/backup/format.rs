@@ -25,14 +25,14 @@ const MAGIC: [u8; 8] = *b"VESTBKUP";
 const VERSION: u32 = 1;
 /// Kind, length, number and checksum.
 const FRAME_HEAD_LEN: usize = 1 + 4 + 8 + 4;
-/// The longest payload. Real ones are far shorter: a page of rows ends with the first row beyond its length, and the
-/// longest rows are parts of seat plans.
+/// The maximum payload length. Real payloads are far shorter: a page exceeds its target size by at most one row, and
+/// the longest rows are parts of seating plans.
 const PAYLOAD_LEN_MAX: usize = 64 << 20;
 
-/// The start of a backup.
+/// The header of a backup.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BackupHead {
-    /// The cluster that it was taken from.
+    /// The name of the source cluster.
     pub cluster: String,
     /// When the backup was started.
     pub begun_at: Timestamp,
@@ -64,7 +64,7 @@ struct Trailer {
     sha256: [u8; 32],
 }
 
-/// The start of a group.
+/// The header of a group in a backup.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct GroupHead {
     /// The group.
@@ -76,16 +76,16 @@ pub struct GroupHead {
 /// Why a file is not a valid backup, and where it is wrong.
 #[derive(Debug, thiserror::Error)]
 pub enum BackupError {
-    /// It cannot be read.
+    /// The file cannot be read.
     #[error("it cannot be read: {0}")]
     Io(#[from] io::Error),
-    /// It is a file of another kind.
+    /// The file is not a Vestibule backup.
     #[error("it is not a Vestibule backup")]
     NotABackup,
-    /// It has an unknown format, probably of a later version.
+    /// The file has an unknown format, probably from a later version.
     #[error("it has format {0}, which this version does not support")]
     Version(u32),
-    /// Its end is missing.
+    /// The file is truncated.
     #[error("it is cut short in {part}, at byte {at}")]
     CutShort {
         /// The part that was being read.
@@ -93,14 +93,14 @@ pub enum BackupError {
         /// The offset at which that part begins.
         at: u64,
     },
-    /// Its content has changed.
+    /// The file is corrupt.
     #[error("{part}, at byte {at}, is damaged: {reason}")]
     Damaged {
         /// The part that was being read.
         part: String,
         /// The offset at which that part begins.
         at: u64,
-        /// What is wrong.
+        /// A description of the problem.
         reason: String,
     },
     /// All checksums match, but the rows do not form a valid state.
@@ -108,7 +108,7 @@ pub enum BackupError {
     Unsound {
         /// The group.
         group: GroupId,
-        /// What is wrong.
+        /// A description of the problem.
         reason: String,
     },
 }
@@ -321,7 +321,7 @@ impl<R: Read> BackupReader<R> {
         Ok(reader)
     }
 
-    /// The start of the backup.
+    /// The backup's header.
     pub fn head(&self) -> &BackupHead {
         &self.head
     }

@@ -30,7 +30,7 @@ use vestibule_engine::{
 /// How many rows are written at a time.
 const PAGE_LEN: usize = 256;
 
-/// A group of a backup, checked.
+/// A verified group of a backup.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct VerifiedGroup {
     /// The group, and the last entry that it includes.
@@ -45,7 +45,7 @@ pub struct VerifiedGroup {
 /// A backup that was read completely, with every group loaded and audited.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Verified {
-    /// The start of the backup.
+    /// The backup's header.
     pub head: BackupHead,
     /// Its groups, the directory first.
     pub groups: Vec<VerifiedGroup>,
@@ -176,7 +176,7 @@ pub async fn restore<R: Read>(
     }
     checkpoints.close().await?;
 
-    // The log starts after the checkpoints. Its purge points name the groups that this node has.
+    // The log starts after the checkpoints. Its purge points record which groups this node hosts.
     let (wal, _) = Wal::open(seams.disk, seams.owner, config.wal.clone(), &*seams.spawner)
         .await
         .map_err(|error| io::Error::other(error.to_string()))?;
@@ -220,9 +220,9 @@ async fn restore_group<R: Read>(
     Ok(checkpoints.install(receiving, Some(last), membership).await?)
 }
 
-/// How many ids a restored cluster skips: a multiple of 67 million, more than fit in a group's memory. The number
-/// derives from the cluster's name, so all its nodes agree and a second cluster from the same backup gets different
-/// ids.
+/// How many ids a restored cluster skips. This is a multiple of 67 million, which exceeds the number of records that
+/// fit in a group's memory. It derives from the cluster's name, so all nodes agree on it and a second cluster from the
+/// same backup gets different ids.
 fn skipped_ids(cluster: &str) -> u64 {
     (1 + u64::from(crc32c::crc32c(cluster.as_bytes()) % 4_096)) << 26
 }

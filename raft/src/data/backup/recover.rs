@@ -29,7 +29,7 @@ pub enum RecoverError {
     /// The copy cannot be opened.
     #[error(transparent)]
     Data(#[from] DataDirError),
-    /// It cannot be copied or read.
+    /// The directory cannot be copied or read.
     #[error(transparent)]
     Io(#[from] io::Error),
 }
@@ -79,7 +79,7 @@ impl Survivor {
         Ok(Self { cluster: cluster.to_owned(), node, wal, checkpoints, _data: data })
     }
 
-    /// A group with its whole log applied. `None` if the node does not keep the group.
+    /// Recovers a group by applying its whole log. `None` if the node does not host the group.
     pub async fn recover(&self, group: GroupId) -> io::Result<Option<Recovered>> {
         let (state, log) = (GroupState::open(group, &self.checkpoints).await?, self.wal.group(group));
         let applied = || state.applied().0.as_ref().map(to_position);

@@ -32,7 +32,7 @@ fn head() -> BackupHead {
 fn sample_backup() -> Vec<u8> {
     let mut writer = BackupWriter::new(Vec::new(), &head()).expect("memory takes all");
     write_group(&mut writer, 0, &directory().rows());
-    // As when a leader fails in the middle of a group.
+    // Simulate a leader failure partway through a group's transfer.
     let mark = writer.mark();
     write_group(&mut writer, 1, &directory().rows());
     let cut = |out: &mut Vec<u8>, len: u64| {

@@ -57,7 +57,7 @@ impl MemoryMeter for FakeMemoryMeter {
     }
 }
 
-/// A cluster: its nodes by number, their addresses, and the directory for all their data.
+/// A test cluster: its nodes by id, their addresses, and their root data directory.
 pub(crate) struct TestCluster {
     pub(crate) root: tempfile::TempDir,
     pub(crate) addresses: BTreeMap<u64, String>,
@@ -65,7 +65,7 @@ pub(crate) struct TestCluster {
     pub(crate) clocks: BTreeMap<u64, SkewedClock>,
     /// How much longer each node's syncs take.
     pub(crate) delays: BTreeMap<u64, Delay>,
-    /// The most free space that each node's disk reports.
+    /// The cap on the free space that each node's disk reports.
     pub(crate) free_space: BTreeMap<u64, FreeSpace>,
     pub(crate) memories: BTreeMap<u64, FakeMemoryMeter>,
     /// The level that the nodes support.
@@ -75,7 +75,7 @@ pub(crate) struct TestCluster {
 }
 
 impl TestCluster {
-    /// A cluster of nodes 1 to `count`, started.
+    /// Starts a cluster of nodes 1 to `count`.
     pub(crate) async fn with_nodes(count: u64) -> Self {
         Self::with_config(count, |_| {}).await
     }
@@ -144,7 +144,7 @@ impl TestCluster {
         self.nodes.insert(id, running);
     }
 
-    /// Starts one of the first nodes again.
+    /// Restarts a founding node.
     pub(crate) async fn restart(&mut self, id: u64) {
         let listener = TcpListener::bind(&self.addresses[&id]).await.expect("the port is free");
         let first = (1..=3).filter_map(|id| Some((id, self.addresses.get(&id)?.clone()))).collect();
@@ -173,7 +173,7 @@ impl TestCluster {
         self.nodes.remove(&id).expect("it runs").node.shutdown().await.expect("it stops cleanly");
     }
 
-    /// Stops nodes as a power failure does: their logs have all that they have confirmed, and are not closed.
+    /// Simulates a power failure: the nodes' logs contain all acknowledged writes, but are not closed cleanly.
     pub(crate) async fn cut_power(&mut self, ids: &[u64]) {
         ids.iter().for_each(|id| self.nodes[id].is_disk_dead.store(true, Ordering::SeqCst));
         for id in ids {
@@ -282,7 +282,7 @@ pub(crate) async fn create_organisation(cluster: &dyn Cluster, request: u128) ->
     try_create_organisation(cluster, request).await.expect("a reply comes")
 }
 
-/// Like [`create`], but returns errors.
+/// Like [`create_organisation`], but returns errors.
 pub(crate) async fn try_create_organisation(cluster: &dyn Cluster, request: u128) -> Result<Reply, ProposeError> {
     let command =
         DirectoryCommand::CreateOrganisation(CreateOrganisation { by: UserId(7), name: format!("House {request}") });

@@ -11,7 +11,7 @@ use vestibule_raft::seams::{Disk, DiskFile};
 /// How much longer each sync takes, in milliseconds.
 pub(crate) type Delay = Arc<AtomicU64>;
 
-/// The most free space that it reports, in bytes.
+/// The cap on the free space that the disk reports, in bytes.
 pub(crate) type FreeSpace = Arc<AtomicU64>;
 
 /// Once this is set, nothing more is written, and no sync is confirmed.

@@ -41,7 +41,7 @@ pub(crate) struct Kafka {
 
 pub(crate) struct Link {
     cluster: Cluster,
-    /// By partition.
+    /// The connection to each partition's leader.
     leaders: BTreeMap<i32, PartitionClient>,
 }
 

@@ -5,7 +5,7 @@ use crate::moment::Moment;
 use vestibule_engine::{Event, QueueState, TicketState};
 
 impl QueueModel {
-    /// Notes whether somebody waits while no seat is free.
+    /// Records whether a buyer is waiting while no seat is free.
     pub(super) fn record_sold_out(&mut self, free: Option<u64>) {
         let waits = self.tickets.iter().any(|ticket| ticket.state == TicketState::Waiting);
         self.was_sold_out |= self.state == QueueState::Open && waits && free == Some(0);

@@ -10,9 +10,9 @@ use vestibule_engine::{Millis, QueueState, TicketNumber, TicketState, Timestamp}
 const IDLE_MIN: Millis = Millis(60_000);
 /// After this idle time, capacity must have been released. It allows for one late report at each end of the interval.
 const IDLE_MAX: Millis = Millis(150_000);
-/// After a longer pause between two reports, everybody's silence is counted anew.
+/// A longer gap between presence reports resets every buyer's idle time.
 const PAUSE_MAX: Millis = Millis(45_000);
-/// How long a line may stand still beyond the time that its rate asks for.
+/// How long a queue may stall beyond the interval that its rate requires, in milliseconds.
 const STILL_MAX: u64 = 1_000;
 
 /// The reported activity of an admitted buyer.
@@ -27,10 +27,10 @@ pub(super) struct BuyerActivity {
     is_gone: bool,
 }
 
-/// The reports of gateways.
+/// The timing of gateways' presence reports.
 #[derive(Debug, Default)]
 pub(super) struct Reports {
-    /// Since when they have come without a long pause.
+    /// The start of the current series of reports without a long gap.
     since: Timestamp,
     last: Option<Timestamp>,
 }
@@ -40,19 +40,19 @@ pub(super) struct Reports {
 pub(super) struct Occupancy {
     pub(super) taken_min: u64,
     pub(super) taken_max: u64,
-    /// Those of them who hold nothing.
+    /// The lower bound on buyers who use capacity but have no hold.
     pub(super) empty_min: u64,
     pub(super) empty_max: u64,
 }
 
 impl Ticket {
-    /// The buyer was called, has claimed, or was heard.
+    /// Records that the buyer was called, claimed admission or was reported active.
     pub(super) fn record_activity(&mut self, at: Timestamp, notices_absence: bool) {
         let latest = notices_absence.then_some(at);
         self.heard = BuyerActivity { earliest: at, latest, may_be_gone: false, is_gone: false };
     }
 
-    /// The buyer holds something from now on.
+    /// Records that the buyer has a hold.
     pub(super) fn record_hold(&mut self, at: Timestamp) {
         self.heard.latest = self.heard.latest.map(|latest| latest.max(at));
         (self.heard.may_be_gone, self.heard.is_gone) = (false, false);
@@ -60,7 +60,7 @@ impl Ticket {
 }
 
 impl QueueModel {
-    /// Takes a report of a gateway.
+    /// Applies a gateway's presence report.
     pub(super) fn report(&mut self, received: &[TicketNumber], now: Timestamp, holders: &BTreeSet<TicketNumber>) {
         for &number in received {
             if let Ok(ticket) = self.ticket(number)
@@ -85,7 +85,7 @@ impl QueueModel {
         }
     }
 
-    /// Counts who takes room. `holders` are the tickets with which something is held.
+    /// Counts the buyers who use capacity. `holders` are the tickets with an active hold.
     pub(super) fn room(&self, holders: &BTreeSet<TicketNumber>) -> Occupancy {
         let mut room = Occupancy::default();
         for (Ticket { heard: received, .. }, number) in self.tickets.iter().zip(1..).filter(|(ticket, _)| is_inside(ticket.state))
@@ -100,7 +100,7 @@ impl QueueModel {
         room
     }
 
-    /// Checks, after somebody was called, that there was room, and that everybody called can find a seat.
+    /// After a call, checks that the concurrency limit holds and that every called buyer can find a seat.
     pub(super) fn check_capacity(&self, free: Option<u64>, holders: &BTreeSet<TicketNumber>) -> Result<(), String> {
         let (room, max) = (self.room(holders), u64::from(self.sale.admission.active_max));
         if room.taken_min > max {
@@ -114,8 +114,8 @@ impl QueueModel {
         }
     }
 
-    /// Checks, after an entry of the log, that the line does not stand still without a reason. `free` are the seats that
-    /// the line may call buyers to.
+    /// After a log entry, checks that the queue has not stalled without a reason. `free` is the number of seats that
+    /// limits admission.
     pub(super) fn check_progress(
         &mut self,
         now: Timestamp,
@@ -157,7 +157,7 @@ mod tests {
         Admission { rate_per_minute: 6_000, active_max, claim_ttl, session_ttl }
     }
 
-    /// One at a time may be inside. The first goes in and is never heard of again.
+    /// With a concurrency limit of one, the first buyer is admitted and then stays idle.
     fn silence(stage: &mut Stage) -> Vec<Look> {
         let showtime = stage.showtime();
         let mut looks = vec![stage.join(1), stage.join(2), stage.claim(1, 1)];

@@ -7,11 +7,11 @@ use vestibule_engine::{GroupId, Timestamp};
 
 /// How long a new leader may take until it has compared clocks and its followers have caught up.
 const SETTLING: Duration = Duration::from_secs(2);
-/// How late something may be: clocks are a little off, and an entry has to be agreed on.
+/// The allowed delay, which covers small clock skew and the time to commit an entry.
 const LATE_MAX: Duration = Duration::from_millis(750);
 
-/// `election` is how long one may take: a leader that offers its leadership proposes nothing more, and if the offer fails
-/// it is still taken for the leader until the next is elected.
+/// `election` is the maximum duration of an election. A leader stops proposing during a leadership transfer, and if the
+/// transfer fails, it still counts as the leader until a successor is elected.
 pub(super) fn check(
     now: Duration,
     election: Duration,

@@ -13,7 +13,7 @@ use vestibule_gateway::GatewayConfig;
 const SETTLING: Duration = Duration::from_secs(5);
 /// How long an event may take from the leader to a gateway.
 const PROPAGATION_MAX: Duration = Duration::from_millis(750);
-/// While a gateway fetches a new status, it shows one of up to this many times the age that is set.
+/// While refreshing, a gateway may serve a status up to this multiple of the configured maximum age.
 const STALE_FACTOR: u32 = 4;
 
 /// A gateway with its start count, and a showtime.
@@ -28,7 +28,7 @@ pub(super) struct Fresh {
     shown: BTreeMap<Source, Vec<(Duration, Sequence)>>,
 }
 
-/// The last sequence from before a time, and when it came.
+/// The last sequence number recorded before `time`, with its time.
 fn last_before(list: Option<&Vec<(Duration, Sequence)>>, time: Duration) -> Option<(Duration, Sequence)> {
     let list = list?;
     list[..list.partition_point(|(at, _)| *at < time)].last().copied()
@@ -83,7 +83,7 @@ mod tests {
     use crate::checkers::stage::{Stage, blank_visit, visit_of};
     use crate::visits::{LineSeen, Visit};
 
-    /// A visit of the line at gateway 1 in this life, this many seconds after the beginning.
+    /// A queue status request to gateway 1, `seconds` into the run. `life` is the gateway's start count.
     fn seen(showtime: ShowtimeId, seconds: usize, life: u64, sequence: Sequence) -> Look {
         let visit = Visit { number: 500 * seconds, through: Some((1, life)), ..blank_visit() };
         let said = Said::Line(LineSeen { showtime, sequence, cursor: 0, joined: 0, entrants: 0 });

@@ -14,17 +14,17 @@ use vestibule_engine::{GroupId, Timestamp};
 /// Start times of the current healthy periods, derived from the injected faults.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Health {
-    /// Groups that have one leader, and no fault on it or on a majority of their voters.
+    /// Groups with a single fault-free leader and a fault-free quorum.
     pub(crate) led_since: BTreeMap<GroupId, Duration>,
     /// Since when every group has had a healthy leader, with all machines up and no active fault.
     pub(crate) calm_since: Option<Duration>,
-    /// The payment provider answers at once, and loses nothing.
+    /// Whether the payment provider responds immediately and loses no messages.
     pub(crate) is_provider_well: bool,
 }
 
-/// The checkers of lateness.
+/// The liveness checkers.
 pub(crate) struct Timely {
-    /// The longest that an election takes.
+    /// The maximum duration of an election.
     election: Duration,
     fresh: fresh::Fresh,
     pub(crate) refunds: refunds::Refunds,
@@ -39,7 +39,7 @@ impl Timely {
         }
     }
 
-    /// Checks the world after a step. `due` says when the next thing falls due in each group, by a replay of its log.
+    /// Checks the world after a step. `due` holds each group's next deadline, according to the log replay.
     pub(crate) fn observe(
         &mut self,
         look: &Look,
@@ -53,7 +53,7 @@ impl Timely {
     }
 }
 
-/// The simulated time at which a right clock shows this.
+/// Converts a timestamp to simulated time, assuming no clock skew.
 pub(crate) fn time_of(stamp: Timestamp) -> Duration {
     Duration::from_millis(stamp.0).saturating_sub(EPOCH)
 }

@@ -8,16 +8,17 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 use vestibule_engine::{GroupId, MoneyUnderWay, OrderId, PaymentOutcome, ShardAnswer, ShardQuery};
 
-/// A gateway may still wait half a minute for a call to the provider from before, and makes a round every five seconds.
+/// The allowed delay. A gateway may still wait 30 seconds for an earlier provider call, and reconciles every five
+/// seconds.
 const LATE_MAX: Duration = Duration::from_secs(40);
-/// How long gateways wait before they give up a payment that the provider has not heard of.
+/// How long gateways wait before abandoning a payment that is unknown to the provider.
 const UNKNOWN_PAYMENT_TIMEOUT: Duration = Duration::from_secs(60);
-/// How often the groups are asked.
+/// The interval for polling the groups.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 #[derive(Default)]
 pub(crate) struct Refunds {
-    /// Orders for which the provider took money. The buyers of all others record their refunds themselves.
+    /// Orders that the provider charged. For other orders, the buyers record refunds themselves.
     charged: BTreeSet<OrderId>,
     next: Duration,
     well_since: Option<Duration>,
@@ -25,7 +26,7 @@ pub(crate) struct Refunds {
 }
 
 impl Refunds {
-    /// Whether no money was under way at the last look.
+    /// Whether no payment or refund was pending at the last poll.
     pub(crate) fn is_done(&self) -> bool {
         self.is_done
     }
@@ -56,7 +57,7 @@ impl Refunds {
     }
 }
 
-/// The first page of what each shard's leader has under way.
+/// The first page of pending payments and refunds from each shard's leader.
 fn under_way(look: &Look) -> impl Iterator<Item = MoneyUnderWay> {
     let leads =
         |node, group| look.nodes.get(node).and_then(|seen| seen.groups.get(group)).is_some_and(|it| it.is_leader);

@@ -1,4 +1,4 @@
-//! Visitors who pay on the provider's page.
+//! Visitors who pay on the provider's hosted payment page.
 
 use super::Visitor;
 use crate::ledger::Choice;
@@ -11,10 +11,10 @@ use vestibule_client::{IdempotencyKey, PaymentStatus, Token};
 use vestibule_engine::OrderId;
 use vestibule_engine::PaymentOutcome::{Failed, Succeeded};
 
-/// How often a visitor asks before giving up.
+/// The number of attempts before a visitor gives up.
 const TRIES_MAX: usize = 3;
 
-/// A browser's tab that was sent to the provider.
+/// A browser tab that was redirected to the provider.
 struct Tab {
     key: IdempotencyKey,
     /// The reference of the page.
@@ -22,10 +22,10 @@ struct Tab {
 }
 
 impl Visitor<'_> {
-    /// Goes to the provider's page, does one of many things there, and may come back.
+    /// Opens the hosted payment page, takes a random action there and may return to the shop.
     pub(super) async fn pay_on_hosted_page(&mut self, access: &Token, order: OrderId) {
         let Some(tab) = self.open_tab(access, order).await else {
-            // A group at an older level has no pages.
+            // A group at an older level does not support hosted payments.
             return self.pay(access, order, "tok_ok").await;
         };
         let (books, paid) = (&self.shop.web.books, Choice::Now(Succeeded));
@@ -42,7 +42,7 @@ impl Visitor<'_> {
                 let outcome = if self.percent(75) { Succeeded } else { Failed };
                 books.choose(&tab.page, Choice::Later(outcome, self.browser.dice.millis(0..=8_000)));
                 if self.percent(30) {
-                    // They do not want to wait for the bank.
+                    // The visitor pays by card instead of waiting for the bank.
                     self.pay_once(access, order, "tok_ok").await;
                 }
             }
@@ -56,7 +56,7 @@ impl Visitor<'_> {
                 books.choose(&tab.page, paid);
             }
             74..=83 => {
-                // A second tab pays with a token, before the page is paid or just when it is.
+                // A second tab pays with a token, before or at the same time as the hosted payment.
                 if self.percent(50) {
                     books.choose(&tab.page, Choice::LastMoment);
                 }
@@ -73,7 +73,7 @@ impl Visitor<'_> {
         if self.percent(60) {
             self.request_payment_page(access, order, &tab.key).await;
             if self.percent(30) {
-                // The page may have taken a wrong sum, so that the order is still unpaid.
+                // The page may have charged the wrong amount, leaving the order unpaid.
                 self.pay_once(access, order, "tok_ok").await;
             }
         }
@@ -84,7 +84,8 @@ impl Visitor<'_> {
         self.request_payment_page(access, order, &key).await.map(|page| Tab { key, page })
     }
 
-    /// Opens a payment, or asks how the one under this key stands. Gives its page, if that can be paid.
+    /// Starts a payment, or fetches the status of the one with this idempotency key. Returns its page if it is still
+    /// payable.
     async fn request_payment_page(&mut self, access: &Token, order: OrderId, key: &IdempotencyKey) -> Option<String> {
         for _ in 0..TRIES_MAX {
             let headers = vec![

@@ -36,7 +36,7 @@ pub struct About {
     pub sold_out: Vec<String>,
     /// The ids of events whose upcoming showtimes are all cancelled.
     pub canceled: Vec<String>,
-    /// Facts about the page's event.
+    /// Practical information about the page's event.
     pub facts: Facts,
     /// The venue's location and accessibility, if the event has only one venue.
     pub way: VenueAccess,
@@ -82,13 +82,13 @@ pub struct Change {
     pub reason: String,
 }
 
-/// Facts about an event.
+/// Practical information about an event.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Facts {
-    /// How long it lasts, in minutes.
+    /// The running time, in minutes.
     pub length: Option<u32>,
-    /// The minutes of its interval; 0 if there is none.
+    /// The length of the interval in minutes, or 0 if there is none.
     pub interval: Option<u32>,
     /// How many minutes before the start the doors open.
     pub doors: Option<u32>,
@@ -112,7 +112,7 @@ pub struct VenueAccess {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct TicketDetails {
-    /// The short link that opens the order anywhere, and its code.
+    /// The URL and code of the short link that opens the order on any device.
     pub link: Option<(String, String)>,
     /// Whether the page was opened through the short link. If so, the page cannot replace the link.
     pub by_link: bool,
@@ -122,7 +122,7 @@ pub struct TicketDetails {
     pub number: String,
     /// Whether prices and the buyer's name are left out.
     pub gift: bool,
-    /// For each pass: `wheelchair`, `companion`, or nothing.
+    /// The accessibility label of each pass: `wheelchair`, `companion` or `None`.
     pub marks: Vec<Option<&'static str>>,
     /// When the doors open.
     pub doors_at: Option<Moment>,
@@ -132,6 +132,6 @@ pub struct TicketDetails {
     pub paths: BTreeMap<String, String>,
     /// Completed and pending refunds, by order id.
     pub returned: BTreeMap<String, Money>,
-    /// An invalid code that the visitor entered, and whether it was replaced.
+    /// A rejected short link code that the visitor entered, and whether the reason is that the link has been replaced.
     pub wrong_code: Option<(String, bool)>,
 }

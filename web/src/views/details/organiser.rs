@@ -52,7 +52,7 @@ pub struct TermsDetails {
     pub has_email_limit: bool,
     /// The number of the event's other upcoming showtimes.
     pub other_dates: u64,
-    /// Whether the limits also apply to the other showtimes.
+    /// Whether the limits also apply to the event's other showtimes.
     pub is_for_all_dates: bool,
     /// The showtimes whose limits could not be changed.
     pub failed_dates: Vec<Moment>,
@@ -70,7 +70,8 @@ pub struct TermsDetails {
 pub struct BlockedSeatsDetails {
     /// The blocks that were just released, for undo.
     pub undo: Vec<SeatsUndo>,
-    /// The id of the replaced showtime that sold a block's seats, keyed by the block's first seat.
+    /// Identifies blocks whose seats were sold for a showtime that this one replaced. Maps the block's first seat to
+    /// that showtime's id.
     pub sold_in: BTreeMap<String, String>,
     /// Submitted seats that are already blocked for another reason.
     pub overlaps: Vec<SeatsUndo>,
@@ -116,11 +117,11 @@ pub struct OrderDetails {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct GuestListDetails {
-    /// Extra data for each row.
+    /// The highlighted last name and the number of wheelchair spaces for each row.
     pub marks: Vec<GuestMarks>,
-    /// Seats blocked for a named party.
+    /// Seats blocked for a named person or group.
     pub blocks: Vec<HeldSeats>,
-    /// The ids of replaced showtimes, whose guests also attend.
+    /// The ids of the showtimes that this one replaced. Their tickets are valid for this showtime.
     pub replaced_showtimes: Vec<String>,
 }
 
@@ -164,7 +165,7 @@ pub struct PlannerDetails {
     pub overlaps: Vec<ShowtimeListRow>,
     /// The ids of overlapping showtimes that use another seating plan and cannot be replaced.
     pub other_plans: Vec<String>,
-    /// The answers given so far, by the id of the other showtime: `replace` or `beside`.
+    /// The organiser's choice for each overlapping showtime, keyed by showtime id: `replace` or `beside` (keep both).
     pub overlap_answers: BTreeMap<String, String>,
     /// For a copied showtime: whether it inherits the original's blocked seats.
     pub inherits_blocks: Option<bool>,

@@ -34,9 +34,9 @@ pub struct ShowtimeStatsView {
     pub sold_percent: u64,
     /// When the sale opened, if it has.
     pub opened_at: Option<Moment>,
-    /// Sold in the first ten minutes, the first hour and the first day.
+    /// The quantity sold in the first ten minutes, hour and day.
     pub sold_within: [u64; 3],
-    /// For 25, 50, 90 and 100 per cent: the seconds until they were sold.
+    /// Pairs of a percentage (25, 50, 90 or 100) and the seconds it took to sell that percentage.
     pub sold_after: Vec<(u64, Option<u64>)>,
     /// Gross revenue.
     pub gross: Money,
@@ -51,13 +51,13 @@ pub struct ShowtimeStatsView {
 pub struct FunnelStep {
     /// `queued`, `called`, `entered`, `chose`, `ordered` or `paid`.
     pub name: String,
-    /// How many got at least this far.
+    /// The number of buyers who reached this step.
     pub reached: u64,
     /// `reached` as a percentage of the first step.
     pub percent: u64,
-    /// How many are at this step now.
+    /// The number of buyers currently at this step.
     pub still: u64,
-    /// How many dropped out at this step.
+    /// The number of buyers who dropped out at this step.
     pub gave_up: u64,
 }
 
@@ -85,7 +85,7 @@ pub struct ShowChoice {
     pub title: String,
     /// When it begins.
     pub starts_at: Moment,
-    /// Whether it is compared now.
+    /// Whether the showtime is selected for comparison.
     pub is_chosen: bool,
 }
 
@@ -98,10 +98,10 @@ pub struct GuestMarks {
     pub wheelchairs: u32,
 }
 
-/// Seats blocked for a named party.
+/// Seats blocked for a named person or group.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct HeldSeats {
-    /// The party's name.
+    /// The name of the person or group.
     pub name: String,
     /// The channel that the seats are reserved for, if any.
     pub channel: Option<String>,
@@ -137,18 +137,18 @@ pub struct OrderNoteView {
     pub text: String,
     /// The time of the change.
     pub at: Moment,
-    /// How many entries of the order's history come before it; at least 1.
+    /// The number of order history entries that precede this note. At least 1.
     pub after: u64,
 }
 
-/// A current or just released seat block.
+/// A seat block that either still exists or was just released.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SeatsUndo {
     /// The seats, as text.
     pub words: String,
     /// The reason for the block.
     pub reason: String,
-    /// The channel for which they were reserved, if any.
+    /// The sales channel that the seats were reserved for, if any.
     pub channel: Option<String>,
 }
 
@@ -159,11 +159,11 @@ pub struct SeatQuestion {
     pub source: String,
     /// The value in the file.
     pub text: String,
-    /// How many seats it concerns.
+    /// The number of affected seats.
     pub count: u64,
-    /// Those seats, by row.
+    /// The affected seats, by row.
     pub seats: Vec<String>,
-    /// How many more rows there are.
+    /// The number of further rows that are not listed.
     pub more: u64,
     /// The answer that is proposed: `keepBack`, `sell`, `wheelchair`, `companion` or `restrictedView`.
     pub answer: String,
@@ -188,11 +188,11 @@ pub struct AreaPlaces {
 /// The revenue tables of a showtime. The rows of each table add up to the same total.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct RevenueTables {
-    /// By price category. Amounts without a category, such as refunds, have an unnamed row.
+    /// Revenue by price category. Amounts without a category, such as refunds, have an unnamed row.
     pub categories: Vec<RevenueRow>,
-    /// By the day on which the money moved.
+    /// Revenue by transaction date.
     pub days: Vec<RevenueRow>,
-    /// By channel.
+    /// Revenue by sales channel.
     pub channels: Vec<RevenueRow>,
     /// The total.
     pub total: RevenueRow,

@@ -36,7 +36,7 @@ pub struct PageDetails {
     pub channels: EnabledChannels,
     /// The member viewing an organiser page. If `None`, the page offers all actions.
     pub member: Option<CurrentMember>,
-    /// Queue and seats: the entry requirements for a visitor who has not joined yet.
+    /// The entry requirements, shown on the queue and seat pages to a visitor who has not joined yet.
     pub entry_requirements: Option<EntryRequirements>,
     /// The ids of the page's showtimes that have only wheelchair spaces and companion seats left.
     pub only_accessible: Vec<String>,

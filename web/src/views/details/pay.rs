@@ -11,7 +11,7 @@ pub struct PayDetails {
     pub until: u64,
     /// Why the visitor's seats are no longer held, if that is known.
     pub loss: Option<Loss>,
-    /// If the checkout's seats are no longer held: whether they can be held again.
+    /// Whether the seats can be held again. Set only if the hold has ended.
     pub retake: Option<Retake>,
     /// A suggested correction of the email address.
     pub meant: Option<String>,
@@ -36,9 +36,9 @@ pub struct PayDetails {
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Loss {
-    /// Time ran out.
+    /// The hold expired.
     Time,
-    /// The buyer removed them in another tab or on another device.
+    /// The buyer removed the seats in another tab or on another device.
     Removed,
     /// The browser has lost the cookie that identifies the buyer.
     Cookies,
@@ -49,9 +49,9 @@ pub enum Loss {
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Retake {
-    /// All of them are free.
+    /// All of the seats are available.
     Free,
-    /// Somebody else has at least one.
+    /// Another buyer has taken at least one of the seats.
     Taken,
     /// The visitor may no longer choose seats.
     Outside,

@@ -9,9 +9,10 @@ use serde::Serialize;
 pub struct QueuePageDetails {
     /// Whether positions are drawn among all buyers who join before the opening.
     pub draw: bool,
-    /// For a FIFO queue: the end of the initial period in which positions are drawn.
+    /// The end of a FIFO queue's initial period. Buyers who join by then get random positions, and later buyers follow
+    /// in join order.
     pub lots_until: Option<Moment>,
-    /// Set during that initial period.
+    /// The countdown to the end of the initial period, while that period lasts.
     pub lots: Option<Lots>,
     /// The visitor's position, if known before the opening.
     pub place: Option<u64>,
@@ -23,7 +24,7 @@ pub struct QueuePageDetails {
     pub has_beacon: bool,
     /// Whether a new buyer would have to wait, even if the queue is empty.
     pub is_busy: bool,
-    /// Why the queue moves more slowly than people expect, if it does.
+    /// The reason why the queue is moving slowly, if any.
     pub delay: Option<Delay>,
     /// The visitor's status in other queues. `None` on pages that are not for buyers.
     pub turns: Option<Vec<Turn>>,
@@ -34,7 +35,7 @@ pub struct QueuePageDetails {
 #[serde(tag = "is", rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Delay {
-    /// Few people may choose seats at the same time.
+    /// The limit on concurrent buyers is low.
     Slow {
         /// The limit on concurrent buyers.
         room: u32,
@@ -53,7 +54,7 @@ pub enum Turn {
         /// The showtime.
         show: Show,
     },
-    /// The visitor waits.
+    /// The visitor is waiting in the queue.
     Waiting {
         /// The showtime.
         show: Show,
@@ -68,12 +69,12 @@ pub enum Turn {
     Called {
         /// The showtime.
         show: Show,
-        /// The id of the ticket, which the form `claim` sends.
+        /// The queue ticket's id, which the `claim` form submits.
         ticket: String,
         /// Seconds left to claim the ticket.
         left: u64,
     },
-    /// The visitor may choose seats, or has some to pay for.
+    /// The visitor is admitted and is choosing or paying for seats.
     Inside {
         /// The showtime.
         show: Show,
@@ -94,12 +95,13 @@ pub enum Turn {
     },
 }
 
-/// The first minute of a FIFO queue. Buyers who join during it get their positions by a draw.
+/// The first minute of a FIFO queue. Buyers who join in this period get random positions, and later buyers follow in
+/// join order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Lots {
-    /// When it ends.
+    /// When the period ends.
     pub until: Moment,
-    /// Seconds until then.
+    /// The seconds remaining in the period.
     pub left: u64,
 }
 
@@ -120,6 +122,6 @@ pub struct DrawDetails {
 pub struct MovedDraw {
     /// The latest time that was announced.
     pub from: Moment,
-    /// When it was moved last.
+    /// When the draw was last rescheduled.
     pub at: Moment,
 }

@@ -14,9 +14,9 @@ pub struct SeatDetails {
     pub by_code: BTreeMap<String, bool>,
     /// Whether the venue has wheelchair spaces or companion seats.
     pub has_spaces: bool,
-    /// The hold duration in seconds; 0 hides it.
+    /// The hold duration in seconds. If 0, the page does not show a duration.
     pub hold_seconds: u64,
-    /// The most tickets that one person may have.
+    /// The maximum number of tickets per person.
     pub person_max: u32,
     /// The visitor's number of tickets, excluding the basket.
     pub bought: u32,
@@ -41,7 +41,7 @@ pub enum SeatKind {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct SeatOffer {
-    /// Why these seats, or none, are suggested.
+    /// The reason for the suggestion, or for the lack of one.
     pub reason: OfferReason,
     /// How many seats the visitor wants.
     pub wanted: u32,
@@ -62,7 +62,7 @@ impl SeatOffer {
     }
 }
 
-/// Why seats are offered, or none.
+/// The reason for a seat suggestion, or for the lack of one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -77,9 +77,9 @@ pub enum OfferReason {
     Elsewhere,
     /// The visitor's access code unlocks no matching seats.
     BeyondCode,
-    /// No seat next to the basket's seats is free, but the whole party can sit together here.
+    /// No seat next to those in the basket is free, but the suggested seats fit the whole party together.
     MoveTogether,
-    /// No seat next to the basket's seats is free, and this is the nearest one.
+    /// No seat next to those in the basket is free, so the nearest free seat is suggested.
     Nearest,
     /// Fewer seats are left than requested.
     TooFew,

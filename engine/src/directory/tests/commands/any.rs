@@ -7,7 +7,7 @@ use crate::*;
 use std::sync::Arc;
 
 impl SeededRng {
-    /// A random id among the `made` existing ones, or occasionally a nonexistent id.
+    /// A random id from 1 to `made`, or occasionally a nonexistent id.
     pub(super) fn number(&mut self, made: u64) -> u64 {
         if self.one_in(12) { self.pick(&[0, made + 1, 99]) } else { 1 + self.below(made.max(1)) }
     }

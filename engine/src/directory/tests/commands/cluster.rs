@@ -234,7 +234,7 @@ fn set_node_state_entry() -> Entry {
         refusal_cases: || {
             vec![
                 row!(SetNodeState, "NoSuchNode", |args| args.node = NodeNumber(9)),
-                // A node that is removed is in no placement.
+                // A removed node cannot be part of a placement.
                 exclusive_with(
                     row!(
                         SetNodeState,

@@ -51,7 +51,7 @@ pub(super) struct Entry {
     /// Golden samples, whose bytes must never change. The samples of all commands are applied in order of their
     /// numbers, and all succeed. The hundreds digit is the level that introduced the sample.
     samples: Vec<(u32, DirectoryCommand)>,
-    /// Instances that succeed in the state of [`base`], each with its extra setup.
+    /// Instances that succeed in the state of [`base_state`], each with its extra setup.
     valid_cases: Vec<(DirectoryCommand, Prepare)>,
     /// Every refusal case for those instances.
     refusal_cases: fn() -> Vec<DirectoryRow>,

@@ -55,7 +55,8 @@ fn schedule_showtime_entry() -> Entry {
 fn schedule_accessible_entry() -> Entry {
     Entry {
         verb: "reserve",
-        // `reserve g1/2 hours=24 …` is `publish g1/2 …` with hours, `reserve event1 hours=24 …` is `schedule event1 …`.
+        // `reserve g1/2 hours=24 …` is like `publish g1/2 …`, and `reserve event1 hours=24 …` is like `schedule event1
+        // …`. Both add the accessible-seating hours.
         read: |words| {
             let is_draft = words.plain.iter().any(|word| word.contains('/'));
             let planned = match read(if is_draft { "publish" } else { "schedule" }, words) {
@@ -104,7 +105,8 @@ fn schedule_accessible_entry() -> Entry {
 fn schedule_overlapping_entry() -> Entry {
     Entry {
         verb: "overlap",
-        // `overlap event1 … beside=g1/1 replaces=g2/2` is `schedule event1 …`, and a draft is published in the same way.
+        // `overlap event1 … beside=g1/1 replaces=g2/2` is like `schedule event1 …` with declared overlaps. Given a
+        // draft instead of an event, it publishes the draft.
         read: |words| {
             let DirectoryCommand::ScheduleAccessible(ScheduleAccessible { planned, .. }) = read("reserve", words)
             else {

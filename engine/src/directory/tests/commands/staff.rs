@@ -1,4 +1,4 @@
-//! The command about teams and keys.
+//! The command that changes teams and keys.
 
 use super::*;
 use crate::identity::tests::{api_key, key_rotation};

@@ -48,7 +48,7 @@ pub(super) struct Entry {
     /// Golden samples, whose bytes must never change. The samples of all commands are applied in order of their
     /// numbers, and most are valid at that point.
     samples: Vec<(u32, ShardCommand)>,
-    /// Instances that succeed in the state of [`base`], each with its extra setup.
+    /// Instances that succeed in the state of [`base_state`], each with its extra setup.
     valid_cases: Vec<(ShardCommand, Prepare)>,
     /// Every refusal case for one of those instances.
     refusal_cases: fn(&ShardCommand) -> Vec<ShardRow>,

@@ -498,7 +498,7 @@ pub(super) fn parse_order(words: &[&str]) -> OrderId {
     OrderId::new(GROUP, words[0][1..].parse().unwrap())
 }
 
-/// `o1 p1 ok 5000`, with a currency at the end if it is not the euro.
+/// Parses `o1 p1 ok 5000`. An optional currency may follow; the default is euros.
 fn parse_payment(words: &[&str]) -> (PaymentId, PaymentOutcome, Money) {
     let outcome = if words[2] == "ok" { PaymentOutcome::Succeeded } else { PaymentOutcome::Failed };
     let currency = Currency::new(words.get(4).copied().unwrap_or("EUR")).unwrap_or(Currency(*b"???"));

@@ -1,4 +1,4 @@
-//! Every kind of refusal and event, so that none is forgotten: a new one does not compile until it is added here.
+//! Lists every kind of refusal and event, for coverage checks. This file fails to compile if a variant is missing.
 
 use crate::*;
 

@@ -544,7 +544,7 @@ fn run_half_of_seeds(number: u64, usual: u64) {
     let wanted = command_count(usual) / 2;
     let (mut seed, mut played) = (number, 0);
     while played < wanted {
-        // Occasionally a long run, in which pages fill.
+        // Some runs are long enough to fill pages.
         let count = match seed {
             _ if seed % 200 < 2 => 1_100,
             _ if seed % 40 < 2 => 500,

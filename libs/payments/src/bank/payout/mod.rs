@@ -45,7 +45,7 @@ pub enum Verdict {
 /// The result of reconciling a payout report with the ledger.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Comparison {
-    /// One for each row.
+    /// One verdict per report row.
     pub verdicts: Vec<Verdict>,
     /// The indexes of ledger lines that the report lacks. Only lines of the same payment accounts, between the first
     /// and last matched line, are considered.

@@ -38,7 +38,7 @@ struct Columns {
     gross: MoneyColumns,
     /// The amount that the buyer paid, in reports whose gross amount is already converted.
     paid: MoneyColumns,
-    /// The gross in the currency of the payout.
+    /// The gross amount in the payout currency.
     settled: MoneyColumns,
     fee: Option<usize>,
     is_mollie: bool,

@@ -12,7 +12,7 @@ txn_4,2027-01-04 10:00:00,eur,-2.00,0.00,-2.00,fee,,
 txn_5,2027-01-05 10:00:00,eur,-47.00,0.00,-47.00,payout,po_1,
 ";
 
-/// The lines of one order, a millisecond apart. The charge of a payment is `pi_` and its index.
+/// Builds one order's ledger lines, a millisecond apart. A payment's charge id is `pi_` followed by its index.
 fn ledger(lines: &[(TransactionKind, i64, &str)]) -> Vec<LedgerLine> {
     let line = |(&(kind, amount, reference), at): (&(TransactionKind, i64, &str), u64)| LedgerLine {
         at: Timestamp(at),

@@ -104,7 +104,8 @@ fn find_all<'a, 'input>(node: Node<'a, 'input>, path: &str) -> Vec<Node<'a, 'inp
     })
 }
 
-/// `None` for a DTD, deep nesting or many attributes. No statement has these, and they make parsing costly.
+/// Returns `None` if the XML has a DTD, deep nesting or too many attributes. Real statements have none of these, and
+/// they make parsing expensive.
 fn check_xml_limits(mut rest: &str) -> Option<()> {
     // The cumulative attribute count of each open element.
     let mut open: Vec<usize> = Vec::new();

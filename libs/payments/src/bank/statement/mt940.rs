@@ -90,7 +90,7 @@ fn parse_entry(value: &str, currency: Currency) -> Option<(Date, Money, &str)> {
     // Banks that count 30 days in every month write 30 February.
     let day = if month == 2 && day <= 30 { day.min(Date::new(year, 2, 1).ok()?.days_in_month()) } else { day };
     let (mark, rest) = ["RC", "RD", "C", "D"].iter().find_map(|&mark| Some((mark, rest.strip_prefix(mark)?)))?;
-    // The funds code.
+    // Skip the optional funds code.
     let rest = rest.strip_prefix(|it: char| it.is_ascii_alphabetic()).unwrap_or(rest);
     let (number, rest) = rest.split_at(rest.find(|it: char| it.is_ascii_alphabetic())?);
     let amount = from_decimal(&number.trim_end().replace(',', "."), currency)?.amount;

@@ -79,7 +79,8 @@ impl RawAmount {
         Some(written)
     }
 
-    /// The number with a point and without grouping, if `mark` can be its decimal mark.
+    /// Normalises the number to a decimal point and no thousands separators. Returns `None` if `mark` cannot be its
+    /// decimal separator.
     fn decimal(&self, mark: char) -> Option<String> {
         let (whole, fraction) = self.number.split_once(mark).unwrap_or((&self.number, ""));
         let groups: Vec<&str> = whole.split(if mark == '.' { ',' } else { '.' }).collect();
