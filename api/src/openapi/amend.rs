@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 pub(super) const GROUPS: &[Group] = &[
     Group { name: "Corrections", about: "Reschedule, reprice or cancel a showtime.", calls: corrections },
-    Group { name: "About a show", about: "An event's picture, facts, venues and seller.", calls: about },
+    Group { name: "About a show", about: "An event's picture, details, venues and seller.", calls: about },
     Group { name: "Links to tickets", about: "Open the tickets of an order in any browser.", calls: links },
 ];
 
@@ -19,7 +19,7 @@ fn corrections() -> Vec<Call> {
         call("moveShowtime", "POST /showtimes/{showtime}/move", "Reschedules a showtime.")
             .about(
                 "Tickets stay valid. The closing time of a running sale shifts by the same amount. \
-             Showtimes that this one replaced are rescheduled too.",
+                 Any showtimes replaced by this one are also rescheduled.",
             )
             .takes_idempotency_key()
             .takes::<MoveInput>(json!({"startsAt": "2027-04-10T18:30:00Z", "reason": "The singer is ill."}))

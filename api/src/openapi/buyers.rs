@@ -42,13 +42,13 @@ fn catalogue() -> Vec<Call> {
             .query(
                 "q",
                 text(),
-                "Words in the title, description, city, performers or venue. More than 1,000 bytes match nothing.",
+                "Searches title, description, city, performers and venue. Queries over 1,000 bytes match nothing.",
             )
             .query("order", super::call::one_of(&["made", "next"]), "`next` sorts by next showtime. Default `made`.")
             .query("city", text(), "Only events in this city.")
             .query("category", text(), "Only events of this category.")
-            .query("from", text(), "Only events with a showtime from this time or venue-local date (`2027-03-13`).")
-            .query("to", text(), "Only events with a showtime up to this time or day.")
+            .query("from", text(), "Only events with a showtime at or after this time or venue-local date.")
+            .query("to", text(), "Only events with a showtime up to this time or date (`2027-03-13`).")
             .query("limit", number(1, 1_000), "The page size. Default 50.")
             .query("cursor", text(), "The `nextCursor` of the previous page.")
             .returns::<EventList<'_>>(200, "A page of events"),
@@ -88,7 +88,7 @@ fn showtime_or_draft(schemas: &mut Schemas) -> RefOr<Schema> {
 fn queue() -> Vec<Call> {
     vec![
         call("getLine", "GET /showtimes/{showtime}/queue", "Returns the public status of the queue.")
-            .about("While the sale is unreachable, returns the last known status, with its age in seconds in `Age`.")
+            .about("If the sale is unreachable, returns the last known status. `Age` gives its age in seconds.")
             .returns::<StatusBody<'_>>(200, "The queue status"),
         call("watchLine", "GET /showtimes/{showtime}/queue/live", "Streams the queue status as server-sent events.")
             .about("Each `status` event has the body of `GET …/queue`. At most one is sent per second.")
@@ -129,8 +129,9 @@ fn queue() -> Vec<Call> {
             "Extends an admitted buyer's session and returns a new admission token.",
         )
         .about(
-            "The session then ends `sessionSeconds` from now. It can be extended as often as a hold: \
-             see `holdTotalSeconds`. While the buyer has a hold, the session is extended automatically.",
+            "The extended session ends `sessionSeconds` from now. A session allows as many extensions \
+             as a hold (see `holdTotalSeconds`). While the buyer has a hold, the session is extended \
+             automatically.",
         )
         .takes_idempotency_key()
         .returns::<AdmissionGrant>(200, "The token")
@@ -154,8 +155,9 @@ fn queue() -> Vec<Call> {
         .errors(&[Code::TicketOver, Code::InvalidIdempotencyKey]),
         call("getDraw", "GET /showtimes/{showtime}/queue/draw", "Returns the public, verifiable record of the draw.")
             .about(
-                "Before the opening, the record has only the commitment. The entrants are added next, \
-                 then the result. Check it with `vestibule draw verify`.",
+                "Before the opening, the record contains only the commitment (the hash of the draw's secret). \
+                 The entrants and then the result are added later. \
+                 Verify the record with `vestibule draw verify`.",
             )
             .returns::<DrawBody>(200, "The record so far")
             .errors(&[Code::NoLine]),

@@ -272,7 +272,7 @@ const fn describe_callers(who: Who) -> &'static str {
     match who {
         Who::Anybody => "Anybody, without a token",
         Who::Owner => "Any authenticated caller, for their own resources",
-        Who::OwnerOrHouse => "The buyer who owns the resource, and the organisation's organisers",
+        Who::OwnerOrHouse => "The buyer who owns the resource, and organisers of the showtime",
         Who::House => "Members and API keys with the required scope, for their own organisation",
         Who::Admin => "Operators of the cluster",
     }
@@ -336,11 +336,11 @@ fn path_param(name: &str, path: &str) -> PathParam {
             PathParam { about: "The name of the channel.", example: json!("press"), not_found_code: None, is_number: false }
         }
         _ if path.contains("/groups/") => {
-            let about = "The number of the group.";
+            let about = "The Raft group id.";
             PathParam { about, example: json!(3), not_found_code: Some(Code::NoSuchGroup), is_number: true }
         }
         _ => {
-            let about = "The number of the node.";
+            let about = "The node id.";
             PathParam { about, example: json!(2), not_found_code: Some(Code::NoSuchNode), is_number: true }
         }
     }

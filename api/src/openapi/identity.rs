@@ -18,10 +18,10 @@ pub(super) const GROUPS: &[Group] = &[
     },
     Group { name: "Accounts", about: "These operations require an account's access token.", calls: accounts },
     Group { name: "Teams", about: "Members, API keys, the audit log, data retention and erasure.", calls: teams },
-    Group { name: "Programs", about: "OAuth 2 and OpenID Connect. A client is an API key.", calls: oauth },
+    Group { name: "Programs", about: "OAuth 2 and OpenID Connect, with API keys as clients.", calls: oauth },
     Group {
         name: "Fair places",
-        about: "Entry rules for joining a queue or, without one, holding seats.",
+        about: "Entry rules control who may join a queue, or hold seats in a sale without a queue.",
         calls: entry_rules,
     },
     Group { name: "Organisations", about: "The tenants of a cluster.", calls: organisations },
@@ -47,8 +47,9 @@ fn sessions() -> Vec<Call> {
     vec![
         call("register", "POST /auth/register", "Creates an account and emails a confirmation link.")
             .about(
-                "If the address is already registered, the response is the same and only the email says so. \
-             An unconfirmed account has a guest's permissions, for 30 days.",
+                "The response does not reveal whether the email address is already registered; \
+                 only the email sent to that address does. \
+                 An unconfirmed account has the permissions of a guest for 30 days.",
             )
             .takes_idempotency_key()
             .takes::<RegisterInput>(json!({"email": EMAIL, "password": PASSWORD, "name": "A. Buyer"}))
@@ -63,8 +64,8 @@ fn sessions() -> Vec<Call> {
         call("refresh", "POST /auth/refresh", "Exchanges a refresh token for new tokens.")
             .about(
                 "Reusing a refresh token ends its session, unless the `Idempotency-Key` is also the same. \
-             Access to an organisation expires a day after the second factor, or an hour after the \
-             last refresh.",
+                 Access to an organisation expires 24 hours after the second factor was verified \
+                 or one hour after the last refresh, whichever comes first.",
             )
             .takes_idempotency_key()
             .takes::<RefreshInput>(json!({"refreshToken": TOKEN}))
@@ -88,7 +89,7 @@ fn sessions() -> Vec<Call> {
                 Code::TooManyTries,
                 Code::InvalidToken,
             ]),
-        call("confirmAddress", "POST /auth/confirm", "Confirms the address of a new account.")
+        call("confirmAddress", "POST /auth/confirm", "Confirms a new account's email address.")
             .takes::<ConfirmInput>(json!({"token": TOKEN}))
             .returns_empty(204, "Confirmed")
             .errors(&[
@@ -107,7 +108,7 @@ fn sessions() -> Vec<Call> {
 
 fn accounts() -> Vec<Call> {
     let needs_recent_sign_in = [
-        call("closeAccount", "DELETE /account", "Deletes the account. Organisations keep their records of its orders.")
+        call("closeAccount", "DELETE /account", "Deletes the account. Organisations keep their order records.")
             .returns_empty(204, "Deleted")
             .errors(&[Code::LastAdmin]),
         call("setPassword", "POST /account/password", "Sets the password, and ends all other sessions.")
@@ -121,7 +122,7 @@ fn accounts() -> Vec<Call> {
         call("setAuthenticator", "POST /account/authenticator", "Sets up a TOTP authenticator as the second factor.")
             .takes_idempotency_key()
             .takes::<AuthenticatorInput>(json!({"secret": "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ", "code": "287082"}))
-            .returns::<RecoveryBody>(200, "The authenticator is set up, and this session counts as two-factor")
+            .returns::<RecoveryBody>(200, "The authenticator is set up, and the session is two-factor verified")
             .errors(&[Code::OutOfBounds]),
         call("removeAuthenticator", "DELETE /account/authenticator", "Removes the TOTP authenticator.")
             .returns_empty(204, "Removed")
@@ -136,7 +137,7 @@ fn accounts() -> Vec<Call> {
             .takes::<AccountPatch>(json!({"reminders": false}))
             .returns::<UserBody>(200, "The account")
             .errors(&[Code::OutOfBounds]),
-        call("listOwnOrders", "GET /account/orders", "Lists your orders, and those with your confirmed address.")
+        call("listOwnOrders", "GET /account/orders", "Lists orders placed with your account or confirmed email.")
             .returns::<OwnOrderList>(200, "The orders"),
         call("exportAccount", "GET /account/export", "Exports all your personal data.")
             .returns::<ExportBody>(200, "The export, as a download"),
@@ -153,11 +154,11 @@ fn accounts() -> Vec<Call> {
             .errors(&[Code::NoSuchSignIn, Code::OtherAddress, Code::AddressTaken]),
         call("prove", "POST /account/proof", "Reauthenticates after a `sign_in_again` error.")
             .takes::<ProofInput>(json!({"secret": "287082"}))
-            .returns_empty(204, "Valid for ten minutes")
+            .returns_empty(204, "Reauthenticated for ten minutes")
             .errors(&[Code::WrongCredentials, Code::TooManyTries]),
         call("listMemberships", "GET /account/memberships", "Lists the organisations you belong to.")
             .returns::<MembershipList>(200, "The memberships"),
-        call("acceptInvitation", "POST /account/memberships", "Accepts an invitation to your confirmed address.")
+        call("acceptInvitation", "POST /account/memberships", "Accepts an invitation sent to your confirmed email.")
             .takes::<TokenInput>(json!({"token": TOKEN}))
             .returns::<MembershipBody>(201, "The membership")
             .errors(&[Code::NoSuchSignIn, Code::OtherAddress, Code::LastAdmin]),
@@ -169,8 +170,8 @@ fn accounts() -> Vec<Call> {
 fn invitation(id: &'static str, route: &'static str, summary: &'static str) -> Call {
     call(id, route, summary)
         .about(
-            "The invitation is single-use, bound to this address and valid for seven days. \
-         It replaces any earlier one.",
+            "The invitation is single-use, bound to this email address and valid for seven days. \
+             It replaces any earlier invitation to the same address.",
         )
         .takes_idempotency_key()
         .takes::<InvitationInput>(json!({"email": "door@theatre.example", "role": "door"}))
@@ -201,7 +202,7 @@ fn teams() -> Vec<Call> {
         call("addApiKey", "POST /api-keys", "Creates an API key. API keys cannot create keys or members.")
             .takes_idempotency_key()
             .takes::<ApiKeyInput>(json!({"name": "Shop", "scopes": ["buyers"], "expiresAt": "2027-06-30T00:00:00Z"}))
-            .returns::<ApiKeyBody>(201, "The key, which is shown only here")
+            .returns::<ApiKeyBody>(201, "The API key, whose secret is returned only once")
             .errors(&[Code::OutOfBounds]),
         call("listApiKeys", "GET /api-keys", "Lists API keys.").returns::<ApiKeyList>(200, "The active keys"),
         call("getApiKey", "GET /api-keys/{key}", "Returns an API key.")
@@ -219,7 +220,7 @@ fn teams() -> Vec<Call> {
             .takes::<RetentionInput>(json!({"months": 24}))
             .returns::<RetentionBody>(200, "The setting")
             .errors(&[Code::OutOfBounds]),
-        call("erase", "POST /erasures", "Erases name and email from all your orders with an address, now.")
+        call("erase", "POST /erasures", "Immediately erases a buyer's name and email address from your orders.")
             .takes::<AddressInput>(json!({"email": EMAIL}))
             .returns::<ErasedBody>(200, "The result")
             .errors(&[Code::OutOfBounds]),
@@ -251,7 +252,7 @@ fn oauth() -> Vec<Call> {
         call(
             "getUserInfo",
             "GET /auth/userinfo",
-            "Returns the user of an `authorization_code` access token, which is valid only here.",
+            "Returns the user of an `authorization_code` access token. No other endpoint accepts that token.",
         )
         .returns_as(200, "application/json", Some(free_form_object), "The OpenID Connect UserInfo response")
         .errors(&[Code::InvalidToken]),
@@ -284,11 +285,12 @@ fn entry_rules() -> Vec<Call> {
             "Submits an invitation code or proof of work before joining.",
         )
         .about(
-            "Each code, email address and sign-in admits one person. Accounts and shop-authenticated \
-             buyers need this request only for a code or proof of work.",
+            "Each invitation code, email address or external identity can be used by only one buyer. \
+             Signed-in buyers, including those authenticated by your shop, need this request only \
+             to submit an invitation code or proof of work.",
         )
         .takes_optional::<PassInput>(json!({"code": "7Q2M-X9AB-CDEF"}))
-        .returns_empty(204, "You may take part")
+        .returns_empty(204, "The buyer may enter the sale")
         .errors(&[Code::NotEligible, Code::NoSuchInvitationCode, Code::AlreadyUsed]),
         call(
             "getChallenge",
@@ -314,7 +316,7 @@ fn organisations() -> Vec<Call> {
     vec![
         call("listOrganisations", "GET /admin/organisations", "Lists the organisations.")
             .returns::<OrganisationList>(200, "All organisations"),
-        call("addOrganisation", "POST /admin/organisations", "Creates an organisation, unless the name exists.")
+        call("addOrganisation", "POST /admin/organisations", "Creates an organisation, unless its name is taken.")
             .takes_idempotency_key()
             .takes::<OrganisationInput>(json!({"name": "Theatre Royal"}))
             .returns::<OrganisationBody>(201, "The organisation")
@@ -322,7 +324,7 @@ fn organisations() -> Vec<Call> {
         call(
             "changeOrganisation",
             "PATCH /admin/organisations/{organisation}",
-            "Renames, closes or reopens an organisation. Upcoming showtimes prevent closing.",
+            "Renames, closes or reopens an organisation. Closing fails if it has upcoming showtimes.",
         )
         .takes::<OrganisationPatch>(json!({"name": "New Theatre Royal"}))
         .returns::<OrganisationBody>(200, "The organisation")

@@ -113,10 +113,10 @@ pub fn document(rights: &[Right]) -> OpenApi {
     let components = ComponentsBuilder::new()
         .schemas_from_iter(schemas.finish())
         .security_scheme(call::TOKEN, SecurityScheme::Http(HttpBuilder::new().scheme(HttpAuthScheme::Bearer).build()))
-        .security_scheme(call::BUYER, cookie("session", "A buyer's browser. On https the name begins with `__Host-`."))
+        .security_scheme(call::BUYER, cookie("session", "A buyer's session cookie. Prefixed with `__Host-` on HTTPS."))
         .security_scheme(
             call::ORGANISER,
-            cookie("organiser", "The browser of an organiser or operator. On https the name begins with `__Host-`."),
+            cookie("organiser", "An organiser's or operator's session cookie. Prefixed with `__Host-` on HTTPS."),
         );
     OpenApiBuilder::new()
         .info(info)

@@ -36,8 +36,8 @@ fn transfers() -> Vec<Call> {
             .returns_empty(204, "Disabled"),
         call("confirmTransfer", "POST /orders/{order}/transfers", "Records a received bank transfer.")
             .about(
-                "Partial payments accumulate. Overpayments, and payments for an order that has ended \
-             and lost its seats, are owed back to the buyer.",
+                "Partial payments accumulate. An overpayment must be refunded, as must a payment \
+                 that arrives after the order has ended and lost its seats.",
             )
             .requires_idempotency_key()
             .takes::<ArrivedInput>(json!({"amount": {"amount": 9000, "currency": "EUR"}}))
@@ -48,7 +48,7 @@ fn transfers() -> Vec<Call> {
                 "Send the file as the raw body: CAMT.053, MT940 or CSV, at most 16 MiB and 20,000 lines. \
              Importing it again is safe.",
             )
-            .query("currency", text(), "The currency of a file that names none. Default `EUR`.")
+            .query("currency", text(), "The currency to assume if the file has none. Default `EUR`.")
             .takes_as("application/octet-stream", file, Value::Null)
             .returns::<StatementBody>(200, "The result for each line")
             .errors(&[Code::UnreadableFile]),

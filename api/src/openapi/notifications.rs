@@ -12,7 +12,7 @@ use crate::code::Code;
 use serde_json::json;
 
 pub(super) const GROUPS: &[Group] = &[
-    Group { name: "Tickets on paper", about: "Documents are rendered in the `Accept-Language`.", calls: files },
+    Group { name: "Tickets on paper", about: "`Accept-Language` selects the document language.", calls: files },
     Group {
         name: "Mail",
         about: "Emails use the `Accept-Language` that the buyer sent with the order or contact details.",
@@ -55,8 +55,8 @@ fn mail() -> Vec<Call> {
             "Requests a notification when the ticket is called.",
         )
         .about(
-            "Requires an access token. Replaces the previous contact details; empty details remove them. \
-             They are deleted automatically a day after the showtime.",
+            "Requires an access token. Replaces the stored contact details; send empty details to \
+             remove them. Contact details are deleted automatically one day after the showtime.",
         )
         .takes_idempotency_key()
         .takes::<ContactInput>(json!({"email": "buyer@example.org"}))
@@ -92,7 +92,7 @@ fn mail() -> Vec<Call> {
         call(
             "writeToHolders",
             "POST /showtimes/{showtime}/messages",
-            "Emails all current ticket holders, up to 20 times.",
+            "Emails all current ticket holders. Limited to 20 messages per showtime.",
         )
         .about(
             "For essential information about this showtime only. \
@@ -113,14 +113,14 @@ fn mail() -> Vec<Call> {
 
 fn webhooks() -> Vec<Call> {
     vec![
-        call("addEndpoint", "POST /webhook-endpoints", "Adds an endpoint, up to 10.")
+        call("addEndpoint", "POST /webhook-endpoints", "Adds a webhook endpoint. The limit is 10.")
             .about(
-                "The endpoint receives all events after this response. Respond with 2xx within 15 seconds. \
-             A 410, or three days of failures, disables the endpoint.",
+                "The endpoint receives events that occur after it is added, and must respond with 2xx within \
+                 15 seconds. A 410 response, or three days of failures, disables the endpoint.",
             )
             .takes_idempotency_key()
             .takes::<EndpointInput>(json!({"url": "https://shop.example/hooks", "events": ["orders.*"]}))
-            .returns::<EndpointBody>(201, "The endpoint with its secret, which is shown only now")
+            .returns::<EndpointBody>(201, "The endpoint with its secret, which is returned only once")
             .errors(&[Code::OutOfBounds, Code::AtCapacity]),
         call("listEndpoints", "GET /webhook-endpoints", "Lists your endpoints.")
             .returns::<EndpointList>(200, "All endpoints"),
@@ -144,11 +144,11 @@ fn webhooks() -> Vec<Call> {
             .about("For one day, webhooks are signed with both secrets, so you can switch without downtime.")
             .takes_idempotency_key()
             .takes_optional::<SecretInput>(json!({"endFormer": false}))
-            .returns::<EndpointBody>(200, "The endpoint with its secret, which is shown only now"),
+            .returns::<EndpointBody>(200, "The endpoint with its secret, which is returned only once"),
         call(
             "testEndpoint",
             "POST /webhook-endpoints/{endpoint}/test",
-            "Sends an event of the type `webhooks.test`, once.",
+            "Sends a single `webhooks.test` event.",
         )
         .takes_idempotency_key()
         .returns::<DeliveryBody>(200, "The delivery result")
@@ -180,8 +180,9 @@ fn dead_letters() -> Vec<Call> {
             .errors(&[Code::OutOfBounds, Code::NoSuchDelivery]),
         call("removeSink", "DELETE /admin/sinks/{sink}", "Removes a sink that is no longer served by a relay.")
             .about(
-                "Until the sink is removed, groups retain events for it and pages promise messages \
-             that are never sent. Drop its dead letters first.",
+                "A sink is the outbox for one kind of receiver. Until an unused sink is removed, \
+                 the cluster retains its events, and pages announce notifications that are never sent. \
+                 Drop the sink's dead letters before removing it.",
             )
             .returns_empty(204, "Removed")
             .errors(&[Code::InUse]),

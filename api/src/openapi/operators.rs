@@ -23,8 +23,8 @@ fn tokens() -> Vec<Call> {
         call("becomeGuest", "POST /auth/guest", "Creates a guest and returns an access token.")
             .returns::<GuestToken>(201, "The token")
             .about(
-                "Reusing a random UUID as `Idempotency-Key` returns the same guest, \
-             so keep that key as secret as the token.",
+                "If the `Idempotency-Key` is a random UUID, repeating the request returns the same guest. \
+                 Keep that key as secret as the token.",
             )
             .errors(&[Code::GuestsNotAllowed, Code::InvalidIdempotencyKey]),
         call("renewGuest", "POST /auth/guest/renew", "Renews a guest's token before it expires.")
@@ -34,16 +34,16 @@ fn tokens() -> Vec<Call> {
             .returns::<KeySet>(200, "A JSON Web Key Set"),
         call("getPassKeys", "GET /.well-known/pass-keys.json", "Returns the public keys that verify pass codes.")
             .about("Keys are never changed or removed, so scanners can cache them.")
-            .returns::<KeySet>(200, "A JSON Web Key Set. `kid` is the number of the key in the codes"),
+            .returns::<KeySet>(200, "A JSON Web Key Set. `kid` matches the key number in a pass code"),
         call("getIssuer", "GET /.well-known/openid-configuration", "Returns the OpenID Connect Discovery document.")
-            .returns::<AnyObject>(200, "The issuer"),
+            .returns::<AnyObject>(200, "The discovery document"),
     ]
 }
 
 fn cluster() -> Vec<Call> {
     const NODES: &[Code] = &[Code::NoWayToNodes, Code::OnlyOperators, Code::NotDone];
     let forced = |call: Call| {
-        call.query("force", flag(), "Proceed even if fewer active nodes remain than a group needs. Default `false`.")
+        call.query("force", flag(), "Proceed even if too few active nodes remain for all replicas. Default `false`.")
             .errors(&[Code::TooFewNodes])
     };
     vec![
@@ -90,8 +90,8 @@ fn health() -> Vec<Call> {
             .errors(&[Code::NotReady]),
         call("isServing", "GET /health/serving", "Load balancer check: the gateway should receive traffic.")
             .about(
-                "Fails only if another gateway may do better: this one has no token keys yet, \
-             or cannot reach any node.",
+                "Fails only for problems that another gateway may not have: this gateway has not loaded \
+                 the token keys yet, or cannot reach any node.",
             )
             .returns::<HealthBody>(200, "Serving")
             .errors(&[Code::NotReady]),

@@ -23,7 +23,7 @@ use utoipa::openapi::schema::AnyOfBuilder;
 use utoipa::openapi::{RefOr, Schema};
 
 pub(super) const GROUPS: &[Group] = &[
-    Group { name: "Venues", about: "Where shows take place, with their seats.", calls: venues },
+    Group { name: "Venues", about: "Venues and their seating plans.", calls: venues },
     Group { name: "Events", about: "An organisation's catalogue.", calls: events },
     Group { name: "Showtimes", about: "Plan a showtime, put it on sale, and change how it is sold.", calls: showtimes },
     Group {
@@ -139,7 +139,7 @@ fn showtimes() -> Vec<Call> {
             .returns_empty(204, "Deleted")
             .errors(&[Code::AlreadyOnSale]),
         call("publishDraft", "POST /showtimes/{showtime}/publish", "Puts a draft on sale.")
-            .about("A draft with several dates becomes one showtime for each.")
+            .about("Creates one showtime for each of the draft's dates.")
             .takes_idempotency_key()
             .takes_if_match()
             .takes_optional::<PublishInput>(json!({"replaces": ["showtime_0008000000001"]}))
@@ -156,10 +156,10 @@ fn showtimes() -> Vec<Call> {
             .returns::<OwnGroupBody>(200, "The showtime's group"),
         call("chooseOwnGroup", "POST /showtimes/{showtime}/group", "Assigns or releases a dedicated Raft group.")
             .about(
-                "If another group is emptier, the showtime moves there and gets a new id. Its old page \
-                 redirects to the new one, and access codes must be recreated. A showtime can move only while \
-                 it has no queue tickets, holds or orders. If the response is lost, retry with the same \
-                 idempotency key: the sale may be closed until then.",
+                "If another group is less loaded, the showtime moves there and gets a new id. Its old page \
+                 redirects to the new one, and access codes must be recreated. A showtime can move only \
+                 while it has no queue tickets, holds or orders. If the response is lost, retry with the \
+                 same idempotency key, because the sale may stay closed until the retry completes.",
             )
             .takes_idempotency_key()
             .takes::<OwnGroupInput>(json!({"own": true}))
@@ -213,7 +213,7 @@ fn queue_control() -> Vec<Call> {
         control(
             "awaitOpening",
             "POST /showtimes/{showtime}/queue/wait",
-            "Makes a queue that was opened early wait for its opening time again.",
+            "Undoes an early opening, so that the queue opens at its scheduled time.",
         ),
         control("setMessage", "POST /showtimes/{showtime}/queue/message", "Sets the message shown in the queue.")
             .takes::<MessageInput>(json!({"text": "Doors open at seven."})),
@@ -263,7 +263,7 @@ fn blocked_seats() -> Vec<Call> {
             "POST /showtimes/{showtime}/channels/{channel}/codes",
             "Creates an access code for a channel.",
         )
-        .about("Nothing is stored: the same request gets the same code again.")
+        .about("Codes are not stored. Repeating the request returns the same code.")
         .takes_optional::<CodeInput>(json!({"expiresAt": "2027-03-01T12:00:00Z"}))
         .returns::<CodeBody>(201, "The code")
         .errors(&[Code::OutOfBounds]),
@@ -274,7 +274,7 @@ fn box_office() -> Vec<Call> {
     vec![
         call("findOrders", "GET /orders", "Searches your organisation's orders, newest first.")
             .query("showtimeId", text(), "Only orders of this showtime.")
-            .query("q", text(), "Words of the name or address in any order, a seat, or the id of an order.")
+            .query("q", text(), "Searches by buyer name, email address, seat or order id. Word order is ignored.")
             .query("state", OrderStates::schema(), "Only orders in this state.")
             .query("limit", number(1, 1_000), "The page size. Default 100.")
             .query("cursor", text(), "The `nextCursor` of the previous page.")

@@ -46,7 +46,7 @@ impl<C: Connector> Buyer<'_, C> {
     }
 
     pub(super) fn unexpected_status(&self, with: &'static str, status: PaymentStatus) -> Stop {
-        let reason = format!("a payment with {with} came back as {status:?}");
+        let reason = format!("a payment with {with} returned the unexpected status {status:?}");
         Stop::Failed("pay", Error::Malformed { status: 200, reason })
     }
 

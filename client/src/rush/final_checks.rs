@@ -91,14 +91,14 @@ pub(super) async fn run_final_checks<C: Connector>(rush: &LoadTest<C>, buying: D
         let last = match fetch_final_snapshot(rush).await {
             Ok(last) => last,
             Err(error) => {
-                record.unexpected(format!("the final snapshot: {error}"));
+                record.unexpected(format!("failed to fetch the final snapshot: {error}"));
                 FinalSnapshot::default()
             }
         };
         let ledger_snapshot = settling::fetch_ledger_snapshot(rush).await;
         let lacks_accounts = ledger_snapshot.as_ref().is_err_and(Error::is_worth_repeating);
         let ledger_snapshot = ledger_snapshot.unwrap_or_else(|error| {
-            record.unexpected(format!("the ledger: {error}"));
+            record.unexpected(format!("failed to fetch the ledger: {error}"));
             None
         });
         let input = CheckInput {

@@ -182,9 +182,9 @@ impl<C: Connector> Buyer<'_, C> {
     /// Records a violation if the ticket's number or position changed.
     fn record_if_moved(&self, ticket: &Ticket, now: &Ticket) {
         if now.number != ticket.number || (ticket.place.is_some() && now.place != ticket.place) {
-            let before = format!("number {} place {:?}", ticket.number, ticket.place);
-            let after = format!("number {} place {:?}", now.number, now.place);
-            self.rush.record().position_changes.push(format!("{}: {before}, then {after}", now.ticket_id));
+            let before = format!("number {} at position {:?}", ticket.number, ticket.place);
+            let after = format!("number {} at position {:?}", now.number, now.place);
+            self.rush.record().position_changes.push(format!("{} changed from {before} to {after}", now.ticket_id));
         }
     }
 
@@ -195,11 +195,11 @@ impl<C: Connector> Buyer<'_, C> {
         if seats.is_empty() {
             return;
         }
-        let mut tries = vec![("an access token of a waiting ticket", self.access.clone())];
+        let mut tries = vec![("a waiting buyer's access token", self.access.clone())];
         if let Some(token) = &ticket.ticket_token.clone().or_else(|| self.ticket.as_ref()?.ticket_token.clone()) {
             tries.push(("a ticket token", token.clone()));
         }
-        tries.push(("no real token", Token::new("eyJhbGciOiJub25lIn0.e30.")));
+        tries.push(("an unsigned token", Token::new("eyJhbGciOiJub25lIn0.e30.")));
         for (with, token) in tries {
             let request = HoldRequest::Seats { seats: seats.clone() };
             let key = self.client.new_key();
@@ -421,7 +421,7 @@ pub(super) async fn probe_admission_control<C: Connector>(rush: &LoadTest<C>) ->
         return Ok(());
     }
     for (with, token) in [
-        ("an access token of somebody not in line", access),
+        ("the access token of a buyer outside the queue", access),
         ("a forged token", Token::new("eyJhbGciOiJFZERTQSJ9.eyJzdWIiOiJ1c2VyXzEifQ.AAAA")),
     ] {
         let request = HoldRequest::Seats { seats: seats.clone() };

@@ -55,7 +55,7 @@ async fn sample<C: Connector>(rush: &LoadTest<C>) {
         let mut record = rush.record();
         record.seat_reads += 1;
         if let Err(error) = read {
-            record.unexpected(format!("the monitor, look: {error}"));
+            record.unexpected(format!("the monitor failed to read the seats: {error}"));
         }
     }
 }

@@ -25,10 +25,10 @@ fn check_fulfilled_or_refunded(visits: &[PaymentVisit], findings: &mut Findings)
     let paid = || visits.iter().filter(|visit| !visit.paid.is_empty());
     let found = paid().filter(|visit| !visit.is_settled()).map(|PaymentVisit { order, fetched: found, .. }| match found {
         Some(Ok(now)) => {
-            format!("{order} is {:?} without tickets: {} taken, {} back", now.state, now.captured, now.refunded)
+            format!("{order} is {:?} with no tickets: {} captured, {} refunded", now.state, now.captured, now.refunded)
         }
-        Some(Err(error)) => format!("{order} is paid, but: {error}"),
-        None => format!("{order} was not looked at"),
+        Some(Err(error)) => format!("failed to fetch paid order {order}: {error}"),
+        None => format!("{order} was not checked"),
     });
     findings.add("a payment has its tickets or went back", paid().count(), false, found.collect());
 }
@@ -39,11 +39,11 @@ fn check_charged_once(visits: &[PaymentVisit], findings: &mut Findings) {
     for visit in visits {
         let (order, charged) = (&visit.order, charged_amount(visit));
         if visit.paid.len() > 1 {
-            found.push(format!("{order} was paid on {} pages", visit.paid.len()));
+            found.push(format!("{order} was charged {} times", visit.paid.len()));
         }
         match &visit.fetched {
             Some(Ok(now)) if now.captured > charged => {
-                found.push(format!("{order} has booked {}, and the sandbox took {charged}", now.captured));
+                found.push(format!("{order} shows {} captured, but the sandbox charged {charged}", now.captured));
             }
             Some(Err(error)) if visit.paid.is_empty() => found.push(format!("{order} cannot be read: {error}")),
             _ => {}
@@ -60,7 +60,7 @@ fn check_ledger_matches_charges(visits: &[PaymentVisit], snapshot: &LedgerSnapsh
     }
     let found = visits.iter().filter_map(|visit| {
         let (booked, charged) = (booked.get(&visit.order).copied().unwrap_or(0), charged_amount(visit));
-        (booked != charged).then(|| format!("the sandbox took {charged} for {}, and the ledger has {booked}", visit.order))
+        (booked != charged).then(|| format!("the sandbox charged {charged} for {}, but the ledger shows {booked}", visit.order))
     });
     (visits.len(), found.collect())
 }
@@ -76,14 +76,14 @@ fn check_ledger_matches_report(snapshot: &LedgerSnapshot) -> (usize, Vec<String>
         [("paid", paid, reported(|it| it.captured.amount)), ("refunded", refunded, reported(|it| it.refunded.amount))]
     {
         if !(before.min(after)..=before.max(after)).contains(&sum) {
-            found.push(format!("{sum} is {what} in the ledger, and {after} in the report"));
+            found.push(format!("the total {what} is {sum} in the ledger but {after} in the report"));
         }
     }
     let all: Vec<_> = ledger.items.iter().collect();
     for sums in ledger.sums.iter().filter(|sums| sums.way.is_none()) {
         let (counted, claimed) = (paid_and_refunded(&all, &sums.paid), [sums.paid.amount, sums.refunded.amount]);
         if counted != claimed {
-            found.push(format!("paid and refunded are {counted:?} by the lines, and {claimed:?} by the sums"));
+            found.push(format!("ledger entries sum to {counted:?} (paid, refunded), but the totals are {claimed:?}"));
         }
     }
     (showtime_entries.len(), found)

@@ -135,7 +135,7 @@ impl<C: Connector> RedirectFlow<'_, C> {
             let reference = open.sandbox_reference().ok_or_else(|| open_failed("the provider is not the sandbox"))?;
             return Ok(OpenPayment { key, reference: reference.to_owned(), pay_by: open.order.pay_by });
         }
-        Err(open_failed("every payment failed before its page"))
+        Err(open_failed("every payment attempt failed before the redirect"))
     }
 
     /// Acts on the sandbox page. Returns whether the charge succeeded or is pending.
@@ -143,7 +143,7 @@ impl<C: Connector> RedirectFlow<'_, C> {
         let Buyer { rush, client, .. } = self.buyer;
         let choice = SandboxChoice { notices: Some(self.behaviour.webhooks), ..SandboxChoice::new(action) };
         let (response, ..) = rush.step_with_retry(Step::Pay, || client.play_sandbox(&page.reference, &choice)).await;
-        let status = response.or_else(|error| self.failed("the page", error))?.status;
+        let status = response.or_else(|error| self.failed("submit the payment page", error))?.status;
         let is_paid = matches!(status.as_str(), "paid" | "pending");
         self.update_visit(|visit| visit.paid.extend(is_paid.then(|| page.reference.clone())));
         Ok(is_paid)
@@ -152,7 +152,7 @@ impl<C: Connector> RedirectFlow<'_, C> {
     /// Polls until the payment finishes. Returns its status and the order's state.
     async fn poll_outcome(&self, page: &OpenPayment) -> Result<(PaymentStatus, OrderState), Stop> {
         loop {
-            match self.request_payment(&page.key).await.or_else(|error| self.failed("come back", error))? {
+            match self.request_payment(&page.key).await.or_else(|error| self.failed("poll the payment", error))? {
                 PaymentStage::Over(over) => return Ok((over.status, over.order.state)),
                 PaymentStage::UnderWay(_) if self.buyer.rush.pause(PENDING_PAUSE).await => {}
                 PaymentStage::UnderWay(_) => return Err(Outcome::Unfinished.into()),

@@ -46,11 +46,11 @@ fn check_responses(input: &CheckInput, findings: &mut Findings) {
     let mut found = record.unexpected.clone();
     let more = record.unexpected_count - found.len() as u64;
     if more > 0 {
-        found.push(format!("and {more} more of these"));
+        found.push(format!("and {more} more unexpected responses"));
     }
     for hold in &record.holds {
         if matches!(hold.end, HoldEnd::Unknown) {
-            found.push(format!("what became of a hold on {} is unknown", hold.requested.join(" ")));
+            found.push(format!("the outcome of a hold on {} is unknown", hold.requested.join(" ")));
         }
     }
     let observations = record.joins.len() + record.claims.len() + record.holds.len() + record.orders.len();
@@ -63,7 +63,7 @@ fn check_admission(input: &CheckInput, findings: &mut Findings) {
     let mut found = Vec::new();
     for probe in &record.probes {
         if let Err(hold) = &probe.refused {
-            found.push(format!("{hold} was made with {}", probe.token_kind));
+            found.push(format!("{hold} was wrongly granted to a request with {}", probe.token_kind));
         }
     }
     findings.add("seats open to admitted buyers only", record.probes.len(), false, found);
@@ -116,7 +116,7 @@ fn check_join_order(input: &CheckInput, findings: &mut Findings) {
     let mut places = BTreeMap::new();
     for join in joins {
         if !numbers.insert(join.number) {
-            found.push(format!("number {} was given twice", join.number));
+            found.push(format!("ticket number {} was issued twice", join.number));
         }
         if let Some(place) = join.place
             && let Some(other) = places.insert(place, join.number)
@@ -140,7 +140,7 @@ fn check_join_order(input: &CheckInput, findings: &mut Findings) {
         if is_response {
             largest_issued = largest_issued.max(number);
         } else if number < largest_issued {
-            found.push(format!("number {number} was asked for after number {largest_issued} had been given"));
+            found.push(format!("ticket {number} was requested after ticket {largest_issued} had been issued"));
         }
     }
     findings.add("numbers follow the order of joining", joins.len(), false, found);
@@ -216,7 +216,7 @@ fn check_cursor_is_monotonic(input: &CheckInput, findings: &mut Findings) {
 fn check_holds_match_requests(input: &CheckInput, findings: &mut Findings) {
     let holds = input.record.holds.iter().filter(|hold| hold.hold.is_some());
     let found = holds.filter(|hold| sorted(&hold.requested) != sorted(&hold.seats)).map(|hold| {
-        format!("{} was asked for {} and holds {}", hold_label(hold), hold.requested.join(" "), hold.seats.join(" "))
+        format!("{}: requested seats {}, but got {}", hold_label(hold), hold.requested.join(" "), hold.seats.join(" "))
     });
     let found = found.collect();
     findings.add("a hold is on the seats asked for", input.record.holds.len(), false, found);
@@ -244,7 +244,7 @@ fn check_one_hold_per_seat(input: &CheckInput, findings: &mut Findings) {
                     HoldEnd::Left | HoldEnd::Vanished(_) | HoldEnd::Unknown | HoldEnd::Expired => false,
                 };
                 if still_held && second.sent > first.acked {
-                    found.push(format!("{seat} was given to {} while {} had it", hold_label(second), hold_label(first)));
+                    found.push(format!("{seat} was granted to {} while still held by {}", hold_label(second), hold_label(first)));
                 }
             }
         }
@@ -258,21 +258,21 @@ fn check_order_seats(input: &CheckInput, findings: &mut Findings) {
     for paid in &input.record.orders {
         let order = &paid.order;
         match &paid.fetched {
-            None => found.push(format!("{order} was not looked at")),
-            Some(Err(error)) => found.push(format!("{order} is paid, but: {error}")),
+            None => found.push(format!("{order} was not checked")),
+            Some(Err(error)) => found.push(format!("failed to fetch paid order {order}: {error}")),
             Some(Ok(now)) if now.is_refunded && input.allow_other_buyers => {
                 if let Some(seat) = now.seats.iter().find(|seat| !paid.seats.contains(seat)) {
-                    found.push(format!("{order} is for {}, but has {seat}", paid.seats.join(" ")));
+                    found.push(format!("{order} was placed for {}, but contains {seat}", paid.seats.join(" ")));
                 }
             }
             Some(Ok(now)) if now.is_refunded => {
                 found.push(format!("{order} was refunded. If an organiser did that, run with --allow-other-buyers"));
             }
             Some(Ok(now)) if now.state != OrderState::Completed => {
-                found.push(format!("{order} is paid, but {:?}", now.state));
+                found.push(format!("{order} was paid, but its state is {:?}", now.state));
             }
             Some(Ok(now)) if sorted(&now.seats) != sorted(&paid.seats) => {
-                found.push(format!("{order} is for {}, but has {}", paid.seats.join(" "), now.seats.join(" ")));
+                found.push(format!("{order} was placed for {}, but contains {}", paid.seats.join(" "), now.seats.join(" ")));
             }
             Some(Ok(_)) => {}
         }
@@ -311,28 +311,28 @@ fn check_sold_seats_are_paid(input: &CheckInput, findings: &mut Findings) {
         let (is_sold, is_paid) = (*state == SeatState::Sold, paid.contains(seat.as_str()));
         observations += usize::from(is_sold || is_paid);
         if before.is_none() {
-            found.push(format!("{seat} was not there before"));
+            found.push(format!("{seat} is missing from the initial snapshot"));
         }
         if is_paid && !is_sold {
-            found.push(format!("{seat} is paid, but {state:?}"));
+            found.push(format!("{seat} was paid for, but its state is {state:?}"));
         }
         if is_paid && sold_before && !input.allow_other_buyers {
-            found.push(format!("{seat} was sold before, and is paid again"));
+            found.push(format!("{seat} was sold before the load test and has been sold again"));
         }
         if input.allow_other_buyers {
             continue;
         }
         if is_sold && !is_paid && !sold_before && !unknown.contains(seat.as_str()) {
-            found.push(format!("{seat} is sold, but in no paid order"));
+            found.push(format!("{seat} is sold, but no paid order contains it"));
         }
         if sold_before && !is_sold {
-            found.push(format!("{seat} was sold before, and is {state:?} now"));
+            found.push(format!("{seat} was sold before the load test, but is now {state:?}"));
         }
     }
     found.extend(
         paid.iter()
             .filter(|seat| !input.final_snapshot.states.contains_key(**seat))
-            .map(|seat| format!("{seat} is paid, but there is no such seat")),
+            .map(|seat| format!("{seat} was paid for, but is missing from the final snapshot")),
     );
     findings.add("sold is what was paid", observations, true, found);
 }
@@ -360,15 +360,15 @@ fn check_held_seats_are_known(input: &CheckInput, findings: &mut Findings) {
             SeatState::Held => {
                 observations += 1;
                 if !possibly_held.contains(seat.as_str()) && before != Some(&SeatState::Held) {
-                    found.push(format!("{seat} is held, but by nobody known"));
+                    found.push(format!("{seat} is held, but no known hold contains it"));
                 }
             }
             SeatState::Blocked if before != Some(&SeatState::Blocked) => {
-                found.push(format!("{seat} is blocked, and was not before"));
+                found.push(format!("{seat} became blocked during the load test"));
             }
             SeatState::Available | SeatState::Sold | SeatState::Blocked => {
                 if certainly_held.contains(seat.as_str()) && *state == SeatState::Available {
-                    found.push(format!("{seat} is free, but in a hold that has time left"));
+                    found.push(format!("{seat} is available, but its hold has not expired"));
                 }
             }
         }
@@ -389,10 +389,10 @@ fn check_seat_counts(input: &CheckInput, findings: &mut Findings) {
     }
     let mut found = Vec::new();
     if counted != claimed {
-        found.push(format!("counted {counted:?}, claimed {claimed:?}"));
+        found.push(format!("the seat states add up to {counted:?}, but the server reported {claimed:?}"));
     }
     if input.final_snapshot.states.len() != input.record.initial_seats.len() {
-        found.push(format!("{} seats before, {} after", input.record.initial_seats.len(), input.final_snapshot.states.len()));
+        found.push(format!("the seat count changed from {} to {}", input.record.initial_seats.len(), input.final_snapshot.states.len()));
     }
     findings.add("counts are those of the states", input.final_snapshot.states.len(), true, found);
 }
@@ -402,7 +402,7 @@ fn check_deltas_match_snapshot(input: &CheckInput, findings: &mut Findings) {
     let Some(from_deltas) = &input.final_snapshot.from_deltas else { return };
     let differing = input.final_snapshot.states.iter().filter(|(seat, state)| from_deltas.get(*seat) != Some(state));
     let found = differing.map(|(seat, state)| {
-        let from_deltas = from_deltas.get(seat).map_or("not there".to_owned(), |state| format!("{state:?}"));
+        let from_deltas = from_deltas.get(seat).map_or("missing".to_owned(), |state| format!("{state:?}"));
         format!("{seat} is {state:?}, but {from_deltas} according to the deltas")
     });
     findings.add("changes add up to the whole", input.final_snapshot.states.len(), true, found.collect());

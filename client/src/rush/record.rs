@@ -56,7 +56,7 @@ impl Record {
             if cursor < height && self.cursor_regressions.len() < UNEXPECTED_MAX {
                 let ticket = ticket.number;
                 self.cursor_regressions
-                    .push(format!("the queue cursor was at {height}, and then at {cursor} for ticket {ticket}"));
+                    .push(format!("the queue cursor fell from {height} to {cursor}, according to ticket {ticket}"));
             }
         }
     }
