@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 pub enum Refusal {
     // The request itself.
     /// The request id was used before with another body.
-    #[error("the request id was used before with another body")]
+    #[error("the request id was already used with a different body")]
     RequestIdReused,
     /// A part of the command is outside its documented bounds.
     #[error("{field} is out of bounds: {reason}")]
@@ -35,7 +35,7 @@ pub enum Refusal {
     #[error("there is no such hold")]
     NoSuchHold,
     /// The hold has expired or was released, or its order has ended.
-    #[error("the hold is gone")]
+    #[error("the hold is no longer active")]
     HoldGone,
     /// There is no such order, or it is somebody else's.
     #[error("there is no such order")]
@@ -73,10 +73,10 @@ pub enum Refusal {
 
     // The state of the sale.
     /// The id is already in use with different content.
-    #[error("it exists already with another content")]
+    #[error("the resource already exists with different content")]
     AlreadyExists,
     /// The record's version is not the expected one.
-    #[error("its version is {actual}, not {expected}")]
+    #[error("version mismatch: the current version is {actual}, not {expected}")]
     VersionMismatch {
         /// The expected version.
         expected: u64,
@@ -84,23 +84,23 @@ pub enum Refusal {
         actual: u64,
     },
     /// There is no group that could take a showtime.
-    #[error("there is no group to take the showtime")]
+    #[error("no group is available to host the showtime")]
     NoGroups,
     /// The resource is still in use.
-    #[error("it is still in use")]
+    #[error("the resource is still in use")]
     InUse,
     /// The sale lets nobody in.
-    #[error("the sale lets nobody in")]
+    #[error("the sale is not admitting buyers")]
     SaleRejects,
     /// The sale has no queue: holding needs no ticket.
-    #[error("the sale has no line")]
+    #[error("the sale has no queue")]
     #[doc(alias = "no_queue")]
     NoLine,
     /// The sale has no waitlist.
     #[error("the sale has no waitlist")]
     NoWaitlist,
     /// The queue's state does not allow the command.
-    #[error("the line is {state}")]
+    #[error("the queue is {state}")]
     WrongQueueState {
         /// The current state.
         state: QueueState,
@@ -108,21 +108,21 @@ pub enum Refusal {
         opens_at: Option<Timestamp>,
     },
     /// The planned public randomness is not known yet.
-    #[error("the planned randomness is not known yet")]
+    #[error("the draw's randomness beacon is not available yet")]
     BeaconMissing,
     /// The queue takes no more tickets.
-    #[error("the line is full")]
+    #[error("the queue is full")]
     QueueFull,
 
     // The admission.
     /// The ticket is not called yet.
-    #[error("the ticket is not called yet, {ahead} ahead")]
+    #[error("the ticket has not been called yet: {ahead} ahead in the queue")]
     NotCalledYet {
         /// The number of queue positions ahead.
         ahead: u64,
     },
     /// The buyer has left the queue, finished buying or run out of time.
-    #[error("the ticket is over")]
+    #[error("the queue ticket is no longer valid")]
     TicketOver,
     /// Holding needs a ticket that was admitted and claimed.
     #[error("the ticket has not been admitted")]
@@ -130,13 +130,13 @@ pub enum Refusal {
 
     // The seats.
     /// The request exceeds the per-hold seat limit.
-    #[error("one hold takes {max} at most")]
+    #[error("the seat limit per hold is {max}")]
     TooManySeats {
         /// The seat limit per hold.
         max: u32,
     },
     /// The request would exceed the per-buyer limit on held and bought seats.
-    #[error("one buyer takes {max} at most, and has {taken}")]
+    #[error("the seat limit per buyer is {max}, with {taken} already held or bought")]
     BuyerLimit {
         /// The seat limit per buyer.
         max: u32,
@@ -182,16 +182,16 @@ pub enum Refusal {
         state: crate::OrderState,
     },
     /// The payment id was already used for this order with a different amount or direction.
-    #[error("the payment id was used before with another content")]
+    #[error("the payment id was already used with different details")]
     PaymentIdReused,
     /// The refund exceeds the amount due or the amount paid.
-    #[error("at most {due} can go back")]
+    #[error("at most {due} can be refunded")]
     MoreThanDue {
         /// The most that can be refunded, in the currency of the refund.
         due: i64,
     },
     /// A capacity limit of the engine is reached.
-    #[error("{what} are at their bound")]
+    #[error("{what} are at their limit")]
     AtCapacity {
         /// The resource that is at its limit.
         what: String,
@@ -205,14 +205,14 @@ pub enum Refusal {
 
     // The nodes.
     /// Too few nodes would stay active.
-    #[error("{left} nodes would be left active, too few")]
+    #[error("too few active nodes: only {left} would remain")]
     TooFewNodes {
         /// The number of other active nodes.
         left: u32,
     },
 
     /// The hold is a waitlist offer, which must be ordered or released as a whole.
-    #[error("the hold is an offer of the waitlist, which is taken or left as it is")]
+    #[error("the hold is a waitlist offer and must be accepted or declined in full")]
     HoldIsOffer,
 
     /// Another payment of the order was begun, and its result is not known yet.
@@ -225,7 +225,7 @@ pub enum Refusal {
     },
 
     /// The sign-in secret is unknown, used or expired.
-    #[error("there is no such way to sign in")]
+    #[error("the sign-in credential is unknown, already used or expired")]
     NoSuchSignIn,
 
     /// The time to choose seats cannot be extended any further.
@@ -233,7 +233,7 @@ pub enum Refusal {
     SessionTotalReached,
 
     /// The order would exceed the seat limit per email address.
-    #[error("all orders with one e-mail address take {max} places at most, and have {taken}")]
+    #[error("the seat limit per email address is {max}, with {taken} already ordered")]
     AddressLimit {
         /// The limit per address.
         max: u32,
@@ -242,7 +242,7 @@ pub enum Refusal {
     },
 
     /// The draw was announced for a later time, which buyers rely on.
-    #[error("the draw was announced for a later time: to draw earlier, move its opening")]
+    #[error("the draw was announced for a later time: to draw earlier, change the opening time")]
     DrawAnnounced {
         /// The announced opening time.
         opens_at: Timestamp,
@@ -257,7 +257,7 @@ pub enum Refusal {
     ShowtimeCanceled,
 
     /// The sink is served by relays, and the caller does not hold its lease.
-    #[error("the sink is leased to another")]
+    #[error("the caller does not hold the sink's lease")]
     NotLeased,
 
     /// The delivery was never attempted, or has been evicted from the delivery log.

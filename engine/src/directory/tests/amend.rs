@@ -13,7 +13,7 @@ fn rescheduling_requires_a_free_venue() {
         0s announce org1 title=Aida                      => event1 v1
         0s schedule event1 venue1 price=1 starts=100000s => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1
         0s schedule event1 venue1 price=1 starts=200000s => g1/2 of event1 in venue1 as of 1, secret 1, provisioning v1
-        0s move g1/1 to=300000s                          => refused: it is still in use
+        0s move g1/1 to=300000s                          => refused: the resource is still in use
         0s activate g1/1                                 => g1/1 of event1 in venue1 as of 1, secret 1, active v2
         0s move g1/9 to=300000s                          => refused: there is no such showtime
         0s move g1/1 to=300000s why=x*201                => refused: reason is out of bounds: 201 characters are not between 0 and 200
@@ -36,7 +36,7 @@ fn profile_is_bounded_and_deleted_with_its_event() {
         0s tell org1 text=x*1001       => refused: t0 is out of bounds: 1001 characters are not between 0 and 1000
         0s tell org1 text=é*1000       => done
         0s tell event1 text=a count=16 => done
-        0s tell event1 text=a count=17 => refused: texts of a profile are at their bound
+        0s tell event1 text=a count=17 => refused: texts of a profile are at their limit
         0s delete event1               => done
         0s tell event1 text=a          => refused: there is no such event
     "#]]);

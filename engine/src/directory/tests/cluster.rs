@@ -9,11 +9,11 @@ fn group_count_never_decreases() {
         0s tick               => done
         0s groups 0           => refused: count is out of bounds: 0 is not between 1 and 1024
         0s groups 1025        => refused: count is out of bounds: 1025 is not between 1 and 1024
-        0s groups 2 version=1 => refused: its version is 0, not 1
+        0s groups 2 version=1 => refused: version mismatch: the current version is 0, not 1
         0s groups 2 version=0 => done
         0s groups 2           => done
         0s groups 1           => refused: count is out of bounds: there are 2 groups already
-        0s groups 3 version=1 => refused: its version is 2, not 1
+        0s groups 3 version=1 => refused: version mismatch: the current version is 2, not 1
         0s groups 3 version=2 => done
         0s show groups        => g1 has 0; g2 has 0; g3 has 0
         0s show facts         => groups.changed groups.changed
@@ -26,26 +26,26 @@ fn nodes_register_drain_and_cannot_rejoin_after_removal() {
         0s groups 2                     => done
         0s register n1                  => v1
         0s register n2                  => v1
-        0s register n3 version=1        => refused: its version is 0, not 1
+        0s register n3 version=1        => refused: version mismatch: the current version is 0, not 1
         0s register n3 version=0        => v1
         0s register n4                  => v1
-        0s register n4 at=b:1 version=0 => refused: its version is 1, not 0
+        0s register n4 at=b:1 version=0 => refused: version mismatch: the current version is 1, not 0
         0s register n4 at=b:1 version=1 => v2
-        0s register n4 at=b:1 data=2    => refused: it exists already with another content
+        0s register n4 at=b:1 data=2    => refused: the resource already exists with different content
         0s register n0                  => refused: nodeId is out of bounds: nodes are numbered from 1
         0s register n5 at=x*0           => refused: address is out of bounds: 0 bytes are not between 1 and 300
         0s register n5 at=x*301         => refused: address is out of bounds: 301 bytes are not between 1 and 300
         0s place g1 n3 n1 n2 version=0  => v1
-        0s place g1 n1 version=0        => refused: its version is 1, not 0
+        0s place g1 n1 version=0        => refused: version mismatch: the current version is 1, not 0
         0s place g1 n1 n2 n3            => v1
         0s place g1 n9                  => refused: there is no such node
         0s place g1 n1 n1               => refused: voters is out of bounds: 1 to 9 nodes, each once
         0s place g1                     => refused: voters is out of bounds: 1 to 9 nodes, each once
         0s place g3 n1                  => refused: there is no such group
         0s place g0 n1                  => v1
-        0s turn n3 removed              => refused: it is still in use
+        0s turn n3 removed              => refused: the resource is still in use
         0s turn n9 draining             => refused: there is no such node
-        0s turn n3 draining version=2   => refused: its version is 1, not 2
+        0s turn n3 draining version=2   => refused: version mismatch: the current version is 1, not 2
         0s turn n3 draining version=1   => v2
         0s place g1 n1 n2 n3            => refused: voters is out of bounds: every one must be active
         0s place g2 n1 n2 n3            => refused: voters is out of bounds: every one must be active
@@ -54,12 +54,12 @@ fn nodes_register_drain_and_cannot_rejoin_after_removal() {
         0s place g2 n3                  => refused: voters is out of bounds: every one must be active
         0s turn n3 removed              => v4
         0s turn n3 removed              => v4
-        0s turn n3 active               => refused: it exists already with another content
-        0s register n3                  => refused: it exists already with another content
+        0s turn n3 active               => refused: the resource already exists with different content
+        0s register n3                  => refused: the resource already exists with different content
         0s place g2 n3                  => refused: voters is out of bounds: every one must be active
         0s show nodes                   => n1 at a:1 active v1; n2 at a:1 active v1; n3 at a:1 removed v4; n4 at b:1 active v2
         0s show placements              => g0 on n1 v1; g1 on n1 n2 n4 v2
-        0s repeat 5 register n1{}       => refused: nodes are at their bound
+        0s repeat 5 register n1{}       => refused: nodes are at their limit
         0s show facts                   => groups.changed nodes.changed nodes.changed nodes.changed nodes.changed nodes.changed groups.placed groups.placed nodes.changed groups.placed nodes.changed nodes.changed nodes.changed nodes.changed nodes.changed nodes.changed
     "#]]);
 }
@@ -71,16 +71,16 @@ fn concurrent_removal_keeps_a_required_node() {
         0s register n2                        => v1
         0s register n3                        => v1
         0s register n4                        => v1
-        0s retire n1 draining min=4           => refused: 3 nodes would be left active, too few
+        0s retire n1 draining min=4           => refused: too few active nodes: only 3 would remain
         0s retire n1 draining version=1 min=3 => v2
-        0s retire n2 leaving version=1 min=3  => refused: 2 nodes would be left active, too few
+        0s retire n2 leaving version=1 min=3  => refused: too few active nodes: only 2 would remain
         0s retire n1 leaving min=3            => v3
-        0s retire n2 leaving version=9 min=3  => refused: its version is 1, not 9
+        0s retire n2 leaving version=9 min=3  => refused: version mismatch: the current version is 1, not 9
         0s retire n9 leaving min=3            => refused: there is no such node
         0s retire n2 active                   => refused: state is out of bounds: draining or leaving
         0s retire n2 leaving                  => v2
         0s turn n2 removed                    => v3
-        0s retire n2 draining                 => refused: it exists already with another content
+        0s retire n2 draining                 => refused: the resource already exists with different content
         0s turn n1 active                     => v4
         0s show nodes                         => n1 at a:1 active v4; n2 at a:1 removed v3; n3 at a:1 active v1; n4 at a:1 active v1
     "#]]);
@@ -134,17 +134,17 @@ fn keys_are_initialised_once_and_rotate() {
         0s install r1/rs256 e1/ed25519 key=a         => keys v1: r1 e1
         0s install r2/rs256 e2/ed25519 key=a         => keys v1: r1 e1 (replayed)
         0s install r2/rs256 e2/ed25519               => keys v1: r1 e1
-        0s rotate retire=e1                          => refused: it is still in use
-        0s rotate add=e1/rs256                       => refused: it exists already with another content
+        0s rotate retire=e1                          => refused: the resource is still in use
+        0s rotate add=e1/rs256                       => refused: the resource already exists with different content
         0s rotate add=e2/ed25519/                    => refused: der is out of bounds: not between 1 and 8192 bytes
-        0s rotate add=e2/ed25519 retire=e1 version=2 => refused: its version is 1, not 2
+        0s rotate add=e2/ed25519 retire=e1 version=2 => refused: version mismatch: the current version is 1, not 2
         0s rotate add=e2/ed25519 retire=e1 version=1 => keys v2: r1 e2
         0s rotate add=e2/ed25519 retire=e1           => keys v2: r1 e2
         0s rotate add=r1/rs256                       => keys v2: r1 e2
         0s rotate retire=nothing                     => keys v2: r1 e2
         0s show keys                                 => keys v2: r1 e2
         0s repeat 14 rotate add=k{}/rs256            => keys v16: r1 e2 k1 k2 k3 k4 k5 k6 k7 k8 k9 k10 k11 k12 k13 k14
-        0s rotate add=r2/rs256                       => refused: token keys are at their bound
+        0s rotate add=r2/rs256                       => refused: token keys are at their limit
         0s rotate add=r2/rs256 retire=r1             => keys v17: e2 k1 k2 k3 k4 k5 k6 k7 k8 k9 k10 k11 k12 k13 k14 r2
         0s restart                                   => restarted
         0s show keys                                 => keys v17: e2 k1 k2 k3 k4 k5 k6 k7 k8 k9 k10 k11 k12 k13 k14 r2

@@ -9,8 +9,8 @@ fn requests_are_idempotent() {
     check(expect![[r#"
         0s found Opera key=a  => org1
         0s found Opera key=a  => org1 (replayed)
-        0s found House key=a  => refused: the request id was used before with another body
-        0s tick key=a         => refused: the request id was used before with another body
+        0s found House key=a  => refused: the request id was already used with a different body
+        0s tick key=a         => refused: the request id was already used with a different body
         0s found x*0 key=b    => refused: name is out of bounds: 0 bytes are not between 1 and 200
         0s found x*0 key=b    => refused: name is out of bounds: 0 bytes are not between 1 and 200 (replayed)
         0s restart            => restarted
@@ -74,8 +74,8 @@ fn lagging_sinks_lapse() {
         0s acknowledge lazy 1000    => refused: the sink fell behind, and the events before 257 are gone
         0s unfollow lazy            => done
         0s acknowledge lazy 1000    => refused: there is no such sink
-        0s repeat 100 follow sink{} => refused: sinks are at their bound
-        0s follow one-more          => refused: sinks are at their bound
+        0s repeat 100 follow sink{} => refused: sinks are at their limit
+        0s follow one-more          => refused: sinks are at their limit
     "#]]);
 }
 

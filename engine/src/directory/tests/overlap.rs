@@ -48,7 +48,7 @@ fn overlap_or_replacement_must_be_declared() {
         0s activate g1/1                                                                               => g1/1 of event1 in venue1 as of 1, secret 1, active v2
         0s overlap event1 venue1 price=2 starts=100000s replaces=g1/1 hours=24 key=a                   => g2/2 of event1 in venue1 as of 1, secret 1, provisioning v1
         0s overlap event1 venue1 price=2 starts=100000s replaces=g1/1 hours=24 key=a                   => g2/2 of event1 in venue1 as of 1, secret 1, provisioning v1 (replayed)
-        0s overlap event1 venue1 price=2 starts=100000s beside=g1/1 key=a                              => refused: the request id was used before with another body
+        0s overlap event1 venue1 price=2 starts=100000s beside=g1/1 key=a                              => refused: the request id was already used with a different body
         0s show g1/1                                                                                   => g1/1 of event1 in venue1 as of 1, secret 1, archived v3
         0s show hours g2/2                                                                             => 24 hours
         0s show succession g1/1                                                                        => replaced none, then g2/2
@@ -82,10 +82,10 @@ fn overlapping_showtime_is_validated_as_usual() {
         0s overlap event1 venue9 price=1           => refused: there is no such venue
         0s overlap event1 venue1 price=1           => refused: there is no such event
         0s announce org1 title=Aida                => event1 v1
-        0s overlap event1 venue1 price=1           => refused: there is no group to take the showtime
+        0s overlap event1 venue1 price=1           => refused: no group is available to host the showtime
         0s groups 2                                => done
-        0s overlap event1 venue1 price=1 map=2     => refused: its version is 1, not 2
+        0s overlap event1 venue1 price=1 map=2     => refused: version mismatch: the current version is 1, not 2
         0s overlap g1/9 venue1 price=1 at=5s       => refused: there is no such showtime
-        0s repeat 13 overlap event1 venue1 price=1 => refused: showtimes are at their bound
+        0s repeat 13 overlap event1 venue1 price=1 => refused: showtimes are at their limit
     "#]]);
 }

@@ -59,8 +59,8 @@ fn reservations_are_exclusive_and_limited_to_half_the_groups() {
         0s repeat 3 schedule event1 venue1 price=1             => g1/3 of event1 in venue1 as of 1, secret 1, provisioning v1
         0s keep g1/9 until=9s                                  => refused: there is no such showtime
         0s keep g1/1 until=9s                                  => done
-        0s keep g1/3 until=9s                                  => refused: it is still in use
-        0s keep g2/2 until=9s                                  => refused: groups for hot sales are at their bound
+        0s keep g1/3 until=9s                                  => refused: the resource is still in use
+        0s keep g2/2 until=9s                                  => refused: groups for hot sales are at their limit
         0s keep g1/3                                           => done
         0s overlap event1 venue1 price=1 starts=90000s hot=yes => g2/4 of event1 in venue1 as of 1, secret 1, provisioning v1
         0s show plan                                           => 2 of 2, kept: g1/1 until 9s

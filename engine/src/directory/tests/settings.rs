@@ -11,7 +11,7 @@ fn setting_is_versioned_until_removed() {
         0s set org2 sender to=Opera            => refused: there is no such organisation
         0s set org1 x*41 to=Opera              => refused: name is out of bounds: 41 bytes are not between 1 and 40
         0s set org1 sender to=Opera version=0  => v1
-        0s set org1 sender to=Circus version=0 => refused: its version is 1, not 0
+        0s set org1 sender to=Circus version=0 => refused: version mismatch: the current version is 1, not 0
         0s set org1 sender to=Circus version=1 => v2
         0s restart                             => restarted
         0s show settings org1                  => sender=Circus v2
@@ -28,11 +28,11 @@ fn settings_are_limited_in_count_and_bytes() {
         0s found Opera                      => org1
         0s found Circus                     => org2
         0s repeat 64 set org1 s{} to=a      => v1
-        0s set org1 more to=a               => refused: settings of the organisation are at their bound
+        0s set org1 more to=a               => refused: settings of the organisation are at their limit
         0s set org1 s1 to=b                 => v2
         0s set org2 s1 to=x*16385           => refused: value is out of bounds: 16385 bytes are not between 1 and 16384
         0s repeat 8 set org2 s{} to=x*16384 => v1
-        0s set org2 more to=a               => refused: settings of the organisation are at their bound
+        0s set org2 more to=a               => refused: settings of the organisation are at their limit
         0s set org2 s1                      => v0
         0s set org2 more to=a               => v1
     "#]]);

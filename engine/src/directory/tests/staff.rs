@@ -7,7 +7,7 @@ use expect_test::expect;
 fn team_needs_an_organisation_and_accounts_stay_in_the_first_groups() {
     check(expect![[r#"
         0s raise 3             => done
-        0s staff fix           => refused: there is no group to take the showtime
+        0s staff fix           => refused: no group is available to host the showtime
         0s groups 2            => done
         0s staff fix           => v2
         0s groups 5            => done

@@ -12,7 +12,7 @@ fn buyers_are_called_in_join_order_up_to_capacity() {
         0s cat join                       => #3 waiting, place 3, 2 ahead, eta 1s
         0s dan join                       => #4 waiting, place 4, 3 ahead, eta 1s
         0s ann show line                  => open, 4 joined, 0 entrants, cursor 1, 1 active
-        0s cat claim                      => refused: the ticket is not called yet, 2 ahead
+        0s cat claim                      => refused: the ticket has not been called yet: 2 ahead in the queue
         1s ann claim                      => #1 shopping until 601s, place 1, 0 ahead
         1s ann claim                      => #1 shopping until 601s, place 1, 0 ahead
         2s ann leave                      => done
@@ -22,7 +22,7 @@ fn buyers_are_called_in_join_order_up_to_capacity() {
         2s ann join                       => #1 left, place 1, 0 ahead (as before)
         120s bob show ticket              => #2 called, place 2, 0 ahead, claim by 121s
         120s dan show ticket              => #4 waiting, place 4, 1 ahead, eta 60s
-        121s bob claim                    => refused: the ticket is over
+        121s bob claim                    => refused: the queue ticket is no longer valid
         121s dan show line                => open, 4 joined, 0 entrants, cursor 4, 2 active
         121s dan show events              => showtimes.created queue.opened queue.joined queue.admitted queue.joined queue.joined queue.joined queue.admitted queue.claimed queue.left queue.admitted queue.claimed queue.unclaimed queue.admitted
     "#]]);
@@ -36,7 +36,7 @@ fn admission_rate_is_exact() {
         1s bob join                                             => #2 prequeue
         1s cat join                                             => #3 prequeue
         9s ann show line                                        => prequeue, 3 joined, 0 entrants, cursor 0, 0 active
-        9s ann claim                                            => refused: the line is prequeue
+        9s ann claim                                            => refused: the queue is prequeue
         10s ann show line                                       => open, 3 joined, 3 entrants, cursor 1, 1 active
         10s ann show due                                        => due at 11s
         10999ms ann show line                                   => open, 3 joined, 3 entrants, cursor 1, 1 active
@@ -327,10 +327,10 @@ fn pausing_stops_calls_but_not_shoppers() {
         3s bob show ticket      => #2 called, place 2, 0 ahead, claim by 123s
         4s org close            => done
         4s org close            => done
-        4s org resume           => refused: the line is closed
-        4s bob claim            => refused: the line is closed
+        4s org resume           => refused: the queue is closed
+        4s bob claim            => refused: the queue is closed
         4s bob join             => #2 called, place 2, 0 ahead, claim by 123s (as before)
-        4s eve join             => refused: the line is closed
+        4s eve join             => refused: the queue is closed
         4s org show events      => showtimes.created queue.opened queue.joined queue.admitted queue.joined queue.paused queue.claimed inventory.hold.created queue.left inventory.hold.released queue.joined queue.resumed queue.admitted queue.closed
     "#]]);
 }
@@ -339,7 +339,7 @@ fn pausing_stops_calls_but_not_shoppers() {
 fn schedule_follows_log_time() {
     check(expect![[r#"
         0s org sale fifo prequeue=10s opens=20s closes=30s => created 1
-        5s ann join                                        => refused: the line is scheduled
+        5s ann join                                        => refused: the queue is scheduled
         10s ann join                                       => #1 prequeue
         10s ann show line                                  => prequeue, 1 joined, 0 entrants, cursor 0, 0 active
         19s org show due                                   => due at 20s
@@ -347,7 +347,7 @@ fn schedule_follows_log_time() {
         29s org update opens=40s                           => refused: closesAt is out of bounds: prequeueAt, opensAt and closesAt must follow each other
         29s org update closes=35s                          => updated
         30s bob join                                       => #2 called, place 2, 0 ahead, claim by 150s
-        35s cat join                                       => refused: the line is closed
+        35s cat join                                       => refused: the queue is closed
         35s org show line                                  => closed, 2 joined, 1 entrants, cursor 2, 2 active
         35s org update closes=50s                          => refused: closesAt is out of bounds: it is too late to change it
         35s org show due                                   => due at 140s
@@ -358,8 +358,8 @@ fn schedule_follows_log_time() {
 fn manual_opening_overrides_the_schedule() {
     check(expect![[r#"
         0s org sale fifo opens=never  => created 1
-        0s ann join                   => refused: the line is scheduled
-        1s org pause                  => refused: the line is scheduled
+        0s ann join                   => refused: the queue is scheduled
+        1s org pause                  => refused: the queue is scheduled
         1s org open                   => done
         1s org open                   => done
         1s ann join                   => #1 called, place 1, 0 ahead, claim by 121s
@@ -614,10 +614,10 @@ fn rejoining_buyer_goes_to_the_back() {
         21s cat order h1                                       => o1 pendingPayment until 621s: A1 A2, 10000
         21s cat pay o1 p1 ok 10000                             => o1 completed: A1 A2, 10000, captured 10000
         21s cat show ticket                                    => #3 done, place 3, 0 ahead
-        21s cat join                                           => refused: one buyer takes 2 at most, and has 2
+        21s cat join                                           => refused: the seat limit per buyer is 2, with 2 already held or bought
         21s org close                                          => done
         21s bob leave                                          => done
-        21s bob join                                           => refused: the line is closed
+        21s bob join                                           => refused: the queue is closed
         21s org raise 1                                        => done
         21s org raise 5                                        => refused: level is out of bounds: 5 is not between 1 and 4
         21s org raise 2 0                                      => refused: history is out of bounds: 0 is no name
@@ -641,7 +641,7 @@ fn departed_buyers_do_not_count_as_ahead() {
         2s  eve leave                                             => done
         3s  dan show ticket                                       => #4 waiting, place 4, 1 ahead, eta 2s
         3s  fay show ticket                                       => #6 waiting, place 6, 2 ahead, eta 4s
-        3s  fay claim                                             => refused: the ticket is not called yet, 2 ahead
+        3s  fay claim                                             => refused: the ticket has not been called yet: 2 ahead in the queue
         4s  ann leave                                             => done
         5s  dan show ticket                                       => #4 called, place 4, 0 ahead, claim by 604s
         5s  fay show ticket                                       => #6 waiting, place 6, 1 ahead, eta 4s
@@ -658,7 +658,7 @@ fn closed_queue_can_be_reopened() {
         0s  bob join                        => #2 waiting, place 2, 1 ahead, eta 1s
         1s  ann claim                       => #1 shopping until 601s, place 1, 0 ahead
         2s  org close                       => done
-        2s  org open                        => refused: the line is closed
+        2s  org open                        => refused: the queue is closed
         3s  org raise 2                     => done
         3s  bob show ticket                 => #2 closed
         4s  org open                        => done
@@ -666,7 +666,7 @@ fn closed_queue_can_be_reopened() {
         4s  org show due                    => due at 10s
         10s org show line                   => closed, 2 joined, 0 entrants, cursor 1, 1 active
         10s bob show ticket                 => #2 closed
-        11s cat join                        => refused: the line is closed
+        11s cat join                        => refused: the queue is closed
         11s org open                        => done
         11s org show line                   => open, 2 joined, 0 entrants, cursor 1, 1 active
         12s ann leave                       => done
@@ -692,11 +692,11 @@ fn manually_opened_queue_can_return_to_its_schedule() {
         7s org show calls                          => [2] a minute since 5s, 2 of late
         7s cat show ticket                         => #3 prequeue
         8s dan join                                => #4 prequeue
-        8s dan claim                               => refused: the line is prequeue
+        8s dan claim                               => refused: the queue is prequeue
         8s bob claim                               => #2 shopping until 608s
         8s ann hold A1                             => h1 of ann: A1, 5000 until 308s
         8s bob leave                               => done
-        9s cat hold A2                             => refused: the line is prequeue
+        9s cat hold A2                             => refused: the queue is prequeue
         9s ann order h1                            => o1 pendingPayment until 609s: A1, 5000
         9s ann pay o1 p1 ok 5000                   => o1 completed: A1, 5000, captured 5000
         9s org show line                           => prequeue, 4 joined, 0 entrants, cursor 2, 0 active
@@ -704,7 +704,7 @@ fn manually_opened_queue_can_return_to_its_schedule() {
         100s cat show ticket                       => #3 called, place 3, 0 ahead, claim by 220s
         100s dan show ticket                       => #4 waiting, place 4, 1 ahead, eta 1s
         100s org show calls                        => [1] a minute since 100s, 1 of late
-        100s org await                             => refused: the line is open
+        100s org await                             => refused: the queue is open
         101s org show events                       => showtimes.created queue.opened queue.joined queue.admitted queue.joined queue.joined queue.claimed queue.admitted queue.prequeue.started queue.joined queue.claimed inventory.hold.created queue.left orders.created payments.succeeded inventory.seats.purchased orders.completed queue.done queue.opened queue.admitted queue.admitted
     "#]]);
 }
@@ -716,12 +716,12 @@ fn draw_is_final() {
         0s org sale draw opens=100s                   => created 1
         1s ann join                                   => #1 prequeue
         5s org open                                   => done
-        6s org await                                  => refused: the line is open
+        6s org await                                  => refused: the queue is open
         7s org sale passthrough opens=100s showtime=2 => created 2
         7s org open showtime=2                        => done
         7s ann hold A1 showtime=2                     => h1 of ann: A1, 5000 until 307s
         8s org await showtime=2                       => done
-        8s ann hold A2 showtime=2                     => refused: the line is prequeue
+        8s ann hold A2 showtime=2                     => refused: the queue is prequeue
         8s ann order h1                               => o1 pendingPayment until 608s: A1, 5000
         9s org show due                               => due at 100s
     "#]]);

@@ -74,7 +74,7 @@ fn order_link_renewals_are_limited() {
         1s org relink o1 key=a     => Stored { version: 1 }
         1s org relink o1 key=a     => Stored { version: 1 } (replayed)
         2s repeat 30 org relink o1 => Stored { version: 31 }
-        2s org relink o1           => refused: links of the order are at their bound
+        2s org relink o1           => refused: links of the order are at their limit
     "#]]);
 }
 
@@ -83,11 +83,11 @@ fn picture_storage_is_limited_per_organisation() {
     check_bounds(expect![[r#"
         0s org picture 1 1 163841 => refused: picture is out of bounds: 163841 bytes are more than 163840
         0s org picture 1 1 3000   => done
-        0s org picture 1 2 2000   => refused: pictures of the organisation are at their bound
+        0s org picture 1 2 2000   => refused: pictures of the organisation are at their limit
         0s org picture 1 1 4000   => done
         0s org restart            => restarted
         0s org picture 2 3 3000   => done
-        0s org picture 3 4 1      => refused: pictures are at their bound
+        0s org picture 3 4 1      => refused: pictures are at their limit
         0s org picture 1 1 0      => done
         0s org picture 3 4 1      => done
     "#]]);

@@ -14,7 +14,7 @@ fn best_seats_are_nearest_the_front_centre() {
         0s eve hold best 1                              => h5 of eve: B6, 3000 until 300s
         0s eve hold best 1 category=stage               => refused: best.category is out of bounds: there is none of this name
         0s eve hold best 1 section=Circle               => refused: best.section is out of bounds: there is none of this name
-        0s eve hold best 7                              => refused: one hold takes 6 at most
+        0s eve hold best 7                              => refused: the seat limit per hold is 6
         0s eve hold best 0                              => refused: best.quantity is out of bounds: 0 is not between 1 and 100
         0s eve show seats                               => A ..hhhh.. B hhhhhh.. floor 0 held 0 sold of 10
     "#]]);

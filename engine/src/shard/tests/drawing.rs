@@ -14,7 +14,7 @@ fn entrants_are_drawn_and_late_joiners_follow() {
         1s eve join                                            => #5 prequeue
         2s ann show draw                                       => not drawn
         2s ann show receipt                                    => no receipt
-        9s bob claim                                           => refused: the line is prequeue
+        9s bob claim                                           => refused: the queue is prequeue
         10s ann show ticket                                    => #1 waiting, place 5, 4 ahead, eta 4s
         10s bob show ticket                                    => #2 waiting, place 2, 1 ahead, eta 1s
         10s cat show ticket                                    => #3 waiting, place 4, 3 ahead, eta 3s
@@ -65,12 +65,12 @@ fn draw_waits_for_its_planned_beacon() {
         1s org beacon 76 abc                       => refused: round is out of bounds: round 77 is planned
         10s ann join                               => #1 prequeue
         10s org show line                          => prequeue, 1 joined, 0 entrants, cursor 0, 0 active
-        11s org open                               => refused: the planned randomness is not known yet
+        11s org open                               => refused: the draw's randomness beacon is not available yet
         11s org update opens=20s                   => refused: opensAt is out of bounds: it is too late to change it
         12s bob join                               => #2 prequeue
         13s org beacon 77 abc                      => done
         13s org beacon 77 abc                      => done
-        13s org beacon 77 abd                      => refused: it exists already with another content
+        13s org beacon 77 abd                      => refused: the resource already exists with different content
         13s org show line                          => open, 2 joined, 0 entrants, cursor 2, 2 active
         13s org show draw                          => 0 entrants, seed b59b7a48…
         13s ann show receipt                       => no receipt
@@ -83,7 +83,7 @@ fn a_beacon_is_refused_while_entrants_may_join() {
     check(expect![[r#"
         0s org sale draw opens=10s prequeue=0s beacon=77 => created 1
         1s ann join                                      => #1 prequeue
-        2s org beacon 77 abc                             => refused: the line is prequeue
+        2s org beacon 77 abc                             => refused: the queue is prequeue
         3s bob join                                      => #2 prequeue
         4s org update opens=20s                          => refused: opensAt is out of bounds: it is too late to change it
         10s org beacon 77 abc                            => done
@@ -92,7 +92,7 @@ fn a_beacon_is_refused_while_entrants_may_join() {
     "#]]);
     check(expect![[r#"
         0s org sale draw opens=10s prequeue=5s beacon=77 => created 1
-        2s org beacon 77 abc                             => refused: the line is scheduled
+        2s org beacon 77 abc                             => refused: the queue is scheduled
     "#]]);
 }
 
@@ -185,7 +185,7 @@ fn opening_early_freezes_the_entrant_list() {
         1s org open                                        => done
         1s org show line                                   => prequeue, 0 joined, 0 entrants, cursor 0, 0 active
         2s ann join                                        => #1 prequeue
-        2s org open                                        => refused: the planned randomness is not known yet
+        2s org open                                        => refused: the draw's randomness beacon is not available yet
         3s org beacon 77 abc                               => done
         3s org show line                                   => open, 1 joined, 0 entrants, cursor 1, 1 active
         3s ann show ticket                                 => #1 called, place 1, 0 ahead, claim by 123s
@@ -205,7 +205,7 @@ fn queue_closed_before_its_draw_has_no_positions() {
         1s bob join                            => #2 prequeue
         2s org close                           => done
         3s ann show ticket                     => #1 waiting
-        3s bob claim                           => refused: the line is closed
+        3s bob claim                           => refused: the queue is closed
         3s org show place1                     => no ticket
         3s ann leave                           => done
         3s ann show ticket                     => #1 left
@@ -217,7 +217,7 @@ fn queue_closed_before_its_draw_has_no_positions() {
         11s bob join                                    => #2 prequeue
         12s org close                                   => done
         13s ann show ticket                             => #1 waiting
-        13s org beacon 7 abc                            => refused: the line is closed
+        13s org beacon 7 abc                            => refused: the queue is closed
     "#]]);
 }
 
@@ -435,12 +435,12 @@ fn positions_and_tickets_agree_in_a_large_queue() {
 fn draw_without_a_prequeue_time_accepts_joins_immediately() {
     check(expect![[r#"
         0s  org sale draw opens=10s            => created 1
-        0s  ann join                           => refused: the line is scheduled
+        0s  ann join                           => refused: the queue is scheduled
         1s  org raise 2                        => done
         1s  org sale draw opens=10s showtime=2 => created 2
         1s  ann join showtime=2                => #1 prequeue
         2s  org sale fifo opens=10s showtime=3 => created 3
-        2s  ann join showtime=3                => refused: the line is scheduled
+        2s  ann join showtime=3                => refused: the queue is scheduled
         3s  org update opens=11s               => updated
         3s  ann join                           => #1 prequeue
         3s  bob join                           => #2 prequeue

@@ -39,7 +39,7 @@ fn holds_are_extended_up_to_their_maximum_lifetime() {
         61s ann extend h1                            => refused: the hold cannot be extended any further
         61s bob extend h1                            => refused: there is no such hold
         149s ann show h1                             => h1 of ann: A1, 5000 until 150s
-        150s ann extend h1                           => refused: the hold is gone
+        150s ann extend h1                           => refused: the hold is no longer active
         150s ann extend h2                           => refused: there is no such hold
         150s ann show events                         => showtimes.created queue.opened inventory.hold.created inventory.hold.extended inventory.hold.extended inventory.hold.expired
     "#]]);
@@ -76,7 +76,7 @@ fn a_released_hold_is_gone() {
         0s ann hold A1          => h1 of ann: A1, 5000 until 300s
         1s bob release h1       => refused: there is no such hold
         1s ann release h1       => done
-        1s ann release h1       => refused: the hold is gone
+        1s ann release h1       => refused: the hold is no longer active
         1s ann release h2       => refused: there is no such hold
         1s bob hold A1          => h2 of bob: A1, 5000 until 301s
     "#]]);
@@ -101,14 +101,14 @@ fn standing_places_are_counted() {
 fn seat_limits_apply_per_hold_and_per_buyer() {
     check(expect![[r#"
         0s org sale passthrough perhold=3 perbuyer=4 => created 1
-        0s ann hold A1 A2 A3 A4                      => refused: one hold takes 3 at most
+        0s ann hold A1 A2 A3 A4                      => refused: the seat limit per hold is 3
         0s ann hold A1 A2 A3                         => h1 of ann: A1 A2 A3, 15000 until 300s
-        0s ann hold B1 B2                            => refused: one buyer takes 4 at most, and has 3
+        0s ann hold B1 B2                            => refused: the seat limit per buyer is 4, with 3 already held or bought
         0s ann hold B1                               => h2 of ann: B1, 3000 until 300s
         1s ann order h1                              => o1 pendingPayment until 601s: A1 A2 A3, 15000
         1s ann pay o1 p1 ok 15000                    => o1 completed: A1 A2 A3, 15000, captured 15000
         1s ann release h2                            => done
-        1s ann hold B1 B2                            => refused: one buyer takes 4 at most, and has 3
+        1s ann hold B1 B2                            => refused: the seat limit per buyer is 4, with 3 already held or bought
         1s ann hold floor x1                         => h3 of ann: floor x1, 1000 until 301s
     "#]]);
 }
@@ -190,7 +190,7 @@ fn hold_change_is_atomic() {
         1s ann order h1                               => o1 pendingPayment until 601s: A2 B1 B2, 11000
         1s ann change h1 remove B1                    => refused: the hold has an order already
         1s ann pay o1 p1 ok 11000                     => o1 completed: A2 B1 B2, 11000, captured 11000
-        1s ann change h1 add B1                       => refused: the hold is gone
+        1s ann change h1 add B1                       => refused: the hold is no longer active
         1s ann restart                                => restarted
         1s ann show seats                             => A .S.h.... B SS..hhh. floor 0 held 0 sold of 10
     "#]]);
@@ -205,17 +205,17 @@ fn hold_change_keeps_the_expiry_and_adding_needs_an_open_sale() {
         2s ann hold A1 A2                                                            => h1 of ann: A1 A2, 10000 until 102s
         3s ann change h1 add A3 key=a                                                => h1 of ann: A1 A2 A3, 15000 until 102s
         4s ann change h1 add A3 key=a                                                => h1 of ann: A1 A2 A3, 15000 until 102s (replayed)
-        5s ann change h1 add A4 key=a                                                => refused: the request id was used before with another body
+        5s ann change h1 add A4 key=a                                                => refused: the request id was already used with a different body
         5s org update perhold=1                                                      => updated
-        6s ann change h1 add B1                                                      => refused: one hold takes 1 at most
+        6s ann change h1 add B1                                                      => refused: the seat limit per hold is 1
         6s ann change h1 remove A3                                                   => h1 of ann: A1 A2, 10000 until 102s
         6s org update perhold=4                                                      => updated
         61s ann change h1 add A3                                                     => refused: the ticket has not been admitted
         61s ann change h1 remove A2                                                  => h1 of ann: A1, 5000 until 102s
         62s org close                                                                => done
-        62s ann change h1 add A3                                                     => refused: the line is closed
+        62s ann change h1 add A3                                                     => refused: the queue is closed
         101s ann show h1                                                             => h1 of ann: A1, 5000 until 102s
-        102s ann change h1 add A3                                                    => refused: the hold is gone
+        102s ann change h1 add A3                                                    => refused: the hold is no longer active
     "#]]);
 }
 

@@ -11,7 +11,7 @@ fn retried_request_gets_the_same_reply() {
         1s ann hold A1 key=k1    => h1 of ann: A1, 5000 until 300s (replayed)
         1s org restart           => restarted
         1s ann hold A1 key=k1    => h1 of ann: A1, 5000 until 300s (replayed)
-        1s ann hold A2 key=k1    => refused: the request id was used before with another body
+        1s ann hold A2 key=k1    => refused: the request id was already used with a different body
         1s bob hold A1 key=k2    => refused: A1 not available
         2s ann release h1 key=k3 => done
         2s bob hold A1 key=k2    => refused: A1 not available (replayed)
@@ -38,7 +38,7 @@ fn a_showtime_is_created_once() {
     check(expect![[r#"
         0s org sale passthrough => created 1
         0s org sale passthrough => created 1
-        0s org sale fifo        => refused: it exists already with another content
+        0s org sale fifo        => refused: the resource already exists with different content
         0s org show events      => showtimes.created queue.opened
     "#]]);
 }
@@ -70,16 +70,16 @@ fn idempotency_record_is_retained_for_a_day() {
     check(expect![[r#"
         0s org sale passthrough       => created 1
         1s ann hold A1 key=k1         => h1 of ann: A1, 5000 until 301s
-        2s ann hold A2 key=k1         => refused: the request id was used before with another body
-        2s ann release h1 key=k1      => refused: the request id was used before with another body
+        2s ann hold A2 key=k1         => refused: the request id was already used with a different body
+        2s ann release h1 key=k1      => refused: the request id was already used with a different body
         301s org restart              => restarted
         86400999ms ann hold A1 key=k1 => h1 of ann: A1, 5000 until 301s (replayed)
-        86400999ms ann hold A2 key=k1 => refused: the request id was used before with another body
+        86400999ms ann hold A2 key=k1 => refused: the request id was already used with a different body
         86401s ann hold A2 key=k1     => h2 of ann: A2, 5000 until 86701s
-        86401s ann hold A1 key=k1     => refused: the request id was used before with another body
+        86401s ann hold A1 key=k1     => refused: the request id was already used with a different body
         86402s org restart            => restarted
         86402s ann hold A2 key=k1     => h2 of ann: A2, 5000 until 86701s (replayed)
-        86402s ann hold A1 key=k1     => refused: the request id was used before with another body
+        86402s ann hold A1 key=k1     => refused: the request id was already used with a different body
     "#]]);
 }
 

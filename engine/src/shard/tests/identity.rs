@@ -76,9 +76,9 @@ fn merged_account_limit_covers_late_payments() {
         1s ann hold A1 A2                                       => h1 of ann: A1 A2, 10000 until 301s
         1s ann order h1                                         => o1 pendingPayment until 3s: A1 A2, 10000
         1s bob people adopt ann                                 => done
-        1s bob hold B1 B2                                       => refused: one buyer takes 3 at most, and has 2
+        1s bob hold B1 B2                                       => refused: the seat limit per buyer is 3, with 2 already held or bought
         1s bob hold B1                                          => h2 of bob: B1, 3000 until 301s
-        1s bob change h2 add B2                                 => refused: one buyer takes 3 at most, and has 3
+        1s bob change h2 add B2                                 => refused: the seat limit per buyer is 3, with 3 already held or bought
         3s bob change h2 add B2                                 => h2 of bob: B1 B2, 6000 until 301s
         4s ann pay o1 p1 ok 10000                               => o1 refundDue: A1 A2, 10000, captured 10000, due 10000
     "#]]);
@@ -101,7 +101,7 @@ fn waitlist_enforces_eligibility_and_limits() {
         3s org unblock A1 A2                                      => unblocked camera: A1 A2
         3s org show w1                                            => no entry
         3s org show seats                                         => A ..###### B h....... floor 0 held 0 sold of 10
-        3s ann waitlist 2 category=front                          => refused: one buyer takes 2 at most, and has 1
+        3s ann waitlist 2 category=front                          => refused: the seat limit per buyer is 2, with 1 already held or bought
     "#]]);
 }
 

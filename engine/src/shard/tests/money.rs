@@ -65,10 +65,10 @@ fn late_payment_is_due_for_refund_if_seats_are_taken() {
         4s ann pay o1 p1 ok 10000           => p1 known, o1 refundDue: A1 A2, 10000, captured 10000, due 10000
         5s ann repay o1 r11 no 10000        => o1 refundDue: A1 A2, 10000, captured 10000, due 10000
         6s ann repay o1 r2 ok 4000          => o1 refundDue: A1 A2, 10000, captured 10000, due 6000, refunded 4000
-        6s ann repay o1 r3 ok 7000          => refused: at most 6000 can go back
+        6s ann repay o1 r3 ok 7000          => refused: at most 6000 can be refunded
         6s ann repay o1 r11 ok 6000         => o1 refunded: A1 A2, 10000, captured 10000, refunded 10000
         6s ann repay o1 r11 ok 6000         => p11 known, o1 refunded: A1 A2, 10000, captured 10000, refunded 10000
-        6s ann repay o1 r11 ok 6001         => refused: the payment id was used before with another content
+        6s ann repay o1 r11 ok 6001         => refused: the payment id was already used with different details
         7s ann show events                  => showtimes.created queue.opened inventory.hold.created orders.created orders.canceled inventory.hold.released inventory.hold.created payments.succeeded payments.refund.due payments.refund.failed payments.refunded payments.refunded
     "#]]);
 }
@@ -84,10 +84,10 @@ fn duplicate_or_mismatched_payments_are_due_for_refund() {
         3s ann pay o1 p3 ok 5000       => o1 completed: A1, 5000, captured 9999, due 4999, foreign 5000 USD refunded 0
         4s ann pay o1 p4 ok 5000       => o1 completed: A1, 5000, captured 14999, due 9999, foreign 5000 USD refunded 0
         4s ann pay o1 p4 no 5000       => p4 known, o1 completed: A1, 5000, captured 14999, due 9999, foreign 5000 USD refunded 0
-        4s ann pay o1 p4 ok 5001       => refused: the payment id was used before with another content
-        5s ann repay o1 r4 ok 9999     => refused: the payment id was used before with another content
+        4s ann pay o1 p4 ok 5001       => refused: the payment id was already used with different details
+        5s ann repay o1 r4 ok 9999     => refused: the payment id was already used with different details
         5s ann repay o1 r5 ok 5000 USD => o1 completed: A1, 5000, captured 14999, due 9999, foreign 5000 USD refunded 5000
-        5s ann repay o1 p4 ok 5000     => refused: the payment id was used before with another content
+        5s ann repay o1 p4 ok 5000     => refused: the payment id was already used with different details
         6s ann show report             => revenue 5000, captured 14999, due 9999, refunded 0, 0 holds, orders: 1 completed
     "#]]);
 }
@@ -123,11 +123,11 @@ fn bounced_refund_is_due_again() {
         2s ann pay o1 p1 ok 5000      => o1 completed: A1, 5000, captured 5000
         3s org refund o1              => o1 refundDue: , 5000, captured 5000, due 5000
         4s org repay o1 p2 ok 5000    => o1 refunded: , 5000, captured 5000, refunded 5000
-        5s org repay o1 p2 no 4999    => refused: the payment id was used before with another content
+        5s org repay o1 p2 no 4999    => refused: the payment id was already used with different details
         5s org repay o1 p2 no 5000    => o1 refundDue: , 5000, captured 5000, due 5000
         5s org show events            => showtimes.created queue.opened inventory.hold.created orders.created payments.succeeded inventory.seats.purchased orders.completed inventory.seats.released payments.refund.due payments.refunded payments.refund.failed
         6s org repay o1 p2 ok 5000    => p2 known, o1 refundDue: , 5000, captured 5000, due 5000
-        6s org repay o1 p2 ok 4999    => refused: the payment id was used before with another content
+        6s org repay o1 p2 ok 4999    => refused: the payment id was already used with different details
         6s org repay o1 p2 no 5000    => p2 known, o1 refundDue: , 5000, captured 5000, due 5000
         7s org restart                => restarted
         7s org repay o1 p2 ok 5000    => p2 known, o1 refundDue: , 5000, captured 5000, due 5000
@@ -167,7 +167,7 @@ fn bounced_refund_is_recorded_after_any_number_of_failures() {
         6s org restart                           => restarted
         6s org repay o1 p2 ok 5000               => p2 known, o1 refundDue: , 5000, captured 5000, due 5000
         6s org repeat 249 repay o1 p2000{} ok 1  => o1 refundDue: , 5000, captured 5000, due 4751, refunded 249
-        7s org repay o1 p3 ok 1                  => refused: refunds of the order are at their bound
+        7s org repay o1 p3 ok 1                  => refused: refunds of the order are at their limit
     "#]]);
 }
 
@@ -233,7 +233,7 @@ fn payment_is_recorded_after_any_number_of_failures() {
         2s ann repeat 150 repay o1 p2000{} ok 5000 => o1 completed: A1, 5000, captured 760000, due 5000, refunded 750000
         2s ann repay o1 p202 no 5000               => o1 completed: A1, 5000, captured 760000, due 5000, refunded 750000
         2s ann repay o1 p202 ok 5000               => o1 completed: A1, 5000, captured 760000, refunded 755000
-        2s ann repay o1 p203 ok 1                  => refused: at most 0 can go back
+        2s ann repay o1 p203 ok 1                  => refused: at most 0 can be refunded
     "#]]);
 }
 
@@ -312,20 +312,20 @@ fn order_size_is_bounded_under_repeated_payments() {
         1s ann pay o1 p6 no 5000                   => o1 pendingPayment until 600s: A1, 5000
         1s ann repeat 249 pay o1 p1000{} ok 5000   => o1 completed: A1, 5000, captured 1245000, due 1240000
         1s ann pay o1 p6 ok 5000                   => o1 completed: A1, 5000, captured 1250000, due 1245000
-        1s ann pay o1 p7 ok 5000                   => refused: payments of the order are at their bound
+        1s ann pay o1 p7 ok 5000                   => refused: payments of the order are at their limit
         1s ann pay o1 p7 no 5000                   => o1 completed: A1, 5000, captured 1250000, due 1245000
         1s ann pay o1 p6 ok 5000                   => p6 known, o1 completed: A1, 5000, captured 1250000, due 1245000
         2s org restart                             => restarted
         2s ann pay o1 p10001 ok 5000               => p10001 known, o1 completed: A1, 5000, captured 1250000, due 1245000
         2s ann pay o1 p10001 no 7                  => p10001 known, o1 completed: A1, 5000, captured 1250000, due 1245000
-        2s ann pay o1 p10001 ok 4999               => refused: the payment id was used before with another content
-        2s org repay o1 p10001 ok 5000             => refused: the payment id was used before with another content
+        2s ann pay o1 p10001 ok 4999               => refused: the payment id was already used with different details
+        2s org repay o1 p10001 ok 5000             => refused: the payment id was already used with different details
         3s org repeat 250 repay o1 p2000{} ok 4000 => o1 completed: A1, 5000, captured 1250000, due 245000, refunded 1000000
-        3s org repay o1 p8 ok 4000                 => refused: refunds of the order are at their bound
+        3s org repay o1 p8 ok 4000                 => refused: refunds of the order are at their limit
         3s org repay o1 p8 no 4000                 => o1 completed: A1, 5000, captured 1250000, due 245000, refunded 1000000
         3s org repay o1 p20001 ok 4000             => p20001 known, o1 completed: A1, 5000, captured 1250000, due 245000, refunded 1000000
-        3s org repay o1 p20001 ok 4001             => refused: the payment id was used before with another content
-        3s ann pay o1 p20001 ok 4000               => refused: the payment id was used before with another content
+        3s org repay o1 p20001 ok 4001             => refused: the payment id was already used with different details
+        3s ann pay o1 p20001 ok 4000               => refused: the payment id was already used with different details
         3s org show report                         => revenue 5000, captured 1250000, due 245000, refunded 1000000, 0 holds, orders: 1 completed
     "#]]);
 
@@ -357,7 +357,7 @@ fn currencies_per_order_are_limited() {
         let answer = world.run(&format!("1s ann pay o1 p1{number} ok 5 {}", currency(number)));
         assert!(answer.starts_with("o1 "), "{answer}");
     }
-    let full = "refused: currencies of the order are at their bound";
+    let full = "refused: currencies of the order are at their limit";
     assert_eq!(world.run(&format!("1s ann pay o1 p2000 ok 5 {}", currency(200))), full);
     for line in ["p2000 ok 5 XAA", "p2001 ok 4999", "p2002 ok 5000"] {
         assert!(world.run(&format!("2s ann pay o1 {line}")).starts_with("o1 "), "{line}");
@@ -374,9 +374,9 @@ fn orders_per_buyer_are_limited() {
         assert!(!world.run(&format!("1s ann cancel o{number}")).starts_with("refused"));
     }
     assert!(world.run("1s ann hold A1").starts_with("h13"));
-    assert_eq!(world.run("1s ann order h13"), "refused: orders of the buyer are at their bound");
+    assert_eq!(world.run("1s ann order h13"), "refused: orders of the buyer are at their limit");
     world.run("1s org restart");
-    assert_eq!(world.run("1s ann order h13"), "refused: orders of the buyer are at their bound");
+    assert_eq!(world.run("1s ann order h13"), "refused: orders of the buyer are at their limit");
     // Other buyers are not affected, and a sale that allows more seats allows more orders.
     assert!(world.run("1s bob hold A2").starts_with("h14"));
     assert!(world.run("1s bob order h14").starts_with("o13"));
@@ -546,8 +546,8 @@ fn refund_can_leave_seats_with_the_buyer() {
         0s ann pay o1 p1 ok 13000     => o1 completed: A1 A2 floor x3, 13000, captured 13000
         1s org return o1 700          => o1 completed: A1 A2 floor x3, 13000, captured 13000, due 700
         1s org return o1 A1 kept      => o1 completed: A1 A2 floor x3, 13000, captured 13000, due 5700
-        1s org return o1 A1 kept      => refused: at most 7300 can go back
-        1s org return o1 7301         => refused: at most 7300 can go back
+        1s org return o1 A1 kept      => refused: at most 7300 can be refunded
+        1s org return o1 7301         => refused: at most 7300 can be refunded
         1s org return o1 100 USD      => refused: amount.currency is out of bounds: the order is in EUR
         1s org return o1 floor x1     => o1 completed: A1 A2 floor x2, 13000, captured 13000, due 6700
         1s org return o1 floor x4     => refused: quantity is out of bounds: the order has 2 there

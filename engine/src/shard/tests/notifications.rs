@@ -111,7 +111,7 @@ fn announcement_resumes_after_reload() {
         1080ms org tick                      => done
         1100ms org show news                 => o5 Message(1), o4 Message(1), o2 Message(1)
         2s repeat 18 org write More {}       => done
-        2s org write More still              => refused: messages to ticket holders are at their bound
+        2s org write More still              => refused: messages to ticket holders are at their limit
     "#]]);
 }
 
@@ -124,7 +124,7 @@ fn contacts_expire_a_day_after_the_start() {
         0s u1 contact                    => refused: contact is out of bounds: it names no way
         0s u1 contact email=nobody       => refused: email is out of bounds: it is no address
         0s repeat 6 u{} contact phone={} => done
-        0s u7 contact push=abc           => refused: contacts are at their bound
+        0s u7 contact push=abc           => refused: contacts are at their limit
         0s u2 contact email=a@b.example  => done
         0s u3 contact none               => done
         0s u7 contact push=abc           => done

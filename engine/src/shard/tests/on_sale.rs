@@ -31,7 +31,7 @@ fn session_can_be_extended() {
         2s ann stay                                    => #1 shopping until 12s, place 1, 0 ahead
         8s ann stay                                    => #1 shopping until 18s, place 1, 0 ahead
         9s org close                                   => done
-        9s ann stay                                    => refused: the line is closed
+        9s ann stay                                    => refused: the queue is closed
         10s org open                                   => done
         16s ann stay                                   => #1 shopping until 40s, place 1, 0 ahead
         24s ann stay                                   => #1 shopping until 40s, place 1, 0 ahead
@@ -68,7 +68,7 @@ fn draw_does_not_close_early() {
         0s org raise 3              => done
         0s org sale draw opens=100s => created 1
         1s ann join                 => #1 prequeue
-        2s org open                 => refused: the draw was announced for a later time: to draw earlier, move its opening
+        2s org open                 => refused: the draw was announced for a later time: to draw earlier, change the opening time
         3s org close                => done
         4s org open                 => done
         5s org show line            => prequeue, 1 joined, 0 entrants, cursor 0, 0 active
@@ -89,7 +89,7 @@ fn reopening_before_the_opening_time_restores_the_schedule() {
         1s org close                            => done
         2s org open                             => done
         2s org show events                      => showtimes.created queue.closed queue.scheduled
-        2s ann join                             => refused: the line is scheduled
+        2s ann join                             => refused: the queue is scheduled
         10s ann join                            => #1 prequeue
         11s org close                           => done
         12s org open                            => done
@@ -169,13 +169,13 @@ fn buyer_limit_applies_per_email_address() {
         1s ann order h1 home@b.example     => o1 pendingPayment until 601s: A1 A2, 10000
         2s org addresses count             => done
         3s bob hold A3 A4                  => h2 of bob: A3 A4, 10000 until 303s
-        3s bob order h2 Home+bob@B.example => refused: all orders with one e-mail address take 3 places at most, and have 2
+        3s bob order h2 Home+bob@B.example => refused: the seat limit per email address is 3, with 2 already ordered
         3s bob order h2 bob@b.example      => o2 pendingPayment until 603s: A3 A4, 10000
         4s cat hold A5                     => h3 of cat: A5, 5000 until 304s
         4s cat order h3 home@b.example     => o3 pendingPayment until 604s: A5, 5000
         5s org readdress o2 HOME@b.example => o2 pendingPayment until 603s: A3 A4, 10000
         6s dan hold A6                     => h4 of dan: A6, 5000 until 306s
-        6s dan order h4 home@b.example     => refused: all orders with one e-mail address take 3 places at most, and have 5
+        6s dan order h4 home@b.example     => refused: the seat limit per email address is 3, with 5 already ordered
         7s cat cancel o3                   => o3 canceled: A5, 5000
         7s bob cancel o2                   => o2 canceled: A3 A4, 10000
         8s dan order h4 home@b.example     => o4 pendingPayment until 608s: A6, 5000
@@ -184,7 +184,7 @@ fn buyer_limit_applies_per_email_address() {
         10s eve hold A7                    => h5 of eve: A7, 5000 until 310s
         10s eve order h5 home@b.example    => o5 pendingPayment until 610s: A7, 5000
         11s fay hold A8                    => h6 of fay: A8, 5000 until 311s
-        11s fay order h6 home@b.example    => refused: all orders with one e-mail address take 3 places at most, and have 3
+        11s fay order h6 home@b.example    => refused: the seat limit per email address is 3, with 3 already ordered
         12s org addresses ignore           => done
         12s fay order h6 home@b.example    => o6 pendingPayment until 612s: A8, 5000
     "#]]);
@@ -201,7 +201,7 @@ fn accidental_close_preserves_admissions() {
         1s bob claim                                          => #2 shopping until 61s, place 2, 0 ahead
         2s ann show ticket                                    => #1 called, place 1, 0 ahead, claim by 20s
         10s org close                                         => done
-        10s ann claim                                         => refused: the line is closed
+        10s ann claim                                         => refused: the queue is closed
         15s org tick                                          => done
         25s ann show ticket                                   => #1 closed
         100s org open                                         => done
@@ -235,8 +235,8 @@ fn undoing_an_early_opening_revokes_admissions_and_holds() {
         6s org show line                                         => scheduled, 4 joined, 0 entrants, cursor 3, 0 active
         6s org show events                                       => showtimes.created queue.opened queue.joined queue.admitted queue.joined queue.admitted queue.joined queue.admitted queue.joined queue.claimed queue.claimed inventory.hold.created inventory.hold.created orders.created inventory.hold.released orders.canceled inventory.hold.released queue.calls.undone queue.scheduled
         6s org show seats                                        => A ........ B ........ floor 0 held 0 sold of 10
-        7s ann claim                                             => refused: the line is scheduled
-        7s eve join                                              => refused: the line is scheduled
+        7s ann claim                                             => refused: the queue is scheduled
+        7s eve join                                              => refused: the queue is scheduled
         100s eve join                                            => #5 prequeue
         200s ann show ticket                                     => #1 called, place 1, 0 ahead, claim by 320s
         200s bob show ticket                                     => #2 waiting, place 2, 1 ahead, eta 1s
@@ -302,14 +302,14 @@ fn closing_as_unused_is_refused_while_the_sale_is_in_use() {
         0s org raise 3              => done
         0s org sale passthrough     => created 1
         1s ann hold A1              => h1 of ann: A1, 5000 until 301s
-        1s org unused               => refused: it is still in use
+        1s org unused               => refused: the resource is still in use
         2s ann release h1           => done
         2s org unused               => done
-        2s org unused               => refused: the line is closed
-        3s ann hold A1              => refused: the line is closed
+        2s org unused               => refused: the queue is closed
+        3s ann hold A1              => refused: the queue is closed
         4s org sale fifo showtime=2 => created 2
         4s ann join showtime=2      => #1 called, place 1, 0 ahead, claim by 124s
         4s ann leave showtime=2     => done
-        5s org unused showtime=2    => refused: it is still in use
+        5s org unused showtime=2    => refused: the resource is still in use
     "#]]);
 }

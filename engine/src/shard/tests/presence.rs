@@ -72,7 +72,7 @@ fn missed_call_keeps_the_queue_position() {
         20s ann show ticket                                      => #1 expired, place 1, 0 ahead
         21s ann join                                             => #1 waiting, place 1, 1 ahead, eta 21s (as before)
         21s ann join                                             => #1 waiting, place 1, 1 ahead, eta 21s (as before)
-        21s ann claim                                            => refused: the ticket is not called yet, 1 ahead
+        21s ann claim                                            => refused: the ticket has not been called yet: 1 ahead in the queue
         22s cat show ticket                                      => #3 waiting, place 3, 2 ahead, eta 44s
         22s dan show ticket                                      => #4 waiting, place 4, 3 ahead, eta 66s
         22s org restart                                          => restarted
@@ -90,7 +90,7 @@ fn missed_call_keeps_the_queue_position() {
         46s cat pay o1 p1 ok 5000                                => o1 completed: A1, 5000, captured 5000
         46s dan show ticket                                      => #4 called, place 4, 0 ahead, claim by 66s
         66s dan join                                             => #4 waiting, place 4, 1 ahead, eta 1s (as before)
-        66s dan claim                                            => refused: the ticket is not called yet, 1 ahead
+        66s dan claim                                            => refused: the ticket has not been called yet: 1 ahead in the queue
         66s dan show ticket                                      => #4 waiting, place 4, 1 ahead, eta 1s
         66s org show events                                      => showtimes.created queue.opened queue.joined queue.admitted queue.joined queue.joined queue.joined queue.unclaimed queue.admitted queue.returned queue.claimed queue.left queue.recalled queue.unclaimed queue.admitted queue.returned queue.left queue.joined queue.claimed inventory.hold.created orders.created payments.succeeded inventory.seats.purchased orders.completed queue.done queue.admitted queue.unclaimed queue.admitted queue.returned
     "#]]);

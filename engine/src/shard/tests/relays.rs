@@ -76,10 +76,10 @@ fn a_stale_owner_is_refused() {
         0s one lease mail 10s          => leased until 10s, at 0
         20s one reached mail 1 for=10s => done
         30s two lease mail 10s         => leased until 40s, at 1
-        31s one reached mail 2         => refused: the sink is leased to another
-        31s one park mail r1:2         => refused: the sink is leased to another
-        31s org register mail          => refused: the sink is leased to another
-        31s org acknowledge mail 2     => refused: the sink is leased to another
+        31s one reached mail 2         => refused: the caller does not hold the sink's lease
+        31s one park mail r1:2         => refused: the caller does not hold the sink's lease
+        31s org register mail          => refused: the caller does not hold the sink's lease
+        31s org acknowledge mail 2     => refused: the caller does not hold the sink's lease
         31s org acknowledge mail 9     => refused: sequence is out of bounds: the last event is 2
         32s org unregister mail        => done
         32s two reached mail 2         => refused: there is no such sink
@@ -138,7 +138,7 @@ fn dead_lettered_lane_preserves_order_and_ignores_duplicates() {
         20s one reached mail 0 sent=r2:3           => done
         20s one reached mail 0 sent=r2:3 again=30s => done
         20s org show lanes                         => r1/0:5,7 at 20s
-        21s org unregister mail                    => refused: it is still in use
+        21s org unregister mail                    => refused: the resource is still in use
         22s one reached mail 0 sent=r1:5,7         => done
         22s org unregister mail                    => done
     "#]]);
@@ -206,6 +206,6 @@ fn logged_message_can_be_redelivered() {
         4s one reached mail 0 tried=r3:6       => done
         4s org show tries                      => r2:5; r3:6
         5s one park mail r2/1:1                => parked
-        5s org redeliver mail r2:5             => refused: parked deliveries are at their bound
+        5s org redeliver mail r2:5             => refused: parked deliveries are at their limit
     "#]]);
 }

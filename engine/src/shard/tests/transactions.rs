@@ -81,7 +81,7 @@ fn one_gateway_polls_at_a_time() {
         2s ann send o1 p1            => Payment of 10000 since 2s is Open
         2s org show asked            => payment of o1
         2s gw look o1 p1 30s         => done
-        3s gw look o1 p1 40s         => refused: it is still in use
+        3s gw look o1 p1 40s         => refused: the resource is still in use
         29s org show asked           => nothing
         30s org show asked           => payment of o1
         30s gw look o1 p1 900s       => done
@@ -170,7 +170,7 @@ fn manual_refund_is_refused_while_a_provider_refund_is_pending() {
         2s ann send o1 p1                      => Payment of 10000 since 2s is Open
         2s gw pay o1 p1 ok 10000               => o1 completed: A1 A2, 10000, captured 10000
         3s org refund o1                       => o1 refundDue: , 10000, captured 10000, due 10000
-        3s gw askback o1 planned 10001         => refused: at most 10000 can go back
+        3s gw askback o1 planned 10001         => refused: at most 10000 can be refunded
         3s gw askback o1 planned 6000          => Refund of 6000 since 3s is Open
         4s gw askback o1 planned 10000         => Refund of 6000 since 3s is Open
         4s org handback o1 r5 10000            => refused: another payment of the order is under way

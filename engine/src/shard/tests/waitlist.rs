@@ -16,7 +16,7 @@ fn freed_seats_go_to_the_first_entry_they_satisfy() {
         3s gus waitlist 2 category=back                                                => w2 with 1 ahead
         3s hal waitlist 2                                                              => w3 with 2 ahead
         3s fay waitlist 2 together category=front                                      => w1 with 0 ahead
-        3s fay waitlist 3                                                              => refused: it exists already with another content
+        3s fay waitlist 3                                                              => refused: the resource already exists with different content
         3s hal show w3                                                                 => w3 waiting for 2, 2 ahead
         4s cat release h3                                                              => done
         4s gus show w2                                                                 => w2 offered h6
@@ -104,7 +104,7 @@ fn waitlist_is_only_for_unavailable_seats() {
         0s ann unwait w1                 => refused: there is no such waitlist entry
         0s org pause                     => done
         0s org close                     => done
-        0s ann waitlist 2                => refused: the line is closed
+        0s ann waitlist 2                => refused: the queue is closed
     "#]]);
 }
 
@@ -242,7 +242,7 @@ fn waitlist_has_priority_over_other_buyers() {
         100s gus hold best 1 category=front                                            => refused: no free seats match the request
         100s dan show w1                                                               => w1 offered h6
         100s gus hold floor x8                                                         => h7 of gus: floor x8, 8000 until 200s
-        100s gus hold floor x1                                                         => refused: one buyer takes 8 at most, and has 8
+        100s gus hold floor x1                                                         => refused: the seat limit per buyer is 8, with 8 already held or bought
     "#]]);
 }
 
@@ -281,7 +281,7 @@ fn offers_need_an_open_queue_but_ignore_pausing() {
         2s org close                                                 => done
         2s org unblock A2                                            => done
         2s dan show w2                                               => no entry
-        2s dan hold A2                                               => refused: the line is closed
+        2s dan hold A2                                               => refused: the queue is closed
         3s cat order h3                                              => o1 pendingPayment until 603s: A1, 5000
         3s org show seats                                            => A h.###### B ######## floor 10 held 0 sold of 10
     "#]]);
@@ -402,7 +402,7 @@ fn places_removed_from_a_hold_go_to_the_waitlist() {
         2s ann change h1 remove A1                                  => h1 of ann: A2 A3 A4, 15000 until 300s
         2s ann change h1 remove A2                                  => h1 of ann: A3 A4, 10000 until 300s
         2s bob change h4 add A1                                     => refused: A1 not available
-        2s bob change h4 remove A1                                  => refused: the hold is an offer of the waitlist, which is taken or left as it is
+        2s bob change h4 remove A1                                  => refused: the hold is a waitlist offer and must be accepted or declined in full
         2s ann show h1                                              => h1 of ann: A3 A4, 10000 until 300s
         2s ann show events                                          => showtimes.created queue.opened inventory.seats.blocked inventory.hold.created inventory.hold.created inventory.hold.created waitlist.joined inventory.hold.changed inventory.hold.changed inventory.hold.created waitlist.offered
         3s bob order h4                                             => o1 pendingPayment until 603s: A1 A2, 10000
