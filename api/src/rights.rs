@@ -15,6 +15,7 @@ pub enum Who {
     /// The resource's owner, and organisers of the organisation that owns the showtime.
     OwnerOrHouse,
     /// Organisers, for their own organisation's resources.
+    #[doc(alias = "Organisation")]
     House,
     /// Operators.
     Admin,

@@ -127,7 +127,13 @@ fn sold_out(quantity: u32, is_by_category: bool) -> Group {
     for user in 1..=u128::from(SEATS) {
         let category = is_by_category.then(|| format!("C{}", user % u128::from(CATEGORIES)));
         let (user, together) = (UserId(user), false);
-        group.time_command(ShardCommand::JoinWaitlist(JoinWaitlist { showtime: SHOWTIME, user, quantity, category, together }));
+        group.time_command(ShardCommand::JoinWaitlist(JoinWaitlist {
+            showtime: SHOWTIME,
+            user,
+            quantity,
+            category,
+            together,
+        }));
     }
     group
 }
@@ -142,7 +148,11 @@ fn waitlist() {
 
     let mut group = sold_out(2, true);
     let took = group.time_command(unblock((0..SEATS_A_COMMAND as u32).map(|seat| 2 * seat)));
-    println!("every other seat of {} comes free, two wanted: {took:.2?}, {}", 2 * SEATS_A_COMMAND, group.process_deadlines());
+    println!(
+        "every other seat of {} comes free, two wanted: {took:.2?}, {}",
+        2 * SEATS_A_COMMAND,
+        group.process_deadlines()
+    );
 
     let mut group = sold_out(1, false);
     let offers = |waitlist| {

@@ -421,7 +421,8 @@ mod tests {
     /// Registers four nodes.
     fn register(state: &mut FakeState) {
         for node in (1..=4).map(NodeNumber) {
-            let request = RegisterNode { node, expected_version: None, address: format!("{}:1", node.0), incarnation: 1 };
+            let request =
+                RegisterNode { node, expected_version: None, address: format!("{}:1", node.0), incarnation: 1 };
             let envelope = Envelope { request: None, command: DirectoryCommand::RegisterNode(request) };
             assert!(state.directory.apply(Timestamp(0), &[envelope])[0].result.is_ok());
         }

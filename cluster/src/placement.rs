@@ -187,7 +187,8 @@ impl Zones {
         pairs.find_map(|(from, to)| {
             // The directory moves last, because every node has a replica of it anyway.
             let mut movable = wanted.iter().rev().filter(|(_, voters)| voters.contains(&from) && !voters.contains(&to));
-            let (group, voters) = movable.find(|(_, it)| self.count(&with_voter_replaced(it, from, to)) >= self.count(it))?;
+            let (group, voters) =
+                movable.find(|(_, it)| self.count(&with_voter_replaced(it, from, to)) >= self.count(it))?;
             Some((*group, with_voter_replaced(voters, from, to)))
         })
     }

@@ -51,7 +51,8 @@ pub async fn inherit(
         let (reply, position) = cluster.propose::<Shard>(old.group(), &close, timeout).await?;
         reply.result.map_err(AdminError::Refused)?;
         inheritance.ended.push((old, position.index));
-        let request = async |query| cluster.query::<Shard>(old.group(), &query, Consistency::Linearizable, timeout).await;
+        let request =
+            async |query| cluster.query::<Shard>(old.group(), &query, Consistency::Linearizable, timeout).await;
         if let (ShardAnswer::Blocks(Some(blocks)), _) = request(ShardQuery::Blocks(old)).await? {
             inheritance.blocks.extend(blocks);
         }
@@ -82,7 +83,11 @@ async fn query_origins(
 
 /// Returns the inheritance of a copied showtime. Seats that the original blocks because a replaced sale had sold them
 /// are free in the copy, which has a different date.
-async fn inherit_from_original(cluster: &dyn Cluster, id: ShowtimeId, timeout: Duration) -> Result<Inheritance, AdminError> {
+async fn inherit_from_original(
+    cluster: &dyn Cluster,
+    id: ShowtimeId,
+    timeout: Duration,
+) -> Result<Inheritance, AdminError> {
     let request =
         |group, query| async move { cluster.query::<Shard>(group, &query, Consistency::Linearizable, timeout).await };
     let mut inheritance = Inheritance::default();
@@ -116,8 +121,12 @@ impl Inheritance {
     }
 
     fn add_taken_seats(&mut self, states: &[u8], areas: &[AreaCounts]) {
-        let seats: Vec<SeatId> =
-            (0..).map(SeatId).zip(states).filter(|(_, state)| TAKEN_STATES.contains(state)).map(|(seat, _)| seat).collect();
+        let seats: Vec<SeatId> = (0..)
+            .map(SeatId)
+            .zip(states)
+            .filter(|(_, state)| TAKEN_STATES.contains(state))
+            .map(|(seat, _)| seat)
+            .collect();
         if !seats.is_empty() {
             self.blocks.push(BlockView { reason: SOLD_BEFORE.to_owned(), channel: None, seats });
         }

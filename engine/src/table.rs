@@ -227,7 +227,10 @@ impl<T: Serialize + DeserializeOwned> Table<T> {
     /// The number of pages held uncompressed in memory.
     #[cfg(test)]
     pub(crate) fn pages_uncompressed(&self) -> usize {
-        self.pages.values().filter(|page| page.compressed.as_ref().is_none_or(|it| it.decompressed.get().is_some())).count()
+        self.pages
+            .values()
+            .filter(|page| page.compressed.as_ref().is_none_or(|it| it.decompressed.get().is_some()))
+            .count()
     }
 
     fn page_row(page: &Page<T>) -> Vec<u8> {

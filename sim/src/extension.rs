@@ -115,7 +115,13 @@ impl Extensions {
     }
 
     /// Adds the custom hosts to the simulated network.
-    pub(crate) fn add_hosts(&mut self, plant: &mut Plant, options: &Options, shop: &Shop, trace: &Trace) -> FirstHostError {
+    pub(crate) fn add_hosts(
+        &mut self,
+        plant: &mut Plant,
+        options: &Options,
+        shop: &Shop,
+        trace: &Trace,
+    ) -> FirstHostError {
         let complaint = FirstHostError::default();
         shop.web.expect_visitors(self.workloads.len());
         let services = self.services.drain(..).map(|host| (host, true));

@@ -159,7 +159,13 @@ impl<M: StateMachine, N: Model<Command = M::Command>> Machine for Typed<M, N> {
             self.compare_events(since, &events)?;
             let is_done = !reply.replayed && reply.result != Err(Refusal::RequestIdReused);
             let is_anew = is_done && envelope.request.is_some_and(|request| !self.done.insert(request));
-            reported.push(Told { request: envelope.request, ask: (self.ask)(envelope.command), reply, is_anew, events });
+            reported.push(Told {
+                request: envelope.request,
+                ask: (self.ask)(envelope.command),
+                reply,
+                is_anew,
+                events,
+            });
         }
         Ok((at, due, reported))
     }

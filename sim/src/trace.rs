@@ -158,7 +158,7 @@ impl Trace {
 /// Bytes as hexadecimal digits.
 pub fn hexadecimal(bytes: &[u8]) -> String {
     bytes.iter().fold(String::new(), |mut text, byte| {
-        write!(text, "{byte:02x}").expect("a string takes everything");
+        write!(text, "{byte:02x}").expect("writing to a String cannot fail");
         text
     })
 }
@@ -228,7 +228,7 @@ impl<S: Subscriber> Layer<S> for Journal {
                     "message" => write!(self.message, "{value:?}"),
                     name => write!(self.fields, " {name}={value:?}"),
                 };
-                written.expect("a string takes everything");
+                written.expect("writing to a String cannot fail");
             }
         }
         let mut words = LogFields::default();

@@ -42,7 +42,18 @@ impl Upgrades {
     /// An upgrade that has not begun.
     pub fn new(options: Option<Upgrade>, dice: Dice, trace: Trace) -> Self {
         let (next, is_last_call, turn, asked, led, joined, counts) = Default::default();
-        Self { options, dice, trace, next, is_last_call, turn, stop_requested: asked, leader_terms: led, joined, counts }
+        Self {
+            options,
+            dice,
+            trace,
+            next,
+            is_last_call,
+            turn,
+            stop_requested: asked,
+            leader_terms: led,
+            joined,
+            counts,
+        }
     }
 
     /// Takes the next step. With `is_last_call`, every node has to reach the new version soon.
@@ -109,7 +120,9 @@ impl Upgrades {
                 }
             }
         }
-        for reported in look.played.iter().flat_map(|played| &played.commands).filter(|reported| !reported.reply.replayed) {
+        for reported in
+            look.played.iter().flat_map(|played| &played.commands).filter(|reported| !reported.reply.replayed)
+        {
             self.count_command(reported, &options);
         }
     }

@@ -267,6 +267,7 @@ pub struct Visit {
     /// The target gateway and its start count when the request began, or `None` if any gateway may have answered.
     pub through: Option<(usize, u64)>,
     /// The requested action.
+    #[doc(alias = "action")]
     pub deed: HttpAction,
     /// When the request began, in simulated time.
     pub at: Duration,

@@ -16,7 +16,7 @@ use crate::checkers::timely::{Timely, time_of};
 use crate::checkers::{self, Look, Panel, Violation};
 use crate::dice::Dice;
 use crate::director::{Director, Halt};
-use crate::extension::{FirstHostError, Extensions};
+use crate::extension::{Extensions, FirstHostError};
 use crate::faults::Faults;
 use crate::history::History;
 use crate::kind::Kind;
@@ -258,7 +258,12 @@ impl World {
         self.options.calm_max + Duration::from_secs(2 * self.plant.checkpoint_bytes() as u64 / rate)
     }
 
-    fn run_until(&mut self, what: &str, timeout: Duration, condition: impl Fn(&mut Self) -> bool) -> Result<(), Failure> {
+    fn run_until(
+        &mut self,
+        what: &str,
+        timeout: Duration,
+        condition: impl Fn(&mut Self) -> bool,
+    ) -> Result<(), Failure> {
         let deadline = self.plant.elapsed() + timeout;
         while !condition(self) {
             if self.plant.elapsed() >= deadline {
@@ -300,7 +305,8 @@ impl World {
         self.shop.groups_planned.store(self.groups, std::sync::atomic::Ordering::SeqCst);
         self.timely.observe(&look, &self.weather.health, &self.checkers.due())?;
         self.director.observe(&look);
-        let anew = look.played.iter().flat_map(|played| &played.commands).filter(|reported| reported.is_anew).count() as u64;
+        let anew =
+            look.played.iter().flat_map(|played| &played.commands).filter(|reported| reported.is_anew).count() as u64;
         if anew > 0 {
             *self.summary.forgotten.entry("requests-asked-again").or_default() += anew;
         }

@@ -1,8 +1,8 @@
 //! JavaScript enhancements: the admission alert on every page, and a checkout that survives a lost connection.
 
 use crate::driver::Driver;
-use crate::support::{Cluster, http_request, eventually, run_serially};
-use crate::{sale_url, axe, join, wait_for_tickets};
+use crate::support::{Cluster, eventually, http_request, run_serially};
+use crate::{axe, join, sale_url, wait_for_tickets};
 use serde_json::json;
 
 /// The window of a small laptop.
@@ -82,7 +82,9 @@ fn waiting_page_shows_a_cancellation() {
          Content-Type: application/json"
     );
     eventually("the date is cancelled", || {
-        http_request(cluster.http_address(), &head, r#"{"reason": "A storm"}"#).starts_with("HTTP/1.1 202").then_some(())
+        http_request(cluster.http_address(), &head, r#"{"reason": "A storm"}"#)
+            .starts_with("HTTP/1.1 202")
+            .then_some(())
     });
     assert!(bob.wait_for("main[data-stand='canceled']").contains("A storm"));
     axe::check(&bob, "a cancelled date");

@@ -2,8 +2,8 @@
 
 use crate::driver::Driver;
 use crate::support::relay::{Relay, mail_table};
-use crate::support::{Cluster, http_request, eventually, files, run_serially};
-use crate::{DESKTOP, HOLD_TIMER, PHONE, sale_url, pay, wait_for_tickets};
+use crate::support::{Cluster, eventually, files, http_request, run_serially};
+use crate::{DESKTOP, HOLD_TIMER, PHONE, pay, sale_url, wait_for_tickets};
 use aws_lc_rs::signature::{ED25519, UnparsedPublicKey};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;

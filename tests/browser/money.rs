@@ -3,7 +3,7 @@
 use crate::driver::Driver;
 use crate::driver::Window;
 use crate::support::{Cluster, eventually, run_serially};
-use crate::{DESKTOP, HOLD_TIMER, PHONE, sale_url, axe, wait_for_tickets, sign_in};
+use crate::{DESKTOP, HOLD_TIMER, PHONE, axe, sale_url, sign_in, wait_for_tickets};
 
 /// Takes two seats, and fills in the checkout.
 fn check_out(window: &Window<'_>, page: &str, way: &str) {

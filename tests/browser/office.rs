@@ -2,7 +2,7 @@
 
 use crate::driver::{Driver, ENTER, SPACE};
 use crate::support::{Cluster, eventually, run_serially};
-use crate::{DESKTOP, HOLD_TIMER, PHONE, sale_url, axe, focus_and_press, pay, sign_in};
+use crate::{DESKTOP, HOLD_TIMER, PHONE, axe, focus_and_press, pay, sale_url, sign_in};
 
 /// A theatre where somebody has bought two seats.
 fn cluster_with_order(driver: &Driver) -> (Cluster, String) {

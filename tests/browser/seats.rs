@@ -1,8 +1,8 @@
 //! The seat selection page in Chromium: behaviour that depends on JavaScript and CSS.
 
 use crate::driver::Driver;
-use crate::support::{Cluster, http_request, eventually, run_serially};
-use crate::{HOLD_TIMER, sale_url, axe};
+use crate::support::{Cluster, eventually, http_request, run_serially};
+use crate::{HOLD_TIMER, axe, sale_url};
 use serde_json::json;
 
 /// A small laptop.
@@ -20,7 +20,9 @@ fn wheelchair_seat_selection_works_on_a_small_laptop() {
          Content-Type: application/json"
     );
     eventually("wheelchair spaces are reserved", || {
-        http_request(cluster.http_address(), &head, r#"{"accessibleOpensHours": 24}"#).starts_with("HTTP/1.1 200").then_some(())
+        http_request(cluster.http_address(), &head, r#"{"accessibleOpensHours": 24}"#)
+            .starts_with("HTTP/1.1 200")
+            .then_some(())
     });
     let window = driver.window(LAPTOP.0, LAPTOP.1);
     window.open(&sale_url(&cluster, &showtime));

@@ -2,7 +2,7 @@
 
 use crate::driver::Driver;
 use crate::support::{Cluster, eventually, run_serially};
-use crate::{DESKTOP, HOLD_TIMER, PHONE, sale_url, axe, pay, wait_for_tickets};
+use crate::{DESKTOP, HOLD_TIMER, PHONE, axe, pay, sale_url, wait_for_tickets};
 
 #[test]
 fn tickets_bought_on_a_laptop_open_offline_on_a_phone() {

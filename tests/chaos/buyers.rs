@@ -155,7 +155,8 @@ async fn buy(shared: Arc<SharedState>) -> Vec<Purchase> {
             let placed = shared.timed_request("order", place).await;
             if steps > 1 {
                 let pay_key = key("pay");
-                let paid = shared.timed_request("pay", || client.pay(&guest, &placed.order_id, "tok_ok", &pay_key)).await;
+                let paid =
+                    shared.timed_request("pay", || client.pay(&guest, &placed.order_id, "tok_ok", &pay_key)).await;
                 assert_eq!(paid.status, PaymentStatus::Succeeded, "{number}");
             }
             order = Some((placed, steps > 1));

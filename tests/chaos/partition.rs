@@ -1,7 +1,7 @@
 //! Network partitions, with each node in its own network namespace.
 
 use crate::buyers::Crowd;
-use crate::support::{Cluster, http_request, eventually, vestibule_in};
+use crate::support::{Cluster, eventually, http_request, vestibule_in};
 use crate::{group_of, repetitions, run, run_serially};
 use serde_json::Value;
 use std::net::SocketAddr;

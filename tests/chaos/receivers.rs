@@ -52,7 +52,9 @@ fn delivery_is_complete_and_ordered_despite_receiver_faults() {
     });
     let wanted_from = Instant::now() + Duration::from_secs(1);
     let showtimes = [(); 2].map(|()| fixture.cluster.sell_arena(&token, repetitions(1_000, 10_000)));
-    poll_until("the endpoints get events, which they do a second after they were added", || Instant::now() > wanted_from);
+    poll_until("the endpoints get events, which they do a second after they were added", || {
+        Instant::now() > wanted_from
+    });
 
     let (buyers, mut paid, mut killed_at) = ((repetitions(64, 3_000) / 8).to_string(), 0, None);
     for (wave, trouble) in Trouble::ALL.into_iter().enumerate() {
@@ -80,13 +82,18 @@ fn delivery_is_complete_and_ordered_despite_receiver_faults() {
         }
 
         poll_until("the healthy endpoint has heard of all orders, while the trouble lasts", || {
-            let completed = fixture.healthy.hooks().into_iter().filter(|hook| hook.body.contains("\"orders.completed\""));
+            let completed =
+                fixture.healthy.hooks().into_iter().filter(|hook| hook.body.contains("\"orders.completed\""));
             completed.map(|hook| hook.id).collect::<BTreeSet<_>>().len() >= paid
         });
-        poll_until("each receiver has failed", || fixture.failures().iter().zip(&failures).all(|(now, before)| now > before));
+        poll_until("each receiver has failed", || {
+            fixture.failures().iter().zip(&failures).all(|(now, before)| now > before)
+        });
         // A slow receiver's messages would be dead-lettered only after a second long timeout.
         if trouble != Trouble::Slow {
-            poll_until("each receiver has dead letters", || fixture.dead_letter_status().0.len() == fixture.sinks().len());
+            poll_until("each receiver has dead letters", || {
+                fixture.dead_letter_status().0.len() == fixture.sinks().len()
+            });
         }
         let ended = begun.elapsed();
         fixture.set_fault(None);

@@ -2,7 +2,7 @@
 //! during a sale.
 
 use crate::buyers::Crowd;
-use crate::membership::{run_ctl, remove, voter_group_count};
+use crate::membership::{remove, run_ctl, voter_group_count};
 use crate::support::{Cluster, Origin, PROGRAM, eventually, group_of, released, run_serially};
 use crate::upgrade::wait_for_level;
 use std::path::Path;

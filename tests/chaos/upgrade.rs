@@ -2,7 +2,8 @@
 
 use crate::buyers::Crowd;
 use crate::support::{
-    Cluster, GROUPS, Origin, PROGRAM, http_request, clean_report, eventually, group_of, hex, released, repetitions, run_serially,
+    Cluster, GROUPS, Origin, PROGRAM, clean_report, eventually, group_of, hex, http_request, released, repetitions,
+    run_serially,
 };
 use serde_json::Value;
 use std::collections::BTreeMap;

@@ -34,7 +34,9 @@ fn brokers_get_cloud_events_and_the_metrics_count_them() {
     let (source, mut all) = (format!("{}/showtimes/{showtime}", cluster.urls()[0]), Vec::new());
     for broker in &brokers {
         let delivered = format!("delivered_total{{sink=\"broker:{}\"}}", broker.name());
-        eventually("the relay has counted all", || (relay.metric_value(&delivered) >= PURCHASE.len() as u64).then_some(()));
+        eventually("the relay has counted all", || {
+            (relay.metric_value(&delivered) >= PURCHASE.len() as u64).then_some(())
+        });
         let held = runtime.block_on(broker.held());
         assert_eq!(held.len(), PURCHASE.len(), "{:?}", held.iter().map(|it| &it.envelope).collect::<Vec<_>>());
         for (message, (name, fields)) in held.iter().zip(PURCHASE) {
@@ -65,7 +67,11 @@ fn brokers_get_cloud_events_and_the_metrics_count_them() {
     let before = scrape_metrics(relay.metrics);
     assert_eq!(before.value_of("vestibule_relay_groups_silent"), 0.0);
     assert_eq!(before.value_of("vestibule_relay_dead_letters{sink=\"webhooks\"}"), 0.0);
-    assert_eq!(before.value_of("vestibule_relay_dropped_total{sink=\"webhooks\"}"), 0.0, "an alarm needs the first rise");
+    assert_eq!(
+        before.value_of("vestibule_relay_dropped_total{sink=\"webhooks\"}"),
+        0.0,
+        "an alarm needs the first rise"
+    );
 
     // Without its cluster the relay is live but not ready, and still shuts down on request.
     cluster.kill_node(1);

@@ -1,6 +1,6 @@
 //! Diagnostics of an unhealthy cluster: logs, `ctl status`, metrics and health checks.
 
-use crate::support::{Cluster, GROUPS, Process, http_request, eventually, files, free_addresses, refusal, vestibule};
+use crate::support::{Cluster, GROUPS, Process, eventually, files, free_addresses, http_request, refusal, vestibule};
 use http_body_util::{BodyExt, Full};
 use serde_json::Value;
 use std::net::SocketAddr;

@@ -1,6 +1,6 @@
 //! Key rotation requires an operator certificate, and a restored cluster reapplies erasures.
 
-use crate::support::{Cluster, http_request, eventually, refusal};
+use crate::support::{Cluster, eventually, http_request, refusal};
 use serde_json::{Value, json};
 use std::net::TcpStream;
 use std::sync::Arc;
@@ -55,7 +55,8 @@ async fn gateway_cannot_rotate_keys_or_become_an_operator() {
         }),
         DirectoryCommand::RotateTokenKey(RotateTokenKey { expected_version: None, add: None, retire: None }),
     ] {
-        let reported = nodes.propose::<Directory>(GroupId::DIRECTORY, &Envelope { request: None, command }, TIMEOUT).await;
+        let reported =
+            nodes.propose::<Directory>(GroupId::DIRECTORY, &Envelope { request: None, command }, TIMEOUT).await;
         assert!(matches!(reported, Err(ProposeError::Forbidden(_))), "{reported:?}");
     }
     let query = DirectoryQuery::Staff(StaffQuery::OperatorKey);

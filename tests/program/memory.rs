@@ -1,6 +1,6 @@
 //! Nodes that are low on memory report it, refuse new long-lived data and keep selling.
 
-use crate::support::{Cluster, http_request, clean_report, eventually, vestibule};
+use crate::support::{Cluster, clean_report, eventually, http_request, vestibule};
 use std::process::Output;
 use vestibule_client::{Client, Settings};
 

@@ -1,6 +1,6 @@
 //! Metrics, health checks and logs of nodes and gateways.
 
-use crate::support::{Cluster, http_request, clean_report, eventually, vestibule};
+use crate::support::{Cluster, clean_report, eventually, http_request, vestibule};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
@@ -76,7 +76,8 @@ fn metrics_are_documented_and_accurate() {
     for node in &nodes {
         assert!(node.value_of("vestibule_node_log_written_bytes_total") > 10_000.0);
         assert_eq!(node.value_of("vestibule_node_groups_waiting"), 0.0);
-        let led = (0..=4).filter(|group| node.value_of(&format!("vestibule_node_group_leads{{group=\"{group}\"}}")) == 1.0);
+        let led =
+            (0..=4).filter(|group| node.value_of(&format!("vestibule_node_group_leads{{group=\"{group}\"}}")) == 1.0);
         let peers = node.samples.keys().filter(|name| name.starts_with("vestibule_node_group_replication_lag{"));
         assert_eq!(peers.count(), led.count() * 2, "a leader knows how far its two followers are");
     }

@@ -2,7 +2,7 @@
 //! caller. No response may be a 500 or violate the document. The settings are in `openapi_fuzz.toml`, the hooks in
 //! `openapi_fuzz.py`.
 
-use crate::support::{Process, http_request, eventually, vestibule};
+use crate::support::{Process, eventually, http_request, vestibule};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::net::{SocketAddr, TcpListener};
@@ -181,7 +181,8 @@ impl Demo {
     /// The session and membership of a new account that accepted an invitation.
     fn invited(&self, name: &str, role: &str) -> (Value, Value) {
         let (session, body) = (self.account(name), json!({"email": format!("{name}@example.org"), "role": role}));
-        let (_, token) = self.call_and_read_email("/invitations/", || self.post(&self.ctl_token(&[]), "/invitations", &body));
+        let (_, token) =
+            self.call_and_read_email("/invitations/", || self.post(&self.ctl_token(&[]), "/invitations", &body));
         let membership = self.post(&text(&session["accessToken"]), "/account/memberships", &token);
         (session, membership)
     }

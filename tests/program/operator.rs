@@ -1,6 +1,6 @@
 //! Operator commands during a sale: draining, reactivating, adding and removing nodes, and transferring leadership.
 
-use crate::support::{Cluster, GROUPS, Origin, Process, http_request, clean_report, eventually, free_addresses};
+use crate::support::{Cluster, GROUPS, Origin, Process, clean_report, eventually, free_addresses, http_request};
 use serde_json::Value;
 use std::net::SocketAddr;
 use std::process::Output;

@@ -1,6 +1,6 @@
 //! HAProxy with `deploy/haproxy.cfg` in front of two gateways.
 
-use crate::support::{Cluster, Process, TIMEOUT, http_request, eventually, free_addresses};
+use crate::support::{Cluster, Process, TIMEOUT, eventually, free_addresses, http_request};
 use serde_json::Value;
 use std::io::{Read, Write};
 use std::net::{SocketAddr, TcpStream};

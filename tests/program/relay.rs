@@ -1,7 +1,7 @@
 //! The relay with real servers: email bounces and invalid settings.
 
 use crate::support::relay::{Relay, mail_table};
-use crate::support::{Cluster, http_request, eventually, free_addresses, refusal};
+use crate::support::{Cluster, eventually, free_addresses, http_request, refusal};
 use serde_json::{Value, json};
 use tokio::runtime::Runtime;
 use vestibule_client::{BestSeats, Client, HoldRequest, Settings};
@@ -69,7 +69,9 @@ fn bounces_appear_on_their_orders_unless_forged() {
     let cookies = sign_in(&cluster);
     let bounces =
         |order| cluster.call(&token, "GET", &format!("/orders/{order}/bounces"), &Value::Null)["items"].take();
-    let page = |order| http_request(cluster.http_address(), &format!("GET /organiser/orders/{order} HTTP/1.1\r\n{cookies}"), "");
+    let page = |order| {
+        http_request(cluster.http_address(), &format!("GET /organiser/orders/{order} HTTP/1.1\r\n{cookies}"), "")
+    };
     for (order, email) in [&refused, &returned] {
         let found =
             eventually("the bounce is noted", || bounces(order).as_array().filter(|it| !it.is_empty()).cloned());

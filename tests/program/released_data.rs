@@ -2,7 +2,7 @@
 //! responses before and after the level is raised, and its log replays to the same state.
 
 use crate::support::released::{FIRST, Release, SECOND, THIRD};
-use crate::support::{Cluster, TIMEOUT, http_request, eventually, hex, vestibule};
+use crate::support::{Cluster, TIMEOUT, eventually, hex, http_request, vestibule};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -193,7 +193,8 @@ fn check_answers(release: Release, world: &ReleasedCluster) {
 fn check_account(recorded: &Value, http: SocketAddr) {
     let head = "POST /api/v1/auth/login HTTP/1.1\r\nContent-Type: application/json";
     let answer = eventually("the cluster answers", || {
-        Some(http_request(http, head, &recorded["account"].to_string())).filter(|answer| !answer.starts_with("HTTP/1.1 503"))
+        Some(http_request(http, head, &recorded["account"].to_string()))
+            .filter(|answer| !answer.starts_with("HTTP/1.1 503"))
     });
     let session: Value = serde_json::from_str(answer.split_once("\r\n\r\n").expect("a body").1).expect("JSON");
     let token = session["accessToken"].as_str().unwrap_or_else(|| panic!("{answer}"));

@@ -1,6 +1,6 @@
 //! Mutual TLS: authentication and authorisation by certificate.
 
-use crate::support::{Cluster, http_request, clean_report, eventually, refusal, vestibule};
+use crate::support::{Cluster, clean_report, eventually, http_request, refusal, vestibule};
 use futures::StreamExt;
 use rcgen::{BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair};
 use serde_json::Value;

@@ -1,6 +1,6 @@
 //! Runs a relay as a separate process.
 
-use super::{Cluster, Process, http_request, eventually, free_addresses, text, vestibule_of};
+use super::{Cluster, Process, eventually, free_addresses, http_request, text, vestibule_of};
 use std::collections::BTreeMap;
 use std::net::{SocketAddr, TcpStream};
 

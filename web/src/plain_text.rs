@@ -26,7 +26,8 @@ impl Words {
 
     /// Formats a message with variables.
     pub fn say(self, id: &str, values: &[(&str, &str)]) -> String {
-        self.with_texts(|texts| texts.format_with(id, &values.iter().copied().collect()).ok()).unwrap_or_else(|| id.to_owned())
+        self.with_texts(|texts| texts.format_with(id, &values.iter().copied().collect()).ok())
+            .unwrap_or_else(|| id.to_owned())
     }
 
     /// Formats a message without variables.

@@ -40,7 +40,8 @@ pub fn render(view: &View, frame: &Frame) -> Result<String, RenderError> {
 
 /// Like [`render`], with optional [`PageDetails`].
 pub fn render_page(view: &View, frame: &Frame, details: &PageDetails) -> Result<String, RenderError> {
-    let template = environment_for(language_of(view, frame))?.get_template(template(view, details)).map_err(RenderError::new)?;
+    let template =
+        environment_for(language_of(view, frame))?.get_template(template(view, details)).map_err(RenderError::new)?;
     template.render(context(view, frame, details)).map_err(RenderError::new)
 }
 

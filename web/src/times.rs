@@ -39,7 +39,11 @@ impl Local {
     /// Formats the day: `Saturday 13 March`.
     pub(crate) fn day(&self, texts: &Texts) -> String {
         let weekday = texts.word(&format!("weekday-{}", self.at.weekday().to_monday_one_offset())).to_owned();
-        format_message(texts, "day", [("weekday", weekday), ("day", self.at.day().to_string()), ("month", self.month(texts))])
+        format_message(
+            texts,
+            "day",
+            [("weekday", weekday), ("day", self.at.day().to_string()), ("month", self.month(texts))],
+        )
     }
 
     /// Formats the date and time: `Sat 13 March 2027, 19:30`.

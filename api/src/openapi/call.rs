@@ -246,7 +246,9 @@ impl Call {
             Some(Required::False) => codes.extend([Code::InvalidIdempotencyKey, Code::IdempotencyKeyReused]),
             None => {}
         }
-        codes.extend(path_param_names(self.short_path).filter_map(|name| path_param(name, self.short_path).not_found_code));
+        codes.extend(
+            path_param_names(self.short_path).filter_map(|name| path_param(name, self.short_path).not_found_code),
+        );
         if who != Who::Anybody {
             codes.extend([Code::TokenRequired, Code::TokenExpired, Code::InvalidToken, Code::GuestsNotAllowed]);
             codes.extend([Code::SessionOver, Code::OrganisationClosed]);
@@ -332,9 +334,12 @@ fn path_param(name: &str, path: &str) -> PathParam {
         "reference" => {
             id("The last part of the `redirectUrl`.", "order_0008000000005-pay_0000000000001", Code::NotFound)
         }
-        "channel" => {
-            PathParam { about: "The name of the channel.", example: json!("press"), not_found_code: None, is_number: false }
-        }
+        "channel" => PathParam {
+            about: "The name of the channel.",
+            example: json!("press"),
+            not_found_code: None,
+            is_number: false,
+        },
         _ if path.contains("/groups/") => {
             let about = "The Raft group id.";
             PathParam { about, example: json!(3), not_found_code: Some(Code::NoSuchGroup), is_number: true }

@@ -145,15 +145,11 @@ fn webhooks() -> Vec<Call> {
             .takes_idempotency_key()
             .takes_optional::<SecretInput>(json!({"endFormer": false}))
             .returns::<EndpointBody>(200, "The endpoint with its secret, which is returned only once"),
-        call(
-            "testEndpoint",
-            "POST /webhook-endpoints/{endpoint}/test",
-            "Sends a single `webhooks.test` event.",
-        )
-        .takes_idempotency_key()
-        .returns::<DeliveryBody>(200, "The delivery result")
-        .returns_empty(202, "No result yet: check the list of deliveries")
-        .errors(&[Code::NotRelayed, Code::NoGroups]),
+        call("testEndpoint", "POST /webhook-endpoints/{endpoint}/test", "Sends a single `webhooks.test` event.")
+            .takes_idempotency_key()
+            .returns::<DeliveryBody>(200, "The delivery result")
+            .returns_empty(202, "No result yet: check the list of deliveries")
+            .errors(&[Code::NotRelayed, Code::NoGroups]),
         call(
             "listDeliveries",
             "GET /webhook-endpoints/{endpoint}/deliveries",

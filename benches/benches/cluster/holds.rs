@@ -90,8 +90,10 @@ async fn measure(nodes: &Nodes, cluster: &Arc<GrpcCluster>, showtimes: &[Showtim
         millis(quantile(&times, 0.5)),
         millis(quantile(&times, 0.99)),
         millis(quantile(&times, 1.0)),
-        counter_increase(&before, &after, |counts| counts.commands) / counter_increase(&before, &after, |counts| counts.entries).max(1.0),
-        counter_increase(&before, &after, |counts| counts.records) / counter_increase(&before, &after, |counts| counts.syncs).max(1.0),
+        counter_increase(&before, &after, |counts| counts.commands)
+            / counter_increase(&before, &after, |counts| counts.entries).max(1.0),
+        counter_increase(&before, &after, |counts| counts.records)
+            / counter_increase(&before, &after, |counts| counts.syncs).max(1.0),
         // Every node writes every entry once. Records include commit points.
         counter_increase(&before, &after, |counts| counts.entries) * NODES as f64
             / counter_increase(&before, &after, |counts| counts.syncs).max(1.0),

@@ -6,7 +6,7 @@ use crate::buyers::next_request;
 use crate::crowd::FROM_A_PAGE;
 use crate::gateway::{Gateway, OnSale};
 use crate::http::{Connection, Request};
-use crate::load::{Client, HttpBuyer, FixedRequestClient, measure, timed};
+use crate::load::{Client, FixedRequestClient, HttpBuyer, measure, timed};
 use crate::processes::{Nodes, cpu_time, memory};
 use clap::Args;
 use std::time::{Duration, Instant};
@@ -73,7 +73,14 @@ async fn measure_usage<T>(nodes: &Nodes, gateway: &Gateway, work: impl Future<Ou
 }
 
 /// Runs each list of clients in turn, and prints the cost per request.
-async fn line(what: &str, nodes: &Nodes, gateway: &Gateway, idle: ResourceUsage, turns: Vec<Vec<impl Client>>, span: Duration) {
+async fn line(
+    what: &str,
+    nodes: &Nodes,
+    gateway: &Gateway,
+    idle: ResourceUsage,
+    turns: Vec<Vec<impl Client>>,
+    span: Duration,
+) {
     let turn = span / turns.len() as u32;
     let work = async {
         let mut count = 0;

@@ -38,7 +38,8 @@ impl<C: Connector> Client<C> {
             #[serde(flatten)]
             others: &'a OtherShowtimes,
         }
-        self.fetch_json(Call::post("/showtimes").token(token).key(key).json(&ShowtimeWithOverlaps { showtime, others })).await
+        self.fetch_json(Call::post("/showtimes").token(token).key(key).json(&ShowtimeWithOverlaps { showtime, others }))
+            .await
     }
 
     /// Like [`create_showtime`](Self::create_showtime), with support for all sale settings.

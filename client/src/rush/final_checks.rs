@@ -112,7 +112,8 @@ pub(super) async fn run_final_checks<C: Connector>(rush: &LoadTest<C>, buying: D
             ledger_snapshot,
         };
         let (checks, violations) = reconcile(&input);
-        let may_pass = !input.final_snapshot.complete || lacks_accounts || violations.iter().any(|violation| violation.may_pass);
+        let may_pass =
+            !input.final_snapshot.complete || lacks_accounts || violations.iter().any(|violation| violation.may_pass);
         if !may_pass || last_time {
             let (outcomes, steps) = (lock(&rush.outcomes).clone(), lock(&rush.steps).stats());
             let http = rush.client.figures();

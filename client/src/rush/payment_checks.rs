@@ -23,13 +23,17 @@ pub(super) fn check_payments(visits: &[PaymentVisit], snapshot: Option<&LedgerSn
 /// Every sandbox charge resulted in tickets or was refunded.
 fn check_fulfilled_or_refunded(visits: &[PaymentVisit], findings: &mut Findings) {
     let paid = || visits.iter().filter(|visit| !visit.paid.is_empty());
-    let found = paid().filter(|visit| !visit.is_settled()).map(|PaymentVisit { order, fetched: found, .. }| match found {
-        Some(Ok(now)) => {
-            format!("{order} is {:?} with no tickets: {} captured, {} refunded", now.state, now.captured, now.refunded)
-        }
-        Some(Err(error)) => format!("failed to fetch paid order {order}: {error}"),
-        None => format!("{order} was not checked"),
-    });
+    let found =
+        paid().filter(|visit| !visit.is_settled()).map(|PaymentVisit { order, fetched: found, .. }| match found {
+            Some(Ok(now)) => {
+                format!(
+                    "{order} is {:?} with no tickets: {} captured, {} refunded",
+                    now.state, now.captured, now.refunded
+                )
+            }
+            Some(Err(error)) => format!("failed to fetch paid order {order}: {error}"),
+            None => format!("{order} was not checked"),
+        });
     findings.add("a payment has its tickets or went back", paid().count(), false, found.collect());
 }
 
@@ -60,7 +64,8 @@ fn check_ledger_matches_charges(visits: &[PaymentVisit], snapshot: &LedgerSnapsh
     }
     let found = visits.iter().filter_map(|visit| {
         let (booked, charged) = (booked.get(&visit.order).copied().unwrap_or(0), charged_amount(visit));
-        (booked != charged).then(|| format!("the sandbox charged {charged} for {}, but the ledger shows {booked}", visit.order))
+        (booked != charged)
+            .then(|| format!("the sandbox charged {charged} for {}, but the ledger shows {booked}", visit.order))
     });
     (visits.len(), found.collect())
 }
@@ -69,7 +74,8 @@ fn check_ledger_matches_charges(visits: &[PaymentVisit], snapshot: &LedgerSnapsh
 fn check_ledger_matches_report(snapshot: &LedgerSnapshot) -> (usize, Vec<String>) {
     let LedgerSnapshot { ledger, reports } = snapshot;
     let mut found = Vec::new();
-    let showtime_entries: Vec<_> = ledger.items.iter().filter(|line| line.showtime_id == reports[0].showtime_id).collect();
+    let showtime_entries: Vec<_> =
+        ledger.items.iter().filter(|line| line.showtime_id == reports[0].showtime_id).collect();
     let [paid, refunded] = paid_and_refunded(&showtime_entries, &reports[0].captured);
     let reported = |of: fn(&Report) -> i64| reports.each_ref().map(of);
     for (what, sum, [before, after]) in

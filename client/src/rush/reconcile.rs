@@ -244,7 +244,11 @@ fn check_one_hold_per_seat(input: &CheckInput, findings: &mut Findings) {
                     HoldEnd::Left | HoldEnd::Vanished(_) | HoldEnd::Unknown | HoldEnd::Expired => false,
                 };
                 if still_held && second.sent > first.acked {
-                    found.push(format!("{seat} was granted to {} while still held by {}", hold_label(second), hold_label(first)));
+                    found.push(format!(
+                        "{seat} was granted to {} while still held by {}",
+                        hold_label(second),
+                        hold_label(first)
+                    ));
                 }
             }
         }
@@ -272,7 +276,11 @@ fn check_order_seats(input: &CheckInput, findings: &mut Findings) {
                 found.push(format!("{order} was paid, but its state is {:?}", now.state));
             }
             Some(Ok(now)) if sorted(&now.seats) != sorted(&paid.seats) => {
-                found.push(format!("{order} was placed for {}, but contains {}", paid.seats.join(" "), now.seats.join(" ")));
+                found.push(format!(
+                    "{order} was placed for {}, but contains {}",
+                    paid.seats.join(" "),
+                    now.seats.join(" ")
+                ));
             }
             Some(Ok(_)) => {}
         }
@@ -373,7 +381,12 @@ fn check_held_seats_are_known(input: &CheckInput, findings: &mut Findings) {
             }
         }
     }
-    findings.add("every seat is sold, free, or in a known hold", input.final_snapshot.states.len().max(observations), true, found);
+    findings.add(
+        "every seat is sold, free, or in a known hold",
+        input.final_snapshot.states.len().max(observations),
+        true,
+        found,
+    );
 }
 
 fn check_seat_counts(input: &CheckInput, findings: &mut Findings) {
@@ -392,7 +405,11 @@ fn check_seat_counts(input: &CheckInput, findings: &mut Findings) {
         found.push(format!("the seat states add up to {counted:?}, but the server reported {claimed:?}"));
     }
     if input.final_snapshot.states.len() != input.record.initial_seats.len() {
-        found.push(format!("the seat count changed from {} to {}", input.record.initial_seats.len(), input.final_snapshot.states.len()));
+        found.push(format!(
+            "the seat count changed from {} to {}",
+            input.record.initial_seats.len(),
+            input.final_snapshot.states.len()
+        ));
     }
     findings.add("counts are those of the states", input.final_snapshot.states.len(), true, found);
 }

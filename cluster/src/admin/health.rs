@@ -554,7 +554,8 @@ mod tests {
         let leader = overview.reports[0].1.as_mut().expect("it answers");
         leader.groups[0].followers.push(received(200));
         assert!(leads(&overview));
-        overview.reports[0].1.as_mut().expect("it answers").groups[0].followers = vec![received(CONTACT_AGE_MAX_MS + 1)];
+        overview.reports[0].1.as_mut().expect("it answers").groups[0].followers =
+            vec![received(CONTACT_AGE_MAX_MS + 1)];
         assert!(!leads(&overview));
     }
 }

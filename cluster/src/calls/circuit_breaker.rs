@@ -134,7 +134,8 @@ pub(super) async fn probe_until_recovered(
     timeout: Duration,
 ) {
     let (group, responder) = key;
-    let consistency = if responder == Responder::Leader { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
+    let consistency =
+        if responder == Responder::Leader { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
     let mut pause = PROBE_BACKOFF_MIN;
     loop {
         tokio::time::sleep(pause).await;

@@ -63,7 +63,10 @@ impl GrpcCluster {
             return;
         }
         let text = isolation.to_string();
-        let is_news = silence.last_logged.as_ref().is_none_or(|(reported, at)| *reported != text && now.duration_since(*at) >= LOG_REPEAT_INTERVAL);
+        let is_news = silence
+            .last_logged
+            .as_ref()
+            .is_none_or(|(reported, at)| *reported != text && now.duration_since(*at) >= LOG_REPEAT_INTERVAL);
         if is_news {
             tracing::error!("{text}");
             silence.last_logged = Some((text, now));

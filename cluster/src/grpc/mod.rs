@@ -488,7 +488,9 @@ impl Cluster for GrpcCluster {
 }
 
 /// Converts one watch message into events. `None` means that the stream has ended.
-fn decode_watch_item(item: Option<Result<v1::WatchItem, tonic::Status>>) -> BoxStream<'static, Result<EventRecord, WatchError>> {
+fn decode_watch_item(
+    item: Option<Result<v1::WatchItem, tonic::Status>>,
+) -> BoxStream<'static, Result<EventRecord, WatchError>> {
     let interrupted = |reason: &str| Err(WatchError::Interrupted(reason.to_owned()));
     let items = match item {
         Some(Ok(item)) => match item.body {

@@ -57,7 +57,10 @@ impl GrpcCluster {
             (contact.last_response, contact.failing) = (Some(Instant::now()), None);
         } else {
             let received = Some(Instant::now());
-            contacts.insert(address.to_owned(), NodeConnectionState { last_response: received, ..NodeConnectionState::default() });
+            contacts.insert(
+                address.to_owned(),
+                NodeConnectionState { last_response: received, ..NodeConnectionState::default() },
+            );
         }
     }
 

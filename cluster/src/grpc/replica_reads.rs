@@ -1,7 +1,7 @@
 //! Monotonic reads from any replica.
 
 use crate::cluster::Position;
-use crate::grpc::{Attempt, GrpcCluster, BACKOFF_MAX, QUERY_ATTEMPT_TIMEOUT, SendError, lock};
+use crate::grpc::{Attempt, BACKOFF_MAX, GrpcCluster, QUERY_ATTEMPT_TIMEOUT, SendError, lock};
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_engine::GroupId;

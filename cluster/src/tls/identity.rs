@@ -179,7 +179,9 @@ fn verify(
     now: UnixTime,
 ) -> Result<(), webpki::Error> {
     let usage = webpki::KeyUsage::client_auth();
-    certificate.verify_for_usage(webpki::ALL_VERIFICATION_ALGS, anchors, intermediates, now, usage, None, None).map(drop)
+    certificate
+        .verify_for_usage(webpki::ALL_VERIFICATION_ALGS, anchors, intermediates, now, usage, None, None)
+        .map(drop)
 }
 
 /// When the first certificate in a PEM text expires.

@@ -13,7 +13,8 @@ impl Directory {
         check_user_text(self.state.rules(), "reason", &args.reason, 0, 200)?;
         let mut record = self.showtimes.get(&args.showtime).ok_or(Refusal::NoSuchShowtime)?.clone();
         let is_new = record.starts_at != args.starts_at;
-        let is_taken = || self.overlapping(record.venue, &[args.starts_at]).any(|other| other.showtime != args.showtime);
+        let is_taken =
+            || self.overlapping(record.venue, &[args.starts_at]).any(|other| other.showtime != args.showtime);
         if is_new && !args.may_overlap && is_taken() {
             return Err(Refusal::VenueTaken);
         }

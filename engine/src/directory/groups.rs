@@ -113,7 +113,9 @@ impl Directory {
         let candidates = self.candidates();
         Some(GroupOccupancy {
             others: (self.upcoming_count(id.group()) - usize::from(is_to_come)) as u64,
-            elsewhere: self.emptiest_group(&candidates, None).map(|at| self.upcoming_count(candidates[at].group) as u64),
+            elsewhere: self
+                .emptiest_group(&candidates, None)
+                .map(|at| self.upcoming_count(candidates[at].group) as u64),
             kept: self.group_reservation(id.group()),
         })
     }

@@ -231,7 +231,9 @@ impl Directory {
             DirectoryCommand::CreateEvent(args) => self.create_event(args, events),
             DirectoryCommand::UpdateEvent(args) => self.update_event(args, events),
             DirectoryCommand::DeleteEvent(args) => self.delete_event(args, events),
-            DirectoryCommand::ScheduleShowtime(args) => self.schedule_showtime(args, ScheduleOptions::default(), events),
+            DirectoryCommand::ScheduleShowtime(args) => {
+                self.schedule_showtime(args, ScheduleOptions::default(), events)
+            }
             DirectoryCommand::ActivateShowtime(args) => self.activate_showtime(args, events),
             DirectoryCommand::ArchiveShowtime(args) => self.archive_showtime(args, events),
             DirectoryCommand::UpdateOrganisation(args) => self.update_organisation(args, events),

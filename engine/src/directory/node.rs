@@ -33,7 +33,13 @@ impl Directory {
 
         self.nodes.insert(
             args.node,
-            NodeRecord { node: args.node, address: args.address.clone(), incarnation: args.incarnation, state, version },
+            NodeRecord {
+                node: args.node,
+                address: args.address.clone(),
+                incarnation: args.incarnation,
+                state,
+                version,
+            },
         );
         self.dirty.insert(Dirty::Node(args.node));
         events.push_group(Event::NodeChanged { node: args.node, state });

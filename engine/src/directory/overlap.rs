@@ -102,7 +102,10 @@ impl Directory {
         args.hours.map_or(Ok(()), check_accessible_hours)?;
         for (field, named) in [("alongside", &args.beside), ("replaces", &args.replaced)] {
             if named.len() > LISTED_SHOWTIMES_MAX {
-                return Err(Refusal::out_of_bounds(field, format!("{} are more than {LISTED_SHOWTIMES_MAX}", named.len())));
+                return Err(Refusal::out_of_bounds(
+                    field,
+                    format!("{} are more than {LISTED_SHOWTIMES_MAX}", named.len()),
+                ));
             }
         }
         let named = ScheduleOptions {
@@ -148,7 +151,8 @@ impl Directory {
         let Some(record) = self.showtimes.get(&old) else { return };
         let successors =
             new.iter().filter(|new| new.venue == record.venue && is_replaceable(record, new.seat_map_version));
-        let successors = successors.filter_map(|new| Some((overlap_distance(new.starts_at, record.starts_at)?, new.showtime)));
+        let successors =
+            successors.filter_map(|new| Some((overlap_distance(new.starts_at, record.starts_at)?, new.showtime)));
         let Some((_, successor)) = successors.min() else { return };
         self.put_showtime(ShowtimeRecord {
             state: ShowtimeState::Archived,

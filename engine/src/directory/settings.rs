@@ -24,7 +24,11 @@ impl Directory {
         let version = setting.as_ref().map_or(0, |setting| setting.version);
         all.extend(setting.map(|setting| (args.name.clone(), setting)));
         check_capacity("settings of the organisation", all.len(), SETTINGS_MAX + 1)?;
-        check_capacity("settings of the organisation", all.values().map(|it| it.value.0.len()).sum(), SETTINGS_TOTAL_LEN_MAX + 1)?;
+        check_capacity(
+            "settings of the organisation",
+            all.values().map(|it| it.value.0.len()).sum(),
+            SETTINGS_TOTAL_LEN_MAX + 1,
+        )?;
 
         self.settings.remove(&args.organisation);
         self.settings.extend((!all.is_empty()).then_some((args.organisation, all)));

@@ -13,7 +13,9 @@ impl Directory {
         check_user_text(self.state.rules(), "name", &args.name, 1, 200)?;
         check_user_text(self.state.rules(), "city", &args.city, 0, 200)?;
         check_user_text(self.state.rules(), "country", &args.country, 0, 200)?;
-        args.map.check_with_rules(self.state.rules()).map_err(|error| Refusal::out_of_bounds("plan", error.to_string()))?;
+        args.map
+            .check_with_rules(self.state.rules())
+            .map_err(|error| Refusal::out_of_bounds("plan", error.to_string()))?;
         if !self.organisations.contains_key(&args.organisation) {
             return Err(Refusal::NoSuchOrganisation);
         }
@@ -43,7 +45,8 @@ impl Directory {
         check_user_text(self.state.rules(), "city", args.city.as_deref().unwrap_or_default(), 0, 200)?;
         check_user_text(self.state.rules(), "country", args.country.as_deref().unwrap_or_default(), 0, 200)?;
         if let Some(map) = &args.map {
-            map.check_with_rules(self.state.rules()).map_err(|error| Refusal::out_of_bounds("plan", error.to_string()))?;
+            map.check_with_rules(self.state.rules())
+                .map_err(|error| Refusal::out_of_bounds("plan", error.to_string()))?;
         }
         let venue = self.venues.get(&args.venue).ok_or(Refusal::NoSuchVenue)?;
         let mut changed = venue.clone();

@@ -72,7 +72,9 @@ impl Account {
             }
             AccountChange::SignOut(id) => self.sessions.retain(|session| session.id != *id),
             AccountChange::SignOutOthers(kept) => self.sessions.retain(|session| Some(session.id) == *kept),
-            AccountChange::Wish(preferences) => self.wishes = check_preferences(preferences).map(|()| preferences.clone())?,
+            AccountChange::Wish(preferences) => {
+                self.wishes = check_preferences(preferences).map(|()| preferences.clone())?
+            }
             &AccountChange::PutLink(purpose, secret, to) => self.put_link(purpose, secret, to, now)?,
             &AccountChange::UseGrant(secret) => self.use_link(Purpose::Grant, secret)?,
             &AccountChange::Confirm(link) => {
@@ -276,7 +278,11 @@ impl Account {
 
     /// Updates the account after its second factors change. `verified_session` is the session that added a factor, and
     /// thereby verified it.
-    fn factors_changed(&mut self, verified_session: Option<u64>, now: Timestamp) -> Result<Option<AccountMail>, Refusal> {
+    fn factors_changed(
+        &mut self,
+        verified_session: Option<u64>,
+        now: Timestamp,
+    ) -> Result<Option<AccountMail>, Refusal> {
         self.require_verified()?;
         if let Some(id) = verified_session {
             let session = self.session_mut(id)?;

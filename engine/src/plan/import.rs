@@ -235,7 +235,14 @@ impl<'a> SeatMapBuilder<'a> {
     }
 
     /// Returns the trimmed text if it is a valid name for `what`; otherwise reports a problem.
-    fn read_name(&mut self, location: Location, field: &str, what: &str, given: &Scalar, len_max: usize) -> Option<String> {
+    fn read_name(
+        &mut self,
+        location: Location,
+        field: &str,
+        what: &str,
+        given: &Scalar,
+        len_max: usize,
+    ) -> Option<String> {
         let reason = match given.text().map(|text| check_text(&text, len_max).map(|()| text)) {
             Ok(Ok(text)) => return Some(text),
             Ok(Err(TextError::Empty)) => format!("{what} has no {field}"),
@@ -252,16 +259,26 @@ impl<'a> SeatMapBuilder<'a> {
             self.report_problem(Location::Whole, "categories", "has no list of categories");
         }
         if categories.items.len() > CATEGORIES_MAX {
-            self.report_problem(Location::Whole, "categories", format!("there are more than {CATEGORIES_MAX} categories"));
+            self.report_problem(
+                Location::Whole,
+                "categories",
+                format!("there are more than {CATEGORIES_MAX} categories"),
+            );
             return;
         }
         for &(c, ref category) in &categories.items {
             let location = Location::Category(c);
-            let Some(name) = self.read_name(location, "name", "the category", &category.name, NAME_LEN_MAX) else { continue };
+            let Some(name) = self.read_name(location, "name", "the category", &category.name, NAME_LEN_MAX) else {
+                continue;
+            };
             match self.category_names.find(0, &name) {
                 NameMatch::No => self.category_names.insert(0, &name, self.categories.len()),
-                NameMatch::Yes(_) => self.report_problem(location, "name", format!("there is another category {name:?}")),
-                NameMatch::Confusable(_) => self.report_problem(location, "name", confusable_name_message("category", &name)),
+                NameMatch::Yes(_) => {
+                    self.report_problem(location, "name", format!("there is another category {name:?}"))
+                }
+                NameMatch::Confusable(_) => {
+                    self.report_problem(location, "name", confusable_name_message("category", &name))
+                }
             }
             let color = category.color.text().ok().filter(|color| is_color(color)).unwrap_or_default();
             self.categories.push(Category { name, color });
@@ -358,7 +375,9 @@ impl<'a> SeatMapBuilder<'a> {
                 }
                 row.seats.append(&mut seats);
             }
-            NameMatch::Confusable(_) => self.report_problem(location, "row_number", confusable_name_message("row", &name)),
+            NameMatch::Confusable(_) => {
+                self.report_problem(location, "row_number", confusable_name_message("row", &name))
+            }
         }
     }
 
@@ -377,7 +396,11 @@ impl<'a> SeatMapBuilder<'a> {
                 let first = *self.normalised_labels.entry(normalised_seat_key(section, row, number)).or_insert(at);
                 if first != at {
                     let first = self.namer.name(Location::Seat(first));
-                    self.warn(location, "seat_number", format!("{first} seems to be the same chair: this one is blocked"));
+                    self.warn(
+                        location,
+                        "seat_number",
+                        format!("{first} seems to be the same chair: this one is blocked"),
+                    );
                     flags |= SEAT_BLOCKED;
                 }
             }
@@ -515,7 +538,9 @@ impl<'a> SeatMapBuilder<'a> {
                     let reason = format!("{} is called {name:?} already", self.namer.name(self.area_places[first]));
                     self.report_problem(location, &field("name"), reason);
                 }
-                NameMatch::Confusable(_) => self.report_problem(location, &field("name"), confusable_name_message("area", name)),
+                NameMatch::Confusable(_) => {
+                    self.report_problem(location, &field("name"), confusable_name_message("area", name))
+                }
             }
             self.area_names.insert(0, name, self.area_places.len());
         }
@@ -556,7 +581,11 @@ impl<'a> SeatMapBuilder<'a> {
         let Position { x, y } = match position {
             Part::Absent => return [0.0; 2],
             Part::Not(kind) => {
-                self.report_problem(location, "position", format!("position is {kind}, and should be an object with x and y"));
+                self.report_problem(
+                    location,
+                    "position",
+                    format!("position is {kind}, and should be an object with x and y"),
+                );
                 return [0.0; 2];
             }
             Part::Is(position) => position,

@@ -140,7 +140,8 @@ pub(super) fn parse_remark(text: &str) -> (u8, bool) {
     let mut has_known = text.contains('♿');
     flags |= if has_known { SEAT_WHEELCHAIR } else { 0 };
     while let Some(word) = rest.first() {
-        let longest = (1..=rest.len().min(3)).rev().find_map(|len| Some((len, *FLAGS_BY_KEYWORD.get(&*rest[..len].concat())?)));
+        let longest =
+            (1..=rest.len().min(3)).rev().find_map(|len| Some((len, *FLAGS_BY_KEYWORD.get(&*rest[..len].concat())?)));
         match longest {
             Some((_, flag)) => (flags, has_known) = (flags | flag, true),
             None if is_keyword_in(word, NEGATIONS) => return (0, false),

@@ -95,8 +95,9 @@ impl LaidOutSection {
             let row_width = places.last().copied().unwrap_or_default() * SEAT_WIDTH;
             width = width.max(row_width + SEAT_WIDTH);
             let seats = seats.iter().zip(places).zip(&mut *guids);
-            let seats =
-                seats.map(|((seat, place), guid)| position_seat(seat, place * SEAT_WIDTH - row_width / 2, guid)).collect();
+            let seats = seats
+                .map(|((seat, place), guid)| position_seat(seat, place * SEAT_WIDTH - row_width / 2, guid))
+                .collect();
             Row { row_number: (*row).to_owned(), position: Position { x: 0, y: depth as i64 * row_depth }, seats }
         });
         let rows = rows.collect();

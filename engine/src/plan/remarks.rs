@@ -130,7 +130,12 @@ impl Remarks {
         let (title, text) = if at == SOURCES_MAX { (OTHERS, OTHERS) } else { (title, text) };
         if at == self.sources.len() {
             let classify = if at == SOURCES_MAX { ColumnKind::Notes } else { classify(title) };
-            self.sources.push(RemarkColumn { title: title.to_owned(), sense: classify, values: BTreeMap::new(), last: 0..0 });
+            self.sources.push(RemarkColumn {
+                title: title.to_owned(),
+                sense: classify,
+                values: BTreeMap::new(),
+                last: 0..0,
+            });
         }
         let source = &mut self.sources[at];
         if std::mem::replace(&mut source.last, seats.clone()) != seats {
@@ -162,7 +167,8 @@ impl Remarks {
             });
         }
         let mut questions = Vec::new();
-        for (UnresolvedRemark { source, text, seats, default_answer: usual }, number) in unresolved.into_iter().zip(1..) {
+        for (UnresolvedRemark { source, text, seats, default_answer: usual }, number) in unresolved.into_iter().zip(1..)
+        {
             let answer = answers.get(&number).copied().unwrap_or(usual);
             let mut seats: Vec<usize> = seat_indexes(&seats).collect();
             seats.sort_unstable();

@@ -230,8 +230,10 @@ impl Shard {
             {
                 return Err(format!("the buyers of {id} do not match its holds and orders"));
             }
-            let last =
-                showtime.updated_at.max(showtime.queue.latest_timestamp()).max(showtime.frozen_since().unwrap_or_default());
+            let last = showtime
+                .updated_at
+                .max(showtime.queue.latest_timestamp())
+                .max(showtime.frozen_since().unwrap_or_default());
             if last > self.state.now {
                 return Err(format!("{id} has changed in the future"));
             }

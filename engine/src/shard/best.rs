@@ -270,7 +270,13 @@ impl<'a> SeatSearch<'a> {
 
     /// The best run of `quantity` seats in a stretch. With `avoid_orphans` the run must create no orphan seat, and with
     /// `needs_accessible` it must include the required accessible seats.
-    fn best_run_in(&self, stretch: &Stretch, quantity: u32, avoid_orphans: bool, needs_accessible: bool) -> Option<Run> {
+    fn best_run_in(
+        &self,
+        stretch: &Stretch,
+        quantity: u32,
+        avoid_orphans: bool,
+        needs_accessible: bool,
+    ) -> Option<Run> {
         self.improve_best_run(None, stretch, quantity, avoid_orphans, needs_accessible)
     }
 
@@ -339,7 +345,8 @@ impl<'a> SeatSearch<'a> {
 
     /// Performs step 1 or 2 from the cached runs. Returns `None` if the cache does not cover this request.
     fn cached_run(&self, avoid_orphans: bool) -> Option<Option<Run>> {
-        let is_plain = self.need == AccessibleNeed::Nothing && self.channel_blocks.is_none() && self.given_back.is_empty();
+        let is_plain =
+            self.need == AccessibleNeed::Nothing && self.channel_blocks.is_none() && self.given_back.is_empty();
         let runs = self.showtime.seats.best_runs(self.quantity, avoid_orphans).filter(|_| is_plain)?;
         let mut best: Option<Run> = None;
         for ((distances, stale), stretches) in runs.chunks().zip(self.layout.by_distance.chunks(64)) {
@@ -578,14 +585,24 @@ impl Showtime {
             (false, false) => AccessibleNeed::Nothing,
         };
         let opened = ChannelBlocks::for_channel(self, channel);
-        let search = SeatSearch { section, need, channel_blocks: opened, given_back, ..SeatSearch::new(self, best.quantity, category) };
+        let search = SeatSearch {
+            section,
+            need,
+            channel_blocks: opened,
+            given_back,
+            ..SeatSearch::new(self, best.quantity, category)
+        };
         let with_need = search.accessible_stretches();
         if need != AccessibleNeed::Nothing && with_need.is_empty() {
             return Err(Refusal::NoSeatsFit);
         }
         let found = search.find_adjacent(&with_need, true).or_else(|| search.find_adjacent(&with_need, false));
         let found = found.or_else(|| {
-            if best.together { None } else { search.find_split(&with_need).or_else(|| search.find_scattered(&with_need)) }
+            if best.together {
+                None
+            } else {
+                search.find_split(&with_need).or_else(|| search.find_scattered(&with_need))
+            }
         });
         let mut seats: Vec<SeatId> =
             found.ok_or(Refusal::NoSeatsFit)?.into_iter().map(|spot| search.layout.seat(spot)).collect();

@@ -2,7 +2,7 @@
 //! venue can have a hundred thousand.
 
 use super::Shard;
-use super::order::{net_captured, has_refund_due};
+use super::order::{has_refund_due, net_captured};
 use super::seating::BlockId;
 use super::showtime::Showtime;
 use crate::incremental::{QueryBudget, cost};

@@ -96,7 +96,9 @@ impl Shard {
             Due::Hold(id) => id,
             Due::Session(showtime, ticket) => return self.showtime_mut(showtime).queue.move_session(ticket, at),
             Due::Claims(showtime, segment) => return self.showtime_mut(showtime).queue.move_claims(segment, at),
-            Due::RecallClaim(showtime, ticket) => return self.showtime_mut(showtime).queue.move_recall_deadline(ticket, at),
+            Due::RecallClaim(showtime, ticket) => {
+                return self.showtime_mut(showtime).queue.move_recall_deadline(ticket, at);
+            }
             Due::Prequeue(_) | Due::Lottery(_) | Due::Opening(_) | Due::Closing(_) => return,
             Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => {
                 return;

@@ -201,7 +201,10 @@ impl Showtimes {
     /// The number of showtimes held uncompressed in memory.
     #[cfg(test)]
     pub(crate) fn uncompressed_count(&self) -> usize {
-        self.map.values().filter(|slot| !matches!(slot, Slot::Compressed(compressed) if !compressed.has_cached_copy())).count()
+        self.map
+            .values()
+            .filter(|slot| !matches!(slot, Slot::Compressed(compressed) if !compressed.has_cached_copy()))
+            .count()
     }
 
     /// Iterates mutably without marking showtimes dirty, for changes that affect no stored row.

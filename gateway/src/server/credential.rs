@@ -12,7 +12,7 @@ pub(super) enum Credential {
     ApiKey(String),
 }
 
-/// Returns the bearer token or, without an `OAuthAuthorizationRequest` header, the cookie called `name`.
+/// Returns the bearer token or, without an `Authorization` header, the cookie called `name`.
 pub(super) fn extract_credential(app: &AppState, headers: &HeaderMap, name: &str) -> Option<Credential> {
     let Some(value) = headers.get(header::AUTHORIZATION) else {
         return cookie(headers, name, &app.ctx.site()).map(Credential::Token);

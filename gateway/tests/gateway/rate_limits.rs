@@ -81,7 +81,8 @@ async fn forwarded_ip_counts_only_from_trusted_proxies() {
         world.post("/auth/guest").from("10.0.0.1").send().await.expect(StatusCode::CREATED);
     }
     // Forwarding headers from untrusted peers can be spoofed.
-    let claims = [request(OTHERS, "x-forwarded-for", "1.1.1.1").await, request(OTHERS, "x-forwarded-for", "1.1.1.2").await];
+    let claims =
+        [request(OTHERS, "x-forwarded-for", "1.1.1.1").await, request(OTHERS, "x-forwarded-for", "1.1.1.2").await];
     assert_eq!((claims, request(OTHERS, "x-forwarded-for", "1.1.1.3").await), ([201, 201], 429));
 }
 

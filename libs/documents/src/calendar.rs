@@ -140,14 +140,20 @@ mod tests {
 
     #[test]
     fn renders_cancellation_missing_end_and_clamped_year() {
-        let file = calendar(&Appointment { is_canceled: true, minutes: None, starts_millis: u64::MAX, ..sample_appointment() });
+        let file = calendar(&Appointment {
+            is_canceled: true,
+            minutes: None,
+            starts_millis: u64::MAX,
+            ..sample_appointment()
+        });
         assert!(file.contains("STATUS:CANCELLED") && file.contains("DTSTART:9999") && !file.contains("DTEND"));
     }
 
     #[test]
     fn values_cannot_inject_lines() {
         let bad = || "a\r\nX:1\rb\nc\0\u{b};\\\u{2028}".to_owned();
-        let file = calendar(&Appointment { uid: bad(), title: bad(), location: bad(), url: bad(), ..sample_appointment() });
+        let file =
+            calendar(&Appointment { uid: bad(), title: bad(), location: bad(), url: bad(), ..sample_appointment() });
         assert!(file.contains("SUMMARY:a\\nX:1\\nb\\nc\\;\\\\\\n\r\n"));
         assert_eq!(file.lines().count(), calendar(&sample_appointment()).lines().count());
         assert!(!file.replace("\r\n", "").contains(char::is_control));

@@ -28,7 +28,10 @@ impl BookingDetails {
             let facts = [("pass-name", &self.name), ("price", &ticket.price), ("order", &self.number)];
             vestibule_documents::Ticket {
                 count: words.say("pass-count", &[("index", &(index + 1).to_string()), ("count", &count)]),
-                place: ticket.accessibility_label.iter().fold(ticket.place.clone(), |place, mark| format!("{place} ({mark})")),
+                place: ticket
+                    .accessibility_label
+                    .iter()
+                    .fold(ticket.place.clone(), |place, mark| format!("{place} ({mark})")),
                 facts: facts.into_iter().filter_map(|(id, value)| Some((words.word(id), value.clone()?))).collect(),
                 code: ticket.code.clone(),
                 code_text: words.say("pass-code", &[("seat", &ticket.place)]),

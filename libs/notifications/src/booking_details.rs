@@ -108,7 +108,12 @@ pub(crate) fn tickets(
         let mark = kind
             .map(|kind| words.word(if kind == SeatKind::Wheelchair { "pass-wheelchair" } else { "pass-companion" }));
         let price = info.terms.prices_of(bought.order.hold).get(usize::from(category.0));
-        Some(Ticket { place, accessibility_label: mark, price: price.map(|price| format_money(*price, language)), code: pass.code? })
+        Some(Ticket {
+            place,
+            accessibility_label: mark,
+            price: price.map(|price| format_money(*price, language)),
+            code: pass.code?,
+        })
     };
     passes.into_iter().filter_map(ticket).collect()
 }

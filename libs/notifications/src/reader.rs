@@ -38,6 +38,7 @@ pub struct CachedReader {
 #[derive(Debug)]
 pub struct ShowtimeSeats {
     /// The organisation that sells the seats.
+    #[doc(alias = "organisation")]
     pub house: OrganisationId,
     /// The layout.
     pub map: Arc<SeatMap>,

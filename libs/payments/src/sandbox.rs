@@ -95,6 +95,7 @@ pub enum Refunds {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Choice {
     /// The buyer's action.
+    #[doc(alias = "action")]
     pub deed: BuyerAction,
     /// How webhooks are delivered.
     pub notices: WebhookTiming,

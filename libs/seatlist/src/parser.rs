@@ -16,9 +16,10 @@ pub const SEATS_MAX: usize = 100_000;
 /// The number of lines searched for the header.
 pub(crate) const HEADER_SEARCH_LINES: usize = 50;
 /// Words that start a totals line.
-const TOTALS_WORDS: &str = "total totals sum subtotal summe gesamt gesamtsumme zwischensumme insgesamt anzahl totale suma";
+const TOTALS_WORDS: &str =
+    "total totals sum subtotal summe gesamt gesamtsumme zwischensumme insgesamt anzahl totale suma";
 
-const WITH_I_AND_O: &str = "the span includes I or O: if the house has no such letter, write it like “A-H, J-N”";
+const WITH_I_AND_O: &str = "the span includes I or O: if the venue has no such letter, write it like “A-H, J-N”";
 
 /// A parsed seat list.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,7 +1,9 @@
 //! The task that owns the store: it writes changes, and handles one request after another.
 
 use super::attached::AttachedGroup;
-use super::meta::{IDENTITY_KEY, META_KEY, check_identity, damaged, identity, row_key, seal, verify_checksum, decode_row};
+use super::meta::{
+    IDENTITY_KEY, META_KEY, check_identity, damaged, decode_row, identity, row_key, seal, verify_checksum,
+};
 use super::progress::{CheckpointerProgress, CheckpointerStatus};
 use super::slot::Slot;
 use super::{CATALOG, CheckpointMeta, Saved, namespace, next_index};

@@ -125,7 +125,8 @@ impl Checkpointer {
         if !self.all_attached.load(Ordering::Relaxed) {
             return Ok(());
         }
-        let Some(Outage { bytes_needed: needed, .. }) = self.outage.as_ref().filter(|outage| now >= outage.not_before) else {
+        let Some(Outage { bytes_needed: needed, .. }) = self.outage.as_ref().filter(|outage| now >= outage.not_before)
+        else {
             return Ok(());
         };
         // All groups are on the same disk.

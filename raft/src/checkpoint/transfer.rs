@@ -1,7 +1,7 @@
 //! Snapshot transfer: reads a checkpoint for another node, receives one into the unused slot, and swaps the slots.
 
 use super::checkpointer::Checkpointer;
-use super::meta::{META_KEY, damaged, is_group_corruption, row_key, seal, decode_row};
+use super::meta::{META_KEY, damaged, decode_row, is_group_corruption, row_key, seal};
 use super::progress::CheckpointerStatus;
 use super::reading::{Cursor, Pinned};
 use super::slot::Slot;

@@ -287,7 +287,8 @@ fn change_members(
     }
     if let Some(node) = leaving.first() {
         if *node == leader {
-            let heir = led.voters.intersection(&group.desired_voters).find(|heir| can_vote(heir) && led.has_caught_up(**heir));
+            let heir =
+                led.voters.intersection(&group.desired_voters).find(|heir| can_vote(heir) && led.has_caught_up(**heir));
             return match heir {
                 Some(heir) => NextMove::Step(Step::Transfer { group: id, leader, to: *heir }),
                 // The leader is the only voter that is wanted, so first add the new one.
@@ -339,7 +340,8 @@ fn is_frozen(view: &View, id: GroupId, group: &ObservedGroup, led: &LeaderView, 
 /// Activates planned groups in order, stopping at the first that is not formed or not at the directory's level.
 fn plan_group_activation(view: &View) -> Option<Step> {
     let level = view.groups.get(&GroupId::DIRECTORY)?.leader_view.as_ref()?.level;
-    let is_formed = |group: &ObservedGroup| group.leader_view.as_ref().is_some_and(|led| led.level >= level && led.has_history);
+    let is_formed =
+        |group: &ObservedGroup| group.leader_view.as_ref().is_some_and(|led| led.level >= level && led.has_history);
     let planned = view.groups.iter().filter(|(id, _)| view.is_planned(**id));
     let (last, _) = planned.take_while(|(_, group)| is_formed(group)).last()?;
     Some(Step::ActivateGroups { from: view.group_count, to: last.0 })

@@ -77,9 +77,10 @@ pub(super) fn next_transfer(view: &View) -> Option<(GroupId, NodeId, NodeId)> {
 /// transfer should not be undone.
 fn gain(group: &ObservedGroup, from: LeaderLoad, to: LeaderLoad) -> Option<Gain> {
     match busy_cost(group) {
-        Some(cost) => {
-            (from.cost - cost).checked_sub(to.cost).filter(|gain| *gain >= BUSY_COST_MIN.max(to.cost / 2)).map(Gain::Cost)
-        }
+        Some(cost) => (from.cost - cost)
+            .checked_sub(to.cost)
+            .filter(|gain| *gain >= BUSY_COST_MIN.max(to.cost / 2))
+            .map(Gain::Cost),
         None => {
             let gain_min = if to.groups == 0 { 2 } else { 3 };
             from.groups.checked_sub(to.groups).filter(|gain| *gain >= gain_min).map(Gain::GroupCount)

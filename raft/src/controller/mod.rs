@@ -226,7 +226,9 @@ impl Controller {
             Step::Raise { group, to } => return self.raise_level(group, to).await,
             Step::ActivateGroups { from, to } => {
                 let request = SetGroups { expected_version: Some(from.into()), count: to };
-                return self.propose_to_directory("activate planned groups", DirectoryCommand::SetGroups(request)).await;
+                return self
+                    .propose_to_directory("activate planned groups", DirectoryCommand::SetGroups(request))
+                    .await;
             }
             Step::Form { group, on, voters, placement } => {
                 let voters = voters.into_iter().map(|node| (node, address(node))).collect();
@@ -279,14 +281,16 @@ impl Controller {
 
     async fn propose_to_directory(&self, what: &str, command: DirectoryCommand) {
         let envelope = Envelope { request: None, command };
-        let result = (&*self.cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await;
+        let result =
+            (&*self.cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await;
         log_failure(what, result);
     }
 
     /// Completes one partly created showtime: creates it in its group, then activates it in the directory. Handles only
     /// one per round, because a group may respond slowly. Returns whether a showtime was due.
     async fn finish_next_showtime(&mut self, directory: &Group, view: &View) -> bool {
-        let Some(DirectoryAnswer::Showtimes(records)) = query_local_directory(&directory.state, &DirectoryQuery::Provisioning)
+        let Some(DirectoryAnswer::Showtimes(records)) =
+            query_local_directory(&directory.state, &DirectoryQuery::Provisioning)
         else {
             return false;
         };

@@ -32,8 +32,9 @@ fn explain_node_state(view: &View, id: NodeId) -> Option<String> {
 fn explain_transfer(view: &View, id: GroupId, from: NodeId, to: NodeId) -> Option<String> {
     let (group, burdens) = (view.groups.get(&id)?, leader_loads(view));
     let (had, has) = (burdens.get(&from)?, burdens.get(&to)?);
-    let leads_kept =
-        || view.groups.values().any(|it| it.is_reserved && it.leader_view.as_ref().is_some_and(|led| led.leader == from));
+    let leads_kept = || {
+        view.groups.values().any(|it| it.is_reserved && it.leader_view.as_ref().is_some_and(|led| led.leader == from))
+    };
     Some(explain_node_state(view, from).unwrap_or_else(|| match busy_cost(group) {
         _ if view.is_unhealthy(from) => format!("node {from} has trouble with its disk, its clock or its certificate"),
         _ if !group.desired_voters.contains(&from) => format!("node {from} leaves the group"),

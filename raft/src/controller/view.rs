@@ -209,7 +209,9 @@ impl View {
 
     /// Whether a node may get leaderships.
     pub(crate) fn may_lead(&self, node: NodeId) -> bool {
-        self.nodes.get(&node).is_some_and(|node| node.is_reachable && node.is_healthy && node.state == NodeState::Active)
+        self.nodes
+            .get(&node)
+            .is_some_and(|node| node.is_reachable && node.is_healthy && node.state == NodeState::Active)
     }
 }
 

@@ -144,7 +144,8 @@ impl DataDir {
                 let disk = StdDisk::open(&wal_path).map_err(io(wal_path.clone()))?;
                 let created = Wal::create(&disk, owner(cluster, node, incarnation)).now_or_never();
                 created.expect("a StdDisk blocks and never waits").map_err(io(wal_path))?;
-                write_identity(path, &render_identity(FORMAT, cluster, node, incarnation)).map_err(io(identity_path))?;
+                write_identity(path, &render_identity(FORMAT, cluster, node, incarnation))
+                    .map_err(io(identity_path))?;
                 incarnation
             }
             Err(error) if error.kind() == io::ErrorKind::InvalidData => {

@@ -78,12 +78,20 @@ mod tests {
         log.append(entries, Box::new(|_| {})).await.expect("the log takes entries");
         log.save_vote(Ballot { term: 6, node: 1, committed: true }).await.expect("the disk is good");
         let found = |term, theirs: &[LogPosition]| {
-            find_conflict(&log, Progress::default(), &Vote::new_committed(term, 2), theirs.iter().copied().map(to_log_id))
+            find_conflict(
+                &log,
+                Progress::default(),
+                &Vote::new_committed(term, 2),
+                theirs.iter().copied().map(to_log_id),
+            )
         };
         assert_eq!(found(7, &[at(7, 2)]), None, "nothing is committed");
         let applied = Progress { next_index: 4, term: 6, ..Progress::default() };
         let other = [to_log_id(at(7, 2))].into_iter();
-        assert!(find_conflict(&log, applied, &Vote::new_committed(7, 2), other).is_some(), "applied entries are committed");
+        assert!(
+            find_conflict(&log, applied, &Vote::new_committed(7, 2), other).is_some(),
+            "applied entries are committed"
+        );
         log.save_committed(Some(at(6, 3))).expect("the log is open");
         assert_eq!(found(7, &[at(6, 3), at(7, 4)]), None, "what follows may be replaced");
         assert_eq!(found(5, &[at(5, 2)]), None, "it leads no longer");

@@ -153,7 +153,11 @@ impl Group {
 
     /// Queues a command. If the queue is full, a command from the caller with the longest backlog is rejected, possibly
     /// one that was already queued.
-    pub(crate) fn propose_for(&self, asker: Asker, command: Bytes) -> Result<oneshot::Receiver<ProposalResult>, ProposalError> {
+    pub(crate) fn propose_for(
+        &self,
+        asker: Asker,
+        command: Bytes,
+    ) -> Result<oneshot::Receiver<ProposalResult>, ProposalError> {
         if self.log.is_disk_full() {
             return Err(ProposalError::DiskFull);
         }

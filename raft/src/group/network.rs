@@ -1,7 +1,7 @@
 //! The network of one group, for openraft: appends, votes, snapshots and transfers of leadership.
 
 use crate::group::state_machine::{Snapshot, SnapshotHandle};
-use crate::peers::{Call, ConnectionKind, Peers, Rpc, convert, to_rpc_error, snapshot, unreachable};
+use crate::peers::{Call, ConnectionKind, Peers, Rpc, convert, snapshot, to_rpc_error, unreachable};
 use crate::types::{LogId, NodeId, TypeConfig, Vote};
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
@@ -93,7 +93,8 @@ impl Peer {
         let header = snapshot::header(self.group, Some(&vote), reading.meta());
         let (chunks, outbound) = tokio::sync::mpsc::channel(2);
         let feed = async move { snapshot::send(reading, header, &chunks).await };
-        let mut client = self.call.client(ConnectionKind::Bulk).map_err(|error| Status::unavailable(error.to_string()))?;
+        let mut client =
+            self.call.client(ConnectionKind::Bulk).map_err(|error| Status::unavailable(error.to_string()))?;
         let outbound = tokio_stream::wrappers::ReceiverStream::new(outbound);
         let (fed, answer) = tokio::join!(feed, client.install_snapshot(self.call.request(outbound)));
         // The receiver's response is more informative than the disconnection error.

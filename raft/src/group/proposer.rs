@@ -2,7 +2,7 @@
 
 use crate::group::{Group, MachineStore};
 use crate::instruments::Instruments;
-use crate::peers::clock_watch::{ClockWatch, ClockError};
+use crate::peers::clock_watch::{ClockError, ClockWatch};
 use crate::peers::roster::Roster;
 use crate::seams::Clock;
 use crate::state::machine;

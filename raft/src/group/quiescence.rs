@@ -81,7 +81,8 @@ impl Quiescence {
     pub(crate) fn heartbeat(&self, now: Instant, view: &RaftView) -> Option<u64> {
         let mut state = self.state();
         let own_term = view.applied.as_ref().is_some_and(|applied| applied.leader_id.term == view.term);
-        let end = view.fully_applied_index().filter(|_| view.leads && own_term && state.transfer_term != Some(view.term));
+        let end =
+            view.fully_applied_index().filter(|_| view.leads && own_term && state.transfer_term != Some(view.term));
         let since = match (state.unchanged_since, end) {
             (Some((term, index, since)), Some(end)) if (term, index) == (view.term, end) => since,
             _ => now,
@@ -164,7 +165,8 @@ impl QuiescenceState {
 
     fn oldest_agreement_age(&self, now: Instant) -> Option<Duration> {
         let (asked, others) = self.last_sent.as_ref()?;
-        let oldest = others.iter().try_fold(*asked, |oldest, member| Some(oldest.min(*self.acknowledged.get(member)?)))?;
+        let oldest =
+            others.iter().try_fold(*asked, |oldest, member| Some(oldest.min(*self.acknowledged.get(member)?)))?;
         Some(now.duration_since(oldest))
     }
 }
@@ -293,7 +295,8 @@ mod tests {
     async fn member_agrees_only_with_matching_heartbeat() {
         let (quiescence, now) = start();
         let candidate = RaftView { vote: Vote::new(TERM, LEADER), ..raft_view(false) };
-        let behind = RaftView { applied: Some(to_log_id(LogPosition { term: 3, node: 2, index: 9 })), ..raft_view(false) };
+        let behind =
+            RaftView { applied: Some(to_log_id(LogPosition { term: 3, node: 2, index: 9 })), ..raft_view(false) };
         let longer = RaftView { last_index: Some(11), ..raft_view(false) };
         for (from, term, end, view) in [
             (2, TERM, 10, raft_view(false)),

@@ -9,8 +9,8 @@ use crate::host::memory_watch::MemoryWatch;
 use crate::host::steps;
 use crate::instruments::Instruments;
 use crate::peers::Peers;
-use crate::peers::clock_watch::ClockWatch;
 use crate::peers::clock_watch::ClockError;
+use crate::peers::clock_watch::ClockWatch;
 use crate::peers::convert;
 use crate::peers::guard::CertificateGuard;
 use crate::peers::roster::RosterEntry;
@@ -205,7 +205,9 @@ async fn try_propose(
     }
     let explain = |why: ProposalError| match why {
         ProposalError::NotLeader(leader) => not_leader(leader),
-        ProposalError::UntrustedClock(ClockError::Skewed) => failure(Kind::Unavailable, "the clock of this node is off"),
+        ProposalError::UntrustedClock(ClockError::Skewed) => {
+            failure(Kind::Unavailable, "the clock of this node is off")
+        }
         ProposalError::UntrustedClock(ClockError::Unchecked) => {
             failure(Kind::Unavailable, "the clock of this node has not been compared with those of the other nodes yet")
         }
@@ -323,7 +325,12 @@ impl RequestInfo {
     }
 }
 
-async fn serve(groups: &Groups, forwarding: &Forwarding, mut request: v1::Request, limits: SessionContext) -> v1::Response {
+async fn serve(
+    groups: &Groups,
+    forwarding: &Forwarding,
+    mut request: v1::Request,
+    limits: SessionContext,
+) -> v1::Response {
     let info = RequestInfo::from_request(&mut request);
     let limits = &limits.for_forwarded_sender(request.sender.as_ref());
     let answered = match groups.get(GroupId(request.group)) {

@@ -57,10 +57,12 @@ impl ConsensusService {
         match (from.parse(), incarnation(FROM_INCARNATION_KEY)) {
             (Ok(from), Some(incarnation)) => {
                 self.replicas.peers.roster().check_caller(from, incarnation)?;
-                self.replicas.peers.rollback_detector().check_metadata(from, incarnation, metadata).map_err(|gone| match gone {
-                    RolledBack::Callee(reason) => Status::unavailable(reason),
-                    RolledBack::Caller(reason) => permanent_rejection(reason),
-                })?;
+                self.replicas.peers.rollback_detector().check_metadata(from, incarnation, metadata).map_err(
+                    |gone| match gone {
+                        RolledBack::Callee(reason) => Status::unavailable(reason),
+                        RolledBack::Caller(reason) => permanent_rejection(reason),
+                    },
+                )?;
                 self.check_level_support(from, level_of(request))?;
                 self.replicas.peers.roster().record_address(from, value(FROM_ADDRESS_KEY));
                 self.replicas.peers.contacts.record_contact(from);
@@ -85,14 +87,20 @@ impl ConsensusService {
         )))
     }
 
-    async fn receive_snapshot(&self, inbound: Streaming<v1::SnapshotChunk>) -> Result<Response<v1::SnapshotResponse>, Status> {
+    async fn receive_snapshot(
+        &self,
+        inbound: Streaming<v1::SnapshotChunk>,
+    ) -> Result<Response<v1::SnapshotResponse>, Status> {
         let is_wanted = |group, _| self.replicas.groups.get(group).map(drop);
         let received = snapshot::receive(&self.replicas.checkpoints, inbound, is_wanted).await?;
         let group = self.replicas.groups.get(received.group)?;
         let vote = received.vote.ok_or_else(|| Status::invalid_argument("the snapshot has no vote"))?;
-        if let Some(what) =
-            contradiction::find_conflict(&group.log, group.state.progress(), &vote, received.meta.last_log_id.into_iter())
-        {
+        if let Some(what) = contradiction::find_conflict(
+            &group.log,
+            group.state.progress(),
+            &vote,
+            received.meta.last_log_id.into_iter(),
+        ) {
             self.replicas.fail.send_replace(Some(what.clone()));
             return Err(Status::unavailable(what));
         }
@@ -150,7 +158,9 @@ impl Consensus for ConsensusService {
                         return None;
                     }
                     let request = convert::append_from_proto(request).ok()?;
-                    if let Some(what) = contradiction::find_conflict_in_append(&replica.log, replica.state.progress(), &request) {
+                    if let Some(what) =
+                        contradiction::find_conflict_in_append(&replica.log, replica.state.progress(), &request)
+                    {
                         fail.send_replace(Some(what));
                         return None;
                     }
@@ -232,7 +242,8 @@ impl Consensus for ConsensusService {
             let refusal = "this node's log tail was truncated, and it has not caught up yet".to_owned();
             return Ok(Response::new(v1::TransferLeaderResponse { refusal }));
         }
-        let answer = group.raft.handle_transfer_leader(convert::transfer_from_proto(request)?).await.map_err(stopped_status)?;
+        let answer =
+            group.raft.handle_transfer_leader(convert::transfer_from_proto(request)?).await.map_err(stopped_status)?;
         let refusal = answer.err().map(|error| error.to_string()).unwrap_or_default();
         Ok(Response::new(v1::TransferLeaderResponse { refusal }))
     }

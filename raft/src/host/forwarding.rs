@@ -57,7 +57,11 @@ impl Forwarding {
 
     /// The nodes to which requests were recently forwarded.
     pub(crate) fn recent_targets(&self) -> Vec<NodeId> {
-        self.links().iter().filter(|(_, link)| link.last_used.elapsed() < RECENT_WINDOW).map(|(node, _)| *node).collect()
+        self.links()
+            .iter()
+            .filter(|(_, link)| link.last_used.elapsed() < RECENT_WINDOW)
+            .map(|(node, _)| *node)
+            .collect()
     }
 
     /// Forwards a request to its group's leader and returns the response. `None` if no other leader is known, or too

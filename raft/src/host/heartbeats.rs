@@ -118,7 +118,11 @@ impl Heartbeats {
 
     /// Calls every node with a higher id and returns the responses. Unless `all` is set, skips a node if neither side
     /// has a heartbeat to send.
-    async fn call_all(&self, mut received: BTreeMap<NodeId, PeerResponse>, all: bool) -> BTreeMap<NodeId, PeerResponse> {
+    async fn call_all(
+        &self,
+        mut received: BTreeMap<NodeId, PeerResponse>,
+        all: bool,
+    ) -> BTreeMap<NodeId, PeerResponse> {
         let now = Instant::now();
         let mut beats = self.collect_heartbeats(now);
         let higher = self.peers.roster().members().into_keys().filter(|node| *node > self.node);

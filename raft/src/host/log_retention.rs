@@ -94,7 +94,12 @@ async fn relocate_entries(wal: &Wal, group: GroupId, segments: usize, warned: &m
 
 /// A group's background task: purges the log after snapshots, and reports a Raft failure to the node. A deliberate
 /// shutdown is not a failure.
-pub(crate) async fn supervise_group(group: Arc<Group>, entries: u64, mut stop: Stop, fail: watch::Sender<Option<String>>) {
+pub(crate) async fn supervise_group(
+    group: Arc<Group>,
+    entries: u64,
+    mut stop: Stop,
+    fail: watch::Sender<Option<String>>,
+) {
     let mut metrics = group.raft.metrics();
     let mut asked = None;
     let mut is_gone = false;

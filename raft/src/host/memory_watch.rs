@@ -154,7 +154,11 @@ mod tests {
             meter.0.store(percent, Ordering::Relaxed);
             assert_eq!(watch.measure().1, state, "{percent} %");
         }
-        assert_eq!(classify_usage(MemoryUse { used_bytes: 1 << 40, limit_bytes: 0 }, Enough), Enough, "no limit is known");
+        assert_eq!(
+            classify_usage(MemoryUse { used_bytes: 1 << 40, limit_bytes: 0 }, Enough),
+            Enough,
+            "no limit is known"
+        );
     }
 
     #[tokio::test(start_paused = true)]

@@ -151,8 +151,8 @@ impl Replicas {
         let applied = state.applied().0.as_ref().map(to_position);
         drop_superseded(&self.wal.group(id), applied).await?;
         let log = LogStore::new(self.wal.group(id)).with_instruments(self.shared.instruments.clone());
-        let store =
-            MachineStore::new(state.clone(), self.checkpoints.clone()).with_instruments(self.shared.instruments.clone());
+        let store = MachineStore::new(state.clone(), self.checkpoints.clone())
+            .with_instruments(self.shared.instruments.clone());
         let raft = Raft::new(
             self.shared.node,
             self.raft_config.clone(),
@@ -206,7 +206,9 @@ impl Replicas {
             // The placement may have changed since the node started.
             let is_wanted = || {
                 let directory = self.groups.get(GroupId::DIRECTORY);
-                directory.map_or(true, |directory| read_desired_placement(&directory.state).is_placed_on(id, self.shared.node))
+                directory.map_or(true, |directory| {
+                    read_desired_placement(&directory.state).is_placed_on(id, self.shared.node)
+                })
             };
             if !self.has_gap(state) || !self.has_entries(id) && !is_wanted() {
                 return;

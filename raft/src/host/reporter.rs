@@ -263,7 +263,9 @@ impl Reporter {
     fn check_memory(&mut self, now: Instant, view: &ClusterView) -> Option<LogLine> {
         let (MemoryUse { used_bytes, limit_bytes }, state) = view.memory;
         let (reported, at) = self.logged_memory;
-        if state == reported && state == MemoryState::Enough || state <= reported && now.duration_since(at) < MEMORY_LOG_INTERVAL {
+        if state == reported && state == MemoryState::Enough
+            || state <= reported && now.duration_since(at) < MEMORY_LOG_INTERVAL
+        {
             return None;
         }
         self.logged_memory = (state, now);
@@ -326,9 +328,10 @@ impl Reporter {
         }
         Some(match (received, others) {
             _ if is_whole => LogLine::Good(counts),
-            (0, 1..) => {
-                LogLine::Bad(format!("the node is up, and reaches none of the others: {}; {led}", view.describe_unreachable()))
-            }
+            (0, 1..) => LogLine::Bad(format!(
+                "the node is up, and reaches none of the others: {}; {led}",
+                view.describe_unreachable()
+            )),
             _ if received == others => LogLine::Notable(counts),
             _ => LogLine::Notable(format!("{counts}; {}", view.describe_unreachable())),
         })

@@ -72,7 +72,8 @@ pub(crate) async fn execute(replicas: &Replicas, id: GroupId, step: Step) -> Res
         }
         Step::AddLearner(request) => {
             let node = BTreeMap::from([(request.node, BasicNode::new(request.address))]);
-            change_membership(&*find()?, ChangeMembers::AddNodes(node), true, parse_expected_membership(request.seen)?).await
+            change_membership(&*find()?, ChangeMembers::AddNodes(node), true, parse_expected_membership(request.seen)?)
+                .await
         }
         Step::SetVoters(request) => {
             let voters: BTreeSet<NodeId> = request.voters.into_iter().collect();
@@ -83,13 +84,20 @@ pub(crate) async fn execute(replicas: &Replicas, id: GroupId, step: Step) -> Res
             change_membership(&*find()?, members, request.retain, parse_expected_membership(request.seen)?).await
         }
         Step::RemoveLearner(request) => {
-            change_membership(&*find()?, ChangeMembers::RemoveNodes(BTreeSet::from([request.node])), true, parse_expected_membership(request.seen)?).await
+            change_membership(
+                &*find()?,
+                ChangeMembers::RemoveNodes(BTreeSet::from([request.node])),
+                true,
+                parse_expected_membership(request.seen)?,
+            )
+            .await
         }
         Step::TransferTo(node) => transfer_if_ready(&replicas.peers, &*find()?, node).await,
         Step::Drop(request) => {
             let (replicas, seen) = (replicas.clone(), parse_expected_membership(request.seen)?);
             // Use a separate task, so that the removal completes even if the caller disconnects.
-            let removed = tokio::spawn(async move { replicas.remove_replica(id, seen, request.directory_applied).await });
+            let removed =
+                tokio::spawn(async move { replicas.remove_replica(id, seen, request.directory_applied).await });
             removed.await.unwrap_or_else(|error| Err(error.to_string()))
         }
     }
@@ -257,7 +265,11 @@ mod tests {
         let add = |seen: LogId| {
             let (node_id, address) = (2, "127.0.0.1:1".to_owned());
             let seen = Some(convert::log_id_to_proto(&seen));
-            execute(&node.replicas, GroupId::DIRECTORY, Step::AddLearner(v1::AddLearner { node: node_id, address, seen }))
+            execute(
+                &node.replicas,
+                GroupId::DIRECTORY,
+                Step::AddLearner(v1::AddLearner { node: node_id, address, seen }),
+            )
         };
         let learners = || {
             let metrics = directory.raft.metrics().borrow_watched().clone();

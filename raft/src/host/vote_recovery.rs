@@ -199,7 +199,8 @@ async fn poll_group(context: &RecoveryContext, group: &Group) -> BTreeSet<NodeId
     let known: BTreeSet<NodeId> =
         context.vote_recovery.recoveries().entry(group.id).or_default().answers.keys().copied().collect();
     let question = VoteRequest { vote, last_log_id: group.log.last().map(to_log_id), leadership_transfer: false };
-    let request = async |node: NodeId| Some((node, context.peers.query_vote_and_log_end(group.id, node, &question).await?));
+    let request =
+        async |node: NodeId| Some((node, context.peers.query_vote_and_log_end(group.id, node, &question).await?));
     let asked = others.difference(&known).map(|node| request(*node));
     let answers = join_all(asked).await.into_iter().flatten();
     let answers = {

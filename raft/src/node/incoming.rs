@@ -21,7 +21,10 @@ where
 {
     let erase = |io: S| {
         let ends = (&io.connect_info() as &dyn Any).downcast_ref().cloned();
-        Connection { io: Box::pin(io), connect_info: ends.unwrap_or(TcpConnectInfo { local_addr: None, remote_addr: None }) }
+        Connection {
+            io: Box::pin(io),
+            connect_info: ends.unwrap_or(TcpConnectInfo { local_addr: None, remote_addr: None }),
+        }
     };
     incoming.map_ok(erase).boxed()
 }

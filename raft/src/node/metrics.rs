@@ -190,7 +190,11 @@ impl MetricSources {
 
     fn encode_log(&self, scrape: &mut Scrape<'_>) -> fmt::Result {
         let stats = self.wal.stats();
-        scrape.duration_histogram("log_append", "Time from a log append until it is synced", &self.instruments.append)?;
+        scrape.duration_histogram(
+            "log_append",
+            "Time from a log append until it is synced",
+            &self.instruments.append,
+        )?;
         scrape.duration_histogram("log_sync", "Duration of one log sync", &self.wal.instruments().sync)?;
         scrape.distribution("log_sync_records", "Records in one sync", &self.wal.instruments().records)?;
         scrape.counter("log_written_bytes", "Bytes written to the log", stats.bytes)?;
@@ -219,18 +223,30 @@ impl MetricSources {
             "Time to write a batch of rows to the checkpoints",
             &instruments.checkpoint_write,
         )?;
-        scrape.duration_histogram("checkpoint_flush", "Time to flush the checkpoints", &instruments.checkpoint_flush)?;
+        scrape.duration_histogram(
+            "checkpoint_flush",
+            "Time to flush the checkpoints",
+            &instruments.checkpoint_flush,
+        )?;
         let help = "Whether no checkpoint can be written, because the disk was full or a row was damaged";
         scrape.gauge("checkpoints_out", help, i64::from(self.checkpoints.progress().is_in_outage()))?;
         let queue_len = signed(self.checkpoints.queue_len() as u64);
         scrape.gauge("checkpoint_queue_requests", "Requests that wait for the checkpointer", queue_len)?;
         let progress = self.checkpoints.progress();
-        scrape.duration_histogram("checkpoint_wait", "Time that a request waits in the checkpointer's queue", &progress.waits)?;
+        scrape.duration_histogram(
+            "checkpoint_wait",
+            "Time that a request waits in the checkpointer's queue",
+            &progress.waits,
+        )?;
         let help = "The longest that a request has waited for the checkpointer, in milliseconds";
         let longest = i64::try_from(progress.longest_wait().as_millis()).unwrap_or(i64::MAX);
         scrape.gauge("checkpoint_wait_longest_milliseconds", help, longest)?;
         scrape.duration_histogram("snapshot_send", "Time to send a snapshot", &instruments.snapshot_send)?;
-        scrape.duration_histogram("snapshot_receive", "Time to receive and install a snapshot", &instruments.snapshot_receive)?;
+        scrape.duration_histogram(
+            "snapshot_receive",
+            "Time to receive and install a snapshot",
+            &instruments.snapshot_receive,
+        )?;
         scrape.counter("snapshots_failed", "Failed snapshot transfers", count(&instruments.snapshots_failed))?;
         let cut_off = count(&instruments.watches_cut_off);
         scrape.counter("watches_cut_off", "Event watchers disconnected for being too slow", cut_off)?;

@@ -220,7 +220,16 @@ impl Node {
         let silence_max = timing.leader_timeout();
         let certificates = CertificateMetrics::new(clock);
         certificates.add("own", peers.connector().clone());
-        let parts = MetricSources { wal, checkpoints, peers, groups, clock_watch, instruments, memory, leader_timeout: silence_max };
+        let parts = MetricSources {
+            wal,
+            checkpoints,
+            peers,
+            groups,
+            clock_watch,
+            instruments,
+            memory,
+            leader_timeout: silence_max,
+        };
         NodeMetrics::new(parts, certificates)
     }
 
@@ -254,8 +263,11 @@ impl Node {
     /// Transfers the node's leaderships, stops answering, writes all changes and closes the files.
     pub async fn shutdown(&self) -> io::Result<()> {
         // If the transfers time out, the other nodes elect new leaders shortly afterwards.
-        match tokio::time::timeout(HAND_OVER_TIMEOUT, step_down::transfer_all_leaderships(&self.replicas.groups, &self.replicas.peers))
-            .await
+        match tokio::time::timeout(
+            HAND_OVER_TIMEOUT,
+            step_down::transfer_all_leaderships(&self.replicas.groups, &self.replicas.peers),
+        )
+        .await
         {
             Ok(left) => left.iter().for_each(|(group, reason)| {
                 tracing::info!(%group, reason, "the leadership was not handed over");
@@ -284,8 +296,19 @@ fn spawn_tasks(
     connector: Arc<dyn Connector>,
     incoming: Incoming,
 ) -> Server {
-    let Replicas { wal, checkpoints, peers, vote_recovery: unsettled, groups, transitions, shared, memory, stop, fail, .. } =
-        replicas.clone();
+    let Replicas {
+        wal,
+        checkpoints,
+        peers,
+        vote_recovery: unsettled,
+        groups,
+        transitions,
+        shared,
+        memory,
+        stop,
+        fail,
+        ..
+    } = replicas.clone();
     let Shared { node, timing, clock, clock_watch, instruments, .. } = shared;
     let founders: BTreeSet<NodeId> = config.peers.keys().copied().collect();
     // Include the node itself: a node that was added without knowing others may come to lead the directory.
@@ -333,7 +356,12 @@ fn spawn_tasks(
     let formation = form_directory(config.clone(), groups.clone(), unsettled);
     run("metadata group bootstrap", stop.clone().run_until_stopped(formation).boxed());
     run("registration", stop.clone().run_until_stopped(register(config.clone(), peers.clone(), cluster)).boxed());
-    run("tidying", stop.clone().run_until_stopped(run_memory_compaction(groups.clone(), clock.clone(), options.pack_after)).boxed());
+    run(
+        "tidying",
+        stop.clone()
+            .run_until_stopped(run_memory_compaction(groups.clone(), clock.clone(), options.pack_after))
+            .boxed(),
+    );
     let step_down = StepDown { wal: wal.clone(), clock, clock_watch, groups: groups.clone(), peers: peers.clone() };
     run("step-down", stop.clone().run_until_stopped(step_down.run()).boxed());
     run("controller", stop.clone().run_until_stopped(controller.run()).boxed());
@@ -347,7 +375,16 @@ fn spawn_tasks(
         (true, true) => JoinMode::Waits,
     };
     let silence_max = timing.leader_timeout();
-    let reporter_context = ReporterContext { node, join_mode: way_in, leader_timeout: silence_max, groups, peers, instruments, memory, wal };
+    let reporter_context = ReporterContext {
+        node,
+        join_mode: way_in,
+        leader_timeout: silence_max,
+        groups,
+        peers,
+        instruments,
+        memory,
+        wal,
+    };
     run("reporter", stop.run_until_stopped(reporter::run(reporter_context)).boxed());
     server
 }

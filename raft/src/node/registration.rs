@@ -37,8 +37,9 @@ pub(super) async fn register(config: NodeConfig, peers: Arc<Peers>, cluster: Arc
             match registered.await {
                 Ok((Reply { result: Err(refusal), .. }, _)) => {
                     let id = config.id;
-                    return roster
-                        .expel_self(format!("the metadata group refuses to register node {id} with this data: {refusal}"));
+                    return roster.expel_self(format!(
+                        "the metadata group refuses to register node {id} with this data: {refusal}"
+                    ));
                 }
                 Ok(_) => return,
                 Err(error) => tracing::info!(%error, "the metadata group has not registered this node yet"),

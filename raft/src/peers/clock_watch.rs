@@ -101,7 +101,13 @@ impl ClockState {
 
 impl Default for ClockState {
     fn default() -> Self {
-        Self { samples: BTreeMap::new(), last_check: None, unchecked_since: Instant::now(), was_alone: false, last_verified: None }
+        Self {
+            samples: BTreeMap::new(),
+            last_check: None,
+            unchecked_since: Instant::now(),
+            was_alone: false,
+            last_verified: None,
+        }
     }
 }
 
@@ -203,7 +209,8 @@ impl ClockWatch {
     /// The nodes without a recent sample.
     fn nodes_to_poll(&self, nodes: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
         let (state, now) = (self.lock(), Instant::now());
-        let is_fresh = |node: &NodeId| state.samples.get(node).is_some_and(|(_, at)| now.duration_since(*at) < INTERVAL);
+        let is_fresh =
+            |node: &NodeId| state.samples.get(node).is_some_and(|(_, at)| now.duration_since(*at) < INTERVAL);
         nodes.filter(|node| !is_fresh(node)).collect()
     }
 
@@ -251,7 +258,8 @@ impl ClockWatch {
         state.samples.retain(|_, (_, at)| at.elapsed() < SAMPLE_AGE_MAX);
         let has_evidence = is_alone || !state.samples.is_empty();
         // Trust the clock if no usable sample arrives for this long, for example on a very slow link.
-        let is_timed_out = !has_evidence && state.last_check.is_none() && state.unchecked_since.elapsed() > SAMPLE_AGE_MAX;
+        let is_timed_out =
+            !has_evidence && state.last_check.is_none() && state.unchecked_since.elapsed() > SAMPLE_AGE_MAX;
         // Update the skew status first, so that no reader sees a checked clock with a stale status.
         if has_evidence || is_timed_out {
             let others: Vec<i64> = state.samples.values().map(|(ahead, _)| *ahead).collect();
@@ -470,7 +478,10 @@ mod tests {
             assert_eq!((watch.reported_time(&clock), watch.jump_ms(&clock)), (Timestamp(1_000_000), Some(leap)));
             assert!(!set(leap, Some(-leap)), "the other tells the time from before");
             watch.record_sample(3, Some(0));
-            assert!(run_check(&watch, &clock, false) && watch.log_timestamp(&clock).is_err(), "one of two was restarted");
+            assert!(
+                run_check(&watch, &clock, false) && watch.log_timestamp(&clock).is_err(),
+                "one of two was restarted"
+            );
             assert!(set(0, None), "it is back");
             assert!(set(leap, Some(3)), "the machine was asleep, and the other was not");
             assert!(set(leap + JUMP_MIN_MS, None), "a correction");

@@ -40,7 +40,8 @@ impl Contacts {
     pub(crate) fn unreachable_reason(&self, node: NodeId, span: Duration) -> Option<Unreached> {
         let nodes = self.lock();
         let contact = nodes.get(&node);
-        let is_heard = contact.and_then(|contact| contact.last_contact).is_some_and(|received| received.elapsed() < span);
+        let is_heard =
+            contact.and_then(|contact| contact.last_contact).is_some_and(|received| received.elapsed() < span);
         let why = || contact.and_then(|contact| contact.failure.clone()).unwrap_or(Unreached::Silent);
         (!is_heard).then(why)
     }
@@ -62,6 +63,10 @@ mod tests {
         contacts.record_contact(2);
         assert_eq!(contacts.unreachable_reason(2, span), None);
         tokio::time::advance(span).await;
-        assert_eq!(contacts.unreachable_reason(2, span), Some(Unreached::Silent), "why it was silent before says nothing now");
+        assert_eq!(
+            contacts.unreachable_reason(2, span),
+            Some(Unreached::Silent),
+            "why it was silent before says nothing now"
+        );
     }
 }

@@ -138,7 +138,10 @@ pub(crate) fn vote_response_from_proto(response: v1::VoteResponse) -> Result<Vot
     })
 }
 
-pub(crate) fn transfer_to_proto(group: GroupId, request: &TransferLeaderRequest<TypeConfig>) -> v1::TransferLeaderRequest {
+pub(crate) fn transfer_to_proto(
+    group: GroupId,
+    request: &TransferLeaderRequest<TypeConfig>,
+) -> v1::TransferLeaderRequest {
     v1::TransferLeaderRequest {
         group: group.0,
         from: Some(vote_to_proto(request.from_leader())),
@@ -147,8 +150,14 @@ pub(crate) fn transfer_to_proto(group: GroupId, request: &TransferLeaderRequest<
     }
 }
 
-pub(crate) fn transfer_from_proto(request: v1::TransferLeaderRequest) -> Result<TransferLeaderRequest<TypeConfig>, Status> {
-    Ok(TransferLeaderRequest::new(vote_from_proto(request.from)?, request.to, optional_log_id_from_proto(request.last)?))
+pub(crate) fn transfer_from_proto(
+    request: v1::TransferLeaderRequest,
+) -> Result<TransferLeaderRequest<TypeConfig>, Status> {
+    Ok(TransferLeaderRequest::new(
+        vote_from_proto(request.from)?,
+        request.to,
+        optional_log_id_from_proto(request.last)?,
+    ))
 }
 
 /// The membership in a snapshot's header, with the position of its entry.

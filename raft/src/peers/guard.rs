@@ -47,7 +47,8 @@ impl CertificateGuard {
     /// Describes the caller, if it has a gateway or operator certificate.
     pub(crate) fn describe_caller<T>(self, request: &Request<T>) -> Option<String> {
         let roles = [(GATEWAY, "gateway"), (OPERATOR, "operator")];
-        let (_, role) = roles.into_iter().find(|(name, _)| self.uses_tls && self.require_name(request, &[name]).is_ok())?;
+        let (_, role) =
+            roles.into_iter().find(|(name, _)| self.uses_tls && self.require_name(request, &[name]).is_ok())?;
         Some(request.remote_addr().map_or_else(|| format!("the {role}"), |from| format!("the {role} at {}", from.ip())))
     }
 

@@ -18,7 +18,7 @@ use crate::checkpoint::Checkpoints;
 use crate::instruments::Instruments;
 use crate::peers::contacts::Contacts;
 use crate::peers::metadata::{
-    CLUSTER_KEY, FROM_ADDRESS_KEY, FROM_INCARNATION_KEY, FROM_KEY, EXPELLED_KEY, TO_INCARNATION_KEY, TO_KEY,
+    CLUSTER_KEY, EXPELLED_KEY, FROM_ADDRESS_KEY, FROM_INCARNATION_KEY, FROM_KEY, TO_INCARNATION_KEY, TO_KEY,
 };
 use crate::peers::rollback::RollbackDetector;
 use crate::peers::roster::Roster;
@@ -319,7 +319,10 @@ impl Call {
         }
     }
 
-    pub(crate) async fn with_deadline<T>(&self, call: impl Future<Output = Result<tonic::Response<T>, Status>>) -> Rpc<T> {
+    pub(crate) async fn with_deadline<T>(
+        &self,
+        call: impl Future<Output = Result<tonic::Response<T>, Status>>,
+    ) -> Rpc<T> {
         match tokio::time::timeout(self.peers.deadline, call).await {
             Ok(Ok(response)) => {
                 self.peers.contacts.record_contact(self.to);

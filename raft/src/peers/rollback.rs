@@ -257,7 +257,8 @@ mod tests {
         assert_eq!(detector.record_peer_age(3, 30, age(7, 100, 150)), Ok(()));
         assert_eq!(detector.record_peer_age(3, 30, age(7, 100, 120)), Ok(()), "calls of one run overtake each other");
         assert_eq!(detector.record_peer_age(3, 30, age(8, 150, 151)), Ok(()), "it has started again");
-        let refused = detector.record_peer_age(3, 30, age(7, 100, 150)).expect_err("it is a late call of a node that is gone");
+        let refused =
+            detector.record_peer_age(3, 30, age(7, 100, 150)).expect_err("it is a late call of a node that is gone");
         assert!(refused.contains("node 3") && refused.contains("frame 151"), "{refused}");
         assert_eq!(detector.record_peer_age(3, 30, age(8, 150, 152)), Ok(()), "which changes nothing");
         detector.wal.close().await;
@@ -265,8 +266,15 @@ mod tests {
 
         let (detector, _data) = open(directory.path(), 2).await;
         assert_eq!(detector.record_peer_age(3, 30, age(8, 150, 151)), Ok(()), "it runs on");
-        assert!(detector.record_peer_age(3, 30, age(9, 151, 160)).is_err(), "it was rolled back, and has written since");
-        assert_eq!(detector.record_peer_age(3, 31, age(10, 0, 1)), Ok(()), "it is another node by now, with data of its own");
+        assert!(
+            detector.record_peer_age(3, 30, age(9, 151, 160)).is_err(),
+            "it was rolled back, and has written since"
+        );
+        assert_eq!(
+            detector.record_peer_age(3, 31, age(10, 0, 1)),
+            Ok(()),
+            "it is another node by now, with data of its own"
+        );
         detector.wal.close().await;
     }
 

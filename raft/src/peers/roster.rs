@@ -36,8 +36,9 @@ pub(crate) struct Roster {
 impl Roster {
     /// The roster of node `own`. It starts with the addresses that the node was given.
     pub(crate) fn new(own: NodeId, incarnation: u128, peers: &BTreeMap<NodeId, String>) -> Self {
-        let known =
-            |(node, address): (&NodeId, &String)| (*node, RosterEntry { address: address.clone(), ..RosterEntry::default() });
+        let known = |(node, address): (&NodeId, &String)| {
+            (*node, RosterEntry { address: address.clone(), ..RosterEntry::default() })
+        };
         let mut nodes: BTreeMap<NodeId, RosterEntry> = peers.iter().map(known).collect();
         nodes.entry(own).or_default().incarnation = Some(incarnation);
         Self { own_id: own, incarnation, nodes: RwLock::new(nodes), expelled: watch::Sender::new(None) }

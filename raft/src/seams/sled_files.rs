@@ -210,7 +210,8 @@ fn read_metadata(directory: &Path) -> io::Result<Vec<Leaf>> {
             rest = &rest[len..];
         }
         // Each frame was synced before the next was written. So only the very last one can be unfinished.
-        if !rest.is_empty() && (Some(number) != newest || (1..rest.len()).any(|at| parse_frame(&rest[at..]).is_some())) {
+        if !rest.is_empty() && (Some(number) != newest || (1..rest.len()).any(|at| parse_frame(&rest[at..]).is_some()))
+        {
             let at = bytes.len() - rest.len();
             return Err(damaged(&path, format!("the frame at byte {at} has a wrong checksum")));
         }

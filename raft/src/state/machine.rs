@@ -78,7 +78,9 @@ impl<M: StateMachine> Machine for TypedMachine<M> {
     fn apply(&mut self, at: Timestamp, commands: &[Bytes]) -> Result<Vec<Reply>, DecodeError> {
         let batch: Vec<Envelope<M::Command>> =
             commands.iter().map(|command| codec::decode(command)).collect::<Result<_, _>>()?;
-        batch.iter().try_for_each(|envelope| require_supported_level(M::needs(&envelope.command), self.program_level))?;
+        batch
+            .iter()
+            .try_for_each(|envelope| require_supported_level(M::needs(&envelope.command), self.program_level))?;
         Ok(self.machine.apply(at, &batch))
     }
 
@@ -236,7 +238,11 @@ pub(crate) struct CommandProperties {
 }
 
 /// Checks that the bytes are a command for this group that a program of this level can apply.
-pub(crate) fn check_envelope(group: GroupId, bytes: &[u8], program_level: Level) -> Result<CommandProperties, DecodeError> {
+pub(crate) fn check_envelope(
+    group: GroupId,
+    bytes: &[u8],
+    program_level: Level,
+) -> Result<CommandProperties, DecodeError> {
     let (is_for_operators, registers_node, needs, growth) = if group == GroupId::DIRECTORY {
         let command = codec::decode::<Envelope<DirectoryCommand>>(bytes)?.command;
         let registers_node = matches!(command, DirectoryCommand::RegisterNode(_));

@@ -4,7 +4,7 @@ mod cost;
 pub(crate) mod machine;
 mod seat_maps;
 
-use crate::state::machine::{Machine, QueryProgress, PendingQuery};
+use crate::state::machine::{Machine, PendingQuery, QueryProgress};
 use crate::types::{Batch, Entry, LogId, Replies, StoredMembership};
 use bytes::Bytes;
 use std::io;
@@ -161,7 +161,13 @@ impl DrainedChanges {
 impl GroupState {
     pub(crate) fn new(group: GroupId, applied: Applied) -> Self {
         let progress = watch::Sender::new(applied.progress());
-        Self { group, applied: RwLock::new(applied), progress, query_permits: Semaphore::new(1), dirty_bytes: OnceLock::new() }
+        Self {
+            group,
+            applied: RwLock::new(applied),
+            progress,
+            query_permits: Semaphore::new(1),
+            dirty_bytes: OnceLock::new(),
+        }
     }
 
     /// The group.

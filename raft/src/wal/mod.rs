@@ -36,7 +36,7 @@ mod verify;
 pub use error::OpenError;
 pub(crate) use manifest::MANIFEST_NAME;
 pub use move_up::MovedUp;
-pub(crate) use peer_positions::{PeerPositions, PeerPosition};
+pub(crate) use peer_positions::{PeerPosition, PeerPositions};
 pub use record::{Ballot, EntryBody};
 pub use recover::RecoveryReport;
 pub use stamp::Owner;
@@ -493,7 +493,14 @@ impl WalGroup {
                 _ => {
                     let bytes = record::record_len(1);
                     let (group, is_whole) = (self.group, false);
-                    queue.push_back(PendingWrite { group, bodies, bytes, is_atomic: is_whole, on_flushed: None, space: None });
+                    queue.push_back(PendingWrite {
+                        group,
+                        bodies,
+                        bytes,
+                        is_atomic: is_whole,
+                        on_flushed: None,
+                        space: None,
+                    });
                 }
             }
         });
@@ -649,7 +656,14 @@ impl WalGroup {
         let bytes = bodies.iter().map(|body| record::record_len(record::payload_len(body))).sum();
         let (on_flushed, flushed) = flush_callback();
         let (group, is_whole) = (self.group, false);
-        self.enqueue(PendingWrite { group, bodies, bytes, is_atomic: is_whole, on_flushed: Some(on_flushed), space: None })?;
+        self.enqueue(PendingWrite {
+            group,
+            bodies,
+            bytes,
+            is_atomic: is_whole,
+            on_flushed: Some(on_flushed),
+            space: None,
+        })?;
         Ok(flushed)
     }
 }

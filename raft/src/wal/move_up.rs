@@ -6,7 +6,7 @@
 
 use super::group_log::{EntryLookup, RecordLocation};
 use super::record::{self, EntryBody, FRAME_HEADER_LEN, RecordBody};
-use super::{ColdReader, PendingWrite, Wal, WalGroup, lock, wait_flushed, flush_callback};
+use super::{ColdReader, PendingWrite, Wal, WalGroup, flush_callback, lock, wait_flushed};
 use crate::wal::LogPosition;
 use std::io;
 

@@ -170,7 +170,8 @@ mod tests {
     #[test]
     fn newest_valid_slot_wins() {
         let sighting = |frames| PeerPosition { incarnation: 1 << 90 | 7, run: 5, frames };
-        let (older, newer) = (PeerPositions::from([(1, sighting(10))]), PeerPositions::from([(1, sighting(11)), (3, sighting(4))]));
+        let (older, newer) =
+            (PeerPositions::from([(1, sighting(10))]), PeerPositions::from([(1, sighting(11)), (3, sighting(4))]));
         let mut bytes = vec![0; 2 * SLOT_LEN as usize];
         assert_eq!(newest_valid_slot(OWNER, &bytes), (None, Vec::new()), "nothing was written yet");
         let first = encode(OWNER, 2, &older);
@@ -186,7 +187,8 @@ mod tests {
 
     #[test]
     fn maximum_node_count_fits_a_slot() {
-        let all: PeerPositions = (0..1_000).map(|node| (node, PeerPosition { incarnation: 1, run: 2, frames: 3 })).collect();
+        let all: PeerPositions =
+            (0..1_000).map(|node| (node, PeerPosition { incarnation: 1, run: 2, frames: 3 })).collect();
         let slot = encode(OWNER, 1, &all);
         assert!(slot.len() <= SLOT_LEN as usize, "{} bytes", slot.len());
         let (_, kept) = decode(OWNER, &slot).expect("it is good");

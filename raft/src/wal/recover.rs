@@ -23,7 +23,7 @@ use super::record::{self, FRAME_HEADER_LEN, Record, RecordBody};
 use super::resident;
 use super::segment::{self, BadHeader, SEGMENT_HEADER_LEN, Segment};
 use super::stamp::Owner;
-use super::syncer::{Extents, Head, DurableMetadata};
+use super::syncer::{DurableMetadata, Extents, Head};
 use super::torn_tail;
 use super::{WalConfig, lock};
 use crate::seams::{Disk, DiskFile};

@@ -4,7 +4,7 @@ use super::manifest::{Extent, Manifest};
 use super::record::{self, Ballot, FRAME_HEADER_LEN, RecordBody};
 use super::segment::{self, SEGMENT_HEADER_LEN, Segment};
 use super::space;
-use super::{PendingWrite, OnFlushed, RecordLocation, Shared, lock};
+use super::{OnFlushed, PendingWrite, RecordLocation, Shared, lock};
 use crate::wal::LogPosition;
 use std::collections::{BTreeMap, VecDeque};
 use std::io;
@@ -174,7 +174,9 @@ impl Syncer {
     /// Writes frames until the log is closed or the disk fails.
     pub(crate) async fn run(mut self) {
         let frame_bytes_max = self.shared.config.frame_bytes_max;
-        while let Some(items) = self.shared.queue.take(|queue, is_last| take_batch(queue, is_last, frame_bytes_max)).await {
+        while let Some(items) =
+            self.shared.queue.take(|queue, is_last| take_batch(queue, is_last, frame_bytes_max)).await
+        {
             let (records, waiting) = split(items);
             if let Err(error) = self.write(records).await {
                 self.shared.fail(&error);

@@ -167,7 +167,9 @@ impl LogVerifier<'_> {
         }
         match segment::check_header(bytes, self.number, owner) {
             Ok(()) => {}
-            Err(BadHeader::Stamp(bad)) => self.report_damage(0, None, None, format!("the header: {}", describe(bad, owner))),
+            Err(BadHeader::Stamp(bad)) => {
+                self.report_damage(0, None, None, format!("the header: {}", describe(bad, owner)))
+            }
             Err(BadHeader::Number(found)) => self.report_damage(0, None, None, format!("it is segment {found:016x}")),
         }
         let mut offset = SEGMENT_HEADER_LEN as usize;

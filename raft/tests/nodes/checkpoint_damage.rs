@@ -43,8 +43,10 @@ fn write_checkpoints(directory: &Path, log: &Path) -> BTreeMap<u64, [u8; 32]> {
         let mut digests = BTreeMap::from([(0, state.digest().1)]);
         for index in 0..400 {
             let request = CreateOrganisation { by: UserId(7), name: format!("House {index} {}", "x".repeat(100)) };
-            let envelope =
-                Envelope { request: Some(RequestId(index.into())), command: DirectoryCommand::CreateOrganisation(request) };
+            let envelope = Envelope {
+                request: Some(RequestId(index.into())),
+                command: DirectoryCommand::CreateOrganisation(request),
+            };
             let batch = Batch::new(Timestamp(1_000 + index), &[codec::encode(&envelope).into()]);
             let position = LogPosition { term: 1, node: 1, index };
             let entry = to_entry(position, EntryBody::Batch(batch.bytes().clone())).map(|entry| (entry, None));

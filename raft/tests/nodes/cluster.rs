@@ -1,6 +1,8 @@
 //! Three nodes in one process, with real sockets and files.
 
-use crate::support::{GROUPS, TIMEOUT, TestCluster, create_organisation, eventually, metric_value, try_create_organisation};
+use crate::support::{
+    GROUPS, TIMEOUT, TestCluster, create_organisation, eventually, metric_value, try_create_organisation,
+};
 use futures::future::join_all;
 use futures::{StreamExt, TryStreamExt};
 use std::sync::atomic::Ordering;

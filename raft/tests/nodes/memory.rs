@@ -27,7 +27,11 @@ fn venue() -> DirectoryCommand {
     })
 }
 
-async fn propose_to_directory(cluster: &GrpcCluster, request: u128, command: DirectoryCommand) -> Result<Reply, ProposeError> {
+async fn propose_to_directory(
+    cluster: &GrpcCluster,
+    request: u128,
+    command: DirectoryCommand,
+) -> Result<Reply, ProposeError> {
     let envelope = Envelope { request: Some(RequestId(request)), command };
     Ok((cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await?.0)
 }
@@ -43,7 +47,11 @@ async fn schedule(cluster: &GrpcCluster) -> ShowtimeRecord {
         DirectoryCommand::CreateEvent(CreateEvent { by: BY, organisation, details }),
     ];
     for (request, command) in (1..).zip(before) {
-        propose_to_directory(cluster, request, command).await.expect("a reply comes").result.expect("it is not refused");
+        propose_to_directory(cluster, request, command)
+            .await
+            .expect("a reply comes")
+            .result
+            .expect("it is not refused");
     }
     let price = Money { amount: 1_000, currency: Currency::new("EUR").expect("a currency") };
     let seat_map = plan::import(plan::theatre().as_bytes()).expect("the theatre is a good plan");
@@ -61,7 +69,11 @@ async fn schedule(cluster: &GrpcCluster) -> ShowtimeRecord {
     // and replayed.
     let mut requests = 100..;
     eventually("a showtime is scheduled", || {
-        let reported = propose_to_directory(cluster, requests.next().expect("enough"), DirectoryCommand::ScheduleShowtime(ask.clone()));
+        let reported = propose_to_directory(
+            cluster,
+            requests.next().expect("enough"),
+            DirectoryCommand::ScheduleShowtime(ask.clone()),
+        );
         async {
             match reported.await.ok()?.result.ok()? {
                 Outcome::ShowtimeStored { showtime } => Some(*showtime),

@@ -17,7 +17,10 @@ async fn cluster_with_rolled_back_node(organisations: std::ops::Range<u128>) -> 
     let mut world = TestCluster::with_nodes(3).await;
     let cluster = world.client_with_all_seeds();
     assert!(create_organisation(&*cluster, 0).await.result.is_ok());
-    eventually("node 3 has it", || async { (applied_next_index(&world, 3) >= applied_next_index(&world, 1)).then_some(()) }).await;
+    eventually("node 3 has it", || async {
+        (applied_next_index(&world, 3) >= applied_next_index(&world, 1)).then_some(())
+    })
+    .await;
     let (directory, earlier) = (world.directory_of(3), world.root.path().join("earlier"));
     world.stop(3).await;
     copy(&directory, &earlier);
@@ -32,7 +35,8 @@ async fn cluster_with_rolled_back_node(organisations: std::ops::Range<u128>) -> 
     }
     // Node 1 may have the last entry and not know yet that it is committed.
     let all = applied_next_index(&world, 1).max(applied_next_index(&world, 3));
-    eventually("node 1 knows what is committed", || async { (applied_next_index(&world, 1) >= all).then_some(()) }).await;
+    eventually("node 1 knows what is committed", || async { (applied_next_index(&world, 1) >= all).then_some(()) })
+        .await;
     let leader = world.nodes[&1].node.leader(GroupId::DIRECTORY);
     world.stop(3).await;
     std::fs::remove_dir_all(&directory).expect("it can be removed");

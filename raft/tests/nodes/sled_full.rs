@@ -99,7 +99,10 @@ fn database_is_replaced_after_full_disk() {
         disk.fill(1 << 20);
         let error = write(&store, 1 << 32).expect_err("there is none");
         assert_eq!(error.kind(), io::ErrorKind::StorageFull, "{error}");
-        assert!(run_blocking(store.get("rows", &[0])).is_err() || write(&store, 1 << 33).is_err(), "it is of no use any more");
+        assert!(
+            run_blocking(store.get("rows", &[0])).is_err() || write(&store, 1 << 33).is_err(),
+            "it is of no use any more"
+        );
 
         // Simulate stopping the node in this state.
         drop(store);

@@ -19,7 +19,7 @@ pub(crate) fn one_line(text: &str, chars_max: usize) -> String {
     spaced.skip(1).take(chars_max).collect()
 }
 
-/// The value of `Targets`.
+/// The value of `Subject`.
 pub(crate) fn subject(text: &str) -> String {
     let text = one_line(text, SUBJECT_CHARS_MAX);
     if is_plain(&text) { text } else { encoded_words(&text) }

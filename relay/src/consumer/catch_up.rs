@@ -17,8 +17,11 @@ const PARTS: u64 = 4;
 
 pub(super) async fn catch_up(target: &GroupSink, gap: Gap, out: &Sender<ReadBatch>) -> Result<(), CallError> {
     let (cluster, group) = (&target.context.cluster, target.group);
-    let request = async |query| Ok::<_, CallError>(cluster.ask_shard(group, &query, Consistency::Linearizable).await?.0);
-    let ShardAnswer::Showtimes(showtimes) = request(ShardQuery::Showtimes).await? else { return Err(CallError::Upgrading) };
+    let request =
+        async |query| Ok::<_, CallError>(cluster.ask_shard(group, &query, Consistency::Linearizable).await?.0);
+    let ShardAnswer::Showtimes(showtimes) = request(ShardQuery::Showtimes).await? else {
+        return Err(CallError::Upgrading);
+    };
     for id in showtimes {
         let ShardAnswer::Showtime(Some(view)) = request(ShardQuery::Showtime(id)).await? else { continue };
         if view.updated_at < gap.from {

@@ -47,7 +47,12 @@ fn mutate(text: &str, edits: &[(&str, &Edit)]) -> Result<String, String> {
 }
 
 /// Writes `part` of the text with the edits applied. `cuts` must be sorted, and may be nested.
-fn write_mutated(text: &str, part: Range<usize>, mut cuts: &[LocatedEdit<'_>], bent: &mut String) -> Result<(), String> {
+fn write_mutated(
+    text: &str,
+    part: Range<usize>,
+    mut cuts: &[LocatedEdit<'_>],
+    bent: &mut String,
+) -> Result<(), String> {
     let mut at = part.start;
     while let Some((LocatedEdit { range, bug, edit }, others)) = cuts.split_first() {
         let (inner, behind) = others.split_at(others.partition_point(|other| other.range.start < range.end));
@@ -84,7 +89,8 @@ fn locate(text: &str, edit: &Edit) -> Result<Range<usize>, String> {
 /// Finds the item that starts with `head`. The item ends at the closing brace with the same indentation.
 fn locate_item(text: &str, head: &str) -> Result<Range<usize>, String> {
     let heads = text.match_indices(head).map(|(start, _)| start..start + head.len());
-    let head_range = only(heads.filter(|range| is_at_word_boundaries(text, range))).map_err(|error| format!("({head}) {error}"))?;
+    let head_range =
+        only(heads.filter(|range| is_at_word_boundaries(text, range))).map_err(|error| format!("({head}) {error}"))?;
     let start = text[..head_range.start].rfind('\n').map_or(0, |at| at + 1);
     let indent = text[start..].len() - text[start..].trim_start().len();
     let end = format!("\n{}}}", &text[start..start + indent]);

@@ -105,7 +105,8 @@ impl Checker for Chains {
             return Err(format!("{group}: a sink was sent event {}, which no entry made", record.sequence));
         }
         for ((node, group), replica) in &last.replicas {
-            let reported = self.told.get(group).and_then(|reported| reported.last_key_value()).map_or(0, |(&last, _)| last);
+            let reported =
+                self.told.get(group).and_then(|reported| reported.last_key_value()).map_or(0, |(&last, _)| last);
             if replica.last_sequence() != reported {
                 return Err(format!("{group}: node {node} ends at event {}, not {reported}", replica.last_sequence()));
             }

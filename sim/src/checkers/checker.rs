@@ -28,8 +28,9 @@ pub trait Checker {
 /// The holds that ended in this step because the organiser undid an early opening. Buyers are not notified.
 pub(super) fn undone(look: &Look) -> impl Iterator<Item = HoldId> {
     let commands = look.played.iter().flat_map(|played| &played.commands);
-    let undoing =
-        commands.filter(|reported| matches!(&reported.ask, Ask::Shard(request) if matches!(**request, ShardCommand::AwaitOpening(_))));
+    let undoing = commands.filter(
+        |reported| matches!(&reported.ask, Ask::Shard(request) if matches!(**request, ShardCommand::AwaitOpening(_))),
+    );
     undoing.flat_map(|reported| &reported.events).filter_map(|record| match record.event {
         Event::HoldReleased { hold, .. } => Some(hold),
         _ => None,

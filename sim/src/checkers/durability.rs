@@ -68,10 +68,18 @@ impl Durability {
                 }
                 if let Ask::Shard(command) = &call.ask {
                     match &**command {
-                        ShardCommand::RecordPayment(request) => drop(self.payments.insert((request.order, request.payment))),
-                        ShardCommand::RecordTransfer(request) => drop(self.payments.insert((request.order, request.payment))),
-                        ShardCommand::RecordOwnRefund(request) => drop(self.payments.insert((request.order, request.refund))),
-                        ShardCommand::RecordRefund(request) => drop(self.payments.insert((request.order, request.refund))),
+                        ShardCommand::RecordPayment(request) => {
+                            drop(self.payments.insert((request.order, request.payment)))
+                        }
+                        ShardCommand::RecordTransfer(request) => {
+                            drop(self.payments.insert((request.order, request.payment)))
+                        }
+                        ShardCommand::RecordOwnRefund(request) => {
+                            drop(self.payments.insert((request.order, request.refund)))
+                        }
+                        ShardCommand::RecordRefund(request) => {
+                            drop(self.payments.insert((request.order, request.refund)))
+                        }
                         _ => {}
                     }
                 }
@@ -214,7 +222,8 @@ impl Checker for Durability {
                 }
                 // A late retry, applied again because its request id was evicted. It overwrites intervening changes.
                 ShardCommand::UnblockSeats(request) if reported.is_anew => {
-                    self.blocked.retain(|(showtime, seat)| *showtime != request.showtime || !request.seats.contains(seat));
+                    self.blocked
+                        .retain(|(showtime, seat)| *showtime != request.showtime || !request.seats.contains(seat));
                 }
                 ShardCommand::UpdateSale(request) if reported.is_anew => drop(self.sales.remove(&request.showtime)),
                 _ => {}

@@ -97,7 +97,8 @@ impl Families {
         if let (Ask::Shard(command), Err(Refusal::BuyerLimit { taken, .. })) = (&reported.ask, &reported.reply.result)
             && let ShardCommand::HoldSeats(request) = &**command
             && let Some(sale) = self.sales.get(&request.showtime)
-            && sale.holds.values().filter(|held| held.0 == request.user).map(|held| held.1).sum::<usize>() < *taken as usize
+            && sale.holds.values().filter(|held| held.0 == request.user).map(|held| held.1).sum::<usize>()
+                < *taken as usize
         {
             self.moments.push(Moment::SharedLimit);
         }
@@ -106,7 +107,8 @@ impl Families {
             Err(Refusal::Denied(Denial::HasPlace)) => Some(Moment::SecondPlace),
             _ => None,
         });
-        let done = identity_command(&reported.ask).filter(|_| reported.reply.result.is_ok() && !reported.reply.replayed);
+        let done =
+            identity_command(&reported.ask).filter(|_| reported.reply.result.is_ok() && !reported.reply.replayed);
         match done {
             Some(PeopleCommand::SetGate(id, _)) => _ = self.sales.entry(*id).or_default(),
             Some(PeopleCommand::Qualify { showtime, user, credentials, .. }) => {

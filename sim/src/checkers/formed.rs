@@ -17,7 +17,8 @@ pub struct Formed {
 }
 
 fn granted(look: &Look) -> impl Iterator<Item = (GroupId, &Told)> {
-    let commands = look.played.iter().flat_map(|played| played.commands.iter().map(|reported| (played.group, reported)));
+    let commands =
+        look.played.iter().flat_map(|played| played.commands.iter().map(|reported| (played.group, reported)));
     commands.filter(|(_, reported)| reported.reply.result.is_ok())
 }
 
@@ -45,8 +46,7 @@ impl Checker for Formed {
     }
 
     fn observe(&mut self, look: &Look) -> Result<(), String> {
-        let is_raise =
-            |reported: &Told| matches!(&reported.ask, Ask::Shard(request) if matches!(**request, ShardCommand::RaiseLevel(_)));
+        let is_raise = |reported: &Told| matches!(&reported.ask, Ask::Shard(request) if matches!(**request, ShardCommand::RaiseLevel(_)));
         self.formed.extend(granted(look).filter(|(_, reported)| is_raise(reported)).map(|(group, _)| group));
         for (_, reported) in granted(look) {
             match (of_directory(reported), &reported.reply.result) {

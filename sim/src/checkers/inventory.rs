@@ -152,7 +152,8 @@ impl Inventory {
                 if reported.events.iter().any(|record| matches!(record.event, Event::ShowtimeCreated { .. })) =>
             {
                 let seats = vec![Seat::Free; request.seat_map.seat_count()];
-                let areas = request.seat_map.areas.iter().map(|area| Area { capacity: area.capacity, ..Area::default() });
+                let areas =
+                    request.seat_map.areas.iter().map(|area| Area { capacity: area.capacity, ..Area::default() });
                 self.venues.insert(request.showtime, Venue { seats, areas: areas.collect(), is_cancelled: false });
             }
             ShardCommand::RaiseLevel(request) if reported.reply.result.is_ok() => {
@@ -222,7 +223,12 @@ impl Inventory {
     }
 
     /// Applies a group's next event.
-    pub(super) fn event(&mut self, group: GroupId, record: &EventRecord, reported: Option<&Told>) -> Result<(), String> {
+    pub(super) fn event(
+        &mut self,
+        group: GroupId,
+        record: &EventRecord,
+        reported: Option<&Told>,
+    ) -> Result<(), String> {
         if let Some(moved) = DeadlineShift::of(group, record) {
             for hold in self.holds.values_mut().filter(|hold| moved.concerns(hold.showtime)) {
                 hold.expires_at = moved.deadline(hold.expires_at);

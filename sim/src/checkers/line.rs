@@ -384,10 +384,14 @@ impl Lines {
             (ShardCommand::JoinQueue(request), Ok(Outcome::Queued { ticket, joined: false }))
                 if is_over(ticket.state) && self.stock.level(played.group) >= 2 =>
             {
-                return Err(format!("{} joined again and got ticket {}, {}", request.user, ticket.number, ticket.state));
+                return Err(format!(
+                    "{} joined again and got ticket {}, {}",
+                    request.user, ticket.number, ticket.state
+                ));
             }
             (ShardCommand::HoldSeats(request), Err(Refusal::NotAdmitted))
-                if request.ticket.is_some() && self.check_shopper(request.showtime, request.user, request.ticket).is_ok() =>
+                if request.ticket.is_some()
+                    && self.check_shopper(request.showtime, request.user, request.ticket).is_ok() =>
             {
                 return Err(format!("{} shops with ticket {:?}, and was turned away", request.user, request.ticket));
             }
@@ -443,7 +447,9 @@ impl Lines {
                         line.ticket(number)?.record_hold(record.at);
                     }
                 }
-                (ShardCommand::ChangeHold(request), Event::HoldChanged { added, .. }) if *added != Places::default() => {
+                (ShardCommand::ChangeHold(request), Event::HoldChanged { added, .. })
+                    if *added != Places::default() =>
+                {
                     let ticket = self.tickets.get(&request.hold).copied().flatten();
                     self.check_shopper(record.showtime.unwrap_or_default(), request.user, ticket)?;
                 }

@@ -265,7 +265,8 @@ impl Linearizable {
             match (&**command, answer) {
                 // The order may exist, with a deadline that no client knows.
                 (
-                    ShardCommand::PlaceOrder(request) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }),
+                    ShardCommand::PlaceOrder(request)
+                    | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }),
                     None,
                 ) => {
                     if let Some(hold) = holds.get_mut(&request.hold) {
@@ -541,7 +542,8 @@ impl Checker for Linearizable {
         self.split_reapplied_calls();
         self.seat_histories().iter().try_for_each(|((showtime, seat), doings)| {
             let searched = search(&doings.operations, &doings.strangers, STATES_MAX);
-            searched.map_err(|what| format!("seat {} of {showtime}: {what}: {}", seat.0, self.format_operations(doings)))
+            searched
+                .map_err(|what| format!("seat {} of {showtime}: {what}: {}", seat.0, self.format_operations(doings)))
         })
     }
 }

@@ -285,14 +285,16 @@ mod tests {
         for kind in kinds {
             let (_, mut look) = sale(0);
             let commands = look.played.iter_mut().flat_map(|played| &mut played.commands);
-            let reported = { commands }.find(|reported| reported.events.iter().any(|record| record.event.kind() == kind));
+            let reported =
+                { commands }.find(|reported| reported.events.iter().any(|record| record.event.kind() == kind));
             reported.expect("it is part of the sale").events.retain(|record| record.event.kind() != kind);
             MoneyAtRest::default().observe(&look).expect_err(kind);
         }
         for kind in ["payments.succeeded", "orders.completed"] {
             let (_, mut look) = sale(0);
             let commands = look.played.iter_mut().flat_map(|played| &mut played.commands);
-            let reported = { commands }.find(|reported| reported.events.iter().any(|record| record.event.kind() == kind));
+            let reported =
+                { commands }.find(|reported| reported.events.iter().any(|record| record.event.kind() == kind));
             let reported = reported.expect("it is part of the sale");
             reported.events.extend(reported.events.clone());
             MoneyAtRest::default().observe(&look).expect_err(kind);

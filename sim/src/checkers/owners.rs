@@ -16,16 +16,31 @@ impl Owners {
     /// Describes the violation if the command's user does not own the hold or order being changed.
     fn ownership_violation(&self, command: &ShardCommand) -> Option<String> {
         let (what, user, owner) = match command {
-            ShardCommand::ExtendHold(request) => (request.hold.to_string(), request.user, self.holds.get(&request.hold)?),
-            ShardCommand::ChangeHold(request) => (request.hold.to_string(), request.user, self.holds.get(&request.hold)?),
-            ShardCommand::ReleaseHold(request) => (request.hold.to_string(), request.user, self.holds.get(&request.hold)?),
-            ShardCommand::PlaceOrder(request) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }) => {
+            ShardCommand::ExtendHold(request) => {
                 (request.hold.to_string(), request.user, self.holds.get(&request.hold)?)
             }
-            ShardCommand::BeginPayment(request) => (request.order.to_string(), request.user, self.orders.get(&request.order)?),
-            ShardCommand::OpenPayment(request) => (request.order.to_string(), request.user, self.orders.get(&request.order)?),
-            ShardCommand::AwaitTransfer(request) => (request.order.to_string(), request.user, self.orders.get(&request.order)?),
-            ShardCommand::CancelOrder(request) => (request.order.to_string(), request.user, self.orders.get(&request.order)?),
+            ShardCommand::ChangeHold(request) => {
+                (request.hold.to_string(), request.user, self.holds.get(&request.hold)?)
+            }
+            ShardCommand::ReleaseHold(request) => {
+                (request.hold.to_string(), request.user, self.holds.get(&request.hold)?)
+            }
+            ShardCommand::PlaceOrder(request)
+            | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }) => {
+                (request.hold.to_string(), request.user, self.holds.get(&request.hold)?)
+            }
+            ShardCommand::BeginPayment(request) => {
+                (request.order.to_string(), request.user, self.orders.get(&request.order)?)
+            }
+            ShardCommand::OpenPayment(request) => {
+                (request.order.to_string(), request.user, self.orders.get(&request.order)?)
+            }
+            ShardCommand::AwaitTransfer(request) => {
+                (request.order.to_string(), request.user, self.orders.get(&request.order)?)
+            }
+            ShardCommand::CancelOrder(request) => {
+                (request.order.to_string(), request.user, self.orders.get(&request.order)?)
+            }
             _ => return None,
         };
         (user != *owner).then(|| format!("{user} could change {what}, which belongs to {owner}"))

@@ -63,7 +63,8 @@ impl Provider {
         }
         let Some(of) = refunded.of else { return Ok(()) };
         let back: i64 = self.paid_refunds().filter(|it| it.of == Some(of)).map(|it| it.amount.amount).sum();
-        let paid = self.successful_charges().find(|it| it.payment == of && it.amount.currency == refunded.amount.currency);
+        let paid =
+            self.successful_charges().find(|it| it.payment == of && it.amount.currency == refunded.amount.currency);
         if paid.is_none_or(|paid| paid.amount.amount < back) {
             return Err(format!("with {refunded:?} more has gone back than its payment took: {paid:?}"));
         }
@@ -106,7 +107,13 @@ impl Provider {
         Ok(())
     }
 
-    fn record_reported_status(&mut self, visit: usize, order: OrderId, id: PaymentId, status: PaymentStatus) -> Result<(), String> {
+    fn record_reported_status(
+        &mut self,
+        visit: usize,
+        order: OrderId,
+        id: PaymentId,
+        status: PaymentStatus,
+    ) -> Result<(), String> {
         let reported = match status {
             PaymentStatus::Succeeded => PaymentOutcome::Succeeded,
             _ => PaymentOutcome::Failed,

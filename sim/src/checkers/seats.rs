@@ -128,7 +128,8 @@ impl Seats {
             }
             // The reply, if one arrives, lists the hold's remaining seats.
             ShardCommand::ChangeHold(request) if request.remove.is_some() => drop(self.freed.insert(request.hold)),
-            ShardCommand::PlaceOrder(request) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }) => {
+            ShardCommand::PlaceOrder(request)
+            | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: request, .. }) => {
                 self.ordered.insert(request.hold);
             }
             // Only replies link an order to its hold, so treat all of the buyer's holds as freed.
@@ -198,7 +199,14 @@ mod tests {
     fn called(command: ShardCommand) -> Happening {
         let request = Ask::Shard(Box::new(command));
         let at = Duration::ZERO;
-        Happening::Called(Arc::new(Call { number: 0, by: String::new(), group: GROUP, request: RequestId(0), ask: request, at }))
+        Happening::Called(Arc::new(Call {
+            number: 0,
+            by: String::new(),
+            group: GROUP,
+            request: RequestId(0),
+            ask: request,
+            at,
+        }))
     }
 
     /// The user holds seat 4 with the hold of this number since log time `at`.

@@ -69,7 +69,12 @@ impl Tickets {
         Ok(())
     }
 
-    fn check_queue_view(&mut self, visit: &Visit, through: Option<(usize, u64)>, seen: &LineSeen) -> Result<(), String> {
+    fn check_queue_view(
+        &mut self,
+        visit: &Visit,
+        through: Option<(usize, u64)>,
+        seen: &LineSeen,
+    ) -> Result<(), String> {
         let looks = self.lines.entry(seen.showtime).or_default();
         // A draw that waits for public randomness may fix its entrants without an event. A queue whose opening was
         // undone has no entrants.

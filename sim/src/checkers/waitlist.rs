@@ -78,12 +78,14 @@ pub struct Waitlist {
 impl Waitlist {
     fn entry(&mut self, played: &Played) -> Result<(), String> {
         played.due.iter().try_for_each(|record| self.event(record, None))?;
-        let reported = played.commands.iter().flat_map(|reported| reported.events.iter().map(move |record| (record, reported)));
+        let reported =
+            played.commands.iter().flat_map(|reported| reported.events.iter().map(move |record| (record, reported)));
         { reported }.try_for_each(|(record, reported)| self.event(record, Some(reported)))
     }
 
     fn event(&mut self, record: &EventRecord, reported: Option<&Told>) -> Result<(), String> {
-        self.book(record, reported).map_err(|what| format!("event {} ({}): {what}", record.sequence, record.event.kind()))
+        self.book(record, reported)
+            .map_err(|what| format!("event {} ({}): {what}", record.sequence, record.event.kind()))
     }
 
     /// Updates each buyer's count of held and bought seats.
@@ -159,7 +161,9 @@ impl Waitlist {
                 let Some(Ask::Shard(command)) = reported.map(|reported| &reported.ask) else {
                     return Err("no command asked for it".into());
                 };
-                let ShardCommand::JoinWaitlist(request) = &**command else { return Err("another command made it".into()) };
+                let ShardCommand::JoinWaitlist(request) = &**command else {
+                    return Err("another command made it".into());
+                };
                 if request.user != *user || Some(request.showtime) != record.showtime {
                     return Err(format!("{} asked", request.user));
                 }
@@ -268,7 +272,8 @@ mod tests {
 
     fn check(kind: &str, change: impl Fn(&mut Event)) -> Result<(), String> {
         let (_, mut look) = full();
-        let records = look.played.iter_mut().flat_map(|played| &mut played.commands).flat_map(|reported| &mut reported.events);
+        let records =
+            look.played.iter_mut().flat_map(|played| &mut played.commands).flat_map(|reported| &mut reported.events);
         let record = { records }.find(|record| record.event.kind() == kind);
         change(&mut record.expect("it is part of it").event);
         Waitlist::default().observe(&look)

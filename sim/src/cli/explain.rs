@@ -4,7 +4,7 @@ use super::play::{Planting, Program, RunSelector};
 use super::process::{commit, typed};
 use crate::story::page::{self, Heading};
 use crate::story::{TraceIndex, brief};
-use crate::trace::{Line, Annotation, Trace};
+use crate::trace::{Annotation, Line, Trace};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -156,7 +156,13 @@ mod tests {
     use std::time::Duration;
 
     fn teller(host: &str) -> TraceFormatter {
-        TraceFormatter { hosts: vec![host.to_owned()], with: None, width: 0, is_verbatim: false, last_lines: BTreeMap::new() }
+        TraceFormatter {
+            hosts: vec![host.to_owned()],
+            with: None,
+            width: 0,
+            is_verbatim: false,
+            last_lines: BTreeMap::new(),
+        }
     }
 
     fn line(host: &str, what: &str) -> Line {
@@ -166,7 +172,8 @@ mod tests {
     #[test]
     fn faults_that_concern_a_chosen_host_are_shown() {
         let shows = |hosts: &[&str], what: &str| {
-            let mark = Annotation::FaultEnded { number: 0, hosts: hosts.iter().map(|host| (*host).to_owned()).collect() };
+            let mark =
+                Annotation::FaultEnded { number: 0, hosts: hosts.iter().map(|host| (*host).to_owned()).collect() };
             teller("node-1").concerns(&line("world", what), Some(&mark))
         };
         assert!(shows(&["gateway-1", "node-1"], "") && shows(&[], "") && shows(&["node-2"], "cut off from the others"));

@@ -129,7 +129,9 @@ impl Folder {
         let todo = way.iter().flat_map(|_| [PAGE, SMALLEST, SMALLEST_PAGE]).map(str::to_owned).collect();
         let (way, commit, failures) =
             (way.unwrap_or_default().to_owned(), self.commit.clone(), &mut self.records.failures);
-        if failures.iter().filter(|failure| failure.commit == commit && failure.way == way).count() >= SAME_SIGNATURE_MAX {
+        if failures.iter().filter(|failure| failure.commit == commit && failure.way == way).count()
+            >= SAME_SIGNATURE_MAX
+        {
             return Ok(());
         }
         let folder = format!("failures/{commit}-{seed}");

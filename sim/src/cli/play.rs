@@ -6,7 +6,7 @@ use crate::plan::Plan;
 use crate::scenario::{SCENARIOS, Script};
 use crate::sentence::Span;
 use crate::story::brief;
-use crate::trace::{Journal, Annotation, Trace};
+use crate::trace::{Annotation, Journal, Trace};
 use crate::world::{SALE, Summary, World};
 use rand::SeedableRng;
 use rand::rngs::StdRng;

@@ -2,7 +2,7 @@
 
 use crate::power::EDGES;
 use crate::scenario::settings::SETTINGS;
-use crate::sentence::list::{ACTS, PLACEHOLDERS, DEMANDS, FACTS, FAULTS};
+use crate::sentence::list::{ACTS, DEMANDS, FACTS, FAULTS, PLACEHOLDERS};
 use std::process::ExitCode;
 
 pub(super) fn main() -> ExitCode {

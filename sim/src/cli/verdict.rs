@@ -62,7 +62,8 @@ impl FailureReport {
             Verdict::Violation { checker } if checker == "scenario" => what.split(" is not so").next()?.to_owned(),
             Verdict::Violation { checker } => {
                 let words = what.splitn(3, ": ").last()?.split(' ');
-                let words = words.filter(|word| word.chars().all(|sign| sign.is_ascii_lowercase())).take(SIGNATURE_WORDS);
+                let words =
+                    words.filter(|word| word.chars().all(|sign| sign.is_ascii_lowercase())).take(SIGNATURE_WORDS);
                 format!("{checker}: {}", words.collect::<Vec<_>>().join(" "))
             }
             Verdict::Panic(file) => format!("panic in {file}"),

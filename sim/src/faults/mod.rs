@@ -103,7 +103,21 @@ impl Faults {
             tried.push((left.swap_remove(dice.index(left.len())), None));
         }
         let (begun, next, next_roll, pending, rolling, struck, stays_down) = Default::default();
-        Self { mix, chaos, dice, seed, trace, begun, next, next_roll, tried, pending, rolling, injected: struck, stays_down }
+        Self {
+            mix,
+            chaos,
+            dice,
+            seed,
+            trace,
+            begun,
+            next,
+            next_roll,
+            tried,
+            pending,
+            rolling,
+            injected: struck,
+            stays_down,
+        }
     }
 
     /// Whether every enabled kind of fault has taken effect at least once, and the script is done.
@@ -166,7 +180,8 @@ impl Faults {
         let kind = fault.kind().map(|kind| kind.to_string()).unwrap_or_default();
         let details = if details.is_empty() { String::new() } else { format!(" ({details})") };
         let lasts = self.pending.iter().any(|pending| pending.fault == Some(self.injected.len()));
-        let mark = Annotation::Fault { number: self.injected.len(), hosts: hosts(fault), sentence: fault.to_string(), lasts };
+        let mark =
+            Annotation::Fault { number: self.injected.len(), hosts: hosts(fault), sentence: fault.to_string(), lasts };
         self.trace.mark("world", format!("FAULT {kind}: {fault}{details}"), mark);
         self.injected.push(fault.clone());
     }
@@ -239,7 +254,9 @@ impl Faults {
                 Heal::BootHost(name) => plant.boot_host(name),
                 Heal::End(effect) => plant.end(*effect),
                 Heal::PutBack(copy) if self.roll_back_disks(copy, plant) => {}
-                Heal::PutBack(_) => self.pending.push(Pending { due: now + damage::ROLLBACK_RETRY_INTERVAL, heal, fault }),
+                Heal::PutBack(_) => {
+                    self.pending.push(Pending { due: now + damage::ROLLBACK_RETRY_INTERVAL, heal, fault })
+                }
             }
             if let Some(number) = fault.filter(|_| self.pending.iter().all(|pending| pending.fault != fault)) {
                 let fault = &self.injected[number];

@@ -238,7 +238,11 @@ impl Faults {
                 let millis = if kind == Kind::LongBlackout { 8_000..=15_000 } else { 20..=2_000 };
                 for node in up {
                     plant.cut_power(node);
-                    self.schedule_heal(fault.span.unwrap_or_else(|| dice.millis(millis.clone())), Heal::Boot(node), plant);
+                    self.schedule_heal(
+                        fault.span.unwrap_or_else(|| dice.millis(millis.clone())),
+                        Heal::Boot(node),
+                        plant,
+                    );
                 }
                 plant.tally.happened(kind);
             }

@@ -5,7 +5,7 @@
 //!     └────────────────▶ Paid, Failed, Expired
 //! ```
 
-use super::{ProviderLedger, Inner};
+use super::{Inner, ProviderLedger};
 use crate::names::PROVIDER;
 use crate::visits::Charged;
 use std::time::Duration;

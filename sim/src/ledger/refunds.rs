@@ -1,7 +1,7 @@
 //! Simulated refunds. The provider does not limit the total, so checkers can detect excess refunds.
 
 use super::pages::charge_of;
-use super::{ProviderLedger, Inner};
+use super::{Inner, ProviderLedger};
 use crate::names::PROVIDER;
 use crate::visits::Refunded;
 use std::time::Duration;
@@ -79,7 +79,8 @@ impl ProviderLedger {
         if !inner.is_closed && inner.stored_errors.get(&repay.id).is_some_and(|at| now - *at < keys_for) {
             return None;
         }
-        let fails = matches!(course, RefundPlan::Fails | RefundPlan::Bounces(_) | RefundPlan::Hangs(_, PaymentOutcome::Failed));
+        let fails =
+            matches!(course, RefundPlan::Fails | RefundPlan::Bounces(_) | RefundPlan::Hangs(_, PaymentOutcome::Failed));
         if fails && !inner.failed.insert(order) {
             course = RefundPlan::Arrives;
         }

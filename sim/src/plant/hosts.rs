@@ -29,14 +29,22 @@ impl Plant {
         if self.down.insert(name.to_owned()) {
             self.sim.crash(name);
             trace::leave_host();
-            self.trace.mark("world", format!("{name} is down"), Annotation::ProcessState { host: name.to_owned(), is_up: false });
+            self.trace.mark(
+                "world",
+                format!("{name} is down"),
+                Annotation::ProcessState { host: name.to_owned(), is_up: false },
+            );
         }
     }
 
     /// Starts a host that is down.
     pub(crate) fn boot_host(&mut self, name: &str) {
         if self.down.remove(name) {
-            self.trace.mark("world", format!("{name} starts"), Annotation::ProcessState { host: name.to_owned(), is_up: true });
+            self.trace.mark(
+                "world",
+                format!("{name} starts"),
+                Annotation::ProcessState { host: name.to_owned(), is_up: true },
+            );
             self.sim.bounce(name);
             trace::leave_host();
         }

@@ -18,7 +18,7 @@ use crate::player::Told;
 use crate::post::{Arrival, RECEIVERS, SINK};
 use crate::trace::Trace;
 use crate::web::recorder::Recorder;
-use deliverer::{RelayEnvironment, ReceiverBehaviour, RelayFault, SimDeliverer, lock};
+use deliverer::{ReceiverBehaviour, RelayEnvironment, RelayFault, SimDeliverer, lock};
 use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
@@ -83,7 +83,19 @@ impl Relays {
         let (mishap_at, moods_until, heals, leased, arrived, counts) = Default::default();
         let (count, dice) = (options.relays, Dice::new(options.seed, "relays"));
         let turn = (options.seed / RELAYS_EVERY % RELAY_FAULTS.len() as u64) as usize;
-        Self { count, outside, dice, trace, next_fault_index: turn, next_fault_at: mishap_at, behaviours_until: moods_until, heals, leased, arrived, counts }
+        Self {
+            count,
+            outside,
+            dice,
+            trace,
+            next_fault_index: turn,
+            next_fault_at: mishap_at,
+            behaviours_until: moods_until,
+            heals,
+            leased,
+            arrived,
+            counts,
+        }
     }
 
     /// Changes the receivers' behaviour and schedules the next relay fault.

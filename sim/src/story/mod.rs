@@ -103,7 +103,9 @@ mod tests {
             "pay_0000000000001 of order_0008000000002: Succeeded",
             "the end",
         ];
-        TraceIndex::new(lines.map(|what| Line { at: Duration::ZERO, host: String::new(), what: what.to_owned() }).into())
+        TraceIndex::new(
+            lines.map(|what| Line { at: Duration::ZERO, host: String::new(), what: what.to_owned() }).into(),
+        )
     }
 
     #[test]

@@ -129,7 +129,9 @@ fn draw(trace: &Trace, failure: Option<&str>) -> TimelineData {
             Annotation::Fault { hosts, sentence, lasts, .. } => {
                 drawing.faults.push(bar(if lasts { end } else { at }, &hosts, sentence))
             }
-            Annotation::FaultEnded { number, .. } => drawing.faults.get_mut(number).into_iter().for_each(|bar| bar.to = at),
+            Annotation::FaultEnded { number, .. } => {
+                drawing.faults.get_mut(number).into_iter().for_each(|bar| bar.to = at)
+            }
             Annotation::ProcessState { host, is_up: false } => drawing.downs.push(bar(end, &[host], String::new())),
             Annotation::ProcessState { host, is_up: true } => close(&mut drawing.downs, &host, ""),
             Annotation::Leadership { group, leads: true } => {
@@ -185,13 +187,23 @@ mod tests {
             ("node-1", Annotation::Leadership { group: GroupId(1), leads: true }),
             (
                 "world",
-                Annotation::Fault { number: 0, hosts: hosts(), sentence: "node 1 hangs for 2 s".to_owned(), lasts: true },
+                Annotation::Fault {
+                    number: 0,
+                    hosts: hosts(),
+                    sentence: "node 1 hangs for 2 s".to_owned(),
+                    lasts: true,
+                },
             ),
             ("node-1", Annotation::Leadership { group: GroupId(1), leads: false }),
             ("world", Annotation::FaultEnded { number: 0, hosts: hosts() }),
             (
                 "world",
-                Annotation::Fault { number: 1, hosts: hosts(), sentence: "node 1 hangs for 9 s".to_owned(), lasts: true },
+                Annotation::Fault {
+                    number: 1,
+                    hosts: hosts(),
+                    sentence: "node 1 hangs for 9 s".to_owned(),
+                    lasts: true,
+                },
             ),
             ("buyer-100", Annotation::Stage("sale")),
         ];

@@ -185,8 +185,9 @@ impl Browser {
     ) -> Said {
         let mut way = GatewayChoice::Any;
         for _ in 0..=RETRIES_MAX {
-            let (first, _) =
-                self.record_call(way, Some(key), action.clone(), request(self.client(way)), |answer| read(self, answer)).await;
+            let (first, _) = self
+                .record_call(way, Some(key), action.clone(), request(self.client(way)), |answer| read(self, answer))
+                .await;
             way = self.random_gateway_choice();
             if matches!(first, Said::Unknown(_)) {
                 self.pause(10..=300).await;

@@ -22,7 +22,12 @@ const SLACK: Duration = Duration::from_millis(1_000);
 const SERVED_MAX: Duration = Duration::from_millis(2_000);
 
 /// Performs the requested misbehaviour until the run closes.
-pub(super) async fn run_misbehaving_client(options: &Options, shop: &Shop, catalogue: Arc<SaleCatalogue>, trace: &Trace) {
+pub(super) async fn run_misbehaving_client(
+    options: &Options,
+    shop: &Shop,
+    catalogue: Arc<SaleCatalogue>,
+    trace: &Trace,
+) {
     let dice = Dice::new(options.seed, "offender");
     let mut offender = Offender { options, web: shop.web.clone(), catalogue, trace: trace.clone(), dice };
     while shop.stage() < Stage::Closing {

@@ -107,7 +107,10 @@ impl Buying<'_> {
         let key = client.new_key();
         loop {
             let (noted, asked) = (is_keyed.then_some(&key), request(&client, &key));
-            match browser.record_call(GatewayChoice::Any, noted, action.clone(), asked, |answer| read(browser, answer)).await {
+            match browser
+                .record_call(GatewayChoice::Any, noted, action.clone(), asked, |answer| read(browser, answer))
+                .await
+            {
                 (said, Some(answer)) => return Ok((said, answer)),
                 (Said::Unknown(_) | Said::NotDone(_), _) => tokio::time::sleep(PAUSE).await,
                 (said, _) => return Err(format!("{} met {said:?}", action.name())),
@@ -126,7 +129,8 @@ impl Buying<'_> {
 
     async fn join(&mut self) -> Result<TicketId, String> {
         let request = async |client: &Http, _: &IdempotencyKey| client.join(&self.access, &self.showtime()).await;
-        let (said, _) = self.send_with_retries(HttpAction::Join(self.showtime), false, request, Browser::read_ticket).await?;
+        let (said, _) =
+            self.send_with_retries(HttpAction::Join(self.showtime), false, request, Browser::read_ticket).await?;
         let Said::Ticket(seen) = said else { return Err("the ticket cannot be read".to_owned()) };
         self.ticket = Some(seen.ticket);
         Ok(seen.ticket)
@@ -141,7 +145,12 @@ impl Buying<'_> {
             };
             let (showtime, id) = (self.showtime(), api::TicketId(ticket.to_string()));
             let request = async |client: &Http, _: &IdempotencyKey| client.ticket(&self.access, &showtime, &id).await;
-            match self.send_with_retries(HttpAction::SeeTicket(ticket), false, request, Browser::read_ticket).await?.1.state {
+            match self
+                .send_with_retries(HttpAction::SeeTicket(ticket), false, request, Browser::read_ticket)
+                .await?
+                .1
+                .state
+            {
                 TicketState::Called | TicketState::Shopping => {
                     let request =
                         async |client: &Http, _: &IdempotencyKey| client.claim(&self.access, &showtime, &id).await;
@@ -149,7 +158,11 @@ impl Buying<'_> {
                         let until = u64::try_from(admission.expires_at.unix_timestamp_nanos() / 1_000_000).ok()?;
                         Some(Said::Admitted(Timestamp(until)))
                     };
-                    return Ok(self.send_with_retries(HttpAction::Claim(ticket), false, request, read).await?.1.admission_token);
+                    return Ok(self
+                        .send_with_retries(HttpAction::Claim(ticket), false, request, read)
+                        .await?
+                        .1
+                        .admission_token);
                 }
                 _ if self.shop.stage() >= Stage::Closing => return Err("the sale ended before the call".to_owned()),
                 TicketState::Prequeue | TicketState::Waiting => {}
@@ -183,8 +196,14 @@ impl Buying<'_> {
         let id = api::HoldId(hold.to_string());
         let request =
             async |client: &Http, key: &IdempotencyKey| client.order(self.token(), &id, "buyer@example.org", key).await;
-        self.order =
-            self.send_with_retries(HttpAction::Order(hold), true, request, Browser::read_order).await?.1.order_id.0.parse().ok();
+        self.order = self
+            .send_with_retries(HttpAction::Order(hold), true, request, Browser::read_order)
+            .await?
+            .1
+            .order_id
+            .0
+            .parse()
+            .ok();
         Ok(())
     }
 
@@ -199,6 +218,8 @@ impl Buying<'_> {
         let order = self.order.ok_or("there is no order to pay")?;
         let id = api::OrderId(order.to_string());
         let request = async |client: &Http, key: &IdempotencyKey| client.pay(&self.access, &id, card, key).await;
-        self.send_with_retries(HttpAction::Pay(order, card.to_owned()), true, request, Browser::read_payment).await.map(drop)
+        self.send_with_retries(HttpAction::Pay(order, card.to_owned()), true, request, Browser::read_payment)
+            .await
+            .map(drop)
     }
 }

@@ -213,7 +213,7 @@ fn signature_of(body: &[u8]) -> String {
 mod tests {
     use super::*;
     use crate::history::History;
-    use crate::ledger::{ProviderLedger, Choice};
+    use crate::ledger::{Choice, ProviderLedger};
     use crate::trace::Trace;
     use crate::visits::Event;
     use vestibule_engine::{GroupId, OrderId, PaymentId};

@@ -1,6 +1,6 @@
 //! A cluster client that records a gateway's calls, so that the checkers for clients also cover gateways.
 
-use crate::history::{Answer, Ask, ObservedPositions, History};
+use crate::history::{Answer, Ask, History, ObservedPositions};
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
 use std::sync::Arc;

@@ -3,7 +3,7 @@
 
 mod hosted_payment;
 
-use super::browser::{Browser, ParsedResponse, GatewayChoice};
+use super::browser::{Browser, GatewayChoice, ParsedResponse};
 use crate::options::Options;
 use crate::visits::{HoldSeen, HttpAction, Said};
 use crate::workload::{Shop, Stage};
@@ -86,7 +86,9 @@ impl Visitor<'_> {
             let (showtime, ticket_id) = (id(showtime), vestibule_client::TicketId(ticket.to_string()));
             let client = self.browser.client(GatewayChoice::Any);
             let asked = client.leave(&token, &showtime, &ticket_id);
-            self.browser.record_call(GatewayChoice::Any, None, HttpAction::Leave(ticket), asked, |()| Some(Said::Done)).await;
+            self.browser
+                .record_call(GatewayChoice::Any, None, HttpAction::Leave(ticket), asked, |()| Some(Said::Done))
+                .await;
             return;
         }
         if self.percent(30) {
@@ -119,8 +121,9 @@ impl Visitor<'_> {
         let client = self.browser.client(way);
         let (browser, id) = (&self.browser, id(showtime));
         let asked = client.join(access, &id);
-        let (said, ticket) =
-            browser.record_call(way, None, HttpAction::Join(showtime), asked, |ticket| browser.read_ticket(ticket)).await;
+        let (said, ticket) = browser
+            .record_call(way, None, HttpAction::Join(showtime), asked, |ticket| browser.read_ticket(ticket))
+            .await;
         let Said::Ticket(seen) = said else { return None };
         Some((seen.ticket, ticket?.ticket_token?))
     }
@@ -175,7 +178,9 @@ impl Visitor<'_> {
         let client = self.browser.client(GatewayChoice::Any);
         let (showtime, ticket_id) = (id(ticket.showtime), vestibule_client::TicketId(ticket.to_string()));
         let asked = client.draw(&showtime);
-        self.browser.record_call(GatewayChoice::Any, None, HttpAction::SeeDraw(ticket.showtime), asked, read_draw).await;
+        self.browser
+            .record_call(GatewayChoice::Any, None, HttpAction::SeeDraw(ticket.showtime), asked, read_draw)
+            .await;
         let asked = client.receipt(token, &showtime, &ticket_id);
         self.browser.record_call(GatewayChoice::Any, None, HttpAction::SeeReceipt(ticket), asked, read_receipt).await;
     }
@@ -254,7 +259,9 @@ impl Visitor<'_> {
             let (hold_id, key) = (&hold_id, &key);
             async move { client.extend_hold(token, hold_id, key).await }
         };
-        self.browser.send_with_retries(again, &key, HttpAction::Extend(hold), request, |browser, hold| browser.read_hold(hold)).await;
+        self.browser
+            .send_with_retries(again, &key, HttpAction::Extend(hold), request, |browser, hold| browser.read_hold(hold))
+            .await;
     }
 
     async fn release(&mut self, token: &Token, hold: HoldId) {
@@ -274,12 +281,16 @@ impl Visitor<'_> {
             async move { client.order(token, hold_id, "visitor@example.org", key).await }
         };
         let read = |browser: &Browser, order: &vestibule_client::Order| browser.read_order(order);
-        let Said::Order(order) = self.browser.send_with_retries(again, &key, HttpAction::Order(hold.hold), request, read).await else {
+        let Said::Order(order) =
+            self.browser.send_with_retries(again, &key, HttpAction::Order(hold.hold), request, read).await
+        else {
             return;
         };
         self.browser.pause(0..=400).await;
         match self.browser.dice.within(0..=99) {
-            _ if self.percent(self.options.web.provider.pages.used) => self.pay_on_hosted_page(access, order.order).await,
+            _ if self.percent(self.options.web.provider.pages.used) => {
+                self.pay_on_hosted_page(access, order.order).await
+            }
             0..=39 => self.pay(access, order.order, "tok_ok").await,
             40..=54 => self.pay_twice(access, order.order).await,
             55..=59 => {
@@ -319,7 +330,10 @@ impl Visitor<'_> {
             async move { client.pay(access, order_id, card, key).await }
         };
         let action = HttpAction::Pay(order, card.to_owned());
-        let said = self.browser.send_with_retries(again, &key, action, request, |browser, paid| browser.read_payment(paid)).await;
+        let said = self
+            .browser
+            .send_with_retries(again, &key, action, request, |browser, paid| browser.read_payment(paid))
+            .await;
         self.record_paid(&said);
         said
     }
@@ -361,7 +375,9 @@ impl Visitor<'_> {
             async move { client.cancel_order(access, order_id, key).await }
         };
         self.browser
-            .send_with_retries(again, &key, HttpAction::Cancel(order), request, |browser, order| browser.read_order(order))
+            .send_with_retries(again, &key, HttpAction::Cancel(order), request, |browser, order| {
+                browser.read_order(order)
+            })
             .await;
     }
 

@@ -43,12 +43,15 @@ async fn post_all(mut browser: Browser, options: &ProviderOptions, shop: &Shop) 
             return;
         }
         let now = Instant::now();
-        let due = pending_webhooks.extract_if(.., |webhook: &mut PendingWebhook| is_closing || webhook.at <= now).take(CONCURRENCY);
+        let due = pending_webhooks
+            .extract_if(.., |webhook: &mut PendingWebhook| is_closing || webhook.at <= now)
+            .take(CONCURRENCY);
         let due: Vec<_> = due.map(|webhook| (webhook, browser.random_gateway())).collect();
         let said = join_all(due.iter().map(|(webhook, gateway)| post(&browser, *gateway, webhook))).await;
         for ((webhook, _), said) in due.into_iter().zip(said) {
             if said != Said::Done && !webhook.is_forged {
-                pending_webhooks.push(PendingWebhook { at: Instant::now() + browser.dice.millis(200..=2_000), ..webhook });
+                pending_webhooks
+                    .push(PendingWebhook { at: Instant::now() + browser.dice.millis(200..=2_000), ..webhook });
             }
         }
         pause().await;

@@ -55,7 +55,8 @@ impl Webhooks {
         for played in &look.played {
             played.due.iter().for_each(|record| self.count_event(&record.event, false));
             for reported in &played.commands {
-                let is_notice = reported.request.is_some_and(|request| self.requests.contains(&(played.group, request)));
+                let is_notice =
+                    reported.request.is_some_and(|request| self.requests.contains(&(played.group, request)));
                 reported.events.iter().for_each(|record| self.count_event(&record.event, is_notice));
             }
         }

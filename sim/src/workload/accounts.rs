@@ -105,7 +105,8 @@ impl Caller {
                 draw_secret,
             };
             let request = DirectoryCommand::ScheduleShowtime(request);
-            if let Ok(Outcome::ShowtimeStored { showtime }) = self.retry(|| self.client.directory(request.clone())).await?
+            if let Ok(Outcome::ShowtimeStored { showtime }) =
+                self.retry(|| self.client.directory(request.clone())).await?
             {
                 break showtime.showtime;
             }

@@ -239,7 +239,8 @@ impl Buyer {
 
     async fn refund(&mut self, order: &OrderView, amount: Money) {
         let (group, refund) = (order.showtime.group(), PaymentId(self.dice.number()));
-        let request = |outcome| ShardCommand::RecordRefund(RecordRefund { order: order.order, refund, outcome, amount });
+        let request =
+            |outcome| ShardCommand::RecordRefund(RecordRefund { order: order.order, refund, outcome, amount });
         let (gone, failed) = (request(PaymentOutcome::Succeeded), request(PaymentOutcome::Failed));
         if self.dice.percent(20) {
             // The provider fails at first.

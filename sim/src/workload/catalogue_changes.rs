@@ -71,8 +71,12 @@ impl CatalogueEditor {
                 let time_zone = (*self.dice.pick(&["Europe/Vienna", "America/Lima"])).to_owned();
                 self.propose(DirectoryCommand::DescribeVenue(DescribeVenue { by: BY, venue, time_zone })).await;
                 let texts = [("address".to_owned(), format!("Street {}", self.dice.within(1..=99)))].into();
-                self.propose(DirectoryCommand::ChangeProfile(ChangeProfile { by: BY, of: ProfileOf::Venue(venue), texts }))
-                    .await;
+                self.propose(DirectoryCommand::ChangeProfile(ChangeProfile {
+                    by: BY,
+                    of: ProfileOf::Venue(venue),
+                    texts,
+                }))
+                .await;
                 let picture = self.dice.percent(70).then(|| Picture { small: vec![1; 10], large: vec![2; 100] });
                 let request = PutPicture { organisation, event: self.catalogue.event, picture };
                 if let Some(showtime) = self.catalogue.showtimes.first() {
@@ -92,7 +96,8 @@ impl CatalogueEditor {
         let title = format!("Gala {}", self.dice.within(1..=999));
         let details = EventDetails { title, ..EventDetails::default() };
         let request = CreateEvent { by: BY, organisation, details };
-        let Some(Outcome::EventStored { event, version }) = self.propose(DirectoryCommand::CreateEvent(request)).await else {
+        let Some(Outcome::EventStored { event, version }) = self.propose(DirectoryCommand::CreateEvent(request)).await
+        else {
             return;
         };
         let update = |expected_version| UpdateEvent {

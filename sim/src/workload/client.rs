@@ -1,7 +1,7 @@
 //! A cluster client that records every call and retries it while its outcome is unknown.
 
 use crate::dice::Dice;
-use crate::history::{Answer, Ask, Call, ObservedPositions, History};
+use crate::history::{Answer, Ask, Call, History, ObservedPositions};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use vestibule_cluster::{Cluster, Consistency, Position, ProposeError};

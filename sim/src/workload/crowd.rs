@@ -99,7 +99,8 @@ impl Buyer {
         let mut others = Vec::new();
         for _ in 0..self.dice.within(0..=2) {
             let user = UserId(self.dice.wide());
-            others.extend(self.join_waitlist(JoinWaitlist { user, ..request.clone() }).await.map(|entry| (entry, user)));
+            others
+                .extend(self.join_waitlist(JoinWaitlist { user, ..request.clone() }).await.map(|entry| (entry, user)));
         }
         self.wait_for_offer(group, entry, options).await;
         for (entry, user) in std::iter::once((entry, user)).chain(others) {

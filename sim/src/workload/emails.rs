@@ -55,13 +55,15 @@ async fn request_email(client: &Client, organisation: OrganisationId, showtime: 
             let order = OrderId::new(group, dice.within(1..=4));
             request(ShardCommand::SetLanguage(SetLanguage { order, language: LANGUAGE })).await;
             request(ShardCommand::ResendTickets(ResendTickets { order })).await;
-            request(ShardCommand::NoteMailBounce(NoteMailBounce { order, address: None, why: "full".to_owned() })).await;
+            request(ShardCommand::NoteMailBounce(NoteMailBounce { order, address: None, why: "full".to_owned() }))
+                .await;
         }
         2 => {
             let (name, value) = (format!("endpoint {receiver}"), dice.percent(80).then(|| Secret("a key".to_owned())));
             let setting = PutSetting { organisation, name, expected_version: None, value };
             client.directory(DirectoryCommand::PutSetting(setting)).await;
-            request(ShardCommand::AskErrand(AskErrand { organisation, errand: RelayJob::TrialWebhook(receiver) })).await;
+            request(ShardCommand::AskErrand(AskErrand { organisation, errand: RelayJob::TrialWebhook(receiver) }))
+                .await;
         }
         _ => {
             let query = ShardQuery::Tries { sink: SINK.to_owned(), receiver };

@@ -114,7 +114,8 @@ impl Organiser {
             65..=84 => {
                 let count = self.dice.within(1..=5);
                 let blocked: Vec<SeatId> = (0..count).map(|_| SeatId(self.dice.index(seats) as u32)).collect();
-                let request = BlockSeats { showtime, seats: blocked.clone(), reason: "camera".to_owned(), channel: None };
+                let request =
+                    BlockSeats { showtime, seats: blocked.clone(), reason: "camera".to_owned(), channel: None };
                 let block = if self.dice.percent(30) { ShardCommand::BlockFreeSeats } else { ShardCommand::BlockSeats };
                 self.client.shard(group, block(request)).await;
                 self.pause(100, 1_500).await;

@@ -75,7 +75,8 @@ pub(super) async fn create_catalogue(client: Client, options: Options, shop: Sho
     let event = loop {
         let details = EventDetails { title: "The Play".to_owned(), ..EventDetails::default() };
         let request = CreateEvent { by, organisation, details };
-        if let Some(Ok(Outcome::EventStored { event, .. })) = client.directory(DirectoryCommand::CreateEvent(request)).await
+        if let Some(Ok(Outcome::EventStored { event, .. })) =
+            client.directory(DirectoryCommand::CreateEvent(request)).await
         {
             break event;
         }

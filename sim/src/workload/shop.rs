@@ -46,7 +46,17 @@ impl Shop {
     pub fn new(history: History) -> Self {
         let web = Web::new(history.trace());
         let (catalogue, stage, has_sold, groups_planned, some_hold, sent) = Default::default();
-        Self { history, web, catalogue, stage, has_sold, groups_planned, is_organiser_idle: false, shared_hold: some_hold, sent }
+        Self {
+            history,
+            web,
+            catalogue,
+            stage,
+            has_sold,
+            groups_planned,
+            is_organiser_idle: false,
+            shared_hold: some_hold,
+            sent,
+        }
     }
 
     /// The current stage.

@@ -38,7 +38,8 @@ impl HealthTracker {
         let troubled = plant.affected_hosts();
         let is_well = |node: &NodeId| plant.machines[node].node().is_some() && !troubled.contains(&host_name(*node));
         let well = plant.machines.keys().filter(|node| is_well(node));
-        self.healthy_since = well.map(|node| (*node, self.healthy_since.get(node).copied().unwrap_or(look.at))).collect();
+        self.healthy_since =
+            well.map(|node| (*node, self.healthy_since.get(node).copied().unwrap_or(look.at))).collect();
         let hosts = look.nodes.iter().flat_map(|(node, seen)| seen.groups.keys().map(move |group| (*group, *node)));
         self.hosts_since = hosts.map(|host| (host, self.hosts_since.get(&host).copied().unwrap_or(look.at))).collect();
         self.idle_since = (!plant.operator.is_busy()).then(|| self.idle_since.unwrap_or(look.at));
@@ -77,7 +78,11 @@ impl HealthTracker {
             views.filter(|(_, (_, view))| view.is_leader).map(|(node, (group, view))| (*group, view.term, node));
         let leaders: BTreeSet<_> = leaders.collect();
         for &(group, _, node) in self.leaders.keys().filter(|leader| !leaders.contains(leader)) {
-            trace.mark(host_name(node), format!("LEADER of {group} no more"), Annotation::Leadership { group, leads: false });
+            trace.mark(
+                host_name(node),
+                format!("LEADER of {group} no more"),
+                Annotation::Leadership { group, leads: false },
+            );
         }
         for &(group, term, node) in leaders.iter().filter(|leader| !self.leaders.contains_key(leader)) {
             trace.mark(

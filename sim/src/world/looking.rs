@@ -40,7 +40,8 @@ impl World {
                 let applied = view.applied.map_or(0, |applied| applied.index + 1);
                 let from = seen.insert(group, applied).unwrap_or(0);
                 if let Some(last) = view.applied.filter(|_| applied > from) {
-                    self.log_read_error = read_applied_entries(&node, id, group, from, last, &mut look).or(self.log_read_error.take());
+                    self.log_read_error =
+                        read_applied_entries(&node, id, group, from, last, &mut look).or(self.log_read_error.take());
                 }
                 now.last.extend(node.log(group).last().map(|last| (group, last)));
                 now.groups.insert(group, view);

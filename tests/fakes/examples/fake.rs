@@ -74,7 +74,13 @@ async fn serve() -> Result<(), Box<dyn Error>> {
     Ok(axum::serve(listener, routes.with_state(served)).await?)
 }
 
-async fn call(State(served): State<ServerState>, method: Method, uri: Uri, headers: HeaderMap, body: Bytes) -> Response {
+async fn call(
+    State(served): State<ServerState>,
+    method: Method,
+    uri: Uri,
+    headers: HeaderMap,
+    body: Bytes,
+) -> Response {
     let url = format!("{}{}", served.base, uri.path_and_query().map_or("/", |target| target.as_str()));
     match served.fake.send(method, url, headers, body).await {
         Ok(reply) => {
@@ -93,7 +99,10 @@ async fn page(State(served): State<ServerState>, Path(reference): Path<String>) 
     render_page(&served, &reference, "")
 }
 
-async fn handle_button(State(served): State<ServerState>, Path((reference, button)): Path<(String, String)>) -> Response {
+async fn handle_button(
+    State(served): State<ServerState>,
+    Path((reference, button)): Path<(String, String)>,
+) -> Response {
     let fake = served.fake.clone();
     let Some(page) = fake.page(&reference) else { return render_page(&served, &reference, "") };
     match &*button {

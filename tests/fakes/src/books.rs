@@ -229,7 +229,9 @@ impl Books {
             let has_ended = self.payments[index].disputes[place].transition(OutflowState::Pending, to, self.now);
             // At Mollie a chargeback stands unless it is reversed, so losing changes nothing there.
             if has_ended && (self.service == Service::Stripe || to == OutflowState::Undone) {
-                self.queue_webhook(index, "charge.dispute.closed", |_, of| stripe::objects::dispute(of, &of.disputes[place]));
+                self.queue_webhook(index, "charge.dispute.closed", |_, of| {
+                    stripe::objects::dispute(of, &of.disputes[place])
+                });
             }
         }
     }

@@ -201,7 +201,8 @@ impl Fake {
 
     /// Resolves all pending refunds.
     pub fn end_refunds(&self, succeeds: bool) {
-        self.books().move_refunds(OutflowState::Pending, if succeeds { OutflowState::Gone } else { OutflowState::Undone });
+        self.books()
+            .move_refunds(OutflowState::Pending, if succeeds { OutflowState::Gone } else { OutflowState::Undone });
     }
 
     /// Fails all refunds that had succeeded.

@@ -2,7 +2,7 @@
 
 use crate::books::Books;
 use crate::faults::ActiveFault;
-use crate::idempotency::{Keys, KeyState};
+use crate::idempotency::{KeyState, Keys};
 use crate::rate_limits::Limits;
 use crate::{Service, Trouble, mollie, stripe};
 use http::{HeaderMap, HeaderValue, Method};

@@ -424,7 +424,9 @@ async fn load_on_all_endpoints_stays_within_the_rate_limit() {
         let (rig, payment, refunded) = (&rig, &payment, &refunded);
         tokio::join!(
             join_all(turns(112).map(async |(id, gateway)| gateway.begin(&rig.begin_request(id)).await)),
-            join_all(turns(70).map(async |(id, gateway)| gateway.refund(&refund_request(id, id as i64, refunded)).await)),
+            join_all(
+                turns(70).map(async |(id, gateway)| gateway.refund(&refund_request(id, id as i64, refunded)).await)
+            ),
             join_all(turns(70).map(|(_, gateway)| gateway.status(payment))),
             join_all(turns(70).map(|(_, gateway)| gateway.cancel(payment))),
             join_all(turns(70).map(|(_, gateway)| gateway.returns(payment))),

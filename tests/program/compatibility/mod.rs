@@ -5,7 +5,7 @@ mod openapi;
 
 use crate::support::relay::Relay;
 use crate::support::released::{self, FIRST, SECOND};
-use crate::support::{Cluster, PROGRAM, http_request, clean_report, command_line};
+use crate::support::{Cluster, PROGRAM, clean_report, command_line, http_request};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::path::Path;

@@ -1,6 +1,6 @@
 //! Sample pages for event information, rescheduled and cancelled showtimes, and ticket links.
 
-use super::details::{copy_sample, add_variant};
+use super::details::{add_variant, copy_sample};
 use super::{DAY, SATURDAY, Sample, euros, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{About, Change, ChangeShow, DescribeShow, Forms, Picture, Repayment, Seller, ShowtimeState};

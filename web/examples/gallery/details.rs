@@ -1,6 +1,6 @@
 //! Samples that copy another sample and add `PageDetails`.
 
-use super::{DAY, HOUR, OPENING, Sample, basic_console, euros, sale_stats, moment, show};
+use super::{DAY, HOUR, OPENING, Sample, basic_console, euros, moment, sale_stats, show};
 use vestibule_web::View;
 use vestibule_web::views::{
     AreaPlaces, DedicatedGroupView, Lots, MovedDraw, PageDetails, RevenueRow, RevenueTables, SaleState, SavedField,
@@ -78,7 +78,8 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         vec![(moment(OPENING), "node 2 takes the lead of g3 from node 1".to_owned(), "node 1 is drained".to_owned())];
     add_variant(samples, "office-order", "theirs").form.conflicts =
         Some(vec![saved("name", "Ann"), saved("email", "ann@example.org")]);
-    add_variant(samples, "office-guests", "earlier").organiser.guest_list.replaced_showtimes = vec!["showtime_12".to_owned()];
+    add_variant(samples, "office-guests", "earlier").organiser.guest_list.replaced_showtimes =
+        vec!["showtime_12".to_owned()];
 
     let replaced = add_variant(samples, "office-seats", "replaced");
     replaced.organiser.blocked_seats.sold_in.insert("Stalls-A-1".to_owned(), "showtime_12".to_owned());
@@ -129,8 +130,9 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
         vec![question("Patrons", 2), question("pillar", 6)];
     add_variant(samples, "plan-review", "late").organiser.planner.opens_late = true;
     let taken = &mut add_variant(samples, "plan-review-fifo", "taken").organiser.planner;
-    taken.overlaps =
-        [Some(sale_stats(SaleState::Selling, 12)), None].map(|figures| ShowtimeListRow { show: show(), figures }).into();
+    taken.overlaps = [Some(sale_stats(SaleState::Selling, 12)), None]
+        .map(|figures| ShowtimeListRow { show: show(), figures })
+        .into();
     taken.overlap_answers.insert("showtime_13".to_owned(), "replace".to_owned());
     taken.inherits_blocks = Some(true);
     taken.has_draw = true;

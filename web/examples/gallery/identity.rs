@@ -1,6 +1,6 @@
 //! Sample pages for accounts, teams and sale entry rules.
 
-use super::details::{copy_sample, add_variant};
+use super::details::{add_variant, copy_sample};
 use super::{DAY, OPENING, Sample, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{
@@ -10,7 +10,8 @@ use vestibule_web::views::{
 
 const STEPS: &str = "register forgotten mailed reset confirm confirm-password link move over failed taken closed invited \
     invited-new invited-known invited-other no-scope no-house authorize leaving vouched";
-const SUCCESS_KEYS: &str = "saved removed mailed confirmed password signed-out proved left invited erased erasing nobody";
+const SUCCESS_KEYS: &str =
+    "saved removed mailed confirmed password signed-out proved left invited erased erasing nobody";
 const ERROR_KEYS: &str = "short long common credentials password code passkey often in-use last-way last-admin member exists full \
     no-mail has-shows name provider within-year showtimes months count codes invitation used entry";
 const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key remove-key retention close reopen venue event \

@@ -1,6 +1,6 @@
 //! Sample pages for email and webhook settings, and pages that mention notifications.
 
-use super::details::{copy_sample, add_variant};
+use super::details::{add_variant, copy_sample};
 use super::{OPENING, Sample, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{

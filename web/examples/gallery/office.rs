@@ -76,7 +76,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let ticks =
         OrderSelection { elsewhere: ticked.clone(), ticked, next: "1f".to_owned(), ..OrderSelection::default() };
     add_variant(samples, "office-orders", "ticked").order_list.selection = ticks.clone();
-    add_variant(samples, "office-orders", "ticked-full").order_list.selection = OrderSelection { is_full: true, ..ticks };
+    add_variant(samples, "office-orders", "ticked-full").order_list.selection =
+        OrderSelection { is_full: true, ..ticks };
 
     let ticket = &mut copy_sample(samples, "office-order", "renewed").details.ticket;
     let code = "7K2M-9QXA-4T0B-HW3E-C8RN";
@@ -125,8 +126,12 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
 fn add_stats_pages(samples: &mut Vec<Sample>) {
     let stages = [("queued", 960, 342), ("called", 12, 88), ("entered", 31, 140), ("chose", 18, 96), ("ordered", 3, 9)];
     let selling = ShowtimeStatsView { paid_outside: 6, ..showtime_stats(0, &stages, 312, 774) };
-    let over =
-        showtime_stats(1, &[("queued", 2_410, 612), ("called", 0, 130), ("entered", 0, 208), ("ordered", 0, 14)], 488, 1_204);
+    let over = showtime_stats(
+        1,
+        &[("queued", 2_410, 612), ("called", 0, 130), ("entered", 0, 208), ("ordered", 0, 14)],
+        488,
+        1_204,
+    );
     let direct = showtime_stats(2, &[("ordered", 1, 4)], 131, 322);
     let ahead = showtime_stats(3, &[("queued", 0, 0)], 0, 0);
     let unordered = showtime_stats(4, &[("ordered", 0, 0)], 0, 0);

@@ -268,10 +268,18 @@ fn add_organiser_pages(add: &mut dyn FnMut(&str, View, Change<'_>)) {
     {
         let figures = SaleStatsView { line, ..sale_stats(SaleState::Selling, 3) };
         let undo = Some(Undo::Order { given: QueueAction::Open, back: QueueAction::Wait });
-        add(name, View::Console(Console { early: Some(moment(OPENING)), undo, ..basic_console(figures) }), &of_organisation);
+        add(
+            name,
+            View::Console(Console { early: Some(moment(OPENING)), undo, ..basic_console(figures) }),
+            &of_organisation,
+        );
     }
     let undo = Some(Undo::Order { given: QueueAction::Wait, back: QueueAction::Open });
-    add("organiser-live-waits", View::Console(Console { undo, ..basic_console(sale_stats(SaleState::Soon, 3)) }), &of_organisation);
+    add(
+        "organiser-live-waits",
+        View::Console(Console { undo, ..basic_console(sale_stats(SaleState::Soon, 3)) }),
+        &of_organisation,
+    );
 
     add("organiser-terms", View::SaleTerms(terms()), &of_organisation);
     let wrong = [
@@ -652,7 +660,11 @@ fn refund_view(amount: i64, done: bool) -> RefundView {
 
 pub(crate) fn order(state: OrderState) -> Order {
     let Hold { items, total, .. } = hold();
-    let back = if matches!(state, OrderState::Paid { .. }) { vec![refund_view(5, false), refund_view(10, true)] } else { Vec::new() };
+    let back = if matches!(state, OrderState::Paid { .. }) {
+        vec![refund_view(5, false), refund_view(10, true)]
+    } else {
+        Vec::new()
+    };
     let (order, email) = ("order_8F3K22".to_owned(), "ann@example.org".to_owned());
     let name = matches!(state, OrderState::ToPay { .. }).then(|| "Ann Byrne".to_owned());
     Order { order, show: show(), state, items, total, back, email, name }

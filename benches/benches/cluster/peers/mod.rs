@@ -11,7 +11,7 @@ pub(crate) mod servers;
 
 use crate::buyers::open_showtime;
 use crate::gateway::{Gateway, OnSale};
-use crate::load::{HttpBuyer, FixedRequestClient, grpc_buyers, measure};
+use crate::load::{FixedRequestClient, HttpBuyer, grpc_buyers, measure};
 use crate::millis;
 use crate::processes::{Nodes, target_directory};
 use clap::Args;

@@ -87,7 +87,12 @@ pub(super) fn plot(comparisons: &[Comparison]) -> Result<String, std::fmt::Error
             let (width, baseline) = (BAR_WIDTH_MAX * value / ours.max(theirs), y + 12.0);
             writeln!(svg, r#"<text x="{MARGIN}" y="{baseline}">{name}</text>"#)?;
             writeln!(svg, r#"<rect x="{BARS_LEFT}" y="{y}" width="{width:.1}" height="16" fill="{colour}"/>"#)?;
-            writeln!(svg, r#"<text x="{:.1}" y="{baseline}">{}</text>"#, BARS_LEFT + width + 6.0, it.format_value(value))?;
+            writeln!(
+                svg,
+                r#"<text x="{:.1}" y="{baseline}">{}</text>"#,
+                BARS_LEFT + width + 6.0,
+                it.format_value(value)
+            )?;
         }
     }
     Ok(svg + "</svg>\n")

@@ -5,7 +5,7 @@ mod stages;
 
 use crate::buyers::open_showtime;
 use crate::gateway::{Gateway, OnSale, capture_output};
-use crate::load::{Client, HttpBuyer, Measured, FixedRequestClient, grpc_buyers, measure};
+use crate::load::{Client, FixedRequestClient, HttpBuyer, Measured, grpc_buyers, measure};
 use crate::millis;
 use crate::peers::servers::find;
 use crate::processes::{Nodes, target_directory};
@@ -67,7 +67,9 @@ impl Sampler {
         perf.wait().expect("it ends");
 
         let script = |fields: &str, more: &[&str]| {
-            capture_output(Command::new("perf").args(["script", "--fields", fields]).args(more).arg("--input").arg(&file))
+            capture_output(
+                Command::new("perf").args(["script", "--fields", fields]).args(more).arg("--input").arg(&file),
+            )
         };
         // User-space samples have no stack, so the running function is read separately.
         let (running, stacks) = (script("pid,comm,ip,sym", &["--hide-call-graph"]), script("pid,ip,sym", &[]));
@@ -120,7 +122,9 @@ pub(crate) async fn run(args: &Sizes) {
         sampler.sample("8 shows", grpc_buyers(&cluster, &showtimes, 1_024)).await,
         sampler.sample("HTTP, alone", HttpBuyer::many(&gateway, &sale, 1).await).await,
         sampler.sample("HTTP, 256", HttpBuyer::many(&gateway, &sale, 256).await).await,
-        sampler.sample("status, 256", FixedRequestClient::many(gateway.address, &sale.path("queue"), "", 256).await).await,
+        sampler
+            .sample("status, 256", FixedRequestClient::many(gateway.address, &sale.path("queue"), "", 256).await)
+            .await,
     ]);
 }
 

@@ -43,7 +43,11 @@ impl<'a> Schema<'a> {
         if self.alternatives().is_empty() {
             return vec![self.clone()];
         }
-        self.alternatives().iter().filter(|form| form.types() != ["null"]).flat_map(Self::non_null_alternatives).collect()
+        self.alternatives()
+            .iter()
+            .filter(|form| form.types() != ["null"])
+            .flat_map(Self::non_null_alternatives)
+            .collect()
     }
 
     /// The names of all fields, at any depth.
@@ -92,11 +96,20 @@ impl<'a> Schema<'a> {
 
     fn fill(&self, pointer: &str, locations: &mut Vec<ExampleValue>) -> Value {
         let mut inner = |key: &str, name: String, schema: Self, is_optional| {
-            let [form] = &schema.non_null_alternatives()[..] else { panic!("{name}: this test reads only one form of a member") };
+            let [form] = &schema.non_null_alternatives()[..] else {
+                panic!("{name}: this test reads only one form of a member")
+            };
             let pointer = format!("{pointer}/{key}");
             let value = form.fill(&pointer, locations);
             let (is_nullable, values) = (schema.validate(&Value::Null).is_ok(), list(&form.json["enum"]).to_vec());
-            locations.push(ExampleValue { pointer, name, is_optional, is_nullable, is_free_form: form.is_free_form(), values });
+            locations.push(ExampleValue {
+                pointer,
+                name,
+                is_optional,
+                is_nullable,
+                is_free_form: form.is_free_form(),
+                values,
+            });
             value
         };
         match (self.types().into_iter().find(|&name| name != "null"), self.json["format"].as_str()) {

@@ -1,7 +1,7 @@
 //! Organisations, venues, events and showtimes.
 
 use super::overlap::DeclaredOverlaps;
-use super::{Model, ModelVenue, bounds, check_len, check_capacity, check_text_len, check_version};
+use super::{Model, ModelVenue, bounds, check_capacity, check_len, check_text_len, check_version};
 use crate::*;
 use std::sync::Arc;
 

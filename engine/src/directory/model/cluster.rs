@@ -1,6 +1,6 @@
 //! Groups, nodes, placements and token keys.
 
-use super::{Model, bounds, check_len, check_capacity, check_version};
+use super::{Model, bounds, check_capacity, check_len, check_version};
 use crate::*;
 
 fn check_key(key: &TokenKey) -> Result<(), Refusal> {

@@ -2,7 +2,7 @@
 
 use super::catalogue::{check_details, check_each_price};
 use super::overlap::DeclaredOverlaps;
-use super::{Model, bounds, check_len, check_capacity, check_version};
+use super::{Model, bounds, check_capacity, check_len, check_version};
 use crate::*;
 
 impl Model {
@@ -20,7 +20,8 @@ impl Model {
 
     pub(super) fn put_draft(&mut self, args: &PutDraft) -> Result<Outcome, Refusal> {
         check_len("plan", &args.plan, 1, 65_536)?;
-        let is_it = |draft: &&DraftRecord| Some(draft.showtime) == args.draft && draft.organisation == args.organisation;
+        let is_it =
+            |draft: &&DraftRecord| Some(draft.showtime) == args.draft && draft.organisation == args.organisation;
         let known = self.drafts.iter().find(is_it).cloned();
         if args.draft.is_some() && known.is_none() {
             return Err(Refusal::NoSuchShowtime);
@@ -51,7 +52,11 @@ impl Model {
         Ok(Outcome::DraftStored { draft: showtime, version })
     }
 
-    pub(super) fn publish_draft(&mut self, args: &PublishDraft, overlaps: &DeclaredOverlaps) -> Result<Outcome, Refusal> {
+    pub(super) fn publish_draft(
+        &mut self,
+        args: &PublishDraft,
+        overlaps: &DeclaredOverlaps,
+    ) -> Result<Outcome, Refusal> {
         let count = args.dates.len();
         if count == 0 || count > 100 {
             return Err(bounds("dates", format!("{count} is not between 1 and 100")));
@@ -140,7 +145,11 @@ impl Model {
         Ok(outcome)
     }
 
-    pub(super) fn schedule_planned(&mut self, planned: &Planned, overlaps: &DeclaredOverlaps) -> Result<Outcome, Refusal> {
+    pub(super) fn schedule_planned(
+        &mut self,
+        planned: &Planned,
+        overlaps: &DeclaredOverlaps,
+    ) -> Result<Outcome, Refusal> {
         match planned {
             Planned::Showtime(args) => self.schedule_showtime(args, overlaps),
             Planned::Draft(args) => self.publish_draft(args, overlaps),

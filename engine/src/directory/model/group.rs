@@ -1,6 +1,6 @@
 //! Model of the state that every group has: idempotency records, limits, sinks and retained events.
 
-use super::{Model, bounds, check_len, check_capacity};
+use super::{Model, bounds, check_capacity, check_len};
 use crate::*;
 
 /// An idempotency record.

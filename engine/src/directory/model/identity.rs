@@ -1,6 +1,6 @@
 //! Users and their roles.
 
-use super::{Model, bounds, check_optional_len, check_len, check_capacity, check_version};
+use super::{Model, bounds, check_capacity, check_len, check_optional_len, check_version};
 use crate::*;
 use std::collections::BTreeMap;
 

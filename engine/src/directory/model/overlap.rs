@@ -27,7 +27,11 @@ impl Model {
     }
 
     /// The venue's showtimes that start less than an hour before or after one of these times.
-    pub(in crate::directory) fn overlapping_showtimes(&self, venue: VenueId, starts: &[Timestamp]) -> Vec<ShowtimeRecord> {
+    pub(in crate::directory) fn overlapping_showtimes(
+        &self,
+        venue: VenueId,
+        starts: &[Timestamp],
+    ) -> Vec<ShowtimeRecord> {
         let mut found = self.showtimes.clone();
         found.retain(|record| record.venue == venue && record.state != ShowtimeState::Archived);
         found.retain(|record| starts.iter().any(|start| millis_between(*start, record.starts_at) < 3_600_000));

@@ -159,7 +159,12 @@ impl MachineAndModel {
         Ok(())
     }
 
-    fn apply(&mut self, at: Timestamp, envelope: &Envelope<DirectoryCommand>, tally: &mut Coverage) -> Result<(), String> {
+    fn apply(
+        &mut self,
+        at: Timestamp,
+        envelope: &Envelope<DirectoryCommand>,
+        tally: &mut Coverage,
+    ) -> Result<(), String> {
         let from = self.model.last_sequence() + 1;
         let reply = self.directory.apply(at, std::slice::from_ref(envelope)).remove(0);
         require_equal("reply", &reply, &self.model.apply(at, envelope))?;

@@ -85,8 +85,9 @@ impl Model {
     /// The groups below their showtime limit, which includes archived showtimes.
     fn groups_with_capacity(&self, draft: Option<ShowtimeId>, chosen: &[GroupChoice]) -> Vec<GroupId> {
         let shown = |group| self.showtimes.iter().filter(|showtime| showtime.showtime.group() == group).count();
-        let has_room =
-            |&group: &GroupId| shown(group) + self.pending_count(group, draft, chosen) < self.bounds.group_showtimes_max;
+        let has_room = |&group: &GroupId| {
+            shown(group) + self.pending_count(group, draft, chosen) < self.bounds.group_showtimes_max
+        };
         (1..=self.groups).map(GroupId).filter(has_room).collect()
     }
 

@@ -16,7 +16,9 @@ fn large_directory() -> Directory {
         Directory::with_bounds(GroupId::DIRECTORY, Bounds { query_step_cost_max: COST_MAX, ..Bounds::PRODUCTION });
     let command = CreateOrganisation { by: ADMIN, name: "Opera".into() };
     apply_command(&mut directory, DirectoryCommand::CreateOrganisation(command));
-    (1..=EVENTS).for_each(|number| apply_command(&mut directory, create_event(OrganisationId(1), &format!("Evening {number}"))));
+    (1..=EVENTS).for_each(|number| {
+        apply_command(&mut directory, create_event(OrganisationId(1), &format!("Evening {number}")))
+    });
     directory
 }
 

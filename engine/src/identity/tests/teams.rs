@@ -132,7 +132,10 @@ fn completed_audit_entry_is_immutable() {
         bench.team(1, Conclude(number, end)).unwrap();
     }
     assert_eq!(bench.audit_log(None), ["refund o1 A1", "join", "invite"]);
-    assert_eq!((bench.audit_log(Some("A1")).len(), bench.audit_log(Some("o1")).len(), bench.audit_log(Some("A2")).len()), (1, 1, 0));
+    assert_eq!(
+        (bench.audit_log(Some("A1")).len(), bench.audit_log(Some("o1")).len(), bench.audit_log(Some("A2")).len()),
+        (1, 1, 0)
+    );
     assert_eq!(bench.team(1, begin()), stored(5), "no number is given twice");
 }
 
@@ -191,5 +194,8 @@ fn key_rotation_overlap_only_shrinks() {
     assert_eq!(turn_to(key_rotation(4, None)).unwrap(), "o4");
     let (private, public) = key_rotation(9, None).operator;
     bench.staff(StaffCommand::PutOperatorKey(private, public)).unwrap();
-    assert_eq!(bench.query_staff(StaffQuery::OperatorKey), StaffAnswer::OperatorKey(Some(key_rotation(4, None).operator.0)));
+    assert_eq!(
+        bench.query_staff(StaffQuery::OperatorKey),
+        StaffAnswer::OperatorKey(Some(key_rotation(4, None).operator.0))
+    );
 }

@@ -29,7 +29,9 @@ impl Shard {
         let order = self.order_of(args.order, args.user)?;
         match self.known_payment(order, args.payment) {
             Some((_, known)) if known.refund => return Err(Refusal::PaymentIdReused),
-            Some(_) => return Ok(Some(Outcome::PaymentKnown { payment: args.payment, order: Box::new(order.clone()) })),
+            Some(_) => {
+                return Ok(Some(Outcome::PaymentKnown { payment: args.payment, order: Box::new(order.clone()) }));
+            }
             None => {}
         }
         if order.state != OrderState::PendingPayment {

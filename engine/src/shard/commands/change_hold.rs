@@ -4,7 +4,7 @@ use super::hold_seats::check_choice;
 use super::leave_queue::standing_of;
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::shard::hold::{count, apply_place_changes, sorted_union};
+use crate::shard::hold::{apply_place_changes, count, sorted_union};
 use crate::{ChangeHold, Event, Method, Outcome, Places, Refusal, SeatChoice, SeatId};
 
 impl Shard {

@@ -41,7 +41,9 @@ impl Shard {
         {
             return Ok(Outcome::ShowtimeCreated { showtime: args.showtime, commitment: showtime.commitment() });
         }
-        args.seat_map.check_with_rules(self.state.rules()).map_err(|error| Refusal::out_of_bounds("plan", error.to_string()))?;
+        args.seat_map
+            .check_with_rules(self.state.rules())
+            .map_err(|error| Refusal::out_of_bounds("plan", error.to_string()))?;
         check_prices(&args.seat_map, &args.prices)?;
         args.sale.validate()?;
         if known.is_some() {

@@ -157,7 +157,11 @@ impl Showtime {
         // Other seats may match, but they cannot be identified until the waitlist has made its next offers, a moment
         // later.
         let promised = self.waitlist_reserved_categories();
-        if seats.iter().any(|&seat| self.is_reserved_for_waitlist(&promised, seat)) { Err(Refusal::NoSeatsFit) } else { Ok(seats) }
+        if seats.iter().any(|&seat| self.is_reserved_for_waitlist(&promised, seat)) {
+            Err(Refusal::NoSeatsFit)
+        } else {
+            Ok(seats)
+        }
     }
 }
 

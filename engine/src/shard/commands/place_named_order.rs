@@ -5,7 +5,11 @@ use crate::shard::Shard;
 use crate::{BUYER_LEN_MAX, Outcome, PlaceNamedOrder, Refusal};
 
 impl Shard {
-    pub(crate) fn place_named_order(&mut self, args: &PlaceNamedOrder, events: &mut Events) -> Result<Outcome, Refusal> {
+    pub(crate) fn place_named_order(
+        &mut self,
+        args: &PlaceNamedOrder,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
         check_email(&args.order.email)?;
         check_name(self.state.rules(), &args.name)?;
 

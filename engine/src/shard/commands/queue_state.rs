@@ -244,7 +244,9 @@ impl Shard {
             return showtime.queue.after_last_step().filter(|_| showtime.waitlist.len() > 0);
         }
         match showtime.sale().method {
-            Method::Draw | Method::Fifo => showtime.queue.next_step(showtime.sale(), showtime.free_seats_for_admission()),
+            Method::Draw | Method::Fifo => {
+                showtime.queue.next_step(showtime.sale(), showtime.free_seats_for_admission())
+            }
             Method::Passthrough | Method::Reject => None,
         }
     }

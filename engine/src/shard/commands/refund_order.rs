@@ -2,7 +2,7 @@
 
 use crate::group_state::{Events, check_user_text};
 use crate::shard::Shard;
-use crate::shard::hold::{count, apply_place_changes, sorted_union};
+use crate::shard::hold::{apply_place_changes, count, sorted_union};
 use crate::shard::order::{closed_state, net_captured};
 use crate::{
     Event, Money, OrderId, OrderPart, OrderState, OrderView, Outcome, Places, RefundOrder, RefundPart, Refusal,

@@ -5,7 +5,11 @@ use crate::shard::Shard;
 use crate::{Event, Outcome, Refusal, SetQueueMessage};
 
 impl Shard {
-    pub(crate) fn set_queue_message(&mut self, args: &SetQueueMessage, events: &mut Events) -> Result<Outcome, Refusal> {
+    pub(crate) fn set_queue_message(
+        &mut self,
+        args: &SetQueueMessage,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
         check_user_text(self.state.rules(), "text", args.text.as_deref().unwrap_or_default(), 0, 500)?;
         let showtime = self.showtime(args.showtime)?;
 

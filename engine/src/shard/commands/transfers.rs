@@ -76,7 +76,8 @@ impl Shard {
         let all = self.transactions.of(id).map_or(&[][..], |history| &history.transactions);
         let mut transfers = all.iter().filter(|it| it.kind == TransactionKind::Payment && it.way == BY_TRANSFER);
         let has_line = !args.line.is_empty();
-        if let Some(booked) = transfers.clone().find(|it| it.id == args.payment || has_line && it.reference == args.line)
+        if let Some(booked) =
+            transfers.clone().find(|it| it.id == args.payment || has_line && it.reference == args.line)
         {
             return known(booked.id);
         }
@@ -88,7 +89,8 @@ impl Shard {
             return Err(Refusal::PaymentIdReused);
         }
         let is_confirmed = |it: &&Transaction| it.state == TransactionState::Done && it.reference.is_empty();
-        if let Some(confirmed) = transfers.find(|it| has_line && is_confirmed(it) && it.amount == args.amount).cloned() {
+        if let Some(confirmed) = transfers.find(|it| has_line && is_confirmed(it) && it.amount == args.amount).cloned()
+        {
             let outcome = known(confirmed.id);
             self.put_transaction(id, Transaction { reference: args.line.clone(), ..confirmed });
             return outcome;
@@ -110,7 +112,11 @@ impl Shard {
         Ok(outcome)
     }
 
-    pub(crate) fn record_own_refund(&mut self, args: &RecordOwnRefund, events: &mut Events) -> Result<Outcome, Refusal> {
+    pub(crate) fn record_own_refund(
+        &mut self,
+        args: &RecordOwnRefund,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
         check_amount(args.amount, 1)?;
         check_payment_method(&args.way)?;
         check_memo(self.state.rules(), &args.memo)?;

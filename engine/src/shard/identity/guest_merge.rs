@@ -154,7 +154,9 @@ impl Shard {
                 }
                 effort.spend(cost);
                 if effort.is_spent() {
-                    return QueryStep::More(Box::new(move |shard: &Self| shard.find_user_showtimes(users, Some(id), found)));
+                    return QueryStep::More(Box::new(move |shard: &Self| {
+                        shard.find_user_showtimes(users, Some(id), found)
+                    }));
                 }
             }
             users.pop();

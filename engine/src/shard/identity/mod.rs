@@ -126,7 +126,9 @@ impl Shard {
                     orders.map(|it| (it.clone(), self.link_generation(it.order).unwrap_or_default())).collect(),
                 )
             }
-            PeopleQuery::Unforgotten(ref organisations) => PeopleAnswer::Unforgotten(self.showtimes_pending_erasure(organisations)),
+            PeopleQuery::Unforgotten(ref organisations) => {
+                PeopleAnswer::Unforgotten(self.showtimes_pending_erasure(organisations))
+            }
         }))
     }
 }

@@ -91,7 +91,8 @@ impl Shard {
             orders.filter(is_personal).filter(|it| should_anonymise(it, what)).map(|it| it.order).collect();
         found.into_iter().for_each(|order| self.anonymise_order(order));
         // If an order was skipped or may still be placed, leave the showtime unmarked so that it is revisited.
-        let is_left = what == ErasureLevel::All && self.identity.orders_with_email.get(&id).is_some_and(|count| *count > 0);
+        let is_left =
+            what == ErasureLevel::All && self.identity.orders_with_email.get(&id).is_some_and(|count| *count > 0);
         if to == len && !is_left && (what == ErasureLevel::Entries || self.showtimes[&id].live_holds == 0) {
             self.identity
                 .erasure_levels
@@ -120,8 +121,9 @@ impl Shard {
         all.extend(organisations.iter().flat_map(|&organisation| {
             self.showtimes.of_organisation(organisation).map(move |id| (id, Some(organisation)))
         }));
-        let all =
-            all.into_iter().map(|(id, organisation)| (id, organisation, self.identity.erasure_levels.get(&[id.0]).copied()));
+        let all = all
+            .into_iter()
+            .map(|(id, organisation)| (id, organisation, self.identity.erasure_levels.get(&[id.0]).copied()));
         all.filter(|(_, organisation, done)| {
             done.is_none() || organisation.is_some() && *done != Some(ErasureLevel::All)
         })

@@ -38,7 +38,8 @@ impl Model {
             }
             let left = self.orders.iter().filter(|order| order.showtime == id).map(|order| order.order).collect();
             let reported = Cancellation { at: now, reason: args.reason.clone() };
-            self.show_mut(id).cancellation = Some(ModelCancellation { details: reported, remaining_orders: left, step_at: now });
+            self.show_mut(id).cancellation =
+                Some(ModelCancellation { details: reported, remaining_orders: left, step_at: now });
             self.emit_for(id, Event::ShowtimeCanceled { reason: args.reason.clone() });
         }
         Ok(Outcome::Done)

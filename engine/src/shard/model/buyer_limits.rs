@@ -1,6 +1,6 @@
 //! Model of session extensions and the seat limit per email address.
 
-use super::show::{ModelTicketState, ModelShowtime};
+use super::show::{ModelShowtime, ModelTicketState};
 use super::{Model, count_places};
 use crate::*;
 

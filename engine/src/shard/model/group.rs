@@ -60,7 +60,11 @@ impl Model {
     /// The stored reply, if the request is a retry.
     pub(super) fn replay_reply(&self, envelope: &Envelope<ShardCommand>) -> Option<Reply> {
         let id = envelope.request?;
-        let index = self.idempotency_records.iter().rposition(|known| known.id == id).filter(|&index| self.is_record_valid(index))?;
+        let index = self
+            .idempotency_records
+            .iter()
+            .rposition(|known| known.id == id)
+            .filter(|&index| self.is_record_valid(index))?;
         let known = &self.idempotency_records[index];
         if known.command != envelope.command {
             return Some(Reply { result: Err(Refusal::RequestIdReused), replayed: false });

@@ -1,7 +1,7 @@
 //! Model of seat ownership, holds and blocks.
 
 use super::layout::{AccessibleNeed, BestRequest};
-use super::show::{ModelBlock, ModelTicketState, ModelShowtime};
+use super::show::{ModelBlock, ModelShowtime, ModelTicketState};
 use super::{Model, bounds, check_len, count_places};
 use crate::*;
 use std::collections::BTreeSet;
@@ -275,7 +275,9 @@ impl Model {
         }
         match &args.choice {
             SeatChoice::Best(best) => {
-                let seats = self.best(id, &resolve_best_request(show, best)?, args.channel.as_ref()).ok_or(Refusal::NoSeatsFit)?;
+                let seats = self
+                    .best(id, &resolve_best_request(show, best)?, args.channel.as_ref())
+                    .ok_or(Refusal::NoSeatsFit)?;
                 let promised = self.waitlist_categories(id);
                 if seats.iter().any(|seat| self.is_reserved_for_waitlist(id, &promised, *seat)) {
                     return Err(Refusal::NoSeatsFit);
@@ -471,7 +473,8 @@ impl Model {
         if let Some(SeatChoice::Best(wish)) = &args.add {
             let wanted = resolve_best_request(&self.shows[&id], wish)?;
             let found = self.best(id, &wanted, channel);
-            let is_kept = |seat: &SeatId| !before.seats.contains(seat) && self.is_reserved_for_waitlist(id, &promised, *seat);
+            let is_kept =
+                |seat: &SeatId| !before.seats.contains(seat) && self.is_reserved_for_waitlist(id, &promised, *seat);
             best = found.filter(|seats| !seats.iter().any(is_kept));
         }
         set(self, &before);

@@ -1,7 +1,7 @@
 //! Model of eligibility, guest merging, erasure and retention. Accounts use the production store, which
 //! `identity/tests` covers.
 
-use super::show::{ModelTicketState, ModelShowtime};
+use super::show::{ModelShowtime, ModelTicketState};
 use super::{Model, bounds, check_len};
 use crate::identity::account_store::AccountStore;
 use crate::*;
@@ -199,8 +199,12 @@ impl Model {
             self.people.merged_guests.extend(coming.into_iter().map(|user| (user, heir)));
         }
         for &id in showtimes {
-            let Some(show) = self.shows.get(&id).filter(|_| self.owning_account(former) == heir).cloned() else { continue };
-            for user in self.users_by_relevance(id, heir).into_iter().filter(|user| show.has_queue_position(*user)).skip(1) {
+            let Some(show) = self.shows.get(&id).filter(|_| self.owning_account(former) == heir).cloned() else {
+                continue;
+            };
+            for user in
+                self.users_by_relevance(id, heir).into_iter().filter(|user| show.has_queue_position(*user)).skip(1)
+            {
                 if let Some((number, ModelTicketState::InLine | ModelTicketState::Requeued)) = show.last_ticket(user) {
                     self.leave(&LeaveQueue { showtime: id, user, ticket: TicketNumber(number) }).unwrap();
                 }
@@ -223,8 +227,9 @@ impl Model {
             is_of_organisation && has_address(order, address) && order.placed_at <= until
         };
         let all = 0..self.orders.len();
-        let found =
-            Vec::from_iter(all.clone().filter(|&it| is_meant(self, it) && !is_open(&self.orders[it])).take(BATCH_LEN_MAX));
+        let found = Vec::from_iter(
+            all.clone().filter(|&it| is_meant(self, it) && !is_open(&self.orders[it])).take(BATCH_LEN_MAX),
+        );
         found.iter().for_each(|index| self.anonymise_order(*index));
         Outcome::Mended { count: found.len() as u64, has_more: all.into_iter().any(|index| is_meant(self, index)) }
     }
@@ -232,7 +237,8 @@ impl Model {
     fn purge_showtime(&mut self, id: ShowtimeId, what: ErasureLevel, from: u64) -> Result<Outcome, Refusal> {
         self.show(id)?;
         let ModelIdentity { claims, passed, .. } = &mut self.people;
-        let keys = Vec::from_iter(claims.keys().chain(passed.keys()).copied().filter(|key| key.0 == id).take(BATCH_LEN_MAX));
+        let keys =
+            Vec::from_iter(claims.keys().chain(passed.keys()).copied().filter(|key| key.0 == id).take(BATCH_LEN_MAX));
         claims.retain(|key, _| !keys.contains(key));
         passed.retain(|key, _| !keys.contains(key));
         if keys.len() == BATCH_LEN_MAX {
@@ -276,7 +282,9 @@ impl Model {
                     ResourceId::Hold(id) => self.holder(id).map(|holder| holder.user),
                     ResourceId::Order(id) => self.orders.iter().find(|order| order.order == id).map(|order| order.user),
                 };
-                PeopleAnswer::Acting(owner.filter(|owner| self.with_merged_guests(user).contains(owner)).unwrap_or(user))
+                PeopleAnswer::Acting(
+                    owner.filter(|owner| self.with_merged_guests(user).contains(owner)).unwrap_or(user),
+                )
             }
             PeopleQuery::Traces(user) => {
                 let knows = |id: ShowtimeId, user: UserId| {

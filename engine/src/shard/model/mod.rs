@@ -31,10 +31,10 @@ use group::{IdempotencyRecord, ModelSink};
 use holds::ModelHold;
 use relays::{ModelLane, ModelLease, ModelLog};
 use sha2::{Digest, Sha256};
+pub(crate) use show::ModelShowtime;
 #[cfg(test)]
 pub(crate) use show::ModelTicket;
 pub(crate) use show::ModelTicketState;
-pub(crate) use show::ModelShowtime;
 use std::collections::{BTreeMap, BTreeSet};
 use waitlist::ModelEntry;
 
@@ -329,7 +329,8 @@ impl Model {
                 ModelTimer::Lots(id) => self.draw_positions(id),
                 ModelTimer::Opening(id) => self.open_on_time(id),
                 ModelTimer::Closing(id) => self.close(id),
-                ModelTimer::Order(id) if self.preserve_holds_if_closed(self.orders[id.counter() as usize - 1].showtime) => {}
+                ModelTimer::Order(id)
+                    if self.preserve_holds_if_closed(self.orders[id.counter() as usize - 1].showtime) => {}
                 ModelTimer::Hold(id) if self.preserve_holds_if_closed(self.holds[&id].showtime) => {}
                 ModelTimer::Order(id) => self.expire_order(id),
                 ModelTimer::Hold(id) => self.expire_hold(id),

@@ -63,7 +63,12 @@ fn is_ignored(order: &OrderView, slot: usize, outcome: PaymentOutcome) -> bool {
 }
 
 /// Records a bounced refund: permanently among the older payments, and in the order if there is room.
-fn store_bounced_refund(order: &mut OrderView, older: &mut Vec<(OrderId, PaymentView)>, slot: usize, refund: PaymentView) {
+fn store_bounced_refund(
+    order: &mut OrderView,
+    older: &mut Vec<(OrderId, PaymentView)>,
+    slot: usize,
+    refund: PaymentView,
+) {
     older.retain(|(of, other)| (*of, other.payment) != (order.order, refund.payment));
     older.push((order.order, refund.clone()));
     if slot == OLDER {
@@ -299,7 +304,8 @@ impl Model {
         if args.outcome == PaymentOutcome::Succeeded && args.amount.amount == 0 && !costs_nothing {
             return Err(bounds("amount", "0 pays for nothing but a free order, in its currency"));
         }
-        let Some(slot) = payment_slot(&order, &self.older_payments, args.payment, args.outcome, args.amount, false)? else {
+        let Some(slot) = payment_slot(&order, &self.older_payments, args.payment, args.outcome, args.amount, false)?
+        else {
             return Ok(Outcome::PaymentKnown { payment: args.payment, order: Box::new(order) });
         };
         if is_ignored(&order, slot, args.outcome) {
@@ -329,7 +335,8 @@ impl Model {
         }
         let showtime = order.showtime;
         let there = args.amount.amount + order.refund_due.amount;
-        let is_right = args.amount == order.total || adds_up && !is_foreign && (1..=there).contains(&order.total.amount);
+        let is_right =
+            args.amount == order.total || adds_up && !is_foreign && (1..=there).contains(&order.total.amount);
         let was_canceled =
             self.payment_history.get(&args.order).is_some_and(|payment_history| payment_history.was_canceled);
         let is_canceled = self.level >= 3 && (was_canceled || order.state == OrderState::Canceled);
@@ -414,7 +421,8 @@ impl Model {
     /// Whether the order's seats fit within the buyer's limit.
     fn is_within_buyer_limit(&self, order: &OrderView) -> bool {
         let id = order.showtime;
-        self.taken_by_linked_users(id, order.user) + count_places(&order.places) <= self.shows[&id].sale.seats_per_buyer_max
+        self.taken_by_linked_users(id, order.user) + count_places(&order.places)
+            <= self.shows[&id].sale.seats_per_buyer_max
     }
 
     /// Sells the seats of an order.
@@ -603,7 +611,8 @@ impl Model {
         if known.is_some_and(|known| known.state == TransactionState::Failed) {
             return Ok(Outcome::PaymentKnown { payment: args.refund, order: Box::new(order) });
         }
-        let Some(slot) = payment_slot(&order, &self.older_payments, args.refund, args.outcome, args.amount, true)? else {
+        let Some(slot) = payment_slot(&order, &self.older_payments, args.refund, args.outcome, args.amount, true)?
+        else {
             return Ok(Outcome::PaymentKnown { payment: args.refund, order: Box::new(order) });
         };
         let foreign = order.foreign.iter().position(|f| f.captured.currency == args.amount.currency);

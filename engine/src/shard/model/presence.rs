@@ -1,6 +1,6 @@
 //! Model of buyer presence, seat availability for the queue, and outages.
 
-use super::show::{ModelTicketState, ModelShowtime};
+use super::show::{ModelShowtime, ModelTicketState};
 use super::{Model, bounds, count_places};
 use crate::*;
 
@@ -23,8 +23,11 @@ impl Model {
         for id in self.shows.keys().copied().collect::<Vec<_>>() {
             let held: Vec<&super::ModelHold> = self.holds.values().filter(|hold| hold.showtime == id).collect();
             let sold = self.orders.iter().filter(|order| order.showtime == id && order.state == OrderState::Completed);
-            let taken: u32 =
-                held.iter().map(|hold| count_places(&hold.places)).chain(sold.map(|order| count_places(&order.places))).sum();
+            let taken: u32 = held
+                .iter()
+                .map(|hold| count_places(&hold.places))
+                .chain(sold.map(|order| count_places(&order.places)))
+                .sum();
             let with_tickets: Vec<u64> = held.iter().filter_map(|hold| hold.ticket).map(|ticket| ticket.0).collect();
 
             let show = &self.shows[&id];

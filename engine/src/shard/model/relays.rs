@@ -160,7 +160,9 @@ impl Model {
 
     fn store_log(&mut self, mut log: ModelLog) {
         let len = |tries: &[DeliveryAttempt]| tries.iter().map(|tried| codec::encode(tried).len()).sum::<usize>();
-        while log.attempts.len() > self.bounds.delivery_attempts_max || log.attempts.len() > 1 && len(&log.attempts) > 65_536 {
+        while log.attempts.len() > self.bounds.delivery_attempts_max
+            || log.attempts.len() > 1 && len(&log.attempts) > 65_536
+        {
             log.attempts.remove(0);
         }
         self.logs.retain(|other| (&other.sink, other.receiver) != (&log.sink, log.receiver));
@@ -241,14 +243,19 @@ impl Model {
 
     fn redeliver(&mut self, args: &Redeliver) -> Result<Outcome, Refusal> {
         self.leases.get(&args.sink).ok_or(Refusal::NoSuchSink)?;
-        let tried = self.attempts_of(&args.sink, args.receiver).into_iter().rfind(|tried| tried.parcel.id() == args.parcel);
+        let tried =
+            self.attempts_of(&args.sink, args.receiver).into_iter().rfind(|tried| tried.parcel.id() == args.parcel);
         let message = tried.ok_or(Refusal::NoSuchDelivery)?.parcel;
         let lane = Lane { receiver: args.receiver, showtime: message.record.showtime, key: 0 };
         let failure = DeliveryFailure { next_at: None, why: String::new() };
         if !self.park(&args.sink, &ParkDelivery { lane, parcels: vec![message], setback: failure }) {
             return Err(Refusal::AtCapacity { what: "parked deliveries".into() });
         }
-        self.lanes.iter_mut().find(|parked| parked.is_selected(&args.sink, Lanes::One(lane))).unwrap().schedule_now(self.now);
+        self.lanes
+            .iter_mut()
+            .find(|parked| parked.is_selected(&args.sink, Lanes::One(lane)))
+            .unwrap()
+            .schedule_now(self.now);
         self.emit(None, Event::LanesMended { sink: args.sink.clone() });
         Ok(Outcome::Done)
     }

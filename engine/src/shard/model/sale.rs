@@ -1,7 +1,7 @@
 //! Model of showtime creation, sale settings, and opening and closing the queue.
 
 use super::show::ModelTicket;
-use super::{Model, ModelTicketState, ModelShowtime, bounds};
+use super::{Model, ModelShowtime, ModelTicketState, bounds};
 use crate::*;
 use sha2::{Digest, Sha256};
 
@@ -300,7 +300,8 @@ impl Model {
         let paying: Vec<TicketNumber> =
             self.holds.values().filter(|hold| hold.showtime == id).filter_map(|hold| hold.ticket).collect();
         let show = self.show_mut(id);
-        let nobody_waits = show.count_in_state(ModelTicketState::InLine) + show.count_in_state(ModelTicketState::Requeued) == 0;
+        let nobody_waits =
+            show.count_in_state(ModelTicketState::InLine) + show.count_in_state(ModelTicketState::Requeued) == 0;
         let mut tickets = Vec::new();
         for (ticket, number) in show.tickets.iter_mut().zip((1..).map(TicketNumber)) {
             let was_claimed = matches!(ticket.at, ModelTicketState::Shopping(_));

@@ -240,7 +240,10 @@ impl ModelShowtime {
     }
 
     pub(super) fn wrong_state(&self) -> Refusal {
-        Refusal::WrongQueueState { state: self.state, opens_at: self.sale.opens_at.filter(|_| self.is_before_opening()) }
+        Refusal::WrongQueueState {
+            state: self.state,
+            opens_at: self.sale.opens_at.filter(|_| self.is_before_opening()),
+        }
     }
 
     /// The price of these places.
@@ -410,7 +413,8 @@ impl ModelShowtime {
             return None;
         }
         // The first millisecond with enough credit.
-        let missing = CREDIT_PER_CALL.saturating_sub(self.credit).div_ceil(u128::from(self.sale.admission.rate_per_minute));
+        let missing =
+            CREDIT_PER_CALL.saturating_sub(self.credit).div_ceil(u128::from(self.sale.admission.rate_per_minute));
         let at = self.credit_at + Millis(missing as u64);
         Some(self.stepped_at.map_or(at, |stepped| at.max(stepped + Millis(20))))
     }

@@ -76,7 +76,13 @@ impl Model {
     }
 
     /// Applies the recorded outcome to a transaction.
-    pub(super) fn apply_outcome(&mut self, order: OrderId, of: (PaymentId, bool), outcome: PaymentOutcome, amount: Money) {
+    pub(super) fn apply_outcome(
+        &mut self,
+        order: OrderId,
+        of: (PaymentId, bool),
+        outcome: PaymentOutcome,
+        amount: Money,
+    ) {
         let kind = if of.1 { Refund } else { Payment };
         let Some(mut known) = self.find(order, of.0).filter(|known| known.kind == kind) else { return };
         if outcome == PaymentOutcome::Succeeded {
@@ -178,7 +184,13 @@ impl Model {
         if ![Dispute, OutsideRefund].contains(&args.kind) || rank(args.state).is_none() {
             return Err(bounds("kind", "it is no withdrawal"));
         }
-        let mut fresh = Transaction::new(args.id, args.kind, &self.require_transaction(args.order, args.of)?.way, args.amount, self.now);
+        let mut fresh = Transaction::new(
+            args.id,
+            args.kind,
+            &self.require_transaction(args.order, args.of)?.way,
+            args.amount,
+            self.now,
+        );
         (fresh.of, fresh.moved_at, fresh.reference) = (Some(args.of), Some(self.now), args.reference.clone());
         let mut known = self.find(args.order, args.id).unwrap_or(fresh);
         if known.kind != args.kind {

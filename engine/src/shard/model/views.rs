@@ -1,7 +1,7 @@
 //! The model's answers to all queries.
 
 use super::Model;
-use super::show::{ModelTicketState, ModelShowtime};
+use super::show::{ModelShowtime, ModelTicketState};
 use crate::*;
 use std::collections::BTreeMap;
 
@@ -23,7 +23,9 @@ impl Model {
             user: ticket.user,
             state: match ticket.at {
                 _ if is_closed => TicketState::Closed,
-                ModelTicketState::InLine | ModelTicketState::Requeued if show.is_before_opening() => TicketState::Prequeue,
+                ModelTicketState::InLine | ModelTicketState::Requeued if show.is_before_opening() => {
+                    TicketState::Prequeue
+                }
                 ModelTicketState::InLine | ModelTicketState::Requeued => TicketState::Waiting,
                 ModelTicketState::Called(_) => TicketState::Called,
                 ModelTicketState::Shopping(_) => TicketState::Shopping,
@@ -270,7 +272,11 @@ impl Model {
             joined: show.tickets.len() as u64,
             cursor: show.cursor,
             active: show.active(),
-            rate_achieved: if show.stalled_secs(self.now, self.level).is_some() { 0 } else { show.rate_achieved(self.now) },
+            rate_achieved: if show.stalled_secs(self.now, self.level).is_some() {
+                0
+            } else {
+                show.rate_achieved(self.now)
+            },
             message: show.message.clone(),
             availability: self.category_counts(id),
             sale: show.sale.clone(),

@@ -55,7 +55,8 @@ impl Shard {
             check_email(to)?;
         }
 
-        events.push_group(Event::ErrandAsked { organisation: args.organisation, errand: Box::new(args.errand.clone()) });
+        events
+            .push_group(Event::ErrandAsked { organisation: args.organisation, errand: Box::new(args.errand.clone()) });
         Ok(Outcome::Stored { version: self.state.journal.last_sequence() + 1 })
     }
 

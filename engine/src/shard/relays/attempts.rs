@@ -43,7 +43,8 @@ impl Relays {
 impl Shard {
     pub(crate) fn redeliver(&mut self, args: &Redeliver, events: &mut Events) -> Result<Outcome, Refusal> {
         let sink = self.relays.number(&args.sink).ok_or(Refusal::NoSuchSink)?;
-        let attempt = self.relays.attempts_of(&args.sink, args.receiver).iter().rfind(|it| it.parcel.id() == args.parcel);
+        let attempt =
+            self.relays.attempts_of(&args.sink, args.receiver).iter().rfind(|it| it.parcel.id() == args.parcel);
         let message = attempt.ok_or(Refusal::NoSuchDelivery)?.parcel.clone();
         let (now, lane) = (self.state.now, Lane { receiver: args.receiver, showtime: message.record.showtime, key: 0 });
         let failure = DeliveryFailure { next_at: Some(now), why: String::new() };

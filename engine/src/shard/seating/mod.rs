@@ -114,7 +114,8 @@ impl Seats {
         let seats = vec![Seat::default(); layout.len()];
         let dirty = PageSet::full(seats.len().div_ceil(PAGE_LEN));
         let rooms = std::iter::repeat_with(|| None).take(1 + counts.len()).collect();
-        let mut seats = Self { seats, layout, free: Vec::new(), counts, dirty, best_runs: Vec::new(), free_seat_caches: rooms };
+        let mut seats =
+            Self { seats, layout, free: Vec::new(), counts, dirty, best_runs: Vec::new(), free_seat_caches: rooms };
         seats.rebuild_free_bitmap();
         seats
     }

@@ -217,7 +217,13 @@ pub(in crate::shard) fn parse_key(table: u8, row: &Row) -> Result<(ShowtimeId, u
         TABLE_PROGRESS | TABLE_AREAS | TABLE_BLOCKS | TABLE_OFFERS | TABLE_ACCESSIBLE | TABLE_DRAW_TIMES
         | TABLE_ADDRESSES | TABLE_CLOSING | TABLE_AREA_SIZES | TABLE_EARLIER_PRICES | TABLE_CANCELLATION
         | TABLE_TRANSFER | TABLE_CALLS | TABLE_ATTENDANCE => (row.key_parts::<1>()?[0], 0),
-        TABLE_SEATS | TABLE_EXTENDED | TABLE_TICKETS | TABLE_SEGMENTS | TABLE_ROOTS | TABLE_LAST_SEEN | TABLE_RETURNED
+        TABLE_SEATS
+        | TABLE_EXTENDED
+        | TABLE_TICKETS
+        | TABLE_SEGMENTS
+        | TABLE_ROOTS
+        | TABLE_LAST_SEEN
+        | TABLE_RETURNED
         | TABLE_TICKETS_THAT_HELD => row.key_parts::<2>()?.into(),
         _ => return Err(row.corrupt("an unknown table")),
     };

@@ -317,7 +317,8 @@ fn out_of_range_hold_number_fails_to_load() {
 fn invalid_waitlist_request_fails_to_load() {
     let world = world_with_sales();
     type SeatRequest = (u32, Option<u16>);
-    let wishes: [SeatRequest; 6] = [(0, None), (0, Some(2)), (101, None), (u32::MAX, None), (5, Some(3)), (0, Some(60_000))];
+    let wishes: [SeatRequest; 6] =
+        [(0, None), (0, Some(2)), (101, None), (u32::MAX, None), (5, Some(3)), (0, Some(60_000))];
     for ((quantity, category), together) in wishes.into_iter().flat_map(|wish| [(wish, true), (wish, false)]) {
         let mut shard = load(Bounds::SMALL, world.shard.rows()).unwrap();
         let wish = (quantity, category, together);

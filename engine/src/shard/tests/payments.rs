@@ -192,7 +192,9 @@ impl Expected {
                 };
                 (text, PRICE)
             }
-            PaymentEvent::Failure(id) if self.succeeded.contains(&id) || self.failed.contains(&id) => return Reply::Duplicate,
+            PaymentEvent::Failure(id) if self.succeeded.contains(&id) || self.failed.contains(&id) => {
+                return Reply::Duplicate;
+            }
             PaymentEvent::Failure(id) => {
                 self.failed.push(id);
                 ("failure", 0)
@@ -210,7 +212,9 @@ impl Expected {
             PaymentEvent::TimeRunsOut => ("time runs out", 0),
             PaymentEvent::BuyerCancels => ("buyer cancels", 0),
             PaymentEvent::OrganiserRefunds => ("organiser refunds all", self.seats_left * SEAT_PRICE),
-            PaymentEvent::OrganiserRefundsSeat if self.seats_left > 1 => ("organiser refunds one seat of several", SEAT_PRICE),
+            PaymentEvent::OrganiserRefundsSeat if self.seats_left > 1 => {
+                ("organiser refunds one seat of several", SEAT_PRICE)
+            }
             PaymentEvent::OrganiserRefundsSeat => ("organiser refunds the last seat", SEAT_PRICE),
             // If nothing is due, there is nothing to confirm.
             PaymentEvent::RefundConfirmed if self.owed == 0 => return Reply::MoreThanDue,
@@ -436,7 +440,11 @@ impl OrderUnderTest {
 }
 
 /// Runs one sequence, and compares only after its last step: each prefix is tested as a separate sequence.
-fn run_sequence(table: &BTreeMap<(String, String), (String, String)>, sequence: &[PaymentEvent], channel: Option<&'static str>) {
+fn run_sequence(
+    table: &BTreeMap<(String, String), (String, String)>,
+    sequence: &[PaymentEvent],
+    channel: Option<&'static str>,
+) {
     let mut actual = OrderUnderTest::new(channel);
     let mut expected = Expected::new();
     for (news, step) in sequence.iter().zip(0..) {

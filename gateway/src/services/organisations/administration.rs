@@ -84,7 +84,8 @@ impl OrganisationService {
         if self.list_organisations().await?.iter().any(|org| org.name == name && org.id != organisation) {
             return Err(out_of_bounds("name", "already used by another organisation"));
         }
-        let request = UpdateOrganisation { by: caller.user, organisation, expected_version: None, name: name.to_owned() };
+        let request =
+            UpdateOrganisation { by: caller.user, organisation, expected_version: None, name: name.to_owned() };
         self.ctx
             .cluster
             .directory(RequestId(self.ctx.ids.draw()), DirectoryCommand::UpdateOrganisation(request))

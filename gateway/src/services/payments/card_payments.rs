@@ -59,7 +59,8 @@ impl PaymentService {
         let WriteResult { value: order, replayed, index } =
             self.record_payment(id, payment, (outcome, order.total), request).await?;
         let order_with_showtime = self.ctx.with_showtime(order, name).await?;
-        if !replayed && outcome == PaymentOutcome::Succeeded && order_with_showtime.order.state == OrderState::Completed {
+        if !replayed && outcome == PaymentOutcome::Succeeded && order_with_showtime.order.state == OrderState::Completed
+        {
             order_with_showtime.showtime.record_write(SeatWrite::Purchased(id));
         }
         Ok(WriteResult { value: CardPaymentResult { payment, outcome, order_with_showtime }, replayed, index })
@@ -206,7 +207,8 @@ impl PaymentService {
 
     /// Wakes the reconciler if the order has a refund due, instead of waiting for the next round.
     pub(in crate::services) fn expedite_refund(&self, order: &OrderView) {
-        let owes_foreign_currency = order.foreign.iter().any(|foreign| foreign.captured.amount > foreign.refunded.amount);
+        let owes_foreign_currency =
+            order.foreign.iter().any(|foreign| foreign.captured.amount > foreign.refunded.amount);
         if order.refund_due.amount > 0 || owes_foreign_currency {
             self.ctx.due_groups.add(order.order.group());
         }

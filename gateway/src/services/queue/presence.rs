@@ -55,7 +55,11 @@ impl QueueService {
         }
     }
 
-    async fn report_showtime_presence(&self, showtime: ShowtimeId, received: &[ActiveBuyer]) -> Result<(), ServiceError> {
+    async fn report_showtime_presence(
+        &self,
+        showtime: ShowtimeId,
+        received: &[ActiveBuyer],
+    ) -> Result<(), ServiceError> {
         let status = self.ctx.cache.showtime(showtime).await?.status().await?.view;
         let has_queue = matches!(status.method(), Method::Draw | Method::Fifo);
         let is_inside = |buyer: &ActiveBuyer| matches!(buyer.ticket, KnownTicketState::Inside(_));
@@ -75,11 +79,12 @@ impl QueueService {
 
     /// The queue tickets of the admitted buyers. Tickets whose state is uncertain are read from the shard.
     async fn admitted_tickets(&self, status: &ShowtimeView, received: &[ActiveBuyer]) -> BTreeSet<TicketNumber> {
-        let (unsure, sure): (Vec<ActiveBuyer>, Vec<ActiveBuyer>) = received.iter().partition(|buyer| match buyer.ticket {
-            KnownTicketState::Unknown => true,
-            KnownTicketState::Waiting(place) => place <= status.cursor,
-            KnownTicketState::Inside(_) | KnownTicketState::Outside => buyer.is_stale,
-        });
+        let (unsure, sure): (Vec<ActiveBuyer>, Vec<ActiveBuyer>) =
+            received.iter().partition(|buyer| match buyer.ticket {
+                KnownTicketState::Unknown => true,
+                KnownTicketState::Waiting(place) => place <= status.cursor,
+                KnownTicketState::Inside(_) | KnownTicketState::Outside => buyer.is_stale,
+            });
         let read = stream::iter(unsure.into_iter().take(READ_MAX)).map(|buyer| async move {
             let query = ShardQuery::TicketOf { showtime: status.showtime, user: buyer.user };
             match self.ctx.cluster.ask_shard(status.showtime.group(), &query, Consistency::AppliedMin(0)).await {

@@ -53,8 +53,9 @@ impl SalesService {
         let (organiser, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         let cancel = async |showtime: &Showtime, key: &IdempotencyKey| {
             let request = CancelShowtime { showtime: showtime.id(), reason: reason.to_owned() };
-            let written =
-                self.update_showtime_terms(showtime, organiser.user, key, ShardCommand::CancelShowtime(request)).await?;
+            let written = self
+                .update_showtime_terms(showtime, organiser.user, key, ShardCommand::CancelShowtime(request))
+                .await?;
             tracing::info!(showtime = %showtime.id(), by = %organiser.user, "showtime cancelled");
             self.ctx.due_groups.add(showtime.group());
             Ok::<_, ServiceError>(written)

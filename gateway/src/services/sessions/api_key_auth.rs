@@ -72,8 +72,11 @@ impl SessionService {
             UserId(fingerprint(&[id.to_string().as_bytes()])),
             Grant::Access { role: Role::Staff, organisation: Some(id.0) },
         );
-        let caller =
-            Caller { via: AuthSource::Key(id.1), scopes: Scopes(key.scopes), ..Caller::without_staff_role(user, grant, false) };
+        let caller = Caller {
+            via: AuthSource::Key(id.1),
+            scopes: Scopes(key.scopes),
+            ..Caller::without_staff_role(user, grant, false)
+        };
         Ok(Verified {
             caller,
             issued_at: 0,

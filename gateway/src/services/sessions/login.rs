@@ -50,7 +50,10 @@ impl IssuedSession {
     /// The session's user, with a buyer's permissions.
     pub(crate) fn caller(&self) -> Caller {
         let grant = Grant::Access { role: Role::Customer, organisation: None };
-        Caller { via: AuthSource::Session(self.user, self.session), ..Caller::without_staff_role(self.user, grant, false) }
+        Caller {
+            via: AuthSource::Session(self.user, self.session),
+            ..Caller::without_staff_role(self.user, grant, false)
+        }
     }
 }
 

@@ -15,8 +15,9 @@ const TOTP_SECRET: &[u8; 20] = b"12345678901234567890";
 /// Whether a command only writes the audit log.
 pub fn is_audit_log_command(group: GroupId, envelope: &[u8]) -> bool {
     let command = || codec::decode::<Envelope<DirectoryCommand>>(envelope).unwrap().command;
-    let is_it =
-        |request: &StaffCommand| matches!(request, StaffCommand::Team(_, _, TeamChange::Begin(..) | TeamChange::Conclude(..)));
+    let is_it = |request: &StaffCommand| {
+        matches!(request, StaffCommand::Team(_, _, TeamChange::Begin(..) | TeamChange::Conclude(..)))
+    };
     group == GroupId::DIRECTORY && matches!(command(), DirectoryCommand::Staff(request) if is_it(&request))
 }
 

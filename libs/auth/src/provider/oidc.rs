@@ -136,7 +136,12 @@ fn verify_signature(token: &str, keys: &[Value]) -> Option<Value> {
     serde_json::from_slice(&BASE64_URL_SAFE_NO_PAD.decode(message.split_once('.')?.1).ok()?).ok()
 }
 
-fn validated_subject<'a>(claims: &'a Value, provider: &Provider, nonce: &str, now_secs: u64) -> Result<&'a str, Failure> {
+fn validated_subject<'a>(
+    claims: &'a Value,
+    provider: &Provider,
+    nonce: &str,
+    now_secs: u64,
+) -> Result<&'a str, Failure> {
     let us = provider.client_id.as_str();
     let is_for_us = match claims["aud"].as_array() {
         Some(all) => all.iter().any(|one| one == us) && (all.len() == 1 || claims["azp"] == us),

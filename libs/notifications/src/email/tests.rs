@@ -39,8 +39,10 @@ fn every_kind_is_fully_translated() {
 fn user_input_is_escaped() {
     let wording =
         EmailTemplate { subject: "{name} & co".to_owned(), text: "<b>Hi</b> {name}\n\nhttps://a.example".to_owned() };
-    let facts =
-        BookingDetails { name: Some("<img src=\"cid:ticket-1.png\">{show}".to_owned()), ..sample_booking(Language::English) };
+    let facts = BookingDetails {
+        name: Some("<img src=\"cid:ticket-1.png\">{show}".to_owned()),
+        ..sample_booking(Language::English)
+    };
     let letter = Email::sample(EmailKind::Tickets, facts, Some(&wording), String::new()).unwrap();
     let html = letter.html_alone().unwrap();
     assert_eq!(letter.subject, "<img src=\"cid:ticket-1.png\">{show} & co");

@@ -134,7 +134,7 @@ fn expands_letter_and_row_ranges() {
         Hall | J | 1=Hall
         Hall | A-CC | 1=Hall
         problem line 6, column Seat: “1,3,...,8” does not say which seats the dots stand for
-        warning line 7, column Row: the span includes I or O: if the house has no such letter, write it like “A-H, J-N”
+        warning line 7, column Row: the span includes I or O: if the venue has no such letter, write it like “A-H, J-N”
         warning line 8, column Row: this is read as the name of one row: several are written like “A-C” or “1, 2”
     "#]],
     );

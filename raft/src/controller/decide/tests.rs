@@ -79,7 +79,8 @@ fn groups_that_wait_for_a_silent_node_do_not_block_others() {
     let directory = group(&[1, 2, 3], 1, &[1, 2, 3]);
     let to_other = group(&[1, 2, 5], 1, &[1, 2, 3]);
     let mut view = view(&states, vec![directory, to_silent(), to_silent(), to_silent(), to_other]);
-    view.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("it is led").learners = nodes([4, 5]);
+    view.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("it is led").learners =
+        nodes([4, 5]);
     let moves = |view: &View| {
         let steps = steps(view).into_iter();
         steps.filter(|step| !matches!(step, Step::Transfer { .. })).collect::<Vec<_>>()
@@ -335,7 +336,12 @@ fn nothing_is_placed_on_a_node_that_does_not_answer() {
 fn a_node_that_cannot_remove_its_replica_blocks_nothing() {
     let four = [(1, ACTIVE), (2, ACTIVE), (3, ACTIVE), (4, ACTIVE)];
     let mut left = view(&four, (0..3).map(|_| group(&[1, 2, 3], 1, &[1, 2, 3])).collect());
-    left.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("it is led").learners.insert(4);
+    left.groups
+        .get_mut(&GroupId(0))
+        .and_then(|group| group.leader_view.as_mut())
+        .expect("it is led")
+        .learners
+        .insert(4);
     left.groups.get_mut(&GroupId(1)).expect("it is there").hosts.insert(4, true);
     let drop = Step::Drop { group: GroupId(1), on: 4, seen: membership(5) };
     let transfer = Step::Transfer { group: GroupId(0), leader: 1, to: 2 };

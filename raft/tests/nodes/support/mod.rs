@@ -2,7 +2,7 @@
 
 mod slow_disk;
 
-use slow_disk::{Delay, IsDead, FreeSpace, SlowDisk};
+use slow_disk::{Delay, FreeSpace, IsDead, SlowDisk};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

@@ -88,7 +88,8 @@ impl QueueModel {
     /// Counts the buyers who use capacity. `holders` are the tickets with an active hold.
     pub(super) fn room(&self, holders: &BTreeSet<TicketNumber>) -> Occupancy {
         let mut room = Occupancy::default();
-        for (Ticket { heard: received, .. }, number) in self.tickets.iter().zip(1..).filter(|(ticket, _)| is_inside(ticket.state))
+        for (Ticket { heard: received, .. }, number) in
+            self.tickets.iter().zip(1..).filter(|(ticket, _)| is_inside(ticket.state))
         {
             let has_seats = holders.contains(&TicketNumber(number));
             let (is_there, may_be_there) = (has_seats || !received.may_be_gone, has_seats || !received.is_gone);

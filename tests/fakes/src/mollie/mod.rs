@@ -2,7 +2,7 @@
 
 pub(crate) mod objects;
 
-use crate::books::{Books, OutflowState, Outflow, Payment, Stage};
+use crate::books::{Books, Outflow, OutflowState, Payment, Stage};
 use crate::middleware::{Answer, Call, Refusal};
 use crate::text::{decimal, is_url};
 use serde_json::{Value, json};
@@ -50,7 +50,8 @@ fn create(books: &mut Books, call: &Call<'_>) -> Answer {
         Value::String(url) if is_url(url) => Ok(Some(url.clone())),
         _ => Err(invalid_field(field, format!("The {field} is invalid."))),
     };
-    let success_url = url("redirectUrl")?.ok_or_else(|| invalid_field("redirectUrl", "No redirect URL was provided."))?;
+    let success_url =
+        url("redirectUrl")?.ok_or_else(|| invalid_field("redirectUrl", "No redirect URL was provided."))?;
     let (cancel_url, notice_url) = (url("cancelUrl")?.unwrap_or_else(|| success_url.clone()), url("webhookUrl")?);
     let methods = match &body["method"] {
         Value::Null => &[][..],
@@ -92,7 +93,8 @@ fn refund(books: &mut Books, call: &Call<'_>, index: usize) -> Answer {
     if amount > payment.remaining() {
         return Err(invalid_field("amount.value", "The amount is higher than what remains of the payment."));
     }
-    let is_recent = |other: &&Outflow| other.flow != OutflowState::Undone && books.now < other.created_at + DUPLICATE_MILLIS;
+    let is_recent =
+        |other: &&Outflow| other.flow != OutflowState::Undone && books.now < other.created_at + DUPLICATE_MILLIS;
     if payment.refunds.iter().filter(is_recent).any(|other| other.amount == amount) {
         return Err(Refusal::new(409, "", "A duplicate refund has been detected"));
     }

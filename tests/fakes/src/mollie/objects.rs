@@ -1,6 +1,6 @@
 //! Mollie's resources, as JSON.
 
-use crate::books::{Books, OutflowState, Outflow, Payment, Stage, unreversed_total};
+use crate::books::{Books, Outflow, OutflowState, Payment, Stage, unreversed_total};
 use crate::middleware::Refusal;
 use crate::text;
 use serde_json::{Value, json};

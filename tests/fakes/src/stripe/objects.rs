@@ -1,6 +1,6 @@
 //! Stripe's objects, as JSON.
 
-use crate::books::{Books, OutflowState, Outflow, Payment, Stage};
+use crate::books::{Books, Outflow, OutflowState, Payment, Stage};
 use crate::middleware::Refusal;
 use serde_json::{Value, json};
 

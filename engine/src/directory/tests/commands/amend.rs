@@ -23,7 +23,12 @@ fn move_showtime_entry() -> Entry {
         verb: "move",
         read: |words| {
             let (showtime, at) = (script::showtime_id(&words.name()), script::millis(&words.option("to").unwrap()));
-            move_showtime_command(showtime, at, words.option("why").unwrap_or_default(), words.option("beside").is_some())
+            move_showtime_command(
+                showtime,
+                at,
+                words.option("why").unwrap_or_default(),
+                words.option("beside").is_some(),
+            )
         },
         samples: vec![(390, move_showtime_command(ShowtimeId::new(GroupId(1), 3), 900_000_000, "Storm".into(), true))],
         valid_cases: vec![(move_showtime_command(FIRST, 6_000, String::new(), false), |directory| {
@@ -68,7 +73,10 @@ fn change_profile_entry() -> Entry {
                 _ => ProfileOf::Event(words.event()),
             };
             let text = words.option("text").unwrap_or_default();
-            change_profile_command(of, (0..words.number("count").unwrap_or(1)).map(|number: u32| (format!("t{number}"), text.clone())))
+            change_profile_command(
+                of,
+                (0..words.number("count").unwrap_or(1)).map(|number: u32| (format!("t{number}"), text.clone())),
+            )
         },
         samples: vec![(391, change_profile_command(ProfileOf::Venue(VenueId(1)), age()))],
         valid_cases: vec![(change_profile_command(ProfileOf::Event(EventId(1)), age()), no_setup)],
@@ -81,9 +89,17 @@ fn change_profile_entry() -> Entry {
                         ProfileOf::Organisation(OrganisationId(9))),
                     others,
                 ),
-                exclusive_with(row!(ChangeProfile, "NoSuchVenue", |args| args.of = ProfileOf::Venue(VenueId(9))), others),
-                exclusive_with(row!(ChangeProfile, "NoSuchEvent", |args| args.of = ProfileOf::Event(EventId(9))), others),
-                row!(ChangeProfile, "AtCapacity", |args| args.texts.extend((0..16).map(|it| (it.to_string(), text_of_len(1))))),
+                exclusive_with(
+                    row!(ChangeProfile, "NoSuchVenue", |args| args.of = ProfileOf::Venue(VenueId(9))),
+                    others,
+                ),
+                exclusive_with(
+                    row!(ChangeProfile, "NoSuchEvent", |args| args.of = ProfileOf::Event(EventId(9))),
+                    others,
+                ),
+                row!(ChangeProfile, "AtCapacity", |args| args
+                    .texts
+                    .extend((0..16).map(|it| (it.to_string(), text_of_len(1))))),
             ]
         },
         generate: |dice, model| {
@@ -93,7 +109,10 @@ fn change_profile_entry() -> Entry {
                 _ => ProfileOf::Event(EventId(dice.number(model.last_event_number))),
             };
             let count = dice.pick(&[1, 2, 3, 17]);
-            change_profile_command(of, (0..count).map(|number| (number.to_string(), dice.text(0, 1_000))).collect::<Vec<_>>())
+            change_profile_command(
+                of,
+                (0..count).map(|number| (number.to_string(), dice.text(0, 1_000))).collect::<Vec<_>>(),
+            )
         },
     }
 }

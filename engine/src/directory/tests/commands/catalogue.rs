@@ -30,7 +30,9 @@ fn create_organisation_entry() -> Entry {
                 row!(CreateOrganisation, "AtCapacity", |world| fill_to_limit(world, |_| organisation()), |_ask| {}),
             ]
         },
-        generate: |dice, _| DirectoryCommand::CreateOrganisation(CreateOrganisation { by: ADMIN, name: dice.text(1, 200) }),
+        generate: |dice, _| {
+            DirectoryCommand::CreateOrganisation(CreateOrganisation { by: ADMIN, name: dice.text(1, 200) })
+        },
     }
 }
 
@@ -99,7 +101,12 @@ fn create_venue_entry() -> Entry {
             vec![
                 row!(CreateVenue, "OutOfBounds", |args| args.country = text_of_len(201)),
                 row!(CreateVenue, "NoSuchOrganisation", |args| args.organisation = OrganisationId(9)),
-                row!(CreateVenue, "AtCapacity", |world| fill_to_limit(world, |_| create_venue(OrganisationId(1))), |_ask| {}),
+                row!(
+                    CreateVenue,
+                    "AtCapacity",
+                    |world| fill_to_limit(world, |_| create_venue(OrganisationId(1))),
+                    |_ask| {}
+                ),
             ]
         },
         generate: |dice, model| {

@@ -107,7 +107,10 @@ fn rotate_token_key_entry() -> Entry {
                     row!(
                         RotateTokenKey,
                         "AtCapacity",
-                        |world| fill_to_limit(world, |number| rotate(Some(key(&number.to_string(), KeyAlgorithm::Rs256)))),
+                        |world| fill_to_limit(world, |number| rotate(Some(key(
+                            &number.to_string(),
+                            KeyAlgorithm::Rs256
+                        )))),
                         |_ask| {}
                     ),
                     &[],

@@ -66,7 +66,12 @@ fn register_sink_entry() -> Entry {
         refusal_cases: || {
             vec![
                 row!(RegisterSink, "OutOfBounds", |args| args.sink.clear()),
-                row!(RegisterSink, "AtCapacity", |world| fill_to_limit(world, |number| sink(&number.to_string())), |_ask| {}),
+                row!(
+                    RegisterSink,
+                    "AtCapacity",
+                    |world| fill_to_limit(world, |number| sink(&number.to_string())),
+                    |_ask| {}
+                ),
             ]
         },
         generate: |dice, _| DirectoryCommand::RegisterSink(RegisterSink { sink: dice.sink() }),

@@ -157,7 +157,10 @@ fn grant_role_entry() -> Entry {
         refusal_cases: || {
             vec![
                 row!(GrantRole, "OutOfBounds", |args| args.role = Role::Guest),
-                exclusive_with(row!(GrantRole, "NoSuchOrganisation", |args| args.organisation = Some(OrganisationId(99))), &[]),
+                exclusive_with(
+                    row!(GrantRole, "NoSuchOrganisation", |args| args.organisation = Some(OrganisationId(99))),
+                    &[],
+                ),
                 row!(GrantRole, "NoSuchUser", |args| args.user = UserId(9)),
                 row!(GrantRole, "VersionMismatch", |args| args.expected_version = Some(9)),
                 row!(
@@ -262,7 +265,12 @@ fn put_sign_in_entry() -> Entry {
                 row!(PutSignIn, "AlreadyExists", |world| run(world, put_sign_in(1_000)), |args| {
                     (args.secret_hash, args.user) = (1_000, UserId(99));
                 }),
-                row!(PutSignIn, "AtCapacity", |world| fill_to_limit(world, |number| put_sign_in(number.into())), |_ask| {}),
+                row!(
+                    PutSignIn,
+                    "AtCapacity",
+                    |world| fill_to_limit(world, |number| put_sign_in(number.into())),
+                    |_ask| {}
+                ),
             ]
         },
         generate: |dice, model| {

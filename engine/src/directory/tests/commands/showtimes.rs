@@ -273,9 +273,13 @@ fn archive_showtime_entry() -> Entry {
         )],
         refusal_cases: || {
             vec![
-                exclusive_with(row!(ArchiveShowtime, "NoSuchShowtime", |args| args.showtime = ShowtimeId(9)), &["InUse"]),
+                exclusive_with(
+                    row!(ArchiveShowtime, "NoSuchShowtime", |args| args.showtime = ShowtimeId(9)),
+                    &["InUse"],
+                ),
                 row!(ArchiveShowtime, "VersionMismatch", |args| args.expected_version = Some(9)),
-                row!(ArchiveShowtime, "InUse", |world| run(world, schedule(1, 100, 1)).unwrap(), |args| args.showtime =
+                row!(ArchiveShowtime, "InUse", |world| run(world, schedule(1, 100, 1)).unwrap(), |args| args
+                    .showtime =
                     ShowtimeId::new(GroupId(2), 2)),
             ]
         },

@@ -108,6 +108,8 @@ fn put_picture() -> Entry {
         },
         weight: 3,
         may_have_effect: |_, _| true,
-        generate: |dice, _, _| put_picture_command(dice.below(3), dice.below(3), dice.pick(&[0, 1, 1_500, 2_500, 4_000])),
+        generate: |dice, _, _| {
+            put_picture_command(dice.below(3), dice.below(3), dice.pick(&[0, 1, 1_500, 2_500, 4_000]))
+        },
     }
 }

@@ -251,7 +251,10 @@ fn extend_hold() -> Entry {
             vec![
                 // These refusals are mutually exclusive: a hold exists or not, and either has an order or can be
                 // extended.
-                exclusive_with(row!(ExtendHold, "NoSuchHold", |args| args.hold = unknown_hold()), &["HoldGone", "HoldHasOrder"]),
+                exclusive_with(
+                    row!(ExtendHold, "NoSuchHold", |args| args.hold = unknown_hold()),
+                    &["HoldGone", "HoldHasOrder"],
+                ),
                 exclusive_with(row!(ExtendHold, "NoSuchHold", |args| args.user = user_id("bob")), &["HoldGone"]),
                 row!(ExtendHold, "HoldGone", "5s ann release h1", |_ask| {}),
                 exclusive_with(row!(ExtendHold, "HoldHasOrder", "5s ann order h1", |_ask| {}), &["HoldGone"]),

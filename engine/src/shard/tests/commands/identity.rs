@@ -66,7 +66,11 @@ fn parse_identity_command(Line { words, who, user, showtime, .. }: Line<'_>) -> 
     })
 }
 
-fn random_identity_command(dice: &mut SeededRng, model: &Model, &Targets { showtime, user, .. }: &Targets) -> ShardCommand {
+fn random_identity_command(
+    dice: &mut SeededRng,
+    model: &Model,
+    &Targets { showtime, user, .. }: &Targets,
+) -> ShardCommand {
     let (other, organisation) =
         (UserId(1 + u128::from(dice.below(6))), OrganisationId(if dice.one_in(6) { 2 } else { 1 }));
     let (email, number) = (dice.pick(&["a@b.example", "A+x@b.example", "b@c.example"]), u128::from(dice.below(4)));

@@ -34,7 +34,7 @@ mod transactions;
 
 use super::*;
 use crate::precedence::{Case, Row, in_order, sorted_samples};
-use crate::shard::model::{Model, ModelTicketState, ModelShowtime};
+use crate::shard::model::{Model, ModelShowtime, ModelTicketState};
 use crate::test_rng::SeededRng;
 use any::Targets;
 use std::sync::LazyLock;
@@ -201,7 +201,11 @@ pub(super) fn script(world: &mut World, lines: &str) {
     }
 }
 
-pub(super) fn apply_request(world: &mut World, request: Option<RequestId>, command: ShardCommand) -> Result<Outcome, Refusal> {
+pub(super) fn apply_request(
+    world: &mut World,
+    request: Option<RequestId>,
+    command: ShardCommand,
+) -> Result<Outcome, Refusal> {
     world.shard.apply(world.shard.now(), &[Envelope { request, command }]).remove(0).result
 }
 

@@ -38,7 +38,10 @@ fn place_order() -> Entry {
                 row!(PlaceOrder, "OutOfBounds", |args| args.email = "nobody".into()),
                 exclusive_with(row!(PlaceOrder, "NoSuchHold", |args| args.user = user_id("bob")), &["HoldGone"]),
                 row!(PlaceOrder, "HoldGone", "5s ann release h1", |_ask| {}),
-                exclusive_with(row!(PlaceOrder, "HoldHasOrder", "5s ann order h1", |_ask| {}), &["HoldGone", "AtCapacity"]),
+                exclusive_with(
+                    row!(PlaceOrder, "HoldHasOrder", "5s ann order h1", |_ask| {}),
+                    &["HoldGone", "AtCapacity"],
+                ),
                 with_setup(row!(PlaceOrder, "AtCapacity", |_ask| {}), order_up_to_limit),
                 exclusive_with(
                     row!(PlaceOrder, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
@@ -87,9 +90,15 @@ fn place_named_order() -> Entry {
         refusal_cases: |_| {
             vec![
                 row!(PlaceNamedOrder, "OutOfBounds", |args| args.name = text_of_len(201)),
-                exclusive_with(row!(PlaceNamedOrder, "NoSuchHold", |args| args.order.user = user_id("bob")), &["HoldGone"]),
+                exclusive_with(
+                    row!(PlaceNamedOrder, "NoSuchHold", |args| args.order.user = user_id("bob")),
+                    &["HoldGone"],
+                ),
                 row!(PlaceNamedOrder, "HoldGone", "5s ann release h1", |_ask| {}),
-                exclusive_with(row!(PlaceNamedOrder, "HoldHasOrder", "5s ann order h1", |_ask| {}), &["HoldGone", "AtCapacity"]),
+                exclusive_with(
+                    row!(PlaceNamedOrder, "HoldHasOrder", "5s ann order h1", |_ask| {}),
+                    &["HoldGone", "AtCapacity"],
+                ),
                 with_setup(row!(PlaceNamedOrder, "AtCapacity", |_ask| {}), order_up_to_limit),
                 exclusive_with(
                     row!(PlaceNamedOrder, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
@@ -119,7 +128,10 @@ fn rename_order() -> Entry {
             ShardCommand::RenameOrder(RenameOrder { order: parse_order(words), name: words[1..].join(" ") })
         },
         samples: vec![(140, ShardCommand::RenameOrder(RenameOrder { order: ORDER, name: text() }))],
-        valid_cases: vec![(ShardCommand::RenameOrder(RenameOrder { order: ORDER, name: "Ann Byrne".into() }), no_setup)],
+        valid_cases: vec![(
+            ShardCommand::RenameOrder(RenameOrder { order: ORDER, name: "Ann Byrne".into() }),
+            no_setup,
+        )],
         refusal_cases: |_| {
             vec![
                 row!(RenameOrder, "OutOfBounds", |args| args.name = "\u{7}".into()),
@@ -232,7 +244,10 @@ fn give_up_payment() -> Entry {
             ShardCommand::GiveUpPayment(GiveUpPayment { order: parse_order(words), payment })
         },
         samples: vec![(100, ShardCommand::GiveUpPayment(GiveUpPayment { order: ORDER, payment: PaymentId(3) }))],
-        valid_cases: vec![(ShardCommand::GiveUpPayment(GiveUpPayment { order: ORDER, payment: PaymentId(7) }), no_setup)],
+        valid_cases: vec![(
+            ShardCommand::GiveUpPayment(GiveUpPayment { order: ORDER, payment: PaymentId(7) }),
+            no_setup,
+        )],
         refusal_cases: |_| vec![row!(GiveUpPayment, "NoSuchOrder", |args| args.order = OrderId::new(GROUP, 9))],
         weight: 6,
         may_have_effect: |model, _| has_order(model, OrderState::PendingPayment),
@@ -352,7 +367,12 @@ fn refund_part() -> Entry {
                     SeatChoice::Best(_) => panic!("an order has no best seats"),
                 },
             };
-            ShardCommand::RefundPart(RefundPart { order: parse_order(&words), part, keeps_places, reason: "asked".into() })
+            ShardCommand::RefundPart(RefundPart {
+                order: parse_order(&words),
+                part,
+                keeps_places,
+                reason: "asked".into(),
+            })
         },
         samples: vec![
             (190, refund_part_command(ORDER, OrderPart::Amount(eur(700)), true, "some text")),
@@ -361,7 +381,9 @@ fn refund_part() -> Entry {
             (220, refund_part_command(ORDER, OrderPart::Whole, false, "some text")),
         ],
         valid_cases: vec![
-            (refund_part_command(ORDER, OrderPart::Whole, false, "asked"), |world| script(world, "5s eve pay o1 p1 ok 10000")),
+            (refund_part_command(ORDER, OrderPart::Whole, false, "asked"), |world| {
+                script(world, "5s eve pay o1 p1 ok 10000")
+            }),
             (refund_part_command(ORDER, OrderPart::Seats(seats(&["A3"])), false, "asked"), |world| {
                 script(world, "5s eve pay o1 p1 ok 10000")
             }),

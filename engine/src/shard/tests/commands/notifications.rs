@@ -49,7 +49,9 @@ fn set_language_command(order: OrderId, language: LanguageCode) -> ShardCommand 
 fn set_language() -> Entry {
     Entry {
         verb: "language",
-        read: |Line { words, .. }| set_language_command(parse_order(words), LanguageCode(words[1].as_bytes().try_into().unwrap())),
+        read: |Line { words, .. }| {
+            set_language_command(parse_order(words), LanguageCode(words[1].as_bytes().try_into().unwrap()))
+        },
         samples: vec![(8_300, set_language_command(ORDER, GERMAN))],
         valid_cases: vec![(set_language_command(ORDER, GERMAN), no_setup)],
         refusal_cases: |_| {
@@ -126,7 +128,9 @@ fn set_start_command(showtime: ShowtimeId, starts_at: u64, version: u64) -> Shar
 fn set_start() -> Entry {
     Entry {
         verb: "start",
-        read: |Line { words, showtime, .. }| set_start_command(showtime, parse_time(words[0]), words[1][1..].parse().unwrap()),
+        read: |Line { words, showtime, .. }| {
+            set_start_command(showtime, parse_time(words[0]), words[1][1..].parse().unwrap())
+        },
         samples: vec![(8_320, set_start_command(SHOWTIME, 2 * DAY, 2))],
         valid_cases: vec![(set_start_command(SHOWTIME, 2 * DAY, 2), no_setup)],
         refusal_cases: |_| vec![row!(SetStart, "NoSuchShowtime", |args| args.showtime = unknown_showtime())],
@@ -195,7 +199,9 @@ fn bounce_command(order: OrderId, address: Option<String>, why: &str) -> ShardCo
 fn note_mail_bounce() -> Entry {
     Entry {
         verb: "undelivered",
-        read: |Line { words, .. }| bounce_command(parse_order(words), value_of(words, "to").map(str::to_owned), words[1]),
+        read: |Line { words, .. }| {
+            bounce_command(parse_order(words), value_of(words, "to").map(str::to_owned), words[1])
+        },
         samples: vec![(8_350, bounce_command(ORDER, Some("a@b.example".into()), "full"))],
         valid_cases: vec![(bounce_command(ORDER, None, "full"), no_setup)],
         refusal_cases: |_| {
@@ -207,7 +213,9 @@ fn note_mail_bounce() -> Entry {
         },
         weight: 2,
         may_have_effect: |model, _| !model.orders.is_empty(),
-        generate: |dice, _, of| bounce_command(of.order.0, dice.one_in(2).then(|| any_text(dice, 254)), &any_text(dice, 300)),
+        generate: |dice, _, of| {
+            bounce_command(of.order.0, dice.one_in(2).then(|| any_text(dice, 254)), &any_text(dice, 300))
+        },
     }
 }
 

@@ -69,7 +69,10 @@ fn leave_queue() -> Entry {
             vec![
                 row!(LeaveQueue, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
                 // Whichever ticket is named, one of the two reasons applies.
-                exclusive_with(row!(LeaveQueue, "NoSuchTicket", |args| args.ticket = TicketNumber(99)), &["TicketOver"]),
+                exclusive_with(
+                    row!(LeaveQueue, "NoSuchTicket", |args| args.ticket = TicketNumber(99)),
+                    &["TicketOver"],
+                ),
                 with_setup(row!(LeaveQueue, "TicketOver", |_ask| {}), |world| {
                     script(world, "5s org update session=1s; 5s org tick; 604s org tick");
                 }),
@@ -194,7 +197,8 @@ fn extend_session() -> Entry {
                 row!(ExtendSession, "WrongQueueState", "5s org close", |_ask| {}),
                 // Mutually exclusive: a ticket has only one state.
                 exclusive_with(
-                    row!(ExtendSession, "TicketOver", |args| (args.user, args.ticket) = (user_id("dan"), TicketNumber(2))),
+                    row!(ExtendSession, "TicketOver", |args| (args.user, args.ticket) =
+                        (user_id("dan"), TicketNumber(2))),
                     &["NotAdmitted"],
                 ),
                 row!(ExtendSession, "NotAdmitted", |args| (args.user, args.ticket) = (user_id("bob"), TicketNumber(5))),

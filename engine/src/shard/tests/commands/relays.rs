@@ -68,7 +68,8 @@ fn any_lane(dice: &mut SeededRng, model: &Model) -> Lane {
 fn any_message(dice: &mut SeededRng) -> OutboxMessage {
     let mut outbox_message = OutboxMessage { part: u64::from(dice.one_in(6)), ..message(1 + dice.below(5)) };
     if dice.one_in(6) {
-        outbox_message.record.event = Event::QueueMessageSet { text: Some(text_of_len(dice.pick(&[300, 1_500, 40_000]))) };
+        outbox_message.record.event =
+            Event::QueueMessageSet { text: Some(text_of_len(dice.pick(&[300, 1_500, 40_000]))) };
     }
     outbox_message
 }
@@ -78,7 +79,10 @@ fn any_response(dice: &mut SeededRng) -> String {
 }
 
 fn any_failure(dice: &mut SeededRng, model: &Model) -> DeliveryFailure {
-    DeliveryFailure { next_at: dice.pick(&[None, Some(model.now), Some(model.now + Millis(900))]), why: any_response(dice) }
+    DeliveryFailure {
+        next_at: dice.pick(&[None, Some(model.now), Some(model.now + Millis(900))]),
+        why: any_response(dice),
+    }
 }
 
 fn lease_command(sink: &str, owner: u128, seconds: u32) -> ShardCommand {
@@ -127,9 +131,9 @@ fn acknowledge_leased() -> Entry {
                 setback: parse_failure(words),
             });
             let (lane, logged) = value_of(words, "tried").map(parse_lane).unwrap_or_default();
-            let logged = logged
-                .into_iter()
-                .map(|outbox_message| delivery_attempt(lane.receiver, outbox_message.clone(), outbox_message.record.at));
+            let logged = logged.into_iter().map(|outbox_message| {
+                delivery_attempt(lane.receiver, outbox_message.clone(), outbox_message.record.at)
+            });
             ShardCommand::AcknowledgeLeased(AcknowledgeLeased {
                 sink: words[0].into(),
                 owner: user.0,

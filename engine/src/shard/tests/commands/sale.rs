@@ -235,9 +235,10 @@ fn await_opening() -> Entry {
         verb: "await",
         read: |Line { showtime, .. }| ShardCommand::AwaitOpening(AwaitOpening { showtime }),
         samples: vec![(390, ShardCommand::AwaitOpening(AwaitOpening { showtime: SHOWTIME }))],
-        valid_cases: vec![(ShardCommand::AwaitOpening(AwaitOpening { showtime: ShowtimeId::new(GROUP, 2) }), |world| {
-            script(world, "5s org sale fifo opens=never showtime=2; 5s org open showtime=2")
-        })],
+        valid_cases: vec![(
+            ShardCommand::AwaitOpening(AwaitOpening { showtime: ShowtimeId::new(GROUP, 2) }),
+            |world| script(world, "5s org sale fifo opens=never showtime=2; 5s org open showtime=2"),
+        )],
         refusal_cases: |_| {
             vec![
                 row!(AwaitOpening, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
@@ -328,7 +329,10 @@ fn keep_accessible() -> Entry {
             ShardCommand::KeepAccessible(KeepAccessible { showtime, hours: words[0].parse().ok() })
         },
         samples: vec![(110, ShardCommand::KeepAccessible(KeepAccessible { showtime: SHOWTIME, hours: Some(24) }))],
-        valid_cases: vec![(ShardCommand::KeepAccessible(KeepAccessible { showtime: SHOWTIME, hours: Some(24) }), no_setup)],
+        valid_cases: vec![(
+            ShardCommand::KeepAccessible(KeepAccessible { showtime: SHOWTIME, hours: Some(24) }),
+            no_setup,
+        )],
         refusal_cases: |_| {
             vec![
                 row!(KeepAccessible, "OutOfBounds", |args| args.hours = Some(9_000)),
@@ -351,7 +355,10 @@ fn count_addresses() -> Entry {
             ShardCommand::CountAddresses(CountAddresses { showtime, counts: words[0] == "count" })
         },
         samples: vec![(430, ShardCommand::CountAddresses(CountAddresses { showtime: SHOWTIME, counts: true }))],
-        valid_cases: vec![(ShardCommand::CountAddresses(CountAddresses { showtime: SHOWTIME, counts: true }), no_setup)],
+        valid_cases: vec![(
+            ShardCommand::CountAddresses(CountAddresses { showtime: SHOWTIME, counts: true }),
+            no_setup,
+        )],
         refusal_cases: |_| vec![row!(CountAddresses, "NoSuchShowtime", |args| args.showtime = unknown_showtime())],
         weight: 10,
         may_have_effect: |_, _| true,

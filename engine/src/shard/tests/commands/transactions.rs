@@ -67,14 +67,19 @@ fn open_payment_command(order: OrderId, user: UserId, payment: u64, way: &str) -
 fn open_payment() -> Entry {
     Entry {
         verb: "send",
-        read: |Line { words, user, .. }| open_payment_command(parse_order(words), user, parse_payment_id(words[1]).0, "card"),
+        read: |Line { words, user, .. }| {
+            open_payment_command(parse_order(words), user, parse_payment_id(words[1]).0, "card")
+        },
         samples: vec![(8_100, open_payment_command(ORDER, USER, 11, "stripe"))],
         valid_cases: vec![(open_payment_command(ORDER, user_id("eve"), 7, "card"), no_setup)],
         refusal_cases: |_| {
             vec![
                 row!(OpenPayment, "OutOfBounds", |args| args.way.clear()),
                 row!(OpenPayment, "NoSuchOrder", |args| args.user = user_id("bob")),
-                exclusive_with(row!(OpenPayment, "WrongOrderState", "5s eve cancel o1", |_ask| {}), &["PaymentInProgress"]),
+                exclusive_with(
+                    row!(OpenPayment, "WrongOrderState", "5s eve cancel o1", |_ask| {}),
+                    &["PaymentInProgress"],
+                ),
                 row!(OpenPayment, "PaymentInProgress", "5s eve begin o1 p1", |_ask| {}),
                 exclusive_with(
                     row!(
@@ -90,7 +95,9 @@ fn open_payment() -> Entry {
         },
         weight: 20,
         may_have_effect: |model, _| has_order(model, OrderState::PendingPayment),
-        generate: |dice, _, of| open_payment_command(of.order.0, of.order.1, dice.below(8), if dice.one_in(30) { "" } else { "card" }),
+        generate: |dice, _, of| {
+            open_payment_command(of.order.0, of.order.1, dice.below(8), if dice.one_in(30) { "" } else { "card" })
+        },
     }
 }
 
@@ -112,7 +119,9 @@ fn raise_level_and_add_due_refund(world: &mut World) {
 fn open_refund() -> Entry {
     Entry {
         verb: "askback",
-        read: |Line { words, .. }| open_refund_command(parse_order(words), parse_payment_id(words[1]), eur(words[2].parse().unwrap())),
+        read: |Line { words, .. }| {
+            open_refund_command(parse_order(words), parse_payment_id(words[1]), eur(words[2].parse().unwrap()))
+        },
         samples: vec![(8_110, open_refund_command(ORDER, PaymentId(12), eur(500)))],
         valid_cases: vec![(open_refund_command(ORDER, PaymentId(7), eur(500)), raise_level_and_add_due_refund)],
         refusal_cases: |_| {
@@ -132,7 +141,11 @@ fn open_refund() -> Entry {
                 return open_refund_command(of.order.0, PaymentId(dice.below(8)), of.amount(dice));
             }
             let (order, due) = dice.pick(&planned);
-            open_refund_command(order, due.refund, Money { amount: due.amount.amount + dice.pick(&[0, 0, -1, 1]), ..due.amount })
+            open_refund_command(
+                order,
+                due.refund,
+                Money { amount: due.amount.amount + dice.pick(&[0, 0, -1, 1]), ..due.amount },
+            )
         },
     }
 }
@@ -181,9 +194,13 @@ fn swap_memo_command((order, id): (OrderId, PaymentId), from: &str, to: &str) ->
 fn swap_memo() -> Entry {
     Entry {
         verb: "memo",
-        read: |Line { words, .. }| swap_memo_command((parse_order(words), parse_payment_id(words[1])), option(words, "from"), words[2]),
+        read: |Line { words, .. }| {
+            swap_memo_command((parse_order(words), parse_payment_id(words[1])), option(words, "from"), words[2])
+        },
         samples: vec![(8_130, swap_memo_command((ORDER, PaymentId(11)), "", "paid"))],
-        valid_cases: vec![(swap_memo_command((ORDER, PaymentId(1)), "", "paid"), |world| script(world, "5s eve send o1 p1"))],
+        valid_cases: vec![(swap_memo_command((ORDER, PaymentId(1)), "", "paid"), |world| {
+            script(world, "5s eve send o1 p1")
+        })],
         refusal_cases: |_| {
             vec![
                 row!(SwapMemo, "OutOfBounds", |args| args.to = text_of_len(201)),
@@ -210,7 +227,11 @@ fn note_withdrawal() -> Entry {
         verb: "dispute",
         read: |Line { words, .. }| {
             let of = (parse_order(words), parse_payment_id(words[1]));
-            ShardCommand::NoteWithdrawal(withdrawal_command(of, parse_payment_id(words[2]).0, parse_state(words).unwrap()))
+            ShardCommand::NoteWithdrawal(withdrawal_command(
+                of,
+                parse_payment_id(words[2]).0,
+                parse_state(words).unwrap(),
+            ))
         },
         samples: vec![(8_140, disputed(11, 13))],
         valid_cases: vec![(disputed(1, 8), raise_level_and_add_due_refund)],
@@ -304,12 +325,17 @@ fn await_transfer() -> Entry {
             await_transfer_command((parse_order(words), user), words.get(1).map_or(u64::MAX, |at| parse_time(at)))
         },
         samples: vec![(8_170, await_transfer_command((ORDER, USER), 1 << 40))],
-        valid_cases: vec![(await_transfer_command((ORDER, user_id("eve")), 1 << 40), |world| script(world, "5s org transfers 7 9000s"))],
+        valid_cases: vec![(await_transfer_command((ORDER, user_id("eve")), 1 << 40), |world| {
+            script(world, "5s org transfers 7 9000s")
+        })],
         refusal_cases: |_| {
             vec![
                 row!(AwaitTransfer, "NoSuchOrder", |args| args.user = user_id("bob")),
                 dependent(row!(AwaitTransfer, "OutOfBounds", "5s org transfers", |_ask| {})),
-                exclusive_with(row!(AwaitTransfer, "WrongOrderState", "5s eve cancel o1", |_ask| {}), &["PaymentInProgress"]),
+                exclusive_with(
+                    row!(AwaitTransfer, "WrongOrderState", "5s eve cancel o1", |_ask| {}),
+                    &["PaymentInProgress"],
+                ),
                 row!(AwaitTransfer, "PaymentInProgress", "5s eve begin o1 p1", |_ask| {}),
             ]
         },
@@ -334,7 +360,12 @@ fn record_transfer() -> Entry {
     Entry {
         verb: "transfer",
         read: |Line { words, .. }| {
-            record_transfer_command(parse_order(words), parse_payment_id(words[1]).0, eur(words[2].parse().unwrap()), option(words, "line"))
+            record_transfer_command(
+                parse_order(words),
+                parse_payment_id(words[1]).0,
+                eur(words[2].parse().unwrap()),
+                option(words, "line"),
+            )
         },
         samples: vec![(8_180, record_transfer_command(ORDER, 14, eur(500), "line"))],
         valid_cases: vec![(record_transfer_command(ORDER, 7, eur(10_000), ""), no_setup)],
@@ -352,7 +383,12 @@ fn record_transfer() -> Entry {
         generate: |dice, _, of| {
             let amount = of.amount(dice);
             let amount = Money { amount: amount.amount * dice.pick(&[1, 1, 2, 3]) / 2, ..amount };
-            record_transfer_command(of.order.0, dice.pick(&[1, 30, 31, 32, 33]), amount, dice.pick(&["", "", "x", "y", "z"]))
+            record_transfer_command(
+                of.order.0,
+                dice.pick(&[1, 30, 31, 32, 33]),
+                amount,
+                dice.pick(&["", "", "x", "y", "z"]),
+            )
         },
     }
 }
@@ -365,7 +401,9 @@ fn manual_refund_command(order: OrderId, refund: u64, amount: Money) -> ShardCom
 fn record_own_refund() -> Entry {
     Entry {
         verb: "handback",
-        read: |Line { words, .. }| manual_refund_command(parse_order(words), parse_payment_id(words[1]).0, eur(words[2].parse().unwrap())),
+        read: |Line { words, .. }| {
+            manual_refund_command(parse_order(words), parse_payment_id(words[1]).0, eur(words[2].parse().unwrap()))
+        },
         samples: vec![(8_190, manual_refund_command(ORDER, 15, eur(500)))],
         valid_cases: vec![(manual_refund_command(ORDER, 8, eur(500)), raise_level_and_add_due_refund)],
         refusal_cases: |_| {
@@ -383,6 +421,8 @@ fn record_own_refund() -> Entry {
         },
         weight: 8,
         may_have_effect: |model, _| model.orders.iter().any(|order| order.refund_due.amount > 0),
-        generate: |dice, _, of| manual_refund_command(of.order.0, dice.pick(&[1, 40, 41, 42]), eur(of.due / dice.pick(&[1, 1, 2]))),
+        generate: |dice, _, of| {
+            manual_refund_command(of.order.0, dice.pick(&[1, 40, 41, 42]), eur(of.due / dice.pick(&[1, 1, 2])))
+        },
     }
 }

@@ -1,6 +1,6 @@
 //! Random runs with identity commands and queries.
 
-use super::{CommandGenerator, GROUP, MachineAndModel, Coverage, run};
+use super::{CommandGenerator, Coverage, GROUP, MachineAndModel, run};
 use crate::identity::tests::account_id;
 use crate::precedence::name_of;
 use crate::*;
@@ -54,10 +54,10 @@ impl MachineAndModel {
 fn machine_and_model_agree_on_identity() {
     let mut tally = Coverage::default();
     // The skipped seeds start with long lists of unrelated commands.
-    for seed in
-        (0..).filter(|seed| (2..198).contains(&(seed % 200))).take(super::command_count(20_000) as usize / 400)
+    for seed in (0..).filter(|seed| (2..198).contains(&(seed % 200))).take(super::command_count(20_000) as usize / 400)
     {
-        let mut maker = CommandGenerator { favours_identity: true, favours_relays: None, ..CommandGenerator::new(seed) };
+        let mut maker =
+            CommandGenerator { favours_identity: true, favours_relays: None, ..CommandGenerator::new(seed) };
         maker.planned.push(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
         run(maker, seed, 250, &mut tally);
     }

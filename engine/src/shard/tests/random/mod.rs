@@ -90,7 +90,8 @@ impl MachineAndModel {
         let refund = self.predict_refund(at, &envelope.command);
         let reply = self.shard.apply(at, std::slice::from_ref(envelope)).remove(0);
         let wanted = self.model.apply(at, envelope);
-        if let (Some(reported), false, false) = (refund, reply.replayed, reply.result == Err(Refusal::RequestIdReused)) {
+        if let (Some(reported), false, false) = (refund, reply.replayed, reply.result == Err(Refusal::RequestIdReused))
+        {
             let due = |order: &OrderView| order.refund_due.amount;
             let done = reply.result.clone().map(|outcome| match outcome {
                 Outcome::Ordered { order } => due(&order),
@@ -100,7 +101,11 @@ impl MachineAndModel {
         }
         self.since.push((at, envelope.clone()));
         require_equal("reply", &reply, &wanted)?;
-        require_equal("facts", &self.shard.events(from, usize::MAX).as_deref(), &self.model.events(from).as_ref().map(|e| *e))?;
+        require_equal(
+            "facts",
+            &self.shard.events(from, usize::MAX).as_deref(),
+            &self.model.events(from).as_ref().map(|e| *e),
+        )?;
         require_equal("oldest fact", &self.shard.events(1, 1).err(), &self.model.events(1).err())?;
         self.shard.audit()?;
         self.compare_state()?;
@@ -129,7 +134,9 @@ impl MachineAndModel {
         let ShardCommand::RefundPart(args) = command else { return None };
         // Everything that is due happens first. Applying an empty batch changes nothing else.
         self.shard.apply(at, &[]);
-        let ShardAnswer::RefundOf(reported) = self.shard.query(&ShardQuery::RefundOf(args.clone())) else { return None };
+        let ShardAnswer::RefundOf(reported) = self.shard.query(&ShardQuery::RefundOf(args.clone())) else {
+            return None;
+        };
         let due = self.shard.orders.get(args.order.counter()).map_or(0, |order| order.refund_due.amount);
         Some(reported.map(|amount| due + amount.amount))
     }

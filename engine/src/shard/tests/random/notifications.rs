@@ -12,7 +12,10 @@ impl MachineAndModel {
     pub(super) fn compare_notifications(&self) -> Result<(), String> {
         let model = &self.model;
         for (&showtime, show) in &model.shows {
-            self.compare_query(ShardQuery::Messages(showtime), ShardAnswer::Messages(show.notifications.messages.clone()))?;
+            self.compare_query(
+                ShardQuery::Messages(showtime),
+                ShardAnswer::Messages(show.notifications.messages.clone()),
+            )?;
             for (from, to) in [(0, u64::MAX), (2, 3), (u64::MAX, 1)] {
                 let wanted = Reachable { tickets: model.reachable(showtime, from, to), next: None };
                 self.compare_query(ShardQuery::Reachable { showtime, from, to }, ShardAnswer::Reachable(wanted))?;
@@ -21,11 +24,17 @@ impl MachineAndModel {
                 let ticket = show.tickets.get((number as usize).wrapping_sub(1));
                 let contact = ticket.and_then(|ticket| show.notifications.contacts.get(&ticket.user));
                 let wanted = contact.map(|contact| Box::new((model.ticket_view(showtime, number), contact.clone())));
-                self.compare_query(ShardQuery::Contact { showtime, number: TicketNumber(number) }, ShardAnswer::Contact(wanted))?;
+                self.compare_query(
+                    ShardQuery::Contact { showtime, number: TicketNumber(number) },
+                    ShardAnswer::Contact(wanted),
+                )?;
             }
         }
         model.orders.iter().try_for_each(|order| {
-            self.compare_query(ShardQuery::Addressee(order.order), ShardAnswer::Addressee(Some(Box::new(model.addressee(order)))))
+            self.compare_query(
+                ShardQuery::Addressee(order.order),
+                ShardAnswer::Addressee(Some(Box::new(model.addressee(order)))),
+            )
         })
     }
 

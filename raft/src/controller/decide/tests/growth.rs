@@ -45,8 +45,12 @@ fn planned_groups_activate_in_order_once_formed_and_upgraded() {
 fn planned_group_forms_despite_dead_node() {
     let mut directory = group(&[1, 2, 4], 1, &[1, 2, 4]);
     directory.leader_view.iter_mut().for_each(|led| led.learners = nodes([3]));
-    let planned =
-        ObservedGroup { desired_voters: nodes(ALL), version: 1, hosts: ALL.map(|it| (it, false)).into(), ..Default::default() };
+    let planned = ObservedGroup {
+        desired_voters: nodes(ALL),
+        version: 1,
+        hosts: ALL.map(|it| (it, false)).into(),
+        ..Default::default()
+    };
     let mut grown = view(&[(1, ACTIVE), (2, ACTIVE), (3, NodeState::Leaving), (4, ACTIVE)], vec![directory, planned]);
     grown.group_count = 0;
     set_unreachable(&mut grown, 3);
@@ -57,8 +61,9 @@ fn planned_group_forms_despite_dead_node() {
 
 #[test]
 fn busy_groups_are_separated_and_busiest_stays() {
-    let led =
-        |costs: &[(NodeId, u64)]| view(&THREE, costs.iter().map(|&(leader, cost)| group_with_cost(leader, cost)).collect());
+    let led = |costs: &[(NodeId, u64)]| {
+        view(&THREE, costs.iter().map(|&(leader, cost)| group_with_cost(leader, cost)).collect())
+    };
     let crowded = led(&[(2, 0), (2, 0), (3, 30), (3, 0), (1, 90), (1, 20)]);
     assert_eq!(
         explanations(&crowded),
