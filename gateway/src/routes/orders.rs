@@ -74,7 +74,7 @@ pub(super) async fn refund(
     key: IdempotencyKey,
     Body(input): Body<RefundInput>,
 ) -> Result<Response, Problem> {
-    let (part, keeps_places, reason) = parse_refund(input)?;
+    let RefundRequest { part, keeps_places, reason } = parse_refund(input)?;
     let written = app.payments.refund_order(caller, id, part, keeps_places, reason, &key).await?;
     let order = order_body(&written.value);
     // The refund has succeeded, so a failed read must not fail the request.
@@ -124,8 +124,14 @@ fn pass_body(pass: Pass, OrderWithShowtime { order, name, showtime }: &OrderWith
     }
 }
 
-/// Returns the part to refund, whether the buyer keeps the seats, and the reason.
-fn parse_refund(input: RefundInput) -> Result<(RefundSelection, bool, String), Problem> {
+struct RefundRequest {
+    part: RefundSelection,
+    /// Whether the buyer keeps the seats.
+    keeps_places: bool,
+    reason: String,
+}
+
+fn parse_refund(input: RefundInput) -> Result<RefundRequest, Problem> {
     let part = match (input.seats, input.places, input.amount) {
         (None, None, None) => RefundSelection::Whole,
         (Some(seats), None, None) => RefundSelection::Seats(seats),
@@ -137,7 +143,7 @@ fn parse_refund(input: RefundInput) -> Result<(RefundSelection, bool, String), P
         (None, None, Some(amount)) => RefundSelection::Amount(amount.into()),
         _ => return Err(Problem::malformed("only one of seats, places and amount is allowed per refund")),
     };
-    Ok((part, input.keep_seats.unwrap_or(false), input.reason))
+    Ok(RefundRequest { part, keeps_places: input.keep_seats.unwrap_or(false), reason: input.reason })
 }
 
 pub(super) fn order_body(OrderWithShowtime { order, name, showtime }: &OrderWithShowtime) -> OrderBody {
