@@ -87,14 +87,14 @@ openapi-fuzz $VESTIBULE_CALLER="":
 # Optimised, the simulator is ten times as fast. Built one by one, the two would get other features and two builds of what they share.
 [private]
 optimised:
-    cargo build --profile sim --locked -q -p vestibule-sim -p vestibule-guard --bins
+    cargo build --profile checks --locked -q -p vestibule-sim -p vestibule-guard --bins
 
 # The first seed depends on the commit, so each commit tries other seeds. Seeds from 1,000,000 on all add groups, and are left out.
 [doc("Simulated clusters: a determinism check, seeds with faults, all scenarios, and the example.")]
 sim seeds="60" twice="2": optimised
-    {{target}}/sim/vestibule-sim meta --seeds {{twice}}
-    {{target}}/sim/vestibule-sim sweep --first $((0x$(git rev-parse --short=8 HEAD) % 900000 + 1)) --seeds {{seeds}} --seeds-max 400 --jobs 2 --seed-seconds 900
-    ls sim/scenarios/*.txt | xargs -n 1 -P 2 {{target}}/sim/vestibule-sim run --scenario
+    {{target}}/checks/vestibule-sim meta --seeds {{twice}}
+    {{target}}/checks/vestibule-sim sweep --first $((0x$(git rev-parse --short=8 HEAD) % 900000 + 1)) --seeds {{seeds}} --seeds-max 400 --jobs 2 --seed-seconds 900
+    ls sim/scenarios/*.txt | xargs -n 1 -P 2 {{target}}/checks/vestibule-sim run --scenario
     cargo build --locked -q --example kiosk
     {{target}}/debug/examples/kiosk run --scenario sim/examples/kiosk.txt
     KIOSK_FORGETS=1 {{target}}/debug/examples/kiosk run --scenario sim/examples/kiosk.txt | grep 'FAILED violation: one each'
@@ -135,7 +135,7 @@ advisories:
 
 # Counts the instructions of four requests, and compares them with the baseline. `just guard --write` renews that.
 guard *options: optimised
-    {{target}}/sim/vestibule-guard {{options}}
+    {{target}}/checks/vestibule-guard {{options}}
 
 cluster_bench := "cargo bench --locked -p vestibule -p vestibule-benches --bench cluster --"
 

@@ -27,7 +27,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 
 const BASELINE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/baseline.txt");
-const COMMAND: &str = "cargo run --profile sim -p vestibule-guard";
+const COMMAND: &str = "cargo run --profile checks -p vestibule-guard";
 const OPTIONS: &str = "\
 Without an option it compares the counts with the baseline.
   --strict  also fails if it cannot compare: without valgrind, or with another architecture or compiler
