@@ -243,14 +243,14 @@ fn venue_memory() {
     // A node decodes the layout from each command, so commands never share one.
     let map = || Arc::new(codec::decode::<SeatMap>(&layout).expect("it was encoded"));
     // Use distinct names, because identical seat maps are deduplicated.
-    let map_of = |show: u64| Arc::new(SeatMap { name: format!("House {show}"), ..Arc::unwrap_or_clone(map()) });
+    let map_of = |show: u64| Arc::new(SeatMap { name: format!("Odeon {show}"), ..Arc::unwrap_or_clone(map()) });
     let tell = |of: &str, count: u64, before: u64| {
         println!("memory: {:.0} bytes {of}", (resident() - before) as f64 / count as f64);
     };
 
     let mut directory = Directory::new(GroupId::DIRECTORY);
     let by = UserId(1);
-    let found = DirectoryCommand::CreateOrganisation(CreateOrganisation { by, name: "House".into() });
+    let found = DirectoryCommand::CreateOrganisation(CreateOrganisation { by, name: "Odeon".into() });
     let venue = || {
         let (organisation, name, map) = (OrganisationId(1), "Arena".into(), map());
         DirectoryCommand::CreateVenue(CreateVenue {

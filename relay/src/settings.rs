@@ -159,7 +159,7 @@ mod tests {
 
     #[test]
     fn types_begin_with_the_public_host_reversed() {
-        let hosts = ["https://tickets.house.example/", "http://127.0.0.1:8080/", "http://localhost/"];
-        assert_eq!(hosts.map(reversed_host), ["example.house.tickets", "local.vestibule", "local.vestibule"]);
+        let hosts = ["https://tickets.venue.example/", "http://127.0.0.1:8080/", "http://localhost/"];
+        assert_eq!(hosts.map(reversed_host), ["example.venue.tickets", "local.vestibule", "local.vestibule"]);
     }
 }

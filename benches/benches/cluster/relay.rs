@@ -190,7 +190,7 @@ impl Relay {
     async fn start(nodes: &Nodes, kind: Kind, smtp: &FakeSmtp, brokers: &[AnyBroker]) -> Option<Self> {
         let (file, metrics, port) = (nodes.beside().join("relay.toml"), free_address(), smtp.port());
         let mail =
-            format!("[mail]\nhost = \"127.0.0.1\"\nport = {port}\nsecurity = \"none\"\nfrom = \"a@house.example\"\n");
+            format!("[mail]\nhost = \"127.0.0.1\"\nport = {port}\nsecurity = \"none\"\nfrom = \"a@venue.example\"\n");
         std::fs::write(&file, mail + &brokers.iter().map(AnyBroker::table).collect::<String>()).expect("a file");
         let (binary, mut command) = (nodes.command(), Command::new("nice"));
         command.args(["-n", if kind == Kind::LowestPriority { "19" } else { "0" }]).arg(binary.get_program());

@@ -238,7 +238,7 @@ async fn reads_include_earlier_writes() {
     late.state().leader = Some(leader_at.clone());
     let cluster = GrpcCluster::new(vec![late_at, leader_at], Arc::new(TcpConnector));
     assert_eq!(organisations(&cluster, Consistency::AppliedMin(0)).await, Ok((0, 0)), "the late one is read");
-    let command = DirectoryCommand::CreateOrganisation(CreateOrganisation { by: UserId(7), name: "House".to_owned() });
+    let command = DirectoryCommand::CreateOrganisation(CreateOrganisation { by: UserId(7), name: "Odeon".to_owned() });
     let envelope = Envelope { request: Some(RequestId(1)), command };
     let done = (&*cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &envelope, Duration::from_secs(2));
     assert_eq!(done.await.expect("it is done").1.index, 1);

@@ -97,7 +97,7 @@ mod tests {
     fn only_operators_may_use_private_hosts() {
         for (url, operator, organiser) in [
             ("https://shop.example/hook?key=1", None, None),
-            ("https://shop.example:8443/@house", None, None),
+            ("https://shop.example:8443/@venue", None, None),
             ("https://10.0.0.1/", None, Some(NotPublic)),
             ("https://[::1]:8443/", None, Some(NotPublic)),
             ("https://[::ffff:127.0.0.1]/", None, Some(NotPublic)),

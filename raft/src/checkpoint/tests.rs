@@ -103,7 +103,7 @@ fn position(index: u64) -> LogPosition {
 
 /// An entry that creates an organisation.
 fn entry(index: u64) -> Entry {
-    let request = CreateOrganisation { by: UserId(7), name: format!("House {index} {}", "x".repeat(100)) };
+    let request = CreateOrganisation { by: UserId(7), name: format!("Odeon {index} {}", "x".repeat(100)) };
     let envelope =
         Envelope { request: Some(RequestId(index.into())), command: DirectoryCommand::CreateOrganisation(request) };
     let batch = Batch::new(Timestamp(1_000 + index), &[codec::encode(&envelope).into()]);

@@ -395,7 +395,7 @@ mod tests {
     /// An entry with a hundred commands.
     fn entry(index: u64) -> Entry {
         let command = |number: u64| {
-            let ask = CreateOrganisation { by: UserId(7), name: format!("House {index} {number}") };
+            let ask = CreateOrganisation { by: UserId(7), name: format!("Odeon {index} {number}") };
             let request = Some(RequestId(u128::from(index * 100 + number)));
             codec::encode(&Envelope { request, command: DirectoryCommand::CreateOrganisation(ask) }).into()
         };

@@ -42,7 +42,7 @@ mod tests {
     fn seat_map_is_shared_across_restarts_and_freed_with_last_user() {
         let category = Category { name: "Floor".into(), color: String::new() };
         let area = Area { name: "Floor".into(), capacity: 10, category: CategoryId(0) };
-        let map = SeatMap::new("A house of this test alone".into(), vec![category], Vec::new(), vec![area]);
+        let map = SeatMap::new("A venue of this test alone".into(), vec![category], Vec::new(), vec![area]);
         let map = Arc::new(map.expect("a sound plan"));
         let digest: [u8; 32] = Sha256::digest(codec::encode(&*map)).into();
         let users = || INTERNED.lock().expect("it is not poisoned").maps.get(&digest).map_or(0, Weak::strong_count);

@@ -81,7 +81,7 @@ impl TestCluster {
     }
 
     async fn create(&self, request: u128) -> Position {
-        let name = format!("House {request}");
+        let name = format!("Odeon {request}");
         let command = DirectoryCommand::CreateOrganisation(CreateOrganisation { by: UserId(7), name });
         let envelope = Envelope { request: Some(RequestId(request)), command };
         let cluster: &dyn Cluster = &*self.cluster;

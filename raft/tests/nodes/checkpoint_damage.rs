@@ -42,7 +42,7 @@ fn write_checkpoints(directory: &Path, log: &Path) -> BTreeMap<u64, [u8; 32]> {
         let mut machine = MachineStore::new(state.clone(), checkpoints.clone());
         let mut digests = BTreeMap::from([(0, state.digest().1)]);
         for index in 0..400 {
-            let request = CreateOrganisation { by: UserId(7), name: format!("House {index} {}", "x".repeat(100)) };
+            let request = CreateOrganisation { by: UserId(7), name: format!("Odeon {index} {}", "x".repeat(100)) };
             let envelope = Envelope {
                 request: Some(RequestId(index.into())),
                 command: DirectoryCommand::CreateOrganisation(request),

@@ -331,7 +331,7 @@ async fn a_showtime_whose_gateway_died_is_finished() {
             proposed.expect("a reply comes").0.result.expect("it is not refused")
         }
     };
-    let ask = CreateOrganisation { by, name: "House".to_owned() };
+    let ask = CreateOrganisation { by, name: "Odeon".to_owned() };
     let Outcome::OrganisationCreated { organisation } = tell(1, DirectoryCommand::CreateOrganisation(ask)).await else {
         panic!("an organisation is created");
     };

@@ -38,7 +38,7 @@ async fn propose_to_directory(
 
 /// Creates an organisation with a venue, and schedules a showtime there. Only the controller finishes the showtime.
 async fn schedule(cluster: &GrpcCluster) -> ShowtimeRecord {
-    let found = CreateOrganisation { by: BY, name: "House".to_owned() };
+    let found = CreateOrganisation { by: BY, name: "Odeon".to_owned() };
     let details = EventDetails { title: "Play".to_owned(), ..EventDetails::default() };
     let organisation = OrganisationId(1);
     let before = [

@@ -50,7 +50,7 @@ async fn fill(path: &Path, snapshot_entries: u64, commands: u128) {
     assert!(matches!(verify_once(path), Err(VerifyError::InUse(_))), "a node that runs must be left alone");
     let cluster: Arc<dyn Cluster> = GrpcCluster::new(vec![address], Arc::new(TcpConnector));
     for request in 1..commands {
-        let name = format!("House {request} {}", "x".repeat(150));
+        let name = format!("Odeon {request} {}", "x".repeat(150));
         let command = DirectoryCommand::CreateOrganisation(CreateOrganisation { by: UserId(7), name });
         let envelope = Envelope { request: Some(RequestId(request)), command };
         let reply = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await.expect("a reply");
@@ -200,7 +200,7 @@ async fn every_corruption_is_reported_with_group_and_entry() {
     let mut bytes = std::fs::read(&first).expect("it can be read");
     // Corrupt the names of three organisations in their log entries.
     let mut flipped = Vec::new();
-    for wanted in ["House 20 ", "House 40 ", "House 60 "] {
+    for wanted in ["Odeon 20 ", "Odeon 40 ", "Odeon 60 "] {
         let at = bytes.windows(wanted.len()).position(|window| window == wanted.as_bytes()).expect("it is in the log");
         bytes[at + 30] ^= 1;
         flipped.push(at);

@@ -139,21 +139,21 @@ mod tests {
     #[test]
     fn tag_is_read_from_recipient_or_returned_headers() {
         let found = Some("o-1 | ann@mail.example | 550 5.1.1 no such user".to_owned());
-        assert_eq!(parse(&report("<back+O-1@house.example>", "failed", "\n--b--\n")), found);
+        assert_eq!(parse(&report("<back+O-1@venue.example>", "failed", "\n--b--\n")), found);
         for kind in ["message/rfc822", "text/rfc822-headers"] {
             for end in ["\n--b--\n", "and here it is cut o"] {
                 let returned = format!("Content-Type: {kind}\n\nX-Vestibule-Tag: o-1\nSubject: Tickets\n\n{end}");
-                assert_eq!(parse(&report("all+shop@house.example", "Failed", &returned)), found, "{kind} {end}");
+                assert_eq!(parse(&report("all+shop@venue.example", "Failed", &returned)), found, "{kind} {end}");
             }
         }
     }
 
     #[test]
     fn exim_and_qmail_are_understood() {
-        let exim = "To: back+o-1@house.example\nX-Failed-Recipients: ann@mail.example\n\n\
+        let exim = "To: back+o-1@venue.example\nX-Failed-Recipients: ann@mail.example\n\n\
                     The following address(es) failed:\n\n  ann@mail.example\n    Unrouteable address\n\nMore.\n";
         assert_eq!(parse(exim).unwrap(), "o-1 | ann@mail.example | Unrouteable address");
-        let qmail = "To: tickets@house.example\n\nHi. This is the qmail-send program at mx.example.\n\
+        let qmail = "To: tickets@venue.example\n\nHi. This is the qmail-send program at mx.example.\n\
                      This is a permanent error; I've given up.\n\n<ann@mail.example>:\nNo mailbox here. (#5.1.1)\n\n\
                      --- Below this line is a copy of the message.\n\nX-Vestibule-Tag: o-2\n";
         assert_eq!(parse(qmail).unwrap(), "o-2 | ann@mail.example | No mailbox here. (#5.1.1)");
@@ -161,9 +161,9 @@ mod tests {
 
     #[test]
     fn non_bounces_are_ignored() {
-        assert_eq!(parse(&report("back+o-1@house.example", "delayed", "\n--b--\n")), None);
-        assert_eq!(parse(&report("back@house.example", "failed", "\n--b--\n")), None);
-        assert_eq!(parse("To: back+o-1@house.example\nAuto-Submitted: auto-replied\n\nAction: failed\n"), None);
+        assert_eq!(parse(&report("back+o-1@venue.example", "delayed", "\n--b--\n")), None);
+        assert_eq!(parse(&report("back@venue.example", "failed", "\n--b--\n")), None);
+        assert_eq!(parse("To: back+o-1@venue.example\nAuto-Submitted: auto-replied\n\nAction: failed\n"), None);
         assert_eq!(parse(&"Content-Type: message/rfc822\n\n".repeat(8000)), None);
         assert_eq!(parse(""), None);
     }

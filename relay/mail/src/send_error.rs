@@ -155,7 +155,7 @@ mod tests {
             ("450 4.1.1 Try again", false),
             ("550 relay not permitted", false),
             ("554 5.7.1 <a@b.example>: Relay access denied", false),
-            ("550 5.1.0 <t@house.example>: Sender address rejected: User unknown", false),
+            ("550 5.1.0 <t@venue.example>: Sender address rejected: User unknown", false),
             ("553 5.1.8 Domain does not exist", false),
             ("553 sorry, that domain isn't in my list of allowed rcpthosts", false),
             ("550 Administrative prohibition", false),

@@ -12,7 +12,7 @@ use vestibule_servers::{FakeSmtp, ImapServer, Received, SmtpServer, Trouble};
 const PLAIN: &str = "security = 'none'";
 
 fn smtp(port: u16, more: &str) -> Smtp {
-    let table = format!("host = '127.0.0.1'\nport = {port}\nfrom = 'tickets@house.example'\n{more}");
+    let table = format!("host = '127.0.0.1'\nport = {port}\nfrom = 'tickets@venue.example'\n{more}");
     Smtp::new(&toml::from_str(&table).unwrap()).unwrap()
 }
 
@@ -70,15 +70,15 @@ async fn read(inbox: &Inbox, is_noted: bool) -> (usize, Vec<Bounce>) {
 async fn email_arrives_intact() {
     let Some(server) = SmtpServer::start().await else { return };
     let mail = mail("ann@bücher.example");
-    smtp(server.port(), &format!("{PLAIN}\nbounces_to = 'back@house.example'")).send(&mail).boxed().await.unwrap();
+    smtp(server.port(), &format!("{PLAIN}\nbounces_to = 'back@venue.example'")).send(&mail).boxed().await.unwrap();
     smtp(server.port(), PLAIN).send(&mail).await.unwrap();
 
     let [got, untagged] = &server.mails()[..] else { panic!("two were sent") };
-    assert_eq!((&*got.sender, &*got.recipient), ("back+o-1@house.example", "ann@xn--bcher-kva.example"));
-    assert_eq!(untagged.sender, "tickets@house.example");
+    assert_eq!((&*got.sender, &*got.recipient), ("back+o-1@venue.example", "ann@xn--bcher-kva.example"));
+    assert_eq!(untagged.sender, "tickets@venue.example");
     assert_safe_lines(&got.raw);
     let message = MessageParser::default().parse(&got.raw).unwrap();
-    assert_eq!(message.message_id(), Some("order.1@house.example"));
+    assert_eq!(message.message_id(), Some("order.1@venue.example"));
     assert_eq!(message.date().unwrap().to_timestamp(), 1_800_000_000);
     assert_eq!(message.subject(), Some(&*mail.subject));
     assert_eq!(message.from().unwrap().first().unwrap().name(), Some(&*mail.from_name));
@@ -190,7 +190,7 @@ async fn server_failures_are_retryable() {
         server.trouble(None);
     }
     assert_eq!(server.mails().len(), 5);
-    assert_eq!(server.mails()[0].message_id, "order.1@house.example");
+    assert_eq!(server.mails()[0].message_id, "order.1@venue.example");
 
     server.trouble(Some(Trouble::Slow));
     tokio::time::pause();
@@ -257,7 +257,7 @@ async fn the_mailbox_is_read_over_tls() {
     let (certificate, key, file) = certificate();
     let Some(server) = ImapServer::start_secured(&certificate, &key).await else { return };
     let trust = format!("ca_file = {:?}", file.path());
-    let got = Received { sender: "back+o-2@house.example".into(), recipient: "ann@mail.example".into(), raw: vec![] };
+    let got = Received { sender: "back+o-2@venue.example".into(), recipient: "ann@mail.example".into(), raw: vec![] };
     for (port, security) in [(server.port(), "security = 'starttls'"), (server.tls_port(), "security = 'tls'")] {
         server.deliver(&got.bounce());
         inbox(port, server.password(), security).read(|_| async { true }).await.unwrap_err();

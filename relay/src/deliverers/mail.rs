@@ -125,7 +125,7 @@ impl MailDeliverer {
                 Some(invitation) if is_allowed() => self.composer.invite(organisation, number, invitation).await?,
                 Some(_) => {
                     return Err(Failure::Later(format!(
-                        "the house has sent {INVITED_PER_HOUR} invitations in an hour"
+                        "the organisation has sent {INVITED_PER_HOUR} invitations in an hour"
                     )));
                 }
                 None => None,

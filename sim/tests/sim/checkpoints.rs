@@ -55,7 +55,7 @@ impl World {
     /// Applies entries that create organisations.
     async fn apply(&self, indexes: std::ops::Range<u64>) {
         let entries = indexes.map(|index| {
-            let request = CreateOrganisation { by: UserId(7), name: format!("House {index}") };
+            let request = CreateOrganisation { by: UserId(7), name: format!("Odeon {index}") };
             let command = DirectoryCommand::CreateOrganisation(request);
             let envelope = Envelope { request: Some(RequestId(index.into())), command };
             let batch = Batch::new(Timestamp(1_000 + index), &[codec::encode(&envelope).into()]);
@@ -313,7 +313,7 @@ impl LaggingLog {
     async fn apply_next(&mut self) {
         let index = self.next;
         self.next += 1;
-        let request = CreateOrganisation { by: UserId(7), name: format!("House {index}") };
+        let request = CreateOrganisation { by: UserId(7), name: format!("Odeon {index}") };
         let command = DirectoryCommand::CreateOrganisation(request);
         let envelope = Envelope { request: Some(RequestId(index.into())), command };
         let batch = Batch::new(Timestamp(1_000 + index), &[codec::encode(&envelope).into()]);

@@ -285,7 +285,7 @@ pub(crate) async fn create_organisation(cluster: &dyn Cluster, request: u128) ->
 /// Like [`create_organisation`], but returns errors.
 pub(crate) async fn try_create_organisation(cluster: &dyn Cluster, request: u128) -> Result<Reply, ProposeError> {
     let command =
-        DirectoryCommand::CreateOrganisation(CreateOrganisation { by: UserId(7), name: format!("House {request}") });
+        DirectoryCommand::CreateOrganisation(CreateOrganisation { by: UserId(7), name: format!("Odeon {request}") });
     let envelope = Envelope { request: Some(RequestId(request)), command };
     Ok(cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await?.0)
 }
