@@ -208,7 +208,7 @@ async fn any_retry_completes_showtime_creation() {
     let all = world.get(&format!("/events/{}", event["eventId"].as_str().unwrap())).send().await.json();
     assert_eq!(all["showtimes"].as_array().unwrap().len(), 9, "a retry made another showtime");
 
-    let key = "0 LostAnswer";
+    let key = "0 LostReply";
     let mut other = body.clone();
     other["prices"]["Stalls"] = eur(1);
     let answer = world.post("/showtimes").token(&token).key(key).json(other).send().await;
