@@ -96,7 +96,7 @@ impl VoteRecovery {
             let received = request.prev_log_id.max(Some(agreed));
             let mut cases = self.recoveries();
             let case = cases.entry(group.id).or_default();
-            case.heard = case.heard.or(received);
+            case.target_log_id = case.target_log_id.or(received);
         }
     }
 
@@ -188,8 +188,8 @@ async fn poll_group(context: &RecoveryContext, group: &Group) -> BTreeSet<NodeId
     let (is_caught_up, farthest) = {
         let mut cases = context.vote_recovery.recoveries();
         let case = cases.entry(group.id).or_default();
-        case.is_caught_up |= leads || case.heard.is_some() && applied >= case.heard;
-        (case.is_caught_up, case.farthest)
+        case.is_caught_up |= leads || case.target_log_id.is_some() && applied >= case.target_log_id;
+        (case.is_caught_up, case.longest_log_end)
     };
     group.raft.runtime_config().elect(context.vote_recovery.may_stand(group));
     if is_caught_up || farthest.is_some() {
@@ -212,7 +212,7 @@ async fn poll_group(context: &RecoveryContext, group: &Group) -> BTreeSet<NodeId
     let silent: BTreeSet<NodeId> = others.into_iter().filter(|node| !answers.contains_key(node)).collect();
     if silent.is_empty() && adopt_highest_vote(group, answers.values()).await {
         let farthest = answers.values().filter_map(|answer| answer.last_log_id).max();
-        context.vote_recovery.recoveries().entry(group.id).or_default().farthest = Some(farthest);
+        context.vote_recovery.recoveries().entry(group.id).or_default().longest_log_end = Some(farthest);
     }
     silent
 }

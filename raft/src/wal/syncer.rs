@@ -91,7 +91,7 @@ impl DurableMetadata {
         }
     }
 
-    fn to_records(&self) -> impl Iterator<Item = RecordBody> {
+    fn record_bodies(&self) -> impl Iterator<Item = RecordBody> {
         let purged = self.purged.map(RecordBody::Purge);
         let vote = self.vote.map(RecordBody::Vote);
         purged.into_iter().chain(vote).chain([RecordBody::Committed(self.committed)])
@@ -281,7 +281,7 @@ impl Syncer {
     async fn write_group_metadata(&mut self) -> io::Result<()> {
         let written = &self.head.written;
         let restated: Vec<(GroupId, RecordBody)> =
-            written.iter().flat_map(|(group, written)| written.to_records().map(|body| (*group, body))).collect();
+            written.iter().flat_map(|(group, written)| written.record_bodies().map(|body| (*group, body))).collect();
         if !restated.is_empty() {
             self.append_and_sync_frame(&restated).await?;
         }

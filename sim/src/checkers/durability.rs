@@ -69,16 +69,16 @@ impl Durability {
                 if let Ask::Shard(command) = &call.ask {
                     match &**command {
                         ShardCommand::RecordPayment(request) => {
-                            drop(self.payments.insert((request.order, request.payment)))
+                            self.payments.insert((request.order, request.payment));
                         }
                         ShardCommand::RecordTransfer(request) => {
-                            drop(self.payments.insert((request.order, request.payment)))
+                            self.payments.insert((request.order, request.payment));
                         }
                         ShardCommand::RecordOwnRefund(request) => {
-                            drop(self.payments.insert((request.order, request.refund)))
+                            self.payments.insert((request.order, request.refund));
                         }
                         ShardCommand::RecordRefund(request) => {
-                            drop(self.payments.insert((request.order, request.refund)))
+                            self.payments.insert((request.order, request.refund));
                         }
                         _ => {}
                     }

@@ -28,7 +28,7 @@ pub(super) fn entries() -> Vec<Entry> {
                 });
             vec![dependent(bound), organisation]
         },
-        generate: draw,
+        generate: random_staff_command,
     }]
 }
 

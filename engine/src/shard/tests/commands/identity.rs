@@ -8,7 +8,7 @@ pub(super) fn entries() -> Vec<Entry> {
         PeopleCommand::Qualify { showtime: SHOWTIME, user: USER, credentials: Credentials::default(), joins: false };
     vec![Entry {
         verb: "people",
-        read,
+        read: parse_identity_command,
         samples: vec![(9_900, identity_command(qualify.clone()))],
         valid_cases: vec![(identity_command(qualify), no_setup)],
         refusal_cases: |_| {
@@ -20,7 +20,7 @@ pub(super) fn entries() -> Vec<Entry> {
         },
         weight: 0,
         may_have_effect: |_, _| true,
-        generate: draw,
+        generate: random_identity_command,
     }]
 }
 
