@@ -1,4 +1,4 @@
-//! Benchmarks of Vestibule, each with its baseline in the same run: machines differ, ratios carry over.
+//! Vestibule's benchmarks. Each run also measures a baseline, so that ratios can be compared across machines.
 //!
 //! Run one with `cargo bench -p vestibule-benches --bench NAME`.
 //!

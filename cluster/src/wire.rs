@@ -6,11 +6,11 @@ use vestibule_engine::{LEVEL_MAX, Level};
 /// The largest message on a connection between nodes, in bytes.
 pub const MESSAGE_LEN_MAX: usize = 64 << 20;
 
-/// Metadata of every call to a node, from other nodes and from clients: the newest level that the caller's program
-/// supports. Version 0.1.0 does not send it.
+/// The gRPC metadata key for the highest [`Level`] that the caller supports. Nodes and clients send it with every
+/// call, except in version 0.1.0.
 pub const LEVEL_KEY: &str = "vestibule-level-max";
 /// Metadata of a status call: when the caller's certificate expires, in milliseconds since the Unix epoch. The
-/// connection may predate a renewal, so its own certificate cannot be used for this.
+/// certificate from the TLS handshake may be outdated, because a connection can outlive a renewal.
 pub const CERTIFICATE_END_KEY: &str = "vestibule-certificate-end";
 
 /// The newest level that the caller's program supports.

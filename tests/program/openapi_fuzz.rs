@@ -158,7 +158,7 @@ impl Demo {
         })
     }
 
-    /// Creates the team resources that a path can name, with the member's token.
+    /// Creates a member, an invitation, an API key and an organisation. Returns their ids and the member's token.
     fn team_resources(&self, name: &str) -> Value {
         let (staff, member) = (self.ctl_token(&[]), self.invited(name, "door").0);
         let invitation =

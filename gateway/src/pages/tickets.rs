@@ -60,7 +60,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
 
     let (mut waiting, mut cards, mut cached_events, now) =
         (BTreeSet::new(), Vec::new(), Vec::new(), app.ctx.clock.now());
-    // Orders that were never paid are not shown.
+    // Canceled and expired orders are not shown.
     for order in
         holdings.orders.iter().filter(|order| !matches!(order.state, OrderState::Canceled | OrderState::Expired))
     {

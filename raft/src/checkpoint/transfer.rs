@@ -12,7 +12,7 @@ use std::sync::Arc;
 use vestibule_engine::{GroupId, Row, level_in};
 
 impl Checkpointer {
-    /// Pins the group's checkpoint for a reader. During an outage that is the last durable one.
+    /// Pins the group's checkpoint for a reader. During a store outage, pins the last durable checkpoint.
     pub(super) async fn begin_read(&mut self, group: GroupId) -> io::Result<Pinned> {
         if self.outage.is_none()
             && let Err(error) = self.flush_for_reader(group).await
@@ -126,7 +126,7 @@ impl Checkpointer {
         self.check_reservation(&receiving).await?;
         let Receiving { group, slot: number, .. } = receiving;
         let before = self.slot(group).await?.number;
-        // A snapshot that does not load must not replace anything. The sender's data is wrong, not ours.
+        // A snapshot that does not load must not replace anything. Do not report it as local corruption.
         let applied = self
             .load_slot(group, number, meta.clone())
             .await
@@ -139,7 +139,7 @@ impl Checkpointer {
         self.store.flush().await?;
         self.publish_saved(group, &meta);
         self.slots.insert(group, Slot::new(number, meta));
-        // Do this here, not in the caller: otherwise changes of the old state could be written into the new slot.
+        // Replace the state before returning, so that changes to the old state cannot be written to the new slot.
         if let Some(attached) = self.attached.get_mut(&group) {
             attached.reset_to(applied.next_index());
             attached.state.replace(applied);
@@ -188,8 +188,8 @@ impl Checkpointer {
         }
     }
 
-    /// Makes the other slot the current one, as an empty checkpoint. With `is_kept` the damaged rows stay in the old
-    /// slot, until a checkpoint of the group from another node is received there.
+    /// Clears the unused slot and makes it current. If `is_kept` is true, the corrupt rows stay in the old slot until
+    /// a snapshot from another node overwrites them.
     async fn switch_to_empty_slot(&mut self, group: GroupId, is_kept: bool) -> io::Result<()> {
         let damaged = self.slot_in_catalog(group).await?;
         self.store.clear(&namespace(group, 1 - damaged)).await?;

@@ -70,8 +70,8 @@ impl Extents {
     }
 }
 
-/// A group's durable metadata. Every new segment repeats it, so that older segments can be dropped. It lags the
-/// in-memory state by the queued writes.
+/// A group's durable metadata. Every new segment repeats it, so that older segments can be dropped. Unlike the
+/// in-memory state, this metadata excludes queued writes.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct DurableMetadata {
     /// The chain value for the group's next record.
@@ -263,7 +263,7 @@ impl Syncer {
             }
             made => made?,
         };
-        // Do this before the first frame is written: from now on the segment must exist.
+        // Add the segment to the manifest before writing a frame, so that recovery detects a missing segment.
         let synced = self.head.next_sequence;
         self.manifest.set(Extent { newest: number, synced, ..self.manifest.extent }).await?;
         lock(&self.shared.segments).insert(number, segment.clone());
@@ -334,7 +334,7 @@ impl Syncer {
         Ok(placed)
     }
 
-    /// Drops the segments before the oldest one with an entry that is not purged on disk.
+    /// Drops old segments in order, as long as all their entries are durably purged. Keeps the current segment.
     async fn drop_segments(&mut self) -> io::Result<()> {
         let Some(current) = self.head.segment.as_ref().map(|segment| segment.number) else { return Ok(()) };
         let Some(first) = lock(&self.shared.segments).keys().next().copied() else { return Ok(()) };

@@ -18,7 +18,7 @@ struct Entry {
 }
 
 impl Entry {
-    /// Whether any places that satisfy `other` satisfy this entry too.
+    /// Whether every offer that satisfies `other` would also satisfy this entry.
     fn is_satisfied_by_offer_for(&self, other: &Self) -> bool {
         let (one, other) = (&self.wish, &other.wish);
         one.showtime == other.showtime
@@ -116,7 +116,7 @@ impl Waitlist {
                 self.orders.entry(*order).and_modify(|order| order.is_pending = false);
             }
             Event::SeatsPurchased { order, places } => match self.orders.get(order) {
-                // The order was paid after it had ended, while its seats were still free.
+                // A late payment: the order had expired or been canceled, but its seats were still free.
                 Some(order) if !order.is_pending => give(order.user, places),
                 _ => {}
             },

@@ -79,7 +79,7 @@ impl Caller {
     }
 
     /// Sets up the sale, and returns the number of account groups and the showtime. During an upgrade, waits for the
-    /// required level.
+    /// cluster to reach the `Level` that supports accounts.
     async fn open(&self, catalogue: &SaleCatalogue, dice: &mut Dice) -> Option<(u32, ShowtimeId)> {
         let staff = |command| self.directory(DirectoryCommand::Staff(Box::new(command)));
         let Outcome::Stored { version: groups } = staff(StaffCommand::FixAccountGroups).await? else { return None };
@@ -219,7 +219,7 @@ impl Person<'_> {
         let (former, showtimes) = (session.former?, vec![self.showtime]);
         self.caller.shard(self.showtime.group(), people(PeopleCommand::Adopt { former, heir, showtimes })).await?.ok();
         self.caller.change(heir, AccountChange::Adopted(former)).await?.ok();
-        // If the person is admitted under two ids, only the seat limit stops them.
+        // Shop under the guest id too: if both ids are admitted, only the per-buyer seat limit prevents extra holds.
         self.shop(former, ShardCommand::JoinQueue(JoinQueue { showtime: self.showtime, user: former })).await
     }
 

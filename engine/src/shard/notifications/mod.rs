@@ -21,7 +21,7 @@ const TABLE_LANGUAGES: u8 = 0x49;
 pub(super) const TABLES: std::ops::RangeInclusive<u8> = TABLE_SCHEDULES..=TABLE_LANGUAGES;
 
 const DAY: Millis = Millis::from_secs(24 * 60 * 60);
-/// The time between two steps.
+/// The delay between two batches of a showtime's announcements or contact removals.
 const STEP_PAUSE: Millis = Millis(20);
 
 #[derive(Debug, Default)]

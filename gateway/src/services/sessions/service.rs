@@ -49,7 +49,7 @@ pub(crate) struct SessionService {
     pub(super) notifications: Arc<NotificationService>,
     pub(crate) passwords: OnceLock<Pool>,
     pub(crate) providers: OnceLock<Vec<Provider>>,
-    /// By account and session.
+    /// Cached sessions, keyed by user id and session id.
     pub(in crate::services) active: TtlCache<(UserId, u64), Option<CachedSession>>,
     pub(in crate::services) teams: TtlCache<TeamSubsetKey, Arc<Team>>,
     /// The expiry time of each operator session, keyed by its secret.
