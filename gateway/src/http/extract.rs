@@ -127,7 +127,12 @@ pub(crate) fn read_json<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Problem>
     let value = serde_path_to_error::deserialize(&mut deserializer).map_err(|error| {
         let path = error.path().to_string();
         let reason = error.inner().to_string();
-        let detail = if path == "." { reason.clone() } else { format!("{path}: {reason}") };
+        let detail = match path.as_str() {
+            "." => reason.clone(),
+            // The parser failed before it had read a field's name.
+            "?" => format!("the body is not valid JSON: {reason}"),
+            path => format!("{path}: {reason}"),
+        };
         // serde says: unknown field `seat`, expected …
         let unknown = reason.strip_prefix("unknown field `").and_then(|rest| rest.split('`').next());
         match unknown {
@@ -178,7 +183,12 @@ impl Query {
 
     /// A parameter that is parsed as a `T`.
     pub(crate) fn parsed<T: FromStr>(&self, name: &str) -> Result<Option<T>, Problem> {
-        let error = || Problem::malformed(format!("the parameter {name} is not valid")).with("field", name);
+        let error = || {
+            // `FromStr` does not describe its format, so samples identify the common ones.
+            let samples = [("1", ": expected a whole number within its range"), ("true", ": expected true or false")];
+            let hint = samples.iter().find(|(sample, _)| sample.parse::<T>().is_ok()).map_or("", |(_, hint)| hint);
+            Problem::malformed(format!("the parameter {name} is not valid{hint}")).with("field", name)
+        };
         self.text(name).map(|text| text.parse().map_err(|_| error())).transpose()
     }
 
