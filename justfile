@@ -9,14 +9,13 @@ default:
 ci: fmt-check clippy types unused features proto-check deny package test integration browser brokers long sim guard loom
 
 # What does not fit into CI: the tests named `nightly_…`, and the longest checks at full size. A skip fails.
-nightly $VESTIBULE_SERVERS="required":
+nightly $VESTIBULE_SERVERS="required" $VESTIBULE_SCHEMATHESIS="full":
     cargo test --locked --no-fail-fast --tests -- --ignored nightly_
     cargo test --locked --no-fail-fast --test engine -- --ignored long_
     just sim 300
     just loom 3
     just fuzz 60
     just chaos
-    just openapi-fuzz
 
 # Formats the code.
 fmt:
@@ -77,12 +76,12 @@ brokers:
 
 # The tests named `long_…`, and the chaos and upgrade tests in their short form. The slowest ones run only in `nightly`.
 long $VESTIBULE_RANDOM_COMMANDS="100000":
-    cargo test --locked --no-fail-fast --tests -- --ignored long_ --skip openapi_fuzz::
+    cargo test --locked --no-fail-fast --tests -- --ignored long_
     cargo test --locked --no-fail-fast --features brokers --test chaos -- --skip slow_disk:: --skip scaling:: --skip receivers:: --skip damaged::
 
-# Schemathesis against the demo. `just openapi-fuzz guest` is one caller.
+# Schemathesis against the demo, with fewer requests than in `nightly`. `just openapi-fuzz guest` is one caller.
 openapi-fuzz $VESTIBULE_CALLER="":
-    VESTIBULE_SCHEMATHESIS=full cargo test --locked --test program -- --ignored --nocapture openapi_fuzz::
+    cargo test --locked --test program -- --ignored --nocapture openapi_fuzz::
 
 # Optimised, the simulator is ten times as fast. Built one by one, the two would get other features and two builds of what they share.
 [private]

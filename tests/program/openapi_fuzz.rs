@@ -37,8 +37,8 @@ const CALLERS: &[Caller] = &[
 const FUZZED: [&str; 3] = ["account", "admin", "operator"];
 
 #[test]
-#[ignore = "long: just long"]
-fn long_responses_match_openapi_and_are_never_500() {
+#[ignore = "slow, and needs schemathesis: just nightly"]
+fn nightly_responses_match_openapi_and_are_never_500() {
     if Command::new("schemathesis").arg("--version").output().is_err() {
         return vestibule_servers::skip_test("schemathesis is not on PATH");
     }
