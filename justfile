@@ -74,9 +74,10 @@ brokers:
     cargo test --locked --no-fail-fast --features brokers --test brokers
     cargo test --locked --no-fail-fast --features brokers --test program brokers::
 
+# Four clusters at once can starve each other of processor time on two cores, hence two threads.
 # The tests named `long_…`, and the chaos and upgrade tests in their short form. The slowest ones run only in `nightly`.
 long $VESTIBULE_RANDOM_COMMANDS="100000":
-    cargo test --locked --no-fail-fast --tests -- --ignored long_
+    cargo test --locked --no-fail-fast --tests -- --ignored long_ --test-threads 2
     cargo test --locked --no-fail-fast --features brokers --test chaos -- --skip slow_disk:: --skip scaling:: --skip receivers:: --skip damaged::
 
 # Schemathesis against the demo, with fewer requests than in `nightly`. `just openapi-fuzz guest` is one caller.
