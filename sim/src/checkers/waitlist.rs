@@ -159,38 +159,38 @@ impl Waitlist {
         match &record.event {
             Event::WaitlistJoined { entry, user } => {
                 let Some(Ask::Shard(command)) = reported.map(|reported| &reported.ask) else {
-                    return Err("the entry was created without a shard command".into());
+                    return Err("no command asked for it".into());
                 };
                 let ShardCommand::JoinWaitlist(request) = &**command else {
-                    return Err("a command other than JoinWaitlist created the entry".into());
+                    return Err("another command made it".into());
                 };
                 if request.user != *user || Some(request.showtime) != record.showtime {
-                    return Err(format!("the entry's user or showtime differs from the request by {}", request.user));
+                    return Err(format!("{} asked", request.user));
                 }
                 let mut known = self.entries.keys().chain(self.gone.keys()).filter(|id| id.group() == entry.group());
                 if known.any(|known| known >= entry) {
-                    return Err("the entry id is not greater than all earlier ids".into());
+                    return Err("it does not follow those before".into());
                 }
                 let entered = Entry { showtime: request.showtime, user: *user, wish: request.clone(), offered: None };
                 self.entries.insert(*entry, entered);
             }
             Event::WaitlistOffered { entry: id, user, hold, places, .. } => {
-                let entry = self.entries.get(id).ok_or("the entry is not on the waitlist")?;
+                let entry = self.entries.get(id).ok_or("it does not wait")?;
                 if entry.user != *user || entry.offered.is_some() || entry.wish.quantity != count(places) {
                     return Err(format!(
-                        "the offer to {user} of {places:?} is a duplicate or does not match the request by {} for {:?}",
+                        "{user} is offered {places:?}, where {} asked for {:?}",
                         entry.user, entry.wish
                     ));
                 }
                 let passed = self.entries.range(..*id).find(|(_, other)| self.could_have(other, entry));
                 if let Some((passed, _)) = passed {
-                    return Err(format!("the offer skipped the older eligible entry {passed}"));
+                    return Err(format!("it was offered seats before {passed}, which waits for no more"));
                 }
                 self.entries.entry(*id).and_modify(|entry| entry.offered = Some(*hold));
             }
             Event::WaitlistAccepted { entry, user } => {
                 let gone = self.end(*entry, *user)?;
-                gone.offered.ok_or("the accepted entry has no offer")?;
+                gone.offered.ok_or("nothing was offered to it")?;
             }
             Event::WaitlistExpired { entry, user } | Event::WaitlistLeft { entry, user } => {
                 drop(self.end(*entry, *user)?)
@@ -201,11 +201,7 @@ impl Waitlist {
     }
 
     fn end(&mut self, id: OfferId, user: UserId) -> Result<Entry, String> {
-        let entry = self
-            .entries
-            .remove(&id)
-            .filter(|entry| entry.user == user)
-            .ok_or("the entry is not on the waitlist or belongs to another user")?;
+        let entry = self.entries.remove(&id).filter(|entry| entry.user == user).ok_or("it does not wait")?;
         self.gone.insert(id, user);
         Ok(entry)
     }
@@ -226,17 +222,12 @@ impl Checker for Waitlist {
                 match replica.ask(&ShardQuery::Waitlist(id))? {
                     ShardAnswer::Waitlist(Some(view))
                         if (view.showtime, view.user, view.hold) == (entry.showtime, entry.user, entry.offered) => {}
-                    answer => {
-                        return Err(format!(
-                            "node {node}: entry {id} of {} differs from the log: {answer:?}",
-                            entry.user
-                        ));
-                    }
+                    answer => return Err(format!("node {node}: {id} of {} is {answer:?}", entry.user)),
                 }
             }
             for &id in self.gone.keys().filter(|id| id.group() == *group) {
                 if !matches!(replica.ask(&ShardQuery::Waitlist(id))?, ShardAnswer::Waitlist(None)) {
-                    return Err(format!("node {node}: {id} is still on the waitlist after being removed"));
+                    return Err(format!("node {node}: {id} waits, though it had gone"));
                 }
             }
         }
@@ -284,13 +275,13 @@ mod tests {
         let records =
             look.played.iter_mut().flat_map(|played| &mut played.commands).flat_map(|reported| &mut reported.events);
         let record = { records }.find(|record| record.event.kind() == kind);
-        change(&mut record.expect("the fixture emits this event").event);
+        change(&mut record.expect("it is part of it").event);
         Waitlist::default().observe(&look)
     }
 
     #[test]
     fn overtaking_is_noticed() {
-        check("waitlist.offered", |_| {}).expect("the unmodified history is valid");
+        check("waitlist.offered", |_| {}).expect("as it was");
         check("waitlist.offered", |event| {
             let Event::WaitlistOffered { entry, user, .. } = event else { return };
             (*entry, *user) = (OfferId::new(entry.group(), 2), UserId(2));
@@ -305,12 +296,12 @@ mod tests {
             let Event::WaitlistOffered { entry, user, .. } = event else { return };
             (*entry, *user) = (OfferId::new(entry.group(), 3), UserId(3));
         })
-        .expect_err("the entry had left the waitlist");
+        .expect_err("it had gone");
         check("waitlist.joined", |event| {
             let Event::WaitlistJoined { user, .. } = event else { return };
             *user = UserId(9);
         })
-        .expect_err("a different user sent the request");
+        .expect_err("another one asked");
     }
 
     /// Two buyers each wait for six seats. The first buys a single seat, and the limit is then set to six per buyer.
@@ -347,25 +338,21 @@ mod tests {
             Waitlist::default().observe(&look)
         };
         let is_offer = |event: &Event| matches!(event, Event::WaitlistOffered { user: UserId(2), .. });
-        assert!(
-            look.played.iter().flat_map(Played::events).any(|record| is_offer(&record.event)),
-            "the fixture makes an offer"
-        );
-        without(|_| false).expect("the first buyer already holds a seat");
-        without(|event| matches!(event, Event::SeatsHeld { user: UserId(1), .. }))
-            .expect_err("the first buyer holds no seat");
-        without(|event| matches!(event, Event::SaleUpdated)).expect_err("the first buyer's seat limit is eight");
+        assert!(look.played.iter().flat_map(Played::events).any(|record| is_offer(&record.event)), "it was offered");
+        without(|_| false).expect("the first has one already");
+        without(|event| matches!(event, Event::SeatsHeld { user: UserId(1), .. })).expect_err("it has none");
+        without(|event| matches!(event, Event::SaleUpdated)).expect_err("it may have eight");
     }
 
     #[test]
     fn detects_lost_waitlist_entry() {
         let (stage, look) = full();
         let mut checker = Waitlist::default();
-        checker.observe(&look).expect("the unmodified history is valid");
+        checker.observe(&look).expect("as it was");
         let mut last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
-        checker.finish(&last).expect("the replica matches the log");
+        checker.finish(&last).expect("as it was");
         let puppet = StubReplica { answer: Some(ShardAnswer::Waitlist(None)), ..StubReplica::default() };
         last.replicas.insert((1, stage.group()), Rc::new(puppet));
-        checker.finish(&last).expect_err("the second entry should still be on the waitlist");
+        checker.finish(&last).expect_err("the second waits");
     }
 }
