@@ -91,13 +91,13 @@ impl Checker for Admitted {
                 (HttpAction::Hold(showtime, _), Said::Hold(hold)) if self.lines.contains(showtime) => {
                     let said = |what: String| format!("visit @{}: {user} holds {}: {what}", visit.number, hold.hold);
                     let Some(admissions) = self.admissions.get(&(*showtime, user)) else {
-                        return Err(said("they were never admitted".to_owned()));
+                        return Err(said("the user was never admitted".to_owned()));
                     };
                     let ttl = self.hold_ttl.get(showtime).copied().unwrap_or_default();
                     let made_at = Timestamp(hold.expires_at.0.saturating_sub(ttl.0));
                     if !admissions.iter().any(|known| known.heard <= visit.at && made_at < self.end(*showtime, known)) {
                         return Err(said(format!(
-                            "the hold was made at {made_at:?}, outside their admissions: {admissions:?}"
+                            "the hold was created at {made_at:?}, outside the user's admissions: {admissions:?}"
                         )));
                     }
                 }

@@ -26,7 +26,7 @@ impl Checker for Agreement {
             let (node, position, body) = self.entries.entry(key).or_insert(seen);
             if (*position, &*body) != (entry.position, &entry.body) {
                 return Err(format!(
-                    "{}: node {node} applied {position:?}, node {} applied {:?} there",
+                    "{}: node {node} applied {position:?}, but node {} applied {:?} at the same index",
                     entry.group, entry.node, entry.position
                 ));
             }

@@ -25,7 +25,7 @@ impl Chains {
         let reported = self.told.entry(group).or_default();
         let last = reported.last_key_value().map_or(0, |(&last, _)| last);
         if record.sequence != last + 1 {
-            return Err(format!("{group}: event {} follows event {last}", record.sequence));
+            return Err(format!("{group}: event {} is out of sequence after event {last}", record.sequence));
         }
         let link = self.links.entry((group, record.showtime)).or_default();
         if record.link(link) != record.chain {
@@ -44,11 +44,13 @@ impl Chains {
         let mut early = Vec::new();
         for Sent { group, next, record } in sent {
             if record.sequence != next {
-                return Err(format!("{group}: a sink was sent event {} and not {next}", record.sequence));
+                return Err(format!("{group}: a sink received event {}, expected event {next}", record.sequence));
             }
             match self.told.get(&group).and_then(|reported| reported.get(&record.sequence)) {
                 Some(same) if *same == record => {}
-                Some(_) => return Err(format!("{group}: a sink was sent another event {}", record.sequence)),
+                Some(_) => {
+                    return Err(format!("{group}: event {} sent to a sink differs from the log", record.sequence));
+                }
                 None => early.push(Sent { group, next, record }),
             }
         }
@@ -77,7 +79,7 @@ impl Checker for Chains {
                 continue;
             }
             if replica.last_sequence() < *read {
-                return Err(format!("{group}: the events of node {node} end before event {read}, which it had"));
+                return Err(format!("{group}: node {node} lost events: its history no longer reaches event {read}"));
             }
             // Events that the replica has dropped cannot be compared.
             let records = replica.events(*read + 1).or_else(|oldest| replica.events(oldest));
@@ -90,7 +92,12 @@ impl Checker for Chains {
                 next = Some(record.sequence + 1);
                 match reported.get(&record.sequence) {
                     Some(same) if *same == record => {}
-                    Some(_) => return Err(format!("{group}: node {node} has another event {}", record.sequence)),
+                    Some(_) => {
+                        return Err(format!(
+                            "{group}: node {node} disagrees with the log about event {}",
+                            record.sequence
+                        ));
+                    }
                     // The event is compared later, once its entry has been replayed.
                     None => break,
                 }
@@ -102,13 +109,16 @@ impl Checker for Chains {
 
     fn finish(&mut self, last: &Look) -> Result<(), String> {
         if let Some(Sent { group, record, .. }) = self.sent.first() {
-            return Err(format!("{group}: a sink was sent event {}, which no entry made", record.sequence));
+            return Err(format!("{group}: a sink received event {}, which no log entry produced", record.sequence));
         }
         for ((node, group), replica) in &last.replicas {
             let reported =
                 self.told.get(group).and_then(|reported| reported.last_key_value()).map_or(0, |(&last, _)| last);
             if replica.last_sequence() != reported {
-                return Err(format!("{group}: node {node} ends at event {}, not {reported}", replica.last_sequence()));
+                return Err(format!(
+                    "{group}: the last event on node {node} is {}, expected {reported}",
+                    replica.last_sequence()
+                ));
             }
         }
         Ok(())

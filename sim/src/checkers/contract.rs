@@ -44,9 +44,9 @@ impl Checker for Contract {
             let Event::Ended { visit, said, .. } = event else { continue };
             let asked = || format!("visit @{} ({:?})", visit.number, visit.deed);
             match said {
-                Said::Unfit(what) => return Err(format!("{} met {what}", asked())),
+                Said::Unfit(what) => return Err(format!("{} got an invalid response: {what}", asked())),
                 Said::Done if matches!(visit.deed, HttpAction::Notify { is_forged: true, .. }) => {
-                    return Err(format!("{} was taken", asked()));
+                    return Err(format!("{} was accepted despite being forged", asked()));
                 }
                 // The organiser may apply the seat limit per email address.
                 Said::Refused(422, code) if matches!(visit.deed, HttpAction::Order(_)) && code == "address_limit" => {}

@@ -63,7 +63,9 @@ impl Group {
                 _ => first.parcel.record.event.kind() == message.record.event.kind(),
             };
             if first.id != *id || !is_same {
-                return Err(format!("a repeat is not the same: receiver {receiver} got {first:?}, then {arrival:?}"));
+                return Err(format!(
+                    "a redelivery differs from the original: receiver {receiver} got {first:?}, then {arrival:?}"
+                ));
             }
             return Ok(());
         }
@@ -84,7 +86,10 @@ impl Group {
                 _ => self.gaps.contains(&record.sequence),
             };
             if !is_real || !lanes_of(record).any(|wanted| wanted == *lane) {
-                return Err(format!("the log has nothing like this for receiver {}: {message:?}", lane.receiver));
+                return Err(format!(
+                    "receiver {} got a message that matches no subscribed event in the log: {message:?}",
+                    lane.receiver
+                ));
             }
         }
         let is_owed = |sequence| self.acknowledged.is_some() && !self.missed.iter().any(|it| it.contains(&sequence));
@@ -165,9 +170,9 @@ mod tests {
         check_deliveries(|all| all.extend(all.clone())).expect("all may come twice");
         is_noticed("never reached", |all| _ = all.remove(0));
         is_noticed("overtaken", |all| all.swap(0, 1));
-        is_noticed("not the same", |all| all.push(Arrival { id: "another".to_owned(), ..all[0].clone() }));
+        is_noticed("redelivery differs", |all| all.push(Arrival { id: "another".to_owned(), ..all[0].clone() }));
         is_noticed("two events", |all| all[1].id = all[0].id.clone());
-        is_noticed("nothing like this", |all| all[0].parcel.record.at.0 += 1);
-        is_noticed("nothing like this", |all| (all[0].parcel.part, all[0].id) = (4, "a stand-in".to_owned()));
+        is_noticed("matches no subscribed event", |all| all[0].parcel.record.at.0 += 1);
+        is_noticed("matches no subscribed event", |all| (all[0].parcel.part, all[0].id) = (4, "a stand-in".to_owned()));
     }
 }

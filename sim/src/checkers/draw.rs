@@ -102,14 +102,18 @@ impl QueueDraw {
     /// Checks published entrants against the users who joined, and against the entrants published first.
     fn check_entrants(&mut self, reported: Entrants) -> Result<(), String> {
         let Some(joined) = usize::try_from(reported.count).ok().and_then(|count| self.joined.get(..count)) else {
-            return Err(format!("{} take part, but {} had joined", reported.count, self.joined.len()));
+            return Err(format!(
+                "the entrant count is {}, but only {} users had joined",
+                reported.count,
+                self.joined.len()
+            ));
         };
         if *self.entrants.get_or_insert(reported) != reported {
             return Err(format!("entrants were published as {:?}, then as {reported:?}", self.entrants));
         }
         let leaves: Vec<Hash> = joined.iter().zip(1..).map(|(&user, number)| leaf(number, user)).collect();
         if tree_hash(&leaves) != reported.merkle_root {
-            return Err("the root is not that of the entrants".to_owned());
+            return Err("the Merkle root does not match the entrants".to_owned());
         }
         Ok(())
     }
@@ -173,7 +177,7 @@ impl Draw {
                 }
             }
             Event::QueueOpened if line.method == Method::Draw && line.bundle.is_none() => {
-                return Err(format!("the line of {showtime} opened without its draw"));
+                return Err(format!("the queue of {showtime} opened before its draw was published"));
             }
             _ => {}
         }
@@ -196,16 +200,16 @@ fn check_visit(
         (HttpAction::SeeDraw(showtime), Said::Draw(commitment, entrants, shown)) => {
             let line = known(lines, *showtime)?;
             if *commitment != line.commitment || shown.is_some() && shown.as_deref() != line.bundle.as_ref() {
-                return Err(format!("the draw of {showtime} is shown as {shown:?}, and is {:?}", line.bundle));
+                return Err(format!("the draw of {showtime} is shown as {shown:?}, but the log has {:?}", line.bundle));
             }
             entrants.map_or(Ok(()), |entrants| line.check_entrants(entrants))
         }
         (HttpAction::SeeReceipt(ticket), Said::Receipt(proof, place)) => {
             let line = known(lines, ticket.showtime)?;
             let owner = ticket.number.0.checked_sub(1).and_then(|index| line.joined.get(usize::try_from(index).ok()?));
-            let owner = owner.ok_or_else(|| format!("nobody has ticket {}", ticket.number))?;
+            let owner = owner.ok_or_else(|| format!("ticket {} does not exist", ticket.number))?;
             if user != Some(*owner) || proof.subject_hash != sha256(&[&owner.0.to_be_bytes()]) {
-                return Err(format!("the receipt of {owner} is shown to {user:?}, or names another"));
+                return Err(format!("the receipt of {owner} was shown to {user:?}: wrong user or wrong subject hash"));
             }
             check_proof(line, ticket.number.0, proof)?;
             place.map_or(Ok(()), |place| check_place(line, ticket.number.0, place))
@@ -216,28 +220,28 @@ fn check_visit(
 
 fn check_bundle(line: &mut QueueDraw, bundle: &DrawBundle) -> Result<(), String> {
     if bundle.commitment != line.commitment || sha256(&[&bundle.secret]) != line.commitment {
-        return Err("the secret is not the one that was committed to".to_owned());
+        return Err("the secret does not match the commitment".to_owned());
     }
     // Without a planned beacon, every user who joined is an entrant. With one, only users who joined before its
     // scheduled time are.
     let (count, joined) = (bundle.entrants, line.joined.len() as u64);
     if bundle.beacon.is_none() && count != joined {
-        return Err(format!("{count} take part, but {joined} had joined"));
+        return Err(format!("the entrant count is {count}, but {joined} users had joined"));
     }
     if bundle.beacon.is_some() && line.must_publish_entrants && line.fixed.is_none() {
-        return Err("its randomness was known before its entrants".to_owned());
+        return Err("the beacon value was known before the entrants were published".to_owned());
     }
     line.check_entrants(Entrants { count, merkle_root: bundle.merkle_root })?;
     if sha256(&[&bundle.secret, &bundle.merkle_root, bundle.beacon.as_deref().unwrap_or_default()]) != bundle.seed {
-        return Err("the seed does not follow from secret, root and beacon".to_owned());
+        return Err("the seed is not the hash of the secret, Merkle root and beacon".to_owned());
     }
     if bundle.rounds != ROUNDS {
-        return Err(format!("{} rounds", bundle.rounds));
+        return Err(format!("the shuffle used the wrong number of rounds: {}", bundle.rounds));
     }
     let places: BTreeSet<u64> =
         (0..bundle.entrants).map(|index| shuffled_index(index, bundle.entrants, &bundle.seed)).collect();
     if places != (0..bundle.entrants).collect() {
-        return Err("the places are no permutation".to_owned());
+        return Err("the drawn positions are not a permutation".to_owned());
     }
     Ok(())
 }
@@ -257,9 +261,9 @@ fn check_proof(line: &QueueDraw, number: u64, proof: &Inclusion) -> Result<(), S
 }
 
 fn check_place(line: &QueueDraw, number: u64, place: u64) -> Result<(), String> {
-    let bundle = line.bundle.as_ref().ok_or_else(|| format!("ticket {number} has a place, and nothing was drawn"))?;
+    let bundle = line.bundle.as_ref().ok_or_else(|| format!("ticket {number} has a position before the draw"))?;
     let drawn = shuffled_index(number - 1, bundle.entrants, &bundle.seed) + 1;
-    if place == drawn { Ok(()) } else { Err(format!("ticket {number} has place {place}, but drew {drawn}")) }
+    if place == drawn { Ok(()) } else { Err(format!("ticket {number} has position {place}, but drew {drawn}")) }
 }
 
 fn check_receipt(line: &QueueDraw, number: u64, receipt: &Receipt) -> Result<(), String> {
@@ -289,11 +293,11 @@ impl Checker for Draw {
                 let said = |what: String| format!("{showtime} on node {node}: {what}");
                 match replica.ask(&ShardQuery::Draw(showtime))? {
                     ShardAnswer::Draw(Some(view)) if view.bundle.as_deref() == Some(bundle) => {}
-                    _ => return Err(said("it publishes another draw".to_owned())),
+                    _ => return Err(said("the replica's draw differs from the log".to_owned())),
                 }
                 let fixed = Entrants { count: bundle.entrants, merkle_root: bundle.merkle_root };
                 if replica.ask(&ShardQuery::Entrants(showtime))? != ShardAnswer::Entrants(Some(fixed)) {
-                    return Err(said("it has other entrants".to_owned()));
+                    return Err(said("the replica's entrants differ from the log".to_owned()));
                 }
                 for number in 1..=bundle.entrants {
                     let query = ShardQuery::Receipt { showtime, number: TicketNumber(number) };

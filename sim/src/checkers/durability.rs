@@ -169,11 +169,11 @@ impl Durability {
     fn check_order(&self, id: OrderId, user: UserId, answer: &ShardAnswer) -> Result<(), String> {
         let ShardAnswer::Order(Some(order)) = answer else { return Err(format!("{id} is lost")) };
         if order.user != user {
-            return Err(format!("{id} was {user}'s and is {}'s", order.user));
+            return Err(format!("the owner of {id} changed from {user} to {}", order.user));
         }
         let is_refunded = self.refunded.contains(&id) || self.cancelled_showtimes.contains(&order.showtime);
         if self.completed.contains(&id) && order.state != OrderState::Completed && !is_refunded {
-            return Err(format!("{id} was completed and is {} without a refund", order.state));
+            return Err(format!("{id} was completed but is now {} without a refund", order.state));
         }
         let known: BTreeSet<PaymentId> = order.payments.iter().map(|payment| payment.payment).collect();
         match self.payments.iter().find(|(order, payment)| *order == id && !known.contains(payment)) {
@@ -255,7 +255,11 @@ impl Checker for Durability {
                 match replica.ask(&ShardQuery::Hold(id))? {
                     ShardAnswer::Hold(HoldAnswer::Live(hold)) if hold.user == user => {}
                     ShardAnswer::Hold(HoldAnswer::Gone) if self.ended.contains(&id) => {}
-                    answer => return Err(said(format!("{id} was acknowledged, and nothing ended it: {answer:?}"))),
+                    answer => {
+                        return Err(said(format!(
+                            "{id} was acknowledged and never ended, but the replica returns {answer:?}"
+                        )));
+                    }
                 }
             }
             for (&id, &user) in self.orders.iter().filter(|(id, _)| id.group() == *group) {
@@ -273,7 +277,9 @@ impl Checker for Durability {
                 match replica.ask(&ShardQuery::Waitlist(id))? {
                     ShardAnswer::Waitlist(Some(view)) if view.user == user => {}
                     answer => {
-                        return Err(said(format!("{id} of {user} was acknowledged, and nothing ended it: {answer:?}")));
+                        return Err(said(format!(
+                            "{id} of {user} was acknowledged and never ended, but the replica returns {answer:?}"
+                        )));
                     }
                 }
             }
@@ -283,14 +289,21 @@ impl Checker for Durability {
                     return Err(said(format!("{showtime} is lost")));
                 };
                 if seats.states.get(seat.0 as usize) != Some(&BLOCKED) {
-                    return Err(said(format!("seat {} of {showtime} was blocked, and nobody unblocked it", seat.0)));
+                    return Err(said(format!(
+                        "seat {} of {showtime} is no longer blocked, although no command unblocked the seat",
+                        seat.0
+                    )));
                 }
             }
             let sales = self.sales.iter().filter(|(id, _)| !self.may_change(**id, None));
             for (&showtime, sale) in sales.filter(|(id, _)| id.group() == *group) {
                 match replica.ask(&ShardQuery::Showtime(showtime))? {
                     ShardAnswer::Showtime(Some(view)) if view.sale == *sale => {}
-                    answer => return Err(said(format!("{showtime} was to be sold by {sale:?}, and is {answer:?}"))),
+                    answer => {
+                        return Err(said(format!(
+                            "{showtime} should have the sale settings {sale:?}, but the replica returns {answer:?}"
+                        )));
+                    }
                 }
             }
             if *group == GroupId::DIRECTORY {

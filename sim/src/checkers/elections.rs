@@ -40,7 +40,7 @@ impl Checker for Elections {
             if entry.position.index > applied.index {
                 if (entry.position.term, entry.position.node) < (applied.term, applied.node) {
                     return Err(format!(
-                        "{}: {:?} was accepted behind {applied:?}, whose leader came later",
+                        "{}: entry {:?} was accepted after entry {applied:?} from a newer leader",
                         entry.group, entry.position
                     ));
                 }

@@ -56,7 +56,10 @@ impl Sale {
                 let user = self.owners[&ticket.0];
                 self.live.insert(ticket.0);
                 if self.places(user).len() > 1 || !self.has_passed(user) {
-                    return Err(format!("{user} has the places {:?}, or has shown no code", self.places(user)));
+                    return Err(format!(
+                        "{user} has multiple queue positions or presented no invitation code (positions: {:?})",
+                        self.places(user)
+                    ));
                 }
             }
             Event::QueueAdmitted { to, .. } => self.cursor = *to,
@@ -70,7 +73,7 @@ impl Sale {
                 let taken: usize =
                     self.holds.values().filter(|held| self.are_same_person(held.0, *user)).map(|held| held.1).sum();
                 if taken > limit as usize {
-                    return Err(format!("{user} has {taken} seats under all ids, where {limit} are allowed"));
+                    return Err(format!("{user} has {taken} seats across merged user ids, but the limit is {limit}"));
                 }
             }
             Event::HoldReleased { hold, .. } | Event::HoldExpired { hold, .. } => _ = self.holds.remove(hold),
@@ -115,7 +118,7 @@ impl Families {
                 if let Some(sale) = self.sales.get_mut(showtime).filter(|sale| !sale.has_passed(*user))
                     && let Some(other) = credentials.code.and_then(|code| sale.codes.insert(code, *user))
                 {
-                    return Err(format!("{showtime}: one code has let in {other} and {user}"));
+                    return Err(format!("{showtime}: the same invitation code admitted both {other} and {user}"));
                 }
             }
             _ => {}
@@ -126,7 +129,7 @@ impl Families {
             sale.merged_into.entry(*former).or_insert(*heir);
             let places = sale.places(*heir);
             if places.iter().skip(1).any(|place| *place > sale.cursor) {
-                return Err(format!("{id}: {heir} has signed in, and keeps the places {places:?}"));
+                return Err(format!("{id}: {heir} still has multiple queue positions after signing in: {places:?}"));
             }
         }
         Ok(())

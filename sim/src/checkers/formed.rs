@@ -53,11 +53,11 @@ impl Checker for Formed {
                 (Some(DirectoryCommand::SetGroups(request)), _) if self.founded == 0 => self.founded = request.count,
                 (Some(DirectoryCommand::SetGroups(request)), _) => {
                     if let Some(group) = (1..=request.count).map(GroupId).find(|group| !self.is_formed(*group)) {
-                        return Err(format!("{group} gets shows from now on, and is not formed"));
+                        return Err(format!("{group} was enabled for new showtimes before the group was formed"));
                     }
                 }
                 (_, Ok(Outcome::ShowtimeStored { showtime })) if !self.is_formed(showtime.showtime.group()) => {
-                    return Err(format!("{} is given to a group that is not formed", showtime.showtime));
+                    return Err(format!("{} was assigned to a group that is not formed", showtime.showtime));
                 }
                 _ => {}
             }

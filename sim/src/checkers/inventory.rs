@@ -138,7 +138,7 @@ impl Inventory {
         let mut holds = self.holds.iter().filter(|(id, _)| id.group() == played.group);
         match holds.find(|(_, hold)| hold.expires_at <= *now) {
             Some((id, hold)) => {
-                Err(format!("{id} still exists at {now:?}, though it was to expire at {:?}", hold.expires_at))
+                Err(format!("{id} still exists at {now:?}, but should have expired at {:?}", hold.expires_at))
             }
             None => Ok(()),
         }
@@ -194,7 +194,7 @@ impl Inventory {
         for &SeatId(number) in &places.seats {
             let seat = venue.seats.get_mut(number as usize).ok_or_else(|| format!("there is no seat {number}"))?;
             if !is_right(*seat) {
-                return Err(format!("seat {number} of {showtime} became {to:?} when it was {seat:?}"));
+                return Err(format!("seat {number} of {showtime} cannot change to {to:?} from {seat:?}"));
             }
             *seat = to;
         }
@@ -202,7 +202,8 @@ impl Inventory {
             let area = venue.areas.get_mut(usize::from(number)).ok_or_else(|| format!("there is no area {number}"))?;
             if !change(area, count) || area.held + area.sold > area.capacity {
                 return Err(format!(
-                    "{count} places of area {number} of {showtime} became {to:?}, which leaves {area:?}"
+                    "{count} places of area {number} of {showtime} became {to:?}, which is invalid for the \
+                     area's counts: {area:?}"
                 ));
             }
         }
@@ -242,7 +243,7 @@ impl Inventory {
     fn book(&mut self, record: &EventRecord, showtime: ShowtimeId, reported: Option<&Told>) -> Result<(), String> {
         let is_called_off = self.venues.get(&showtime).is_some_and(|venue| venue.is_cancelled);
         let owned = |user: UserId| match requesting_user(reported).filter(|_| !is_called_off) {
-            Some(asker) if asker != user => Err(format!("{asker} did this to something that belongs to {user}")),
+            Some(asker) if asker != user => Err(format!("{asker} changed a hold or order that belongs to {user}")),
             _ => Ok(()),
         };
         match &record.event {
@@ -254,19 +255,22 @@ impl Inventory {
                 };
                 self.move_places(showtime, places, |seat| seat == Seat::Free, Seat::Held(*hold), change)?;
                 if self.holds.insert(*hold, held).is_some() {
-                    return Err(format!("{hold} was made twice"));
+                    return Err(format!("{hold} was created twice"));
                 }
             }
             Event::HoldExtended { hold, expires_at } => {
-                let held = self.holds.get_mut(hold).ok_or_else(|| format!("{hold} is not there"))?;
+                let held = self.holds.get_mut(hold).ok_or_else(|| format!("{hold} does not exist"))?;
                 owned(held.user)?;
                 held.expires_at = *expires_at;
             }
             Event::HoldChanged { hold, user, added, removed } => {
-                let held = self.holds.get_mut(hold).ok_or_else(|| format!("{hold} is not there"))?;
+                let held = self.holds.get_mut(hold).ok_or_else(|| format!("{hold} does not exist"))?;
                 owned(held.user)?;
                 if held.order.is_some() || held.user != *user {
-                    return Err(format!("{hold} of {} was changed, ordered as {:?}", held.user, held.order));
+                    return Err(format!(
+                        "{hold} of {} was changed by another user or after checkout (order: {:?})",
+                        held.user, held.order
+                    ));
                 }
                 held.places = exchanged(&held.places, added, removed);
                 let less = |area: &mut Area, count| area.held.checked_sub(count).map(|held| area.held = held).is_some();
@@ -304,15 +308,18 @@ impl Inventory {
                 };
                 let is_free = |hold: &Hold| hold.places == *places && hold.order.is_none();
                 let hold = self.holds.iter_mut().find(|(id, hold)| is_wanted(**id, hold) && is_free(hold));
-                let (&id, hold) = hold.ok_or("there is no such hold")?;
+                let (&id, hold) = hold.ok_or("the order matches no available hold")?;
                 (hold.order, hold.expires_at) = (Some(*order), *pay_by);
                 self.orders.insert(*order, Order { user: *user, stage: Stage::Pending(id), is_final: false });
             }
             Event::TransferAwaited { order, hold, pay_by } => {
-                let held = self.holds.get_mut(hold).ok_or_else(|| format!("{hold} is not there"))?;
+                let held = self.holds.get_mut(hold).ok_or_else(|| format!("{hold} does not exist"))?;
                 owned(held.user)?;
                 if held.order != Some(*order) || *pay_by < held.expires_at {
-                    return Err(format!("{hold} is ordered as {:?} until {:?}", held.order, held.expires_at));
+                    return Err(format!(
+                        "the bank transfer names the wrong order or shortens {hold} (order: {:?}, expiry: {:?})",
+                        held.order, held.expires_at
+                    ));
                 }
                 held.expires_at = *pay_by;
             }
@@ -322,9 +329,12 @@ impl Inventory {
                 }
                 let is_final =
                     matches!(record.event, Event::OrderCanceled { .. }) && self.level(order.group()) >= ENDS_ARE_FINAL;
-                let known = self.orders.get_mut(order).ok_or("nobody placed it")?;
+                let known = self.orders.get_mut(order).ok_or("the order was never placed")?;
                 if !matches!(known.stage, Stage::Pending(_)) || known.user != *user {
-                    return Err(format!("it was {:?}", known.stage));
+                    return Err(format!(
+                        "the order is not pending or belongs to another user (stage: {:?})",
+                        known.stage
+                    ));
                 }
                 (known.stage, known.is_final) = (Stage::Ended, is_final);
             }
@@ -335,7 +345,9 @@ impl Inventory {
             Event::AreaSized { area, size } => {
                 let area = self.venues.get_mut(&showtime).and_then(|venue| venue.areas.get_mut(usize::from(area.0)));
                 let area = area.filter(|area| area.held + area.sold + size.kept_back <= size.capacity);
-                let area = area.ok_or_else(|| format!("an area cannot have become {size:?}"))?;
+                let area = area.ok_or_else(|| {
+                    format!("the resized area is unknown or too small for its held, sold and blocked places: {size:?}")
+                })?;
                 (area.capacity, area.blocked) = (size.capacity - size.kept_back, size.kept_back);
             }
             Event::SeatsBlocked { seats, .. } => {
@@ -362,7 +374,7 @@ impl Inventory {
     }
 
     fn sell(&mut self, at: Timestamp, showtime: ShowtimeId, id: OrderId, places: &Places) -> Result<(), String> {
-        let order = self.orders.get_mut(&id).ok_or("nobody placed the order")?;
+        let order = self.orders.get_mut(&id).ok_or("the order was never placed")?;
         let stage = std::mem::replace(&mut order.stage, Stage::Completed);
         let to = Seat::Sold(id);
         match stage {
@@ -370,7 +382,7 @@ impl Inventory {
             Stage::Pending(hold) => {
                 let held = self.end_hold(hold, places)?;
                 if at >= held.expires_at {
-                    return Err(format!("{id} completed at {at:?}, though {hold} was over at {:?}", held.expires_at));
+                    return Err(format!("{id} completed at {at:?}, but {hold} had expired at {:?}", held.expires_at));
                 }
                 let change = |area: &mut Area, count: u32| {
                     area.sold += count;
@@ -378,7 +390,7 @@ impl Inventory {
                 };
                 self.move_places(showtime, places, |seat| seat == Seat::Held(hold), to, change)
             }
-            Stage::Ended if order.is_final => Err(format!("{id} completed, though it was cancelled")),
+            Stage::Ended if order.is_final => Err(format!("{id} completed after being canceled")),
             Stage::Ended => {
                 let change = |area: &mut Area, count: u32| {
                     area.sold += count;
@@ -406,19 +418,19 @@ impl Checker for Inventory {
                 let said = |what: String| format!("{showtime} on node {node}: {what}");
                 let answer = replica.ask(&ShardQuery::Seats(showtime))?;
                 let ShardAnswer::Seats(Some(view)) = answer else {
-                    return Err(said("it is not known".to_owned()));
+                    return Err(said("the showtime is missing".to_owned()));
                 };
                 let states: Vec<u8> = venue.seats.iter().map(|seat| seat.byte()).collect();
                 if view.states != states {
                     let at = view.states.iter().zip(&states).position(|(one, other)| one != other);
-                    return Err(said(format!("seat {at:?} is not what the log makes of it")));
+                    return Err(said(format!("the state of seat {at:?} differs from the log")));
                 }
                 let areas = view.areas.iter().map(|area| (area.capacity, area.held, area.sold));
                 if !areas.eq(venue.areas.iter().map(|area| (area.capacity, area.held, area.sold))) {
-                    return Err(said(format!("its areas are {:?}, not {:?}", view.areas, venue.areas)));
+                    return Err(said(format!("the area counts are {:?}, expected {:?}", view.areas, venue.areas)));
                 }
                 let ShardAnswer::Showtime(Some(view)) = replica.ask(&ShardQuery::Showtime(showtime))? else {
-                    return Err(said("it is not known".to_owned()));
+                    return Err(said("the showtime is missing".to_owned()));
                 };
                 let counts = |of: fn(&vestibule_engine::CategoryCounts) -> u32| -> u32 {
                     view.availability.iter().map(of).sum()
@@ -430,7 +442,8 @@ impl Checker for Inventory {
                     + venue.areas.iter().map(|area| area.sold).sum::<u32>();
                 if reported != capacity || counts(|count| count.sold) != sold {
                     return Err(said(format!(
-                        "it counts {reported} seats, where the log has {capacity}, {sold} of them sold"
+                        "the total or sold count is wrong: the replica has {reported} seats, the log has \
+                         {capacity} with {sold} sold"
                     )));
                 }
             }
@@ -541,7 +554,7 @@ mod tests {
         check("inventory.seats.purchased", 2).expect_err("it was for 3");
         check(released, 4).expect_err("3 were sold");
         let short = check(released, 2).expect_err("3 went back");
-        assert!(short.contains("its areas are"), "{short}");
+        assert!(short.contains("the area counts are"), "{short}");
     }
 
     #[test]

@@ -36,7 +36,10 @@ impl Kept {
                 let (known, owner) = self.holds.entry(hold.hold).or_insert_with(|| (hold.clone(), user));
                 let same = |known: &HoldSeen| (known.showtime, known.seats.clone(), known.total);
                 if same(known) != same(hold) || *owner != user {
-                    return Err(format!("{} is {hold:?} of {user:?}, and was {known:?} of {owner:?}", hold.hold));
+                    return Err(format!(
+                        "{} was returned as {hold:?} to {user:?}, but earlier as {known:?} to {owner:?}",
+                        hold.hold
+                    ));
                 }
             }
             Said::Done => {
@@ -50,7 +53,10 @@ impl Kept {
                 if (known.hold, known.showtime, known.total) != (order.hold, order.showtime, order.total)
                     || is_own && *owner != user
                 {
-                    return Err(format!("{} is {order:?} of {user:?}, and was {known:?} of {owner:?}", order.order));
+                    return Err(format!(
+                        "{} was returned as {order:?} to {user:?}, but earlier as {known:?} to {owner:?}",
+                        order.order
+                    ));
                 }
                 if matches!(order.state, Seen::Completed | Seen::Canceled) {
                     self.final_states.insert(order.order, order.state);
@@ -71,20 +77,20 @@ impl Kept {
         let id = seen.order;
         let ShardAnswer::Order(Some(order)) = answer else { return Err(format!("{id} is lost")) };
         if Some(order.user) != user || order.hold != seen.hold || order.total.amount != seen.total {
-            return Err(format!("{id} is {order:?}, which is not what {user:?} was told: {seen:?}"));
+            return Err(format!("{id} is stored as {order:?}, but {user:?} received {seen:?}"));
         }
         let is_refunded = self.refunded.contains(&id);
         let seats = &order.places.seats;
         if seats.iter().any(|seat| !seen.seats.contains(seat)) || !is_refunded && seats.len() != seen.seats.len() {
-            return Err(format!("{id} is for {seats:?}, and its buyer was told {:?}", seen.seats));
+            return Err(format!("{id} has the seats {seats:?}, but the buyer was shown {:?}", seen.seats));
         }
         match self.final_states.get(&id) {
             Some(Seen::Completed) if order.state != OrderState::Completed && !is_refunded => {
-                return Err(format!("{id} was completed and is {} without a refund", order.state));
+                return Err(format!("{id} was completed but is now {} without a refund", order.state));
             }
             // A late payment may still complete a cancelled order.
             Some(Seen::Canceled) if matches!(order.state, OrderState::PendingPayment | OrderState::Expired) => {
-                return Err(format!("{id} was canceled and is {}", order.state));
+                return Err(format!("{id} was canceled but is now {}", order.state));
             }
             _ => {}
         }
@@ -94,7 +100,9 @@ impl Kept {
             let reported =
                 if *status == PaymentStatus::Succeeded { PaymentOutcome::Succeeded } else { PaymentOutcome::Failed };
             if outcome != Some(reported) {
-                return Err(format!("{payment} of {id} is {outcome:?}, and its buyer was told {status:?}"));
+                return Err(format!(
+                    "{payment} of {id} has the outcome {outcome:?}, but the buyer was shown {status:?}"
+                ));
             }
         }
         Ok(())
@@ -139,7 +147,7 @@ impl Checker for Kept {
 
     fn finish(&mut self, last: &Look) -> Result<(), String> {
         if let Some(hold) = self.released.difference(&self.given_up).next() {
-            return Err(format!("the buyer of {hold} was told that it is released, and the log knows nothing of it"));
+            return Err(format!("the release of {hold} was acknowledged, but is not in the log"));
         }
         for ((node, group), replica) in &last.replicas {
             let said = |what: String| format!("node {node}: {what}");
@@ -148,11 +156,15 @@ impl Checker for Kept {
                     ShardAnswer::Hold(HoldAnswer::Live(hold)) => {
                         if Some(hold.user) != *user || !hold.places.seats.iter().copied().eq(seen.seats.iter().copied())
                         {
-                            return Err(said(format!("{id} is {hold:?}, and {user:?} was told {seen:?}")));
+                            return Err(said(format!("{id} is held as {hold:?}, but {user:?} received {seen:?}")));
                         }
                     }
                     ShardAnswer::Hold(HoldAnswer::Gone) if self.ended.contains(&id) => {}
-                    answer => return Err(said(format!("{id} is {answer:?}, and nothing says that it ended"))),
+                    answer => {
+                        return Err(said(format!(
+                            "the replica reports {id} as {answer:?}, but the hold should be live or have a recorded end"
+                        )));
+                    }
                 }
             }
             for (&id, (seen, user)) in self.orders.iter().filter(|(id, _)| id.group() == *group) {

@@ -120,11 +120,11 @@ impl QueueModel {
     /// Applies a call of the next queue positions.
     fn admit(&mut self, at: Timestamp, from: u64, to: u64, claim_by: Timestamp, level: Level) -> Result<(), String> {
         if from != self.cursor + 1 || to < from || to > self.tickets.len() as u64 {
-            return Err(format!("places {from} to {to} were called after {}", self.cursor));
+            return Err(format!("positions {from} to {to} are not a valid range to admit at cursor {}", self.cursor));
         }
         if let Some(&(_, number)) = self.returned().first() {
             return Err(format!(
-                "places {from} to {to} were called before ticket {number}, which missed an earlier call"
+                "positions {from} to {to} were admitted before ticket {number}, which missed an earlier admission"
             ));
         }
         self.cursor = to;
@@ -138,7 +138,7 @@ impl QueueModel {
             if state == TicketState::Waiting {
                 called.push(TicketNumber(number));
             } else if state != TicketState::Left {
-                return Err(format!("ticket {number} was called when it was {state}"));
+                return Err(format!("ticket {number} was admitted in state {state}"));
             }
         }
         self.call(at, &called, claim_by, level)
@@ -163,7 +163,9 @@ impl QueueModel {
     ) -> Result<(), String> {
         let back: Vec<TicketNumber> = self.returned().into_iter().map(|(_, number)| number).collect();
         if tickets.is_empty() || !back.starts_with(tickets) {
-            return Err(format!("{tickets:?} were called again, where {back:?} waited for it"));
+            return Err(format!(
+                "tickets {tickets:?} were readmitted, but the tickets awaiting readmission were {back:?}"
+            ));
         }
         self.call(at, tickets, claim_by, level)
     }
@@ -177,7 +179,7 @@ impl QueueModel {
         level: Level,
     ) -> Result<(), String> {
         if self.state != QueueState::Open {
-            return Err(format!("somebody was called while the line was {}", self.state));
+            return Err(format!("a buyer was admitted while the queue was {}", self.state));
         }
         for &number in tickets {
             let ticket = self.ticket(number)?;
@@ -193,7 +195,10 @@ impl QueueModel {
             sum += u128::from(call.count);
             let allowed = u128::from(call.burst + 1) * 60_000 + self.allowed - call.allowed;
             if sum * 60_000 >= allowed {
-                return Err(format!("{sum} were called from {:?} to {at:?}, which is more than the rate", call.at));
+                return Err(format!(
+                    "{sum} buyers were admitted from {:?} to {at:?}, which exceeds the admission rate",
+                    call.at
+                ));
             }
         }
         Ok(())
@@ -204,7 +209,7 @@ impl QueueModel {
         let ticket = self.ticket(number)?;
         let before = ticket.state;
         if !from.contains(&before) {
-            return Err(format!("ticket {number} became {to} when it was {before}"));
+            return Err(format!("ticket {number} cannot change to {to} from {before}"));
         }
         ticket.state = to;
         Ok(ticket)
@@ -237,18 +242,20 @@ impl QueueModel {
             Event::QueueClosed => self.state = QueueState::Closed,
             Event::QueueJoined { ticket, user } => {
                 if ticket.0 != self.tickets.len() as u64 + 1 {
-                    return Err(format!("ticket {ticket} follows {}", self.tickets.len()));
+                    return Err(format!("ticket {ticket} is out of sequence after ticket {}", self.tickets.len()));
                 }
                 if let Some(other) = self.tickets.iter().rfind(|other| other.user == *user) {
                     if level < 2 || !is_over(other.state) {
-                        return Err(format!("{user} gets a second ticket, the first being {}", other.state));
+                        return Err(format!("{user} got a second ticket while the first ticket was {}", other.state));
                     }
                     if level >= LEVEL_OF_PRESENCE && other.has_missed {
-                        return Err(format!("{user} missed the call, joined again, and lost the place"));
+                        return Err(format!("{user} rejoined after a missed admission and lost their queue position"));
                     }
                 }
                 let state = match self.state {
-                    QueueState::Scheduled | QueueState::Closed => return Err(format!("the line was {}", self.state)),
+                    QueueState::Scheduled | QueueState::Closed => {
+                        return Err(format!("a buyer joined while the queue was {}", self.state));
+                    }
                     QueueState::Prequeue => TicketState::Prequeue,
                     QueueState::Open | QueueState::Paused => TicketState::Waiting,
                 };
@@ -264,7 +271,7 @@ impl QueueModel {
                 let to = if is_open { TicketState::Waiting } else { TicketState::Prequeue };
                 let back = self.step(*ticket, &[TicketState::Expired], to)?;
                 if !std::mem::take(&mut back.has_missed) {
-                    return Err(format!("ticket {ticket} came back, and had not missed a call"));
+                    return Err(format!("ticket {ticket} returned to the queue without having missed an admission"));
                 }
                 back.is_back = true;
             }
@@ -277,7 +284,10 @@ impl QueueModel {
             Event::AdmissionExtended { ticket, expires_at } => {
                 let extended = self.step(*ticket, &[TicketState::Shopping], TicketState::Shopping)?;
                 if *expires_at <= extended.until {
-                    return Err(format!("ticket {ticket} got no more time than until {:?}", extended.until));
+                    return Err(format!(
+                        "the extension of ticket {ticket} did not move its expiry past {:?}",
+                        extended.until
+                    ));
                 }
                 extended.until = *expires_at;
             }
@@ -288,7 +298,7 @@ impl QueueModel {
                 let claim_by = std::mem::replace(&mut claimed.until, *expires_at);
                 claimed.record_activity(at, level >= LEVEL_OF_PRESENCE);
                 if at >= claim_by {
-                    return Err(format!("ticket {ticket} was claimed at {at:?}, after {claim_by:?}"));
+                    return Err(format!("ticket {ticket} was claimed at {at:?}, but the deadline was {claim_by:?}"));
                 }
             }
             Event::ClaimsMissed { from, to, count } => {
@@ -297,13 +307,16 @@ impl QueueModel {
                     .filter(|&number| self.tickets[number as usize - 1].state == TicketState::Called)
                     .collect();
                 if missed.len() as u64 != *count {
-                    return Err(format!("{count} of the places {from} to {to} were missed, not {missed:?}"));
+                    return Err(format!(
+                        "{count} missed admissions were reported for positions {from} to {to}, but the unclaimed \
+                         tickets are {missed:?}"
+                    ));
                 }
                 for number in missed {
                     let ticket = self.step(TicketNumber(number), &[TicketState::Called], TicketState::Expired)?;
                     ticket.has_missed = true;
                     check_end(level, ticket.until, at)
-                        .map_err(|what| format!("the call of ticket {number}: {what}"))?;
+                        .map_err(|what| format!("the admission of ticket {number}: {what}"))?;
                 }
             }
             Event::AdmissionExpired { ticket } => {
@@ -358,7 +371,7 @@ impl Lines {
         }
         for id in self.lines.keys().copied().filter(|id| id.group() == group).collect::<Vec<_>>() {
             let (free, holders) = (self.free(id), self.holders(id));
-            let line = self.lines.get_mut(&id).ok_or("an unknown showtime")?;
+            let line = self.lines.get_mut(&id).ok_or("the showtime is unknown")?;
             line.record_sold_out(free);
             line.check_progress(now, free, &holders).map_err(|what| format!("{id}: {what}"))?;
         }
@@ -385,7 +398,7 @@ impl Lines {
                 if is_over(ticket.state) && self.stock.level(played.group) >= 2 =>
             {
                 return Err(format!(
-                    "{} joined again and got ticket {}, {}",
+                    "{} rejoined, but got the old ticket {} in state {}",
                     request.user, ticket.number, ticket.state
                 ));
             }
@@ -393,7 +406,10 @@ impl Lines {
                 if request.ticket.is_some()
                     && self.check_shopper(request.showtime, request.user, request.ticket).is_ok() =>
             {
-                return Err(format!("{} shops with ticket {:?}, and was turned away", request.user, request.ticket));
+                return Err(format!(
+                    "{} was refused despite being admitted with ticket {:?}",
+                    request.user, request.ticket
+                ));
             }
             _ => {}
         }
@@ -454,7 +470,7 @@ impl Lines {
                     self.check_shopper(record.showtime.unwrap_or_default(), request.user, ticket)?;
                 }
                 (ShardCommand::ClaimAdmission(request), Event::AdmissionClaimed { .. }) => {
-                    let line = self.lines.get_mut(&request.showtime).ok_or("an unknown showtime")?;
+                    let line = self.lines.get_mut(&request.showtime).ok_or("the showtime is unknown")?;
                     let owner = line.ticket(request.ticket)?.user;
                     if owner != request.user {
                         return Err(format!("{} claimed the ticket of {owner}", request.user));
@@ -468,14 +484,17 @@ impl Lines {
     }
 
     fn check_shopper(&mut self, id: ShowtimeId, user: UserId, ticket: Option<TicketNumber>) -> Result<(), String> {
-        let line = self.lines.get_mut(&id).ok_or("an unknown showtime")?;
+        let line = self.lines.get_mut(&id).ok_or("the showtime is unknown")?;
         if matches!(line.sale.method, Method::Passthrough) {
             return Ok(());
         }
-        let number = ticket.ok_or_else(|| format!("{user} holds seats without a ticket"))?;
+        let number = ticket.ok_or_else(|| format!("{user} holds seats with no queue ticket"))?;
         let ticket = line.ticket(number)?;
         if ticket.user != user || ticket.state != TicketState::Shopping {
-            return Err(format!("{user} holds seats with ticket {number} of {}, {}", ticket.user, ticket.state));
+            return Err(format!(
+                "{user} holds seats without a valid admission: ticket {number} belongs to {} and is {}",
+                ticket.user, ticket.state
+            ));
         }
         Ok(())
     }
@@ -499,20 +518,26 @@ impl Checker for Lines {
             for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| *group == showtime.group()) {
                 let said = |what: String| format!("{showtime} on node {node}: {what}");
                 let ShardAnswer::Showtime(Some(view)) = replica.ask(&ShardQuery::Showtime(showtime))? else {
-                    return Err(said("it is not known".to_owned()));
+                    return Err(said("the showtime is missing".to_owned()));
                 };
                 let (joined, there) = (line.tickets.len() as u64, (view.state, view.cursor, view.joined));
                 if there != (line.state, line.cursor, joined) {
-                    return Err(said(format!("its line is {there:?}, not {:?}", (line.state, line.cursor, joined))));
+                    return Err(said(format!(
+                        "the queue's (state, cursor, joined) is {there:?}, expected {:?}",
+                        (line.state, line.cursor, joined)
+                    )));
                 }
                 let room = line.room(&self.holders(showtime));
                 if !(room.taken_min..=room.taken_max).contains(&view.active) {
-                    return Err(said(format!("{} are inside, and by the log {room:?}", view.active)));
+                    return Err(said(format!(
+                        "the replica counts {} active buyers, but the log implies {room:?}",
+                        view.active
+                    )));
                 }
                 for (ticket, number) in line.tickets.iter().zip(1..) {
                     let query = ShardQuery::Ticket { showtime, number: TicketNumber(number) };
                     let ShardAnswer::Ticket(Some(view)) = replica.ask(&query)? else {
-                        return Err(said(format!("ticket {number} is not known")));
+                        return Err(said(format!("ticket {number} is missing")));
                     };
                     let place = view.place.unwrap_or_else(|| line.place(number));
                     let is_closed = line.state == QueueState::Closed && self.stock.level(showtime.group()) >= 2;
@@ -523,7 +548,10 @@ impl Checker for Lines {
                         state => state,
                     };
                     if (view.user, view.state, place) != (ticket.user, state, line.place(number)) {
-                        return Err(said(format!("ticket {number} is {view:?}, but {} by the log", ticket.state)));
+                        return Err(said(format!(
+                            "ticket {number} is {view:?}, which differs from the log (expected state: {})",
+                            ticket.state
+                        )));
                     }
                 }
             }
@@ -652,7 +680,7 @@ pub(super) mod tests {
         let look = run_sale(true, admission, missed_call);
         Lines::default().observe(&look).expect("as it was");
         let lost = Lines::default().observe(&run_sale(false, admission, missed_call)).expect_err("another ticket");
-        assert!(lost.contains("lost the place"), "{lost}");
+        assert!(lost.contains("lost their queue position"), "{lost}");
 
         let mut overtaken = look;
         let events = overtaken.played.iter_mut().flat_map(|played| {
@@ -663,6 +691,6 @@ pub(super) mod tests {
         let recall = { events }.find(is_recall).expect("the first is called again");
         recall.event = Event::QueueAdmitted { from: 3, to: 3, claim_by: Timestamp(99_000) };
         let overtaken = Lines::default().observe(&overtaken).expect_err("the third was first");
-        assert!(overtaken.contains("missed an earlier call"), "{overtaken}");
+        assert!(overtaken.contains("missed an earlier admission"), "{overtaken}");
     }
 }

@@ -155,7 +155,7 @@ fn search(operations: &[Operation], strangers: &[usize], states_max: usize) -> R
             return Err(format!("the search gave up after {states_max} states of {count} operations"));
         }
     }
-    Err(format!("no order of its {count} operations explains what clients were told"))
+    Err(format!("no linearization of the {count} operations explains the clients' responses"))
 }
 
 /// Hashes the same way in every process, so that every run of a seed searches in the same order.
@@ -215,7 +215,8 @@ impl Linearizable {
             let maybe = if operation.is_optional { " maybe" } else { "" };
             format!("{:?}{maybe} {} to {}", operation.effect, at(operation.called), at(operation.returned))
         });
-        let strangers = doings.strangers.iter().map(|&called| format!("stranger from {}", at(called)));
+        let strangers =
+            doings.strangers.iter().map(|&called| format!("possible unacknowledged hold from {}", at(called)));
         operations.chain(strangers).collect::<Vec<_>>().join(", ")
     }
 

@@ -20,7 +20,10 @@ impl Checker for LogTime {
             Some(played) => {
                 let at = played.at.unwrap_or_default();
                 let ahead = Duration::from_millis(at.0).saturating_sub(EPOCH + look.at);
-                Err(format!("{}: entry {} is stamped {ahead:?} ahead of the time", played.group, played.position.index))
+                Err(format!(
+                    "{}: the timestamp of entry {} is {ahead:?} ahead of true time",
+                    played.group, played.position.index
+                ))
             }
             None => Ok(()),
         }

@@ -39,7 +39,7 @@ impl Logs {
             match (known.before, before) {
                 (Some(one), Some(other)) if one != other => {
                     return Err(format!(
-                        "{group}: before {}.{} node {} has {one:?}, node {node} has {other:?}",
+                        "{group}: the logs differ before entry {}.{}: node {} has {one:?}, node {node} has {other:?}",
                         position.term, position.index, known.node
                     ));
                 }

@@ -50,7 +50,8 @@ pub struct MoneyAtRest {
 
 impl MoneyAtRest {
     fn price(&self, order: OrderId, places: &Places) -> Result<i64, String> {
-        let Order { showtime, prices, .. } = self.orders.get(&order).ok_or_else(|| format!("nobody placed {order}"))?;
+        let Order { showtime, prices, .. } =
+            self.orders.get(&order).ok_or_else(|| format!("{order} was never placed"))?;
         let (map, _) = self.venues.get(showtime).ok_or_else(|| format!("{showtime} is unknown"))?;
         let categories: Vec<usize> = map
             .sections
@@ -81,7 +82,7 @@ impl MoneyAtRest {
     }
 
     fn account(&mut self, order: OrderId, currency: Currency) -> Result<&mut Account, String> {
-        let order = self.orders.get_mut(&order).ok_or_else(|| format!("nobody placed {order}"))?;
+        let order = self.orders.get_mut(&order).ok_or_else(|| format!("{order} was never placed"))?;
         Ok(order.accounts.entry(currency).or_default())
     }
 
@@ -117,12 +118,12 @@ impl MoneyAtRest {
                 self.orders.insert(*order, fresh);
                 let price = self.price(*order, places)?;
                 if total.amount != price {
-                    return Err(format!("{order} costs {}, but its seats {price}", total.amount));
+                    return Err(format!("{order} costs {}, but its seat prices total {price}", total.amount));
                 }
             }
             Event::OrderCompleted { order, places, .. } => {
                 let price = self.price(*order, places)?;
-                let known = self.orders.get_mut(order).ok_or_else(|| format!("nobody placed {order}"))?;
+                let known = self.orders.get_mut(order).ok_or_else(|| format!("{order} was never placed"))?;
                 if std::mem::replace(&mut known.completed, true) {
                     return Err(format!("{order} completed twice"));
                 }
@@ -140,7 +141,8 @@ impl MoneyAtRest {
             Event::SeatsReleased { places, .. } => {
                 let Some(order) = self.refunded(showtime, places, reported) else { return Ok(()) };
                 let price = self.price(order, places)?;
-                let currency = self.orders.get(&order).map(|order| order.currency).ok_or("nobody placed it")?;
+                let currency =
+                    self.orders.get(&order).map(|order| order.currency).ok_or("the order was never placed")?;
                 let account = self.account(order, currency)?;
                 account.sold -= price;
                 account.spared -= price;
@@ -163,7 +165,7 @@ impl MoneyAtRest {
             }
             Event::PaymentRefunded { order, refund, amount } => {
                 if self.refunds.insert((*order, *refund), (*amount, false)).is_some() {
-                    return Err(format!("{refund} of {order} went back twice"));
+                    return Err(format!("refund {refund} of {order} was paid twice"));
                 }
                 let account = self.account(*order, amount.currency)?;
                 account.refunded += amount.amount;
@@ -173,7 +175,9 @@ impl MoneyAtRest {
             Event::RefundFailed { order, refund, amount } => {
                 let Some((gone, has_bounced)) = self.refunds.get_mut(&(*order, *refund)) else { return Ok(()) };
                 if std::mem::replace(has_bounced, true) || gone != amount {
-                    return Err(format!("{refund} of {order} bounced twice, or another sum than went back"));
+                    return Err(format!(
+                        "refund {refund} of {order} bounced twice, or with a different amount than was refunded"
+                    ));
                 }
                 let account = self.account(*order, amount.currency)?;
                 account.refunded -= amount.amount;
@@ -195,7 +199,10 @@ impl MoneyAtRest {
                 let Account { captured, due, refunded, sold, spared } = *account;
                 let is_right = captured - refunded - due == sold - spared && (0..=sold).contains(&spared);
                 if !is_right || due < 0 {
-                    return Err(format!("{id} after entry {}: {account:?} of {currency:?}", played.position.index));
+                    return Err(format!(
+                        "{id} does not balance after entry {}: {account:?} in {currency:?}",
+                        played.position.index
+                    ));
                 }
             }
         }
@@ -227,10 +234,10 @@ impl Checker for MoneyAtRest {
         for (id, order) in &self.orders {
             for (currency, account) in &order.accounts {
                 if account.sold > 0 && self.called_off.contains(&order.showtime) {
-                    return Err(format!("{id} is still sold, although its showtime was called off"));
+                    return Err(format!("{id} still has sold seats, although its showtime was canceled"));
                 }
                 if account.due != 0 || account.captured - account.refunded != account.sold - account.spared {
-                    return Err(format!("{id} does not add up at the end: {account:?} of {currency:?}"));
+                    return Err(format!("{id} is unsettled at the end of the run: {account:?} in {currency:?}"));
                 }
             }
         }
@@ -238,14 +245,16 @@ impl Checker for MoneyAtRest {
             let account = order.accounts.get(&order.currency).copied().unwrap_or_default();
             for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| *group == id.group()) {
                 let ShardAnswer::Order(Some(view)) = replica.ask(&ShardQuery::Order(id))? else {
-                    return Err(format!("node {node} does not know {id}"));
+                    return Err(format!("node {node} is missing {id}"));
                 };
                 let sold = self.price(id, &view.places)?;
                 let (captured, due, refunded) = (view.captured.amount, view.refund_due.amount, view.refunded.amount);
                 let sold = if order.completed { sold } else { 0 };
                 let there = Account { captured, due, refunded, sold, spared: sold - (captured - due - refunded) };
                 if there != account {
-                    return Err(format!("{id} on node {node}: {there:?}, but the log makes it {account:?}"));
+                    return Err(format!(
+                        "the account of {id} on node {node} is {there:?}, but the log implies {account:?}"
+                    ));
                 }
             }
         }
@@ -327,7 +336,7 @@ mod tests {
         check(seat, 2_500).expect("a seat of the floor");
         check(places, 2 * 2_700).expect("two places of the gallery");
         let wrong = check(seat, 2_700).expect_err("the price of the gallery");
-        assert!(wrong.contains("costs 2700, but its seats 2500"), "{wrong}");
+        assert!(wrong.contains("costs 2700, but its seat prices total 2500"), "{wrong}");
         check(places, 2 * 2_500).expect_err("the price of the floor");
     }
 

@@ -44,12 +44,12 @@ impl Checker for Monotony {
                 let promised = view.promised.map(|ballot| (ballot.term, ballot.node, ballot.committed));
                 let known = self.promised.get(&(node, group)).copied();
                 if promised < known {
-                    return Err(format!("node {node} has voted {known:?} in {group}, and then {promised:?}"));
+                    return Err(format!("the vote of node {node} regressed from {known:?} in {group} to {promised:?}"));
                 }
                 self.promised.extend(promised.map(|promised| ((node, group), promised)));
                 let before = self.seen.insert((node, group), now);
                 let Some(before) = before.filter(|before| before.life == now.life) else { continue };
-                let back = |what: &str| Err(format!("the {what} of {group} on node {node} went back"));
+                let back = |what: &str| Err(format!("the {what} of {group} on node {node} decreased"));
                 if now.term < before.term {
                     return back("term");
                 }

@@ -63,14 +63,17 @@ impl OneAnswer {
         if let Some((_, first)) = known {
             let is_denied = matches!(said, Said::Refused(status, _) if *status != 401) && is_done(first);
             if (is_final(action, said) || is_denied) && first != said {
-                return Err(format!("the same under {key} was answered with {first:?}, then {said:?}"));
+                return Err(format!("identical requests with idempotency key {key} returned {first:?}, then {said:?}"));
             }
             return Ok(());
         }
         if is_done(said)
             && let Some((other, first)) = all.iter().find(|(_, first)| is_done(first))
         {
-            return Err(format!("under {key} {other:?} was done ({first:?}), then {action:?} ({said:?})"));
+            return Err(format!(
+                "idempotency key {key} was accepted for two different requests: {other:?} ({first:?}), then \
+                 {action:?} ({said:?})"
+            ));
         }
         if is_final(action, said) {
             all.push((action.clone(), said.clone()));

@@ -152,7 +152,10 @@ impl Checker for OneHolder {
         for ((showtime, seat), claims) in by_seat {
             for earlier in &claims {
                 if let Some(later) = claims.iter().find(|later| self.excludes(earlier, later)) {
-                    return Err(format!("seat {} of {showtime} was held as {later:?} during {earlier:?}", seat.0));
+                    return Err(format!(
+                        "seat {} of {showtime} was double-booked: {later:?} overlaps {earlier:?}",
+                        seat.0
+                    ));
                 }
             }
         }

@@ -47,10 +47,12 @@ impl DeadlineShift {
 /// Fails if an expiry came before its deadline, or so late that the deadline must have passed during an outage.
 pub(super) fn check_end(level: Level, until: Timestamp, at: Timestamp) -> Result<(), String> {
     if at < until {
-        return Err(format!("it ended at {at:?}, and was to last until {until:?}"));
+        return Err(format!("the expiry at {at:?} came before the deadline {until:?}"));
     }
     if level >= LEVEL && at.0 - until.0 >= LATE_MAX.0 {
-        return Err(format!("it was to last until {until:?}, nobody led the group then, and it was lost at {at:?}"));
+        return Err(format!(
+            "the deadline {until:?} was not extended for a leader outage, causing an expiry at {at:?}"
+        ));
     }
     Ok(())
 }

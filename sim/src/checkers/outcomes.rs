@@ -86,13 +86,13 @@ impl Outcomes {
         let Some(First { ask, result, at, number }) = self.first.get(&(group, request)) else {
             self.first.insert((group, request), said());
             if reported.reply.replayed {
-                return Err(format!("{group}: {request:?} was answered as if it had been asked before"));
+                return Err(format!("{group}: the first attempt of {request:?} was answered as a retry"));
             }
             return Ok(());
         };
         if reported.is_anew {
             if !memory.may_evict(*at, *number) {
-                return Err(format!("{group}: {request:?} was forgotten before its time"));
+                return Err(format!("{group}: {request:?} was evicted too early"));
             }
             self.first.insert((group, request), said());
             self.reapplied.insert((group, request));
@@ -102,10 +102,10 @@ impl Outcomes {
             return Err(format!("{group}: {request:?} had the outcome {result:?}, then {:?}", reported.reply.result));
         }
         if *ask == reported.ask && !reported.reply.replayed {
-            return Err(format!("{group}: {request:?} was done again"));
+            return Err(format!("{group}: {request:?} was applied twice"));
         }
         if let Some(record) = reported.events.iter().find(|record| !falls_due(&record.event)) {
-            return Err(format!("{group}: {request:?} asked again made event {}", record.sequence));
+            return Err(format!("{group}: a retry of {request:?} emitted event {}", record.sequence));
         }
         Ok(())
     }
@@ -117,7 +117,7 @@ impl Outcomes {
         let mut calls = self.calls.get(&id).into_iter().flatten().filter(|call| call.ask == *request).peekable();
         match calls.peek().map(|call| call.number) {
             Some(number) if calls.all(|call| self.not_done.contains(&call.number)) => {
-                Err(format!("{}: {:?} was done, but call #{number} was told that it is not", id.0, id.1))
+                Err(format!("{}: {:?} was applied, but call #{number} reported the request as not applied", id.0, id.1))
             }
             _ => Ok(()),
         }
@@ -132,7 +132,7 @@ impl Outcomes {
                 // A different command under the same id is refused, which says nothing about the first one.
                 if *request == call.ask && *received != reply.result && !self.reapplied.contains(&id) {
                     return Err(format!(
-                        "call #{} was told {:?}; the same request had been told {received:?}",
+                        "call #{} returned {:?}, but the same request had returned {received:?}",
                         call.number, reply.result
                     ));
                 }

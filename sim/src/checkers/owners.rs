@@ -43,7 +43,7 @@ impl Owners {
             }
             _ => return None,
         };
-        (user != *owner).then(|| format!("{user} could change {what}, which belongs to {owner}"))
+        (user != *owner).then(|| format!("{user} was allowed to change {what}, which belongs to {owner}"))
     }
 }
 

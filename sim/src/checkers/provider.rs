@@ -44,7 +44,9 @@ pub struct Provider {
 impl Provider {
     fn record_charge(&mut self, charged: Charged) -> Result<(), String> {
         match self.charges.insert(charged.payment, charged) {
-            Some(known) => Err(format!("the provider was asked for {charged:?} and had decided {known:?}")),
+            Some(known) => {
+                Err(format!("the charge {charged:?} conflicts with the provider's earlier result {known:?}"))
+            }
             None => Ok(()),
         }
     }
@@ -54,19 +56,19 @@ impl Provider {
             if known.outcome == PaymentOutcome::Failed
                 || refunded != (Refunded { outcome: PaymentOutcome::Failed, ..known })
             {
-                return Err(format!("the provider was asked for {refunded:?} and had decided {known:?}"));
+                return Err(format!("the refund {refunded:?} conflicts with the provider's earlier result {known:?}"));
             }
             self.bounced.insert(known.refund);
         }
         if self.net_amounts().get(&(refunded.order, refunded.amount.currency)).is_some_and(|kept| *kept < 0) {
-            return Err(format!("with {refunded:?} more has gone back than was taken for the order"));
+            return Err(format!("after {refunded:?}, refunds exceed the order's charges"));
         }
         let Some(of) = refunded.of else { return Ok(()) };
         let back: i64 = self.paid_refunds().filter(|it| it.of == Some(of)).map(|it| it.amount.amount).sum();
         let paid =
             self.successful_charges().find(|it| it.payment == of && it.amount.currency == refunded.amount.currency);
         if paid.is_none_or(|paid| paid.amount.amount < back) {
-            return Err(format!("with {refunded:?} more has gone back than its payment took: {paid:?}"));
+            return Err(format!("after {refunded:?}, refunds exceed the original payment: {paid:?}"));
         }
         Ok(())
     }
@@ -99,9 +101,7 @@ impl Provider {
             .get(&id)
             .filter(|refund| refund.outcome == PaymentOutcome::Succeeded || self.bounced.contains(&id));
         if refund.is_none_or(|refund| (refund.order, refund.amount) != (order, amount)) {
-            return Err(format!(
-                "the log has {amount:?} of {order} gone back as {id}, and the provider has {refund:?}"
-            ));
+            return Err(format!("the log has {amount:?} of {order} refunded as {id}, but the provider has {refund:?}"));
         }
         self.returned.insert(id, (order, amount));
         Ok(())
@@ -120,7 +120,9 @@ impl Provider {
         };
         let charge = self.charges.get(&id).map(|charge| (charge.order, charge.outcome));
         if charge != Some((order, reported)) {
-            return Err(format!("visit @{visit}: {id} of {order} is {status:?}, and the provider has {charge:?}"));
+            return Err(format!(
+                "visit @{visit}: {id} of {order} was reported as {status:?}, but the provider has {charge:?}"
+            ));
         }
         self.told.entry(id).or_insert(visit);
         Ok(())
@@ -145,11 +147,11 @@ impl Provider {
         let charge = self.charges.get(&id).filter(|charge| charge.outcome == PaymentOutcome::Succeeded);
         if charge.is_none_or(|charge| (charge.order, charge.amount) != (order, amount)) {
             return Err(format!(
-                "the log has {amount:?} captured as {id} for {order}, and the provider has {charge:?}"
+                "the log has {amount:?} captured as {id} for {order}, but the provider has {charge:?}"
             ));
         }
         match self.captured.insert(id, (order, amount)) {
-            Some(_) => Err(format!("{id} is captured twice, by the log")),
+            Some(_) => Err(format!("{id} is captured twice in the log")),
             None => Ok(()),
         }
     }
@@ -211,49 +213,52 @@ impl Checker for Provider {
         let mut taken: BTreeMap<(OrderId, Currency), i64> = BTreeMap::new();
         for charge in self.successful_charges() {
             if !self.captured.contains_key(&charge.payment) {
-                return Err(format!("the provider took {charge:?}, and the log knows nothing of it"));
+                return Err(format!("the provider's charge {charge:?} is missing from the log"));
             }
             if let Some(visit) = self.denied.get(&charge.payment) {
-                return Err(format!("the provider took {charge:?}, and visit @{visit} was told that it has failed"));
+                return Err(format!(
+                    "the provider charged {charge:?}, but visit @{visit} reported the payment as failed"
+                ));
             }
             *taken.entry((charge.order, charge.amount.currency)).or_default() += charge.amount.amount;
         }
         if let Some(refund) = self.paid_refunds().find(|refund| !self.returned.contains_key(&refund.refund)) {
-            return Err(format!("the provider gave back {refund:?}, and the log knows nothing of it"));
+            return Err(format!("the provider's refund {refund:?} is missing from the log"));
         }
         if let Some(id) = self.bounced.iter().find(|id| self.returned.contains_key(id)) {
-            return Err(format!("the refund {id} has bounced, and the log has it as paid"));
+            return Err(format!("the refund {id} has bounced, but is logged as paid"));
         }
         if let Some((id, visit)) = self.told.iter().find(|(id, _)| !self.by_gateways.contains(id)) {
-            return Err(format!("visit @{visit} was told of {id}, which no gateway has recorded"));
+            return Err(format!("visit @{visit} reported payment {id}, which no gateway has recorded"));
         }
         let all_kept = self.net_amounts();
         for (&(id, currency), &taken) in &taken {
             let kept = all_kept[&(id, currency)];
             for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| *group == id.group()) {
                 let ShardAnswer::Order(Some(order)) = replica.ask(&ShardQuery::Order(id))? else {
-                    return Err(format!("node {node} does not know {id}, for which the provider took {taken}"));
+                    return Err(format!("node {node} is missing {id}, for which the provider charged {taken}"));
                 };
-                let said = |what: &str| Err(format!("node {node}: {id} {what}; the provider took {taken}: {order:?}"));
+                let said =
+                    |what: &str| Err(format!("node {node}: {id} {what}; the provider charged {taken}: {order:?}"));
                 if currency != order.total.currency {
                     if kept != 0 {
-                        return said("has kept money in another currency");
+                        return said("has unrefunded charges in another currency");
                     }
                     continue;
                 }
                 if (order.captured.amount, order.refunded.amount) != (taken, taken - kept) {
-                    return said("was paid another sum, or has given another back");
+                    return said("disagrees with the provider on the captured or refunded amount");
                 }
                 if !(0..=order.total.amount).contains(&kept) {
-                    return said("has kept more than its price, or given back more than it took");
+                    return said("has a net charge that is negative or more than its price");
                 }
                 if (order.state == OrderState::Completed) != (kept > 0) {
-                    return said("is bought and not paid for, or paid for and not bought");
+                    return said("is completed but unpaid, or paid but not completed");
                 }
             }
             let shown = self.ledger.as_ref().map(|ledger| ledger.get(&(id, currency)));
             if shown.is_some_and(|shown| shown != Some(&kept)) {
-                return Err(format!("the ledger has {shown:?} for {id}, and the provider has kept {kept}"));
+                return Err(format!("the ledger has {shown:?} for {id}, but the provider's net charge is {kept}"));
             }
         }
         Ok(())
@@ -338,7 +343,7 @@ mod tests {
         let declined = charges(&[Charged { outcome: PaymentOutcome::Failed, ..charged(&stage, 45) }]);
         check(&stage, &[begun.clone(), declined.clone()]).expect("nothing was taken");
         let error = check(&stage, &[begun.clone(), taken.clone()]).expect_err("nobody recorded it");
-        assert!(error.contains("the log knows nothing of it"), "{error}");
+        assert!(error.contains("is missing from the log"), "{error}");
         let paid = by("gateway-1", stage.pay(1, 44, 2_500));
         check(&stage, &[begun, taken, declined, paid]).expect("as it should be");
     }
@@ -413,7 +418,7 @@ mod tests {
         with(&[returned(&stage, 99, 7), recorded.clone()]).expect_err("another sum");
         with(&[gone.clone(), returned(&stage, 99, 7), recorded.clone()]).expect_err("two sums under one id");
         let error = with(&[gone, returned(&stage, 98, 2_500), recorded]).expect_err("it went back twice");
-        assert!(error.contains("the log knows nothing of it"), "{error}");
+        assert!(error.contains("is missing from the log"), "{error}");
     }
 
     #[test]
@@ -423,8 +428,8 @@ mod tests {
         looks.extend([44, 45].map(|payment| by("gateway-1", stage.pay(1, payment, 2_500))));
         looks.push(refund(&mut stage, 2_500));
         let with = |more: Look| check(&stage, &[&looks[..], &[more]].concat()).expect_err("it is wrong");
-        assert!(with(returned(&stage, 99, 2_500)).contains("had decided"));
-        assert!(with(returned(&stage, 98, 2_501)).contains("more has gone back"));
+        assert!(with(returned(&stage, 99, 2_500)).contains("conflicts with the provider's earlier result"));
+        assert!(with(returned(&stage, 98, 2_501)).contains("refunds exceed"));
         let mut bounce = returned(&stage, 99, 2_500);
         let visits::Event::Refunded(refunded) = &mut bounce.visits[0] else { panic!("it is a refund") };
         refunded.outcome = PaymentOutcome::Failed;

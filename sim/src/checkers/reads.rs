@@ -80,7 +80,7 @@ impl Reads {
         let mut next = 0;
         for (&index, reads) in answers {
             while next <= index {
-                let said = |what: &str| format!("{group}: entry {next}, as of which something was read, {what}");
+                let said = |what: &str| format!("{group}: entry {next}, which a read depends on, {what}");
                 let (_, body) = log.get(&next).ok_or_else(|| said("was never applied"))?;
                 if let EntryBody::Batch(bytes) = body {
                     let (at, commands) =

@@ -55,11 +55,11 @@ impl Replayed {
             let reported =
                 || format!("call #{} ({}) was answered at {}.{}", call.number, call.ask.name(), at.term, at.index);
             if *term != at.term {
-                return Err(format!("{}, where the entry is of term {term}", reported()));
+                return Err(format!("{}, but that entry has term {term}", reported()));
             }
             let given = self.replies.get(&(at.index, call.request)).map_or(&[][..], Vec::as_slice);
             if !given.contains(&reply) {
-                return Err(format!("{} with {reply:?}, but the log gives {given:?}", reported()));
+                return Err(format!("{} with {reply:?}, but replaying the log gives {given:?}", reported()));
             }
         }
         let open = std::mem::take(&mut self.open_states);
@@ -68,7 +68,7 @@ impl Replayed {
                 Some((_, digest)) if *digest == state.digest => {}
                 Some(_) => {
                     return Err(format!(
-                        "{}: the state of node {} after entry {} is not what the log gives",
+                        "{}: the state of node {} after entry {} differs from a replay of the log",
                         state.group, state.node, state.applied.index
                     ));
                 }
@@ -105,7 +105,7 @@ impl Checker for Replay {
                     let Answer::Reply(reply, at) = answer else { continue };
                     if at.index <= floor {
                         return Err(format!(
-                            "call #{} was answered at {}.{}, though a client had been told of {floor} before it began",
+                            "call #{} was answered at {}.{}, but a client had seen entry {floor} before the call began",
                             call.number, at.term, at.index
                         ));
                     }
@@ -126,7 +126,7 @@ impl Checker for Replay {
             }
             if let Some(state) = group.open_states.first() {
                 return Err(format!(
-                    "{id}: node {} has applied entry {}, which was not seen",
+                    "{id}: node {} has applied entry {}, which the checker never observed",
                     state.node, state.applied.index
                 ));
             }

@@ -71,7 +71,7 @@ impl Seats {
             });
             if let Some((earlier, later)) = excluded {
                 return Err(format!(
-                    "seat {} of {showtime} is {}'s by {} since entry {}, and became {}'s by {} in entry {}",
+                    "seat {} of {showtime} belongs to {} ({}, entry {}), but was also granted to {} ({}, entry {})",
                     seat.0, earlier.user, earlier.hold, earlier.index, later.user, later.hold, later.index
                 ));
             }

@@ -18,11 +18,15 @@ impl Checker for Served {
             if let Some((borne, limit)) = endured.borne
                 && borne > limit
             {
-                return Err(format!("{asked}: the gateway tolerated it for {borne:?}, and {limit:?} is the limit"));
+                return Err(format!(
+                    "{asked}: the gateway tolerated the misbehaving client for {borne:?}, but the limit is {limit:?}"
+                ));
             }
             let (turned_away, least) = endured.turned_away;
             if turned_away < least {
-                return Err(format!("{asked}: {turned_away} were turned away, and there was no room for {least}"));
+                return Err(format!(
+                    "{asked}: the gateway shed too little load: {turned_away} rejections, expected at least {least}"
+                ));
             }
             if endured.served_after.is_none_or(|after| after > endured.served_max) {
                 return Err(format!("{asked}: no other client was served within {:?} afterwards", endured.served_max));

@@ -43,7 +43,7 @@ impl Sessions {
             let token = self.accounts.entry(user).or_default().entry(new.id).or_insert(Some(new.secret));
             // A request may be applied again after its id was evicted.
             if token.is_none() && !reported.is_anew {
-                return Err(format!("session {} of {user} had ended, and began again", new.id));
+                return Err(format!("session {} of {user} was recreated after ending", new.id));
             }
             token.get_or_insert(new.secret);
         }
@@ -55,7 +55,10 @@ impl Sessions {
                 let token = sessions.entry(session).or_default();
                 let goes_on = token.map(|token| token == used || token == next);
                 if result.as_ref().ok() != goes_on.map(|it| Outcome::Stored { version: it.into() }).as_ref() {
-                    return Err(format!("session {session} of {user} has token {token:?}, and {used} gave {result:?}"));
+                    return Err(format!(
+                        "session {session} of {user} has token {token:?}, but a refresh with {used} returned \
+                         {result:?}"
+                    ));
                 }
                 self.moments.extend((goes_on == Some(false)).then_some(Moment::TokenReused));
                 *token = (goes_on == Some(true)).then_some(next);
@@ -89,7 +92,7 @@ impl Checker for Sessions {
     fn finish(&mut self, last: &Look) -> Result<(), String> {
         let is_lost = |(user, id): &&(UserId, u64)| self.accounts.get(user).is_none_or(|all| !all.contains_key(id));
         if let Some((user, id)) = self.acknowledged.iter().find(is_lost) {
-            return Err(format!("session {id} of {user} was acknowledged, and is not in the log"));
+            return Err(format!("session {id} of {user} was acknowledged, but is not in the log"));
         }
         for (&user, sessions) in &self.accounts {
             let wanted: Vec<_> = sessions.iter().filter_map(|(id, token)| Some((*id, (*token)?))).collect();

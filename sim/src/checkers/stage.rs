@@ -217,7 +217,7 @@ impl Replica for CorrectReplica {
     }
 
     fn ask_directory(&self, query: &DirectoryQuery) -> Result<bool, String> {
-        Err(format!("this is no directory to be asked {query:?}"))
+        Err(format!("a shard replica cannot answer the directory query {query:?}"))
     }
 
     fn audit(&self) -> Result<(), String> {
@@ -255,7 +255,7 @@ impl Default for StubReplica {
 
 impl Replica for StubReplica {
     fn ask(&self, query: &ShardQuery) -> Result<ShardAnswer, String> {
-        self.answer.clone().ok_or_else(|| format!("nobody told the puppet about {query:?}"))
+        self.answer.clone().ok_or_else(|| format!("the stub replica has no answer for {query:?}"))
     }
 
     fn ask_directory(&self, _query: &DirectoryQuery) -> Result<bool, String> {

@@ -34,27 +34,27 @@ impl Tickets {
     fn ticket(&mut self, seen: &TicketSeen, user: UserId) -> Result<(), String> {
         let id = seen.ticket;
         if seen.number != id.number.0 || seen.number == 0 {
-            return Err(format!("{id} has the number {}", seen.number));
+            return Err(format!("{id} has the wrong ticket number {}", seen.number));
         }
         let owner = *self.owners.entry(id).or_insert(user);
         if owner != user {
-            return Err(format!("{id} is {user}'s, and was {owner}'s"));
+            return Err(format!("{id} belongs to {user}, but previously belonged to {owner}"));
         }
         let Some(place) = seen.place else {
             let has_turn = matches!(seen.state, TicketState::Called | TicketState::Shopping | TicketState::Done);
             return if has_turn && !self.undone.contains(&id.showtime) {
-                Err(format!("{id} is {:?} without a place", seen.state))
+                Err(format!("{id} is {:?} without a queue position", seen.state))
             } else {
                 Ok(())
             };
         };
         let known = *self.places.entry(id).or_insert(place);
         if known != place {
-            return Err(format!("{id} was at place {known} and is at {place}"));
+            return Err(format!("the position of {id} changed from {known} to {place}"));
         }
         let other = *self.taken.entry((id.showtime, place)).or_insert(id);
         if other != id {
-            return Err(format!("{id} and {other} are both at place {place}"));
+            return Err(format!("{id} and {other} are both at position {place}"));
         }
         Ok(())
     }
@@ -63,7 +63,7 @@ impl Tickets {
     fn use_ticket(&mut self, id: TicketId, user: UserId) -> Result<(), String> {
         let last = self.last_tickets.entry((id.showtime, user)).or_insert(id);
         if id.number < last.number {
-            return Err(format!("{user} uses {id}, and had got the later {last}"));
+            return Err(format!("{user} used {id} after receiving the newer ticket {last}"));
         }
         *last = id;
         Ok(())
@@ -89,19 +89,22 @@ impl Tickets {
         let before = looks.range(..=seen.sequence).next_back().map(|(_, look)| look);
         let after = looks.range(seen.sequence..).next().map(|(_, look)| look);
         if let Some(before) = before.filter(|before| !is_before(before, seen)) {
-            return Err(format!("the line went back from {before:?} to {seen:?}"));
+            return Err(format!("the queue regressed from {before:?} to {seen:?}"));
         }
         if let Some(after) = after.filter(|after| !is_before(seen, after)) {
-            return Err(format!("the line went back from {seen:?} to {after:?}"));
+            return Err(format!("the queue regressed from {seen:?} to {after:?}"));
         }
         if seen.cursor > seen.joined || seen.entrants > seen.joined {
-            return Err(format!("more were called than are there: {seen:?}"));
+            return Err(format!("the cursor or entrant count exceeds the number of buyers who joined: {seen:?}"));
         }
         looks.insert(seen.sequence, seen.clone());
         if let Some(through) = through {
             let last = self.last.entry((visit.by.clone(), through, seen.showtime)).or_default();
             if seen.sequence < *last {
-                return Err(format!("gateway {} went back from {last} to {}", through.0, seen.sequence));
+                return Err(format!(
+                    "the queue view of gateway {} regressed from event {last} to {}",
+                    through.0, seen.sequence
+                ));
             }
             *last = seen.sequence;
         }
@@ -127,7 +130,7 @@ impl Checker for Tickets {
             let Event::Ended { visit, said, through, .. } = event else { continue };
             let checked = match (&visit.deed, said, visit.user) {
                 (HttpAction::SeeTicket(asked), Said::Ticket(seen), _) if *asked != seen.ticket => {
-                    Err(format!("{asked} was asked for, and {} came", seen.ticket))
+                    Err(format!("the request for {asked} returned a different ticket, {}", seen.ticket))
                 }
                 (HttpAction::Join(_), Said::Ticket(seen), Some(user)) => {
                     self.ticket(seen, user).and_then(|()| self.use_ticket(seen.ticket, user))
@@ -138,7 +141,7 @@ impl Checker for Tickets {
                     self.check_queue_view(visit, *through, seen)
                 }
                 (HttpAction::SeeLine(showtime), Said::Line(seen), _) => {
-                    Err(format!("{showtime} was asked for: {seen:?}"))
+                    Err(format!("the queue request for {showtime} returned another showtime: {seen:?}"))
                 }
                 _ => Ok(()),
             };

@@ -54,7 +54,7 @@ impl Views {
             let known = self.state(*showtime, seat, *sequence);
             if state != known {
                 return Err(format!(
-                    "seat {} of {showtime} is shown as {state:?} as of {sequence}, and was {known:?}",
+                    "seat {} of {showtime} is shown as {state:?} as of event {sequence}, but the log has {known:?}",
                     seat.0
                 ));
             }
@@ -63,7 +63,7 @@ impl Views {
         let counted = all.map(|state| states.values().filter(|shown| **shown == state).count() as u64);
         match counts {
             Some(counts) if *counts != counted => {
-                Err(format!("{counted:?} seats are shown, and counted as {counts:?}"))
+                Err(format!("the view's seat states add up to {counted:?}, but its reported counts are {counts:?}"))
             }
             _ => Ok(()),
         }

@@ -159,38 +159,38 @@ impl Waitlist {
         match &record.event {
             Event::WaitlistJoined { entry, user } => {
                 let Some(Ask::Shard(command)) = reported.map(|reported| &reported.ask) else {
-                    return Err("no command asked for it".into());
+                    return Err("the entry was created without a shard command".into());
                 };
                 let ShardCommand::JoinWaitlist(request) = &**command else {
-                    return Err("another command made it".into());
+                    return Err("a command other than JoinWaitlist created the entry".into());
                 };
                 if request.user != *user || Some(request.showtime) != record.showtime {
-                    return Err(format!("{} asked", request.user));
+                    return Err(format!("the entry's user or showtime differs from the request by {}", request.user));
                 }
                 let mut known = self.entries.keys().chain(self.gone.keys()).filter(|id| id.group() == entry.group());
                 if known.any(|known| known >= entry) {
-                    return Err("it does not follow those before".into());
+                    return Err("the entry id is not greater than all earlier ids".into());
                 }
                 let entered = Entry { showtime: request.showtime, user: *user, wish: request.clone(), offered: None };
                 self.entries.insert(*entry, entered);
             }
             Event::WaitlistOffered { entry: id, user, hold, places, .. } => {
-                let entry = self.entries.get(id).ok_or("it does not wait")?;
+                let entry = self.entries.get(id).ok_or("the entry is not on the waitlist")?;
                 if entry.user != *user || entry.offered.is_some() || entry.wish.quantity != count(places) {
                     return Err(format!(
-                        "{user} is offered {places:?}, where {} asked for {:?}",
+                        "the offer to {user} of {places:?} is a duplicate or does not match the request by {} for {:?}",
                         entry.user, entry.wish
                     ));
                 }
                 let passed = self.entries.range(..*id).find(|(_, other)| self.could_have(other, entry));
                 if let Some((passed, _)) = passed {
-                    return Err(format!("it was offered seats before {passed}, which waits for no more"));
+                    return Err(format!("the offer skipped the older eligible entry {passed}"));
                 }
                 self.entries.entry(*id).and_modify(|entry| entry.offered = Some(*hold));
             }
             Event::WaitlistAccepted { entry, user } => {
                 let gone = self.end(*entry, *user)?;
-                gone.offered.ok_or("nothing was offered to it")?;
+                gone.offered.ok_or("the accepted entry has no offer")?;
             }
             Event::WaitlistExpired { entry, user } | Event::WaitlistLeft { entry, user } => {
                 drop(self.end(*entry, *user)?)
@@ -201,7 +201,11 @@ impl Waitlist {
     }
 
     fn end(&mut self, id: OfferId, user: UserId) -> Result<Entry, String> {
-        let entry = self.entries.remove(&id).filter(|entry| entry.user == user).ok_or("it does not wait")?;
+        let entry = self
+            .entries
+            .remove(&id)
+            .filter(|entry| entry.user == user)
+            .ok_or("the entry is not on the waitlist or belongs to another user")?;
         self.gone.insert(id, user);
         Ok(entry)
     }
@@ -222,12 +226,17 @@ impl Checker for Waitlist {
                 match replica.ask(&ShardQuery::Waitlist(id))? {
                     ShardAnswer::Waitlist(Some(view))
                         if (view.showtime, view.user, view.hold) == (entry.showtime, entry.user, entry.offered) => {}
-                    answer => return Err(format!("node {node}: {id} of {} is {answer:?}", entry.user)),
+                    answer => {
+                        return Err(format!(
+                            "node {node}: entry {id} of {} differs from the log: {answer:?}",
+                            entry.user
+                        ));
+                    }
                 }
             }
             for &id in self.gone.keys().filter(|id| id.group() == *group) {
                 if !matches!(replica.ask(&ShardQuery::Waitlist(id))?, ShardAnswer::Waitlist(None)) {
-                    return Err(format!("node {node}: {id} waits, though it had gone"));
+                    return Err(format!("node {node}: {id} is still on the waitlist after being removed"));
                 }
             }
         }
@@ -275,13 +284,13 @@ mod tests {
         let records =
             look.played.iter_mut().flat_map(|played| &mut played.commands).flat_map(|reported| &mut reported.events);
         let record = { records }.find(|record| record.event.kind() == kind);
-        change(&mut record.expect("it is part of it").event);
+        change(&mut record.expect("the fixture emits this event").event);
         Waitlist::default().observe(&look)
     }
 
     #[test]
     fn overtaking_is_noticed() {
-        check("waitlist.offered", |_| {}).expect("as it was");
+        check("waitlist.offered", |_| {}).expect("the unmodified history is valid");
         check("waitlist.offered", |event| {
             let Event::WaitlistOffered { entry, user, .. } = event else { return };
             (*entry, *user) = (OfferId::new(entry.group(), 2), UserId(2));
@@ -296,12 +305,12 @@ mod tests {
             let Event::WaitlistOffered { entry, user, .. } = event else { return };
             (*entry, *user) = (OfferId::new(entry.group(), 3), UserId(3));
         })
-        .expect_err("it had gone");
+        .expect_err("the entry had left the waitlist");
         check("waitlist.joined", |event| {
             let Event::WaitlistJoined { user, .. } = event else { return };
             *user = UserId(9);
         })
-        .expect_err("another one asked");
+        .expect_err("a different user sent the request");
     }
 
     /// Two buyers each wait for six seats. The first buys a single seat, and the limit is then set to six per buyer.
@@ -338,21 +347,25 @@ mod tests {
             Waitlist::default().observe(&look)
         };
         let is_offer = |event: &Event| matches!(event, Event::WaitlistOffered { user: UserId(2), .. });
-        assert!(look.played.iter().flat_map(Played::events).any(|record| is_offer(&record.event)), "it was offered");
-        without(|_| false).expect("the first has one already");
-        without(|event| matches!(event, Event::SeatsHeld { user: UserId(1), .. })).expect_err("it has none");
-        without(|event| matches!(event, Event::SaleUpdated)).expect_err("it may have eight");
+        assert!(
+            look.played.iter().flat_map(Played::events).any(|record| is_offer(&record.event)),
+            "the fixture makes an offer"
+        );
+        without(|_| false).expect("the first buyer already holds a seat");
+        without(|event| matches!(event, Event::SeatsHeld { user: UserId(1), .. }))
+            .expect_err("the first buyer holds no seat");
+        without(|event| matches!(event, Event::SaleUpdated)).expect_err("the first buyer's seat limit is eight");
     }
 
     #[test]
     fn detects_lost_waitlist_entry() {
         let (stage, look) = full();
         let mut checker = Waitlist::default();
-        checker.observe(&look).expect("as it was");
+        checker.observe(&look).expect("the unmodified history is valid");
         let mut last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
-        checker.finish(&last).expect("as it was");
+        checker.finish(&last).expect("the replica matches the log");
         let puppet = StubReplica { answer: Some(ShardAnswer::Waitlist(None)), ..StubReplica::default() };
         last.replicas.insert((1, stage.group()), Rc::new(puppet));
-        checker.finish(&last).expect_err("the second waits");
+        checker.finish(&last).expect_err("the second entry should still be on the waitlist");
     }
 }

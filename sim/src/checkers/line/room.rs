@@ -105,11 +105,11 @@ impl QueueModel {
     pub(super) fn check_capacity(&self, free: Option<u64>, holders: &BTreeSet<TicketNumber>) -> Result<(), String> {
         let (room, max) = (self.room(holders), u64::from(self.sale.admission.active_max));
         if room.taken_min > max {
-            return Err(format!("{} are inside, of at most {max}", room.taken_min));
+            return Err(format!("{} buyers are active, but the concurrency limit is {max}", room.taken_min));
         }
         match free {
             Some(free) if room.empty_min > free => {
-                Err(format!("{} are inside who hold nothing, and {free} seats are free", room.empty_min))
+                Err(format!("{} active buyers have no hold, but only {free} seats are free", room.empty_min))
             }
             _ => Ok(()),
         }
@@ -136,8 +136,8 @@ impl QueueModel {
             return Ok(());
         }
         Err(format!(
-            "nobody was called from {since:?} to {now:?}, though {waiting} wait, {room:?} is taken of {max}, and of the \
-             seats {free:?} are free"
+            "the queue stalled from {since:?} to {now:?} with {waiting} buyers waiting (occupancy: {room:?}, \
+             concurrency limit: {max}, free seats: {free:?})"
         ))
     }
 }
@@ -182,7 +182,7 @@ mod tests {
             played.commands.iter_mut().for_each(|reported| reported.events.retain(|record| !is_second(&record.event)));
         }
         let still = Lines::default().observe(&still).expect_err("the second waits for ever");
-        assert!(still.contains("nobody was called"), "{still}");
+        assert!(still.contains("the queue stalled"), "{still}");
     }
 
     /// The first buyer takes all standing places and the organiser blocks all seats. Then a second buyer joins.

@@ -24,7 +24,7 @@ pub(super) fn check(
         {
             let (late, led) = (now - due, now - *since);
             return Err(format!(
-                "{group}: something has been due for {late:?}, and its leader has been well for {led:?}"
+                "{group}: a deadline is overdue by {late:?}, although the leader has been healthy for {led:?}"
             ));
         }
     }

@@ -62,12 +62,16 @@ impl Fresh {
                 && let Some((made, owed)) = last_before(self.events.get(&showtime), visit.at.saturating_sub(age_max))
                 && sequence < owed
             {
-                return Err(format!("{}, and event {owed} was {:?} old", shown(), visit.at - made));
+                return Err(format!("{}, but event {owed} was already {:?} old", shown(), visit.at - made));
             }
             if let (Said::Line(_), Some(gateway)) = (said, through) {
                 let before = last_before(self.shown.get(&(*gateway, showtime)), visit.at);
                 if let Some((_, before)) = before.filter(|(_, before)| sequence < *before) {
-                    return Err(format!("{}, after gateway {} had shown it as of {before}", shown(), gateway.0));
+                    return Err(format!(
+                        "{}, after gateway {} had served a view as of event {before}",
+                        shown(),
+                        gateway.0
+                    ));
                 }
                 let shown = self.shown.entry((*gateway, showtime)).or_default();
                 shown.extend(shown.last().is_none_or(|(_, last)| *last < sequence).then_some((*at, sequence)));

@@ -43,14 +43,16 @@ impl Refunds {
         let Some(since) = self.well_since.filter(|_| look.at >= self.next) else { return Ok(()) };
         (self.next, self.is_done) = (look.at + POLL_INTERVAL, true);
         for MoneyUnderWay { order, payment, refund } in under_way(look) {
-            let payment =
-                payment.map(|(id, begun)| (id, time_of(begun) + UNKNOWN_PAYMENT_TIMEOUT, "has had no outcome"));
+            let payment = payment.map(|(id, begun)| (id, time_of(begun) + UNKNOWN_PAYMENT_TIMEOUT, "is still pending"));
             let refund = refund.filter(|_| self.charged.contains(&order.order));
-            let refund = refund.map(|due| (due.refund, time_of(due.from), "has not been paid back"));
+            let refund = refund.map(|due| (due.refund, time_of(due.from), "has not been refunded"));
             for (id, due, what) in payment.into_iter().chain(refund) {
                 self.is_done = false;
                 if look.at > due.max(since) + LATE_MAX {
-                    return Err(format!("{id} of {} {what}, although all has been well for {LATE_MAX:?}", order.order));
+                    return Err(format!(
+                        "{id} of {} {what}, although the cluster has been healthy for {LATE_MAX:?}",
+                        order.order
+                    ));
                 }
             }
         }
