@@ -49,10 +49,14 @@ impl Metrics {
     /// Renders the metrics as OpenMetrics. `sinks` come from all groups that responded.
     pub(crate) fn render(&self, sinks: &[SinkView], now: Timestamp, leases: u32, silent: usize) -> String {
         let mut registry = Registry::with_prefix("vestibule_relay");
-        registry.register("delivered", "Successful deliveries", self.delivered.clone());
-        registry.register("failures", "Failed delivery attempts", self.failures.clone());
-        registry.register("parked", "Deliveries moved to the dead-letter queue", self.parked.clone());
-        registry.register("dropped", "Webhooks dropped because the dead-letter queue was full", self.dropped.clone());
+        registry.register("delivered", "Successful deliveries, by `sink`", self.delivered.clone());
+        registry.register("failures", "Failed delivery attempts, including bounces, by `sink`", self.failures.clone());
+        registry.register("parked", "Deliveries moved to the dead-letter queue, by `sink`", self.parked.clone());
+        registry.register(
+            "dropped",
+            "Webhooks dropped because the dead-letter queue was full, by `sink`",
+            self.dropped.clone(),
+        );
         let mut sums: BTreeMap<&str, [u64; 3]> = BTreeMap::new();
         for view in sinks {
             let [delay, parked, given_up] = sums.entry(&view.sink).or_default();
@@ -60,9 +64,12 @@ impl Metrics {
             (*parked, *given_up) = (*parked + view.parked, *given_up + view.given_up);
         }
         let gauges = [
-            ("delay_seconds", "Age of the oldest event that is neither delivered nor dead-lettered"),
-            ("dead_letters", "Deliveries currently in the dead-letter queue"),
-            ("given_up", "Dead-lettered deliveries that are no longer retried automatically"),
+            (
+                "delay_seconds",
+                "Age of the cluster's oldest event that is neither delivered nor dead-lettered, by `sink`",
+            ),
+            ("dead_letters", "Deliveries currently in the whole cluster's dead-letter queue, by `sink`"),
+            ("given_up", "Dead letters in the whole cluster that are no longer retried automatically, by `sink`"),
         ];
         for (index, (name, help)) in gauges.into_iter().enumerate() {
             let gauges = BySink::<Gauge>::default();
@@ -72,7 +79,7 @@ impl Metrics {
             registry.register(name, help, gauges);
         }
         for (name, help, value) in [
-            ("leases", "Sink leases currently held by this relay", i64::from(leases)),
+            ("leases", "Sink leases currently held by this relay. An idle sink has no lease", i64::from(leases)),
             ("groups_silent", "Groups that did not respond during this scrape", silent as i64),
         ] {
             let gauge = Gauge::<i64>::default();

@@ -21,13 +21,23 @@ const BROKERS_MAX: usize = 16;
 #[derive(Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Settings {
+    /// How long a delivery may fail before it moves to the dead-letter queue: 1 to 3,600, and 60 by default.
     park_after_seconds: Option<u32>,
+    /// The interval for reading the bounce mailbox: 1 to 3,600, and 60 by default.
     bounces_every_seconds: Option<u32>,
+    /// The prefix of CloudEvents types. Defaults to the public host name reversed, such as `example.tickets`, or to
+    /// `local.vestibule` for an IP address or a name without a dot.
     event_type_prefix: Option<String>,
+    /// The SMTP server that sends emails.
     mail: Option<SmtpSettings>,
+    /// The IMAP mailbox that receives bounces.
     bounces: Option<ImapSettings>,
+    /// The HTTP service that sends text messages.
     sms: Option<TextSettings>,
+    /// The HTTP service that sends push notifications.
     push: Option<TextSettings>,
+    /// Up to 16 message brokers by name. A name has 1 to 40 letters, digits and hyphens. Each broker needs a `kind`,
+    /// and a build with the Cargo feature of that name or with `brokers`.
     #[serde(default)]
     brokers: BTreeMap<String, BrokerSettings>,
 }

@@ -1,6 +1,6 @@
 //! The relay with real brokers. `just brokers` runs this, since it needs the feature `brokers`.
 
-use crate::metrics::{documented_metrics, health, scrape_metrics};
+use crate::metrics::{health, scrape_metrics};
 use crate::relay::{buy, runtime};
 use crate::support::relay::Relay;
 use crate::support::{Cluster, GROUPS, eventually};
@@ -80,5 +80,4 @@ fn brokers_get_cloud_events_and_the_metrics_count_them() {
     assert_eq!(relay.metric_value("groups_silent"), GROUPS);
     relay.process.signal("TERM");
     assert!(relay.process.wait().success());
-    assert_eq!(before.names, documented_metrics(true), "docs/operations/metrics.md lists other names than the code");
 }

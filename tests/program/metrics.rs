@@ -2,7 +2,7 @@
 
 use crate::support::{Cluster, clean_report, eventually, http_request, vestibule};
 use serde_json::Value;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::net::SocketAddr;
 
 pub(crate) fn scrape_metrics(address: SocketAddr) -> MetricSamples {
@@ -14,14 +14,11 @@ pub(crate) fn scrape_metrics(address: SocketAddr) -> MetricSamples {
         let (name, value) = line.rsplit_once(' ')?;
         Some((name.to_owned(), value.parse().ok()?))
     });
-    let types = answer.lines().filter_map(|line| line.strip_prefix("# TYPE "));
-    let names = types.filter_map(|line| Some(line.split_once(' ')?.0.to_owned()));
-    MetricSamples { samples: samples.collect(), names: names.collect() }
+    MetricSamples { samples: samples.collect() }
 }
 
 pub(crate) struct MetricSamples {
     samples: BTreeMap<String, f64>,
-    pub(crate) names: BTreeSet<String>,
 }
 
 impl MetricSamples {
@@ -36,16 +33,8 @@ pub(crate) fn health(address: SocketAddr, what: &str) -> bool {
     vestibule(&["ctl", "health", &url]).output().expect("the binary runs").status.success()
 }
 
-/// The metric names in `docs/operations/metrics.md`: either the relay's or all others.
-pub(crate) fn documented_metrics(of_relays: bool) -> BTreeSet<String> {
-    let page = include_str!("../../docs/operations/metrics.md");
-    let rows = page.lines().filter_map(|line| line.strip_prefix("| `vestibule_"));
-    let rows = rows.filter(|row| row.starts_with("relay_") == of_relays);
-    rows.map(|row| format!("vestibule_{}", row.split('`').next().expect("a name"))).collect()
-}
-
 #[test]
-fn metrics_are_documented_and_accurate() {
+fn metrics_are_accurate() {
     let mut cluster = Cluster::start(3, 1);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--hold-seconds", "5"]);
@@ -53,11 +42,6 @@ fn metrics_are_documented_and_accurate() {
     assert_eq!(report["buyers"], 80);
 
     let nodes: Vec<MetricSamples> = (1..=3).map(|id| scrape_metrics(cluster.metrics_address(id))).collect();
-    let gateway = scrape_metrics(cluster.http_address());
-    let mut names = gateway.names.clone();
-    nodes.iter().for_each(|node| names.extend(node.names.iter().cloned()));
-    assert_eq!(names, documented_metrics(false), "docs/operations/metrics.md lists other names than the code");
-
     let sum = |sample: &str| nodes.iter().map(|node| node.value_of(sample)).sum::<f64>();
     for group in 0..=4 {
         assert_eq!(sum(&format!("vestibule_node_group_leads{{group=\"{group}\"}}")), 1.0, "g{group}");

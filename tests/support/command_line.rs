@@ -55,10 +55,15 @@ fn resolve_alias(program: &Path, command: &str, flag: &str) -> Option<String> {
     Some(format!("--{name}"))
 }
 
-fn describe_command(program: &Path, path: &[&str], lines: &mut BTreeSet<String>) {
+/// The `--help` of a subcommand. The environment is cleared, because clap prints the values of variables.
+pub(crate) fn help_text(program: &Path, path: &[&str]) -> String {
     let output = Command::new(program).args(path).arg("--help").env_clear().output().expect("the program runs");
     assert!(output.status.success(), "{path:?}: {output:?}");
-    let help = String::from_utf8(output.stdout).expect("text");
+    String::from_utf8(output.stdout).expect("text")
+}
+
+fn describe_command(program: &Path, path: &[&str], lines: &mut BTreeSet<String>) {
+    let help = help_text(program, path);
     let command = [&["$"], path].concat().join(" ");
     lines.insert(command.clone());
     let (_, help) = help.split_once("Usage: ").expect("a usage line");
@@ -86,7 +91,7 @@ fn describe_command(program: &Path, path: &[&str], lines: &mut BTreeSet<String>)
 }
 
 /// The entries of a help text with their headings. The lines of an entry are joined by two spaces.
-fn entries(help: &str) -> Vec<(&str, String)> {
+pub(crate) fn entries(help: &str) -> Vec<(&str, String)> {
     let (mut heading, mut entries) = ("", Vec::<(&str, String)>::new());
     for line in help.lines().filter(|line| !line.trim().is_empty()) {
         match (line.len() - line.trim_start().len(), entries.last_mut()) {

@@ -33,7 +33,10 @@ pub struct BadSettings(String);
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct File {
+    /// The number of gateways that share each account's rate limit: 1 to 1,000, and 1 by default.
     gateways: Option<u32>,
+    /// The payment accounts by name; the file must define at least one. A name consists of lower-case letters, digits
+    /// and hyphens. Never rename an account, because orders store its name for their refunds.
     #[serde(default)]
     accounts: BTreeMap<String, Entry>,
 }
@@ -41,13 +44,22 @@ struct File {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Entry {
+    /// `stripe` or `mollie`.
     provider: String,
+    /// The secret API key: `sk_…` or `rk_…` for Stripe, and `live_…` or `test_…` for Mollie.
     key: String,
+    /// Stripe only: the API version. Defaults to the version that this release was written for.
     version: Option<String>,
+    /// Stripe only, and required there: the webhook signing secrets (`whsec_…`). List two during a rotation.
     webhook_secrets: Option<Vec<String>>,
+    /// Mollie only: the payment methods to offer. Leave out those that take days to confirm. Defaults to `creditcard`,
+    /// `applepay`, `ideal`, `bancontact`, `eps` and `paypal`.
     methods: Option<Vec<String>>,
+    /// The ids (`org_…`) of the organisations that use this account. Defaults to all that have no other account.
     organisations: Option<Vec<String>>,
+    /// The provider's rate limit for this account: 1 to 100,000. Defaults to 100, or to 25 with a Stripe test key.
     calls_per_second: Option<u32>,
+    /// The base URL of the API, which must use HTTPS or loopback. Defaults to the provider's own.
     url: Option<String>,
 }
 

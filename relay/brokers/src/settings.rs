@@ -44,7 +44,7 @@ pub struct KafkaSettings {
     pub servers: Vec<String>,
     /// The topic that all events are published to.
     pub topic: String,
-    /// Whether to use TLS.
+    /// Whether to use TLS. Defaults to `false`.
     #[serde(default)]
     pub tls: bool,
     /// A PEM file with the CAs to trust instead of the public root CAs.
@@ -57,7 +57,7 @@ pub struct KafkaSettings {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Sasl {
-    /// The SASL mechanism.
+    /// `scram-sha-256`, `scram-sha-512` or `plain`. `plain` sends the password itself, so use it with TLS.
     pub mechanism: Mechanism,
     /// The user name.
     pub user: String,

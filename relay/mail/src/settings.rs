@@ -12,7 +12,7 @@ pub struct SmtpSettings {
     pub host: String,
     /// The port. Defaults to 465 with `tls`, 587 with `starttls`, and 25 with `none`.
     pub port: Option<u16>,
-    /// How the connection is protected.
+    /// `starttls` (the default), `tls` or `none`. `none` is allowed only for loopback, or without a password.
     #[serde(default)]
     pub security: Security,
     /// The user name. Requires `password`.
@@ -28,7 +28,7 @@ pub struct SmtpSettings {
     /// The address that receives bounces; `from` by default. Its mailbox must support plus addressing
     /// (`local+anything@domain`).
     pub bounces_to: Option<String>,
-    /// The number of concurrent sends: 1 to 64, and 4 by default.
+    /// The number of concurrent sends for each kind of email: 1 to 64, and 4 by default.
     #[serde(default = "default_connections")]
     pub connections: usize,
 }
@@ -41,7 +41,7 @@ pub struct ImapSettings {
     pub host: String,
     /// The port. Defaults to 993 with `tls`, and otherwise to 143.
     pub port: Option<u16>,
-    /// How the connection is protected.
+    /// `starttls` (the default), `tls` or `none`. `none` is allowed only for loopback.
     #[serde(default)]
     pub security: Security,
     /// The user name.

@@ -22,14 +22,19 @@ const PLACEHOLDERS: [&str; 6] = ["to", "text", "title", "link", "language", "id"
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct TextSettings {
+    /// The service's URL, which must use HTTPS or loopback.
     url: String,
+    /// Additional request headers, such as `Authorization`.
     #[serde(default)]
     headers: BTreeMap<String, String>,
+    /// The body's encoding: `json` (the default), or `form`, which allows only string values.
     #[serde(default)]
     format: Format,
-    /// Placeholders in its strings are filled before encoding, so values cannot alter the structure.
+    /// The request body. Its strings must include `{to}`, and may include `{text}`, `{title}`, `{link}`, `{language}`
+    /// and `{id}`. Placeholders are filled before encoding, so values cannot alter the structure.
     body: Map<String, Value>,
-    /// The dialling prefixes that SMS may be sent to. Other destinations can be expensive and attract toll fraud.
+    /// SMS only, and required there: the allowed dialling prefixes, such as `+44`. Other destinations can be expensive
+    /// and attract toll fraud.
     countries: Option<Vec<String>>,
 }
 

@@ -13,19 +13,29 @@ pub struct BadSettings(String);
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct File {
+    /// The identity providers by name. A name has 1 to 40 lower-case letters, digits and hyphens.
     providers: BTreeMap<String, Entry>,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Entry {
+    /// The name on the sign-in button. Defaults to the provider's name, or to GitHub with `github`.
     label: Option<String>,
+    /// The OpenID Connect issuer URL, which is compared exactly. With `github` it is optional, and names a GitHub
+    /// Enterprise Server.
     issuer: Option<String>,
+    /// Whether the provider is GitHub instead of an OpenID Connect issuer. Defaults to `false`.
     #[serde(default)]
     github: bool,
+    /// The OAuth client id.
     client_id: String,
+    /// The OAuth client secret.
     client_secret: String,
+    /// An organisation id (`org_…`). The provider then signs in only the members of that organisation.
     organisation: Option<String>,
+    /// Whether the provider requires two factors from every user, so that Vestibule asks for no further one. Defaults
+    /// to `false`.
     #[serde(default)]
     two_factors: bool,
 }

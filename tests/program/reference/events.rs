@@ -1,0 +1,117 @@
+//! The events reference, from serialising an example of each published event type.
+
+use super::{Page, code_list};
+use std::collections::BTreeSet;
+use vestibule_api::events::{Audience, EVENT_TYPES, EventEnvelope, TRIAL_TYPE};
+use vestibule_engine::{
+    Currency, DrawBundle, Event, EventRecord, GroupId, HoldId, Money, OfferId, OrderId, OrganisationId, PaymentId,
+    Places, SeatId, SeatIndex, ShowtimeId, Timestamp, UserId, plan,
+};
+
+const GROUP: GroupId = GroupId(1);
+const NOW: Timestamp = Timestamp(1_795_165_200_000);
+const PLAN: &str = r##"{"name": "Hall", "categories": [{"name": "All", "color": "#8b1a1a"}], "zones": [
+    {"name": "Stalls", "position": {"x": 0, "y": 0}, "rows": [
+        {"row_number": "A", "position": {"x": 0, "y": 0}, "seats": [
+            {"seat_guid": "1", "seat_number": "1", "position": {"x": 0, "y": 0}, "category": "All"},
+            {"seat_guid": "2", "seat_number": "2", "position": {"x": 50, "y": 0}, "category": "All"}]}]}]}"##;
+
+#[test]
+fn page_is_current() {
+    let map = plan::read(PLAN.as_bytes(), &[]).expect("a valid plan").map;
+    let (index, showtime) = (SeatIndex::new(&map), ShowtimeId::new(GROUP, 1));
+    let envelope = |event: Event| {
+        let record = EventRecord { sequence: 42, at: NOW, showtime: Some(showtime), event, chain: [0xab; 32] };
+        // The relay assigns the id.
+        EventEnvelope::of(&record, 0, &map, &index, Audience::House).expect("a published event").with_id("…")
+    };
+
+    let mut page = Page::new("Events");
+    page.text(
+        "[Relays](../operations/relay.md) deliver these events to webhook endpoints and brokers. Types and fields may \
+         be added but are never renamed.",
+    );
+    page.text("## Event types");
+    page.text(
+        "`data` always includes `showtimeId`. Standing places appear next to `seatIds` as `areas`, a list of `area` \
+         and `quantity`. `total` and `amount` are in minor units.",
+    );
+    let rows = EVENT_TYPES.map(|kind| {
+        let (event, meaning) = example(kind);
+        let json = serde_json::to_value(envelope(event)).expect("JSON");
+        let data = json["data"].as_object().expect("an object");
+        let fields: BTreeSet<&str> = data.keys().map(String::as_str).filter(|field| *field != "showtimeId").collect();
+        [format!("`{kind}`"), meaning.to_owned(), code_list(fields)]
+    });
+    page.table(["Type", "Meaning", "Fields of `data`"], rows);
+    page.text("The gateway does not expose the waitlist yet.");
+    page.text(&format!(
+        "Testing an endpoint sends `{TRIAL_TYPE}`, with only `id`, `type`, `at` and `data.endpointId`."
+    ));
+
+    let completed = envelope(example("orders.completed").0);
+    page.text("## Webhook format");
+    page.text(
+        "An event may arrive more than once, so deduplicate by `id`. `sequence` counts all events of a shard, \
+         including unpublished ones, so it has gaps. `chain` is the event's hash in the showtime's hash chain.",
+    );
+    page.code("json", &serde_json::to_string_pretty(&completed).expect("JSON"));
+    page.text("## Broker format");
+    page.text(
+        "Brokers receive CloudEvents 1.0. `source` is the showtime's public URL, and `type` begins with the relay's \
+         [`event_type_prefix`](configuration.md#relay-file).",
+    );
+    let cloud_event = completed.in_cloud("https://tickets.example/…", "example.tickets", OrganisationId(1));
+    page.code("json", &serde_json::to_string_pretty(&cloud_event).expect("JSON"));
+    page.check("events.md");
+}
+
+/// An event of this type, and the type's meaning.
+fn example(kind: &str) -> (Event, &'static str) {
+    let (hold, order, entry) = (HoldId::new(GROUP, 3), OrderId::new(GROUP, 5), OfferId::new(GROUP, 6));
+    let (user, payment) = (UserId(7), PaymentId(9));
+    let seat = || Places { seats: [SeatId(0)].into_iter().collect(), areas: Vec::new() };
+    let total = Money { amount: 12_050, currency: Currency(*b"EUR") };
+    let draw = DrawBundle {
+        entrants: 2,
+        commitment: [1; 32],
+        secret: [2; 32],
+        merkle_root: [3; 32],
+        beacon: None,
+        seed: [4; 32],
+        rounds: 90,
+    };
+    let examples = [
+        (Event::SeatsHeld { hold, user, places: seat(), expires_at: NOW }, "Seats were held for a buyer."),
+        (
+            Event::HoldChanged { hold, user, added: seat(), removed: seat() },
+            "A hold gained the seats in `seatIds` and lost those in `removed`.",
+        ),
+        (Event::HoldReleased { hold, places: seat() }, "A hold was released."),
+        (Event::HoldExpired { hold, places: seat() }, "A hold expired."),
+        (Event::SeatsPurchased { order, places: seat() }, "Seats were sold."),
+        (Event::SeatsBlocked { seats: vec![SeatId(0)], reason: String::new() }, "Seats were blocked from sale."),
+        (Event::SeatsReleased { places: seat(), reason: String::new() }, "Blocked or sold seats were released."),
+        (Event::OrderPlaced { order, user, places: seat(), total, pay_by: NOW }, "An order was placed."),
+        (Event::OrderCompleted { order, user, places: seat(), total }, "An order was completed."),
+        (Event::OrderCanceled { order, user, places: seat(), total }, "An order was cancelled."),
+        (Event::OrderExpired { order, user, places: seat(), total }, "An order was not paid in time."),
+        (Event::PaymentSucceeded { order, payment, amount: total }, "A payment succeeded."),
+        (Event::PaymentFailed { order, payment, amount: total }, "A payment failed."),
+        (Event::PaymentRefunded { order, refund: payment, amount: total }, "The refund `paymentId` succeeded."),
+        (Event::QueueOpened, "The queue opened."),
+        (Event::QueuePaused, "The queue was paused."),
+        (Event::QueueResumed, "The queue was resumed."),
+        (Event::QueueClosed, "The queue closed."),
+        (Event::DrawPublished(Box::new(draw)), "The result of the draw was published."),
+        (Event::QueueAdmitted { from: 1, to: 2, claim_by: NOW }, "An inclusive range of queue positions was called."),
+        (Event::ShowtimeCanceled { reason: String::new() }, "The showtime was cancelled. Refunds follow separately."),
+        (Event::StartChanged { starts_at: NOW, before: NOW }, "The showtime has a new start time."),
+        (Event::ReminderDue { starts_at: NOW }, "The showtime starts in a day."),
+        (Event::WaitlistJoined { entry, user }, "A buyer joined the waitlist."),
+        (Event::WaitlistOffered { entry, user, hold, places: seat(), expires_at: NOW }, "A buyer was offered seats."),
+        (Event::WaitlistAccepted { entry, user }, "A buyer accepted an offer."),
+        (Event::WaitlistExpired { entry, user }, "An offer expired, or the sale closed before one was made."),
+    ];
+    examples.into_iter().find(|(event, _)| event.kind() == kind).unwrap_or_else(|| panic!("add an example of {kind}"))
+}
