@@ -1,4 +1,8 @@
 //! State common to both state machines: log time, the idempotency cache, the event log and the limits.
+//!
+//! Cached replies and events are limited by count, and to 512 bytes each on average. `SetLimits` changes their limits,
+//! but nothing in the product sends it yet. Both expire only when an entry is applied, so the leader of an idle group
+//! proposes one when they are an hour overdue.
 
 use crate::bounds::Bounds;
 use crate::idempotency::{IdempotencyCache, RequestFingerprint, Retention};

@@ -1,4 +1,7 @@
 //! The idempotency cache: a retried request gets the reply of the first attempt.
+//!
+//! Bodies are compared by the first 128 bits of their SHA-256. Secrets that the proposer generates are not compared.
+//! Passwords and token keys in a command are, so a retry must repeat them unchanged.
 
 use crate::bounds::Bounds;
 use crate::lookup::{self, Index};

@@ -1,4 +1,7 @@
 //! The event log of a group: numbered without gaps, hash-chained per showtime, and retained until no sink needs it.
+//!
+//! Events without a showtime share one chain per group. Beyond the size limit the oldest 256 events are deleted, and a
+//! sink that still needed them lapses. Its next lease reports the gap.
 
 use crate::record_log::{PAGE_LEN, RecordLog};
 use crate::row::{CorruptRow, Row, RowWriter};

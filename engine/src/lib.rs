@@ -24,6 +24,44 @@
 //! - [`draw`] and [`merkle`]: independent verification of a draw.
 //! - `incremental`: queries that run in several steps. `search`: event search.
 //! - [`row`] and [`codec`]: storage. `model`: reference models for tests, behind the feature of that name.
+//!
+//! # Example
+//!
+//! Two buyers ask for the same seat. The second succeeds only after the first buyer's hold has expired.
+//!
+//! ```
+//! use std::sync::Arc;
+//! use vestibule_engine::*;
+//!
+//! let mut shard = Shard::new(GroupId(1));
+//! let mut apply = |millis: u64, command: ShardCommand| {
+//!     shard.apply(Timestamp(millis), &[Envelope { request: None, command }]).remove(0).result
+//! };
+//!
+//! let showtime = ShowtimeId::new(GroupId(1), 1);
+//! let seat_map = plan::import(plan::theatre().as_bytes()).expect("the sample plan is valid");
+//! let price = Money { amount: 2_500, currency: Currency(*b"EUR") };
+//! let create = CreateShowtime {
+//!     showtime,
+//!     organisation: OrganisationId(1),
+//!     prices: vec![price; seat_map.categories.len()],
+//!     seat_map: Arc::new(seat_map),
+//!     sale: Sale { method: Method::Passthrough, opens_at: Some(Timestamp(1)), ..Sale::default() },
+//!     draw_secret: [7; 32], // Use random bytes in production.
+//! };
+//! assert!(apply(1, ShardCommand::CreateShowtime(create)).is_ok());
+//!
+//! let hold = |user: UserId| {
+//!     let choice = SeatChoice::Named(vec![SeatId(0)]);
+//!     ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket: None, channel: None, choice })
+//! };
+//! let (ann, bob) = (UserId(1), UserId(2));
+//! assert!(matches!(apply(1_000, hold(ann)), Ok(Outcome::Held { .. })));
+//! assert!(matches!(apply(2_000, hold(bob)), Err(Refusal::SeatsUnavailable { .. })));
+//!
+//! // By default, a hold lasts five minutes of log time.
+//! assert!(matches!(apply(302_000, hold(bob)), Ok(Outcome::Held { .. })));
+//! ```
 
 #![warn(clippy::disallowed_methods, clippy::disallowed_types)]
 

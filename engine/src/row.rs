@@ -2,6 +2,9 @@
 //!
 //! The first byte of a key identifies the table. The rest orders its rows so that data that changes together is
 //! adjacent. The first byte of a value is the version of its encoding.
+//!
+//! Small records share pages, which are rewritten whole. Indexes and deadlines are rebuilt at load. The `TABLE_…`
+//! constants name the tables, and `engine/tests/fixtures` pins their bytes.
 
 /// One stored row.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]

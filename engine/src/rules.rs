@@ -3,6 +3,13 @@
 //! Every group starts at level 1. The controller raises the level once every node supports the next one: see
 //! [`RaiseLevel`](crate::RaiseLevel). Code whose behaviour has changed checks [`Rules`], so a log is replayed under the
 //! rules it was written with. `docs/engine/levels.md` explains how to change a rule, a command or a row.
+//!
+//! Raising a shard from level 1 or 2 temporarily decompresses all its archived showtimes. Raising it from level 3
+//! touches no showtime, and later levels must not either. A queue's own copy of [`Rules`] therefore stops at level 3:
+//! read newer rules from the group's state.
+//!
+//! [`LEVEL_MIN`] stays at 1, because the data of every release must keep opening. Checkpoints, backups and nodes below
+//! it would be refused.
 
 /// The version number of a set of rules. A group follows one level; a binary supports all levels up to its own.
 pub type Level = u32;

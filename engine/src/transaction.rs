@@ -4,6 +4,10 @@
 //!   Open ◀──▶ Pending ──▶ Done ──bounced, or a dispute was won──▶ Failed, Ended
 //!     └──────────┴──────▶ Failed, Ended
 //! ```
+//!
+//! A transaction keeps the payment account's name and the provider's reference for as long as its order exists. It
+//! contains no secret. An open payment blocks other payments even after the order has ended, because the money may
+//! still be captured.
 
 use crate::{Money, PaymentId, Timestamp};
 use serde::{Deserialize, Serialize};

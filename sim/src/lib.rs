@@ -18,6 +18,51 @@
 //! randomness are replaced for the whole process. Everything runs on one thread, including blocking work. tokio's
 //! random choices are seeded, which needs `--cfg tokio_unstable` (`.cargo/config.toml`). Gateways sign with the
 //! fixed keys in `keys/`, so that a signature depends only on the signed text.
+//!
+//! # Example
+//!
+//! This program adds a host and a checker to every run. It has all the commands of `vestibule-sim`.
+//! `examples/kiosk.rs` is a larger example.
+//!
+//! ```no_run,standalone_crate
+//! use std::{collections::BTreeSet, process::ExitCode, time::Duration};
+//! use vestibule_engine::{Event, OrderId};
+//! use vestibule_sim::{HostResult, Look, Site};
+//!
+//! async fn guests(site: Site) -> HostResult {
+//!     let client = site.client();
+//!     while !site.is_closing() {
+//!         // Requests may fail while faults are injected.
+//!         if client.guest().await.is_ok() {
+//!             site.note("a guest signed in");
+//!         }
+//!         tokio::time::sleep(Duration::from_secs(1)).await;
+//!     }
+//!     Ok(())
+//! }
+//!
+//! fn completes_once(look: &Look, completed: &mut BTreeSet<OrderId>) -> Result<(), String> {
+//!     for record in look.played.iter().flat_map(|entry| entry.events()) {
+//!         let Event::OrderCompleted { order, .. } = record.event else { continue };
+//!         if !completed.insert(order) {
+//!             return Err(format!("{order} was completed twice"));
+//!         }
+//!     }
+//!     Ok(())
+//! }
+//!
+//! fn main() -> ExitCode {
+//!     let mut completed = BTreeSet::new();
+//!     vestibule_sim::simulation!()
+//!         .workload("guests", guests)
+//!         .check_each_step("completes once", move |look| completes_once(look, &mut completed))
+//!         .main()
+//! }
+//! ```
+//!
+//! Your crate needs the dependency `mad-turmoil = "0.2"`, and `rustflags = ["--cfg", "tokio_unstable"]` under `[build]`
+//! in `.cargo/config.toml`. Your code must take time from `tokio::time` and sockets from [`turmoil::net`], and start no
+//! threads. `meta --seeds 3` runs seeds twice and reports where they differ.
 
 pub mod checkers;
 mod cli;

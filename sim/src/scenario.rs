@@ -3,6 +3,20 @@
 //! A seed's options and faults are random, so they change as soon as the code consumes one more random number. A
 //! scenario fixes its faults and keeps testing the same thing. A bug found by a seed is therefore kept as a scenario,
 //! or as a test next to the faulty code. Every file in `sim/scenarios/` is built in, and `just sim` runs them all.
+//!
+//! # Timing and limits
+//!
+//! - The seed decides whatever a sentence leaves open, and a process that is down restarts by itself.
+//! - `from all` means all nodes, gateways, named buyers and custom hosts. Unnamed visitors still reach a gateway that
+//!   is cut off in this way.
+//! - A fault waits, and delays later steps, while there is no leader to strike, its node is already down, or it would
+//!   destroy a quorum's data. The run is void if that takes 30 s, or if the time of a later expectation passes.
+//! - The sale lasts until 3 s after the last step, and until every fault with a `for` has ended.
+//! - Each named buyer uses HTTP from a separate machine. An action begins at its time or after that buyer's previous
+//!   action, and is retried until it gets a response. `holds` and `buys` first wait in the queue, if there is one. A
+//!   refusal ends the action without failing the run.
+//! - With `relays = 3`, steps can name relays too: `relay-a is killed for 3 s`.
+//! - A scenario has at most 2,000 steps and 30 named buyers, and no time in it exceeds an hour.
 
 mod planning;
 mod script;

@@ -4,6 +4,15 @@
 //!   opening ──▶ sale with faults ──▶ quiet period ──▶ closing ──▶ power cut ──▶ idle ──▶ gateway check
 //!       in every step of the simulation, the machines run and then the checkers
 //! ```
+//!
+//! After the faults end, each of these must succeed within a minute:
+//!
+//! 1. Every showtime serves again, and all due refunds are paid.
+//! 2. All replicas are equal.
+//! 3. All nodes lose power, and the cluster recovers its state.
+//! 4. Deadlines are processed while no client sends requests.
+//! 5. Each gateway shows the last event of every showtime.
+//! 6. Relays have acknowledged every event, and no dead letters remain.
 
 mod health;
 mod looking;

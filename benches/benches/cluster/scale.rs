@@ -1,6 +1,9 @@
 //! CPU cost of a hold, a join and a status request as nodes are added. On one machine more nodes cannot be faster, but
 //! a request must not cost more. A fixed number of clients loads one showtime at a time, so batch sizes stay equal.
 //! Idle usage is measured separately and subtracted.
+//!
+//! An entry has about 60 commands at every size. An idle node costs slightly more in a larger cluster, because every
+//! pair of nodes compares clocks.
 
 use crate::buyers::next_request;
 use crate::crowd::FROM_A_PAGE;

@@ -6,6 +6,16 @@
 //!    │           │
 //!    └─ baseline ◀┘ counts
 //! ```
+//!
+//! Counts depend on the architecture and the compiler. If those differ from the baseline's, or valgrind is missing,
+//! nothing is checked, and `--strict` fails.
+//!
+//! To see where the instructions of 100 holds go, keep the function names:
+//!
+//! ```sh
+//! cargo run --profile checks -p vestibule-guard --config 'profile.checks.package.vestibule-guard.strip=false'
+//! callgrind_annotate target/checks/guard-profiles/hold
+//! ```
 
 mod baseline;
 mod callgrind;

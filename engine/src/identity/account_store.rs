@@ -1,6 +1,9 @@
 //! Storage for the accounts and addresses that belong to a group.
 //!
 //! Both are kept as encoded rows, which takes a third of the memory. They are rarely read.
+//!
+//! An address lives in the shard that its hash selects, among the groups that existed when the first account was
+//! created. A new address is claimed there first, and the account must complete the claim within five minutes.
 
 use super::account::consume_quota;
 use super::changes::{begin_session, check_login, check_preferences};

@@ -1,4 +1,10 @@
 //! Applies each [`AccountChange`] to a copy of the account, which is discarded if the change is refused.
+//!
+//! A session that still awaits its second factor lasts ten minutes, and cannot change a password or a factor. A new
+//! password ends the account's other sessions and links.
+//!
+//! A sign-in must be retried under the same request id. Otherwise a delayed attempt could restart a session that has
+//! ended.
 
 use super::*;
 use crate::group_state::{check_email, check_text};

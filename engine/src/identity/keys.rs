@@ -1,4 +1,7 @@
 //! Token signing keys and key rotation.
+//!
+//! Retired keys are trusted for a grace period, which a later rotation can only shorten. Only operators and nodes may
+//! rotate keys, grant global roles or read the key for operator tokens.
 
 use crate::{Millis, Timestamp, TokenKey};
 use serde::{Deserialize, Serialize};

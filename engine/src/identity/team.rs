@@ -1,4 +1,7 @@
 //! Teams: an organisation's members, invitations, API keys and audit log, with their commands and queries.
+//!
+//! Only admins may invite, change roles and remove other members, and the last admin cannot leave. An invitation is
+//! valid once, for one address, and only while its author is an admin.
 
 use super::{ExactAddress, Fingerprint, KeySet, OperatorKey, TurnKeys};
 use crate::{LanguageCode, Millis, OrganisationId, ShowtimeId, Timestamp, TokenKey, UserId};

@@ -2,6 +2,9 @@
 //!
 //! Orders of all showtimes are interleaved in order of creation. Their pages are therefore compressed by age, and the
 //! [showtimes](super::compressed_showtime) are compressed separately.
+//!
+//! A read decompresses a copy, which is dropped after a few seconds. A change makes that copy the original. A node also
+//! compresses old data while it loads a checkpoint.
 
 use super::Shard;
 use crate::Timestamp;

@@ -6,6 +6,8 @@
 //!
 //! The lottery needs joining to begin before the opening. Otherwise the first buyer is called immediately, and the
 //! queue is in plain join order.
+//!
+//! The positions are known at `lotsUntil`, or at the opening if that is earlier.
 
 use super::Shard;
 use super::showtime::Showtime;

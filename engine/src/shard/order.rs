@@ -1,4 +1,17 @@
 //! Order balances, completion and expiry. `docs/engine/payments.md` has the table of payment outcomes.
+//!
+//! That table uses these terms:
+//!
+//! - *Success* is the exact amount, under a payment id that has not succeeded before. A success after a failure of the
+//!   same id counts, but a failure after a success does not.
+//! - *Seats free* means that the seats are available to the public or the order's channel, they fit the buyer's limit,
+//!   and the sale has not closed. An order never regains refunded seats.
+//! - A refund *bounces* if the buyer's bank returns it after it succeeded. It is retried under a new id.
+//! - Money in another currency is never converted, and is owed in full.
+//!
+//! Ids are compared within one order. An id that is reused with another amount, or for both a payment and a refund, is
+//! refused with `PaymentIdReused`. A refund of more than is owed is refused with `MoreThanDue`. A seat is refunded at
+//! the price that it had in its order.
 
 use super::Shard;
 use super::hold::{Hold, count};

@@ -10,6 +10,10 @@
 //!
 //! If more seats are freed than one step can offer, later steps continue. Until they finish, the showtime's offers are
 //! *due*, and seats that a waiting entry could get are withheld from other buyers.
+//!
+//! An entry names a quantity, an optional category, and whether the seats must be adjacent. It gets seats or places in
+//! one area, never a mixture. It never gets wheelchair spaces, companion seats, blocked seats or more than the buyer's
+//! limit. An offer is a hold of the usual length. Closing the queue ends waiting entries permanently, but offers stand.
 
 use super::Shard;
 use super::deadlines::Due;

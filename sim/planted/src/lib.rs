@@ -18,6 +18,14 @@
 //! - The snippet is an expression, or whole statements without a `let` that later code needs. White space is ignored.
 //!   It must match exactly once, so that a test of this crate detects a refactoring that breaks the entry.
 //! - More snippets may follow, in any file. An empty line ends the entry.
+//!
+//! # Running
+//!
+//! - `just planted "credit"` enables each engine bug with that word in turn. An engine test must fail.
+//! - `just mutants` runs seeds with each cluster bug until a checker reports it. Late or void runs do not count.
+//! - `target/planted/target/release/vestibule-sim run --seed 7 --plant refund-twice` runs one bug. `explain`, `shrink`
+//!   and `sweep` also take `--plant`.
+//! - `cargo test every_bug` reports the entries that no longer apply.
 
 pub mod patch;
 

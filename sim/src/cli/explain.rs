@@ -1,4 +1,7 @@
 //! `vestibule-sim explain`: shows a run's trace, as one line per event or as an HTML report.
+//!
+//! Times count from the start of the machines, up to a second before the sale. In the report, each machine has a lane:
+//! a coloured stripe is a group that the node leads, red is a fault, and grey is a process that is down.
 
 use super::play::{Planting, Program, RunSelector};
 use super::process::{commit, typed};

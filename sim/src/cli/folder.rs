@@ -5,6 +5,9 @@
 //!   index.html                the results as an HTML report
 //!   failures/COMMIT-SEED/     the seed's output, its shrunk scenario, and an HTML report for each
 //! ```
+//!
+//! The folder keeps three seeds that fail in the same way at one commit, and the last 200 in total. Other failures are
+//! only counted.
 
 use crate::story::page;
 use rustix::time::{ClockId, clock_gettime};

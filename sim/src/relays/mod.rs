@@ -2,6 +2,9 @@
 //!
 //! General faults kill and partition relays like other hosts. The most important faults occur during a send, so they
 //! are chosen here and injected in the deliverer.
+//!
+//! A relay may crash before or after a delivery arrives, or be stopped, partitioned or frozen for longer than its
+//! lease. The timers of a frozen relay keep running.
 
 mod deliverer;
 

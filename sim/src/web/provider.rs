@@ -9,6 +9,8 @@
 //!   gateway ──▶ SimProvider ──▶ ProviderLedger ──▶ webhooks ──▶ gateway
 //!   visitor ──── hosted page ─────┘
 //! ```
+//!
+//! A seed has only a few payments. For dozens, run `sweep --scenario devious-provider --seeds 20`.
 
 pub use crate::names::PROVIDER as NAME;
 pub use crate::options::web::ProviderOptions;

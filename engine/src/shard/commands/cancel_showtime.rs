@@ -2,6 +2,8 @@
 //!
 //! Progress is part of the replicated state, and each step is scheduled as a deadline. The work therefore survives
 //! crashes, and each step is short regardless of the number of orders.
+//!
+//! A payment that arrives after the cancellation is owed in full.
 
 use crate::group_state::{Events, check_user_text};
 use crate::shard::Shard;

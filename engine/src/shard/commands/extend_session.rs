@@ -1,5 +1,7 @@
 //! `ExtendSession`: gives an admitted buyer more time to choose seats. A session with a live hold is extended
 //! automatically, so that a buyer who takes long over one seat can still add the next.
+//!
+//! A session can be extended as often as a hold. When the session ends, its holds keep their own deadlines.
 
 use super::leave_queue::standing_of;
 use crate::group_state::Events;

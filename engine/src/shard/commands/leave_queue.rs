@@ -1,4 +1,6 @@
 //! `LeaveQueue`: abandons a queue ticket.
+//!
+//! Leaving releases the buyer's holds that have no order.
 
 use crate::group_state::Events;
 use crate::shard::Shard;

@@ -1,5 +1,17 @@
 //! Bank transfers and manual refunds, which involve no payment provider: `OfferTransfer`, `AwaitTransfer`,
 //! `RecordTransfer`, `RecordOwnRefund`.
+//!
+//! A sale's transfer terms allow up to 90 days, and may set a last date. Choosing a transfer moves the order's deadline
+//! accordingly and frees the buyer's slot in the queue.
+//!
+//! Partial payments count as owed until they add up to the price, and any excess stays owed. A partial payment
+//! therefore emits `payments.refund.due`, which no later event retracts.
+//!
+//! The engine keeps the id of each bank statement line, so that it is booked once. A line with the amount of a manually
+//! confirmed transfer counts as that transfer. A line with another amount is left to staff.
+//!
+//! Transfers, and payments whose account cannot refund, stay due until staff record a manual refund. That is refused
+//! while a provider has accepted the refund, and for a day while the provider has not responded.
 
 use super::begin_payment::PaymentUnderWay;
 use super::record_payment::check_amount;

@@ -1,5 +1,8 @@
 //! `Adopt`: merges a guest into the account to which they sign in. The guest's tickets, holds and orders keep their
 //! ids. An account and its merged guests share one queue position and one seat limit per sale.
+//!
+//! They also share one waitlist entry, which ends at its turn if its offer would exceed the limit. Seats acquired
+//! before the merge are kept, even above the limit.
 
 use super::IdentityState;
 use crate::group_state::Events;

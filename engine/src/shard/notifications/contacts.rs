@@ -1,4 +1,6 @@
 //! `PutContact`: contact details for notifying queued buyers of their turn.
+//!
+//! Contact details are erased a day after the showtime begins.
 
 use super::orders::check_language;
 use crate::group_state::{check_email, check_text};

@@ -1,5 +1,14 @@
 //! Admission control: an exact leaky-bucket rate limit and a cap on active buyers. Each admission step calls a range of
 //! queue positions, which is recorded as one *segment*.
+//!
+//! Called and shopping buyers count against the cap. A slot is freed when its buyer leaves, runs out of time, or has
+//! bought and holds nothing more. An absent buyer who returns counts again, even above the cap.
+//!
+//! A step never leaves more admitted buyers without a hold than there are free seats. A channel's seats count only if
+//! the showtime never had public seats.
+//!
+//! A ticket's `ahead` counts the tickets that will be called up to and including it. The count may include abandoned
+//! tickets until the queue has passed them.
 
 use super::ticket::Flag;
 use super::{Queue, Segment};

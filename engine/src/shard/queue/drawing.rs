@@ -1,4 +1,11 @@
 //! Opening the queue, running the draw, and the Merkle proofs that the draw was fair.
+//!
+//! Joining begins at `prequeueAt`, or immediately if that is unset. Entrants are never fixed before `opensAt`. Opening
+//! early moves `opensAt`, and the change is published as `movedFrom` and `movedAt`. Without `opensAt`, an organiser
+//! opens the queue. A queue that was closed before its draw waits for `opensAt` again when it is reopened.
+//!
+//! A ticket issued after the entrants were fixed keeps its number as its position, even if the beacon is still awaited.
+//! The positions of abandoned tickets are skipped.
 
 use super::admission::burst;
 use super::{Drawn, PAGE_LEN, Queue};

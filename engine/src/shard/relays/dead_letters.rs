@@ -1,4 +1,6 @@
 //! The dead-letter queue: failed lanes wait here for a retry, so that their sink can keep delivering the other lanes.
+//!
+//! One receiver may use half of the capacity that the other receivers have left.
 
 use super::{check_count, check_response_text, encoded_len};
 use crate::bounds::Bounds;

@@ -1,4 +1,11 @@
 //! Blocked seats, which are withheld from sale or reserved for a sales channel.
+//!
+//! Staff name the channel in their hold. Buyers need a code, in which the gateway ignores dashes, spaces, case and O
+//! for 0 after the name. A hold keeps the channel through which it was made, so the gateway's pages replace an older
+//! hold to add a code's seats.
+//!
+//! A buyer with a code needs admission from the queue, unless the open queue has no free public seat and would
+//! therefore call nobody. A sale that never had public seats always requires admission.
 
 use super::{Block, Showtime};
 use crate::shard::seating::BlockId;
