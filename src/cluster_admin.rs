@@ -18,7 +18,7 @@ use vestibule_raft::seams::SystemIds;
 /// How often the cluster is read while a command waits.
 const POLL_INTERVAL: Duration = Duration::from_millis(300);
 
-fn admin(nodes: &Nodes) -> anyhow::Result<Admin> {
+pub(crate) fn admin(nodes: &Nodes) -> anyhow::Result<Admin> {
     Ok(Admin::new(security::cluster(nodes)?, Arc::new(SystemIds)))
 }
 

@@ -2,12 +2,11 @@
 
 use crate::cli::{DemoArgs, Nodes, SecurityArgs, is_private};
 use crate::demo_details::add_details;
+use crate::demo_nodes::{Supervisor, node_directory};
 use crate::demo_shows::create_extra_shows;
-use crate::node::{self, RunningNode};
 use crate::sale::{OnSale, put_on_sale};
-use crate::security::Security;
 use crate::shutdown::shutdown_signal;
-use crate::{gateway, open_files, payments, relay, security};
+use crate::{cluster_admin, gateway, node, open_files, payments, relay, security};
 use anyhow::Context;
 use futures::FutureExt;
 use serde::{Deserialize, Serialize};
@@ -19,15 +18,8 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::net::TcpListener;
 use vestibule_client::{Client, Settings, Token, entropy_seed};
-use vestibule_engine::Timestamp;
 use vestibule_gateway::{Gateway, GatewayConfig, GatewayError, Mailbox, PrivateHostAllowlist, serve};
-use vestibule_raft::node::NodeConfig;
-use vestibule_raft::seams::ProcessMemory;
-use vestibule_raft::seams::{Clock, SystemClock};
 
-const CLUSTER: &str = "demo";
-/// The rebalancing freeze around a sale's opening. It is short because the demo opens its sales within seconds.
-const REBALANCE_FREEZE: Duration = Duration::from_secs(10);
 const ORGANISATION: &str = "Demo House";
 /// Nodes get the first free ports from here on.
 const FIRST_PORT: u16 = 7101;
@@ -70,20 +62,13 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     let (mut state, listeners) = bind_nodes(root, &args).await?;
 
     let peers: BTreeMap<u64, String> = state.nodes.iter().map(|(id, address)| (*id, address.to_string())).collect();
-    let mut nodes: Vec<RunningNode> = Vec::new();
-    for (id, listener) in listeners {
-        let directory = node_directory(root, id);
-        let config = NodeConfig::new(id, CLUSTER, peers.clone(), state.groups);
-        let (options, clock) = (node::options(ProcessMemory::new(None), REBALANCE_FREEZE), Arc::new(LaptopClock));
-        let started = node::start(config, options, clock, &directory, listener, &Security::Loopback).await;
-        nodes.push(started.with_context(|| format!("node {id} cannot start"))?);
-    }
     let nodes_at = Nodes { nodes: peers.values().cloned().collect(), security: SecurityArgs::default() };
+    let mut nodes = Supervisor::start(root, &peers, state.groups, listeners, cluster_admin::admin(&nodes_at)?).await?;
     let defaults = GatewayConfig::default();
     let config =
         GatewayConfig { connections_max: open_files::connection_limit(None, defaults.connections_max)?, ..defaults };
     // No rate limit by address, since a load test may run on this machine.
-    let gateway = gateway::connect(config, &nodes_at)?.with_sandbox(accounts)?;
+    let gateway = gateway::connect(config, &nodes_at)?.with_sandbox(accounts)?.with_node_control(nodes.control());
     let gateway = if has_name {
         gateway.with_public_url(&url)?
     } else {
@@ -122,29 +107,15 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
         eprintln!("vestibule: no browser could be opened: {error}");
     }
 
-    let failed = nodes.iter().map(|running| Box::pin(running.node.failed()));
-    let failure = tokio::select! {
-        () = asked_to_stop => None,
-        (reason, at, _) = futures::future::select_all(failed) => Some((at + 1, reason)),
-    };
-    if let Some((id, reason)) = failure {
-        eprintln!("vestibule: node {id} cannot go on: {reason}");
-        return Ok(ExitCode::FAILURE);
-    }
+    nodes.run_until(asked_to_stop).await?;
     if !args.json {
         eprintln!("Stopping.");
     }
     drop((stop, stop_relay));
     serving.await?;
     relaying.await?;
-    for stopped in futures::future::join_all(nodes.iter().map(|running| running.node.shutdown())).await {
-        stopped?;
-    }
+    nodes.shutdown().await?;
     Ok(ExitCode::SUCCESS)
-}
-
-fn node_directory(root: &Path, id: u64) -> PathBuf {
-    root.join(format!("node{id}"))
 }
 
 fn state_path(root: &Path) -> PathBuf {
@@ -287,19 +258,19 @@ fn print_banner(
     let what = match on_sale {
         Some(on_sale) => format!(
             "Three shows are on sale: {} with {} seats has a queue, one has a draw that opens in three minutes, and one \
-             is sold without waiting.",
+             has no queue.",
             on_sale.venue, on_sale.seats
         ),
-        None => format!("The sale in {} goes on where it was.", root.display()),
+        None => format!("Resumed the demo from the data in {}.", root.display()),
     };
     let run = match sign_in {
         Some(SignInLinks { organiser, admin }) => format!(
             "
-Sign in as the organiser, with a link that works once:
+Sign in as the organiser (single-use link):
 
   {organiser}
 
-Look after the nodes, with another:
+Sign in as the operator to monitor, kill and restart nodes (single-use link):
 
   {admin}
 
@@ -307,22 +278,23 @@ Look after the nodes, with another:
         ),
         None => String::new(),
     };
-    let mail =
-        if has_mailbox { format!("Every email that it would send is at {url}/mailbox.\n") } else { String::new() };
+    let addresses = state.nodes.values().map(ToString::to_string).collect::<Vec<_>>().join(",");
+    let mail = if has_mailbox { format!("Outgoing emails are shown at {url}/mailbox.\n") } else { String::new() };
     println!(
         "Buy a ticket in your browser:
 
   {url}/
 
 {what}
-{mail}{run}It runs on {} nodes with {} groups, a gateway and a relay; Ctrl-C stops it.
+{mail}{run}The demo runs {} nodes with {} shards, a gateway and a relay. Press Ctrl-C to stop it.
 
   showtime   {showtime}
   organiser  {token}
+  nodes      {addresses}
   data       {}{}
   HTTP API   {url}/api/docs
 
-Send 2,000 buyers to the line, and watch the page:
+Send 2,000 buyers to the queue, and watch the page:
 
   cargo run -- rush --url {url} --showtime {showtime} --buyers 2000",
         state.nodes.len(),
@@ -331,13 +303,4 @@ Send 2,000 buyers to the line, and watch the page:
         if args.ephemeral { " (removed at the end)" } else { "" },
     );
     Ok(())
-}
-
-/// The clock of a machine that may be suspended during the demo. A jump on resume is not treated as a clock failure.
-struct LaptopClock;
-
-impl Clock for LaptopClock {
-    fn now(&self) -> Timestamp {
-        SystemClock.now()
-    }
 }

@@ -21,6 +21,7 @@ mod cluster_admin;
 mod ctl;
 mod demo;
 mod demo_details;
+mod demo_nodes;
 mod demo_shows;
 mod draw;
 mod gateway;

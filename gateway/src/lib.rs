@@ -36,6 +36,7 @@ mod services;
 mod tokens;
 
 pub use common::config::{GatewayConfig, HeavyWork};
+pub use common::node_control::NodeControl;
 pub use routes::openapi;
 pub use server::{Gateway, GatewayError, OldKeys, OrganizerToken, rights, route_permissions, serve};
 // Release ccc2cee exported `Right` and `Who` in a module named `rights`, too.

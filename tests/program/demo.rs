@@ -1,7 +1,8 @@
 //! The demo as a user runs it: one process, nothing to install or configure.
 
-use crate::support::{Cluster, Process, clean_report, eventually, vestibule};
+use crate::support::{Cluster, Process, clean_report, eventually, group_of, http_request, vestibule};
 use serde_json::Value;
+use std::net::SocketAddr;
 
 fn wait_until_ready(demo: &mut Process) -> (String, String, Value) {
     let line: Value = serde_json::from_str(&demo.first_line()).expect("one line of JSON");
@@ -69,6 +70,92 @@ fn long_demo_keeps_its_state_across_restarts() {
     assert!(sold(&url, &showtime) > sold_before);
     demo.interrupt();
     assert!(demo.wait().success());
+}
+
+/// A browser that is signed in to the demo.
+struct Browser {
+    address: SocketAddr,
+    origin: String,
+    cookies: String,
+}
+
+impl Browser {
+    fn sign_in(url: &str, link: &Value) -> Self {
+        let address = url.trim_start_matches("http://").parse().expect("an address");
+        let browser = Self { address, origin: url.to_owned(), cookies: String::new() };
+        let path = link.as_str().and_then(|link| link.strip_prefix(url)).expect("a sign-in link");
+        let response = browser.request(&format!("POST {path}"), "key=test");
+        let cookies: Vec<&str> =
+            response.lines().filter_map(|line| line.strip_prefix("set-cookie: ")?.split(';').next()).collect();
+        assert!(!cookies.is_empty(), "{response}");
+        Self { cookies: cookies.join("; "), ..browser }
+    }
+
+    fn request(&self, target: &str, form: &str) -> String {
+        let Self { address, origin, cookies } = self;
+        let head = format!(
+            "{target} HTTP/1.1\r\nHost: {address}\r\nOrigin: {origin}\r\nCookie: {cookies}\r\n\
+             Content-Type: application/x-www-form-urlencoded"
+        );
+        http_request(*address, &head, form)
+    }
+
+    /// Presses a node's button on the cluster page, retrying during elections, and checks the response's status.
+    #[track_caller]
+    fn press(&self, button: &str, node: u64, status: u16) -> String {
+        let response = eventually("the cluster is available", || {
+            let response = self.request("POST /cluster", &format!("key=test&{button}={node}"));
+            (!response.starts_with("HTTP/1.1 503")).then_some(response)
+        });
+        assert!(response.starts_with(&format!("HTTP/1.1 {status}")), "{response}");
+        response
+    }
+
+    fn wait_for_leader(&self, showtime: &str) -> u64 {
+        eventually("the showtime's group has a leader", || {
+            let response = self.request("GET /api/v1/admin/cluster", "");
+            let cluster: Value = serde_json::from_str(response.split_once("\r\n\r\n")?.1).ok()?;
+            cluster["groups"].as_array()?.iter().find(|group| group["id"] == group_of(showtime))?["leader"].as_u64()
+        })
+    }
+}
+
+#[test]
+fn operator_kills_and_restarts_nodes() {
+    let mut demo = Process::start("demo", &["demo", "--ephemeral", "--http", "127.0.0.1:0", "--json"]);
+    let (url, showtime, line) = wait_until_ready(&mut demo);
+    let operator = Browser::sign_in(&url, &line["adminSignInUrl"]);
+    let leader = operator.wait_for_leader(&showtime);
+
+    Browser::sign_in(&url, &line["signInUrl"]).press("kill", leader, 403);
+    Browser { origin: "null".to_owned(), cookies: operator.cookies.clone(), address: operator.address }
+        .press("kill", leader, 403);
+    assert!(operator.press("kill", 9, 409).contains("no node 9"));
+
+    // The second press of a double click changes nothing.
+    operator.press("kill", leader, 303);
+    operator.press("kill", leader, 303);
+    let successor = operator.wait_for_leader(&showtime);
+    assert_ne!(successor, leader);
+    let page = operator.press("kill", successor, 409);
+    assert!(page.contains("would lose quorum"), "{page}");
+    assert!(page.contains(&format!(r#"name="restart" value="{leader}""#)), "{page}");
+
+    // A failed restart can be repeated. This one fails because the data directory is a file.
+    let data = line["nodes"][leader as usize - 1]["data"].as_str().expect("a path");
+    let moved = format!("{data}.moved");
+    std::fs::rename(data, &moved).and_then(|()| std::fs::write(data, "")).expect("the data can be moved");
+    assert!(operator.press("restart", leader, 409).contains("cannot start"));
+    std::fs::remove_file(data).and_then(|()| std::fs::rename(&moved, data)).expect("the data can be moved back");
+    operator.press("restart", leader, 303);
+    operator.press("restart", leader, 303);
+
+    // The next election needs the restarted node's vote.
+    operator.press("kill", successor, 303);
+    assert_ne!(operator.wait_for_leader(&showtime), successor);
+
+    demo.interrupt();
+    assert!(demo.wait().success(), "Ctrl-C works while a node is down");
 }
 
 fn sold(url: &str, showtime: &str) -> u64 {

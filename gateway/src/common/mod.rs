@@ -7,6 +7,7 @@ pub(crate) mod effects;
 pub(crate) mod error;
 pub(crate) mod idempotency;
 pub(crate) mod metrics;
+pub(crate) mod node_control;
 pub(crate) mod retry_after;
 pub(crate) mod secret;
 pub(crate) mod shared_body;

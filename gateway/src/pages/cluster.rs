@@ -59,6 +59,7 @@ async fn render_page(
     visit.path = PATH.to_owned();
     let (overview, details) = (&seen.overview, &mut visit.details.cluster);
     details.zones = overview.answers().filter(|it| !it.zone.is_empty()).map(|it| (it.node, it.zone.clone())).collect();
+    details.running = app.operations.node_control.get().map(|control| control.running()).unwrap_or_default();
     details.advice = overview.advice().iter().map(ToString::to_string).collect();
     let moves = overview.moves().into_iter().take(MOVES_MAX);
     details.moves =
@@ -75,6 +76,13 @@ pub(crate) async fn change(visit: Visit, form: Form) -> Result<Response, Problem
     if !form.text("rebalance").is_empty() {
         return match app.operations.rebalance().await {
             Ok(_) => visit.redirect(&format!("{PATH}?did=rebalance"), None, None),
+            Err(error) => render_error(visit, None, error.into()).await,
+        };
+    }
+    for (field, running) in [("kill", false), ("restart", true)] {
+        let Some(node) = form.parsed(field) else { continue };
+        return match app.operations.set_node_running(node, running).await {
+            Ok(()) => visit.redirect(PATH, None, None),
             Err(error) => render_error(visit, None, error.into()).await,
         };
     }

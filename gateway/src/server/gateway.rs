@@ -6,6 +6,7 @@ use super::rate_limit::TrustedProxies;
 use super::router::router;
 use crate::common::config::GatewayConfig;
 use crate::common::error::ServiceError;
+use crate::common::node_control::NodeControl;
 use crate::common::site::Site;
 use crate::drand::DrandSources;
 use crate::http::csrf::InvalidOrigin;
@@ -175,6 +176,12 @@ impl Gateway {
     /// tickets, so use it only on a gateway that no other machine can reach.
     pub fn with_mailbox(self, mailbox: Arc<vestibule_notifications::Mailbox>) -> Self {
         self.app.notifications.mailbox.get_or_init(|| mailbox);
+        self
+    }
+
+    /// Adds Kill and Restart buttons for operators to `/cluster`. Only the demo uses this.
+    pub fn with_node_control(self, control: Arc<dyn NodeControl>) -> Self {
+        self.app.operations.node_control.get_or_init(|| control);
         self
     }
 

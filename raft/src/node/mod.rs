@@ -276,6 +276,12 @@ impl Node {
                 tracing::warn!(node = self.config.id, "timed out transferring this node's leaderships");
             }
         }
+        self.kill().await
+    }
+
+    /// Stops the node without transferring its leaderships, so its peers must detect the failure and hold elections.
+    /// Unlike a crash, this flushes and closes the files, so that the same process can open them again.
+    pub async fn kill(&self) -> io::Result<()> {
         self.stop.send_replace(true);
         let saved = self.replicas.close().await;
         let server = self.server.lock().expect("no holder of this lock panics").take();

@@ -73,6 +73,7 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     add_variant(samples, "plan-review", "rush").organiser.planner.wants_dedicated_group = true;
     let grown = &mut add_variant(samples, "cluster", "grown").cluster;
     grown.zones = (1..).zip(["north", "south", "west"].map(str::to_owned)).collect();
+    grown.running = [(1, true), (2, false), (3, true)].into();
     grown.advice = vec!["no group uses node 4: `vestibule ctl rebalance` gives it its share".to_owned()];
     grown.moves =
         vec![(moment(OPENING), "node 2 takes the lead of g3 from node 1".to_owned(), "node 1 is drained".to_owned())];

@@ -110,6 +110,8 @@ cluster-leaving = { $count ->
     [one] Wird entfernt, noch { $count } Gruppe
    *[other] Wird entfernt, noch { $count } Gruppen
 }
+cluster-kill = Hart beenden
+cluster-restart = Neu starten
 cluster-drain = Leeren
 cluster-activate = Reaktivieren
 cluster-remove = Entfernen

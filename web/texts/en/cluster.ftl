@@ -110,6 +110,8 @@ cluster-leaving = { $count ->
     [one] Leaving, { $count } group left
    *[other] Leaving, { $count } groups left
 }
+cluster-kill = Kill
+cluster-restart = Restart
 cluster-drain = Drain
 cluster-activate = Reactivate
 cluster-remove = Remove

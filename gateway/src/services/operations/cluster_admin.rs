@@ -57,6 +57,17 @@ impl OperationsService {
         self.change_cluster(command, |admin| async move { admin.remove_node(node, force).await }).await
     }
 
+    /// Restarts or kills one of the demo's nodes.
+    pub(crate) async fn set_node_running(&self, node: u64, running: bool) -> Result<(), ServiceError> {
+        let Some(control) = self.node_control.get() else {
+            return Err(ServiceError::AdminFailed("only the demo can kill and restart nodes".to_owned()));
+        };
+        let operators = self.cluster_admin()?;
+        let changed = control.set_running(node, running).await;
+        operators.invalidate();
+        changed.map_err(ServiceError::AdminFailed)
+    }
+
     /// Makes a running node part of the cluster.
     pub(crate) async fn add_node(&self, node: u64, address: &str) -> Result<NodeRecord, ServiceError> {
         if node == 0 {

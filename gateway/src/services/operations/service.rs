@@ -2,9 +2,10 @@
 
 use super::admin_client::ClusterAdminClient;
 use crate::common::clock::CorrectedClock;
+use crate::common::node_control::NodeControl;
 use crate::services::context::Context;
 use parking_lot::RwLock;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use vestibule_cluster::admin::Admin;
 
 /// Cluster administration and health checks.
@@ -14,11 +15,18 @@ pub(crate) struct OperationsService {
     pub(super) common_clock: Arc<CorrectedClock>,
     /// The cluster admin client, if configured.
     pub(super) admin_client: RwLock<Option<Arc<ClusterAdminClient>>>,
+    /// Set only in the demo.
+    pub(crate) node_control: OnceLock<Arc<dyn NodeControl>>,
 }
 
 impl OperationsService {
     pub(in crate::services) fn new(ctx: &Arc<Context>, common_clock: Arc<CorrectedClock>) -> Arc<Self> {
-        Arc::new(Self { ctx: Arc::clone(ctx), common_clock, admin_client: RwLock::default() })
+        Arc::new(Self {
+            ctx: Arc::clone(ctx),
+            common_clock,
+            admin_client: RwLock::default(),
+            node_control: OnceLock::new(),
+        })
     }
 
     /// Whether this process is known to have only gateway permissions on the nodes.

@@ -14,4 +14,6 @@ pub struct ClusterDetails {
     pub advice: Vec<String>,
     /// Recent leader and voter changes, newest first: time, change and reason.
     pub moves: Vec<(Moment, String, String)>,
+    /// Whether each node that the page can kill and restart is running, by node id. Empty outside the demo.
+    pub running: BTreeMap<u64, bool>,
 }
