@@ -13,6 +13,26 @@
 //! In reading order: [`client`] sends requests; [`buyers`], [`organisers`] and [`operators`] define the calls;
 //! [`types`] has their bodies. A contract test compares them with the OpenAPI document (`tests/client/contract/`).
 //! `examples/buy_a_ticket.rs` shows a whole purchase; [`rush`] is the load generator.
+//!
+//! # Example
+//!
+//! Buy a seat in a sale without a queue, with the sandbox's test card:
+//!
+//! ```no_run
+//! use vestibule_client::{Client, HoldRequest, Settings, ShowtimeId, entropy_seed};
+//!
+//! # async fn buy(showtime: ShowtimeId) -> Result<(), Box<dyn std::error::Error>> {
+//! let client = Client::new(["http://localhost:8080"], Settings::default(), entropy_seed())?;
+//! let token = client.guest().await?.access_token;
+//!
+//! let seats = HoldRequest::Seats { seats: vec!["Stalls-C-12".to_owned()] };
+//! let hold = client.hold(&token, &showtime, &seats, &client.new_key()).await?;
+//! let order = client.order(&token, &hold.hold_id, "ann@example.org", &client.new_key()).await?;
+//! let payment = client.pay(&token, &order.order_id, "tok_ok", &client.new_key()).await?;
+//! println!("{}: {:?}", order.order_id, payment.status);
+//! # Ok(())
+//! # }
+//! ```
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
