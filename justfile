@@ -28,7 +28,7 @@ fmt-check:
 # Checks the types of the pages' scripts and of the Python tools. Needs `tsc` and `mypy`.
 types:
     tsc --noEmit --project web
-    mypy --strict --cache-dir {{target}}/mypy tests/compat/*.py
+    mypy --strict --cache-dir {{target}}/mypy tests/compat/*.py docs/pictures/*.py
 
 # Lints everything; a warning is a failure. It also compiles `tests/compat`, which checks the exported Rust items.
 clippy:
@@ -68,6 +68,11 @@ integration:
 browser:
     cargo build --locked --bins
     cargo test --locked --no-fail-fast --test browser
+
+# Regenerates the screenshots in docs/pictures. Needs Chromium and chromedriver.
+screenshots:
+    cargo build --locked --bin vestibule
+    python3 docs/pictures/screenshots.py {{target}}/debug/vestibule
 
 # The relay with NATS, Kafka and RabbitMQ.
 brokers:

@@ -57,11 +57,11 @@ fn api_has_no_import_cycles() {
 }
 
 #[test]
-fn permission_docs_cite_existing_tests() {
+fn security_policy_cites_existing_tests() {
     let code_in = |path: &Path| rust_files(path).iter().map(|file| read(file)).collect::<String>();
     let code = ["gateway", "libs", "relay", "tests"];
     let (code, page) =
-        (code.map(|folder| code_in(&repository().join(folder))).concat(), read(&repository().join("docs/rights.md")));
+        (code.map(|folder| code_in(&repository().join(folder))).concat(), read(&repository().join("SECURITY.md")));
     let cells = page.lines().filter_map(|line| line.rsplit('|').nth(1));
     let tests: Vec<_> = cells.flat_map(|cell| cell.split('`').skip(1).step_by(2)).collect();
     assert!(tests.len() > 50, "{tests:?}");
