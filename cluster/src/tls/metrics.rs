@@ -53,7 +53,7 @@ impl CertificateMetrics {
 
 impl Collector for CertificateMetrics {
     fn encode(&self, mut encoder: DescriptorEncoder<'_>) -> fmt::Result {
-        let help = "Seconds until a certificate expires";
+        let help = "Seconds until expiry, by `certificate`: `own`, `authority`, or a gateway's `admin`";
         let mut metric = encoder.encode_descriptor("certificate_left_seconds", help, None, MetricType::Gauge)?;
         self.seconds_until_expiry().into_iter().try_for_each(|(name, seconds)| {
             ConstGauge::new(seconds).encode(metric.encode_family(&[("certificate", name)])?)

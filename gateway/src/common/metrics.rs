@@ -124,12 +124,17 @@ impl Metrics {
     pub(crate) fn new(clock: Arc<dyn Clock>) -> Self {
         let mut registry = Registry::with_prefix("vestibule_gateway");
         let requests = Family::default();
-        registry.register("requests", "Requests answered", requests.clone());
+        registry.register("requests", "Requests answered, by `method`, `route` and `status`", requests.clone());
         // 250 µs to 16 s.
         let seconds = Family::<RouteLabels, Histogram>::new_with_constructor(|| {
             Histogram::new(exponential_buckets(0.000_25, 2.0, 17))
         });
-        registry.register_with_unit("request_duration", "Request duration", Unit::Seconds, seconds.clone());
+        registry.register_with_unit(
+            "request_duration",
+            "Request duration, by `method` and `route`",
+            Unit::Seconds,
+            seconds.clone(),
+        );
         let in_flight = Gauge::default();
         registry.register("requests_in_flight", "Requests in flight", in_flight.clone());
         let connections = Gauge::default();
@@ -137,22 +142,38 @@ impl Metrics {
         let shed = Counter::default();
         registry.register("requests_shed", "Requests rejected by load shedding", shed.clone());
         let limited = Counter::default();
-        registry.register("requests_limited", "Requests rejected by a rate limit", limited.clone());
+        registry.register(
+            "requests_limited",
+            "Requests over the rate limit of their address, buyer, organisation or API key",
+            limited.clone(),
+        );
         let shed_from_share = Counter::default();
-        let help = "Requests shed because their showtime or group exceeded its share of request slots";
+        let help = "Requests shed because their showtime or group had used its share: three slots for each free one";
         registry.register("requests_shed_from_share", help, shed_from_share.clone());
         let groups_silent = Gauge::default();
         let help = "Unresponsive groups, whose requests fail fast";
         registry.register("groups_silent", help, groups_silent.clone());
         let nodes_unreached = Family::<NodeLabels, Gauge>::default();
-        registry.register("node_unreached", "Whether a node cannot be reached from here", nodes_unreached.clone());
+        registry.register(
+            "node_unreached",
+            "Whether a node cannot be reached from here, by `node`. Other nodes forward its requests",
+            nodes_unreached.clone(),
+        );
         let clock_ahead = Gauge::default();
         let help = "Clock skew relative to the median of the nodes, in milliseconds";
         registry.register("clock_ahead_milliseconds", help, clock_ahead.clone());
         let proposals = Family::default();
-        registry.register("proposals", "Commands sent to the cluster, by result", proposals.clone());
+        registry.register(
+            "proposals",
+            "Commands sent to the cluster, by `result`: `done`, `refused` or an error code",
+            proposals.clone(),
+        );
         let queries = Family::default();
-        registry.register("queries", "Queries sent to the cluster", queries.clone());
+        registry.register(
+            "queries",
+            "Queries sent to the cluster, by `result`: `answered` or `failed`",
+            queries.clone(),
+        );
         let mirror_age = Gauge::default();
         registry.register_with_unit(
             "mirror_age",
@@ -165,9 +186,13 @@ impl Metrics {
         let mirror_snapshots = Counter::default();
         registry.register("mirror_snapshots", "Times the seats of a showtime were loaded", mirror_snapshots.clone());
         let streams = Family::<StreamLabels, Gauge>::default();
-        registry.register("streams", "Open queue and seat streams", streams.clone());
+        registry.register("streams", "Open live streams, by `stream`: `queue` or `seats`", streams.clone());
         let streams_ended = Family::<StreamEndLabels, Counter>::default();
-        registry.register("streams_ended", "Streams that ended, by reason", streams_ended.clone());
+        registry.register(
+            "streams_ended",
+            "Streams that ended, by `stream` and `reason`: `left`, `slow`, `stopped` or `refused`",
+            streams_ended.clone(),
+        );
         // Created at zero before the first stream, so that alerts have a value to compare with.
         for stream in STREAMS {
             drop(streams.get_or_create(&StreamLabels { stream }));
@@ -176,15 +201,27 @@ impl Metrics {
             }
         }
         let reconciled = Family::<ReconciledLabels, Counter>::default();
-        registry.register("money_settled", "Pending charges and refunds that were reconciled", reconciled.clone());
+        registry.register(
+            "money_settled",
+            "Pending charges and refunds that were reconciled, by `outcome`",
+            reconciled.clone(),
+        );
         for outcome in ReconcileOutcome::ALL {
             drop(reconciled.get_or_create(&ReconciledLabels { outcome: outcome.as_str() }));
         }
         let refunds_due = Gauge::default();
         registry.register("refunds_due", "Orders with a due refund, at the last check", refunds_due.clone());
         let [provider_errors, notices] = [(); 2].map(|()| Family::<AccountLabels, Counter>::default());
-        registry.register("provider_errors", "Failed calls to payment providers", provider_errors.clone());
-        registry.register("payment_notices", "Webhooks received from payment providers", notices.clone());
+        registry.register(
+            "provider_errors",
+            "Failed calls to payment providers, by `account` and `outcome`: `silent`, `limited`, `key` or `refused`",
+            provider_errors.clone(),
+        );
+        registry.register(
+            "payment_notices",
+            "Payment provider webhooks, by `account` and `outcome`. `refused` may mean a wrong secret",
+            notices.clone(),
+        );
         let certificates = CertificateMetrics::new(clock);
         registry.register_collector(Box::new(certificates.clone()));
         Self(Arc::new(Counters {

@@ -1,4 +1,4 @@
-//! The metrics of a node, for Prometheus. `docs/operations/metrics.md` explains each of them.
+//! The metrics of a node, for Prometheus. `docs/reference/metrics.md` is generated from their help texts.
 //!
 //! Hot paths record into [`Distribution`]s and atomic counters. Everything else is read from the node's parts at each
 //! scrape.
@@ -195,14 +195,26 @@ impl MetricSources {
             "Time from a log append until it is synced",
             &self.instruments.append,
         )?;
-        scrape.duration_histogram("log_sync", "Duration of one log sync", &self.wal.instruments().sync)?;
+        scrape.duration_histogram(
+            "log_sync",
+            "Duration of one `fdatasync` of the log. High values mean a slow disk",
+            &self.wal.instruments().sync,
+        )?;
         scrape.distribution("log_sync_records", "Records in one sync", &self.wal.instruments().records)?;
         scrape.counter("log_written_bytes", "Bytes written to the log", stats.bytes)?;
-        scrape.gauge("log_segments", "Segment files of the log", signed(self.wal.oldest_segment_holders().0 as u64))?;
+        scrape.gauge(
+            "log_segments",
+            "Segment files of the log. Endless growth means that a group cannot purge its entries",
+            signed(self.wal.oldest_segment_holders().0 as u64),
+        )?;
         scrape.gauge("log_queue_bytes", "Bytes that wait to be written to the log", signed(self.wal.queued_bytes()))?;
-        scrape.gauge("disk_full", "Whether the disk is full", i64::from(*self.wal.watch_full().borrow()))?;
+        scrape.gauge(
+            "disk_full",
+            "Whether the disk is full, so that the node accepts no commands and leads no group",
+            i64::from(*self.wal.watch_full().borrow()),
+        )?;
         let slow = self.instruments.disk_slow.load(Ordering::Relaxed);
-        scrape.gauge("disk_slow", "Whether syncs of the log take long", i64::from(slow))?;
+        scrape.gauge("disk_slow", "Whether syncs of the log take 50 ms or more", i64::from(slow))?;
         scrape.gauge(
             "log_out_of_room",
             "Whether replicated entries are rejected for lack of disk space",
@@ -216,7 +228,11 @@ impl MetricSources {
         scrape.distribution("batch_commands", "Commands in one entry", &instruments.batch_commands)?;
         let proposals = PROPOSAL_RESULTS.into_iter().zip(&instruments.proposals);
         let proposals: Vec<_> = proposals.map(|(result, counter)| ([("result", result)], count(counter))).collect();
-        scrape.counters("proposals", "Commands proposed on this node, by result", &proposals)?;
+        scrape.counters(
+            "proposals",
+            "Commands proposed on this node, by `result`. `applied` and `refused` are both normal",
+            &proposals,
+        )?;
         scrape.duration_histogram("apply", "Time to apply one entry", &instruments.apply)?;
         scrape.duration_histogram(
             "checkpoint_write",
@@ -228,7 +244,7 @@ impl MetricSources {
             "Time to flush the checkpoints",
             &instruments.checkpoint_flush,
         )?;
-        let help = "Whether no checkpoint can be written, because the disk was full or a row was damaged";
+        let help = "Whether a full disk or a damaged row prevents checkpoints, so that the log is not purged";
         scrape.gauge("checkpoints_out", help, i64::from(self.checkpoints.progress().is_in_outage()))?;
         let queue_len = signed(self.checkpoints.queue_len() as u64);
         scrape.gauge("checkpoint_queue_requests", "Requests that wait for the checkpointer", queue_len)?;
@@ -241,7 +257,11 @@ impl MetricSources {
         let help = "The longest that a request has waited for the checkpointer, in milliseconds";
         let longest = i64::try_from(progress.longest_wait().as_millis()).unwrap_or(i64::MAX);
         scrape.gauge("checkpoint_wait_longest_milliseconds", help, longest)?;
-        scrape.duration_histogram("snapshot_send", "Time to send a snapshot", &instruments.snapshot_send)?;
+        scrape.duration_histogram(
+            "snapshot_send",
+            "Time to send a snapshot or a backup of a group",
+            &instruments.snapshot_send,
+        )?;
         scrape.duration_histogram(
             "snapshot_receive",
             "Time to receive and install a snapshot",
@@ -249,16 +269,28 @@ impl MetricSources {
         )?;
         scrape.counter("snapshots_failed", "Failed snapshot transfers", count(&instruments.snapshots_failed))?;
         let cut_off = count(&instruments.watches_cut_off);
-        scrape.counter("watches_cut_off", "Event watchers disconnected for being too slow", cut_off)?;
+        scrape.counter(
+            "watches_cut_off",
+            "Event watchers disconnected after reading nothing for 5 s. They resume",
+            cut_off,
+        )?;
         let forwarded = count(&instruments.requests_forwarded);
-        let help = "Requests forwarded to leaders that their callers cannot reach";
+        let help = "Requests forwarded to leaders that their callers cannot reach. If it rises, check the network";
         scrape.counter("requests_forwarded", help, forwarded)?;
         let remade = count(&instruments.checkpoints_remade);
-        scrape.counter("checkpoints_remade", "Damaged checkpoints that were rebuilt", remade)?;
+        scrape.counter(
+            "checkpoints_remade",
+            "Damaged checkpoints that were rebuilt. If above 0, check the disk",
+            remade,
+        )?;
         let clock = self.clock_watch.skew_status();
         let help = "Clock offset from the cluster median, in milliseconds";
         scrape.gauge("clock_ahead_milliseconds", help, clock.ahead_ms)?;
-        scrape.gauge("clock_off", "Whether the clock is too far off to be used", i64::from(clock.is_skewed))?;
+        scrape.gauge(
+            "clock_off",
+            "Whether the clock is more than 500 ms off, so that the node leads no group",
+            i64::from(clock.is_skewed),
+        )?;
         let waiting = signed(count(&instruments.groups_waiting));
         scrape.gauge("groups_waiting", "Groups that wait for a peer's checkpoint", waiting)
     }
@@ -297,23 +329,39 @@ impl MetricSources {
         let each = |figure: fn(&GroupStats) -> i64| {
             groups.iter().map(|group| ([("group", group.id)], figure(group))).collect::<Vec<_>>()
         };
-        scrape.gauges("group_leader", "The node that leads the group, 0 if unknown", each(|group| group.leader))?;
-        scrape.gauges("group_leads", "Whether this node leads the group", each(|group| group.leads))?;
-        scrape.gauges("group_term", "The group's term", each(|group| group.term))?;
-        scrape.gauges("group_applied_index", "The last entry applied here", each(|group| group.applied))?;
-        scrape.gauges("group_apply_lag", "Entries in the log that are not applied", each(|group| group.apply_lag))?;
-        let help = "Entries applied that are not in a durable checkpoint";
+        scrape.gauges(
+            "group_leader",
+            "The leader's node id, or 0 if unknown, by `group`",
+            each(|group| group.leader),
+        )?;
+        scrape.gauges(
+            "group_leads",
+            "Whether this node is the leader, by `group`. A sum of 0 over all nodes means no leader",
+            each(|group| group.leads),
+        )?;
+        scrape.gauges("group_term", "The Raft term, by `group`. It rises with elections", each(|group| group.term))?;
+        scrape.gauges("group_applied_index", "The last entry applied here, by `group`", each(|group| group.applied))?;
+        scrape.gauges(
+            "group_apply_lag",
+            "Entries in the log that are not applied, by `group`",
+            each(|group| group.apply_lag),
+        )?;
+        let help = "Entries applied that are not in a durable checkpoint, by `group`. A restart replays them";
         scrape.gauges("group_checkpoint_lag", help, each(|group| group.checkpoint_lag))?;
-        let help = "Entries that are not purged from the log";
+        let help = "Entries that are not purged from the log, by `group`";
         scrape.gauges("group_log_entries", help, each(|group| group.log_entries))?;
-        let help = "Whether the group is quiescent, so that it needs neither a timer nor heartbeats of its own";
+        let help = "Whether the group is quiescent and needs no timer or heartbeats of its own, by `group`";
         scrape.gauges("group_rests", help, each(|group| group.quiescent))?;
-        scrape.gauges("group_queue_commands", "Commands that wait for the proposer", each(|group| group.queue))?;
+        scrape.gauges(
+            "group_queue_commands",
+            "Commands that wait for the proposer, by `group`. Above 8,192, commands are rejected",
+            each(|group| group.queue),
+        )?;
         let replication = groups.iter().flat_map(|group| {
             let labels = |peer: u64| [("group", u64::from(group.id)), ("peer", peer)];
             group.replication.iter().map(move |(peer, lag)| (labels(*peer), *lag))
         });
-        let help = "Replication lag of a peer in entries, reported by the leader";
+        let help = "Replication lag in entries, by `group` and `peer`. Only the leader reports it";
         scrape.gauges("group_replication_lag", help, replication.collect())
     }
 
