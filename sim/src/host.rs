@@ -229,7 +229,7 @@ impl Machine {
         let mut losses = self.losses.take();
         // Only the process that finds the corruption may rebuild the checkpoint. Later ones have no reason to.
         if remade > 0 && self.corrupt_start.replace(self.lives.get()) != self.lives.get() {
-            losses.push(format!("node {} remakes a checkpoint that no fault damaged", self.id));
+            losses.push(format!("node {} rebuilds a checkpoint that no fault damaged", self.id));
         }
         losses
     }
@@ -333,7 +333,7 @@ impl Machine {
         match self.try_start().await {
             Err(StartError::Checkpoint(error)) => {
                 // As in the binary, checkpoints are rebuilt from the log or fetched from a peer.
-                self.trace.note(host_name(self.id), format!("the checkpoints are put away: {error}"));
+                self.trace.note(host_name(self.id), format!("the checkpoints are moved aside: {error}"));
                 if !self.is_marred.replace(true) {
                     let what = format!("node {} finds damaged checkpoints, which no fault explains: {error}", self.id);
                     self.losses.borrow_mut().push(what);

@@ -200,7 +200,7 @@ impl World {
         }
         if self.plan.is_thorough && !self.faults.are_complete(&self.plant) {
             let missing: Vec<String> = self.faults.missing(&self.plant).iter().map(Kind::to_string).collect();
-            return Err(Failure::Void(format!("some kinds of faults never came: {}", missing.join(", "))));
+            return Err(Failure::Void(format!("some kinds of faults never occurred: {}", missing.join(", "))));
         }
         self.trace.note("world", "the end");
         Ok(self.summary)
@@ -250,11 +250,11 @@ impl World {
 
     /// Runs without requests. Deadlines must still be processed, and no payment or refund may stay pending.
     fn run_idle(&mut self) -> Result<(), Failure> {
-        self.begin("quiet", "nobody asks for anything, and what is due has to happen");
+        self.begin("quiet", "clients are idle, and deadlines must still be processed");
         let until = self.plant.elapsed() + QUIET;
         // A payment is abandoned only after a minute, so not every run waits for that.
         let waits_for_money = !self.plan.lull.is_zero();
-        self.run_until("what is due has happened", 2 * self.timeout(), |world| {
+        self.run_until("all deadlines were processed", 2 * self.timeout(), |world| {
             (!waits_for_money || world.timely.refunds.is_done())
                 && world.checkers.due().into_values().all(|due| time_of(due) > until)
         })?;
@@ -378,7 +378,7 @@ impl World {
         self.shop.web.set_last_events(last_events);
         self.shop.set_stage(Stage::Still);
         let timeout = self.timeout();
-        self.run_until("gateways show all that has happened", timeout, |world| world.shop.web.is_inspected())?;
+        self.run_until("gateways show every event", timeout, |world| world.shop.web.is_inspected())?;
         // The effects of deadlines that passed in the meantime must also reach all replicas.
         self.run_until("all replicas are equal once more", timeout, Self::has_converged)
     }
@@ -389,6 +389,6 @@ impl World {
             return Ok(());
         }
         let is_over = |world: &mut Self| world.relays.are_done(&world.plant, world.groups) && world.has_converged();
-        self.run_until("relays have acknowledged every event, and nothing is parked", self.timeout(), is_over)
+        self.run_until("relays have acknowledged every event, and no dead letters remain", self.timeout(), is_over)
     }
 }

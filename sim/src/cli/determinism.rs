@@ -24,15 +24,15 @@ pub(crate) fn main(args: &Args) -> ExitCode {
         match (run_once(seed, timeout), run_once(seed, timeout)) {
             (Ok(one), Ok(other)) if one.trace == other.trace && one.status == other.status => {
                 if one.has_passed {
-                    say!("seed {seed}: the same run twice");
+                    say!("seed {seed}: both runs are identical");
                 } else {
                     bad += 1;
-                    say!("seed {seed}: the same run twice, and it fails: {}", one.status);
+                    say!("seed {seed}: both runs are identical, and fail: {}", one.status);
                 }
             }
             (Ok(one), Ok(other)) => {
                 bad += 1;
-                say!("seed {seed}: two different runs, which ended with {} and {}", one.status, other.status);
+                say!("seed {seed}: the runs differ; they ended with {} and {}", one.status, other.status);
                 let (one, other): (Vec<&str>, Vec<&str>) = (one.trace.lines().collect(), other.trace.lines().collect());
                 let at = (0..one.len().max(other.len())).find(|at| one.get(*at) != other.get(*at)).unwrap_or(0);
                 say!("  {}", one.get(at).unwrap_or(&"(the end)"));

@@ -136,7 +136,7 @@ impl TraceFormatter {
             }
             let more = *more;
             if more > 0 {
-                reported.push(self.truncate(&Line { what: format!("(the same {more} times more)"), ..line.clone() }));
+                reported.push(self.truncate(&Line { what: format!("(repeated {more} times)"), ..line.clone() }));
             }
             self.last_lines.insert(line.host.clone(), (line.what.clone(), 0));
         }

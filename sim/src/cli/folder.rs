@@ -89,10 +89,10 @@ impl Folder {
     pub(super) fn open(path: &Path, first: u64, commit: &str) -> io::Result<Self> {
         fs::create_dir_all(path)?;
         if !path.join(RECORDS).exists() && path.join("index.html").exists() {
-            return Err(io::Error::other("it has an index.html that no sweep has made"));
+            return Err(io::Error::other("the folder has an index.html that was not written by a sweep"));
         }
         let lock = File::create(path.join("lock"))?;
-        lock.try_lock().map_err(|_| io::Error::other("another sweep plays into it"))?;
+        lock.try_lock().map_err(|_| io::Error::other("another sweep is writing to this folder"))?;
         let mut records: Records = match fs::read(path.join(RECORDS)) {
             Ok(bytes) => {
                 serde_json::from_slice(&bytes).map_err(|error| io::Error::other(format!("{RECORDS}: {error}")))?

@@ -108,17 +108,17 @@ impl Simulation {
     fn validate(&self) -> Result<(), String> {
         if !cfg!(tokio_unstable) {
             let how = "put `[build]` and `rustflags = [\"--cfg\", \"tokio_unstable\"]` into .cargo/config.toml";
-            return Err(format!("tokio's own randomness cannot be seeded, so no run could be played again: {how}"));
+            return Err(format!("tokio's random number generator cannot be seeded, so runs would not be reproducible: {how}"));
         }
         let (added, mut names) = (self.0.own.added(), BTreeSet::new());
         let mut all = added.services.iter().chain(&added.workloads);
         if let Some(name) = all.find(|name| !is_name(name) || is_taken(name) || !names.insert(**name)) {
             return Err(format!(
-                "no host can be called `{name}`: a name is one word in small letters that nobody else has"
+                "invalid host name `{name}`: expected one lower-case word that no other host uses"
             ));
         }
         let settings = Script::parse(self.0.settings).map_err(|error| format!("the program's settings, {error}"))?;
-        settings.steps.is_empty().then_some(()).ok_or_else(|| "the program's settings have steps among them".to_owned())
+        settings.steps.is_empty().then_some(()).ok_or_else(|| "the program's settings must not contain steps".to_owned())
     }
 }
 

@@ -63,7 +63,7 @@ pub(crate) fn main(args: &Args) -> ExitCode {
     lines.iter().for_each(|line| say!("{line}"));
     let failing = baseline.failing();
     if !failing.is_empty() {
-        say!("without a bug these seeds fail, so they show nothing: {failing:?}");
+        say!("these seeds fail even without a planted bug, and were ignored: {failing:?}");
     }
     say!("{} of {} caught", lines.len() - uncaught, lines.len());
     if uncaught == 0 && !lines.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE }

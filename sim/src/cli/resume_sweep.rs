@@ -92,7 +92,7 @@ fn record_result(folder: &mut Folder, seed: u64, ended: io::Result<Output>) -> i
         }
         return Ok(true);
     }
-    let what = text.lines().find_map(|line| line.strip_prefix("FAILED ")).unwrap_or("without a word");
+    let what = text.lines().find_map(|line| line.strip_prefix("FAILED ")).unwrap_or("no message");
     say!("seed {seed}: FAILED {what}");
     folder
         .record_failure(seed, what, FailureReport::of(&text).map(|fall| fall.signature).as_deref(), &text)

@@ -42,12 +42,12 @@ const TIMEOUT: Duration = Duration::from_secs(300);
 pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
     args.planting.apply()?;
     let run = program.choose(&args.which)?;
-    let folder = tempfile::tempdir().map_err(|error| format!("there is no folder for temporary files: {error}"))?;
+    let folder = tempfile::tempdir().map_err(|error| format!("cannot create a temporary directory: {error}"))?;
     let mut shrinking = Shrinker::begin(args, &run, program.own.added(), folder.path())?;
     let is_done = shrinking
         .shrink_until(now() + Duration::from_secs(args.minutes.saturating_mul(60)))
         .map_err(|error| error.to_string())?;
-    let end = if is_done { "nothing smaller fails so" } else { "time is up" };
+    let end = if is_done { "no smaller scenario fails in the same way" } else { "time is up" };
     eprintln!("after {} runs {end}; this fails with {}\n", shrinking.runs, shrinking.fall.what);
     say!("{}", shrinking.smallest().to_string().trim_end());
     let file = args.into.as_ref().map_or("FILE".to_owned(), |file| quoted(&file.to_string_lossy()));

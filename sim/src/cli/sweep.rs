@@ -286,7 +286,7 @@ impl Totals {
         let mut wrong = String::new();
         if !not_played.is_empty() {
             let (first, last, count) = (not_played.start, not_played.end - 1, not_played.end - not_played.start);
-            say!("NOT PLAYED, because time was up: {count} seeds, {first} to {last}");
+            say!("NOT RUN, because the time limit was reached: {count} seeds, {first} to {last}");
         }
         if self.played == 0 {
             wrong.push_str("no seed passed\n");
@@ -294,7 +294,7 @@ impl Totals {
         if self.played >= COMPLETE_MIN && !missing.is_empty() {
             let _ = writeln!(
                 wrong,
-                "{} seeds have to cover everything, but these never came: {}",
+                "{} seeds must cover every fault and call, but these never occurred: {}",
                 self.played,
                 missing.join(", ")
             );

@@ -12,10 +12,10 @@ pub(super) fn main() -> ExitCode {
         say!("");
     }
     list(
-        "Faults: `at 3 s: …`. What stands in brackets may be left to the seed. `its disk` is `the disk of it`.",
+        "Faults: `at 3 s: …`. The seed chooses omitted parts in brackets. `its disk` is `the disk of it`.",
         FAULTS,
     );
-    list("Buyers with a name: `at 3 s: …`", ACTS);
+    list("Named buyers: `at 3 s: …`", ACTS);
     list("Facts: `at 3 s: expect …`, `by 3 s: expect …`, `in the end: expect …`", FACTS);
     list("Facts of the whole sale: `in the end: expect …`", DEMANDS);
     say!("Blanks");
@@ -26,7 +26,7 @@ pub(super) fn main() -> ExitCode {
         "EDGE",
         edges.chunks(6).map(|some| some.join(", ")).collect::<Vec<_>>().join(&format!(",\n{:15}", ""))
     );
-    say!("\nSettings, with what they are in a scenario without `like`");
+    say!("\nSettings, with their defaults in a scenario without `like`");
     for setting in SETTINGS {
         say!(
             "  {:<24} {}",

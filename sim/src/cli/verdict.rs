@@ -28,7 +28,7 @@ impl Verdict {
         if is_success && text.lines().any(|line| line.starts_with("passed: ")) {
             return Self::Passed;
         }
-        let failed = text.lines().find_map(|line| line.strip_prefix("FAILED ")).unwrap_or("without a word");
+        let failed = text.lines().find_map(|line| line.strip_prefix("FAILED ")).unwrap_or("no message");
         match failed.split_once(": ") {
             Some(("violation", what)) => {
                 Self::Violation { checker: what.split(':').next().unwrap_or_default().to_owned() }

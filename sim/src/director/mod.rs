@@ -99,7 +99,7 @@ impl Director {
                 }
                 Meaning::Fact(_) if step.when.time().is_some_and(|time| now > time + RETRY) => {
                     return Err(Halt::Stuck(format!(
-                        "`{step}` cannot be judged: a fault above it waited until {}",
+                        "`{step}` cannot be checked: an earlier fault was delayed until {}",
                         Span(now)
                     )));
                 }

@@ -176,10 +176,10 @@ impl Demands {
             return Err(format!("{unanswered} requests got no answer"));
         }
         if self.outcomes && broken_off > 0 {
-            return Err(format!("{broken_off} requests over HTTP broke off"));
+            return Err(format!("{broken_off} HTTP requests were aborted"));
         }
         if self.outcomes && drained < DRAINED_MIN {
-            return Err(format!("only {drained} requests were under way when gateways were stopped"));
+            return Err(format!("only {drained} requests were in flight when gateways were stopped"));
         }
         if self.calm_after.is_some() && calm != now {
             let changed = now.iter().filter(|(group, term)| calm.get(group) != Some(term));

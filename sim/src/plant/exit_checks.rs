@@ -66,7 +66,7 @@ impl Plant {
     /// Device errors, corruption and not being a member are valid reasons; a full disk or a slow operation is not.
     pub(super) fn check_exit(&mut self, machine: &Machine, ended: &Ended) -> Option<NodeId> {
         if !ended.names_damage && !self.is_valid_exit(machine, &ended.reason) {
-            self.losses.push(format!("node {} ended without need: {}", machine.id, ended.reason));
+            self.losses.push(format!("node {} exited unexpectedly: {}", machine.id, ended.reason));
         }
         if ended.names_damage {
             let has_rotten_manifest = machine.has_rotten_manifest.replace(false);

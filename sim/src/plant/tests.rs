@@ -17,14 +17,14 @@ fn ended(names_damage: bool, reason: &str, prepare: impl Fn(&Plant, &Machine)) -
 }
 
 fn is_reported(reason: &str, prepare: impl Fn(&Plant, &Machine)) -> bool {
-    ended(false, reason, prepare).0.is_some_and(|what| what.starts_with("node 1 ended without need"))
+    ended(false, reason, prepare).0.is_some_and(|what| what.starts_with("node 1 exited unexpectedly"))
 }
 
 #[test]
 fn only_device_errors_justify_an_exit() {
     assert_eq!(ended(false, "the log failed: the device failed", |_, _| ()), (None, true));
     let (loss, comes_again) = ended(false, "the log failed: no storage space", |_, _| ());
-    assert!(loss.is_some_and(|what| what.starts_with("node 1 ended without need")), "a full disk is no reason");
+    assert!(loss.is_some_and(|what| what.starts_with("node 1 exited unexpectedly")), "a full disk is no reason");
     assert!(comes_again);
     let snapshot = format!("g1 stopped: when Write Snapshot: {}", disk_full_message());
     assert_eq!(ended(false, &snapshot, |_, _| ()), (None, true), "Raft may not go on without it");

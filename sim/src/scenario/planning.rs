@@ -114,10 +114,10 @@ fn check(step: &Step, plan: &Plan, people: &BTreeSet<String>, added: &Added) -> 
             Err("before the end all nodes lose power and start again: expect this `at` or `by` a time".to_owned())
         }
         _ if sentence.who.is_some() && sentence.who == sentence.other && !sentence.named().any(is_open) => {
-            Err("it names the same on both sides".to_owned())
+            Err("both sides name the same machine".to_owned())
         }
         Meaning::Act(Act::Join) if options.market.methods[0] == Method::Passthrough => {
-            Err("there is no line: set `line = fifo`".to_owned())
+            Err("the sale has no queue: set `line = fifo`".to_owned())
         }
         Meaning::Act(_) => limit("number of seats", 1..=4),
         Meaning::Fault(Kind::Loss) => limit("percentage", 1..=100),
@@ -144,11 +144,11 @@ fn check_name(
         || added.workloads.contains(&name)
         || (1..=plan.options.web.hosts).any(|number| visitors_name(number) == name);
     match meaning {
-        Meaning::Act(_) if is_host || is_taken(name) => Err(format!("`{name}` is taken: call the buyer otherwise")),
-        Meaning::Fault(Kind::Kill) if !is_service => Err(format!("`{name}` is no node, gateway or service")),
+        Meaning::Act(_) if is_host || is_taken(name) => Err(format!("`{name}` is taken: choose another name for the buyer")),
+        Meaning::Fault(Kind::Kill) if !is_service => Err(format!("`{name}` is not a node, gateway or service")),
         Meaning::Fault(_) | Meaning::Fact(Fact::Runs(_)) if is_host => Ok(()),
         _ if people.contains(name) => Ok(()),
-        _ => Err(format!("there is no `{name}`: a buyer with a name has to do something")),
+        _ => Err(format!("there is no `{name}`: a named buyer needs at least one action")),
     }
 }
 
@@ -185,7 +185,7 @@ mod tests {
     #[test]
     fn invalid_scenarios_are_rejected() {
         for (text, words) in [
-            ("nodes = 2", "`nodes = 2`: `2` is no number from 3 to 7"),
+            ("nodes = 2", "`nodes = 2`: `2` is not a number from 3 to 7"),
             ("line = long", "not one of `none`, `fifo`, `draw`"),
             ("latency = 9 ms to 2 ms", "not from 9 ms"),
             ("faults = random", "add `like = seed 7`"),
@@ -196,8 +196,8 @@ mod tests {
             ("at 1 s: node 1 is cut off from node 1", "both sides"),
             ("at 1 s: the clock of node 1 is off by 5 s", "does not jump"),
             ("at 1 s: ann buys 1 seat\nin the end: expect anne has tickets", "there is no `anne`"),
-            ("at 1 s: ann buys 1 seat\nat 2 s: ann is killed", "no node, gateway or service"),
-            ("at 1 s: ann joins the line", "there is no line"),
+            ("at 1 s: ann buys 1 seat\nat 2 s: ann is killed", "not a node, gateway or service"),
+            ("at 1 s: ann joins the line", "the sale has no queue"),
             ("at 1 s: operator buys 1 seat", "is taken"),
             ("in the end: expect node 1 leads g1", "all nodes lose power"),
             ("at 1 s: expect a node is down", "name one machine"),

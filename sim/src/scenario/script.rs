@@ -85,7 +85,7 @@ impl Script {
             _ => None,
         });
         if let Some(before) = before.filter(|before| when.time().is_some_and(|time| time < *before)) {
-            return Err(format!("steps stand in the order of their times, and one above is at {}", Span(before)));
+            return Err(format!("steps must be in order of time, but an earlier one is at {}", Span(before)));
         }
         if self.steps.len() == STEPS_MAX {
             return Err(format!("a scenario has at most {STEPS_MAX} steps"));
@@ -105,7 +105,7 @@ impl Script {
                 );
             }
             (Meaning::Demand(_), When::At(_) | When::By(_)) => {
-                return Err("this is said of the whole sale: expect it `in the end`".to_owned());
+                return Err("this expectation covers the whole sale: expect it `in the end`".to_owned());
             }
             (Meaning::Fault(_), _) => {
                 let named = sentence.named().find(|who| **who != Who::Others);
@@ -157,11 +157,11 @@ mod tests {
             ("node 2 is killed", "neither a setting"),
             ("after 3 s: node 2 is killed", "none of `at 3 s`"),
             ("at 3: node 2 is killed", "`3` is no time"),
-            ("at 3 s: node 2 is killed\nat 2 s: node 1 is killed", "one above is at 3 s"),
+            ("at 3 s: node 2 is killed\nat 2 s: node 1 is killed", "an earlier one is at 3 s"),
             ("in the end: node 2 is killed", "come `at` a time"),
             ("in the end: ann has tickets", "write `expect ann has tickets`"),
             ("at 1 s: expect the cluster answered every request", "expect it `in the end`"),
-            ("at 1 s: all nodes lose power\nat 2 s: it is killed", "line 2: `it` is whom"),
+            ("at 1 s: all nodes lose power\nat 2 s: it is killed", "line 2: `it` means the target"),
             (&"at 1 s: a node hangs\n".repeat(STEPS_MAX + 1), "at most 2000 steps"),
             (&"x".repeat(201), "longer than 200"),
         ] {

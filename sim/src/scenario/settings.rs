@@ -38,11 +38,11 @@ macro_rules! setting {
 
 /// All settings, in the order in which they are applied.
 pub(crate) const SETTINGS: &[Setting] = &[
-    setting!("like", "", "`seed 7`: all that is not set here is as that seed draws it", |plan, value| {
+    setting!("like", "", "`seed 7`: other settings take that seed's values", |plan, value| {
         let seed = value.strip_prefix("seed").ok_or("write `like = seed 7`")?;
         *plan = Plan::of(Options::of(number(seed, 0..=u64::MAX)?));
     }),
-    setting!("faults", "none", "`random`: the faults that the seed draws come as well", |plan, value| {
+    setting!("faults", "none", "`random`: also inject the seed's random faults", |plan, value| {
         if choice(value, &[("none", true), ("random", false)])? {
             plan.options.faults.weights.clear();
             plan.lull = Duration::ZERO;
@@ -50,7 +50,7 @@ pub(crate) const SETTINGS: &[Setting] = &[
             Err("random faults are those of a seed: add `like = seed 7`")?;
         }
     }),
-    setting!("seed", "1", "decides all luck: when packets arrive, what buyers want", |plan, value| {
+    setting!("seed", "1", "decides everything random, such as packet delays and buyers' choices", |plan, value| {
         plan.options.seed = number(value, 0..=u64::MAX)?
     }),
     setting!("nodes", "3", "3 to 7", |plan, value| plan.options.nodes = number(value, 3..=7)?),
@@ -58,24 +58,24 @@ pub(crate) const SETTINGS: &[Setting] = &[
         plan.options.spares = number(value, 0..=16)?
     }),
     setting!("groups", "1", "shard groups, 1 to 8", |plan, value| plan.options.groups = number(value, 1..=8)? as u32),
-    setting!("zones", "0", "0 to 7: the nodes are in them by turns, and spare machines in one more", |plan, value| {
+    setting!("zones", "0", "0 to 7: nodes are assigned round-robin, and spare machines get one more zone", |plan, value| {
         plan.options.zones = number(value, 0..=7)?
     }),
     setting!("gateways", "1", "1 to 4", |plan, value| plan.options.gateways = number(value, 1..=4)? as usize),
-    setting!("buyers", "3", "without a name, beside each gateway; they call the cluster itself", |plan, value| {
+    setting!("buyers", "3", "unnamed buyers per gateway, which call the cluster directly", |plan, value| {
         plan.options.buyers = number(value, 0..=50)? as usize
     }),
-    setting!("visitors", "2", "without a name, on each of their machines; they come over HTTP", |plan, value| {
+    setting!("visitors", "2", "unnamed HTTP buyers per visitor machine", |plan, value| {
         plan.options.web.visitors = number(value, 0..=9)? as usize
     }),
     setting!("visitor machines", "1", "1 to 4", |plan, value| plan.options.web.hosts = number(value, 1..=4)? as usize),
-    setting!("think", "500 ms", "the longest pause of both between two steps", |plan, value| {
+    setting!("think", "500 ms", "the longest think time of buyers and visitors", |plan, value| {
         plan.options.think_max = span(value, 10..=60_000)?
     }),
-    setting!("away", "2 s", "how long visitors are gone who walk away without a word", |plan, value| {
+    setting!("away", "2 s", "how long an inactive visitor stays away", |plan, value| {
         plan.options.web.away = read_span(value)?
     }),
-    setting!("showtimes", "1", "1 or 2; buyers with a name go to the first", |plan, value| {
+    setting!("showtimes", "1", "1 or 2; named buyers use the first", |plan, value| {
         let (count, market) = (number(value, 1..=2)? as usize, &mut plan.options.market);
         market.methods.resize(count, market.methods[0]);
         market.openings.resize(count, market.openings[0]);
@@ -84,18 +84,18 @@ pub(crate) const SETTINGS: &[Setting] = &[
     setting!("seats", "300", "of each showtime, 60 to 2000", |plan, value| {
         plan.options.seats = number(value, 60..=2_000)? as usize
     }),
-    setting!("line", "none", "`fifo` or `draw`: a waiting line, which opens after a second", |plan, value| {
+    setting!("line", "none", "`fifo` or `draw`: a queue, which opens after a second", |plan, value| {
         let methods = [("none", Method::Passthrough), ("fifo", Method::Fifo), ("draw", Method::Draw)];
         plan.options.market.methods.fill(choice(value, &methods)?);
         plan.options.market.openings.fill(Opening::After(Duration::from_secs(1)));
     }),
-    setting!("rate", "1200", "calls of the line a minute", |plan, value| {
+    setting!("rate", "1200", "admissions from the queue per minute", |plan, value| {
         plan.options.market.admission.rate_per_minute = number(value, 1..=60_000)? as u32
     }),
     setting!("room", "20", "how many may shop at once", |plan, value| {
         plan.options.market.admission.active_max = number(value, 1..=1_000)? as u32
     }),
-    setting!("call", "3 s", "how long a call of the line waits", |plan, value| {
+    setting!("call", "3 s", "how long a called buyer has to claim admission", |plan, value| {
         plan.options.market.admission.claim_ttl = Millis(span(value, 1_000..=600_000)?.as_millis() as u64)
     }),
     setting!("session", "10 s", "how long an admitted buyer may shop", |plan, value| {
@@ -107,13 +107,13 @@ pub(crate) const SETTINGS: &[Setting] = &[
     setting!("payment", "8 s", "how long an order waits for its payment", |plan, value| {
         plan.options.payment_ttl = span(value, 1_000..=30_000)?
     }),
-    setting!("waitlist", "no", "`yes`: seats that come free are offered", |plan, value| {
+    setting!("waitlist", "no", "`yes`: released seats are offered to the waitlist", |plan, value| {
         plan.options.market.waitlist = choice(value, YES)?
     }),
     setting!(
         "organiser",
         "idle",
-        "`steady`: pauses, blocks and refunds; `restless`: changes rate and room too; `sells out`: blocks all",
+        "`steady`: pauses, blocks and refunds; `restless`: also changes the admission rate and cap; `sells out`: blocks all",
         |plan, value| {
             let moods = ["idle", "steady", "restless", "sells out"].map(|mood| (mood, mood));
             let mood = choice(value, &moods)?;
@@ -152,7 +152,7 @@ pub(crate) const SETTINGS: &[Setting] = &[
     setting!(
         "tuning",
         "usual",
-        "the product's own times and bounds of nodes, which seeds make tight",
+        "the production timeouts and limits of nodes, which seeds otherwise tighten",
         |plan, value| {
             choice(value, &[("usual", ())])?;
             let options = &mut plan.options;
@@ -165,7 +165,7 @@ pub(crate) const SETTINGS: &[Setting] = &[
     setting!(
         "timeouts",
         "usual",
-        "gateways and HTTP clients wait for several seconds, and have room",
+        "gateways and HTTP clients get long timeouts and high limits",
         |plan, value| {
             choice(value, &[("usual", ())])?;
             let (gateway, client) = (&mut plan.options.web.gateway, &mut plan.options.web.client);
@@ -181,13 +181,13 @@ pub(crate) const SETTINGS: &[Setting] = &[
     setting!("accounts", "0", "0 to 20 people at a time sign in, at a sale of their own with codes", |plan, value| {
         plan.options.accounts = number(value, 0..=20)? as usize
     }),
-    setting!("attempts", "4", "of an HTTP client for one call", |plan, value| {
+    setting!("attempts", "4", "the timeout of one HTTP call", |plan, value| {
         plan.options.web.client.attempts_max = number(value, 1..=10)? as u32
     }),
     setting!("snapshots", "200", "entries from one snapshot to the next", |plan, value| {
         plan.options.snapshot_entries = number(value, 20..=100_000)?
     }),
-    setting!("proposals", "", "how many may wait for a group", |plan, value| {
+    setting!("proposals", "", "the capacity of a group's proposal queue", |plan, value| {
         plan.options.tuning.proposals.len_max = number(value, 2..=100_000)? as usize
     }),
     setting!("latency", "0 ms to 2 ms", "how long a packet takes", |plan, value| {
@@ -195,10 +195,10 @@ pub(crate) const SETTINGS: &[Setting] = &[
         let least = span(least, 0..=20)?;
         plan.options.latency = (least, span(most, least.as_millis() as u64..=50)?);
     }),
-    setting!("tick", "1 ms", "a step of the simulation; longer ones play faster", |plan, value| {
+    setting!("tick", "1 ms", "a step of the simulation; longer ones run faster", |plan, value| {
         plan.options.tick = span(value, 1..=10)?
     }),
-    setting!("clocks", "right", "seeds set them a little off", |plan, value| {
+    setting!("clocks", "right", "seeds add a small skew", |plan, value| {
         choice(value, &[("right", ())])?;
         plan.options.base_skew_ms.clear();
     }),
@@ -206,14 +206,14 @@ pub(crate) const SETTINGS: &[Setting] = &[
         choice(value, &[("no", ())])?;
         plan.options.upgrade = None;
     }),
-    setting!("edge", "none", "an EDGE, at which open faults in a write mostly come", |plan, value| {
+    setting!("edge", "none", "the EDGE at which most faults in a write occur, unless they name one", |plan, value| {
         let edges: Vec<_> = EDGES.iter().map(|&(edge, name)| (name, Some(edge))).chain([("none", None)]).collect();
         plan.options.faults.edge = choice(value, &edges)?;
     }),
     setting!(
         "sale",
         "",
-        "how long faults may come; otherwise until 3 s after the last step, and until each fault is over",
+        "how long faults are injected; by default until 3 s after the last step, and until each fault is over",
         |plan, value| { plan.sale = read_span(value)? }
     ),
     setting!("lull", "0 s", "how long the sale goes on once all faults are over", |plan, value| {
@@ -251,8 +251,8 @@ pub(super) fn plain() -> Plan {
 
 fn number(value: &str, range: RangeInclusive<u64>) -> Result<u64, String> {
     let wrong = || match *range.end() {
-        u64::MAX => format!("`{}` is no whole number", value.trim()),
-        most => format!("`{}` is no number from {} to {most}", value.trim(), range.start()),
+        u64::MAX => format!("`{}` is not a whole number", value.trim()),
+        most => format!("`{}` is not a number from {} to {most}", value.trim(), range.start()),
     };
     value.trim().parse().ok().filter(|number| range.contains(number)).ok_or_else(wrong)
 }

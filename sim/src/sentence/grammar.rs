@@ -31,11 +31,11 @@ impl Sentence {
         let mut forms = wanted().flat_map(|(meaning, pattern)| forms(pattern).map(move |form| (meaning, form)));
         forms.find_map(|(meaning, form)| fill(Self::open(meaning), &form, &words, it)).ok_or_else(|| {
             if it.is_none() && Self::read(text, Some(&Who::AnyNode), is_wanted).is_ok() {
-                return "`it` is whom the last fault struck, and no fault above names a machine".to_owned();
+                return "`it` means the target of the last fault, but no earlier fault names a machine".to_owned();
             }
             if let Some(it) = it.filter(|it| !it.is_node() && Self::read(text, Some(&Who::AnyNode), is_wanted).is_ok())
             {
-                return format!("this can only be said of a node, and `it` is {it} here");
+                return format!("this applies only to a node, and `it` is {it} here");
             }
             let mut near: Vec<&str> = wanted().map(|(_, pattern)| pattern).collect();
             near.sort_by_key(|pattern| std::cmp::Reverse(similarity(pattern, &words)));
@@ -240,7 +240,7 @@ mod tests {
         let kind = |it: Option<Who>| Sentence::read("it is killed", it.as_ref(), |_| true).map(|it| it.kind());
         assert_eq!(kind(Some(Who::AnyLeader)), Ok(Some(Kind::Kill)));
         assert_eq!(kind(Some(Who::Gateway(1))), Ok(Some(Kind::GatewayDeath)));
-        assert!(kind(None).is_err_and(|error| error.contains("no fault above")));
+        assert!(kind(None).is_err_and(|error| error.contains("no earlier fault")));
     }
 
     #[test]

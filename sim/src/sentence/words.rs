@@ -40,7 +40,7 @@ pub(crate) fn read_span(text: &str) -> Result<Duration, String> {
         [number, unit] => millis(number, unit).and_then(|millis| u64::try_from(millis).ok()),
         _ => None,
     };
-    let wrong = || format!("`{}` is no time: write 250 ms, 1.5 s or 2 min, up to an hour", text.trim());
+    let wrong = || format!("`{}` is not a duration: write 250 ms, 1.5 s or 2 min, up to an hour", text.trim());
     millis.map(Duration::from_millis).ok_or_else(wrong)
 }
 

@@ -71,7 +71,7 @@ impl Offender<'_> {
             Ok((borne, turned_away)) => {
                 Said::Endured(Endured { borne, turned_away, served_after, served_max: SERVED_MAX })
             }
-            Err(error) => Said::Unfit(format!("it lives and takes no connections: {error}")),
+            Err(error) => Said::Unfit(format!("the gateway is running but accepts no connections: {error}")),
         };
         self.web.visits.end(&visit, self.web.life(gateway), said);
     }

@@ -27,7 +27,7 @@ impl Request {
     pub(super) async fn send(&self, gateway: usize, trace: &Trace, read: impl FnOnce(&Value) -> Option<Said>) -> Said {
         let answer = tokio::time::timeout(TIMEOUT, self.exchange(&gateway_name(gateway), trace)).await;
         let Some((status, body)) = answer.ok().and_then(Result::ok).as_deref().and_then(parse) else {
-            return Said::Unknown("there is no whole answer".to_owned());
+            return Said::Unknown("the response is incomplete".to_owned());
         };
         match (status, body["code"].as_str()) {
             (200..=299, _) => read(&body).unwrap_or_else(|| Said::Unfit(format!("{body} cannot be read"))),

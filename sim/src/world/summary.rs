@@ -89,7 +89,7 @@ impl World {
             let expected = Sentence::open(Meaning::Demand(Demand::Came(moment)));
             return Err(Violation {
                 checker: "scenario",
-                what: format!("`in the end: expect {expected}` is not so: it never came"),
+                what: format!("`in the end: expect {expected}` failed: it never occurred"),
             });
         }
         let unanswered = self.summary.unanswered_since(start);
@@ -112,13 +112,13 @@ impl World {
         // A scenario may have no RPC buyers or no HTTP buyers.
         let (has_buyers, has_visitors) = (self.options.buyers > 0, self.options.web.visitors > 0);
         if has_buyers && *commands < OPERATIONS_MIN {
-            return Some(format!("shards have done {commands} commands, not {OPERATIONS_MIN}"));
+            return Some(format!("shards applied {commands} commands, fewer than {OPERATIONS_MIN}"));
         }
         if has_visitors && *http_changes < VISITS_MIN {
-            return Some(format!("{http_changes} changes were made over HTTP, not {VISITS_MIN}"));
+            return Some(format!("{http_changes} changes were made over HTTP, fewer than {VISITS_MIN}"));
         }
         if let Some(moment) = self.missing_probe() {
-            return Some(format!("the moment {moment} never came"));
+            return Some(format!("the moment {moment} never occurred"));
         }
         let too_few = |what: &str, counts: &BTreeMap<String, u64>, wanted: &[(&str, u64)]| {
             let count = |name: &str| counts.get(name).copied().unwrap_or(0);
