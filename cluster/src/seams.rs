@@ -53,7 +53,7 @@ impl IdSource for SystemIds {
     #[expect(clippy::disallowed_methods, reason = "the real randomness")]
     fn draw(&self) -> u128 {
         let mut bytes = [0; 16];
-        getrandom::fill(&mut bytes).expect("the operating system hands out randomness once it has booted");
+        getrandom::fill(&mut bytes).expect("the operating system provides randomness after boot");
         u128::from_le_bytes(bytes)
     }
 }

@@ -10,5 +10,5 @@ pub(crate) fn compress(bytes: &[u8]) -> Box<[u8]> {
 }
 
 pub(crate) fn decompress(compressed: &[u8]) -> Vec<u8> {
-    miniz_oxide::inflate::decompress_to_vec(compressed).expect("it was packed here")
+    miniz_oxide::inflate::decompress_to_vec(compressed).expect("this process compressed the data")
 }

@@ -44,12 +44,12 @@ fn hash_of(id: RequestId) -> u64 {
 }
 
 fn id_of(record: &[u8]) -> RequestId {
-    RequestId(u128::from_le_bytes(*record.first_chunk().expect("every record begins with its head")))
+    RequestId(u128::from_le_bytes(*record.first_chunk().expect("every record begins with a header")))
 }
 
 fn timestamp_of(record: &[u8]) -> Timestamp {
-    let head = record.first_chunk::<HEAD_LEN>().expect("every record begins with its head");
-    Timestamp(u64::from_le_bytes(*head.last_chunk().expect("a head ends with 8 bytes of time")))
+    let head = record.first_chunk::<HEAD_LEN>().expect("every record begins with a header");
+    Timestamp(u64::from_le_bytes(*head.last_chunk().expect("a header ends with an 8-byte timestamp")))
 }
 
 impl IdempotencyCache {
@@ -136,7 +136,7 @@ impl IdempotencyCache {
                 break;
             }
             self.oldest_at = None;
-            let record = self.records.get(first).expect("its time was known");
+            let record = self.records.get(first).expect("the oldest record was just read");
             self.index.remove(hash_of(id_of(record)), |&(_, number)| number == first);
             first += 1;
         }

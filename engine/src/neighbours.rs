@@ -80,7 +80,7 @@ pub(crate) fn sort_seats_by_position(section: &mut Section) {
         let row = &mut section.rows[placed.row].seats;
         let mut listed: Vec<Option<Seat>> = std::mem::take(row).into_iter().map(Some).collect();
         let seats = placed.seats.into_iter().map(|(seat, has_aisle)| {
-            let mut seat = listed[seat].take().expect("each seat stands in one place");
+            let mut seat = listed[seat].take().expect("each seat is listed once");
             seat.flags = seat.flags & !SEAT_GAP_AFTER | if has_aisle { SEAT_GAP_AFTER } else { 0 };
             seat
         });

@@ -78,7 +78,7 @@ struct CompressedPage<T> {
 impl<T: DeserializeOwned> CompressedPage<T> {
     fn slots(&self) -> Vec<Option<T>> {
         let row = Row { key: Vec::new(), value: decompress(&self.row) };
-        let live: Vec<(u8, T)> = row.decode().expect("it was packed here");
+        let live: Vec<(u8, T)> = row.decode().expect("this process compressed the data");
         let mut slots: Vec<Option<T>> = (0..PAGE_LEN).map(|_| None).collect();
         live.into_iter().for_each(|(slot, value)| slots[usize::from(slot)] = Some(value));
         slots

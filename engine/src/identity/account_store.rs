@@ -66,7 +66,7 @@ impl<T> Default for Records<T> {
 
 impl<T: Expiring> Records<T> {
     fn stored(&self, key: u128) -> Option<T> {
-        self.rows.get(&key).map(|row| codec::decode(&row[1..]).expect("it was encoded here"))
+        self.rows.get(&key).map(|row| codec::decode(&row[1..]).expect("this module encoded the row"))
     }
 
     fn get(&self, key: u128, now: Timestamp) -> Option<T> {

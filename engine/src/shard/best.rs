@@ -417,7 +417,7 @@ impl<'a> SeatSearch<'a> {
         if self.need != AccessibleNeed::Nothing {
             for stretch in with_need {
                 let row = rows.binary_search_by_key(&stretch.row, |row| row.1);
-                has_need[row.expect("every stretch lies in a row")] = true;
+                has_need[row.expect("every run of seats belongs to a row")] = true;
             }
         }
         let is_looked_at = |index: usize| {

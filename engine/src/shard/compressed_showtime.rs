@@ -144,7 +144,7 @@ impl CompressedShowtime {
             compressed.iter().map(|it| decompress(it)).chain(plain.iter().map(|it| it.to_vec())).collect();
         let bytes = pieces.concat();
         let rest = &mut bytes.as_slice();
-        let derived = take(rest).and_then(|bytes| codec::decode(bytes).ok()).expect("it was packed here");
+        let derived = take(rest).and_then(|bytes| codec::decode(bytes).ok()).expect("this process compressed the data");
         let rows = std::iter::from_fn(|| Some(Row { key: take(rest)?.to_vec(), value: take(rest)?.to_vec() }));
         (derived, rows.collect())
     }
@@ -154,7 +154,7 @@ impl CompressedShowtime {
         let layout = Arc::new(Layout::new(&self.seat_map, self.rules.seats_by_place));
         let laid_out = SharedLayout { digest: self.map_digest, map: Arc::clone(&self.seat_map), layout };
         let mut showtime =
-            Box::new(ShowtimeLoader::from_rows(&rows, laid_out, bounds).expect("they are the rows of a showtime"));
+            Box::new(ShowtimeLoader::from_rows(&rows, laid_out, bounds).expect("the rows were written from a valid showtime"));
         showtime.queue.set_rules(self.rules);
         showtime.orders = buyers.iter().flat_map(|(.., orders)| orders).map(|order| order.counter()).collect();
         showtime.orders.sort_unstable();

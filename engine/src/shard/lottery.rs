@@ -63,7 +63,7 @@ impl Shard {
         let showtime = self.showtime_mut(id);
         let (secret, beacon) = (*showtime.draw_secret(), showtime.beacon().cloned());
         showtime.queue.draw(&secret, beacon.as_ref());
-        let bundle = showtime.draw_bundle().expect("it was drawn just now");
+        let bundle = showtime.draw_bundle().expect("the draw was just completed");
         events.push(id, Event::DrawPublished(Box::new(bundle)));
     }
 }

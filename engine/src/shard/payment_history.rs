@@ -55,7 +55,7 @@ impl OlderPayments {
     /// Records that a refund of this table has bounced.
     fn bounce(&mut self, order: OrderId, refund: &PaymentView) {
         let number = self.number(order, refund.payment).expect("the caller found it");
-        self.table.get_mut(number).expect("every number is one of the table").payment = refund.clone();
+        self.table.get_mut(number).expect("the number was taken from this table").payment = refund.clone();
         self.of_orders.get_mut(&order).expect("the caller found it").bounced += 1;
     }
 

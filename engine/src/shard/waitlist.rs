@@ -334,7 +334,7 @@ impl Shard {
                 }
                 self.offers_left -= 1;
                 let offer = OfferId::new(self.state.group, counter);
-                let user = self.entries.get(counter).expect("it was found just now").user;
+                let user = self.entries.get(counter).expect("the entry was just found").user;
                 // The waitlist index counts places per user id. End the entry if the buyer would exceed the limit
                 // across all of their ids.
                 let showtime = &self.showtimes[&id];
@@ -345,11 +345,11 @@ impl Shard {
                 }
                 let showtime = self.showtime_mut(id);
                 showtime.cache_best_runs(wish.quantity);
-                let places = showtime.satisfy(wish).expect("there is room for it");
+                let places = showtime.satisfy(wish).expect("the entry was chosen because it fits");
                 let ttl = self.showtimes[&id].sale().hold_ttl;
                 let hold = self.create_hold(id, user, None, places.clone(), ttl, events);
-                self.holds.get_mut(hold.counter()).expect("it was made just now").offer = Some(offer);
-                self.entries.get_mut(counter).expect("it was found just now").hold = Some(hold);
+                self.holds.get_mut(hold.counter()).expect("the entry was just inserted").offer = Some(offer);
+                self.entries.get_mut(counter).expect("the entry was just found").hold = Some(hold);
                 self.showtime_mut(id).waitlist.stop_waiting(user);
                 let expires_at = self.state.now + ttl;
                 events.push(id, Event::WaitlistOffered { entry: offer, user, hold, places, expires_at });

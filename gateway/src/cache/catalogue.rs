@@ -49,7 +49,7 @@ const SCAN_BATCH_LEN: usize = 1_000;
 const USUAL_TEXT_LEN: usize = 200;
 
 /// The capacity of the search result cache.
-const SEARCHES_MAX: NonZeroUsize = NonZeroUsize::new(64).expect("it is not 0");
+const SEARCHES_MAX: NonZeroUsize = NonZeroUsize::new(64).expect("the constant is not zero");
 const CACHED_RESULT_LEN_MAX: u32 = 50;
 
 /// The most cities or categories that are offered as a list.

@@ -12,7 +12,7 @@ use vestibule_web::views::PageDetails;
 use vestibule_web::{Frame, RenderError, View};
 
 /// How many pages are kept.
-const PAGES_MAX: NonZeroUsize = NonZeroUsize::new(256).expect("it is not 0");
+const PAGES_MAX: NonZeroUsize = NonZeroUsize::new(256).expect("the constant is not zero");
 /// The maximum size of a cached page, in bytes.
 const LEN_MAX: usize = 256 << 10;
 

@@ -13,7 +13,7 @@ use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{EventId, GroupId, OrganisationId, Picture};
 
 /// Bounds the cache to 40 MiB.
-const CAPACITY: NonZeroUsize = NonZeroUsize::new(256).expect("it is not 0");
+const CAPACITY: NonZeroUsize = NonZeroUsize::new(256).expect("the constant is not zero");
 
 /// The group that stores a picture, and its content hash. The text form appears in the event's profile and the
 /// picture's URL.

@@ -12,7 +12,7 @@ use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{ShowtimeId, ShowtimeRecord, ShowtimeTerms};
 
-const CAPACITY: NonZeroUsize = NonZeroUsize::new(4_096).expect("it is not 0");
+const CAPACITY: NonZeroUsize = NonZeroUsize::new(4_096).expect("the constant is not zero");
 const AGE_MAX: Duration = Duration::from_secs(10);
 /// A group that is slow must not hold up the list of all shows.
 const WAIT_MAX: Duration = Duration::from_millis(300);

@@ -13,7 +13,7 @@ use vestibule_engine::Timestamp;
 /// The cache is striped to reduce lock contention.
 const STRIPES: usize = 16;
 /// Gives an LRU capacity of a quarter of a million tokens in total, about 50 MB.
-const STRIPE_LEN_MAX: NonZeroUsize = NonZeroUsize::new(16_384).expect("it is not 0");
+const STRIPE_LEN_MAX: NonZeroUsize = NonZeroUsize::new(16_384).expect("the constant is not zero");
 
 /// A key ring with the tokens that it has verified. When the keys change, all tokens are verified again.
 pub(crate) struct Keys {

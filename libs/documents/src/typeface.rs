@@ -61,5 +61,5 @@ impl Typeface {
 }
 
 fn built_in(file: &'static [u8]) -> Typeface {
-    Typeface::new(file, 0).expect("the built-in fonts are sound, and every test reads them")
+    Typeface::new(file, 0).expect("the built-in fonts are valid")
 }

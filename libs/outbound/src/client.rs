@@ -76,7 +76,7 @@ impl Outbound {
     fn with_roots(roots: RootCertStore, is_public: fn(IpAddr) -> bool) -> Self {
         let tls = ClientConfig::builder_with_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()))
             .with_safe_default_protocol_versions()
-            .expect("aws-lc speaks the usual versions of TLS")
+            .expect("aws-lc supports the default TLS versions")
             .with_root_certificates(roots)
             .with_no_client_auth();
         let pool = |is_allowed| {

@@ -32,7 +32,7 @@ pub fn draw(motif: Motif) -> Vec<u8> {
     };
     let picture = RgbImage::from_fn(WIDTH, HEIGHT, |x, y| Rgb(colour(x as f32, y as f32).map(|part| part as u8)));
     let mut file = Vec::new();
-    JpegEncoder::new_with_quality(&mut file, 95).encode_image(&picture).expect("memory takes a picture of this size");
+    JpegEncoder::new_with_quality(&mut file, 95).encode_image(&picture).expect("encoding into memory cannot fail");
     file
 }
 

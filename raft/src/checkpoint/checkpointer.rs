@@ -148,7 +148,7 @@ impl Checkpointer {
             self.publish_saved(group, &meta);
             self.slots.insert(group, Slot::new(number, meta));
         }
-        Ok(self.slots.get_mut(&group).expect("it was just put there"))
+        Ok(self.slots.get_mut(&group).expect("the slot was just inserted"))
     }
 
     /// Records that everything written for the group was flushed.

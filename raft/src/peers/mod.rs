@@ -48,7 +48,7 @@ const STEP_TIMEOUT: Duration = Duration::from_secs(10);
 /// for its log to sync.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(45);
 fn incarnation_metadata(incarnation: u128) -> MetadataValue<Ascii> {
-    format!("{incarnation:032x}").parse().expect("hexadecimal digits make metadata")
+    format!("{incarnation:032x}").parse().expect("hexadecimal digits are valid gRPC metadata")
 }
 
 /// Connections to the other nodes, shared by all groups.

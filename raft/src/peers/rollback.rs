@@ -99,7 +99,7 @@ impl RollbackDetector {
     pub(crate) fn add_metadata<T>(&self, to: NodeId, request: &mut Request<T>) {
         let Age { run, frames_at_startup: opened, frames } = self.own();
         let mut insert = |key: &'static str, text: String| {
-            request.metadata_mut().insert(key, text.parse().expect("numbers make metadata"));
+            request.metadata_mut().insert(key, text.parse().expect("digits are valid gRPC metadata"));
         };
         insert(FROM_AGE_KEY, format!("{run}-{opened}-{frames}"));
         if let Some(PeerPosition { incarnation, run, frames }) = self.wal.peer_positions().borrow().get(&to) {

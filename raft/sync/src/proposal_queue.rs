@@ -174,7 +174,7 @@ impl<T: Waiting> Lanes<T> {
     /// Takes the oldest command of the next lane, unless the command exceeds `bytes_max`.
     fn take_next(&mut self, bytes_max: usize) -> Option<T> {
         let asker = *self.turns.front()?;
-        let lane = self.lanes.get_mut(&asker).expect("every turn has a lane");
+        let lane = self.lanes.get_mut(&asker).expect("every scheduled sender has a lane");
         if lane.waiting.front().is_some_and(|item| item.bytes() > bytes_max) {
             return None;
         }

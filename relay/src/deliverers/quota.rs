@@ -7,7 +7,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 const HOUR: Duration = Duration::from_secs(60 * 60);
-const ADDRESSES_MAX: NonZeroUsize = NonZeroUsize::new(100_000).expect("it is not 0");
+const ADDRESSES_MAX: NonZeroUsize = NonZeroUsize::new(100_000).expect("the constant is not zero");
 
 /// Counts the deliveries of the last hour to each address, in this relay.
 pub(super) struct Quota {

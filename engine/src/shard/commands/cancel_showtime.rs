@@ -62,7 +62,7 @@ impl Shard {
                 }
                 OrderState::Canceled | OrderState::Expired | OrderState::RefundDue | OrderState::Refunded => continue,
             };
-            done.expect("nothing refuses an order in this state");
+            done.expect("an order in this state can always be cancelled or refunded");
             events.push(id, Event::BuyerInformed { order, news: crate::News::CalledOff });
         }
         self.schedule_refund_batch(id, CancellationProgress { left, step_at: self.state.now + STEP_PAUSE, ..progress });

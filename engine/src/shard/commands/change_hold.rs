@@ -77,7 +77,7 @@ impl Shard {
         if (&added, &removed) != (&Places::default(), &Places::default()) {
             self.apply_hold_change(args, added, removed, events);
         }
-        let hold = self.live_hold(args.hold).expect("it was found above");
+        let hold = self.live_hold(args.hold).expect("validation found the hold");
         Ok(Outcome::Held { hold: Box::new(hold.view(args.hold)) })
     }
 

@@ -24,7 +24,7 @@ impl Shard {
 
         let expires_at = expires_at.max(before);
         self.deadlines.replace(Some(before), Some(expires_at), Due::Hold(args.hold));
-        let hold = self.holds.get_mut(args.hold.counter()).expect("it was found above");
+        let hold = self.holds.get_mut(args.hold.counter()).expect("validation found the hold");
         hold.expires_at = expires_at;
 
         let view = Box::new(hold.view(args.hold));

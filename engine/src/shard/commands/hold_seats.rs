@@ -71,9 +71,9 @@ impl Shard {
         let ttl = sale.hold_ttl;
         let id = self.create_hold(args.showtime, args.user, ticket, places, ttl, events);
         if args.channel.is_some() {
-            self.holds.get_mut(id.counter()).expect("it was made just now").channel.clone_from(&args.channel);
+            self.holds.get_mut(id.counter()).expect("the entry was just inserted").channel.clone_from(&args.channel);
         }
-        let hold = Box::new(self.live_hold(id).expect("it was made just now").view(id));
+        let hold = Box::new(self.live_hold(id).expect("the entry was just inserted").view(id));
         Ok(Outcome::Held { hold })
     }
 

@@ -27,7 +27,7 @@ impl Shard {
         self.counters.order += 1;
         self.counters_dirty = true;
         let id = OrderId::new(self.state.group, self.counters.order);
-        let hold = self.holds.get_mut(args.hold.counter()).expect("it was found above");
+        let hold = self.holds.get_mut(args.hold.counter()).expect("validation found the hold");
         hold.order = Some(id);
         let offer = hold.offer.take();
         hold.expires_at = pay_by;

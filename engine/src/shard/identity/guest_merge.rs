@@ -97,7 +97,7 @@ impl Shard {
                 matches!(showtime.queue.standing(*ticket), TicketStanding::Prequeue | TicketStanding::Waiting)
             };
             for (user, ticket) in later.filter(waits).collect::<Vec<_>>() {
-                self.leave_queue(&LeaveQueue { showtime: id, user, ticket }, events).expect("the ticket waits");
+                self.leave_queue(&LeaveQueue { showtime: id, user, ticket }, events).expect("the ticket is waiting");
             }
         }
         Ok(Outcome::Done)

@@ -211,7 +211,7 @@ impl Queue {
         for silent in silent {
             self.presence.counts.present.remove(&silent);
             self.presence.counts.absent += 1;
-            self.presence.last_seen.get_mut(silent.1).expect("somebody there was heard of").is_gone = true;
+            self.presence.last_seen.get_mut(silent.1).expect("every present buyer has a last-seen time").is_gone = true;
         }
     }
 

@@ -52,7 +52,7 @@ impl Queue {
         while (called.len() as u64) < count
             && let Some((_, number)) = self.returned.waiting.pop_first()
         {
-            *self.returned.tickets.get_mut(number.0).expect("those who wait came back") = Some(claim_by);
+            *self.returned.tickets.get_mut(number.0).expect("every waiting ticket here has rejoined") = Some(claim_by);
             called.push(number);
         }
         self.head.active += called.len() as u64;
@@ -110,7 +110,7 @@ impl Queue {
 
     /// Moves the claim deadline of a ticket that was called again.
     pub(crate) fn move_recall_deadline(&mut self, number: TicketNumber, claim_by: Timestamp) {
-        *self.returned.tickets.get_mut(number.0).expect("it was called again") = Some(claim_by);
+        *self.returned.tickets.get_mut(number.0).expect("the ticket was called again") = Some(claim_by);
     }
 
     fn index_returned_by_position(&self) -> Result<BTreeMap<u64, TicketNumber>, String> {

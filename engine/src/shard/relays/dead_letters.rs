@@ -54,7 +54,7 @@ impl QuotaUsage {
     }
 
     fn remove(&mut self, [sink, receiver, ..]: LaneKey, less: usize) {
-        let own = self.each.remove(&[sink, receiver]).expect("it was added") - less;
+        let own = self.each.remove(&[sink, receiver]).expect("the receiver's usage was counted") - less;
         self.each.extend((own > 0).then_some(([sink, receiver], own)));
         self.all -= less;
     }
@@ -115,7 +115,7 @@ impl DeadLetterQueue {
             self.lanes.insert(lane, ParkedLane { len: 0, failures: 0, failure: args.setback.clone() });
             self.lane_counts.add(lane, 1);
         }
-        self.lanes.get_mut(lane).expect("it is parked").len += new.len() as u64;
+        self.lanes.get_mut(lane).expect("the lane is in the dead-letter queue").len += new.len() as u64;
         self.bytes.add(lane, more);
         new.into_iter().for_each(|(key, message)| self.messages.insert(key, message.clone()));
         true

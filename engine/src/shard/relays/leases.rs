@@ -51,7 +51,7 @@ impl Shard {
             None => {
                 reached = Timestamp(now.0.saturating_sub(LOOK_BACK.0));
                 let acknowledged = journal.last_before(reached);
-                journal.sinks.get_mut(&args.sink).expect("it was registered").acknowledged = acknowledged;
+                journal.sinks.get_mut(&args.sink).expect("the sink was just registered").acknowledged = acknowledged;
             }
             Some(sink) if sink.is_lapsed => {
                 let to = journal.time_of(journal.records().first() + 1).unwrap_or(now);
@@ -62,7 +62,7 @@ impl Shard {
         let (until, acknowledged) =
             (now + Millis::from_secs(args.seconds.into()), journal.sinks[&args.sink].acknowledged);
         let free = || (0..).find(|number| !self.relays.leases.contains_key(&[*number]));
-        let number = number.or_else(free).expect("sinks are few");
+        let number = number.or_else(free).expect("the number of sinks is bounded");
         self.relays
             .leases
             .insert([number], SinkLease { sink: args.sink.clone(), owner: args.owner, until, reached, gap });
@@ -81,7 +81,7 @@ impl Shard {
         self.state.acknowledge_events(&AcknowledgeEvents { sink: args.sink.clone(), sequence: args.sequence })?;
 
         let (now, journal) = (self.state.now, &self.state.journal);
-        let leased = self.relays.leases.get_mut([number]).expect("it has a number");
+        let leased = self.relays.leases.get_mut([number]).expect("the sink has a lease");
         leased.until = now + Millis::from_secs(args.seconds.into());
         leased.reached = journal.time_of(journal.sinks[&args.sink].acknowledged + 1).unwrap_or(now);
         leased.gap = leased.gap.filter(|_| !args.closes_gap);

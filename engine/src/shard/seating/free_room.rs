@@ -50,7 +50,7 @@ impl FreeSeatCache {
                 let now = count_free(stretch);
                 let before = std::mem::replace(&mut self.stretches[stretch], now);
                 self.seats = self.seats - before.0 + now.0;
-                let of_before = self.runs.get_mut(&before.1).expect("every stretch is counted");
+                let of_before = self.runs.get_mut(&before.1).expect("every run of seats is counted");
                 *of_before -= 1;
                 if *of_before == 0 {
                     self.runs.remove(&before.1);

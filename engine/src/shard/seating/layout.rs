@@ -231,7 +231,7 @@ pub(crate) fn is_pair(one: u8, other: u8) -> bool {
 
 /// The least distance, and its index if distances only grow from there in both directions.
 fn valley(away: &[u64]) -> (u64, Option<u32>) {
-    let (at, &nearest) = away.iter().enumerate().min_by_key(|(_, away)| **away).expect("a stretch has a seat");
+    let (at, &nearest) = away.iter().enumerate().min_by_key(|(_, away)| **away).expect("a run has at least one seat");
     let (before, after) = away.split_at(at);
     let is_valley = before.is_sorted_by(|near, far| near >= far) && after.is_sorted();
     (nearest, is_valley.then_some(at as u32))

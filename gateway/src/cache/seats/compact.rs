@@ -50,7 +50,7 @@ impl Seats {
             changes,
             areas: areas.map(|((area, counts), _)| (area.name.as_str(), counts.into())).collect(),
         };
-        serde_json::to_string(&body).expect("its parts are numbers and strings")
+        serde_json::to_string(&body).expect("numbers and strings always serialise")
     }
 
     /// Two bits for each seat, the first of four in the lowest bits of a byte.

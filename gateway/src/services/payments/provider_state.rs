@@ -13,7 +13,7 @@ use vestibule_payments::sandbox::Sandbox;
 /// The minimum interval between polls for one order and trigger. Anyone can reload a page or replay a webhook, and
 /// providers rate-limit each account.
 const POLL_INTERVAL_MIN: Duration = Duration::from_secs(1);
-const TRACKED_POLLS_MAX: NonZeroUsize = NonZeroUsize::new(16_384).expect("it is not 0");
+const TRACKED_POLLS_MAX: NonZeroUsize = NonZeroUsize::new(16_384).expect("the constant is not zero");
 /// The minimum interval between logged provider warnings.
 const WARNING_INTERVAL_MIN: Duration = Duration::from_secs(10);
 
