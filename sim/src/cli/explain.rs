@@ -190,6 +190,6 @@ mod tests {
         assert!(teller.format_line(line("node-1", "warn: no")).is_empty());
         assert_eq!(teller.format_line(line("node-2", "warn: no")).len(), 1, "another host");
         let reported = teller.format_line(line("node-1", "yes"));
-        assert!(reported.len() == 2 && reported[0].contains("1 times more"), "{reported:?}");
+        assert!(reported.len() == 2 && reported[0].contains("repeated 1 times"), "{reported:?}");
     }
 }

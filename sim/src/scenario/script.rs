@@ -156,7 +156,7 @@ mod tests {
             ("nodes = 3\nnodes = 4", "line 2: `nodes` is set twice"),
             ("node 2 is killed", "neither a setting"),
             ("after 3 s: node 2 is killed", "none of `at 3 s`"),
-            ("at 3: node 2 is killed", "`3` is no time"),
+            ("at 3: node 2 is killed", "`3` is not a duration"),
             ("at 3 s: node 2 is killed\nat 2 s: node 1 is killed", "an earlier one is at 3 s"),
             ("in the end: node 2 is killed", "come `at` a time"),
             ("in the end: ann has tickets", "write `expect ann has tickets`"),

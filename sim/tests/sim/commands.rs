@@ -88,7 +88,7 @@ fn delayed_fault_does_not_extend_expectation_deadline() {
          by 1 s: expect g1 has a leader",
     );
     let (has_passed, said, _) = sim(folder.path(), &["sweep", "--scenario", "it.txt", "--seeds", "1", "--first", "4"]);
-    assert!(!has_passed && said.contains("void: `by 1 s: expect g1 has a leader` cannot be judged"), "{said}");
+    assert!(!has_passed && said.contains("void: `by 1 s: expect g1 has a leader` cannot be checked"), "{said}");
     assert!(said.contains("run --scenario it.txt --seed 4"), "{said}");
 }
 
