@@ -27,7 +27,7 @@ fn brokers_get_cloud_events_and_the_metrics_count_them() {
     let brokers = runtime.block_on(AnyBroker::start_all());
     let mut cluster = Cluster::start(1, 1);
     let tables: String = brokers.iter().map(AnyBroker::table).collect();
-    let mut relay = Relay::start(&cluster, &format!("event_type_prefix = \"example.house\"\n{tables}"));
+    let mut relay = Relay::start(&cluster, &format!("event_type_prefix = \"example.theatre\"\n{tables}"));
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
     let order = runtime.block_on(buy(&cluster, &showtime, "ann@example.org"));
 
@@ -43,7 +43,7 @@ fn brokers_get_cloud_events_and_the_metrics_count_them() {
             let event: Value = serde_json::from_slice(&message.body).expect("JSON");
             let text = |key: &str| event[key].as_str().unwrap_or_else(|| panic!("no {key} in {event}"));
             let attributes = ["specversion", "type", "source", "datacontenttype", "partitionkey"].map(text);
-            assert_eq!(attributes, ["1.0", &format!("example.house.{name}"), &source, "application/json", &showtime]);
+            assert_eq!(attributes, ["1.0", &format!("example.theatre.{name}"), &source, "application/json", &showtime]);
             OffsetDateTime::parse(text("time"), &Rfc3339).expect("a time");
             let data = &event["data"];
             assert!(data["showtimeId"] == showtime && fields.iter().all(|field| !data[field].is_null()), "{event}");

@@ -45,6 +45,6 @@ impl Relay {
 
 /// The table `[mail]` for a server on loopback.
 pub(crate) fn mail_table(port: u16) -> String {
-    let addresses = "from = \"tickets@house.example\"\nbounces_to = \"bounces@house.example\"";
+    let addresses = "from = \"tickets@theatre.example\"\nbounces_to = \"bounces@theatre.example\"";
     format!("[mail]\nhost = \"127.0.0.1\"\nport = {port}\nsecurity = \"none\"\n{addresses}\n")
 }

@@ -23,20 +23,20 @@ pub(crate) type ScopeRequirement = Option<(Scope, Option<&'static str>)>;
 const STATELESS_ACTIONS: [&str; 2] = ["code", "link"];
 
 /// Makes a function that returns a router, and the list of its rights, from lines such as `GET "/events" Anybody =>
-/// events::list;` and `POST "/events" House(Sales, "event") => events::create;`.
+/// events::list;` and `POST "/events" Organisation(Sales, "event") => events::create;`.
 macro_rules! table {
     ($(#[$about:meta])* $rights:ident, $router:ident below $base:literal:
      $($method:ident $path:literal $who:ident $(($($need:tt)+))? => $handler:expr;)+) => {
         $(#[$about])*
         pub(crate) const $rights: &[(vestibule_api::rights::Right, $crate::http::table::ScopeRequirement)] = &[$((
-            vestibule_api::rights::Right { method: stringify!($method), path: concat!($base, $path), who: vestibule_api::rights::Who::$who },
+            vestibule_api::rights::Right { method: stringify!($method), path: concat!($base, $path), who: $crate::http::table::table!(@who $who) },
             $crate::http::table::table!(@need $who $($($need)+)?),
         )),+];
 
         pub(crate) fn $router(app: &std::sync::Arc<$crate::services::AppState>) -> axum::Router<std::sync::Arc<$crate::services::AppState>> {
             axum::Router::new()$(.route(concat!($base, $path), $crate::http::table::guarded(
                 app,
-                (vestibule_api::rights::Who::$who, $crate::http::table::table!(@need $who $($($need)+)?)),
+                ($crate::http::table::table!(@who $who), $crate::http::table::table!(@need $who $($($need)+)?)),
                 axum::routing::on(
                     axum::routing::MethodFilter::$method,
                     $crate::http::table::ErasedHandler(|request, app| axum::handler::Handler::call($handler, request, app)),
@@ -44,8 +44,12 @@ macro_rules! table {
             )))+
         }
     };
-    (@need House) => { compile_error!("an organisation route needs a scope") };
-    (@need OwnerOrHouse) => { compile_error!("an organisation route needs a scope") };
+    // A release fixed the names of these two variants.
+    (@who Organisation) => { vestibule_api::rights::Who::House };
+    (@who OwnerOrOrganisation) => { vestibule_api::rights::Who::OwnerOrHouse };
+    (@who $who:ident) => { vestibule_api::rights::Who::$who };
+    (@need Organisation) => { compile_error!("an organisation route needs a scope") };
+    (@need OwnerOrOrganisation) => { compile_error!("an organisation route needs a scope") };
     (@need $who:ident) => { None };
     (@need $who:ident $scope:ident) => { Some((vestibule_api::rights::Scope::$scope, None)) };
     (@need $who:ident $scope:ident, $action:literal) => { Some((vestibule_api::rights::Scope::$scope, Some($action))) };

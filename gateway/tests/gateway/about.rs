@@ -131,7 +131,7 @@ async fn profiles_reach_buyers_as_escaped_text() {
     let about = other.get(&format!("{event}/about")).send().await.expect(StatusCode::OK);
     assert_eq!([&about["ageMin"], &about["seller"]["returns"]], [&json!(12), &json!("Until a day before.")]);
 
-    let stranger = world.gateway.organizer_token("Another house").await.unwrap().token;
+    let stranger = world.gateway.organizer_token("Another organisation").await.unwrap().token;
     let venue = format!("/venues/{}", about["venues"][0]["venueId"].as_str().unwrap());
     for (method, path) in [("PATCH", venue), ("POST", format!("{event}/facts"))] {
         world

@@ -173,7 +173,7 @@ async fn shows_are_compared_by_how_fast_they_sold() {
     assert!(!office.open(&format!("/organiser/figures?show={slow}")).await.contains("30 minutes"));
 
     // Other organisations cannot see the statistics.
-    let mut stranger = signed_in(&world, "Other House").await;
+    let mut stranger = signed_in(&world, "Other organisation").await;
     assert!(!stranger.open(&format!("/organiser/figures?show={fast}")).await.contains("Hamlet"));
     assert_eq!(stranger.open(&format!("/organiser/showtimes/{fast}/figures")).await.status, 403);
     assert_eq!(stranger.open(&both).await.status, 403);

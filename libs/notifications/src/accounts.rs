@@ -102,7 +102,7 @@ impl Composer {
         let words = Words::of(language);
         let end = Moment { millis: i64::try_from(invitation.ends_at.0).unwrap_or(i64::MAX), zone: None };
         let (role, when) = (words.word(&format!("email-role-{}", invitation.rank.as_str())), words.date(&end));
-        let values = [("house", sender.name.as_str()), ("site", self.host()), ("role", &role), ("when", &when)];
+        let values = [("organisation", sender.name.as_str()), ("site", self.host()), ("role", &role), ("when", &when)];
         let link = self.url(&format!("/invitations/{token}?lang={}", language.code()));
         let view = view(&sender, language, "invitation", &values, link);
         Email::from_view(&view, &sender, invitation.email, self.now()).map(Some)

@@ -116,7 +116,7 @@ fn order_keeps_its_email_while_a_payment_or_refund_is_outstanding() {
         2s ann order h2                              => o2 pendingPayment until 602s: A2, 5000
         2s ann cancel o2                             => o2 canceled: A2, 5000
         2s ann order h3                              => o3 pendingPayment until 602s: A3, 5000
-        3s org people erase ann@example.org house=2  => 0 changed
+        3s org people erase ann@example.org org=2    => 0 changed
         3s org people erase Ann@example.org until=1s => 1 changed
         3s org find Ann                              => o3 of ann@example.org, o2 of ann@example.org, more before o2
         3s org show o1                               => o1 completed: A1, 5000, captured 5000

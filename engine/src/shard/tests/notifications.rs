@@ -158,10 +158,10 @@ fn order_stores_its_language_and_email_status() {
 #[test]
 fn job_is_identified_by_its_event_sequence() {
     check(expect![[r#"
-        0s org errand tickets nobody       => refused: email is out of bounds: it is no address
-        0s org errand tickets a@b.example  => Stored { version: 1 }
-        0s org errand reminder a@b.example => Stored { version: 2 }
-        0s org show events                 => errands.asked errands.asked
+        0s org job tickets nobody       => refused: email is out of bounds: it is no address
+        0s org job tickets a@b.example  => Stored { version: 1 }
+        0s org job reminder a@b.example => Stored { version: 2 }
+        0s org show events              => errands.asked errands.asked
     "#]]);
 }
 

@@ -172,20 +172,20 @@ fn lanes_are_limited_per_receiver() {
 #[test]
 fn dead_letter_actions_run_in_batches() {
     check_bounds(expect![[r#"
-        0s org mend mail all retry                  => refused: there is no such sink
+        0s org dead-letters mail all retry          => refused: there is no such sink
         0s one lease mail 300s                      => leased until 300s, at 0
         1s one park mail r1/1:1,2,3 r1/2:4 r2/1:1,5 => parked, parked, parked
-        2s org mend mail all retry                  => 2 changed, more to do
-        2s org mend mail all retry                  => 1 changed
-        2s org mend mail all retry                  => 0 changed
+        2s org dead-letters mail all retry          => 2 changed, more to do
+        2s org dead-letters mail all retry          => 1 changed
+        2s org dead-letters mail all retry          => 0 changed
         2s org show events                          => sinks.mended sinks.mended
         3s one reached mail 0 sent=r1/1 again=3s    => done
-        3s org mend mail r1 retry                   => 1 changed
+        3s org dead-letters mail r1 retry           => 1 changed
         4s one reached mail 0 sent=r2/1 again=never => done
-        5s org mend mail r2/1 skip=1                => 1 changed
+        5s org dead-letters mail r2/1 skip=1        => 1 changed
         5s org show lanes                           => r1/1:1,2,3 at 3s; r1/2:4 at 2s; r2/1:5 at 5s
-        6s org mend mail r1 drop                    => 2 changed, more to do
-        6s org mend mail r1 drop                    => 2 changed
+        6s org dead-letters mail r1 drop            => 2 changed, more to do
+        6s org dead-letters mail r1 drop            => 2 changed
         6s org show lanes                           => r2/1:5 at 5s
     "#]]);
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use vestibule_engine::{OrganisationId, Profile};
 
 fn sample_booking(language: Language) -> BookingDetails {
-    let profile = Profile::from([("email".to_owned(), "box@house.example".to_owned())]);
+    let profile = Profile::from([("email".to_owned(), "box@theatre.example".to_owned())]);
     let organisation =
         OrganisationSettings::new(OrganisationId(1), "Tom & <Jerry>".to_owned(), profile, &BTreeMap::new());
     BookingDetails::sample(

@@ -56,7 +56,7 @@ fn parse_identity_command(Line { words, who, user, showtime, .. }: Line<'_>) -> 
         }
         ["adopt", former] => PeopleCommand::Adopt { former: user_id(former), heir: user, showtimes: vec![showtime] },
         ["erase", email, ..] => {
-            let organisation = OrganisationId(value_of(words, "house").map_or(1, |it| it.parse().unwrap()));
+            let organisation = OrganisationId(value_of(words, "org").map_or(1, |it| it.parse().unwrap()));
             let until = Timestamp(value_of(words, "until").map_or(u64::MAX, parse_time));
             PeopleCommand::Erase(organisation, ExactAddress::of(email), until)
         }

@@ -229,7 +229,7 @@ fn test_email_command(kind: &str, language: LanguageCode, to: &str) -> ShardComm
 
 fn ask_job() -> Entry {
     Entry {
-        verb: "errand",
+        verb: "job",
         read: |Line { words, .. }| test_email_command(words[0], GERMAN, words[1]),
         samples: vec![
             (8_360, test_email_command("tickets", GERMAN, "a@b.example")),

@@ -234,7 +234,7 @@ fn dead_letter_command(sink: &str, lanes: Lanes, remedy: DeadLetterAction) -> Sh
 
 fn mend_lanes() -> Entry {
     Entry {
-        verb: "mend",
+        verb: "dead-letters",
         read: |Line { words, .. }| {
             let lanes = match words[1] {
                 "all" => Lanes::All,
