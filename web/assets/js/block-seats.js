@@ -4,7 +4,7 @@
 import { one } from "./dom.js";
 import { BLOCKED, FREE, fetchVenue } from "./venue.js";
 import { SeatFeed } from "./live.js";
-import { announce } from "./page.js";
+import { announce } from "./notices.js";
 import { backoffDelay } from "./backoff.js";
 import { SeatMap } from "./seat-map.js";
 import { text } from "./texts.js";

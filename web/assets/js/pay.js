@@ -3,7 +3,7 @@
 
 import { wait } from "./api.js";
 import { all, one } from "./dom.js";
-import { announce } from "./page.js";
+import { announce } from "./notices.js";
 import { backoffDelay } from "./backoff.js";
 import { replaceLiveParts, fetchPage } from "./refresh.js";
 

@@ -5,7 +5,8 @@
 
 import { all, one } from "./dom.js";
 import { notify } from "./notify.js";
-import { announce, startTimers } from "./page.js";
+import { announce } from "./notices.js";
+import { startTimers } from "./timers.js";
 import { backoffDelay, jitterWindow } from "./backoff.js";
 import { fetchPage } from "./refresh.js";
 import { SharedFeed } from "./shared-feed.js";

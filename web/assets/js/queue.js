@@ -7,7 +7,7 @@
 
 import { all, one } from "./dom.js";
 import { notify, showSwitches } from "./notify.js";
-import { startTimers } from "./page.js";
+import { startTimers } from "./timers.js";
 import { backoffDelay, jitterWindow } from "./backoff.js";
 import { replaceLiveParts, replacePage, fetchPage } from "./refresh.js";
 import { SharedFeed } from "./shared-feed.js";

@@ -1,7 +1,7 @@
 // Partial page refresh: fetches the page and replaces its `data-live="NAME"` elements, so that only the server renders
 // text. Open, edited and focused elements outside them are preserved, unless the whole page is replaced.
 
-import { startTimers } from "./page.js";
+import { startTimers } from "./timers.js";
 
 const TIMEOUT_SECONDS = 10; // seconds
 

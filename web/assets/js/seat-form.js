@@ -2,7 +2,8 @@
 // preserved.
 
 import { all, one } from "./dom.js";
-import { leaveHold, announce, showError } from "./page.js";
+import { announce, showError } from "./notices.js";
+import { leaveHold } from "./page.js";
 import { replaceLiveParts, fetchPage } from "./refresh.js";
 import { counted, text } from "./texts.js";
 

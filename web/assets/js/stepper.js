@@ -1,6 +1,6 @@
 // The plus and minus buttons of a ticket quantity. Exceeding the maximum shows the limit message.
 
-import { showError } from "./page.js";
+import { showError } from "./notices.js";
 import { text } from "./texts.js";
 
 document.addEventListener("click", (event) => {

@@ -1,4 +1,5 @@
-import { setHoldTimer, startTimers } from "../../assets/js/page.js";
+import "../../assets/js/page.js";
+import { setHoldTimer, startTimers } from "../../assets/js/timers.js";
 import { replaceLiveParts } from "../../assets/js/refresh.js";
 import { counted, money, text } from "../../assets/js/texts.js";
 import { equal, test, until } from "./harness.js";
