@@ -4,6 +4,7 @@ use super::email_frame::render_email_frame;
 use super::view_models::moment;
 use super::visit::{FrameSettings, Visit};
 use crate::common::error::ServiceError;
+use crate::common::site::is_loopback;
 use crate::http::problem::Problem;
 use crate::http::responses::download;
 use crate::services::AppState;
@@ -12,7 +13,6 @@ use axum::response::Response;
 use http::request::Parts;
 use http::uri::Authority;
 use http::{StatusCode, header};
-use std::net::IpAddr;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_notifications::{Email, Mailbox};
@@ -31,9 +31,6 @@ impl FromRequestParts<Arc<AppState>> for LocalMailbox {
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Problem> {
         let named = parts.headers.get(header::HOST).and_then(|host| Authority::try_from(host.as_bytes()).ok());
-        let is_loopback = |host: &str| {
-            host == "localhost" || host.trim_matches(['[', ']']).parse().is_ok_and(|ip: IpAddr| ip.is_loopback())
-        };
         let is_here = named.as_ref().or(parts.uri.authority()).is_some_and(|named| is_loopback(named.host()));
         let is_forwarded =
             ["forwarded", "x-forwarded-for", "x-real-ip"].iter().any(|name| parts.headers.contains_key(*name));
