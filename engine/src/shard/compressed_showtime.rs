@@ -153,8 +153,9 @@ impl CompressedShowtime {
         let (Derived { buyers, addresses }, rows) = self.content();
         let layout = Arc::new(Layout::new(&self.seat_map, self.rules.seats_by_place));
         let laid_out = SharedLayout { digest: self.map_digest, map: Arc::clone(&self.seat_map), layout };
-        let mut showtime =
-            Box::new(ShowtimeLoader::from_rows(&rows, laid_out, bounds).expect("the rows were written from a valid showtime"));
+        let mut showtime = Box::new(
+            ShowtimeLoader::from_rows(&rows, laid_out, bounds).expect("the rows were written from a valid showtime"),
+        );
         showtime.queue.set_rules(self.rules);
         showtime.orders = buyers.iter().flat_map(|(.., orders)| orders).map(|order| order.counter()).collect();
         showtime.orders.sort_unstable();

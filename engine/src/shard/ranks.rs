@@ -38,7 +38,8 @@ impl Ranks {
 
     /// Removes a number, which must be there.
     pub(crate) fn remove(&mut self, number: u64) {
-        let mut position = self.added.binary_search(&number).expect("the caller guarantees that the number was added") + 1;
+        let mut position =
+            self.added.binary_search(&number).expect("the caller guarantees that the number was added") + 1;
         while position <= self.sums.len() {
             self.sums[position - 1] -= 1;
             position += lowest_bit(position);

@@ -108,17 +108,21 @@ impl Simulation {
     fn validate(&self) -> Result<(), String> {
         if !cfg!(tokio_unstable) {
             let how = "put `[build]` and `rustflags = [\"--cfg\", \"tokio_unstable\"]` into .cargo/config.toml";
-            return Err(format!("tokio's random number generator cannot be seeded, so runs would not be reproducible: {how}"));
+            return Err(format!(
+                "tokio's random number generator cannot be seeded, so runs would not be reproducible: {how}"
+            ));
         }
         let (added, mut names) = (self.0.own.added(), BTreeSet::new());
         let mut all = added.services.iter().chain(&added.workloads);
         if let Some(name) = all.find(|name| !is_name(name) || is_taken(name) || !names.insert(**name)) {
-            return Err(format!(
-                "invalid host name `{name}`: expected one lower-case word that no other host uses"
-            ));
+            return Err(format!("invalid host name `{name}`: expected one lower-case word that no other host uses"));
         }
         let settings = Script::parse(self.0.settings).map_err(|error| format!("the program's settings, {error}"))?;
-        settings.steps.is_empty().then_some(()).ok_or_else(|| "the program's settings must not contain steps".to_owned())
+        settings
+            .steps
+            .is_empty()
+            .then_some(())
+            .ok_or_else(|| "the program's settings must not contain steps".to_owned())
     }
 }
 

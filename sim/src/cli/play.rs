@@ -109,7 +109,9 @@ impl Program {
     ) -> Result<Option<Summary>, String> {
         let (trace, plan) = (Trace::default(), run.plan.clone());
         tracing_subscriber::registry().with(Journal::new(trace.clone())).try_init().map_err(|error| {
-            format!("the program must not install a tracing subscriber, because the simulator records the logs: {error}")
+            format!(
+                "the program must not install a tracing subscriber, because the simulator records the logs: {error}"
+            )
         })?;
         let seen = trace.clone();
         let end = Arc::new(move |failure: Option<&str>| {

@@ -144,7 +144,9 @@ fn check_name(
         || added.workloads.contains(&name)
         || (1..=plan.options.web.hosts).any(|number| visitors_name(number) == name);
     match meaning {
-        Meaning::Act(_) if is_host || is_taken(name) => Err(format!("`{name}` is taken: choose another name for the buyer")),
+        Meaning::Act(_) if is_host || is_taken(name) => {
+            Err(format!("`{name}` is taken: choose another name for the buyer"))
+        }
         Meaning::Fault(Kind::Kill) if !is_service => Err(format!("`{name}` is not a node, gateway or service")),
         Meaning::Fault(_) | Meaning::Fact(Fact::Runs(_)) if is_host => Ok(()),
         _ if people.contains(name) => Ok(()),

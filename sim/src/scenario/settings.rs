@@ -58,9 +58,12 @@ pub(crate) const SETTINGS: &[Setting] = &[
         plan.options.spares = number(value, 0..=16)?
     }),
     setting!("groups", "1", "shard groups, 1 to 8", |plan, value| plan.options.groups = number(value, 1..=8)? as u32),
-    setting!("zones", "0", "0 to 7: nodes are assigned round-robin, and spare machines get one more zone", |plan, value| {
-        plan.options.zones = number(value, 0..=7)?
-    }),
+    setting!(
+        "zones",
+        "0",
+        "0 to 7: nodes are assigned round-robin, and spare machines get one more zone",
+        |plan, value| { plan.options.zones = number(value, 0..=7)? }
+    ),
     setting!("gateways", "1", "1 to 4", |plan, value| plan.options.gateways = number(value, 1..=4)? as usize),
     setting!("buyers", "3", "unnamed buyers per gateway, which call the cluster directly", |plan, value| {
         plan.options.buyers = number(value, 0..=50)? as usize
@@ -162,19 +165,14 @@ pub(crate) const SETTINGS: &[Setting] = &[
             (options.snapshot_entries, options.tuning, options.retention) = (200, Tuning::default(), None);
         }
     ),
-    setting!(
-        "timeouts",
-        "usual",
-        "gateways and HTTP clients get long timeouts and high limits",
-        |plan, value| {
-            choice(value, &[("usual", ())])?;
-            let (gateway, client) = (&mut plan.options.web.gateway, &mut plan.options.web.client);
-            let seconds = Duration::from_secs;
-            (gateway.requests_max, gateway.write_patience) = (200, seconds(6));
-            (gateway.request_timeout, gateway.drain_timeout) = (seconds(8), seconds(10));
-            (client.attempt_timeout, client.call_timeout) = (seconds(10), seconds(12));
-        }
-    ),
+    setting!("timeouts", "usual", "gateways and HTTP clients get long timeouts and high limits", |plan, value| {
+        choice(value, &[("usual", ())])?;
+        let (gateway, client) = (&mut plan.options.web.gateway, &mut plan.options.web.client);
+        let seconds = Duration::from_secs;
+        (gateway.requests_max, gateway.write_patience) = (200, seconds(6));
+        (gateway.request_timeout, gateway.drain_timeout) = (seconds(8), seconds(10));
+        (client.attempt_timeout, client.call_timeout) = (seconds(10), seconds(12));
+    }),
     setting!("relays", "0", "0 to 3, from `relay-a` on; they and their receivers fail by themselves", |plan, value| {
         plan.options.set_relays(number(value, 0..=3)? as usize)
     }),

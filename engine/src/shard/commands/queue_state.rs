@@ -285,8 +285,8 @@ impl Shard {
         }
         let (sale, free) = (showtime.sale().clone(), showtime.free_seats_for_admission());
         let Step { recalled: again, segment, claim_by } = showtime.queue.step(now, &sale, free);
-        let called =
-            segment.map(|number| (number, showtime.queue.segment(number).expect("the entry was just inserted").clone()));
+        let called = segment
+            .map(|number| (number, showtime.queue.segment(number).expect("the entry was just inserted").clone()));
         if !again.is_empty() {
             again.iter().for_each(|&ticket| self.deadlines.insert(claim_by, Due::RecallClaim(id, ticket)));
             events.push(id, Event::QueueRecalled { tickets: again, claim_by });

@@ -15,7 +15,8 @@ use std::collections::BTreeSet;
 impl Showtime {
     /// Puts a new block on untaken seats. The caller has checked the limit on blocks.
     pub(crate) fn block(&mut self, seats: &[SeatId], reason: &str, channel: Option<&str>) {
-        let free = (1..).find(|number| !self.blocks.contains_key(number)).expect("fewer blocks exist than block numbers");
+        let free =
+            (1..).find(|number| !self.blocks.contains_key(number)).expect("fewer blocks exist than block numbers");
         for &seat in seats {
             self.lift_block(seat);
             self.seats.set_block(seat, free);
