@@ -28,7 +28,7 @@ fn html_report_opens_at_the_failure_and_shows_histories() {
     let window = driver.window(DESKTOP.0, DESKTOP.1);
     window.open(&format!("file://{}", folder.path().join("run.html").display()));
     assert_eq!(window.wait_for("h1"), "Scenario it failed");
-    assert!(window.wait_for("#story .broken").contains("`at 3 s: expect ann has no tickets` is not so"));
+    assert!(window.wait_for("#story .broken").contains("`at 3 s: expect ann has no tickets` does not hold"));
     window.wait_for("#rows .broken");
     let rows = window.run("return document.querySelectorAll('#rows > *').length").as_u64();
     assert!(rows.is_some_and(|rows| rows < 40), "only what is in sight is made: {rows:?}");

@@ -59,7 +59,7 @@ impl FailureReport {
     pub(super) fn of(text: &str) -> Option<Self> {
         let what = text.lines().find_map(|line| line.strip_prefix("FAILED "))?.to_owned();
         let way = match Verdict::of(false, text) {
-            Verdict::Violation { checker } if checker == "scenario" => what.split(" is not so").next()?.to_owned(),
+            Verdict::Violation { checker } if checker == "scenario" => what.split(" does not hold").next()?.to_owned(),
             Verdict::Violation { checker } => {
                 let words = what.splitn(3, ": ").last()?.split(' ');
                 let words =

@@ -155,7 +155,7 @@ impl Director {
             match is_over(step.when).map(|is_over| (is_over, self.facts.evaluate(&fact, user, plant))) {
                 Some((_, (true, _))) => self.trace.note("world", format!("TRUE: `{step}`")),
                 Some((true, (false, state))) => {
-                    return Err(Violation { checker: "scenario", what: format!("`{step}` is not so: {state}") });
+                    return Err(Violation { checker: "scenario", what: format!("`{step}` does not hold: {state}") });
                 }
                 _ => self.awaited.push((step, fact)),
             }

@@ -89,7 +89,7 @@ impl World {
             let expected = Sentence::open(Meaning::Demand(Demand::Came(moment)));
             return Err(Violation {
                 checker: "scenario",
-                what: format!("`in the end: expect {expected}` failed: it never occurred"),
+                what: format!("`in the end: expect {expected}` does not hold: it never occurred"),
             });
         }
         let unanswered = self.summary.unanswered_since(start);

@@ -52,7 +52,7 @@ fn named_buyers_follow_the_script() {
     let (has_passed, said, _) = sim(folder.path(), &["run", "--scenario", "it.txt"]);
     assert!(!has_passed && said.contains("GIVES UP: there is no order to pay"), "{said}");
     assert_eq!(said.matches("TRUE").count(), 11, "{said}");
-    assert!(said.contains("FAILED violation: scenario: `in the end: expect bob has tickets` is not so"), "{said}");
+    assert!(said.contains("FAILED violation: scenario: `in the end: expect bob has tickets` does not hold"), "{said}");
 }
 
 #[test]
@@ -76,7 +76,9 @@ fn long_failure_reports_time_and_faults_and_shrinks_to_its_cause() {
     assert_eq!(steps, ["at 500 ms: node 2 is killed for 5 s", "at 1 s: expect node 2 runs"]);
     fs::write(folder.path().join("small.txt"), smallest).expect("it can be written");
     assert!(
-        sim(folder.path(), &["run", "--scenario", "small.txt"]).1.contains("`at 1 s: expect node 2 runs` is not so")
+        sim(folder.path(), &["run", "--scenario", "small.txt"])
+            .1
+            .contains("`at 1 s: expect node 2 runs` does not hold")
     );
 }
 
