@@ -5,6 +5,7 @@ use super::error::{CallError, Unanswered};
 use crate::admin::AdminError;
 use crate::succession::{Inheritance, inherit};
 use crate::{Cluster, Consistency, NodeReach, Position, ProposeError, QueryError, WatchError};
+use futures::future::BoxFuture;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 use std::time::Duration;
@@ -148,37 +149,39 @@ impl ClusterCalls {
         self.cluster.isolation().map(|isolation| isolation.without_addresses())
     }
 
-    async fn propose<M: StateMachine>(
-        &self,
+    fn propose<'a, M: StateMachine>(
+        &'a self,
         group: GroupId,
         request: Option<RequestId>,
         command: M::Command,
-    ) -> Result<Applied, CallError> {
-        let envelope = Envelope { request, command };
-        let key = (group, Responder::Leader);
-        self.check_breaker(key, self.write_timeout, CallError::NoLeader)
-            .inspect_err(|error| self.counter.proposed(Err(error)))?;
-        let begun = Instant::now();
-        let result = match self.cluster.propose::<M>(group, &envelope, self.write_timeout).await {
-            Ok((reply, position)) => {
-                self.breaker.record_response(key, position.index);
-                Ok(Applied { result: reply.result, replayed: reply.replayed, position })
-            }
-            Err(error) => {
-                match error {
-                    ProposeError::NoLeader(_) | ProposeError::UnknownOutcome(_) => {
-                        self.record_timeout(key, begun, self.write_timeout);
-                    }
-                    _ => self.breaker.record_response(key, 0),
+    ) -> BoxFuture<'a, Result<Applied, CallError>> {
+        Box::pin(async move {
+            let envelope = Envelope { request, command };
+            let key = (group, Responder::Leader);
+            self.check_breaker(key, self.write_timeout, CallError::NoLeader)
+                .inspect_err(|error| self.counter.proposed(Err(error)))?;
+            let begun = Instant::now();
+            let result = match self.cluster.propose::<M>(group, &envelope, self.write_timeout).await {
+                Ok((reply, position)) => {
+                    self.breaker.record_response(key, position.index);
+                    Ok(Applied { result: reply.result, replayed: reply.replayed, position })
                 }
-                Err(match error {
-                    ProposeError::Malformed(_) if M::needs(&envelope.command).group > 1 => CallError::Upgrading,
-                    error => self.with_connection_errors(CallError::of_command(group, error)),
-                })
-            }
-        };
-        self.counter.proposed(result.as_ref());
-        result
+                Err(error) => {
+                    match error {
+                        ProposeError::NoLeader(_) | ProposeError::UnknownOutcome(_) => {
+                            self.record_timeout(key, begun, self.write_timeout);
+                        }
+                        _ => self.breaker.record_response(key, 0),
+                    }
+                    Err(match error {
+                        ProposeError::Malformed(_) if M::needs(&envelope.command).group > 1 => CallError::Upgrading,
+                        error => self.with_connection_errors(CallError::of_command(group, error)),
+                    })
+                }
+            };
+            self.counter.proposed(result.as_ref());
+            result
+        })
     }
 
     /// Queries a shard group.
@@ -200,7 +203,7 @@ impl ClusterCalls {
         Ok(self.query_group::<Directory>(GroupId::DIRECTORY, query, consistency).await?.0)
     }
 
-    async fn query_group<M: StateMachine>(
+    async fn query_group<M: StateMachine<Query: Sync>>(
         &self,
         group: GroupId,
         query: &M::Query,
@@ -210,35 +213,37 @@ impl ClusterCalls {
     }
 
     /// Sends a query. Fails fast while the circuit breaker is open.
-    pub(super) async fn query<M: StateMachine>(
-        &self,
+    pub(super) fn query<'a, M: StateMachine<Query: Sync>>(
+        &'a self,
         group: GroupId,
-        query: &M::Query,
+        query: &'a M::Query,
         consistency: Consistency,
-    ) -> Result<Result<(M::Answer, Position), QueryError>, CallError> {
-        let (asked, index) = match consistency {
-            Consistency::Linearizable => (Responder::Leader, 0),
-            Consistency::AppliedMin(index) => (Responder::Replica, index),
-        };
-        let (key, begun) = ((group, asked), Instant::now());
-        self.check_breaker(key, self.read_timeout, CallError::Unavailable)
-            .inspect_err(|_| self.counter.queried(false))?;
-        let answer = self.cluster.query::<M>(group, query, consistency, self.read_timeout).await;
-        self.counter.queried(answer.is_ok());
-        match &answer {
-            Ok((_, position)) => self.breaker.record_response(key, position.index),
-            Err(QueryError::Malformed(_)) => self.breaker.record_response(key, 0),
-            // A timeout counts against the group only if the group is known to have reached the requested index.
-            Err(QueryError::Unavailable(_)) if self.breaker.has_applied(key, index) => {
-                self.record_timeout(key, begun, self.read_timeout);
+    ) -> BoxFuture<'a, Result<Result<(M::Answer, Position), QueryError>, CallError>> {
+        Box::pin(async move {
+            let (asked, index) = match consistency {
+                Consistency::Linearizable => (Responder::Leader, 0),
+                Consistency::AppliedMin(index) => (Responder::Replica, index),
+            };
+            let (key, begun) = ((group, asked), Instant::now());
+            self.check_breaker(key, self.read_timeout, CallError::Unavailable)
+                .inspect_err(|_| self.counter.queried(false))?;
+            let answer = self.cluster.query::<M>(group, query, consistency, self.read_timeout).await;
+            self.counter.queried(answer.is_ok());
+            match &answer {
+                Ok((_, position)) => self.breaker.record_response(key, position.index),
+                Err(QueryError::Malformed(_)) => self.breaker.record_response(key, 0),
+                // A timeout counts against the group only if the group is known to have reached the requested index.
+                Err(QueryError::Unavailable(_)) if self.breaker.has_applied(key, index) => {
+                    self.record_timeout(key, begun, self.read_timeout);
+                }
+                Err(QueryError::Unavailable(_)) => {}
             }
-            Err(QueryError::Unavailable(_)) => {}
-        }
-        Ok(answer)
+            Ok(answer)
+        })
     }
 
     /// Sends a query that older nodes do not support. Returns `None` if such a node responds.
-    pub(super) async fn query_if_supported<M: StateMachine>(
+    pub(super) async fn query_if_supported<M: StateMachine<Query: Sync>>(
         &self,
         group: GroupId,
         query: &M::Query,
@@ -284,7 +289,7 @@ impl ClusterCalls {
         self.find::<Directory, T>(GroupId::DIRECTORY, query, 0, pick).await
     }
 
-    async fn find<M: StateMachine, T>(
+    async fn find<M: StateMachine<Query: Sync>, T>(
         &self,
         group: GroupId,
         query: &M::Query,

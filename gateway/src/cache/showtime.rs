@@ -14,6 +14,7 @@ use crate::common::config::GatewayConfig;
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::shared_body::SharedBody;
 use crate::common::single_flight::SingleFlight;
+use futures::future::BoxFuture;
 use parking_lot::Mutex;
 use std::sync::Arc;
 use std::time::Duration;
@@ -190,16 +191,18 @@ impl Showtime {
     }
 
     /// Fetches the status with a linearizable read.
-    pub(crate) async fn status_now(&self) -> Result<Status, ServiceError> {
-        let query = ShardQuery::Showtime(self.id());
-        let asked = self.cluster.ask_shard(self.group(), &query, Consistency::Linearizable);
-        match futures::join!(asked, self.events.history()) {
-            (Ok((ShardAnswer::Showtime(Some(view)), position)), history) => {
-                self.store_status(view, history, position).await
+    pub(crate) fn status_now(&self) -> BoxFuture<'_, Result<Status, ServiceError>> {
+        Box::pin(async move {
+            let query = ShardQuery::Showtime(self.id());
+            let asked = self.cluster.ask_shard(self.group(), &query, Consistency::Linearizable);
+            match futures::join!(asked, self.events.history()) {
+                (Ok((ShardAnswer::Showtime(Some(view)), position)), history) => {
+                    self.store_status(view, history, position).await
+                }
+                (Ok(_), _) => Err(no_such_showtime()),
+                (Err(error), _) => Err(error.into()),
             }
-            (Ok(_), _) => Err(no_such_showtime()),
-            (Err(error), _) => Err(error.into()),
-        }
+        })
     }
 
     async fn fetch(&self, index: u64) -> Result<Status, ServiceError> {

@@ -42,11 +42,11 @@ impl<K: Ord + Clone + Send + 'static, T: Clone + Send + Sync + 'static> SingleFl
     ///
     /// `fetch` must check the cache first and store its result, because a caller that just misses one fetch starts
     /// another.
-    pub(crate) async fn join<F>(&self, key: K, fetch: impl FnOnce() -> F) -> Result<T, ServiceError>
+    pub(crate) fn join<F>(&self, key: K, fetch: impl FnOnce() -> F) -> BoxFuture<'static, Result<T, ServiceError>>
     where
         F: Future<Output = Result<T, ServiceError>> + Send + 'static,
     {
-        self.start(key, fetch).wait().await
+        Box::pin(self.start(key, fetch).wait())
     }
 
     /// Like [`join`](Self::join), but does not wait for the result.

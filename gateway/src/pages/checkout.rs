@@ -11,6 +11,7 @@ use crate::common::idempotency::digest;
 use crate::common::validation;
 use crate::http::problem::Problem;
 use crate::services::SignedIn;
+use futures::FutureExt;
 use std::time::Duration;
 use tokio::time::timeout;
 use vestibule_api::Code;
@@ -56,7 +57,7 @@ async fn prefilled_form(visit: &Visit) -> Pay {
     let mut pay = blank_form(visit);
     if let Some(caller) = visit.caller.filter(|caller| caller.session().is_ok() && visit.saved_buyer.is_none())
         && let Ok(Ok(SignedIn { account, .. })) =
-            timeout(ACCOUNT_TIMEOUT, Box::pin(visit.app.sessions.get_own_account(caller))).await
+            timeout(ACCOUNT_TIMEOUT, visit.app.sessions.get_own_account(caller).boxed()).await
     {
         (pay.name.value, pay.email.value) = (account.wishes.name, account.email.unwrap_or_default());
     }

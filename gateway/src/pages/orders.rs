@@ -14,6 +14,7 @@ use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::services::{OrderWithShowtime, refundable_amount};
 use axum::response::Response;
+use futures::future::BoxFuture;
 use http::StatusCode;
 use vestibule_engine::{
     Money, OrderId, OrderState as State, OrderView, PaymentId, PaymentOutcome, SEAT_COMPANION, SEAT_WHEELCHAIR,
@@ -100,94 +101,98 @@ pub(super) async fn render_order_error(
     order_page(visit, &here, OrderAccess::ByOwner, Some((form, &problem))).await
 }
 
-pub(super) async fn order_page(
+pub(super) fn order_page<'a>(
     mut visit: Visit,
-    here: &OrderWithShowtime,
+    here: &'a OrderWithShowtime,
     opened: OrderAccess,
-    refused: Option<(&Form, &Problem)>,
-) -> Result<Response, Problem> {
-    let (app, is_leaving) = (visit.app.clone(), matches!(opened, OrderAccess::BeforeRedirect));
-    let found = order_payment::load_status(&visit, here, is_leaving).await?;
-    // Querying the provider may have updated the order.
-    let order = found.as_ref().map_or_else(|| here.order.clone(), |found| Box::new(found.view.order.clone()));
-    let here = &OrderWithShowtime { order, name: here.name.clone(), showtime: here.showtime.clone() };
-    let OrderWithShowtime { order, name, showtime } = here;
-    let cached_event = load_event(&app, showtime).await;
-    // Reading the status refreshes the cancellation state. The tickets are shown even if the read fails.
-    let _ = showtime.status().await;
-    visit.add_showtime_info(showtime, cached_event.as_deref());
-    visit.details.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
-    add_ticket_info(&mut visit, here, cached_event.as_deref());
-    let mut unfinished = None;
-    let is_cancelled = showtime.terms().cancellation.is_some();
-    if let Some(found) = found.as_ref().filter(|_| !is_cancelled || order.state != State::PendingPayment) {
-        let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue));
-        unfinished = order_payment::add_status(&mut visit, found, zone, is_leaving).await;
-    }
-    if let (OrderAccess::PaymentNotStarted(why), State::PendingPayment) = (&opened, order.state) {
-        unfinished = Some(why.clone());
-    }
-    // Neither message applies to a cancelled showtime: its buyers did have tickets, and a late payment cannot buy
-    // seats.
-    if is_cancelled {
-        (visit.details.pay.unbought, visit.details.pay.may_arrive) = (None, false);
-    }
-    let mut back = list_refunds(order);
-    let state = match order.state {
-        // The short link does not allow paying.
-        State::PendingPayment if matches!(opened, OrderAccess::ByLink { .. }) => return Err(no_such_order().into()),
-        // The order is about to be refunded.
-        State::Completed if is_cancelled => {
-            OrderState::Refunded(RefundView { amount: money(refundable_amount(order)), done: false })
+    refused: Option<(&'a Form, &'a Problem)>,
+) -> BoxFuture<'a, Result<Response, Problem>> {
+    Box::pin(async move {
+        let (app, is_leaving) = (visit.app.clone(), matches!(opened, OrderAccess::BeforeRedirect));
+        let found = order_payment::load_status(&visit, here, is_leaving).await?;
+        // Querying the provider may have updated the order.
+        let order = found.as_ref().map_or_else(|| here.order.clone(), |found| Box::new(found.view.order.clone()));
+        let here = &OrderWithShowtime { order, name: here.name.clone(), showtime: here.showtime.clone() };
+        let OrderWithShowtime { order, name, showtime } = here;
+        let cached_event = load_event(&app, showtime).await;
+        // Reading the status refreshes the cancellation state. The tickets are shown even if the read fails.
+        let _ = showtime.status().await;
+        visit.add_showtime_info(showtime, cached_event.as_deref());
+        visit.details.channels = app.notifications.cached_relay_capabilities(showtime.group()).await;
+        add_ticket_info(&mut visit, here, cached_event.as_deref());
+        let mut unfinished = None;
+        let is_cancelled = showtime.terms().cancellation.is_some();
+        if let Some(found) = found.as_ref().filter(|_| !is_cancelled || order.state != State::PendingPayment) {
+            let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue));
+            unfinished = order_payment::add_status(&mut visit, found, zone, is_leaving).await;
         }
-        State::PendingPayment if is_cancelled => OrderState::Canceled,
-        State::PendingPayment => {
-            let mut pay = pay_form(refused, Some(&order.email));
-            add_payment_methods(&mut visit, &mut pay, showtime, cached_event.as_deref()).await;
-            let details = &mut visit.details.pay;
-            details.ways.iter_mut().filter(|_| details.awaited.is_some()).for_each(|ways| ways.transfer_by = None);
-            OrderState::ToPay { pay, left: secs_until(order.pay_by, app.ctx.clock.now()) }
+        if let (OrderAccess::PaymentNotStarted(why), State::PendingPayment) = (&opened, order.state) {
+            unfinished = Some(why.clone());
         }
-        State::Completed => OrderState::Paid { passes: passes(&mut visit, here, opened).await },
-        State::Canceled => OrderState::Canceled,
-        State::Expired => OrderState::Expired,
-        // Refunds under way come first. In these states there is at least one refund.
-        State::RefundDue | State::Refunded if !back.is_empty() => OrderState::Refunded(back.remove(0)),
-        State::RefundDue | State::Refunded => {
-            OrderState::Refunded(RefundView { amount: money(order.refunded), done: true })
+        // Neither message applies to a cancelled showtime: its buyers did have tickets, and a late payment cannot buy
+        // seats.
+        if is_cancelled {
+            (visit.details.pay.unbought, visit.details.pay.may_arrive) = (None, false);
         }
-    };
-    let was_declined = order.state == State::PendingPayment
-        && order.payments.last().is_some_and(|payment| payment.outcome == PaymentOutcome::Failed);
-    let is_awaited = matches!(visit.details.pay.awaited, Some(Awaited::Checking { .. } | Awaited::Pending));
-    let notice = match (refused, &state) {
-        _ if is_awaited || is_leaving => None,
-        (Some((_, problem)), OrderState::ToPay { pay, .. }) => form_level_notice(pay, problem),
-        (Some((_, problem)), _) => error_notice(problem),
-        (None, _) => unfinished.or(was_declined.then_some(Notice::CardDeclined)),
-    };
-    let mut lines = items(&order.places, Some(order.hold), showtime);
-    visit.details.seats.kinds = seat_kinds(&showtime.layout, order.places.seats.iter().copied());
-    if let OrderState::Paid { passes } = &state {
-        // The total is what was paid, so places that were refunded since are listed too.
-        lines.extend(passes.iter().filter(|pass| pass.state == PassState::Void).filter_map(refunded_item));
-    }
-    let view = Order {
-        order: order.order.to_string(),
-        show: show(showtime, cached_event.as_deref()),
-        state,
-        items: lines,
-        total: money(order.total),
-        back,
-        email: order.email.clone(),
-        name: name.clone(),
-    };
-    let status = refused.map_or(StatusCode::OK, |(_, problem)| problem.status());
-    // Reload until the pass codes are available, or until a concurrent payment has finished.
-    let is_waiting = matches!(&view.state, OrderState::Paid { passes } if passes.is_empty())
-        || notice == Some(Notice::PaymentInProgress);
-    let renew_after = is_waiting.then_some(REFRESH_SECS).or(is_awaited.then_some(PROVIDER_REFRESH_SECS));
-    visit.render(status, &View::Order(view), FrameSettings { heading: None, refresh_secs: renew_after, notice }).await
+        let mut back = list_refunds(order);
+        let state = match order.state {
+            // The short link does not allow paying.
+            State::PendingPayment if matches!(opened, OrderAccess::ByLink { .. }) => return Err(no_such_order().into()),
+            // The order is about to be refunded.
+            State::Completed if is_cancelled => {
+                OrderState::Refunded(RefundView { amount: money(refundable_amount(order)), done: false })
+            }
+            State::PendingPayment if is_cancelled => OrderState::Canceled,
+            State::PendingPayment => {
+                let mut pay = pay_form(refused, Some(&order.email));
+                add_payment_methods(&mut visit, &mut pay, showtime, cached_event.as_deref()).await;
+                let details = &mut visit.details.pay;
+                details.ways.iter_mut().filter(|_| details.awaited.is_some()).for_each(|ways| ways.transfer_by = None);
+                OrderState::ToPay { pay, left: secs_until(order.pay_by, app.ctx.clock.now()) }
+            }
+            State::Completed => OrderState::Paid { passes: passes(&mut visit, here, opened).await },
+            State::Canceled => OrderState::Canceled,
+            State::Expired => OrderState::Expired,
+            // Refunds under way come first. In these states there is at least one refund.
+            State::RefundDue | State::Refunded if !back.is_empty() => OrderState::Refunded(back.remove(0)),
+            State::RefundDue | State::Refunded => {
+                OrderState::Refunded(RefundView { amount: money(order.refunded), done: true })
+            }
+        };
+        let was_declined = order.state == State::PendingPayment
+            && order.payments.last().is_some_and(|payment| payment.outcome == PaymentOutcome::Failed);
+        let is_awaited = matches!(visit.details.pay.awaited, Some(Awaited::Checking { .. } | Awaited::Pending));
+        let notice = match (refused, &state) {
+            _ if is_awaited || is_leaving => None,
+            (Some((_, problem)), OrderState::ToPay { pay, .. }) => form_level_notice(pay, problem),
+            (Some((_, problem)), _) => error_notice(problem),
+            (None, _) => unfinished.or(was_declined.then_some(Notice::CardDeclined)),
+        };
+        let mut lines = items(&order.places, Some(order.hold), showtime);
+        visit.details.seats.kinds = seat_kinds(&showtime.layout, order.places.seats.iter().copied());
+        if let OrderState::Paid { passes } = &state {
+            // The total is what was paid, so places that were refunded since are listed too.
+            lines.extend(passes.iter().filter(|pass| pass.state == PassState::Void).filter_map(refunded_item));
+        }
+        let view = Order {
+            order: order.order.to_string(),
+            show: show(showtime, cached_event.as_deref()),
+            state,
+            items: lines,
+            total: money(order.total),
+            back,
+            email: order.email.clone(),
+            name: name.clone(),
+        };
+        let status = refused.map_or(StatusCode::OK, |(_, problem)| problem.status());
+        // Reload until the pass codes are available, or until a concurrent payment has finished.
+        let is_waiting = matches!(&view.state, OrderState::Paid { passes } if passes.is_empty())
+            || notice == Some(Notice::PaymentInProgress);
+        let renew_after = is_waiting.then_some(REFRESH_SECS).or(is_awaited.then_some(PROVIDER_REFRESH_SECS));
+        visit
+            .render(status, &View::Order(view), FrameSettings { heading: None, refresh_secs: renew_after, notice })
+            .await
+    })
 }
 
 /// The line item for a refunded seat or standing place.

@@ -15,6 +15,8 @@ use crate::http::problem::Problem;
 use crate::http::session::code_cookie;
 use crate::services::{is_unused, quantity};
 use axum::response::Response;
+use futures::FutureExt;
+use futures::future::BoxFuture;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
@@ -66,145 +68,153 @@ pub(super) async fn render_form_error(
     render_page(id, visit, query, Some(refused), None).await
 }
 
-async fn render_page(
+fn render_page<'a>(
     id: ShowtimeId,
     mut visit: Visit,
-    query: &Query,
-    refused: Option<RejectedForm<'_>>,
+    query: &'a Query,
+    refused: Option<RejectedForm<'a>>,
     notice: Option<Notice>,
-) -> Result<Response, Problem> {
-    let app = Arc::clone(&visit.app);
-    let showtime = app.ctx.cache.showtime(id).await?;
-    visit.current_showtime = Some(id);
-    let cached_event = load_event(&app, &showtime).await;
-    let show = view_models::show(&showtime, cached_event.as_deref());
-    let status = showtime.status().await;
-    visit.add_showtime_info(&showtime, cached_event.as_deref());
-    if showtime.terms().cancellation.is_some() {
-        visit.track_queue(id, false);
-        let status = if refused.is_some() { StatusCode::CONFLICT } else { StatusCode::OK };
-        return visit.render(status, &View::Canceled(show), FrameSettings::default()).await;
-    }
-    let seen = async {
-        let status = status?;
-        let standing = match visit.caller {
-            Some(caller) => app.queue.get_buyer_state(caller, &showtime, &status, visit.index_min(id.group())).await?,
-            None => Arc::default(),
-        };
-        if status.stale_age().is_some() && standing.ticket.is_some() {
-            // A queued visitor gets the page that says that their position is safe.
-            return Err(Problem::new(Code::Unavailable, "the queue is unavailable"));
+) -> BoxFuture<'a, Result<Response, Problem>> {
+    Box::pin(async move {
+        let app = Arc::clone(&visit.app);
+        let showtime = app.ctx.cache.showtime(id).await?;
+        visit.current_showtime = Some(id);
+        let cached_event = load_event(&app, &showtime).await;
+        let show = view_models::show(&showtime, cached_event.as_deref());
+        let status = showtime.status().await;
+        visit.add_showtime_info(&showtime, cached_event.as_deref());
+        if showtime.terms().cancellation.is_some() {
+            visit.track_queue(id, false);
+            let status = if refused.is_some() { StatusCode::CONFLICT } else { StatusCode::OK };
+            return visit.render(status, &View::Canceled(show), FrameSettings::default()).await;
         }
-        let channel = app.inventory.channel_from_cookie(id, visit.code_for(id)).await?;
-        let opened = match &channel {
-            Some(channel) => app.inventory.list_channel_seats(id, channel).await?,
-            None => Vec::new(),
-        };
-        let mut bypasses_queue = !opened.is_empty() && available_count(&status.view) == 0;
-        if bypasses_queue {
-            showtime.read_terms(Consistency::AppliedMin(0)).await?;
-            bypasses_queue = showtime.terms().lets_codes_pass;
-        }
-        Ok((status, standing, channel, opened, bypasses_queue))
-    };
-    let (status, standing, channel, opened, bypasses_queue) = match seen.await {
-        Ok(seen) => seen,
-        Err(problem) if is_transient(&problem) => return queue::render_unavailable(visit, &showtime, show).await,
-        Err(problem) => return Err(problem),
-    };
-    let context = ShowtimeContext {
-        showtime,
-        status,
-        cached_event,
-        show,
-        standing,
-        channel,
-        channel_seats: opened,
-        bypasses_queue,
-        now: app.ctx.clock.now(),
-    };
-
-    // The submitted checkout form, if any, and the hold that it showed.
-    let of_checkout = refused.as_ref().and_then(|refused| Some((refused.form, refused.form.parsed::<HoldId>("hold")?)));
-    let is_due = |order: &&OrderView| match of_checkout {
-        Some((_, hold)) => order.hold == hold,
-        None => refused.is_none() && order.state == OrderState::PendingPayment,
-    };
-    // Do not redirect to an order that awaits a bank transfer: that takes days, and the buyer may want more seats
-    // meanwhile.
-    if let Some(order) = context.standing.orders.iter().rev().find(is_due)
-        && (of_checkout.is_some() || !app.bank_transfers.is_awaiting_transfer(order.order).await)
-    {
-        return visit.redirect(&order_path(order.order), None, None);
-    }
-    visit.track_queue(id, queue_banner::is_in_progress(&context.standing));
-    let held = context.current_hold();
-    if let Some(hold) = held {
-        context.showtime.ensure_prices(hold.hold, &hold.places, hold.total).await;
-    }
-    let lapsed = match of_checkout {
-        Some((form, _)) if held.is_none() && visit.caller.is_some() => expired_hold::view(&visit, &context, form).await,
-        _ => None,
-    };
-    if app.sales.is_only_accessible_left(&context.showtime, &context.status).await {
-        visit.details.only_accessible.push(id.to_string());
-    }
-    let wants_to_pay = query.text("pay").is_some() || !context.accepts_holds();
-    let (view, renew_after) = match (held, lapsed) {
-        (Some(hold), _) if wants_to_pay => {
-            let typed = refused.as_ref().map(|refused| (refused.form, &refused.problem));
-            visit.path = pay_path_of(id);
-            (View::Checkout(checkout::checkout(&mut visit, &context, hold, typed).await), None)
-        }
-        (_, Some((checkout, retake))) => {
-            visit.details.pay.until = of_checkout.and_then(|(form, _)| form.parsed("until")).unwrap_or_default();
-            visit.details.pay.retake = Some(retake);
-            (View::Checkout(checkout), None)
-        }
-        _ if held.is_some() || context.can_choose_seats() => {
-            let form = refused.as_ref().map(|refused| refused.form);
-            let ticket = context.standing.ticket.as_ref();
-            visit.details.session.ticket =
-                ticket.map(|ticket| TicketId { showtime: id, number: ticket.number }.to_string());
-            visit.details.session.extension_seconds = context.status.view.sale.admission.session_ttl.0 / 1_000;
-            (View::Seats(seats::view(&app, &context, held, query, form).await?), None)
-        }
-        _ => {
-            let (view, renew_after) = queue::view(&app, &context, visit.caller).await?;
-            visit.details.queue = queue::details(&context);
-            // The replaced sale was never used, so redirect without an explanation. Its URL may still appear in
-            // announcements.
-            let moved_to =
-                visit.details.queue.new_sale.clone().filter(|path| path != "/" && is_unused(&context.status.view));
-            if let Some(path) = moved_to {
-                return visit.redirect(&path, None, None);
+        let seen = async {
+            let status = status?;
+            let standing = match visit.caller {
+                Some(caller) => {
+                    app.queue.get_buyer_state(caller, &showtime, &status, visit.index_min(id.group())).await?
+                }
+                None => Arc::default(),
+            };
+            if status.stale_age().is_some() && standing.ticket.is_some() {
+                // A queued visitor gets the page that says that their position is safe.
+                return Err(Problem::new(Code::Unavailable, "the queue is unavailable"));
             }
-            (View::Line(view), renew_after)
+            let channel = app.inventory.channel_from_cookie(id, visit.code_for(id)).await?;
+            let opened = match &channel {
+                Some(channel) => app.inventory.list_channel_seats(id, channel).await?,
+                None => Vec::new(),
+            };
+            let mut bypasses_queue = !opened.is_empty() && available_count(&status.view) == 0;
+            if bypasses_queue {
+                showtime.read_terms(Consistency::AppliedMin(0)).await?;
+                bypasses_queue = showtime.terms().lets_codes_pass;
+            }
+            Ok((status, standing, channel, opened, bypasses_queue))
+        };
+        let (status, standing, channel, opened, bypasses_queue) = match seen.await {
+            Ok(seen) => seen,
+            Err(problem) if is_transient(&problem) => return queue::render_unavailable(visit, &showtime, show).await,
+            Err(problem) => return Err(problem),
+        };
+        let context = ShowtimeContext {
+            showtime,
+            status,
+            cached_event,
+            show,
+            standing,
+            channel,
+            channel_seats: opened,
+            bypasses_queue,
+            now: app.ctx.clock.now(),
+        };
+
+        // The submitted checkout form, if any, and the hold that it showed.
+        let of_checkout =
+            refused.as_ref().and_then(|refused| Some((refused.form, refused.form.parsed::<HoldId>("hold")?)));
+        let is_due = |order: &&OrderView| match of_checkout {
+            Some((_, hold)) => order.hold == hold,
+            None => refused.is_none() && order.state == OrderState::PendingPayment,
+        };
+        // Do not redirect to an order that awaits a bank transfer: that takes days, and the buyer may want more seats
+        // meanwhile.
+        if let Some(order) = context.standing.orders.iter().rev().find(is_due)
+            && (of_checkout.is_some() || !app.bank_transfers.is_awaiting_transfer(order.order).await)
+        {
+            return visit.redirect(&order_path(order.order), None, None);
         }
-    };
-    let is_new =
-        context.standing.ticket.is_none() && context.standing.holds.is_empty() && context.standing.orders.is_empty();
-    if is_new && context.status.stale_age().is_none() && context.status.view.state != QueueState::Closed {
-        Box::pin(visit.add_entry_requirements(id)).await;
-    }
-    visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
-    visit.details.seats = seats::details(&app, &context, &view, query).await?;
-    let status = refused.as_ref().map_or(StatusCode::OK, |refused| refused.problem.status());
-    let notice = notice.or_else(|| {
-        refused.as_ref().and_then(|RejectedForm { problem, .. }| match &view {
-            View::Checkout(checkout) => checkout::form_level_notice(&checkout.pay, problem),
-            _ => error_notice(problem),
-        })
-    });
-    let notice = match held {
-        Some(hold) if of_checkout.is_some_and(|(_, shown)| shown != hold.hold) => Some(Notice::HoldChanged),
-        Some(_) => notice,
-        None => no_hold_notice(&mut visit, &context, query, of_checkout.map(|(form, _)| form), notice),
-    };
-    let as_of = stale_notice(&context.status, context.now, context.show.starts_at.zone.as_deref());
-    let renew_after = if as_of.is_some() { renew_after.or(Some(STALE_REFRESH_SECS)) } else { renew_after };
-    let notice = notice.or(as_of);
-    visit.render(status, &view, FrameSettings { heading: None, refresh_secs: renew_after, notice }).await
+        visit.track_queue(id, queue_banner::is_in_progress(&context.standing));
+        let held = context.current_hold();
+        if let Some(hold) = held {
+            context.showtime.ensure_prices(hold.hold, &hold.places, hold.total).await;
+        }
+        let lapsed = match of_checkout {
+            Some((form, _)) if held.is_none() && visit.caller.is_some() => {
+                expired_hold::view(&visit, &context, form).await
+            }
+            _ => None,
+        };
+        if app.sales.is_only_accessible_left(&context.showtime, &context.status).await {
+            visit.details.only_accessible.push(id.to_string());
+        }
+        let wants_to_pay = query.text("pay").is_some() || !context.accepts_holds();
+        let (view, renew_after) = match (held, lapsed) {
+            (Some(hold), _) if wants_to_pay => {
+                let typed = refused.as_ref().map(|refused| (refused.form, &refused.problem));
+                visit.path = pay_path_of(id);
+                (View::Checkout(checkout::checkout(&mut visit, &context, hold, typed).await), None)
+            }
+            (_, Some((checkout, retake))) => {
+                visit.details.pay.until = of_checkout.and_then(|(form, _)| form.parsed("until")).unwrap_or_default();
+                visit.details.pay.retake = Some(retake);
+                (View::Checkout(checkout), None)
+            }
+            _ if held.is_some() || context.can_choose_seats() => {
+                let form = refused.as_ref().map(|refused| refused.form);
+                let ticket = context.standing.ticket.as_ref();
+                visit.details.session.ticket =
+                    ticket.map(|ticket| TicketId { showtime: id, number: ticket.number }.to_string());
+                visit.details.session.extension_seconds = context.status.view.sale.admission.session_ttl.0 / 1_000;
+                (View::Seats(seats::view(&app, &context, held, query, form).await?), None)
+            }
+            _ => {
+                let (view, renew_after) = queue::view(&app, &context, visit.caller).await?;
+                visit.details.queue = queue::details(&context);
+                // The replaced sale was never used, so redirect without an explanation. Its URL may still appear in
+                // announcements.
+                let moved_to =
+                    visit.details.queue.new_sale.clone().filter(|path| path != "/" && is_unused(&context.status.view));
+                if let Some(path) = moved_to {
+                    return visit.redirect(&path, None, None);
+                }
+                (View::Line(view), renew_after)
+            }
+        };
+        let is_new = context.standing.ticket.is_none()
+            && context.standing.holds.is_empty()
+            && context.standing.orders.is_empty();
+        if is_new && context.status.stale_age().is_none() && context.status.view.state != QueueState::Closed {
+            visit.add_entry_requirements(id).boxed().await;
+        }
+        visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
+        visit.details.seats = seats::details(&app, &context, &view, query).await?;
+        let status = refused.as_ref().map_or(StatusCode::OK, |refused| refused.problem.status());
+        let notice = notice.or_else(|| {
+            refused.as_ref().and_then(|RejectedForm { problem, .. }| match &view {
+                View::Checkout(checkout) => checkout::form_level_notice(&checkout.pay, problem),
+                _ => error_notice(problem),
+            })
+        });
+        let notice = match held {
+            Some(hold) if of_checkout.is_some_and(|(_, shown)| shown != hold.hold) => Some(Notice::HoldChanged),
+            Some(_) => notice,
+            None => no_hold_notice(&mut visit, &context, query, of_checkout.map(|(form, _)| form), notice),
+        };
+        let as_of = stale_notice(&context.status, context.now, context.show.starts_at.zone.as_deref());
+        let renew_after = if as_of.is_some() { renew_after.or(Some(STALE_REFRESH_SECS)) } else { renew_after };
+        let notice = notice.or(as_of);
+        visit.render(status, &view, FrameSettings { heading: None, refresh_secs: renew_after, notice }).await
+    })
 }
 
 /// The message for a visitor without a hold: why the hold ended if they came to pay, or that they already have tickets.

@@ -9,6 +9,7 @@ use crate::http::problem::Problem;
 use crate::http::session::cookie;
 use crate::services::{quantity, refundable_amount};
 use axum::response::Response;
+use futures::FutureExt;
 use futures::future::join_all;
 use http::{HeaderMap, StatusCode};
 use std::collections::BTreeSet;
@@ -37,7 +38,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
     };
     if let Some(caller) = visit.caller.filter(|caller| caller.session().is_ok()) {
         // The rest of the list is shown even if the account's group is unavailable.
-        let (found, has_all) = Box::pin(app.accounts.list_orders_by_email(caller)).await.unwrap_or_default();
+        let (found, has_all) = app.accounts.list_orders_by_email(caller).boxed().await.unwrap_or_default();
         is_complete &= has_all;
         for (order, code) in found.into_iter().map(|found| (found.order, found.code)) {
             if let Some(code) = code.filter(|_| holdings.orders.iter().all(|own| own.order != order.order)) {

@@ -14,6 +14,7 @@ use crate::services::AppState;
 use crate::tokens::Caller;
 use axum::extract::{FromRequestParts, RawPathParams};
 use axum::response::{IntoResponse, Response};
+use futures::future::BoxFuture;
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use std::collections::BTreeMap;
@@ -252,59 +253,63 @@ impl Visit {
     }
 
     /// Renders a page.
-    pub(super) async fn render(
+    pub(super) fn render(
         mut self,
         status: StatusCode,
         view: &View,
         settings: FrameSettings,
-    ) -> Result<Response, Problem> {
-        let key = self.key.take().unwrap_or_else(|| hex(&self.app.ctx.ids.draw().to_be_bytes()));
-        let site = self.app.ctx.site();
-        if self.confirmation.is_some() {
-            // A flash message is shown only once.
-            self.cookies.push(session::set_cookie("said", "", 0, &site)?);
-        }
-        if is_for_buyers(view) || matches!(view, View::People(_)) && self.staff_caller.is_none() {
-            self.load_queue_banner().await?;
-        }
-        if let Some(caller) = self.staff_caller.filter(|caller| caller.session().is_ok()) {
-            self.details.member = Some(Box::pin(staff_member_view(&self.app, caller)).await);
-        }
-        let mut frame = Frame::new(self.language, self.path, key);
-        frame.house = settings.heading;
-        frame.renew_after = settings.refresh_secs;
-        frame.notice = settings.notice.or(self.confirmation.map(Notice::from));
-        frame.still = self.is_refresh_disabled;
-        let page = match view {
-            // Render on the blocking pool: ten thousand rows would delay other requests.
-            View::GuestList(_) => {
-                let view = view.clone();
-                let render = move || vestibule_web::render_page(&view, &frame, &self.details).map(PageBody::Private);
-                self.app.ctx.file_pool.run(render).await?
+    ) -> BoxFuture<'_, Result<Response, Problem>> {
+        Box::pin(async move {
+            let key = self.key.take().unwrap_or_else(|| hex(&self.app.ctx.ids.draw().to_be_bytes()));
+            let site = self.app.ctx.site();
+            if self.confirmation.is_some() {
+                // A flash message is shown only once.
+                self.cookies.push(session::set_cookie("said", "", 0, &site)?);
             }
-            view => self.app.pages.render(view, frame, &self.details),
-        };
-        // Among private pages, only seat selection is large enough to compress. Some of the others contain secrets,
-        // which the compressed length could reveal (BREACH).
-        let (body, takes_gzip) = match page.map_err(Problem::internal)? {
-            PageBody::Public(body) => (body, self.takes_gzip),
-            PageBody::Private(page) => (SharedBody::new(page), self.takes_gzip && matches!(view, View::Seats(_))),
-        };
-        let gzip = body.gzip_for(takes_gzip, &self.app.ctx.blocking_pool).await?;
-        let is_gzip = gzip.is_some();
-        let mut response = html(status, gzip.unwrap_or_else(|| body.plain().clone()), site.is_https());
-        if is_gzip {
-            response.headers_mut().insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
-        }
-        if status == StatusCode::UNPROCESSABLE_ENTITY {
-            // Lets the back button show the rejected form again without a resubmission prompt.
-            response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("private, no-cache"));
-        }
-        if status == StatusCode::SERVICE_UNAVAILABLE {
-            let retry_after = settings.refresh_secs.unwrap_or_else(|| RETRY_SECS + self.app.retry_after.next_secs());
-            response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from(retry_after));
-        }
-        Ok(with_cookies(response, self.cookies, self.clears_storage))
+            if is_for_buyers(view) || matches!(view, View::People(_)) && self.staff_caller.is_none() {
+                self.load_queue_banner().await?;
+            }
+            if let Some(caller) = self.staff_caller.filter(|caller| caller.session().is_ok()) {
+                self.details.member = Some(staff_member_view(&self.app, caller).await);
+            }
+            let mut frame = Frame::new(self.language, self.path, key);
+            frame.house = settings.heading;
+            frame.renew_after = settings.refresh_secs;
+            frame.notice = settings.notice.or(self.confirmation.map(Notice::from));
+            frame.still = self.is_refresh_disabled;
+            let page = match view {
+                // Render on the blocking pool: ten thousand rows would delay other requests.
+                View::GuestList(_) => {
+                    let view = view.clone();
+                    let render =
+                        move || vestibule_web::render_page(&view, &frame, &self.details).map(PageBody::Private);
+                    self.app.ctx.file_pool.run(render).await?
+                }
+                view => self.app.pages.render(view, frame, &self.details),
+            };
+            // Among private pages, only seat selection is large enough to compress. Some of the others contain secrets,
+            // which the compressed length could reveal (BREACH).
+            let (body, takes_gzip) = match page.map_err(Problem::internal)? {
+                PageBody::Public(body) => (body, self.takes_gzip),
+                PageBody::Private(page) => (SharedBody::new(page), self.takes_gzip && matches!(view, View::Seats(_))),
+            };
+            let gzip = body.gzip_for(takes_gzip, &self.app.ctx.blocking_pool).await?;
+            let is_gzip = gzip.is_some();
+            let mut response = html(status, gzip.unwrap_or_else(|| body.plain().clone()), site.is_https());
+            if is_gzip {
+                response.headers_mut().insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
+            }
+            if status == StatusCode::UNPROCESSABLE_ENTITY {
+                // Lets the back button show the rejected form again without a resubmission prompt.
+                response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("private, no-cache"));
+            }
+            if status == StatusCode::SERVICE_UNAVAILABLE {
+                let retry_after =
+                    settings.refresh_secs.unwrap_or_else(|| RETRY_SECS + self.app.retry_after.next_secs());
+                response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from(retry_after));
+            }
+            Ok(with_cookies(response, self.cookies, self.clears_storage))
+        })
     }
 
     /// Renders only the queue status banner.

@@ -1,5 +1,6 @@
 //! An LRU cache with a TTL and single-flight loading: concurrent requests for one key share one fetch.
 
+use futures::future::BoxFuture;
 use lru::LruCache;
 use parking_lot::Mutex;
 use std::hash::Hash;
@@ -34,7 +35,7 @@ impl<K: Hash + Eq, T: Clone> Cache<K, T> {
     }
 
     /// Returns the value, refetching it if it has expired. Serves a stale value while the cluster is unavailable.
-    pub(crate) async fn get(&self, key: K, read: impl Future<Output = Result<T, CallError>>) -> Result<T, CallError> {
+    pub(crate) async fn get(&self, key: K, read: BoxFuture<'_, Result<T, CallError>>) -> Result<T, CallError> {
         let slot = Arc::clone(self.slots.lock().get_or_insert(key, Slot::default));
         let asked_at = Instant::now();
         let mut last = slot.lock().await;

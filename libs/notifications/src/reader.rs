@@ -88,7 +88,7 @@ impl CachedReader {
                 _ => Err(missing(id)),
             }
         };
-        self.owners.get(id, read).await
+        self.owners.get(id, Box::pin(read)).await
     }
 
     /// The seats of a showtime.
@@ -102,7 +102,7 @@ impl CachedReader {
                 _ => Err(missing(id)),
             }
         };
-        self.seat_maps.get(id, read).await
+        self.seat_maps.get(id, Box::pin(read)).await
     }
 
     /// Returns an organisation's settings, up to a second stale, or more while the directory is unavailable.
@@ -115,7 +115,7 @@ impl CachedReader {
             let settings = self.cluster.settings(id).await?;
             Ok(Arc::new(OrganisationSettings::new(id, record.name, profile.unwrap_or_default(), &settings)))
         };
-        self.organisations.get(id, read).await
+        self.organisations.get(id, Box::pin(read)).await
     }
 
     /// Returns an organisation's current settings, bypassing the cache.
@@ -144,7 +144,7 @@ impl CachedReader {
                 venue,
             }))
         };
-        self.showtimes.get(id, read).await
+        self.showtimes.get(id, Box::pin(read)).await
     }
 
     /// Invalidates a cached showtime. Call this after a rescheduling, cancellation or price change.
@@ -159,7 +159,7 @@ impl CachedReader {
                 self.cluster.messages(id).await?.into_iter().nth(index as usize).ok_or_else(|| missing("a message"))?;
             Ok(Arc::new(EmailTemplate { subject: found.subject, text: found.text }))
         };
-        self.messages.get((id, index), read).await
+        self.messages.get((id, index), Box::pin(read)).await
     }
 
     pub(crate) async fn keys(&self) -> Result<Arc<(PassKeys, LinkKey)>, CallError> {
@@ -172,6 +172,6 @@ impl CachedReader {
             ComposeError::Cluster(error) => error,
             ComposeError::Unmade(why) => CallError::Bug(why),
         };
-        self.keys.get((), async { read.await.map_err(as_call) }).await
+        self.keys.get((), Box::pin(async { read.await.map_err(as_call) })).await
     }
 }

@@ -9,6 +9,7 @@ use crate::pages::visit::{FrameSettings, Visit};
 use crate::services::{AppState, Assertion, IssuedSession, SignInContext};
 use crate::tokens::Caller;
 use axum::response::Response;
+use futures::future::BoxFuture;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
 use vestibule_engine::{AuthLevel, GroupId};
@@ -202,27 +203,29 @@ impl Visit {
     }
 
     /// Renders an identity page with this status. Its links carry `next`.
-    pub(super) async fn render_identity_page_with(
+    pub(super) fn render_identity_page_with(
         mut self,
         status: StatusCode,
         topic: Topic,
         forms: Forms,
         next: Option<&str>,
-    ) -> PageResult {
-        let mut settings = FrameSettings::default();
-        let organisation = self.staff_caller.and_then(|caller| caller.organiser().ok()?.organisation().ok());
-        if let Some(organisation) = organisation {
-            settings.heading = self.app.ctx.organisation_name(organisation).await;
-        }
-        if matches!(
-            topic,
-            Topic::Step { step: "mailed" } | Topic::Account(_) | Topic::Team { .. } | Topic::Organisations { .. }
-        ) {
-            // Relays serve all groups, so checking any one group is enough.
-            self.details.channels = self.app.notifications.cached_relay_capabilities(GroupId(1)).await;
-        }
-        let onward = next.map(|next| with_next_param("", next)).unwrap_or_default();
-        self.render(status, &View::People(IdentityPage { topic, forms, onward }), settings).await
+    ) -> BoxFuture<'_, PageResult> {
+        Box::pin(async move {
+            let mut settings = FrameSettings::default();
+            let organisation = self.staff_caller.and_then(|caller| caller.organiser().ok()?.organisation().ok());
+            if let Some(organisation) = organisation {
+                settings.heading = self.app.ctx.organisation_name(organisation).await;
+            }
+            if matches!(
+                topic,
+                Topic::Step { step: "mailed" } | Topic::Account(_) | Topic::Team { .. } | Topic::Organisations { .. }
+            ) {
+                // Relays serve all groups, so checking any one group is enough.
+                self.details.channels = self.app.notifications.cached_relay_capabilities(GroupId(1)).await;
+            }
+            let onward = next.map(|next| with_next_param("", next)).unwrap_or_default();
+            self.render(status, &View::People(IdentityPage { topic, forms, onward }), settings).await
+        })
     }
 
     /// Renders a page of one step.

@@ -16,6 +16,7 @@ use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::services::{OrderWithShowtime, RefundSelection, format_places, refundable_amount};
 use crate::tokens::Caller;
 use axum::response::Response;
+use futures::future::BoxFuture;
 use http::StatusCode;
 use vestibule_api::Code;
 use vestibule_engine::{
@@ -212,102 +213,109 @@ fn redirect_to_order(visit: Visit, id: OrderId, written: OrderDone, index: u64) 
     visit.redirect(&format!("{}?did={}", path_of(id), written.as_str()), Some((id.group(), index)), None)
 }
 
-pub(super) async fn render_order(
+pub(super) fn render_order(
     id: OrderId,
     caller: Caller,
     mut visit: Visit,
     extras: Extras<'_>,
-) -> Result<Response, Problem> {
-    let app = visit.app.clone();
-    visit.path = path_of(id);
-    let (here, refunded) = with_retry(|| app.ctx.get_organisation_order(caller, id)).await?;
-    let found = with_retry(|| app.bank_transfers.get_order_payment_status(&here, false)).await?;
-    let OrderWithShowtime { order, name, showtime } = here;
-    let cached_event = load_event(&app, &showtime).await;
-    let show = show(&showtime, cached_event.as_deref());
-    let zone = show.starts_at.zone.clone();
-    let at = |at: Timestamp| moment(at, zone.as_deref());
-    let returned = format_places(&refunded, &showtime.layout);
-    let mut history = order_history(&order, returned, &at);
-    // A partial payment counts as a refund due until the rest arrives, so hide that entry.
-    history.retain(|happened| found.transfer.is_none() || !matches!(happened.what, OrderHistoryEvent::Due { .. }));
-    let is_unbooked = extras.rejected_booking.is_some();
-    visit.details.organiser.order.finances =
-        Some(transactions_view(&found, zone.as_deref(), extras.rejected_booking, extras.booked));
-    if let Some(place) = app.back_office.buyer_queue_position(&order).await {
-        history.insert(0, OrderHistoryEntry { what: OrderHistoryEvent::CameIn { place }, at: None });
-    }
-    let link =
-        extras.link.map(|link| TicketLink { ends_at: at(Timestamp(link.ends_at.millis.unsigned_abs())), ..link });
-    let error = |field: &str, typed: &str| match typed {
-        "" => FieldProblem::Missing,
-        typed if field == "email" && !typed.contains('@') => FieldProblem::NoAt,
-        typed if field == "name" && typed.len() > BUYER_LEN_MAX => FieldProblem::TooLong,
-        _ => FieldProblem::Wrong,
-    };
-    let wrong = extras.refused.as_ref().and_then(|problem| problem.member("field")?.as_str()).unwrap_or_default();
-    let (email, called) = extras.typed.unwrap_or_else(|| (order.email.clone(), name.clone().unwrap_or_default()));
-    let field =
-        |field: &str, value: String| FormField { problem: (wrong == field).then(|| error(field, &value)), value };
-    let (email, called) = (field("email", email), field("name", called));
-    let is_beside = email.problem.is_some() || called.problem.is_some();
-    let is_gone = |problem: &Problem| {
-        let has_refund = order.refunded.amount + order.refund_due.amount > 0 || refunded != Places::default();
-        has_refund && matches!(problem.code(), Code::NotInOrder | Code::WrongOrderState | Code::MoreThanDue)
-    };
-    visit.details.organiser.order.is_refunded_before =
-        extras.is_outdated || extras.refused.as_ref().is_some_and(is_gone);
-    let notes = with_retry(|| app.back_office.list_order_notes(&order)).await?;
-    (visit.details.organiser.order.bounce, visit.details.channels) =
-        (last_bounce(&notes, &order.email), app.notifications.cached_relay_capabilities(id.group()).await);
-    visit.details.organiser.order.notes = notes.into_iter().filter_map(|note| note_view(note, &history, &at)).collect();
-    let is_beside = is_beside || visit.details.organiser.order.is_refunded_before;
-    let notice = extras.refused.as_ref().filter(|_| !is_beside).and_then(error_notice);
-    visit.details.form.version = field_fingerprints(&fields(&order.email, name.as_deref()));
-    visit.details.form.conflicts = extras.conflicts;
-    // The page must work while the directory, which stores the audit log, is unavailable.
-    let audit_entries =
-        app.organisations.list_audit_entries(showtime.info.organisation, None, Some(id.to_string()), AUDIT_ENTRIES_MAX);
-    if let Ok(Ok(audit_entries)) = tokio::time::timeout(AUDIT_ENTRIES_TIMEOUT, audit_entries).await {
-        visit.details.organiser.order.audit_entries = audit_entries
-            .into_iter()
-            .rev()
-            .map(|(_, audit_entry)| audit_log::row(audit_entry, zone.as_deref()))
-            .collect();
-    }
-    visit.details.ticket.number = order_number(id);
-    if order.state == OrderState::Completed {
-        let code = with_retry(|| app.checkout.get_ticket_link_code(caller, id)).await?;
-        visit.details.ticket.link = Some((app.ctx.site().url(&short_link(&code)), code));
-    }
-    let view = OrganiserOrder {
-        order: id.to_string(),
-        email,
-        address: order.email.clone(),
-        name,
-        called,
-        standing: order_status_view(&order),
-        total: money(order.total),
-        items: items(&order.places, Some(order.hold), &showtime),
-        left: offered_refund(&order).map(money),
-        history,
-        link,
-        done: extras.done,
-        show,
-    };
-    let status = match &extras.refused {
-        Some(problem) => problem.status(),
-        None if visit.details.form.conflicts.is_some() => StatusCode::PRECONDITION_FAILED,
-        None if is_unbooked && extras.booked.is_none() => StatusCode::UNPROCESSABLE_ENTITY,
-        None if extras.is_outdated || is_unbooked => StatusCode::CONFLICT,
-        None => StatusCode::OK,
-    };
-    let settings = FrameSettings {
-        heading: app.ctx.organisation_name(showtime.info.organisation).await,
-        notice,
-        ..FrameSettings::default()
-    };
-    visit.render(status, &View::HouseOrder(view), settings).await
+) -> BoxFuture<'_, Result<Response, Problem>> {
+    Box::pin(async move {
+        let app = visit.app.clone();
+        visit.path = path_of(id);
+        let (here, refunded) = with_retry(|| app.ctx.get_organisation_order(caller, id)).await?;
+        let found = with_retry(|| app.bank_transfers.get_order_payment_status(&here, false)).await?;
+        let OrderWithShowtime { order, name, showtime } = here;
+        let cached_event = load_event(&app, &showtime).await;
+        let show = show(&showtime, cached_event.as_deref());
+        let zone = show.starts_at.zone.clone();
+        let at = |at: Timestamp| moment(at, zone.as_deref());
+        let returned = format_places(&refunded, &showtime.layout);
+        let mut history = order_history(&order, returned, &at);
+        // A partial payment counts as a refund due until the rest arrives, so hide that entry.
+        history.retain(|happened| found.transfer.is_none() || !matches!(happened.what, OrderHistoryEvent::Due { .. }));
+        let is_unbooked = extras.rejected_booking.is_some();
+        visit.details.organiser.order.finances =
+            Some(transactions_view(&found, zone.as_deref(), extras.rejected_booking, extras.booked));
+        if let Some(place) = app.back_office.buyer_queue_position(&order).await {
+            history.insert(0, OrderHistoryEntry { what: OrderHistoryEvent::CameIn { place }, at: None });
+        }
+        let link =
+            extras.link.map(|link| TicketLink { ends_at: at(Timestamp(link.ends_at.millis.unsigned_abs())), ..link });
+        let error = |field: &str, typed: &str| match typed {
+            "" => FieldProblem::Missing,
+            typed if field == "email" && !typed.contains('@') => FieldProblem::NoAt,
+            typed if field == "name" && typed.len() > BUYER_LEN_MAX => FieldProblem::TooLong,
+            _ => FieldProblem::Wrong,
+        };
+        let wrong = extras.refused.as_ref().and_then(|problem| problem.member("field")?.as_str()).unwrap_or_default();
+        let (email, called) = extras.typed.unwrap_or_else(|| (order.email.clone(), name.clone().unwrap_or_default()));
+        let field =
+            |field: &str, value: String| FormField { problem: (wrong == field).then(|| error(field, &value)), value };
+        let (email, called) = (field("email", email), field("name", called));
+        let is_beside = email.problem.is_some() || called.problem.is_some();
+        let is_gone = |problem: &Problem| {
+            let has_refund = order.refunded.amount + order.refund_due.amount > 0 || refunded != Places::default();
+            has_refund && matches!(problem.code(), Code::NotInOrder | Code::WrongOrderState | Code::MoreThanDue)
+        };
+        visit.details.organiser.order.is_refunded_before =
+            extras.is_outdated || extras.refused.as_ref().is_some_and(is_gone);
+        let notes = with_retry(|| app.back_office.list_order_notes(&order)).await?;
+        (visit.details.organiser.order.bounce, visit.details.channels) =
+            (last_bounce(&notes, &order.email), app.notifications.cached_relay_capabilities(id.group()).await);
+        visit.details.organiser.order.notes =
+            notes.into_iter().filter_map(|note| note_view(note, &history, &at)).collect();
+        let is_beside = is_beside || visit.details.organiser.order.is_refunded_before;
+        let notice = extras.refused.as_ref().filter(|_| !is_beside).and_then(error_notice);
+        visit.details.form.version = field_fingerprints(&fields(&order.email, name.as_deref()));
+        visit.details.form.conflicts = extras.conflicts;
+        // The page must work while the directory, which stores the audit log, is unavailable.
+        let audit_entries = app.organisations.list_audit_entries(
+            showtime.info.organisation,
+            None,
+            Some(id.to_string()),
+            AUDIT_ENTRIES_MAX,
+        );
+        if let Ok(Ok(audit_entries)) = tokio::time::timeout(AUDIT_ENTRIES_TIMEOUT, audit_entries).await {
+            visit.details.organiser.order.audit_entries = audit_entries
+                .into_iter()
+                .rev()
+                .map(|(_, audit_entry)| audit_log::row(audit_entry, zone.as_deref()))
+                .collect();
+        }
+        visit.details.ticket.number = order_number(id);
+        if order.state == OrderState::Completed {
+            let code = with_retry(|| app.checkout.get_ticket_link_code(caller, id)).await?;
+            visit.details.ticket.link = Some((app.ctx.site().url(&short_link(&code)), code));
+        }
+        let view = OrganiserOrder {
+            order: id.to_string(),
+            email,
+            address: order.email.clone(),
+            name,
+            called,
+            standing: order_status_view(&order),
+            total: money(order.total),
+            items: items(&order.places, Some(order.hold), &showtime),
+            left: offered_refund(&order).map(money),
+            history,
+            link,
+            done: extras.done,
+            show,
+        };
+        let status = match &extras.refused {
+            Some(problem) => problem.status(),
+            None if visit.details.form.conflicts.is_some() => StatusCode::PRECONDITION_FAILED,
+            None if is_unbooked && extras.booked.is_none() => StatusCode::UNPROCESSABLE_ENTITY,
+            None if extras.is_outdated || is_unbooked => StatusCode::CONFLICT,
+            None => StatusCode::OK,
+        };
+        let settings = FrameSettings {
+            heading: app.ctx.organisation_name(showtime.info.organisation).await,
+            notice,
+            ..FrameSettings::default()
+        };
+        visit.render(status, &View::HouseOrder(view), settings).await
+    })
 }
 
 /// The refundable amount; `None` if the order is unpaid or has no places left.

@@ -18,6 +18,7 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::inventory::channels::Channel;
 use crate::services::inventory::seat_request::SeatRequest;
 use crate::tokens::{Caller, Grant};
+use futures::FutureExt;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
@@ -78,7 +79,7 @@ impl CheckoutService {
         let again = caller.has_credentials().then(|| command.clone());
         let mut applied = self.ctx.cluster.shard(id.group(), key.request_id(&*self.ctx.ids, user), command).await?;
         if let Some(command) = again.filter(|_| applied.result == Err(vestibule_engine::Denial::NotEligible.into())) {
-            Box::pin(self.queue.pass_gate(caller, id, Default::default())).await?;
+            self.queue.pass_gate(caller, id, Default::default()).boxed().await?;
             applied = self
                 .ctx
                 .cluster

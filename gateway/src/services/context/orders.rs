@@ -4,6 +4,7 @@ use super::service::Context;
 use crate::cache::Showtime;
 use crate::common::error::{ServiceError, no_such_order};
 use crate::tokens::Caller;
+use futures::future::BoxFuture;
 use futures::stream::{self, StreamExt};
 use std::sync::Arc;
 use vestibule_engine::{BoughtView, BuyerHoldings, GroupId, OrderId, OrderView, Outcome, Places};
@@ -27,14 +28,16 @@ impl OrderWithShowtime {
 const GROUP_CONCURRENCY: usize = 16;
 
 impl Context {
-    pub(in crate::services) async fn with_showtime(
+    pub(in crate::services) fn with_showtime(
         &self,
         order: Box<OrderView>,
         name: Option<String>,
-    ) -> Result<OrderWithShowtime, ServiceError> {
-        let showtime = self.cache.showtime(order.showtime).await?;
-        showtime.ensure_prices(order.hold, &order.places, order.total).await;
-        Ok(OrderWithShowtime { order, name, showtime })
+    ) -> BoxFuture<'_, Result<OrderWithShowtime, ServiceError>> {
+        Box::pin(async move {
+            let showtime = self.cache.showtime(order.showtime).await?;
+            showtime.ensure_prices(order.hold, &order.places, order.total).await;
+            Ok(OrderWithShowtime { order, name, showtime })
+        })
     }
 
     /// An order with its refunded seats and standing places.
@@ -89,9 +92,11 @@ impl Context {
         Ok((all, is_complete))
     }
 
-    pub(in crate::services) async fn find_order(&self, id: OrderId) -> Result<Box<BoughtView>, ServiceError> {
-        self.cache.check_group(id.group(), no_such_order).await?;
-        self.cluster.bought(id).await?.ok_or_else(no_such_order)
+    pub(in crate::services) fn find_order(&self, id: OrderId) -> BoxFuture<'_, Result<Box<BoughtView>, ServiceError>> {
+        Box::pin(async move {
+            self.cache.check_group(id.group(), no_such_order).await?;
+            self.cluster.bought(id).await?.ok_or_else(no_such_order)
+        })
     }
 }
 

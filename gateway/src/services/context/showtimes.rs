@@ -4,6 +4,7 @@ use super::service::Context;
 use crate::cache::{CachedEvent, DateOptions, EventsFound, Showtime};
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::tokens::{Caller, Organiser};
+use futures::future::BoxFuture;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
@@ -30,8 +31,8 @@ impl Context {
     }
 
     /// A cached event with its showtimes, for pages. See [`EventCache::event`](crate::cache::EventCache::event).
-    pub(crate) async fn cached_event(&self, id: EventId) -> Result<Arc<CachedEvent>, ServiceError> {
-        self.event_cache.event(&self.cluster, id).await
+    pub(crate) fn cached_event(&self, id: EventId) -> BoxFuture<'_, Result<Arc<CachedEvent>, ServiceError>> {
+        Box::pin(async move { self.event_cache.event(&self.cluster, id).await })
     }
 
     /// The sales that a showtime replaced, directly or transitively, oldest first. Their tickets are valid for the same

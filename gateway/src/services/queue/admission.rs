@@ -6,6 +6,7 @@ use crate::common::error::{ServiceError, no_such_showtime, no_such_ticket};
 use crate::common::idempotency::IdempotencyKey;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::{Caller, Grant, PlaceGrant};
+use futures::FutureExt;
 use vestibule_engine::{
     ClaimAdmission, ExtendSession, JoinQueue, LeaveQueue, Millis, Outcome, ShardAnswer, ShardCommand, ShardQuery,
     ShowtimeId, TicketId, TicketState, TicketView, Timestamp,
@@ -32,7 +33,7 @@ impl QueueService {
         }
         self.ctx.cache.check_group(showtime.group(), no_such_showtime).await?;
         let applied = if caller.has_credentials() {
-            Box::pin(self.submit_gate_credentials(caller, showtime, Default::default(), Some(key))).await?
+            self.submit_gate_credentials(caller, showtime, Default::default(), Some(key)).boxed().await?
         } else {
             let command = ShardCommand::JoinQueue(JoinQueue { showtime, user });
             self.ctx.cluster.shard(showtime.group(), key.request_id(&*self.ctx.ids, user), command).await?

@@ -6,6 +6,7 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::common::secret::RawSecret;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use futures::future::BoxFuture;
 use futures::{StreamExt, stream};
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
@@ -52,16 +53,18 @@ pub(in crate::services) fn is_refusal(error: &ServiceError, wanted: impl Into<Re
 
 impl SessionService {
     /// Sends an identity command. These commands are idempotent, so most get a random request id.
-    pub(in crate::services) async fn send_identity_command(
+    pub(in crate::services) fn send_identity_command(
         &self,
         group: GroupId,
         command: PeopleCommand,
-    ) -> Result<Outcome, ServiceError> {
-        // With a new request id, a late retry of a sign-in would revive a session that has ended.
-        let is_sign_in = matches!(command, PeopleCommand::Change(_, AccountChange::SignIn(..)));
-        let request = if is_sign_in { fingerprint(&[&codec::encode(&command)]) } else { self.ctx.ids.draw() };
-        self.ctx.cluster.people(group, RequestId(request), command).await.map_err(|error| {
-            match ServiceError::from(error) {
+    ) -> BoxFuture<'_, Result<Outcome, ServiceError>> {
+        Box::pin(async move {
+            // With a new request id, a late retry of a sign-in would revive a session that has ended.
+            let is_sign_in = matches!(command, PeopleCommand::Change(_, AccountChange::SignIn(..)));
+            let request = if is_sign_in { fingerprint(&[&codec::encode(&command)]) } else { self.ctx.ids.draw() };
+            self.ctx.cluster.people(group, RequestId(request), command).await.map_err(|error| match ServiceError::from(
+                error,
+            ) {
                 ServiceError::Refused { refusal: Refusal::Denied(Denial::TooOften(at)), .. } => {
                     ServiceError::Throttled((at - self.ctx.clock.now()).0.div_ceil(1_000).clamp(1, 3_600) as u32)
                 }
@@ -69,7 +72,7 @@ impl SessionService {
                     ServiceError::Unavailable("the nodes do not have enough memory for more users".into())
                 }
                 service_error => service_error,
-            }
+            })
         })
     }
 
@@ -90,12 +93,17 @@ impl SessionService {
     }
 
     /// Reads an account linearizably. The id may be untrusted input.
-    pub(in crate::services) async fn read_account(&self, user: UserId) -> Result<Option<Box<Account>>, ServiceError> {
-        let groups = self.ctx.cluster.account_groups().await?;
-        if user.home().is_none_or(|home| home.0 > groups) {
-            return Ok(None);
-        }
-        Ok(self.ctx.cluster.account(user, Consistency::Linearizable).await?)
+    pub(in crate::services) fn read_account(
+        &self,
+        user: UserId,
+    ) -> BoxFuture<'_, Result<Option<Box<Account>>, ServiceError>> {
+        Box::pin(async move {
+            let groups = self.ctx.cluster.account_groups().await?;
+            if user.home().is_none_or(|home| home.0 > groups) {
+                return Ok(None);
+            }
+            Ok(self.ctx.cluster.account(user, Consistency::Linearizable).await?)
+        })
     }
 
     /// The group that stores an address. The first call in a cluster permanently fixes the number of account groups.

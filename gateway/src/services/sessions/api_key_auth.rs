@@ -5,6 +5,7 @@ use super::authentication::API_KEY_PREFIX;
 use super::service::{SessionService, TeamSubsetKey};
 use crate::common::error::{ServiceError, TokenError};
 use crate::tokens::{AuthSource, Caller, Grant, Verified};
+use futures::future::BoxFuture;
 use sha2::{Digest, Sha256};
 use std::fmt;
 use vestibule_api::rights::Scopes;
@@ -57,33 +58,36 @@ impl SessionService {
     }
 
     /// Authenticates a caller by an API key's secret.
-    pub(in crate::services) async fn verify_api_key(
-        &self,
-        text: &str,
+    pub(in crate::services) fn verify_api_key<'a>(
+        &'a self,
+        text: &'a str,
         bypass_cache: bool,
-    ) -> Result<Verified, ServiceError> {
-        let [id, ..] = text.strip_prefix(API_KEY_PREFIX).and_then(decode_token::<3>).ok_or(TokenError::Malformed)?;
-        let id = KeyId::from_bits(id);
-        let key = self.get_active_api_key(id, bypass_cache).await?;
-        if key.hash != Sha256::digest(text)[..] {
-            return Err(TokenError::Revoked.into());
-        }
-        let (user, grant) = (
-            UserId(fingerprint(&[id.to_string().as_bytes()])),
-            Grant::Access { role: Role::Staff, organisation: Some(id.0) },
-        );
-        let caller = Caller {
-            via: AuthSource::Key(id.1),
-            scopes: Scopes(key.scopes),
-            ..Caller::without_staff_role(user, grant, false)
-        };
-        Ok(Verified {
-            caller,
-            issued_at: 0,
-            begins_at: 0,
-            expires_at: key.ends_at.0 / 1_000,
-            signed_in_at: None,
-            has_rotated_key: false,
+    ) -> BoxFuture<'a, Result<Verified, ServiceError>> {
+        Box::pin(async move {
+            let [id, ..] =
+                text.strip_prefix(API_KEY_PREFIX).and_then(decode_token::<3>).ok_or(TokenError::Malformed)?;
+            let id = KeyId::from_bits(id);
+            let key = self.get_active_api_key(id, bypass_cache).await?;
+            if key.hash != Sha256::digest(text)[..] {
+                return Err(TokenError::Revoked.into());
+            }
+            let (user, grant) = (
+                UserId(fingerprint(&[id.to_string().as_bytes()])),
+                Grant::Access { role: Role::Staff, organisation: Some(id.0) },
+            );
+            let caller = Caller {
+                via: AuthSource::Key(id.1),
+                scopes: Scopes(key.scopes),
+                ..Caller::without_staff_role(user, grant, false)
+            };
+            Ok(Verified {
+                caller,
+                issued_at: 0,
+                begins_at: 0,
+                expires_at: key.ends_at.0 / 1_000,
+                signed_in_at: None,
+                has_rotated_key: false,
+            })
         })
     }
 

@@ -6,6 +6,7 @@
 use super::service::{CachedSession, SessionService, TeamSubsetKey};
 use crate::common::error::{ServiceError, TokenError};
 use crate::tokens::{AuthSource, Caller, Grant, Staff, Verified};
+use futures::future::BoxFuture;
 use std::sync::Arc;
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_cluster::Consistency;
@@ -37,48 +38,50 @@ impl SessionService {
             false => self.ctx.tokens.verify(token).await?,
         };
         if !verified.caller.is_guest {
-            verified.caller = Box::pin(self.resolve_permissions(verified.caller, is_write)).await?;
+            verified.caller = self.resolve_permissions(verified.caller, is_write).await?;
         }
         Ok(verified)
     }
 
     /// Returns the caller with their current permissions.
-    pub(in crate::services) async fn resolve_permissions(
+    pub(in crate::services) fn resolve_permissions(
         &self,
         caller: Caller,
         is_write: bool,
-    ) -> Result<Caller, ServiceError> {
-        let Grant::Access { organisation, .. } = caller.grant else { return Ok(caller) };
-        let (org, scopes) = match (caller.via, organisation) {
-            (AuthSource::Session(user, id), None) => {
-                return match self.get_active_session(user, id, false).await {
-                    Ok(live) if live.auth_level == AuthLevel::Half => Err(ServiceError::SecondFactor),
-                    Err(error) if !error.is_server_error() => Err(error),
-                    _ => Ok(caller),
-                };
-            }
-            (AuthSource::Session(user, id), Some(org)) => {
-                let (live, team) = (
-                    self.get_active_session(user, id, is_write).await?,
-                    self.get_team_subset(TeamSubsetKey::member(org, user), is_write).await?,
-                );
-                let member = team.members.get(&user).ok_or(TokenError::Revoked)?;
-                if live.auth_level != AuthLevel::Double || live.authenticated_at <= member.signed_out_at {
-                    return Err(Denial::SessionOver.into());
+    ) -> BoxFuture<'_, Result<Caller, ServiceError>> {
+        Box::pin(async move {
+            let Grant::Access { organisation, .. } = caller.grant else { return Ok(caller) };
+            let (org, scopes) = match (caller.via, organisation) {
+                (AuthSource::Session(user, id), None) => {
+                    return match self.get_active_session(user, id, false).await {
+                        Ok(live) if live.auth_level == AuthLevel::Half => Err(ServiceError::SecondFactor),
+                        Err(error) if !error.is_server_error() => Err(error),
+                        _ => Ok(caller),
+                    };
                 }
-                (org, Scopes::of(member.rank))
-            }
-            (AuthSource::Key(id), Some(org)) => {
-                (org, Scopes(self.use_api_key(org, id, is_write).await?.0 & caller.scopes.0))
-            }
-            (AuthSource::Link(secret), _) => return self.require_operator_session(secret).await.map(|()| caller),
-            (AuthSource::Token, Some(org)) if self.is_organisation_closed(org).await => {
-                return Err(Denial::Closed.into());
-            }
-            _ => return Ok(caller),
-        };
-        let grant = Grant::Access { role: Role::Organizer, organisation: Some(org) };
-        Ok(Caller { grant, staff: scopes.has(Scope::Orders).then_some(Staff::Of(org)), scopes, ..caller })
+                (AuthSource::Session(user, id), Some(org)) => {
+                    let (live, team) = (
+                        self.get_active_session(user, id, is_write).await?,
+                        self.get_team_subset(TeamSubsetKey::member(org, user), is_write).await?,
+                    );
+                    let member = team.members.get(&user).ok_or(TokenError::Revoked)?;
+                    if live.auth_level != AuthLevel::Double || live.authenticated_at <= member.signed_out_at {
+                        return Err(Denial::SessionOver.into());
+                    }
+                    (org, Scopes::of(member.rank))
+                }
+                (AuthSource::Key(id), Some(org)) => {
+                    (org, Scopes(self.use_api_key(org, id, is_write).await?.0 & caller.scopes.0))
+                }
+                (AuthSource::Link(secret), _) => return self.require_operator_session(secret).await.map(|()| caller),
+                (AuthSource::Token, Some(org)) if self.is_organisation_closed(org).await => {
+                    return Err(Denial::Closed.into());
+                }
+                _ => return Ok(caller),
+            };
+            let grant = Grant::Access { role: Role::Organizer, organisation: Some(org) };
+            Ok(Caller { grant, staff: scopes.has(Scope::Orders).then_some(Staff::Of(org)), scopes, ..caller })
+        })
     }
 
     /// Returns a session if it is still active. `bypass_cache` forces a linearizable read.
