@@ -2,6 +2,7 @@
 
 use crate::common::site::Site;
 use http::{HeaderMap, HeaderValue, Uri, header};
+use std::net::IpAddr;
 
 /// The public URL is not a valid origin.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -21,6 +22,11 @@ impl Site {
         Self::new(url).map(|site| Self { is_configured: false, ..site })
     }
 
+    /// Whether the origin uses plain HTTP on a non-loopback host.
+    pub(crate) fn is_insecure(&self) -> bool {
+        !self.is_https() && !self.origin.parse().is_ok_and(|uri: Uri| uri.host().is_some_and(is_loopback))
+    }
+
     /// The CSRF check, based on `Sec-Fetch-Site` and `Origin`. Other sites cannot forge these headers.
     pub(crate) fn is_same_origin(&self, headers: &HeaderMap) -> bool {
         let text = |name| {
@@ -36,6 +42,11 @@ impl Site {
             || text(header::HOST).is_some_and(|host| origin == format!("http://{}", host.to_ascii_lowercase()));
         origin == self.origin || (!self.is_configured && matches_host())
     }
+}
+
+/// Whether the host of a URL is `localhost` or a loopback address.
+pub(crate) fn is_loopback(host: &str) -> bool {
+    host == "localhost" || host.trim_matches(['[', ']']).parse().is_ok_and(|ip: IpAddr| ip.is_loopback())
 }
 
 fn parse_origin(url: &str) -> Option<String> {
@@ -64,6 +75,17 @@ fn parse_origin(url: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn plain_http_is_secure_only_on_loopback() {
+        let is_insecure = |url: &str| Site::new(url).expect("a valid origin").is_insecure();
+        for url in ["https://tickets.example", "http://localhost:8080", "http://127.0.0.2", "http://[::1]:8080"] {
+            assert!(!is_insecure(url), "{url}");
+        }
+        for url in ["http://tickets.example", "http://localhost.example.com", "http://127.example.com"] {
+            assert!(is_insecure(url), "{url}");
+        }
+    }
 
     #[test]
     fn a_public_url_is_an_origin() {

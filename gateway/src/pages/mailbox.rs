@@ -4,7 +4,7 @@ use super::email_frame::render_email_frame;
 use super::view_models::moment;
 use super::visit::{FrameSettings, Visit};
 use crate::common::error::ServiceError;
-use crate::common::site::is_loopback;
+use crate::http::csrf::is_loopback;
 use crate::http::problem::Problem;
 use crate::http::responses::download;
 use crate::services::AppState;
