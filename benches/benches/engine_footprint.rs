@@ -3,25 +3,6 @@
 //!
 //! Also measures memory per venue seat, showtime seat and order, per past showtime (`old-shows`) and per account
 //! (`accounts`). Prints one line each. Linux only, because it reads the resident set size and CPU time.
-//!
-//! # Results
-//!
-//! Measured on the machine that `docs/performance.md` describes.
-//!
-//! The table includes results of `engine_speed` and `engine_longest`.
-//!
-//! | What | At most | Measured |
-//! |---|---:|---:|
-//! | hold a named seat | 1 µs | 0.87 µs |
-//! | hold, order, pay, each | 1 µs | 0.93 µs |
-//! | best 4 of 60,000 seats, half sold, p99 | 20 µs | 3.9 µs |
-//! | open a draw of 10 million, call the first | 50 µs | 27 µs |
-//! | call 99,999 of 10 million | 50 µs | 8.5 µs |
-//! | find the place of one of 10 million | 15 µs | 4.7 µs |
-//! | memory of a waiting ticket, of 10 million | 64 bytes | 32 bytes |
-//! | longest command: free every other of 20,000 seats, two wanted apart | | 10 ms (busy machine) |
-//!
-//! Among a million accounts, each takes 385 bytes of memory and 268 bytes as rows, without cached replies and events.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};

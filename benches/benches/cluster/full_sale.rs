@@ -1,13 +1,5 @@
 //! End-to-end sale benchmark over HTTP: admitted buyers choose, hold and pay while many more poll the queue status. The
 //! organiser's final report must match the buyers' responses.
-//!
-//! # Results
-//!
-//! Measured on the machine that `docs/performance.md` describes.
-//!
-//! | Step | join | status | place | claim | seats | hold | order | pay |
-//! |---|---:|---:|---:|---:|---:|---:|---:|---:|
-//! | p99, ms | 30 | 8 | 23 | 23 | 12 | 27 | 19 | 31 |
 
 use crate::crowd::{Crowd, HEADING, Person};
 use crate::gateway::{Gateway, OnSale};

@@ -1,22 +1,5 @@
 //! Scaling benchmark: memory and time at the usual size and at ten times that size. With linear growth, the ratio of
 //! the costs per item is 1.
-//!
-//! # Results
-//!
-//! Measured on the machine that `docs/performance.md` describes.
-//!
-//! | What | How many | Memory of each | Time of each |
-//! |---|---:|---:|---|
-//! | people in a queue, in the engine | 1 million, 10 million | 47, 36 bytes | 0.9, 0.9 µs to join |
-//! | seats of a showtime, in the engine, each with a hold | 20,000, 200,000 | 1.1, 0.6 KB | 3.2, 2.9 µs to be offered and held |
-//! | showtimes of 1,000 seats, in the engine | 1,000, 10,000 | 16, 9 KB | 0.33, 0.32 ms to go on sale |
-//! | dates of a venue with 20,000 seats, on a node | 40, 400 | 2.3, 1.0 MB | 45, 31 ms to go on sale |
-//! | groups with one such date, on a node | 6, 64 | 11, 6 MB | 1.7, 0.3 ms of each idle second |
-//! | open streams of a queue, four gateways, HTTP/2 | 10,000, 100,000 | 7.4, 3.3 KB | 31, 39 µs to open |
-//! | events, in a gateway | 1,000, 10,000 | 12, 3 KB | 0.16, 0.07 µs in a search |
-//!
-//! Fixed costs make the larger size look cheaper. All showtimes of a venue share one seat map in a node's memory, but
-//! each has its own in the log and the checkpoint.
 
 use crate::buyers::{create, layout_of, open_showtime};
 use crate::gateway::{Gateway, OnSale, capture_output};

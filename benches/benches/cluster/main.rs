@@ -1,29 +1,5 @@
 //! Cluster benchmarks: three node processes on the build disk, driven by the gateway's cluster client. `cargo bench -p
 //! vestibule-benches --bench cluster -- --help` lists them. Without a name, all short benchmarks run.
-//!
-//! # Results
-//!
-//! Measured on the machine that `docs/performance.md` describes.
-//!
-//! | What | NAME | At most | Measured |
-//! |---|---|---:|---:|
-//! | durable holds of one showtime, 1 in flight | `holds --in-flight 1,1024` | | 1,112/s, p99 2.8 ms |
-//! | the same, 1,024 in flight | the same | | 96,261/s, p99 26 ms |
-//! | the same in eight showtimes | the same | | 67,804/s, p99 39 ms |
-//! | first hold after `kill -9` of the leader, p99 | `failover --kills 50` | 1 s | 0.74 s |
-//! | processor time of three idle nodes with 64 groups, against one group | `idle --groups 1,64 --seconds 15` | | 1.1: 4.8 % of a core against 4.3 % |
-//! | restart while 5 million wait, to the first answer | `places` | 3 s | 2.8 s |
-//! | longest pause of applying while their checkpoint is sent | `places` | 10 ms | 8.2 ms |
-//! | largest checkpoint after 6 million holds | `disk-use --commands 6000000 --groups 1 --in-flight 1024` | | 349 MiB |
-//! | log on disk meanwhile | the same | | 64 to 128 MiB |
-//! | memory of the gateway for an open stream of seats | `streams --count 10000` | | 16 KiB (busy machine) |
-//! | time until 10,000 readers know of a changed seat | the same | | 1.0 s (busy machine) |
-//! | p99 of a hold while ten people search 10,000 events, against a quiet run | `searches` | 1.5 | 1.0 to 1.2 |
-//! | median append to the log, against a bare write with `fdatasync` | (`wal`) | 1.3 | 1.06 |
-//!
-//! Buyers of one showtime share log entries, so several showtimes need more entries. The checkpoint stops growing at 4
-//! million commands, where events and replies reach their bounds. An election takes 550 to 700 ms: the old leader's
-//! lease of 350 ms, then a wait of 200 to 350 ms.
 
 mod buyers;
 mod crowd;

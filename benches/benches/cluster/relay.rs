@@ -2,20 +2,6 @@
 //!
 //! The relay, receivers and buyers share this machine, and slow the sale down if it has few cores. The CPU time of the
 //! nodes and the gateway is therefore the better guide for a cluster whose relay runs elsewhere.
-//!
-//! # Results
-//!
-//! Measured on the machine that `docs/performance.md` describes.
-//!
-//! | Relay | Speed of the sale | Nodes | Gateway | Relay, during the sale |
-//! |---|---:|---:|---:|---:|
-//! | none | 100 % | 1.4 ms | 1.5 ms | |
-//! | its receivers are killed, slow, wrong and full in turn | 90 % | 1.5 ms | 1.5 ms | 1.2 ms |
-//! | the same at the lowest priority | 56 % | 2.8 ms | 1.5 ms | 1.6 ms |
-//! | its receivers are well | 74 % | 1.4 ms | 1.4 ms | 2.5 ms |
-//!
-//! Each row is the median of three sales, and times are CPU time per buyer. Delivery finishes about 40 s after the
-//! sale.
 
 use crate::gateway::{Gateway, OnSale, capture_output};
 use crate::peers::servers::free_address;

@@ -1,18 +1,4 @@
 //! Cost of password sign-ins, and their effect on queue joins at the same gateway.
-//!
-//! # Results
-//!
-//! Measured on the machine that `docs/performance.md` describes.
-//!
-//! One thread hashes 21 to 25 passwords per second. The table shows the latency of 5,000 queue joins per second.
-//!
-//! | Beside them | Sign-ins a second | Without a place | Median | p99 |
-//! |---|---:|---:|---:|---:|
-//! | nobody | | 0 | 5 to 8 ms | 22 to 33 ms |
-//! | 1,000 who sign in again and again | 14 to 17 | 0 | 30 to 47 ms | 0.23 to 0.27 s |
-//!
-//! This misses the goal that sign-ins never slow the queue. Despite its low priority, the hashing thread takes most of
-//! one core.
 
 use crate::crowd::{Crowd, HEADING};
 use crate::gateway::{Gateway, OnSale};

@@ -1,20 +1,6 @@
 //! Compares Vestibule with etcd, PostgreSQL and Redis on one workload: durably holding and releasing a seat.
 //!
 //! The programs take turns, round after round, so that a noisy machine disturbs both sides of a ratio alike.
-//!
-//! # Results
-//!
-//! Measured on the machine that `docs/performance.md` describes.
-//!
-//! | What | Vestibule | Peer | Ratio | Goal | |
-//! |---|---:|---:|---:|---:|---|
-//! | holds over gRPC, beside three nodes of etcd | 43432/s | 4074/s | 10.66 (10.09 to 11.20) | 30 | missed |
-//! | one alone, median, beside etcd | 1.30 ms | 1.34 ms | 0.97 (0.74 to 1.00) | 0.5 | missed |
-//! | holds over gRPC, beside one PostgreSQL with 64 connections | 45257/s | 7107/s | 6.37 (6.09 to 6.38) | 15 | missed |
-//! | holds over gRPC, beside one Redis that syncs every write | 42317/s | 40820/s | 1.04 (1.02 to 1.05) | 4 | missed |
-//! | holds in eight showtimes, beside those in one | 44058/s | 48982/s | 0.90 (0.83 to 1.10) | 0.9 | missed |
-//! | holds over HTTP, beside a bare axum that echoes | 12762/s | 56658/s | 0.23 (0.21 to 0.26) | 0.5 | missed |
-//! | the status of a queue over HTTP, beside a bare axum | 55852/s | 62785/s | 0.89 (0.88 to 0.93) | 0.95 | missed |
 
 pub(crate) mod bare;
 mod etcd;

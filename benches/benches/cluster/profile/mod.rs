@@ -2,19 +2,6 @@
 //! gateway, the nodes and the client.
 //!
 //! The samples stay in `target/profiles/` for `perf report`.
-//!
-//! # Results
-//!
-//! Measured on the machine that `docs/performance.md` describes.
-//!
-//! | µs of processor time | hold over gRPC, alone | 1,024 at once | hold over HTTP, 256 at once | status, 256 at once |
-//! |---|---:|---:|---:|---:|
-//! | client | 93 | 6 | 15 | 8 |
-//! | gateway: sockets and the kernel | | | 16 | 6 |
-//! | gateway: the rest | | | 32 | 3 |
-//! | three nodes: writing the log | 358 | 1.4 | 8 | |
-//! | three nodes: checkpoints | 59 | 2.2 | 4 | |
-//! | three nodes: the rest | 989 | 17 | 30 | |
 
 mod stages;
 
