@@ -20,7 +20,8 @@ pub(super) struct HealthTracker {
     /// When each healthy node became healthy.
     healthy_since: BTreeMap<NodeId, Duration>,
     /// When each healthy node began to host each group. A node with a corrupt checkpoint has no replica until it
-    /// fetches a new checkpoint.
+    /// fetches a new checkpoint. A replica that needs a snapshot counts only once it has installed one, because seeds
+    /// throttle snapshots so much that a transfer takes seconds.
     hosts_since: BTreeMap<(GroupId, NodeId), Duration>,
     /// When the operator became idle.
     idle_since: Option<Duration>,
@@ -41,6 +42,7 @@ impl HealthTracker {
         self.healthy_since =
             well.map(|node| (*node, self.healthy_since.get(node).copied().unwrap_or(look.at))).collect();
         let hosts = look.nodes.iter().flat_map(|(node, seen)| seen.groups.keys().map(move |group| (*group, *node)));
+        let hosts = hosts.filter(|&(group, node)| !needs_snapshot(look, plant, group, node));
         self.hosts_since = hosts.map(|host| (host, self.hosts_since.get(&host).copied().unwrap_or(look.at))).collect();
         self.idle_since = (!plant.operator.is_busy()).then(|| self.idle_since.unwrap_or(look.at));
         // If a group has several leaders, the last one has the highest term.
@@ -96,4 +98,13 @@ impl HealthTracker {
             self.leaders.entry(leader).or_insert(look.at);
         }
     }
+}
+
+/// Whether the group's leader has already purged entries that the node's replica lacks.
+fn needs_snapshot(look: &Look, plant: &Plant, group: GroupId, node: NodeId) -> bool {
+    let last = look.nodes[&node].last.get(&group).map(|last| last.index);
+    let leaders = look.nodes.iter().filter(|(_, seen)| seen.groups.get(&group).is_some_and(|view| view.is_leader));
+    leaders
+        .filter_map(|(leader, _)| plant.machines[leader].node()?.log(group).purged())
+        .any(|purged| last < Some(purged.index))
 }
