@@ -47,6 +47,8 @@ macro_rules! table {
     // A release fixed the names of these two variants.
     (@who Organisation) => { vestibule_api::rights::Who::House };
     (@who OwnerOrOrganisation) => { vestibule_api::rights::Who::OwnerOrHouse };
+    (@who House) => { compile_error!("write `Organisation(scope)`") };
+    (@who OwnerOrHouse) => { compile_error!("write `OwnerOrOrganisation(scope)`") };
     (@who $who:ident) => { vestibule_api::rights::Who::$who };
     (@need Organisation) => { compile_error!("an organisation route needs a scope") };
     (@need OwnerOrOrganisation) => { compile_error!("an organisation route needs a scope") };
