@@ -86,7 +86,7 @@ pub(super) fn pay_form(refused: Option<(&Form, &Problem)>, email: Option<&str>) 
             _ if value.is_empty() => FieldProblem::Missing,
             "email" if !value.contains('@') => FieldProblem::NoAt,
             "email" if value.len() > EMAIL_LEN_MAX => FieldProblem::TooLong,
-            "name" if value.len() > BUYER_LEN_MAX => FieldProblem::TooLong,
+            "name" if value.chars().count() > BUYER_LEN_MAX => FieldProblem::TooLong,
             _ => FieldProblem::Wrong,
         };
         FormField { value, problem: is_invalid.then_some(error) }

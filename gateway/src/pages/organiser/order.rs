@@ -244,7 +244,7 @@ pub(super) fn render_order(
         let error = |field: &str, typed: &str| match typed {
             "" => FieldProblem::Missing,
             typed if field == "email" && !typed.contains('@') => FieldProblem::NoAt,
-            typed if field == "name" && typed.len() > BUYER_LEN_MAX => FieldProblem::TooLong,
+            typed if field == "name" && typed.chars().count() > BUYER_LEN_MAX => FieldProblem::TooLong,
             _ => FieldProblem::Wrong,
         };
         let wrong = extras.refused.as_ref().and_then(|problem| problem.member("field")?.as_str()).unwrap_or_default();
