@@ -256,8 +256,8 @@ pub(super) async fn erase(
     caller: Caller,
     Body(input): Body<AddressInput>,
 ) -> HandlerResult {
-    let (orders, complete) = app.accounts.erase_person(caller, &input.email).await?;
-    json(StatusCode::OK, &ErasedBody { orders, complete })
+    let erased = app.accounts.erase_person(caller, &input.email).await?;
+    json(StatusCode::OK, &ErasedBody { orders: erased.count, complete: erased.is_complete })
 }
 
 fn organisation_body(OrganisationRow { id, name, members, is_closed }: OrganisationRow) -> OrganisationBody {

@@ -178,10 +178,10 @@ pub(crate) async fn set_retention(caller: Caller, visit: Visit, form: Form) -> P
 pub(crate) async fn erase(caller: Caller, visit: Visit, form: Form) -> PageResult {
     match validation::parse_email(form.text("email")).map_err(Problem::from) {
         Ok(email) if form.has("sure") => {
-            let (orders, is_all) = with_retry(|| visit.app.accounts.erase_person(caller, &email)).await?;
-            let written = if !is_all {
+            let erased = with_retry(|| visit.app.accounts.erase_person(caller, &email)).await?;
+            let written = if !erased.is_complete {
                 "erasing"
-            } else if orders == 0 {
+            } else if erased.count == 0 {
                 "nobody"
             } else {
                 "erased"

@@ -15,8 +15,8 @@ use vestibule_engine::{
     PeopleAnswer, PeopleCommand, PeopleQuery, StaffAnswer, StaffCommand, StaffQuery, Timestamp, UserId,
 };
 
-/// This long after a show, its gate data is erased. If the organisation has a retention period, so are the details of
-/// buyers who never paid.
+/// The delay after a show starts until its invitation codes and gate records are erased. If the organisation has a
+/// retention period, names and addresses on unpaid orders are erased then too.
 const UNPAID_RETENTION: Millis = Millis::from_secs(28 * 24 * 60 * 60);
 /// How often each gateway runs the retention job. The first run is after a quarter of this interval.
 const INTERVAL: Duration = Duration::from_secs(60 * 60);
@@ -66,10 +66,16 @@ fn due_erasure(starts_at: Timestamp, months: Option<u16>, now: Timestamp) -> Opt
     }
 }
 
+/// How many records an erasure step processed, and whether none remain.
+pub(crate) struct ErasureProgress {
+    pub(crate) count: u64,
+    pub(crate) is_complete: bool,
+}
+
 impl AccountService {
-    /// Erases the name and email address from all orders placed with `email` at the caller's organisation. Returns the
-    /// number erased and whether the erasure is complete. The retention job finishes any remainder.
-    pub(crate) async fn erase_person(&self, caller: Caller, email: &str) -> Result<(u64, bool), ServiceError> {
+    /// Erases the name and email address from all orders placed with `email` at the caller's organisation. The
+    /// retention job finishes any remainder.
+    pub(crate) async fn erase_person(&self, caller: Caller, email: &str) -> Result<ErasureProgress, ServiceError> {
         let erasure = Erasure::Orders(
             caller.require_scope(Scope::Privacy)?.organisation()?,
             ExactAddress::of(&validation::parse_email(email)?),
@@ -100,21 +106,21 @@ impl AccountService {
     }
 
     /// Records an erasure, so that it is resumed after any failure, and then executes it.
-    pub(crate) async fn begin_erasure(&self, at: Timestamp, erasure: Erasure) -> Result<(u64, bool), ServiceError> {
+    pub(crate) async fn begin_erasure(&self, at: Timestamp, erasure: Erasure) -> Result<ErasureProgress, ServiceError> {
         self.sessions.send_staff_command(StaffCommand::NoteErasure(erasure, at, false)).await?;
         tracing::info!(what = format_tombstone(at, erasure), "erasing personal data");
         self.execute_erasure(at, erasure).await
     }
 
-    async fn execute_erasure(&self, at: Timestamp, erasure: Erasure) -> Result<(u64, bool), ServiceError> {
-        let (count, is_complete) = match erasure {
-            Erasure::Account(user) => (self.erase_account(user).await?, true),
+    async fn execute_erasure(&self, at: Timestamp, erasure: Erasure) -> Result<ErasureProgress, ServiceError> {
+        let progress = match erasure {
+            Erasure::Account(user) => ErasureProgress { count: self.erase_account(user).await?, is_complete: true },
             Erasure::Orders(organisation, address) => self.erase_orders(organisation, address, at).await?,
         };
-        if is_complete {
+        if progress.is_complete {
             self.sessions.send_staff_command(StaffCommand::NoteErasure(erasure, at, true)).await?;
         }
-        Ok((count, is_complete))
+        Ok(progress)
     }
 
     async fn erase_account(&self, user: UserId) -> Result<u64, ServiceError> {
@@ -142,29 +148,33 @@ impl AccountService {
         organisation: OrganisationId,
         address: ExactAddress,
         at: Timestamp,
-    ) -> Result<(u64, bool), ServiceError> {
+    ) -> Result<ErasureProgress, ServiceError> {
         let ShardResponses { answers, mut is_complete } =
             self.sessions.query_identity_shards(&PeopleQuery::Orders(address), Consistency::Linearizable).await?;
         let mut all = 0;
         for (group, _) in answers.into_iter().filter(|(_, answer)| *answer != PeopleAnswer::Orders(Vec::new())) {
             loop {
                 // The clock of this gateway may be a little behind log time.
-                let (count, has_more) = self
+                let batch = self
                     .send_erasure_batch(group, PeopleCommand::Erase(organisation, address, at + Millis::from_secs(2)))
                     .await?;
-                all += count;
-                if count == 0 || !has_more {
-                    is_complete &= !has_more;
+                all += batch.count;
+                if batch.count == 0 || batch.is_complete {
+                    is_complete &= batch.is_complete;
                     break;
                 }
             }
         }
-        Ok((all, is_complete))
+        Ok(ErasureProgress { count: all, is_complete })
     }
 
-    async fn send_erasure_batch(&self, group: GroupId, command: PeopleCommand) -> Result<(u64, bool), ServiceError> {
+    async fn send_erasure_batch(
+        &self,
+        group: GroupId,
+        command: PeopleCommand,
+    ) -> Result<ErasureProgress, ServiceError> {
         match self.sessions.send_identity_command(group, command).await? {
-            Outcome::Mended { count, has_more } => Ok((count, has_more)),
+            Outcome::Mended { count, has_more } => Ok(ErasureProgress { count, is_complete: !has_more }),
             other => Err(unexpected(&other)),
         }
     }
@@ -223,8 +233,9 @@ impl AccountService {
                 )
             });
             let Some(due) = due.filter(|due| Some(*due) > written) else { continue };
-            let mut step = Ok((0, true));
-            while let Ok((from, true)) = step {
+            // `Forget` counts the orders that it has visited, which is where the next batch starts.
+            let mut step = Ok(ErasureProgress { count: 0, is_complete: false });
+            while let Ok(ErasureProgress { count: from, is_complete: false }) = step {
                 step = self.send_erasure_batch(id.group(), PeopleCommand::Forget(id, due, from)).await;
             }
             result = result.and(step.map(drop));
