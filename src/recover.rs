@@ -40,7 +40,8 @@ pub(crate) async fn run(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
     println!(
         "\nEntries after \"sure up to\" are kept too, since buyers may have been told of them. What only the lost nodes had\n\
          is gone: look at your payment service for payments after these times. Never start the old nodes again.\n\n\
-         Next: vestibule ctl restore --from {} --cluster NEW-NAME --data NEW-DIRECTORY --id 1 --peers 1=HOST:PORT",
+         Next, once per new node: vestibule ctl restore --from {} --cluster NEW-NAME --data NEW-DIRECTORY --id N \
+         --peers 1=HOST:PORT,2=HOST:PORT,3=HOST:PORT",
         args.out.display()
     );
     Ok(ExitCode::SUCCESS)

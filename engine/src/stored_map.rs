@@ -43,7 +43,7 @@ impl<const N: usize, T: Serialize + DeserializeOwned> StoredMap<N, T> {
         self.values.get_mut(&key).inspect(|_| _ = self.dirty.insert(key))
     }
 
-    /// The values whose keys begin with these numbers, in order.
+    /// The entries whose keys start with `prefix`, in order.
     pub(crate) fn with_prefix(&self, prefix: &[u64]) -> Range<'_, [u64; N], T> {
         let padded = |rest| std::array::from_fn::<u64, N, _>(|at| prefix.get(at).copied().unwrap_or(rest));
         self.values.range(padded(0)..=padded(u64::MAX))

@@ -37,7 +37,7 @@ pub struct Settings {
     /// The HTTP service that sends push notifications.
     push: Option<TextSettings>,
     /// Up to 16 message brokers by name. A name has 1 to 40 letters, digits and hyphens. Each broker needs a `kind`,
-    /// and a build with the Cargo feature of that name or with `brokers`.
+    /// and the build must enable the Cargo feature named after that kind, or `brokers`.
     #[serde(default)]
     brokers: BTreeMap<String, BrokerSettings>,
 }
@@ -168,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn types_begin_with_the_public_host_reversed() {
+    fn event_type_prefix_is_reversed_public_host() {
         let hosts = ["https://tickets.venue.example/", "http://127.0.0.1:8080/", "http://localhost/"];
         assert_eq!(hosts.map(reversed_host), ["example.venue.tickets", "local.vestibule", "local.vestibule"]);
     }

@@ -45,7 +45,8 @@ impl<C: Connector> Client<C> {
         Ok(self.send(file_call(segments!["showtimes", showtime, "figures"], format).token(token)).await?.body)
     }
 
-    /// The [`showtime_figures`](Self::showtime_figures) of up to 20 showtimes. An empty list selects the next 20.
+    /// The [`showtime_figures`](Self::showtime_figures) of up to 20 showtimes. An empty list selects the organisation's
+    /// next 20 showtimes.
     pub async fn compare_figures(&self, token: &Token, showtimes: &[ShowtimeId]) -> Result<FiguresList, Error> {
         self.fetch_json(Call::get(segments!["figures"]).query("showtimeIds", Some(&join_ids(showtimes))).token(token))
             .await

@@ -13,7 +13,7 @@ pub struct Sinks {
     pub sinks: Vec<Sink>,
     /// The dead-lettered lanes, up to 50 per sink.
     pub lanes: Vec<ParkedLane>,
-    /// Unreachable groups, which the counts do not include.
+    /// The Raft groups that did not respond. The counts exclude them.
     pub silent_groups: Vec<u32>,
 }
 

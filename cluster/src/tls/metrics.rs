@@ -24,7 +24,7 @@ struct TrackedCertificate {
 
 impl fmt::Debug for CertificateMetrics {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.write_str("CertificateFigures")
+        out.write_str("CertificateMetrics")
     }
 }
 

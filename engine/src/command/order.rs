@@ -3,8 +3,8 @@
 use crate::{AreaId, HoldId, Money, OrderId, PaymentId, SeatId, UserId};
 use serde::{Deserialize, Serialize};
 
-/// Creates an order from a hold; its seats stay held until the payment deadline. Per showtime, a buyer can place as
-/// many orders as the per-buyer seat limit, plus 100.
+/// Creates an order from a hold; its seats stay held until the payment deadline. A buyer's orders per showtime are
+/// capped at the per-buyer seat limit plus 100.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlaceOrder {
     /// The hold.
@@ -46,8 +46,8 @@ pub struct CancelOrder {
 }
 
 /// Records that an order is about to be charged. No other payment of the order can begin until the result is known, so
-/// concurrent attempts charge the buyer once. Only [`RecordPayment`] or [`GiveUpPayment`] ends the payment. It outlives
-/// the order, because money may have been taken and the provider must be queried.
+/// concurrent attempts charge the buyer once. Only [`RecordPayment`] or [`GiveUpPayment`] ends the payment. The payment
+/// stays in progress after the order ends, because money may have been taken and the provider must be queried.
 ///
 /// Repeating the command for a payment in progress resets its start time. For a payment already recorded, it returns
 /// [`Outcome::PaymentKnown`](crate::Outcome::PaymentKnown). Use a new request id each time, because a cached reply may

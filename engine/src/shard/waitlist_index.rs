@@ -5,7 +5,7 @@ use crate::{HoldId, ShowtimeId, UserId};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The seats that an entry requests. Equal requests are satisfied by the same seats.
+/// The seats that an entry requests. Seats that satisfy one request also satisfy any equal request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct SeatRequest {
     pub(super) quantity: u32,
@@ -19,7 +19,7 @@ pub(crate) struct Entry {
     pub(crate) showtime: ShowtimeId,
     pub(crate) user: UserId,
     pub(super) wish: SeatRequest,
-    /// The hold offered.
+    /// The hold offered to the buyer; `None` while the entry waits.
     pub(crate) hold: Option<HoldId>,
 }
 
@@ -69,14 +69,16 @@ impl Waitlist {
         let first = waiting.first().copied();
         waiting.insert(counter);
         if first.is_none_or(|first| counter < first) {
-            first.into_iter().for_each(|first| assert!(self.heads.remove(&(first, key)), "a head was missing"));
+            first.into_iter().for_each(|first| {
+                assert!(self.heads.remove(&(first, key)), "the key's first entry is missing from `heads`")
+            });
             self.heads.insert((counter, key));
         }
     }
 
     fn dequeue(&mut self, key: MatchKey, counter: u64) {
         let waiting = self.waiting.get_mut(&key).expect("a waiting entry is indexed by its key");
-        assert!(waiting.remove(&counter), "entry {counter} did not wait");
+        assert!(waiting.remove(&counter), "entry {counter} is missing from the waiting index");
         if self.heads.remove(&(counter, key)) {
             self.heads.extend(waiting.first().map(|&next| (next, key)));
         }

@@ -41,7 +41,7 @@ impl<K: Ord + Clone + Send + 'static, T: Clone + Send + Sync + 'static> SingleFl
     /// Awaits the in-flight fetch for `key`, or starts `fetch` if there is none.
     ///
     /// `fetch` must check the cache first and store its result, because a caller that just misses one fetch starts
-    /// another.
+    /// another. The fetch starts at the call, not at the first poll.
     pub(crate) fn join<F>(&self, key: K, fetch: impl FnOnce() -> F) -> BoxFuture<'static, Result<T, ServiceError>>
     where
         F: Future<Output = Result<T, ServiceError>> + Send + 'static,

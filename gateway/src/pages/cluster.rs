@@ -87,7 +87,9 @@ pub(crate) async fn change(visit: Visit, form: Form) -> Result<Response, Problem
         };
     }
     let given = NodeAction::ALL.into_iter().find_map(|order| Some((order, form.parsed(order.as_str())?)));
-    let missing = || Problem::malformed("expected `rebalance`, or a node id in `drain`, `activate` or `remove`");
+    let missing = || {
+        Problem::malformed("expected `rebalance`, or a node id in `drain`, `activate`, `remove`, `kill` or `restart`")
+    };
     let (order, node): (NodeAction, u64) = given.ok_or_else(missing)?;
     let force = form.text("force") == "true";
     let changed = match order {

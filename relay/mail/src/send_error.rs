@@ -1,8 +1,8 @@
 //! Classifies SMTP errors as retryable, bounced or permanently rejected.
 //!
 //! SMTP defines every 5xx reply as permanent, but many concern the sender: a wrong password, an unverified sender or a
-//! blocked IP address. An operator can fix those, and they should not cost a buyer a ticket. Unclear errors are
-//! therefore classified as `Later`.
+//! blocked IP address. An operator can fix such errors, so the email must be retried. Unclear errors are therefore
+//! classified as `Later`.
 
 use crate::header::one_line;
 use lettre::transport::smtp::Error as SmtpError;

@@ -136,7 +136,7 @@ impl TraceFormatter {
             }
             let more = *more;
             if more > 0 {
-                reported.push(self.truncate(&Line { what: format!("(repeated {more} times)"), ..line.clone() }));
+                reported.push(self.truncate(&Line { what: format!("(repeats: {more})"), ..line.clone() }));
             }
             self.last_lines.insert(line.host.clone(), (line.what.clone(), 0));
         }
@@ -190,6 +190,6 @@ mod tests {
         assert!(teller.format_line(line("node-1", "warn: no")).is_empty());
         assert_eq!(teller.format_line(line("node-2", "warn: no")).len(), 1, "another host");
         let reported = teller.format_line(line("node-1", "yes"));
-        assert!(reported.len() == 2 && reported[0].contains("repeated 1 times"), "{reported:?}");
+        assert!(reported.len() == 2 && reported[0].contains("repeats: 1"), "{reported:?}");
     }
 }

@@ -11,7 +11,10 @@ pub(super) fn main() -> ExitCode {
         patterns.iter().for_each(|(_, pattern)| say!("  {pattern}"));
         say!("");
     }
-    list("Faults: `at 3 s: …`. The seed chooses omitted parts in brackets. `its disk` is `the disk of it`.", FAULTS);
+    list(
+        "Faults: `at 3 s: …`. Parts in brackets are optional; the seed chooses any that are omitted. `its disk` is `the disk of it`.",
+        FAULTS,
+    );
     list("Named buyers: `at 3 s: …`", ACTS);
     list("Facts: `at 3 s: expect …`, `by 3 s: expect …`, `in the end: expect …`", FACTS);
     list("Facts of the whole sale: `in the end: expect …`", DEMANDS);

@@ -60,7 +60,7 @@ impl Faults {
         };
         sign.set(true);
         machine.is_marred.set(true);
-        // Log corruption counts once the node reports it.
+        // Log corruption is counted only when the node reports it.
         if kind != Kind::LogRot {
             plant.tally.happened(kind);
         }
@@ -82,8 +82,8 @@ impl Faults {
         is_allowed && plant.members().contains(&node) && plant.may_lose_storage(node)
     }
 
-    /// Whether a spare machine is available for this fault. Spares are reserved for node replacements and for other
-    /// enabled faults that could not occur without one.
+    /// Whether a spare machine is available for this fault. One spare is reserved for each node awaiting replacement,
+    /// and for each other enabled fault that needs a spare and has not occurred yet.
     pub(super) fn has_spare(&self, kind: Kind, plant: &Plant) -> bool {
         let is_waited_for = |machine: &&Rc<Machine>| {
             machine.is_rotten.get() || machine.has_rotten_manifest.get() || machine.standing.get() == Standing::Lost

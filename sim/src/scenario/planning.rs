@@ -64,7 +64,7 @@ impl Script {
         demand(&mut plan);
         let people = plan.named_buyers();
         if people.len() > PEOPLE_MAX {
-            return Err(format!("{} buyers have a name, and at most {PEOPLE_MAX} may", people.len()));
+            return Err(format!("too many named buyers: got {}, expected at most {PEOPLE_MAX}", people.len()));
         }
         for step in &plan.steps {
             check(step, &plan, &people, added).map_err(|error| format!("`{step}`: {error}"))?;
@@ -111,7 +111,7 @@ fn check(step: &Step, plan: &Plan, people: &BTreeSet<String>, added: &Added) -> 
         Meaning::Fact(Fact::HasLeader(_) | Fact::Leads(_) | Fact::IsLedByOther | Fact::Runs(_))
             if step.when == When::End =>
         {
-            Err("before the end all nodes lose power and start again: expect this `at` or `by` a time".to_owned())
+            Err("all nodes lose power and restart before the end: expect this `at` or `by` a time".to_owned())
         }
         _ if sentence.who.is_some() && sentence.who == sentence.other && !sentence.named().any(is_open) => {
             Err("both sides name the same machine".to_owned())
@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn a_scenario_has_only_its_own_faults_and_the_machines_for_them() {
+    fn steps_determine_faults_spares_and_sale_length() {
         let planned = plan("at 9 s: node 2 loses its disks\nat 9 s: shop is killed").expect("it can be played");
         assert_eq!((planned.options.spares, planned.sale), (1, Duration::from_secs(12)));
         assert_eq!(plan("at 1 s: node 1 is killed for 20 s").expect("it can be played").sale, Duration::from_secs(21));

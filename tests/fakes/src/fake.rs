@@ -63,8 +63,8 @@ struct Account {
 }
 
 impl Fake {
-    /// An empty account at `base_url`. Payments and idempotency keys expire by `now_millis`; rate limits and delays use
-    /// tokio's clock.
+    /// An empty account at `base_url`. `now_millis` is the clock for the expiry of payments and idempotency keys; rate
+    /// limits and delays use tokio's clock.
     pub fn new(service: Service, base_url: &str, now_millis: impl Fn() -> u64 + Send + Sync + 'static) -> Self {
         let books = Books::new(service, base_url, ACCOUNTS.fetch_add(1, Ordering::Relaxed), now_millis());
         Self(Arc::new(Account { now_millis: Box::new(now_millis), books: Mutex::new(books), door: Mutex::default() }))
@@ -125,7 +125,7 @@ impl Fake {
         self.if_open(reference, |books, index| books.set_stage(index, Stage::Paid))
     }
 
-    /// The buyer pays, and the service reports another amount or currency. False if the payment is no longer open.
+    /// Marks the payment as paid with a different amount or currency. False if the payment is no longer open.
     pub fn pay_other(&self, reference: &str, amount_minor: i64, currency: &str) -> bool {
         self.if_open(reference, |books, index| {
             let payment = &mut books.payments[index];
@@ -213,7 +213,10 @@ impl Fake {
     /// Simulates a successful refund from the provider's dashboard. Panics if it exceeds the remaining amount.
     pub fn refund_outside(&self, reference: &str, amount_minor: i64) {
         let (mut books, index) = self.lock_payment(reference);
-        assert!((1..=books.payments[index].remaining()).contains(&amount_minor), "{reference} has not so much left");
+        assert!(
+            (1..=books.payments[index].remaining()).contains(&amount_minor),
+            "the refund must be between 1 and the remaining amount of {reference}"
+        );
         books.refund(index, amount_minor, RefundFate::Arrives, (String::new(), Value::Null));
     }
 

@@ -88,7 +88,7 @@ impl Queue {
         tickets
     }
 
-    /// Undoes the call of a ticket that had been called again.
+    /// Reverts a returned ticket's repeat call and requeues the ticket.
     pub(crate) fn undo_recall(&mut self, number: TicketNumber, now: Timestamp) {
         self.mark_recall_missed(number);
         self.requeue_after_missed_call(number, now);
@@ -119,7 +119,7 @@ impl Queue {
             let number = TicketNumber(number);
             let is_missed = self.ticket(number).is_some_and(|ticket| ticket.flag() == super::Flag::Queued);
             if !is_missed || self.position_of(number) > self.head.cursor {
-                return Err(format!("ticket {number} came back and never missed a call"));
+                return Err(format!("ticket {number} is stored as returned, but has no missed call"));
             }
             if claim_by.is_none() {
                 waiting.insert(self.position_of(number), number);

@@ -5,7 +5,7 @@ use std::ops::Range;
 /// Name suffixes that are not part of the last name.
 const SUFFIXES: [&str; 9] = ["jr", "sr", "jun", "sen", "ii", "iii", "iv", "phd", "md"];
 
-/// The byte range of the last name: the last word before a comma or bracket, or otherwise the last word.
+/// The byte range of the last name: the last word before any comma or `(`, ignoring suffixes such as Jr.
 pub(crate) fn last_name(name: &str) -> Range<usize> {
     let mut rest = name.split([',', '(']).next().unwrap_or(name).trim_end();
     while let Some((before, word)) = rest.rsplit_once(char::is_whitespace) {

@@ -64,6 +64,7 @@ impl OperationsService {
         };
         let operators = self.cluster_admin()?;
         let changed = control.set_running(node, running).await;
+        tracing::info!(node, running, is_done = changed.is_ok(), "operator killed or restarted a demo node");
         operators.invalidate();
         changed.map_err(ServiceError::AdminFailed)
     }
