@@ -433,10 +433,10 @@ mod tests {
         let (leader, address) = FakeNode::start().await;
         register(&mut leader.state());
         leader.state().responses_to_drop = 1;
-        let drained = admin(vec![address]).drain(2, false).await.expect("it was done");
+        let drained = admin(vec![address]).drain(2, false).await.expect("the drain succeeds");
         assert_eq!((drained.state, drained.version), (NodeState::Draining, 2));
         let state = leader.state();
-        assert_eq!((state.responses_to_drop, state.index), (0, 2), "it was asked twice");
+        assert_eq!((state.responses_to_drop, state.index), (0, 2), "the request is sent twice");
     }
 
     #[tokio::test]
@@ -452,10 +452,10 @@ mod tests {
         };
         waiting.state().status = says("db5.example:7105");
         let admin = admin(vec![known]);
-        let refused = admin.add_node(5, &address).await.expect_err("it would register the other").to_string();
+        let refused = admin.add_node(5, &address).await.expect_err("a mismatched node id is refused").to_string();
         assert!(refused.contains(&address) && refused.contains("db5.example:7105"), "{refused}");
-        assert!(!admin.nodes().await.expect("an answer").contains_key(&5), "nothing was noted");
+        assert!(!admin.nodes().await.expect("an answer").contains_key(&5), "the refused node is not registered");
         waiting.state().status = says(&address);
-        assert_eq!(admin.add_node(5, &address).await.expect("they agree").address, address);
+        assert_eq!(admin.add_node(5, &address).await.expect("a matching node id is accepted").address, address);
     }
 }

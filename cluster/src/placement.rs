@@ -212,7 +212,7 @@ mod tests {
 
     fn spread(wanted: &Voters, active: &BTreeSet<NodeId>) -> (usize, usize) {
         let loads = replica_counts(wanted, active);
-        (*loads.values().min().expect("nodes"), *loads.values().max().expect("nodes"))
+        (*loads.values().min().expect("there is at least one node"), *loads.values().max().expect("there is at least one node"))
     }
 
     #[test]
@@ -232,7 +232,7 @@ mod tests {
         let active = nodes([1, 2, 4, 5]);
         let mut next = wanted.clone();
         let changes = repair(&wanted, &active, &active);
-        assert!(changes.keys().all(|group| wanted[group].contains(&3)), "only what has to move moves");
+        assert!(changes.keys().all(|group| wanted[group].contains(&3)), "only the necessary groups move");
         next.extend(changes);
         assert!(next.values().all(|voters| voters.len() == 3 && voters.is_subset(&active)));
         assert!(repair(&next, &active, &active).is_empty());

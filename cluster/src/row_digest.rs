@@ -98,7 +98,7 @@ mod tests {
         for (received, row_count, digest) in
             [(meta(3), 1, Some(digest.as_slice())), (meta(2), 2, Some(&digest)), (meta(2), 1, None)]
         {
-            let refused = received.check(row_count, digest).expect_err("it is not what was sent");
+            let refused = received.check(row_count, digest).expect_err("a digest mismatch is refused");
             assert_eq!(refused.code(), Code::DataLoss, "{refused}");
         }
     }

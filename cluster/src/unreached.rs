@@ -133,12 +133,12 @@ mod tests {
     #[tokio::test]
     async fn connection_errors_are_classified() {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
-        let address = listener.local_addr().expect("it is bound").to_string();
+        let address = listener.local_addr().expect("the listener is bound").to_string();
         // A TLS server responds to a plain-text client with an alert.
         let server = tokio::spawn(async move {
-            let (mut stream, _) = listener.accept().await.expect("somebody comes");
-            stream.read_u8().await.expect("it says something");
-            stream.write_all(&[0x15, 3, 3, 0, 2, 2, 50]).await.expect("it is sent");
+            let (mut stream, _) = listener.accept().await.expect("a client connects");
+            stream.read_u8().await.expect("the client sends a byte");
+            stream.write_all(&[0x15, 3, 3, 0, 2, 2, 50]).await.expect("the TLS alert is sent");
             drop(listener);
             stream
         });

@@ -455,9 +455,9 @@ mod tests {
         let applied = |indexes: [u64; 3], change: fn(&mut GroupStatus)| {
             let mut overview = overview();
             for (node, index) in indexes.into_iter().enumerate() {
-                overview.reports[node].1.as_mut().expect("it answers").groups[0].applied_index = index;
+                overview.reports[node].1.as_mut().expect("the node has a report").groups[0].applied_index = index;
             }
-            change(&mut overview.reports[2].1.as_mut().expect("it answers").groups[0]);
+            change(&mut overview.reports[2].1.as_mut().expect("the node has a report").groups[0]);
             overview
         };
         let earlier = applied([50, 48, 3], |_| {});
@@ -474,7 +474,7 @@ mod tests {
     #[test]
     fn future_log_time_is_reported() {
         let mut overview = overview();
-        overview.reports[0].1.as_mut().expect("it answers").groups[0].time_ahead_ms = 7_140_000;
+        overview.reports[0].1.as_mut().expect("the node has a report").groups[0].time_ahead_ms = 7_140_000;
         assert!(texts(overview.ailments())[0].contains("are frozen and its holds will not expire for 119 min"));
     }
 
@@ -483,12 +483,12 @@ mod tests {
         assert!(overview().faults().is_empty());
         let with = |change: fn(&mut StatusResponse)| {
             let mut overview = overview();
-            change(overview.reports[2].1.as_mut().expect("it answers"));
+            change(overview.reports[2].1.as_mut().expect("the node has a report"));
             overview
         };
         let lacking = with(|report| report.groups.clear());
         assert_eq!(texts(lacking.faults()), ["node 3 is a voter of g0 but has no replica yet"]);
-        assert_eq!(lacking.differences(), lacking.faults(), "it is waited for");
+        assert_eq!(lacking.differences(), lacking.faults(), "every difference is a fault");
         let full = with(|report| report.disk_full = true);
         assert_eq!(texts(full.faults()), ["the disk of node 3 is full"]);
         let skewed = with(|report| (report.clock_is_wild, report.clock_ahead_ms) = (true, 1_500));
@@ -499,7 +499,7 @@ mod tests {
         let ending = with(|report| {
             (report.certificate_seconds_left, report.authority_seconds_left) = (Some(864_000), Some(31 * 86_400));
         });
-        assert!(ending.faults().is_empty(), "there is time");
+        assert!(ending.faults().is_empty(), "the warning is not a fault yet");
         assert_eq!(texts(ending.ending()), ["the certificate of node 3 expires in 10 days"]);
         let authority = with(|report| report.authority_seconds_left = Some(1));
         let expected = "the CA certificate that node 3 trusts expires in 1 second";
@@ -510,14 +510,14 @@ mod tests {
         });
         assert!(short.faults().is_empty(), "nothing is refused yet");
         assert!(texts(short.filling())[0].starts_with("node 3 uses 290 of 400 MiB of memory: if usage keeps growing"));
-        short.reports[2].1.as_mut().expect("it answers").set_memory(MemoryState::Short);
+        short.reports[2].1.as_mut().expect("the node has a report").set_memory(MemoryState::Short);
         let expected = "node 3 uses 290 of 400 MiB of memory: no new venues, drafts and shows are accepted until it \
          has more";
         assert_eq!(texts(short.faults()), [expected]);
         assert!(short.filling().is_empty() && short.differences().is_empty());
         let detour = with(|report| report.forwards_to = vec![1]);
         let expected = "a gateway or tool recently could not reach node 1: node 3 forwarded its requests";
-        assert!(detour.faults().is_empty() && detour.detours() == [expected], "it is sold all the same");
+        assert!(detour.faults().is_empty() && detour.detours() == [expected], "a detour is reported but is not a fault");
         // Older versions are not an error.
         let mut mixed = with(|report| (report.level_max, report.clients_level) = (2, 1));
         assert!(mixed.faults().is_empty());
@@ -525,13 +525,13 @@ mod tests {
         let runs = |node: u64| waits(&format!("node {node} runs an older version"));
         assert_eq!(mixed.outdated(), [runs(1), runs(2)]);
         let answering = |overview: &mut Overview, change: fn(&mut StatusResponse)| {
-            overview.reports.iter_mut().for_each(|(_, report)| change(report.as_mut().expect("it answers")));
+            overview.reports.iter_mut().for_each(|(_, report)| change(report.as_mut().expect("the node has a report")));
         };
         answering(&mut mixed, |report| report.level_max = 2);
         let used = "a gateway or tool of an older version recently used node 3";
         assert_eq!(mixed.outdated(), [waits(used)]);
         answering(&mut mixed, |report| report.groups[0].level = 2);
-        assert!(mixed.outdated().is_empty(), "it has been raised");
+        assert!(mixed.outdated().is_empty(), "nothing is outdated once the level is raised");
         // A node with a full disk or a skewed clock can still be drained.
         assert!(full.differences().is_empty() && skewed.differences().is_empty());
     }
@@ -545,16 +545,16 @@ mod tests {
         };
         let mut overview = overview();
         overview.reports[1].1 = Err("off".to_owned());
-        assert!(leads(&overview), "two of three are there");
+        assert!(leads(&overview), "two of three nodes are a quorum");
         overview.reports[2].1 = Err("off".to_owned());
         assert!(!leads(&overview));
         assert_eq!(texts(overview.faults()), ["g0 has no leader that is reachable"]);
         // The caller may be cut off from nodes that the leader still reaches.
         let received = |silent_ms| Follower { node: 2, matched_index: 0, silent_ms };
-        let leader = overview.reports[0].1.as_mut().expect("it answers");
+        let leader = overview.reports[0].1.as_mut().expect("the node has a report");
         leader.groups[0].followers.push(received(200));
         assert!(leads(&overview));
-        overview.reports[0].1.as_mut().expect("it answers").groups[0].followers =
+        overview.reports[0].1.as_mut().expect("the node has a report").groups[0].followers =
             vec![received(CONTACT_AGE_MAX_MS + 1)];
         assert!(!leads(&overview));
     }

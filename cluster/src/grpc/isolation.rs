@@ -93,7 +93,7 @@ mod tests {
         cluster.record_failure(&seeds[0], Unreached::Refused, Instant::now());
         assert_eq!(cluster.known_isolation(), None);
         cluster.record_failure(&seeds[1], Unreached::AsksForCertificates, Instant::now());
-        let isolation = cluster.known_isolation().expect("nobody answers");
+        let isolation = cluster.known_isolation().expect("the isolation is detected");
         assert_eq!(
             isolation.without_addresses(),
             "none of the cluster's nodes can be reached from here: the TLS settings do not match, or the \

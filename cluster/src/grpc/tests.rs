@@ -40,7 +40,7 @@ impl FakeNode {
             status: v1::StatusResponse::default(),
         })));
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
-        let address = listener.local_addr().expect("it is bound").to_string();
+        let address = listener.local_addr().expect("the listener is bound").to_string();
         let service = AccessServer::new(actor.clone());
         tokio::spawn(Server::builder().add_service(service).serve_with_incoming(TcpListenerStream::new(listener)));
         (actor, address)
@@ -237,11 +237,11 @@ async fn reads_include_earlier_writes() {
     let (_leader, leader_at) = FakeNode::start().await;
     late.state().leader = Some(leader_at.clone());
     let cluster = GrpcCluster::new(vec![late_at, leader_at], Arc::new(TcpConnector));
-    assert_eq!(organisations(&cluster, Consistency::AppliedMin(0)).await, Ok((0, 0)), "the late one is read");
+    assert_eq!(organisations(&cluster, Consistency::AppliedMin(0)).await, Ok((0, 0)), "the lagging node serves the read");
     let command = DirectoryCommand::CreateOrganisation(CreateOrganisation { by: UserId(7), name: "Odeon".to_owned() });
     let envelope = Envelope { request: Some(RequestId(1)), command };
     let done = (&*cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &envelope, Duration::from_secs(2));
-    assert_eq!(done.await.expect("it is done").1.index, 1);
+    assert_eq!(done.await.expect("the call succeeds").1.index, 1);
     assert_eq!(organisations(&cluster, Consistency::AppliedMin(0)).await, Ok((1, 1)));
 }
 

@@ -136,16 +136,16 @@ mod tests {
     #[test]
     fn reminder_fires_initially_daily_and_on_expiry() {
         let (mut reminder, end) = (Reminder::default(), days(100));
-        assert_eq!(reminder.due(end, days(69)), None, "there is time");
+        assert_eq!(reminder.due(end, days(69)), None, "no reminder is due yet");
         let ending = |days: i64| Some(CertificateStatus::Ending { seconds_left: days * 86_400 });
         assert_eq!(reminder.due(end, days(70)), ending(30));
-        assert_eq!(reminder.due(end, Timestamp(days(71).0 - 1)), None, "it was said today");
+        assert_eq!(reminder.due(end, Timestamp(days(71).0 - 1)), None, "no second reminder is due within a day");
         assert_eq!(reminder.due(end, days(71)), ending(29));
         assert_eq!(
             reminder.due(end, Timestamp(days(100).0 - 2_000)),
             Some(CertificateStatus::Ending { seconds_left: 2 })
         );
-        assert_eq!(reminder.due(end, end), Some(CertificateStatus::Expired), "that is news");
+        assert_eq!(reminder.due(end, end), Some(CertificateStatus::Expired), "the expiry is reported at once");
         assert_eq!(reminder.due(end, Timestamp(end.0 + 1)), None);
         assert_eq!(reminder.due(end, days(101)), Some(CertificateStatus::Expired));
         // The certificate was renewed, and the new one later nears its expiry too.

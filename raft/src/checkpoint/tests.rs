@@ -127,14 +127,14 @@ impl Fixture {
     async fn with_interval(interval: Duration, is_whole: bool) -> Self {
         let dir = tempfile::tempdir().expect("a temporary directory");
         let config = WalConfig { segment_len: 256 << 10, ballast_len: 0, ..WalConfig::default() };
-        let disk = Arc::new(StdDisk::open(dir.path()).expect("it can be opened"));
+        let disk = Arc::new(StdDisk::open(dir.path()).expect("the disk opens"));
         let (wal, _) = Wal::open(disk, OWNER, config, &ThreadSpawner).await.expect("an empty log");
         let store = Arc::new(MemoryStore::default());
         let (checkpoints, task) = Checkpoints::new(store.clone(), OWNER, interval);
         tokio::spawn(task);
-        let state = Arc::new(GroupState::open(GROUP, &checkpoints).await.expect("it is empty"));
+        let state = Arc::new(GroupState::open(GROUP, &checkpoints).await.expect("an empty checkpoint loads"));
         let log = wal.group(GROUP);
-        checkpoints.attach(state.clone(), log.clone()).await.expect("it attaches");
+        checkpoints.attach(state.clone(), log.clone()).await.expect("the state attaches");
         if is_whole {
             checkpoints.note_all_attached();
         }
@@ -149,7 +149,7 @@ impl Fixture {
         let (flushed, is_flushed) = oneshot::channel();
         let tell = Box::new(move |result| drop(flushed.send(result)));
         world.log.append(entries, tell).await.expect("the log takes entries");
-        is_flushed.await.expect("it is told").expect("the disk is good");
+        is_flushed.await.expect("the flush is reported").expect("the disk is good");
         world.apply(0..20);
         world
     }
@@ -166,12 +166,12 @@ impl Fixture {
 
     /// Checks that the checkpoint contains the current state.
     async fn assert_checkpoint_matches_state(&self) {
-        let loaded = GroupState::open(GROUP, &self.checkpoints).await.expect("it loads");
+        let loaded = GroupState::open(GROUP, &self.checkpoints).await.expect("the checkpoint loads");
         assert_eq!(loaded.digest(), self.state.digest());
     }
 
     fn apply(&self, indexes: std::ops::Range<u64>) {
-        indexes.for_each(|index| drop(self.state.apply(&entry(index)).expect("it applies")));
+        indexes.for_each(|index| drop(self.state.apply(&entry(index)).expect("the entry applies")));
     }
 }
 
@@ -179,12 +179,12 @@ impl Fixture {
 async fn snapshot_sending_is_rate_limited() {
     let world = Fixture::new().await;
     world.apply(0..500);
-    world.checkpoints.save(GROUP).await.expect("it is saved");
+    world.checkpoints.save(GROUP).await.expect("the checkpoint is saved");
     world.checkpoints.limit_sending(1_000);
     let begun = Instant::now();
     // Two receivers share the node's limit.
     let receive = async || {
-        let reading = world.checkpoints.begin_read(GROUP).await.expect("it can be read");
+        let reading = world.checkpoints.begin_read(GROUP).await.expect("the checkpoint is readable");
         let header = snapshot::header(GROUP, None, &CheckpointMeta::default());
         let (chunks, mut taken) = mpsc::channel::<SnapshotChunk>(1);
         let receiver = async {
@@ -200,7 +200,7 @@ async fn snapshot_sending_is_rate_limited() {
             sent
         };
         let (sent, bytes) = tokio::join!(sender, receiver);
-        sent.expect("it is taken");
+        sent.expect("the snapshot is sent");
         bytes
     };
     let (one, other) = tokio::join!(receive(), receive());
@@ -213,8 +213,8 @@ async fn snapshot_sending_is_rate_limited() {
 async fn a_reader_that_is_too_slow_is_disconnected() {
     let world = Fixture::new().await;
     world.apply(0..5_000);
-    world.checkpoints.save(GROUP).await.expect("it is saved");
-    let reading = world.checkpoints.begin_read(GROUP).await.expect("it can be read");
+    world.checkpoints.save(GROUP).await.expect("the checkpoint is saved");
+    let reading = world.checkpoints.begin_read(GROUP).await.expect("the checkpoint is readable");
     let header = snapshot::header(GROUP, None, &CheckpointMeta::default());
     let (chunks, mut taken) = mpsc::channel(1);
     let begun = Instant::now();
@@ -235,9 +235,9 @@ async fn a_reader_that_is_too_slow_is_disconnected() {
         },
         reader
     );
-    let refused = sent.expect_err("it is too slow");
+    let refused = sent.expect_err("a slow receiver times out");
     assert_eq!(refused.code(), tonic::Code::DeadlineExceeded, "{refused}");
-    assert!(count > 1, "it took something");
+    assert!(count > 1, "the receiver got several chunks");
     assert!(begun.elapsed() < Duration::from_secs(120), "{:?}", begun.elapsed());
 }
 
@@ -245,16 +245,16 @@ async fn a_reader_that_is_too_slow_is_disconnected() {
 async fn unpinned_checkpoint_resumes_writing() {
     let world = Fixture::new().await;
     world.apply(0..50);
-    world.checkpoints.save(GROUP).await.expect("it is saved");
-    let mut reading = world.checkpoints.begin_read(GROUP).await.expect("it can be read");
+    world.checkpoints.save(GROUP).await.expect("the checkpoint is saved");
+    let mut reading = world.checkpoints.begin_read(GROUP).await.expect("the checkpoint is readable");
     world.apply(50..100);
-    let saved = world.checkpoints.save(GROUP).await.expect("the older one is the answer");
-    assert_eq!(next_index(&saved), 50, "what is read does not change");
-    assert!(world.checkpoints.unpin(GROUP).await.expect("it is an answer"), "somebody read it");
-    assert!(reading.next_page().await.is_err(), "the reader is told");
-    let saved = world.checkpoints.save(GROUP).await.expect("it is saved");
+    let saved = world.checkpoints.save(GROUP).await.expect("saving returns the pinned checkpoint");
+    assert_eq!(next_index(&saved), 50, "a pinned checkpoint does not change");
+    assert!(world.checkpoints.unpin(GROUP).await.expect("unpinning succeeds"), "the checkpoint had a reader");
+    assert!(reading.next_page().await.is_err(), "the reader gets an error");
+    let saved = world.checkpoints.save(GROUP).await.expect("the checkpoint is saved");
     assert_eq!(next_index(&saved), 100);
-    assert!(!world.checkpoints.unpin(GROUP).await.expect("it is an answer"), "nobody reads it");
+    assert!(!world.checkpoints.unpin(GROUP).await.expect("unpinning succeeds"), "the checkpoint has no reader");
     // The changes collected meanwhile are complete.
     world.assert_checkpoint_matches_state().await;
 }
@@ -265,7 +265,7 @@ async fn corruption_in_inactive_slot_is_only_a_note() {
     // The catalog names no slot, so slot 0 is the current one.
     for slot in [0, 1] {
         let rows = vec![(row_key(b"row"), Some(b"not sealed".to_vec()))];
-        store.write(&namespace(GROUP, slot), rows).await.expect("memory takes it");
+        store.write(&namespace(GROUP, slot), rows).await.expect("writing to memory succeeds");
     }
     for (slot, is_damage) in [(0, true), (1, false)] {
         let mut report = crate::findings::Report::default();
@@ -278,16 +278,16 @@ async fn corruption_in_inactive_slot_is_only_a_note() {
 #[tokio::test]
 async fn group_is_up_to_date_once_changes_are_taken() {
     let world = Fixture::new().await;
-    let state = Arc::new(GroupState::open(GROUP, &world.checkpoints).await.expect("it is empty"));
+    let state = Arc::new(GroupState::open(GROUP, &world.checkpoints).await.expect("an empty checkpoint loads"));
     let mut attached = AttachedGroup::new(state.clone(), world.log.clone(), 0);
     assert!(attached.is_up_to_date(), "nothing was applied");
     state.track_dirty_bytes(Arc::default());
     for (index, taken) in [(0, 1), (1, 2)] {
-        drop(state.apply(&entry(index)).expect("it applies"));
+        drop(state.apply(&entry(index)).expect("the entry applies"));
         assert!(!attached.is_up_to_date(), "entry {index} was applied");
         attached.gather();
         assert!(!attached.is_up_to_date(), "entry {index} was taken, but not handed out");
-        let given = attached.next_to_write().expect("the log does not wait for it");
+        let given = attached.next_to_write().expect("a checkpoint is ready to write");
         assert_eq!((given.last.map(|last| last.index), attached.drained_next_index), (Some(index), taken));
         assert!(attached.is_up_to_date(), "entry {index} was given out");
     }
@@ -296,7 +296,7 @@ async fn group_is_up_to_date_once_changes_are_taken() {
 #[tokio::test]
 async fn empty_snapshot_is_received() {
     let (here, there) = (Fixture::new().await, Fixture::new().await);
-    let reading = here.checkpoints.begin_read(GROUP).await.expect("it can be read");
+    let reading = here.checkpoints.begin_read(GROUP).await.expect("the checkpoint is readable");
     let header = snapshot::header(GROUP, None, &CheckpointMeta::default());
     let (chunks, taken) = mpsc::channel(1);
     let chunks_in = tokio_stream::wrappers::ReceiverStream::new(taken).map(Ok);
@@ -304,11 +304,11 @@ async fn empty_snapshot_is_received() {
         snapshot::send(reading, header, &chunks),
         snapshot::receive(&there.checkpoints, chunks_in, |_, _| Ok(()))
     );
-    sent.expect("it is taken");
-    let received = received.expect("it arrives");
+    sent.expect("the snapshot is sent");
+    let received = received.expect("the snapshot is received");
     assert_eq!(received.receiving.meta().row_count, 0);
     let installed = there.checkpoints.install(received.receiving, None, StoredMembership::default()).await;
-    installed.expect("it is put in place");
+    installed.expect("the snapshot is installed");
     assert_eq!(there.state.digest(), here.state.digest());
 }
 
@@ -323,8 +323,8 @@ async fn an_interrupted_removal_leaves_no_gap() {
 
     let (checkpoints, task) = Checkpoints::new(world.store.clone(), OWNER, INTERVAL);
     tokio::spawn(task);
-    let left = GroupState::open(GROUP, &checkpoints).await.expect("it loads");
-    assert_eq!(left.progress().next_index, 20, "it reaches what is left of the log");
+    let left = GroupState::open(GROUP, &checkpoints).await.expect("the checkpoint loads");
+    assert_eq!(left.progress().next_index, 20, "the checkpoint reaches the remaining log");
 }
 
 /// A failed flush during the receipt of a snapshot may have included rows of other groups.
@@ -336,9 +336,9 @@ async fn first_store_error_fails_all_groups() {
     assert!(world.checkpoints.finish_receive(receiving).await.is_err());
     world.store.fail_flush.store(false, Ordering::Relaxed);
     let reason = tokio::time::timeout(Duration::from_secs(60), world.checkpoints.failed()).await;
-    assert_eq!(reason.expect("the node hears of it"), "the device failed");
+    assert_eq!(reason.expect("the failure is reported"), "the device failed");
     world.apply(0..5);
-    assert!(world.checkpoints.save(GROUP).await.is_err(), "nothing is flushed behind it");
+    assert!(world.checkpoints.save(GROUP).await.is_err(), "a later save fails");
 }
 
 /// Regression test for simulator seed 594: the log was purged although the checkpoint could not be written.
@@ -366,20 +366,20 @@ async fn store_outage_is_observable() {
 async fn corrupt_row_is_rebuilt_from_memory() {
     let world = Fixture::new().await;
     world.apply(0..50);
-    world.checkpoints.save(GROUP).await.expect("it is saved");
-    let mut reading = world.checkpoints.begin_read(GROUP).await.expect("it can be read");
+    world.checkpoints.save(GROUP).await.expect("the checkpoint is saved");
+    let mut reading = world.checkpoints.begin_read(GROUP).await.expect("the checkpoint is readable");
     for (name, rows) in world.store.rows.lock().expect("no holder of this lock panics").iter_mut() {
         if name != CATALOG {
             let value = rows.iter_mut().find(|(key, _)| **key != META_KEY).expect("there are rows").1;
-            *value.last_mut().expect("it is sealed") ^= 1;
+            *value.last_mut().expect("the sealed row is not empty") ^= 1;
         }
     }
     let error = reading.next_page().await.expect_err("a row is damaged");
     assert!(crate::seams::is_damage(&error), "{error}");
-    assert!(world.checkpoints.progress().is_in_outage(), "operators are told");
+    assert!(world.checkpoints.progress().is_in_outage(), "the outage is reported");
     world.wait_for_outage(false).await;
-    let mut reading = world.checkpoints.begin_read(GROUP).await.expect("it can be read");
-    assert!(!reading.next_page().await.expect("it is good").is_empty());
+    let mut reading = world.checkpoints.begin_read(GROUP).await.expect("the checkpoint is readable");
+    assert!(!reading.next_page().await.expect("the page is valid").is_empty());
     world.assert_checkpoint_matches_state().await;
 }
 
@@ -387,15 +387,15 @@ async fn corrupt_row_is_rebuilt_from_memory() {
 async fn missing_row_is_detected_on_read_and_rebuilt() {
     let world = Fixture::new().await;
     world.apply(0..50);
-    world.checkpoints.save(GROUP).await.expect("it is saved");
-    let mut reading = world.checkpoints.begin_read(GROUP).await.expect("it can be read");
+    world.checkpoints.save(GROUP).await.expect("the checkpoint is saved");
+    let mut reading = world.checkpoints.begin_read(GROUP).await.expect("the checkpoint is readable");
     for (name, rows) in world.store.rows.lock().expect("no holder of this lock panics").iter_mut() {
         if name != CATALOG {
             rows.pop_last().expect("there are rows");
         }
     }
-    assert!(!reading.next_page().await.expect("what is there is good").is_empty());
-    let error = reading.next_page().await.expect_err("it is not all");
+    assert!(!reading.next_page().await.expect("the page is valid").is_empty());
+    let error = reading.next_page().await.expect_err("missing rows are detected");
     assert!(crate::seams::is_damage(&error) && error.to_string().contains("where"), "{error}");
     world.wait_for_outage(false).await;
     world.assert_checkpoint_matches_state().await;
@@ -405,12 +405,12 @@ async fn missing_row_is_detected_on_read_and_rebuilt() {
 async fn corruption_found_on_write_triggers_rebuild() {
     let world = Fixture::new().await;
     world.apply(0..20);
-    world.checkpoints.save(GROUP).await.expect("it is saved");
+    world.checkpoints.save(GROUP).await.expect("the checkpoint is saved");
     world.store.corrupt_next_get.store(true, Ordering::Relaxed);
     world.apply(20..30);
     world.wait_for_outage(true).await;
     world.wait_for_outage(false).await;
-    assert_eq!(world.checkpoints.save(GROUP).await.expect("it goes on").last.map(|last| last.index), Some(29));
+    assert_eq!(world.checkpoints.save(GROUP).await.expect("saving still works").last.map(|last| last.index), Some(29));
     world.assert_checkpoint_matches_state().await;
 }
 
@@ -445,18 +445,18 @@ async fn repeated_corruption_stops_the_node() {
     world.store.corrupt_next_get.store(true, Ordering::Relaxed);
     world.apply(30..40);
     let failed = tokio::time::timeout(Duration::from_secs(60), world.checkpoints.failed()).await;
-    assert!(failed.is_ok(), "a disk that rots what is written to it is of no use");
+    assert!(failed.is_ok(), "repeated corruption fails the checkpointer");
 }
 
 #[tokio::test]
 async fn a_replica_is_removed_even_while_its_checkpoint_is_read() {
     let world = Fixture::with_twenty_entries().await;
-    let mut reading = world.checkpoints.begin_read(GROUP).await.expect("it can be read");
+    let mut reading = world.checkpoints.begin_read(GROUP).await.expect("the checkpoint is readable");
     let is_forgotten = delete_group_data(&world.log, &world.checkpoints, Some(position(19))).await;
     assert!(is_forgotten.expect("the disk is good"));
     assert_eq!((world.log.purged(), world.log.len()), (Some(position(19)), 0));
-    assert!(reading.next_page().await.is_err(), "the reader is told");
-    let left = GroupState::open(GROUP, &world.checkpoints).await.expect("it loads");
+    assert!(reading.next_page().await.is_err(), "the reader gets an error");
+    let left = GroupState::open(GROUP, &world.checkpoints).await.expect("the checkpoint loads");
     assert_eq!(left.progress().next_index, 0);
 }
 
@@ -468,19 +468,19 @@ async fn loader_error_on_intact_rows_is_not_corruption() {
         [(0x6e, vec![1], "6e"), (0x03, level_0, "follows level 0, but this binary supports only level 1 and above")]
     {
         let world = Fixture::with_twenty_entries().await;
-        world.checkpoints.save(GROUP).await.expect("it is saved");
+        world.checkpoints.save(GROUP).await.expect("the checkpoint is saved");
         let refusal = async || {
             let (checkpoints, task) = Checkpoints::new(world.store.clone(), OWNER, INTERVAL);
             tokio::spawn(task);
-            GroupState::open(GROUP, &checkpoints).await.err().expect("it is refused")
+            GroupState::open(GROUP, &checkpoints).await.err().expect("loading is refused")
         };
         let key = row_key(&[table]);
         let sealed = meta::seal(&key, &value);
         world.store.write("g0.0", vec![(key.clone(), Some(sealed.clone()))]).await.expect("there is room");
-        assert!(table == 0x03 || is_group_corruption(&refusal().await), "nobody wrote this row");
+        assert!(table == 0x03 || is_group_corruption(&refusal().await), "an unknown row is corruption");
 
-        let stored = world.store.get("g0.0", &META_KEY).await.expect("it is read").expect("it is there");
-        let mut meta = CheckpointMeta::decode(GROUP, &stored, OWNER).expect("it is whole");
+        let stored = world.store.get("g0.0", &META_KEY).await.expect("the store is readable").expect("the metadata row exists");
+        let mut meta = CheckpointMeta::decode(GROUP, &stored, OWNER).expect("the metadata decodes");
         meta.add(&key, &sealed);
         world.store.write("g0.0", vec![(META_KEY.to_vec(), Some(meta.encode(OWNER)))]).await.expect("there is room");
         let error = refusal().await;

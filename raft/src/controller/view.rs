@@ -269,7 +269,7 @@ mod tests {
         };
         let reports = [report(1, 5_000), report(2, 4_990), report(3, 1_200)].into();
         let view = View::new(DesiredPlacement::default(), &reports, &GroupPlan::default(), 0, Default::default());
-        let led = view.groups[&GroupId(1)].leader_view.as_ref().expect("it is led");
+        let led = view.groups[&GroupId(1)].leader_view.as_ref().expect("the group has a leader");
         assert_eq!([1, 2, 3].map(|node| led.has_caught_up(node)), [true, true, false]);
     }
 
@@ -295,7 +295,7 @@ mod tests {
         assert!(slow(&[]).is_empty());
         assert!(slow(&[300, 900, 49_000]).is_empty());
         assert_eq!(slow(&[300, 900, 51_000]), BTreeSet::from([3]));
-        assert!(slow(&[100_000, 120_000, 390_000]).is_empty(), "all are slow");
+        assert!(slow(&[100_000, 120_000, 390_000]).is_empty(), "no node is flagged if all are slow");
         assert_eq!(slow(&[100_000, 120_000, 410_000]), BTreeSet::from([3]));
     }
 }

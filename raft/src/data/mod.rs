@@ -420,7 +420,7 @@ mod tests {
         assert!(matches!(DataDir::open(&path, "north", 1, &SystemIds), Err(DataDirError::InUse(_))));
         let incarnation = first.incarnation();
         drop(first);
-        assert_eq!(open(&path, "north", 1).expect("the same node opens it again").incarnation(), incarnation);
+        assert_eq!(open(&path, "north", 1).expect("the same node reopens the directory").incarnation(), incarnation);
         for (cluster, node) in [("north", 2), ("south", 1), ("north", 11)] {
             assert!(matches!(open(&path, cluster, node), Err(DataDirError::Foreign { .. })), "{cluster} {node}");
         }
@@ -435,19 +435,19 @@ mod tests {
         for round in 0..QUARANTINED_MAX {
             drop(data.checkpoint_store().expect("sled opens"));
             std::fs::write(data.checkpoint_path().join("mark"), round.to_string()).expect("files can be written");
-            drop(data.replace_checkpoint_store().expect("there is room for another"));
+            drop(data.replace_checkpoint_store().expect("the store can be replaced"));
         }
         let marks = || {
-            let there = data.aside().list().expect("it can be listed");
+            let there = data.aside().list().expect("the directory can be listed");
             there.values().map(|path| std::fs::read_to_string(path.join("mark")).expect("a mark")).collect::<Vec<_>>()
         };
         assert_eq!(marks(), ["0", "1", "2"]);
         let refused = data.replace_checkpoint_store().err().map(|error| error.to_string()).unwrap_or_default();
         assert!(refused.contains("checkpoint.broken.*"), "{refused}");
         assert!(data.checkpoint_path().exists() && marks().len() == QUARANTINED_MAX, "nothing was touched");
-        data.aside().remove().expect("they can be removed");
+        data.aside().remove().expect("the quarantined stores can be removed");
         assert!(marks().is_empty());
-        drop(data.replace_checkpoint_store().expect("there is room again"));
+        drop(data.replace_checkpoint_store().expect("the store can be replaced"));
     }
 
     #[test]
@@ -483,12 +483,12 @@ mod tests {
         assert_eq!(first_line().as_deref(), Some("vestibule-data 2"));
         // Groups are raised one after the other, and a group at a lower level changes nothing.
         for (level, marked) in [(2, "vestibule-data 3"), (3, "vestibule-data 4"), (2, "vestibule-data 4")] {
-            block_downgrade_below(dir.path(), level).expect("it can be marked");
+            block_downgrade_below(dir.path(), level).expect("the level can be recorded");
             assert_eq!(first_line().as_deref(), Some(marked));
-            assert_eq!(open(dir.path(), "north", 1).expect("the same node opens it").incarnation(), incarnation);
+            assert_eq!(open(dir.path(), "north", 1).expect("the same node reopens the directory").incarnation(), incarnation);
         }
         assert!(matches!(open(dir.path(), "north", 2), Err(DataDirError::Foreign { .. })));
-        block_downgrade_below(dir.path(), LEVEL_MAX + 1).expect("it can be marked");
+        block_downgrade_below(dir.path(), LEVEL_MAX + 1).expect("the level can be recorded");
         let refused = open(dir.path(), "north", 1).err();
         assert!(matches!(refused, Some(DataDirError::Newer { .. })), "{refused:?}");
     }
@@ -500,7 +500,7 @@ mod tests {
         drop(open(&path, "north", 1).expect("a new directory opens"));
         // Simulate a crash during the first start.
         std::fs::remove_file(&identity).expect("files can be removed");
-        drop(open(&path, "north", 1).expect("there was nothing in it"));
+        drop(open(&path, "north", 1).expect("the empty directory opens"));
         std::fs::write(path.join("wal/0000000000000001.wal"), "a segment").expect("files can be written");
         std::fs::remove_file(&identity).expect("files can be removed");
         assert!(matches!(open(&path, "north", 1), Err(DataDirError::NoIdentity(_))));

@@ -302,10 +302,10 @@ mod tests {
     #[test]
     fn removed_replica_leftovers_are_not_corruption() {
         assert!(is_consistent(None, 455, 456), "a group that lives elsewhere now");
-        assert!(!is_consistent(None, 455, 457), "an entry is left that nothing comes before");
-        assert!(!is_consistent(Some(100), 455, 456), "its checkpoint is behind");
-        assert!(is_consistent(Some(0), 455, 456), "it is wanted again, and waits for a peer's checkpoint");
-        assert!(!is_consistent(Some(0), 455, 457), "an entry is left that nothing comes before");
+        assert!(!is_consistent(None, 455, 457), "an entry after a gap is inconsistent");
+        assert!(!is_consistent(Some(100), 455, 456), "a checkpoint behind the purged log is inconsistent");
+        assert!(is_consistent(Some(0), 455, 456), "a returning group may wait for a peer's checkpoint");
+        assert!(!is_consistent(Some(0), 455, 457), "an entry after a gap is inconsistent");
         assert!(is_consistent(Some(456), 455, 456));
     }
 
@@ -314,7 +314,7 @@ mod tests {
         let mut report = Report { purged: [(GroupId::DIRECTORY, 455)].into(), ..Report::default() };
         report.log_ends.insert(GroupId::DIRECTORY, 456);
         check_log_matches_checkpoints(&mut report);
-        assert!(!report.is_clean(), "it is lost");
+        assert!(!report.is_clean(), "the data loss is reported");
     }
 
     #[test]
@@ -328,7 +328,7 @@ mod tests {
             report.rows = 15;
             Ok(())
         })
-        .expect("it gets on");
+        .expect("a read that makes progress succeeds");
         assert!(slow.is_clean() && slow.rows == 15, "{slow:?}");
         let hung = read_with_watchdog(TIMEOUT / 10, Report::default(), |_, _tell| {
             std::thread::sleep(TIMEOUT);
@@ -336,7 +336,7 @@ mod tests {
         });
         assert!(matches!(&hung, Err(VerifyError::Unread(reason)) if reason.contains("made no progress")), "{hung:?}");
         let broken =
-            read_with_watchdog(TIMEOUT * 600, Report::default(), |_, _tell| panic!("planted")).expect("it is judged");
+            read_with_watchdog(TIMEOUT * 600, Report::default(), |_, _tell| panic!("planted")).expect("a panic yields a report");
         assert!(broken.findings.iter().any(|found| found.reason.contains("panicked")), "{broken:?}");
     }
 

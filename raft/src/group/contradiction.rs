@@ -93,15 +93,15 @@ mod tests {
             "applied entries are committed"
         );
         log.save_committed(Some(at(6, 3))).expect("the log is open");
-        assert_eq!(found(7, &[at(6, 3), at(7, 4)]), None, "what follows may be replaced");
-        assert_eq!(found(5, &[at(5, 2)]), None, "it leads no longer");
+        assert_eq!(found(7, &[at(6, 3), at(7, 4)]), None, "uncommitted entries may be replaced");
+        assert_eq!(found(5, &[at(5, 2)]), None, "a former leader causes no conflict");
         log.purge(at(6, 1)).await.expect("the disk is good");
-        assert_eq!(found(7, &[at(6, 0), at(6, 1)]), None, "what is purged was the same");
+        assert_eq!(found(7, &[at(6, 0), at(6, 1)]), None, "matching purged entries are no conflict");
         assert!(
             found(7, &[at(7, 0)]).is_some_and(|said| said.contains("entry 0 of g3")),
-            "what is purged was another one"
+            "a differing purged entry is a conflict"
         );
-        let said = found(7, &[at(6, 1), at(7, 2)]).expect("entry 2 is another one");
+        let said = found(7, &[at(6, 1), at(7, 2)]).expect("entry 2 conflicts");
         assert!(said.contains("entry 2 of g3") && said.contains("node 2, which leads it in term 7"), "{said}");
         wal.close().await;
     }

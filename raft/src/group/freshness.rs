@@ -86,7 +86,7 @@ mod tests {
         }
         let later = now + Duration::from_secs(60);
         tracker.record_committed(later, 5_060, 5_000);
-        assert!(!tracker.is_within(later, span), "it has only what was committed a minute ago");
+        assert!(!tracker.is_within(later, span), "a replica that is a minute behind is stale");
         // Under load it always lacks the entries of the last second.
         for second in 61..100 {
             let now = now + Duration::from_secs(second);

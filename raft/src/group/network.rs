@@ -283,8 +283,8 @@ mod tests {
         let mut last = LastSent::default();
         assert!(!last.is_stuck_with(&request(None, None)));
         assert!(last.is_stuck_with(&request(None, None)));
-        assert!(!last.is_stuck_with(&request(at(7), at(5))), "from elsewhere");
-        assert!(!last.is_stuck_with(&request(at(7), at(6))), "more is committed");
+        assert!(!last.is_stuck_with(&request(at(7), at(5))), "a request from another position is not stuck");
+        assert!(!last.is_stuck_with(&request(at(7), at(6))), "a request with a new commit point is not stuck");
         assert!(last.is_stuck_with(&request(at(7), at(6))));
     }
 }

@@ -249,7 +249,7 @@ mod tests {
         let begun = Instant::now();
         wait_after_tick(proposed.map(|answer| {
             let (sender, answered) = oneshot::channel();
-            sender.send(answer).expect("it is received");
+            sender.send(answer).expect("the receiver is alive");
             answered
         }))
         .await;
@@ -277,7 +277,7 @@ mod tests {
         let at = to_log_id(LogPosition { term: 1, node: 1, index: 1 });
         assert!(
             wait_after(Ok(Ok((applied, at)))).await < TICK_INTERVAL_MIN * 2,
-            "what is due next is not kept waiting"
+            "the next due proposal is not delayed"
         );
         let refusals = [
             ProposalError::UntrustedClock(ClockError::Skewed),
@@ -297,8 +297,8 @@ mod tests {
         let (node, _data) = start_single_node_with(directory.path(), |config| config.wal.ballast_len = 1 << 60).await;
         let mut full = node.replicas.wal.watch_full();
         let is_full = full.wait_for(|is_full| *is_full);
-        tokio::time::timeout(Duration::from_secs(60), is_full).await.expect("it is seen").expect("the log is open");
-        let group = node.replicas.groups.get(GroupId::DIRECTORY).expect("every node has it");
+        tokio::time::timeout(Duration::from_secs(60), is_full).await.expect("the full disk is detected").expect("the log is open");
+        let group = node.replicas.groups.get(GroupId::DIRECTORY).expect("every node hosts the directory");
         assert_eq!(group.propose(machine::tick(group.id)).err(), Some(ProposalError::DiskFull));
         drop(group);
         assert!(node.shutdown().await.is_ok());

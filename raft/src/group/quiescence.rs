@@ -204,7 +204,7 @@ mod tests {
     async fn a_leader_sends_heartbeats_for_a_group_that_is_applied_and_quiet() {
         let (quiescence, now) = start();
         let later = now + IDLE_MIN;
-        assert_eq!(quiescence.heartbeat(now, &raft_view(true)), None, "it was not quiet for long");
+        assert_eq!(quiescence.heartbeat(now, &raft_view(true)), None, "the group has not been idle long enough");
         assert_eq!(quiescence.heartbeat(later, &raft_view(true)), Some(10));
         // A new entry is written.
         assert_eq!(quiescence.heartbeat(later, &RaftView { last_index: Some(11), ..raft_view(true) }), None);
@@ -252,11 +252,11 @@ mod tests {
         let (quiescence, now) = start();
         let may_stop = |at: Instant| quiescence.may_stop_timer(at, &raft_view(true), || 0);
         quiescence.record_agreement(2, Some(now));
-        assert!(!may_stop(now), "nobody was asked");
+        assert!(!may_stop(now), "an unrequested agreement does not count");
         agree(&quiescence, now);
         assert!(may_stop(now));
         assert_eq!(quiescence.oldest_agreement_age(now), Some(Duration::ZERO));
-        assert!(!quiescence.may_stop_timer(now, &raft_view(false), || 0), "it no longer leads, and has no leader");
+        assert!(!quiescence.may_stop_timer(now, &raft_view(false), || 0), "a former leader without a leader keeps its timer");
 
         // One member gives no more answers.
         let late = now + Timing::default().election_max;
@@ -334,7 +334,7 @@ mod tests {
             assert!(!quiescence.may_stop_timer(end, &view, || rank));
             assert!(!quiescence.has_recent_heartbeat(end, &view), "the others may vote for this candidate");
             let turn = heartbeat_timeout(&timing, rank + 1) - heartbeat_timeout(&timing, rank);
-            assert!(turn > timing.heartbeat, "beats come to all, but not at the same time");
+            assert!(turn > timing.heartbeat, "the interval is longer than one heartbeat");
         }
         // Its lease has expired even if it received a heartbeat later than others.
         let later = now + timing.heartbeat;

@@ -97,10 +97,10 @@ mod tests {
         assert_eq!(clients.level(), Some(1));
         drop(old);
         tokio::time::advance(GRACE_PERIOD).await;
-        assert_eq!(clients.level(), Some(1), "another is there");
+        assert_eq!(clients.level(), Some(1), "another client keeps the level at 1");
         drop(same);
         tokio::time::advance(GRACE_PERIOD / 2).await;
-        assert_eq!(clients.level(), Some(1), "it may come back");
+        assert_eq!(clients.level(), Some(1), "a client that may reconnect still counts");
         tokio::time::advance(GRACE_PERIOD / 2).await;
         assert_eq!(clients.level(), Some(2));
         drop(new);

@@ -168,7 +168,7 @@ mod tests {
         assert!(watch.low_memory_nodes(Growth::Catalogue).is_empty());
         watch.record_peer_state(3, MemoryState::Short);
         assert_eq!(watch.low_memory_nodes(Growth::Catalogue), [3]);
-        assert!(watch.low_memory_nodes(Growth::Line).is_empty(), "lines are last");
+        assert!(watch.low_memory_nodes(Growth::Line).is_empty(), "waiting lines are restricted last");
         watch.record_peer_state(3, MemoryState::Spent);
         assert_eq!(watch.low_memory_nodes(Growth::Line), [3]);
         // The node was killed, and will be just as low on memory after its restart.

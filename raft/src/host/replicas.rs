@@ -349,7 +349,7 @@ mod tests {
         let (node, _data) = start_single_node(directory.path()).await;
         let group = GroupId(7);
         // The directory does not place this group on the node.
-        node.replicas.start_replica(group).await.expect("it is empty");
+        node.replicas.start_replica(group).await.expect("an empty replica starts");
         let eventually = async |is_so: &dyn Fn() -> bool| {
             let come_true = async {
                 while !is_so() {
@@ -358,20 +358,20 @@ mod tests {
             };
             tokio::time::timeout(Duration::from_secs(60), come_true).await.is_ok()
         };
-        let directory = node.state(GroupId::DIRECTORY).expect("every node has it");
+        let directory = node.state(GroupId::DIRECTORY).expect("every node hosts the directory");
         assert!(eventually(&|| directory.progress().next_index > 0).await, "the directory is formed");
         let seen = convert::log_id_to_proto(&to_log_id(LogPosition { term: 1, node: 1, index: 0 }));
         let drop_it = Step::Drop(v1::Drop { seen: Some(seen), directory_applied: 0 });
         let mut asked = Box::pin(steps::execute(&node.replicas, group, drop_it));
         while !node.replicas.transitions.contains(group) {
-            assert!(futures::poll!(&mut asked).is_pending(), "it takes a while");
+            assert!(futures::poll!(&mut asked).is_pending(), "the request is still pending");
             tokio::task::yield_now().await;
         }
         drop(asked);
         assert!(eventually(&|| !node.replicas.transitions.contains(group)).await, "the removal was not finished");
         assert!(node.state(group).is_none());
-        assert!(!node.replicas.start_replica(group).await.expect("it is empty"), "it can come back");
-        node.shutdown().await.expect("it stops cleanly");
+        assert!(!node.replicas.start_replica(group).await.expect("an empty replica starts"), "the removed replica can start again");
+        node.shutdown().await.expect("the node stops cleanly");
     }
 
     /// Regression test for simulator seed 50: the group had moved away and its checkpoint here was damaged, so its
@@ -387,13 +387,13 @@ mod tests {
         log.append(entries, Box::new(|_| {})).await.expect("the log takes entries");
         log.purge(at(3)).await.expect("the disk is good");
 
-        let state = host.open_state(group).await.expect("there is none");
+        let state = host.open_state(group).await.expect("an empty state opens");
         assert!(host.has_gap(&state) && host.has_entries(group));
         let mut fetching = Box::pin(host.fetch_from_any(&state));
-        assert!(futures::poll!(&mut fetching).is_pending(), "it is not placed here, but the log has entries of it");
+        assert!(futures::poll!(&mut fetching).is_pending(), "the fetch waits while the log has entries of the group");
         log.purge(at(5)).await.expect("the disk is good");
         assert!(!host.has_entries(group));
-        tokio::time::timeout(Duration::from_secs(60), fetching).await.expect("nothing is left to be done");
-        node.shutdown().await.expect("it stops cleanly");
+        tokio::time::timeout(Duration::from_secs(60), fetching).await.expect("the fetch finishes");
+        node.shutdown().await.expect("the node stops cleanly");
     }
 }

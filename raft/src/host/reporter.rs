@@ -447,7 +447,7 @@ mod tests {
 
     fn without(mut view: ClusterView, nodes: &[NodeId]) -> ClusterView {
         for node in nodes {
-            view.peers.get_mut(node).expect("it is known").connection_error = Some(Unreached::Refused);
+            view.peers.get_mut(node).expect("the peer is known").connection_error = Some(Unreached::Refused);
         }
         view
     }
@@ -502,7 +502,7 @@ mod tests {
         let elects = leaderless(alone);
         assert!(
             matches!(&begun(&elects).2[..], [LogLine::Notable(text)] if text.contains("0 of 2 groups")),
-            "it was formed"
+            "a formed cluster reports its leaderless groups"
         );
     }
 
@@ -551,10 +551,10 @@ mod tests {
 
         let mut more = cluster_view(3);
         more.peers.insert(4, Peer { address: "host-4:1".to_owned(), connection_error: Some(Unreached::Silent) });
-        assert_eq!(reported(&more), [], "it was added, and has not called");
-        more.peers.get_mut(&4).expect("it is known").connection_error = None;
+        assert_eq!(reported(&more), [], "a new peer that has not called is not reported");
+        more.peers.get_mut(&4).expect("the peer is known").connection_error = None;
         assert_eq!(reported(&more), [LogLine::Good("node 4 at host-4:1 has joined".to_owned())]);
-        assert_eq!(reported(&cluster_view(3)), [], "it was removed");
+        assert_eq!(reported(&cluster_view(3)), [], "a removed peer is not reported");
     }
 
     #[test]
@@ -596,7 +596,7 @@ mod tests {
             _ => panic!("{lines:?}"),
         };
         says(&reported(72, Scarce, MINUTE), "uses 288 of 400 MiB of memory. From 320 MiB on");
-        assert_eq!(reported(64, Enough, MINUTE), [], "it comes and goes");
+        assert_eq!(reported(64, Enough, MINUTE), [], "a fluctuating state is not reported");
         assert_eq!(reported(71, Scarce, MINUTE), []);
         says(&reported(81, Short, MINUTE), "memory is low: this node uses 324 of 400 MiB");
         says(&reported(93, Spent, MINUTE), "nobody can join its groups' queues");
@@ -621,7 +621,7 @@ mod tests {
             lines
         };
         assert_eq!(reported(2, 60), []);
-        assert_eq!(reported(400, 4), [], "it may pass");
+        assert_eq!(reported(400, 4), [], "a brief condition is not reported");
         assert_eq!(reported(2, 1), []);
         let lines = reported(120, 60);
         assert!(

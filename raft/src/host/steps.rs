@@ -241,7 +241,7 @@ mod tests {
     async fn stale_step_is_rejected() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (node, _data) = start_single_node(directory.path()).await;
-        let directory = node.replicas.groups.get(GroupId::DIRECTORY).expect("every node has it");
+        let directory = node.replicas.groups.get(GroupId::DIRECTORY).expect("every node hosts the directory");
         let is_led = async {
             while !directory.is_leader() || directory.state.progress().next_index < 2 {
                 tokio::time::sleep(Duration::from_millis(5)).await;
@@ -251,16 +251,16 @@ mod tests {
 
         // The directory has not placed this group.
         let id = GroupId(7);
-        node.replicas.start_replica(id).await.expect("it is empty");
+        node.replicas.start_replica(id).await.expect("an empty replica starts");
         let form = |placement| {
             let voters = [(1, node.config().address.clone())].into();
             execute(&node.replicas, id, Step::Form(v1::Form { voters, placement }))
         };
-        let refused = form(3).await.expect_err("it is for another placement");
+        let refused = form(3).await.expect_err("a step for another placement is refused");
         assert!(refused.contains("placement 3"), "{refused}");
-        let group = node.replicas.groups.get(id).expect("it was started");
+        let group = node.replicas.groups.get(id).expect("the replica was started");
         assert!(matches!(group.raft.is_initialized().await, Ok(false)));
-        form(0).await.expect("nothing contradicts");
+        form(0).await.expect("a matching step succeeds");
 
         let add = |seen: LogId| {
             let (node_id, address) = (2, "127.0.0.1:1".to_owned());
@@ -275,11 +275,11 @@ mod tests {
             let metrics = directory.raft.metrics().borrow_watched().clone();
             metrics.membership_config.membership().learner_ids().collect::<Vec<_>>()
         };
-        add(to_log_id(LogPosition { term: 1, node: 1, index: 99 })).await.expect_err("it is for another membership");
+        add(to_log_id(LogPosition { term: 1, node: 1, index: 99 })).await.expect_err("a step for another membership is refused");
         assert!(learners().is_empty());
         let seen = *directory.raft.metrics().borrow_watched().membership_config.log_id();
-        add(seen.expect("it is formed")).await.expect("nothing contradicts");
+        add(seen.expect("the group is formed")).await.expect("a matching step succeeds");
         assert_eq!(learners(), [2]);
-        node.shutdown().await.expect("it stops cleanly");
+        node.shutdown().await.expect("the node stops cleanly");
     }
 }

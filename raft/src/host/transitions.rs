@@ -87,6 +87,6 @@ mod tests {
         assert!(subscriber.has_changed().expect("the sender lives"));
         subscriber.mark_unchanged();
         groups.end(GROUP);
-        assert!(!subscriber.has_changed().expect("the sender lives"), "nothing was there to go");
+        assert!(!subscriber.has_changed().expect("the sender lives"), "removing nothing notifies no subscriber");
     }
 }

@@ -37,7 +37,7 @@ pub(crate) async fn start_single_node_with(directory: &Path, tune: impl FnOnce(&
         owner: data.owner(),
     };
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
-    let address = listener.local_addr().expect("it is bound").to_string();
+    let address = listener.local_addr().expect("the listener is bound").to_string();
     let mut config = NodeConfig::new(1, "test", BTreeMap::from([(1, address)]), 1);
     tune(&mut config);
     let node = Node::start(config, seams, TcpListenerStream::new(listener)).await.expect("the node starts");
@@ -48,10 +48,10 @@ pub(crate) async fn start_single_node_with(directory: &Path, tune: impl FnOnce(&
 async fn a_group_whose_raft_panics_ends_the_node() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let (node, _data) = start_single_node(directory.path()).await;
-    let directory = node.replicas.groups.get(GroupId::DIRECTORY).expect("every node has it");
+    let directory = node.replicas.groups.get(GroupId::DIRECTORY).expect("every node hosts the directory");
     // This returns an error, because the task that would answer has panicked.
     let _ = directory.raft.with_raft_state(|_| panic!("planted")).await;
     let reason = tokio::time::timeout(Duration::from_secs(60), node.failed()).await.expect("the node ends");
     assert!(reason.starts_with("g0 stopped"), "{reason}");
-    assert!(node.shutdown().await.is_ok(), "what can be saved is");
+    assert!(node.shutdown().await.is_ok(), "the shutdown succeeds");
 }

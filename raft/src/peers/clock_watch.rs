@@ -405,7 +405,7 @@ mod tests {
         assert_eq!(watch.log_timestamp(&clock), Err(ClockError::Unchecked));
         watch.record_sample(2, Some(600));
         assert!(run_check(&watch, &clock, false));
-        assert_eq!(watch.log_timestamp(&clock), Ok(clock.now()), "of two the one that is behind counts");
+        assert_eq!(watch.log_timestamp(&clock), Ok(clock.now()), "of two clocks, the one that is behind counts");
         watch.record_sample(2, Some(-600));
         run_check(&watch, &clock, false);
         assert_eq!(watch.log_timestamp(&clock), Err(ClockError::Skewed));
@@ -421,7 +421,7 @@ mod tests {
         let alone = ClockWatch::new();
         assert!(run_check(&alone, &clock, true) && alone.log_timestamp(&clock).is_ok());
         alone.record_sample(2, Some(-600));
-        assert!(!run_check(&alone, &clock, false) && alone.log_timestamp(&clock).is_err(), "it is alone no longer");
+        assert!(!run_check(&alone, &clock, false) && alone.log_timestamp(&clock).is_err(), "the peer disagrees");
     }
 
     #[tokio::test(start_paused = true)]
@@ -474,17 +474,17 @@ mod tests {
                 watch.log_timestamp(&clock).is_ok()
             };
             assert!(set(0, None));
-            assert!(!set(leap, None), "it is alone");
+            assert!(!set(leap, None), "a lone node distrusts a clock jump");
             assert_eq!((watch.reported_time(&clock), watch.jump_ms(&clock)), (Timestamp(1_000_000), Some(leap)));
-            assert!(!set(leap, Some(-leap)), "the other tells the time from before");
+            assert!(!set(leap, Some(-leap)), "a jump that the peer contradicts is distrusted");
             watch.record_sample(3, Some(0));
             assert!(
                 run_check(&watch, &clock, false) && watch.log_timestamp(&clock).is_err(),
-                "one of two was restarted"
+                "the clock stays distrusted after one of two nodes restarts"
             );
-            assert!(set(0, None), "it is back");
-            assert!(set(leap, Some(3)), "the machine was asleep, and the other was not");
-            assert!(set(leap + JUMP_MIN_MS, None), "a correction");
+            assert!(set(0, None), "the restored clock is trusted");
+            assert!(set(leap, Some(3)), "a jump that the peer confirms is trusted");
+            assert!(set(leap + JUMP_MIN_MS, None), "a small correction is trusted");
         }
     }
 

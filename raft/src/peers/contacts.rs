@@ -57,7 +57,7 @@ mod tests {
         assert_eq!(contacts.unreachable_reason(2, span), Some(Unreached::Silent));
         contacts.record_contact(2);
         contacts.record_failure(2, Unreached::Refused);
-        assert_eq!(contacts.unreachable_reason(2, span), None, "it may be about to restart");
+        assert_eq!(contacts.unreachable_reason(2, span), None, "a briefly silent peer may be restarting");
         tokio::time::advance(span).await;
         assert_eq!(contacts.unreachable_reason(2, span), Some(Unreached::Refused));
         contacts.record_contact(2);
@@ -66,7 +66,7 @@ mod tests {
         assert_eq!(
             contacts.unreachable_reason(2, span),
             Some(Unreached::Silent),
-            "why it was silent before says nothing now"
+            "an earlier reason is discarded"
         );
     }
 }

@@ -255,25 +255,25 @@ mod tests {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (detector, data) = open(directory.path(), 1).await;
         assert_eq!(detector.record_peer_age(3, 30, age(7, 100, 150)), Ok(()));
-        assert_eq!(detector.record_peer_age(3, 30, age(7, 100, 120)), Ok(()), "calls of one run overtake each other");
-        assert_eq!(detector.record_peer_age(3, 30, age(8, 150, 151)), Ok(()), "it has started again");
+        assert_eq!(detector.record_peer_age(3, 30, age(7, 100, 120)), Ok(()), "calls of one run may arrive out of order");
+        assert_eq!(detector.record_peer_age(3, 30, age(8, 150, 151)), Ok(()), "a restarted peer is accepted");
         let refused =
-            detector.record_peer_age(3, 30, age(7, 100, 150)).expect_err("it is a late call of a node that is gone");
+            detector.record_peer_age(3, 30, age(7, 100, 150)).expect_err("a late call from an earlier run is refused");
         assert!(refused.contains("node 3") && refused.contains("frame 151"), "{refused}");
-        assert_eq!(detector.record_peer_age(3, 30, age(8, 150, 152)), Ok(()), "which changes nothing");
+        assert_eq!(detector.record_peer_age(3, 30, age(8, 150, 152)), Ok(()), "the late call changes nothing");
         detector.wal.close().await;
         drop((detector, data));
 
         let (detector, _data) = open(directory.path(), 2).await;
-        assert_eq!(detector.record_peer_age(3, 30, age(8, 150, 151)), Ok(()), "it runs on");
+        assert_eq!(detector.record_peer_age(3, 30, age(8, 150, 151)), Ok(()), "the current run is still accepted");
         assert!(
             detector.record_peer_age(3, 30, age(9, 151, 160)).is_err(),
-            "it was rolled back, and has written since"
+            "a rollback is detected despite later writes"
         );
         assert_eq!(
             detector.record_peer_age(3, 31, age(10, 0, 1)),
             Ok(()),
-            "it is another node by now, with data of its own"
+            "a new incarnation is accepted"
         );
         detector.wal.close().await;
     }
@@ -301,19 +301,19 @@ mod tests {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (detector, data) = open(directory.path(), 5).await;
         let own = detector.own();
-        assert_eq!(own, age(5, 0, 1), "it has begun, and that counts");
+        assert_eq!(own, age(5, 0, 1), "starting counts as one frame");
         let incarnation = data.incarnation();
         assert_eq!(detector.check_own(incarnation, 4, own.frames_at_startup), Ok(()));
-        assert_eq!(detector.check_own(incarnation, 5, own.frames), Ok(()), "it said so itself");
-        assert_eq!(detector.check_own(incarnation ^ 1, 4, 99), Ok(()), "that was another life of its data");
-        assert!(detector.check_own(incarnation, 5, own.frames + 1).is_err(), "its memory was rolled back as well");
+        assert_eq!(detector.check_own(incarnation, 5, own.frames), Ok(()), "the node's own reported age is accepted");
+        assert_eq!(detector.check_own(incarnation ^ 1, 4, 99), Ok(()), "another incarnation's age is ignored");
+        assert!(detector.check_own(incarnation, 5, own.frames + 1).is_err(), "a rollback that includes memory is detected");
         assert!(detector.check_own(incarnation, 4, own.frames).is_err());
         assert!(detector.roster.expelled().await.contains("older than it was"));
         detector.wal.close().await;
         drop((detector, data));
 
         let (detector, _data) = open(directory.path(), 6).await;
-        assert_eq!(detector.own().frames_at_startup, 0, "it does not outgrow that by starting again");
+        assert_eq!(detector.own().frames_at_startup, 0, "a restart does not hide the rollback");
         detector.wal.close().await;
     }
 }

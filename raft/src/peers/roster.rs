@@ -191,10 +191,10 @@ mod tests {
         let roster = Roster::new(1, 10, &BTreeMap::from([(1, "a:1".to_owned()), (2, "b:1".to_owned())]));
         assert_eq!(roster.registered_incarnation(2), None);
         assert!(roster.check_caller(2, 20).is_ok(), "the first incarnation is trusted");
-        assert!(roster.check_caller(2, 21).is_err(), "another is not");
+        assert!(roster.check_caller(2, 21).is_err(), "a second incarnation is refused");
         assert!(roster.check_caller(2, 20).is_ok());
         roster.update(&[record(2, 22, NodeState::Active)]);
-        assert!(roster.check_caller(2, 20).is_err(), "the directory knows better");
+        assert!(roster.check_caller(2, 20).is_err(), "the directory overrides the first incarnation");
         assert!(roster.check_caller(2, 22).is_ok());
         assert_eq!(roster.registered_incarnation(2), Some(22));
         assert_eq!(roster.address(2).as_deref(), Some("host-2:1"));

@@ -81,7 +81,7 @@ mod tests {
         let root = tempfile::tempdir().expect("a temporary directory");
         for (path, text) in files {
             let path = root.path().join(path);
-            std::fs::create_dir_all(path.parent().expect("it is in a directory")).expect("a directory");
+            std::fs::create_dir_all(path.parent().expect("the path has a parent")).expect("a directory");
             std::fs::write(path, text).expect("a file");
         }
         ProcessMemory { configured_limit, root: root.path().into() }.read()
@@ -97,18 +97,18 @@ mod tests {
         let unlimited = "9223372036854771712\n";
         let mib = |configured_limit: Option<u64>, files: &[_]| {
             let MemoryUse { used_bytes, limit_bytes } = read(configured_limit, &[&[machine, status], files].concat());
-            assert_eq!(used_bytes, 200 * MIB, "without files that are kept in memory");
+            assert_eq!(used_bytes, 200 * MIB, "the page cache is not counted");
             limit_bytes / MIB
         };
-        assert_eq!(mib(None, &[]), 8_192, "the machine's");
+        assert_eq!(mib(None, &[]), 8_192, "the default limit is the machine's memory");
         assert_eq!(mib(Some(512 * MIB), &[]), 512);
-        assert_eq!(mib(Some(1 << 40), &[]), 8_192, "nobody has more than the machine");
+        assert_eq!(mib(Some(1 << 40), &[]), 8_192, "the limit is capped at the machine's memory");
 
         let own = ("sys/fs/cgroup/system.slice/vestibule.service/memory.max", "max\n");
         let high = ("sys/fs/cgroup/system.slice/vestibule.service/memory.high", "1073741824\n");
         let slice = ("sys/fs/cgroup/system.slice/memory.max", "2147483648\n");
         assert_eq!(mib(None, &[v2, own]), 8_192);
-        assert_eq!(mib(None, &[v2, own, slice]), 2_048, "that of the group around it");
+        assert_eq!(mib(None, &[v2, own, slice]), 2_048, "the parent cgroup's limit applies");
         assert_eq!(mib(None, &[v2, own, slice, high]), 1_024);
         assert_eq!(mib(None, &[in_container, ("sys/fs/cgroup/memory.max", "419430400\n")]), 400);
 

@@ -312,8 +312,8 @@ mod tests {
 
     fn files(directory: &Path) -> Vec<PathBuf> {
         let mut found = Vec::new();
-        for entry in std::fs::read_dir(directory).expect("it can be listed") {
-            let path = entry.expect("it can be listed").path();
+        for entry in std::fs::read_dir(directory).expect("the directory can be listed") {
+            let path = entry.expect("the directory can be listed").path();
             if path.is_dir() { found.extend(files(&path)) } else { found.push(path) }
         }
         found
@@ -329,9 +329,9 @@ mod tests {
                     let is_there = (row + round) % 5 != 0 && (round % 4 != 3 || row < 40);
                     (key, is_there.then(|| vec![round as u8; (row % 90) as usize]))
                 });
-                store.write(tree, rows.collect()).now_or_never().expect("it blocks").expect("there is room");
+                store.write(tree, rows.collect()).now_or_never().expect("sled blocks").expect("there is room");
             }
-            store.flush().now_or_never().expect("it blocks").expect("there is room");
+            store.flush().now_or_never().expect("sled blocks").expect("there is room");
         }
     }
 
@@ -339,20 +339,20 @@ mod tests {
     fn intact_files_pass_and_corruption_fails_fast() {
         let root = tempfile::tempdir().expect("a temporary directory");
         let directory = root.path().join("checkpoint");
-        check(&directory).expect("there is none yet");
+        check(&directory).expect("a missing store passes the check");
         fill(&directory, 12);
-        check(&directory).expect("it is whole");
+        check(&directory).expect("an intact store passes the check");
 
         // Corrupt bytes throughout sled's files, including the leaves that hold tree names, where corruption would make
         // sled hang.
         let (mut seen, mut unused) = (0, 0);
         for file in files(&directory) {
-            let bytes = std::fs::read(&file).expect("it can be read");
+            let bytes = std::fs::read(&file).expect("the file can be read");
             let used: Vec<usize> = (0..bytes.len()).filter(|at| bytes[*at] != 0).collect();
             for at in used.iter().step_by((used.len() / 12).max(1)) {
                 let mut bad = bytes.clone();
                 bad[*at] ^= 0x10;
-                std::fs::write(&file, bad).expect("it can be written");
+                std::fs::write(&file, bad).expect("the file can be written");
                 match check(&directory) {
                     Err(error) => {
                         assert_eq!(error.kind(), io::ErrorKind::InvalidData, "{error}");
@@ -363,10 +363,10 @@ mod tests {
                     Ok(()) => unused += 1,
                 }
             }
-            std::fs::write(&file, bytes).expect("it can be written");
+            std::fs::write(&file, bytes).expect("the file can be written");
         }
         assert!(seen > 20, "{seen} were seen, {unused} are of no use");
-        check(&directory).expect("it is whole again");
+        check(&directory).expect("the restored store passes the check");
         drop(SledStore::open(&directory, LONG_TIMEOUT).expect("sled opens"));
     }
 
@@ -376,13 +376,13 @@ mod tests {
         let (first, killed) = (root.path().join("first"), root.path().join("killed"));
         fill(&first, 1);
         let rows =
-            |store: &SledStore| store.scan("g0.0", None, usize::MAX).now_or_never().expect("it blocks").expect("rows");
+            |store: &SledStore| store.scan("g0.0", None, usize::MAX).now_or_never().expect("sled blocks").expect("the rows can be read");
         let store = SledStore::open(&first, LONG_TIMEOUT).expect("sled opens");
         // Recreate the state in which sled has written its snapshot but not yet started a log.
         for file in files(&first).iter().filter(|file| !file.to_string_lossy().contains("/log_")) {
-            let copy = killed.join(file.strip_prefix(&first).expect("it is in there"));
-            std::fs::create_dir_all(copy.parent().expect("a directory")).expect("it can be made");
-            std::fs::copy(file, copy).expect("it can be copied");
+            let copy = killed.join(file.strip_prefix(&first).expect("the file is inside the directory"));
+            std::fs::create_dir_all(copy.parent().expect("the path has a parent")).expect("the directory can be created");
+            std::fs::copy(file, copy).expect("the file can be copied");
         }
         for start in 1..=2 {
             let found = rows(&SledStore::open(&killed, LONG_TIMEOUT).expect("sled opens"));
@@ -396,20 +396,20 @@ mod tests {
         fill(root.path(), 2);
         let logs = files(&root.path().join("metadata"));
         let newest = logs.iter().filter(|path| path.to_string_lossy().contains("log_")).max().expect("there is a log");
-        let whole = std::fs::read(newest).expect("it can be read");
+        let whole = std::fs::read(newest).expect("the file can be read");
         let (_, first) = parse_frame(&whole).expect("a whole frame");
-        assert!(parse_frame(&whole[first..]).is_some(), "a second one");
+        assert!(parse_frame(&whole[first..]).is_some(), "a second frame follows");
         let mut torn = whole.clone();
         torn.extend_from_slice(&whole[..first - 1]);
-        std::fs::write(newest, torn).expect("it can be written");
-        check(root.path()).expect("the power was cut");
+        std::fs::write(newest, torn).expect("the file can be written");
+        check(root.path()).expect("a torn tail passes the check");
         let mut changed = whole;
         changed[first / 2] ^= 1;
-        std::fs::write(newest, changed).expect("it can be written");
-        let error = check(root.path()).expect_err("frames follow it");
+        std::fs::write(newest, changed).expect("the file can be written");
+        let error = check(root.path()).expect_err("damage before the last frame is refused");
         assert!(error.to_string().contains("log_"), "{error}");
         let begun = Instant::now();
         assert!(SledStore::open(root.path(), LONG_TIMEOUT).is_err_and(|error| error.is_damage()));
-        assert!(begun.elapsed() < Duration::from_secs(60), "nothing was waited for");
+        assert!(begun.elapsed() < Duration::from_secs(60), "the call does not wait for the timeout");
     }
 }

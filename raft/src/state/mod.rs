@@ -413,7 +413,7 @@ mod tests {
     fn changes_are_drained_in_small_slices() {
         let state = empty();
         state.track_dirty_bytes(Arc::default());
-        (0..103).for_each(|index| drop(state.apply(&entry(index)).expect("it applies")));
+        (0..103).for_each(|index| drop(state.apply(&entry(index)).expect("the entry applies")));
         let left = state.write().machine.drain_dirty();
         let drained = state.drain();
         assert!(drained.rows.0.len() > 10_000, "{} rows in all", drained.rows.0.len());
@@ -429,16 +429,16 @@ mod tests {
     #[test]
     fn changes_are_not_collected_without_a_checkpointer() {
         let state = empty();
-        (0..20).for_each(|index| drop(state.apply(&entry(index)).expect("it applies")));
+        (0..20).for_each(|index| drop(state.apply(&entry(index)).expect("the entry applies")));
         assert!(state.write().backlog.slices.is_empty());
     }
 
     #[test]
     fn entries_are_applied_while_a_long_query_is_answered() {
         let state = empty();
-        (0..60).for_each(|index| drop(state.apply(&entry(index)).expect("it applies")));
+        (0..60).for_each(|index| drop(state.apply(&entry(index)).expect("the entry applies")));
         let query = codec::encode(&DirectoryQuery::Organisations);
-        let (mut step, progress) = state.start_query(None, &query).expect("it is a query");
+        let (mut step, progress) = state.start_query(None, &query).expect("the query is valid");
         let mut steps = 1;
         let answer = loop {
             match step {
@@ -452,7 +452,7 @@ mod tests {
         };
         assert!(steps > 3, "{steps} looks at 6,000 organisations");
         assert_eq!(progress.next_index, 60);
-        let DirectoryAnswer::Organisations(found) = codec::decode(&answer).expect("it is an answer") else {
+        let DirectoryAnswer::Organisations(found) = codec::decode(&answer).expect("the answer decodes") else {
             panic!("another answer")
         };
         // Each organisation appears once, including the new ones.
@@ -463,13 +463,13 @@ mod tests {
     #[test]
     fn events_are_ordered_for_any_page_size() {
         let state = empty();
-        (0..5).for_each(|index| drop(state.apply(&entry(index)).expect("it applies")));
+        (0..5).for_each(|index| drop(state.apply(&entry(index)).expect("the entry applies")));
         let last = state.progress().last_sequence;
-        let all = state.events(1, usize::MAX).expect("none is forgotten");
+        let all = state.events(1, usize::MAX).expect("the events are retained");
         assert_eq!(all.len() as u64, last);
         for count_max in [0, 1, EVENTS_PER_READ - 1, EVENTS_PER_READ, EVENTS_PER_READ + 1, 300] {
-            assert_eq!(state.events(7, count_max).expect("none is forgotten"), all[6..6 + count_max], "{count_max}");
+            assert_eq!(state.events(7, count_max).expect("the events are retained"), all[6..6 + count_max], "{count_max}");
         }
-        assert_eq!(state.events(last + 1, 10).expect("there will be some"), Vec::<Bytes>::new());
+        assert_eq!(state.events(last + 1, 10).expect("reading past the last event succeeds"), Vec::<Bytes>::new());
     }
 }

@@ -45,7 +45,7 @@ mod tests {
         let map = SeatMap::new("A venue of this test alone".into(), vec![category], Vec::new(), vec![area]);
         let map = Arc::new(map.expect("a sound plan"));
         let digest: [u8; 32] = Sha256::digest(codec::encode(&*map)).into();
-        let users = || INTERNED.lock().expect("it is not poisoned").maps.get(&digest).map_or(0, Weak::strong_count);
+        let users = || INTERNED.lock().expect("the lock is not poisoned").maps.get(&digest).map_or(0, Weak::strong_count);
         let with_two_dates = |group| {
             let create = |number| {
                 let command = ShardCommand::CreateShowtime(CreateShowtime {
@@ -59,7 +59,7 @@ mod tests {
                 codec::encode(&Envelope { request: None, command }).into()
             };
             let mut machine = machine::load(group, std::iter::empty()).expect("no rows are the empty state");
-            let replies = machine.apply(Timestamp(1), &[create(1), create(2)]).expect("they are commands");
+            let replies = machine.apply(Timestamp(1), &[create(1), create(2)]).expect("the commands are valid");
             assert!(replies.iter().all(|reply| reply.result.is_ok()), "{replies:?}");
             machine
         };
@@ -67,7 +67,7 @@ mod tests {
         // Each group holds one reference to the map, plus one per showtime.
         let (first, second) = (with_two_dates(GroupId(1)), with_two_dates(GroupId(2)));
         assert_eq!(users(), 6);
-        let restarted = machine::load(GroupId(2), second.rows().into_iter()).expect("its own rows");
+        let restarted = machine::load(GroupId(2), second.rows().into_iter()).expect("the machine loads its own rows");
         assert_eq!((users(), restarted.digest()), (9, second.digest()));
         drop((first, second, restarted));
         assert_eq!(users(), 0);

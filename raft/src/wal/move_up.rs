@@ -126,7 +126,7 @@ mod tests {
         append(&log, 8..9, 700).await;
         wal.close().await;
 
-        let wal = open(dir.path()).await.expect("it opens").0;
+        let wal = open(dir.path()).await.expect("the log opens").0;
         let log = wal.group(GROUP);
         let found = read_all(&log).await;
         assert_eq!((&found[..8], found.len(), log.vote(), log.committed()), (&before[..], 9, vote, committed));
@@ -134,7 +134,7 @@ mod tests {
         log.purge(at(5)).await.expect("purges are saved");
         assert_eq!(log.move_up().await.expect("the disk works"), MovedUp::Done);
         wal.close().await;
-        let wal = open(dir.path()).await.expect("it opens").0;
+        let wal = open(dir.path()).await.expect("the log opens").0;
         assert_eq!(read_all(&wal.group(GROUP)).await, found[6..]);
         wal.close().await;
     }
@@ -149,12 +149,12 @@ mod tests {
         let Some(EntryLookup::OnDisk(position, location)) = lock(&log.log).find(3, 4, usize::MAX).pop() else {
             panic!("it is on disk only");
         };
-        assert_eq!(log.read_relocated(None, position, location).await.expect("it is looked up"), None);
+        assert_eq!(log.read_relocated(None, position, location).await.expect("the entry is readable"), None);
         let before = read_all(&log).await;
         assert_eq!(log.move_up().await.expect("the disk works"), MovedUp::Done);
         append(&wal.group(BUSY), 400..401, 10).await;
-        assert!(log.segment_range(position, location).is_err(), "its segment is gone");
-        let found = log.read_relocated(None, position, location).await.expect("it is read");
+        assert!(log.segment_range(position, location).is_err(), "the entry's old segment is gone");
+        let found = log.read_relocated(None, position, location).await.expect("the entry is readable");
         assert_eq!(found.as_ref(), Some(&before[3].1));
         wal.close().await;
     }
@@ -167,12 +167,12 @@ mod tests {
         let before = read_all(&wal.group(GROUP)).await;
         let files = segment_files(dir.path());
         let (last, number) = (files.last().expect("there are segments"), files.len() as u64);
-        let (bytes, end) = (std::fs::read(last).expect("it can be read"), end_of_frames(last, number));
+        let (bytes, end) = (std::fs::read(last).expect("the file can be read"), end_of_frames(last, number));
         let dir_before = crash_image(dir.path());
         assert_eq!(wal.group(GROUP).move_up().await.expect("the disk works"), MovedUp::Done);
-        let written = std::fs::read(last).expect("it can be read");
+        let written = std::fs::read(last).expect("the file can be read");
         let new_end = end_of_frames(last, number);
-        assert!(new_end > end + 8 * 700, "it went into the same segment");
+        assert!(new_end > end + 8 * 700, "the moved entries are in the same segment");
         wal.close().await;
         for cut in (end..new_end).step_by(41).chain([new_end - 1, new_end]) {
             let mut torn = bytes.clone();

@@ -182,7 +182,7 @@ mod tests {
         assert_eq!(newest_valid_slot(OWNER, &bytes).0, Some((3, newer)));
         bytes[at + 60] ^= 1;
         assert_eq!(newest_valid_slot(OWNER, &bytes), (Some((2, older)), vec![BadStamp::Damaged]));
-        assert_eq!(newest_valid_slot(Owner { node: 9, ..OWNER }, &bytes).0, None, "it is another node's");
+        assert_eq!(newest_valid_slot(Owner { node: 9, ..OWNER }, &bytes).0, None, "another node's slot is ignored");
     }
 
     #[test]
@@ -191,7 +191,7 @@ mod tests {
             (0..1_000).map(|node| (node, PeerPosition { incarnation: 1, run: 2, frames: 3 })).collect();
         let slot = encode(OWNER, 1, &all);
         assert!(slot.len() <= SLOT_LEN as usize, "{} bytes", slot.len());
-        let (_, kept) = decode(OWNER, &slot).expect("it is good");
+        let (_, kept) = decode(OWNER, &slot).expect("the slot decodes");
         assert!(kept.len() == NODES_MAX && kept.contains_key(&999));
     }
 }

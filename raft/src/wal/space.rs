@@ -171,7 +171,7 @@ mod tests {
         const BALLAST: u64 = 32 << 20;
         assert_eq!(poll_interval(0, BALLAST), FAST_POLL_INTERVAL);
         assert_eq!(poll_interval(3 * BALLAST, BALLAST), FAST_POLL_INTERVAL);
-        assert_eq!(poll_interval(8 << 30, BALLAST), FAST_POLL_INTERVAL, "a fast disk takes that in a few seconds");
+        assert_eq!(poll_interval(8 << 30, BALLAST), FAST_POLL_INTERVAL, "a fast disk can fill 8 GiB in seconds");
         assert_eq!(poll_interval(100 << 30, BALLAST), SLOW_POLL_INTERVAL);
         assert_eq!(poll_interval(u64::MAX, BALLAST), SLOW_POLL_INTERVAL);
     }

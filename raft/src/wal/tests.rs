@@ -60,7 +60,7 @@ pub(super) async fn read_all(log: &WalGroup) -> Vec<(LogPosition, EntryBody)> {
 pub(super) fn segment_files(dir: &Path) -> Vec<std::path::PathBuf> {
     let mut files: Vec<_> = std::fs::read_dir(dir)
         .expect("the directory is there")
-        .map(|entry| entry.expect("it can be listed").path())
+        .map(|entry| entry.expect("the directory can be listed").path())
         .filter(|path| path.extension().is_some_and(|extension| extension == "wal"))
         .collect();
     files.sort();
@@ -77,7 +77,7 @@ fn flip_bit(path: &Path, offset: usize) {
 pub(super) fn crash_image(dir: &Path) -> tempfile::TempDir {
     let copy = tempfile::tempdir().expect("a temporary directory");
     for entry in std::fs::read_dir(dir).expect("the directory is there") {
-        let path = entry.expect("it can be listed").path();
+        let path = entry.expect("the directory can be listed").path();
         let to = copy.path().join(path.file_name().expect("files have names"));
         // The log may rename the spare file at this moment.
         let _ = std::fs::copy(&path, to);
@@ -191,9 +191,9 @@ async fn a_flipped_bit_in_the_header_of_the_last_frame_is_reported() {
         let dir = crash_image(dir.path());
         flip_bit(&segment_files(dir.path())[0], offset);
         let mut report = crate::findings::Report::default();
-        verify(dir.path(), None, &mut report).expect("it can be read");
+        verify(dir.path(), None, &mut report).expect("the log can be verified");
         assert!(report.has_torn_tail, "byte {offset}: {report:?}");
-        let (wal, report) = open(dir.path()).await.expect("it may have been a write that was not finished");
+        let (wal, report) = open(dir.path()).await.expect("the damage may be a torn write");
         assert_eq!((report.trimmed, wal.group(GROUP).last()), (Some((1, whole as u64)), Some(at(4))), "byte {offset}");
     }
     wal.close().await;
@@ -247,7 +247,7 @@ async fn missing_segments_are_noticed_wherever_they_were() {
     for file in &files {
         std::fs::rename(file, &hidden).expect("files can be renamed");
         let name = file.file_name().and_then(|name| name.to_str()).expect("segments have names");
-        let number = segment::parse_segment_name(name).expect("it is a segment");
+        let number = segment::parse_segment_name(name).expect("the name is a segment name");
         let refused = open(dir.path()).await.err();
         assert!(
             matches!(refused, Some(OpenError::MissingSegment(missing)) if missing == number),
@@ -260,16 +260,16 @@ async fn missing_segments_are_noticed_wherever_they_were() {
     assert!(matches!(open(dir.path()).await, Err(OpenError::NoManifest)));
     std::fs::rename(&hidden, &manifest).expect("files can be renamed");
     // An unlisted segment is tolerated only directly after the last listed one.
-    let last = files.last().expect("there are some");
+    let last = files.last().expect("there are segments");
     let strange = dir.path().join("00000000000000ff.wal");
     std::fs::copy(last, &strange).expect("files can be copied");
     assert!(matches!(open(dir.path()).await, Err(OpenError::Damaged { .. })));
     std::fs::remove_file(strange).expect("files can be removed");
     let name = last.file_stem().and_then(|name| name.to_str()).expect("segments have names");
-    let next = u64::from_str_radix(name, 16).expect("it is a number") + 1;
+    let next = u64::from_str_radix(name, 16).expect("the name is a hex number") + 1;
     std::fs::copy(last, dir.path().join(segment::segment_name(next))).expect("files can be copied");
-    drop(open(dir.path()).await.expect("it holds no frame of its own"));
-    assert_eq!(segment_files(dir.path()), files, "it was removed");
+    drop(open(dir.path()).await.expect("a segment without its own frames is tolerated"));
+    assert_eq!(segment_files(dir.path()), files, "the extra segment was removed");
 }
 
 #[tokio::test]
@@ -301,7 +301,7 @@ async fn foreign_files_are_rejected() {
             std::fs::write(&file, kept).expect("files can be written");
         }
     }
-    open(own.path()).await.expect("with its own files it opens");
+    open(own.path()).await.expect("the log opens with its own files");
 }
 
 #[tokio::test]
@@ -314,7 +314,7 @@ async fn manifest_survives_corrupt_older_slot() {
     wal.close().await;
     let path = dir.path().join("manifest");
     let bytes = std::fs::read(&path).expect("the manifest can be read");
-    let slots = manifest::Slots::decode(&bytes, OWNER).0.map(|slot| slot.expect("both are good").0);
+    let slots = manifest::Slots::decode(&bytes, OWNER).0.map(|slot| slot.expect("both slots are valid").0);
     let (older, newer) = if slots[0] < slots[1] { (0, 4096) } else { (4096, 0) };
     // Opening repairs the damaged slot, so each case starts from the original file.
     let damage = |slots: &[usize]| {
@@ -328,7 +328,7 @@ async fn manifest_survives_corrupt_older_slot() {
     damage(&[newer]);
     open(dir.path()).await.expect("the older half is enough").0.close().await;
     let repaired = std::fs::read(&path).expect("the manifest can be read");
-    assert!(manifest::Slots::decode(&repaired, OWNER).0.iter().all(Result::is_ok), "both are good again");
+    assert!(manifest::Slots::decode(&repaired, OWNER).0.iter().all(Result::is_ok), "both slots are repaired");
     damage(&[older, newer]);
     assert!(matches!(open(dir.path()).await, Err(OpenError::Damaged { file, .. }) if file == "manifest"));
 }
@@ -337,7 +337,7 @@ async fn manifest_survives_corrupt_older_slot() {
 async fn dropped_segments_are_recycled() {
     use std::os::unix::fs::MetadataExt;
     let dir = tempfile::tempdir().expect("a temporary directory");
-    let (wal, _) = open(dir.path()).await.expect("it opens");
+    let (wal, _) = open(dir.path()).await.expect("the log opens");
     let log = wal.group(GROUP);
     // Keep the files open so that their inode numbers are not reused.
     let (mut files, mut next, mut counts) = (BTreeMap::new(), 0, Vec::new());
@@ -352,11 +352,11 @@ async fn dropped_segments_are_recycled() {
             next += 10;
         }
         for path in segment_files(dir.path()) {
-            let file = std::fs::File::open(path).expect("it is there");
-            files.insert(file.metadata().expect("it is open").ino(), file);
+            let file = std::fs::File::open(path).expect("the file opens");
+            files.insert(file.metadata().expect("the file has metadata").ino(), file);
         }
         counts.push(files.len());
-        log.purge(at(next - 1)).await.expect("it is purged");
+        log.purge(at(next - 1)).await.expect("the log purges");
         // Segments are dropped after the frame that has the purge, and before the next.
         for _ in 0..2 {
             append(&log, next..next + 1, 700).await;
@@ -366,15 +366,15 @@ async fn dropped_segments_are_recycled() {
     assert!(counts[2] <= 6, "five segments and a spare are enough, and there were {counts:?}");
     let entries = read_all(&log).await;
     wal.close().await;
-    let (wal, _) = open(dir.path()).await.expect("it opens again");
-    assert_eq!(read_all(&wal.group(GROUP)).await, entries, "nothing of a file's earlier life shows");
+    let (wal, _) = open(dir.path()).await.expect("the log opens again");
+    assert_eq!(read_all(&wal.group(GROUP)).await, entries, "a recycled file exposes no old entries");
 }
 
 #[tokio::test]
 async fn spare_with_wrong_length_is_recreated() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     std::fs::write(dir.path().join("spare"), [0; 4096]).expect("files can be written");
-    let (wal, _) = open(dir.path()).await.expect("it opens");
+    let (wal, _) = open(dir.path()).await.expect("the log opens");
     let deadline = std::time::Instant::now() + std::time::Duration::from_secs(20);
     while std::fs::metadata(dir.path().join("spare")).map_or(0, |spare| spare.len()) != small_config().segment_len {
         assert!(std::time::Instant::now() < deadline, "the spare is still of the wrong length");
@@ -382,7 +382,7 @@ async fn spare_with_wrong_length_is_recreated() {
     }
     append(&wal.group(GROUP), 0..3, 700).await;
     wal.close().await;
-    open(dir.path()).await.expect("it opens again");
+    open(dir.path()).await.expect("the log opens again");
 }
 
 /// Replaces the spare file right after it was opened.
@@ -422,26 +422,26 @@ impl Disk for SwappingDisk {
 #[tokio::test]
 async fn segment_survives_concurrent_spare_replacement() {
     let dir = tempfile::tempdir().expect("a temporary directory");
-    let disk = SwappingDisk(StdDisk::open(dir.path()).expect("opens"));
+    let disk = SwappingDisk(StdDisk::open(dir.path()).expect("the disk opens"));
     segment::ensure_file(&disk, segment::SPARE_NAME, small_config().segment_len).await.expect("a spare is made");
     let made = segment::create_segment(&disk, 1, OWNER, small_config().segment_len).await.expect("a segment is made");
-    made.file.write_at(5000, b"frame").await.expect("it can be written");
-    let bytes = std::fs::read(dir.path().join(segment::segment_name(1))).expect("it can be read");
+    made.file.write_at(5000, b"frame").await.expect("the file can be written");
+    let bytes = std::fs::read(dir.path().join(segment::segment_name(1))).expect("the file can be read");
     assert_eq!(&bytes[5000..5005], b"frame");
 }
 
 #[tokio::test]
 async fn disk_error_is_permanent() {
     let dir = tempfile::tempdir().expect("a temporary directory");
-    let disk = Arc::new(FailingDisk { inner: StdDisk::open(dir.path()).expect("opens"), fail: Arc::default() });
-    let (wal, _) = Wal::open(disk.clone(), OWNER, small_config(), &ThreadSpawner).await.expect("opens");
+    let disk = Arc::new(FailingDisk { inner: StdDisk::open(dir.path()).expect("the disk opens"), fail: Arc::default() });
+    let (wal, _) = Wal::open(disk.clone(), OWNER, small_config(), &ThreadSpawner).await.expect("the log opens");
     append(&wal.group(GROUP), 0..3, 10).await;
     disk.fail.store(true, std::sync::atomic::Ordering::SeqCst);
     assert!(wal.group(GROUP).save_vote(Ballot { term: 1, node: 1, committed: false }).await.is_err());
     disk.fail.store(false, std::sync::atomic::Ordering::SeqCst);
     assert!(wal.failed().await.contains("planted"));
     let after = wal.group(GROUP).append(vec![(at(3), body(3, 10))], Box::new(|_| {})).await;
-    assert!(after.is_err(), "nothing is taken after an error, whatever the disk does now");
+    assert!(after.is_err(), "appends are refused after a disk error");
 }
 
 #[test]
@@ -462,7 +462,7 @@ fn records_round_trip() {
         let mut bytes = Vec::new();
         let next = record::encode_record(GROUP, 42, &body, &mut bytes);
         assert_eq!(bytes.len(), record::record_len(record::payload_len(&body)));
-        let (record, len, link) = record::decode_record(&Bytes::from(bytes.clone())).expect("decodes");
+        let (record, len, link) = record::decode_record(&Bytes::from(bytes.clone())).expect("the record decodes");
         assert_eq!((record.group, record.link, &record.body, len, link), (GROUP, 42, &body, bytes.len(), next));
         for at in 0..bytes.len() {
             let mut bad = bytes.clone();
@@ -613,9 +613,9 @@ async fn cold_reads_use_a_dedicated_thread() {
     let read = log.read(0, 20, usize::MAX).await.expect("the log can be read");
     assert_eq!(read, (0..20).map(|index| (at(index), body(index, 1_000))).collect::<Vec<_>>());
     let by = std::mem::take(&mut *lock(&readers));
-    assert_eq!(by, vec!["wal-reader"; 20], "not the threads that answer others");
+    assert_eq!(by, vec!["wal-reader"; 20], "reads run on the reader threads");
     log.read(59, 60, usize::MAX).await.expect("the log can be read");
-    assert!(lock(&readers).is_empty(), "what is in memory is not read");
+    assert!(lock(&readers).is_empty(), "cached entries are not read from disk");
     wal.close().await;
 }
 
@@ -644,7 +644,7 @@ async fn groups_share_memory_budget_and_keep_newest_entries() {
     assert_eq!(resident_len(&wal, 19), 10);
     wal.close().await;
     // The same bound holds when the log is opened.
-    let wal = open(dir.path()).await.expect("it opens").0;
+    let wal = open(dir.path()).await.expect("the log opens").0;
     assert!(bytes(&wal) <= small_config().resident_bytes_max, "{} bytes in memory", bytes(&wal));
     assert!(bytes(&wal) > small_config().resident_bytes_max / 2, "{} bytes in memory", bytes(&wal));
     assert_eq!(resident_len(&wal, 0), 0);
@@ -654,7 +654,7 @@ async fn groups_share_memory_budget_and_keep_newest_entries() {
 #[tokio::test]
 async fn closed_log_creates_no_files() {
     let dir = tempfile::tempdir().expect("a temporary directory");
-    let disk = Arc::new(StdDisk::open(dir.path()).expect("opens"));
+    let disk = Arc::new(StdDisk::open(dir.path()).expect("the disk opens"));
     let in_making = Arc::<AtomicUsize>::default();
     let disk = Arc::new(WatchedDisk { disk, readers: Arc::default(), files_being_created: in_making.clone() });
     let (wal, _) = Wal::open(disk, OWNER, small_config(), &ThreadSpawner).await.expect("an empty log");

@@ -76,7 +76,7 @@ mod tests {
             let observed = distribution.observed();
             assert_eq!((observed.count(), observed.sum), (1, value));
             let buckets = observed.buckets(1.0);
-            let found = buckets.iter().position(|(_, count)| *count == 1).expect("it was counted");
+            let found = buckets.iter().position(|(_, count)| *count == 1).expect("the value was counted");
             assert!(value as f64 <= buckets[found].0, "{value}");
             assert!(found == 0 || buckets[found - 1].0 < value as f64, "{value}");
         }
@@ -88,7 +88,7 @@ mod tests {
         distribution.observe_duration(Duration::from_millis(3));
         let observed = distribution.observed();
         assert_eq!(observed.sum, 3_000);
-        let (bound, _) = observed.buckets(1e-6).into_iter().find(|(_, count)| *count == 1).expect("it was counted");
+        let (bound, _) = observed.buckets(1e-6).into_iter().find(|(_, count)| *count == 1).expect("the value was counted");
         assert!((0.003..0.006).contains(&bound), "{bound}");
     }
 }

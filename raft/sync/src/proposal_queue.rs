@@ -265,7 +265,7 @@ mod tests {
         for number in 0..100 {
             assert_eq!(push(&queue, item(1, number)), []);
         }
-        assert_eq!(push(&queue, item(1, 100)), [(1, 100)], "there is no room for more of it");
+        assert_eq!(push(&queue, item(1, 100)), [(1, 100)], "an item that does not fit is refused");
         // Others get what they need, up to an equal share.
         for number in 0..49 {
             assert_eq!(push(&queue, item(2, number)), [(1, 99 - number)]);
@@ -292,7 +292,7 @@ mod tests {
         }
         assert_eq!(push(&queue, long(1, 3)), [(1, 3)]);
         assert_eq!(push(&queue, long(2, 0)), [(1, 2)]);
-        assert_eq!(push(&queue, Item { bytes: 10_001, ..item(3, 0) }), [(3, 0)], "longer than the queue");
+        assert_eq!(push(&queue, Item { bytes: 10_001, ..item(3, 0) }), [(3, 0)], "an item larger than the queue is refused");
         // An oversized item forms its own batch, and does not starve the short one behind it.
         assert_eq!(push(&queue, item(3, 1)), []);
         assert_eq!(batch(&queue), [(1, 0)]);
@@ -325,7 +325,7 @@ mod tests {
             tokio::task::yield_now().await;
         }
         assert_eq!(queue.close(), []);
-        assert_eq!(waiter.await.expect("it does not panic"), (Some(1), None));
+        assert_eq!(waiter.await.expect("the waiter does not panic"), (Some(1), None));
         assert_eq!(push(&queue, item(1, 1)), [(1, 1)]);
     }
 }

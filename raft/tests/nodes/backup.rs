@@ -58,7 +58,7 @@ impl TestCluster {
         for id in 1..=3 {
             held.insert(id, TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports"));
         }
-        let address = |listener: &TcpListener| listener.local_addr().expect("it is bound").to_string();
+        let address = |listener: &TcpListener| listener.local_addr().expect("the listener is bound").to_string();
         let addresses: Addresses = held.iter().map(|(id, listener)| (*id, address(listener))).collect();
         let cluster = GrpcCluster::new(addresses.values().cloned().collect(), Arc::new(TcpConnector));
         Self { name, addresses, running: BTreeMap::new(), cluster }
@@ -75,8 +75,8 @@ impl TestCluster {
     }
 
     async fn stop(&mut self, id: u64) {
-        let (node, data) = self.running.remove(&id).expect("it runs");
-        node.shutdown().await.expect("it stops cleanly");
+        let (node, data) = self.running.remove(&id).expect("the node is running");
+        node.shutdown().await.expect("the node stops cleanly");
         drop(data);
     }
 
@@ -96,13 +96,13 @@ impl TestCluster {
         let cluster: &dyn Cluster = &*self.cluster;
         for group in (1..=GROUPS).map(GroupId) {
             // A node that has just started does not have its groups yet.
-            let before = eventually("all have the group", async || self.agreed_digest(group)).await;
+            let before = eventually("all nodes have the group", async || self.agreed_digest(group)).await;
             let sink = format!("ledger of {group}");
             let envelope = Envelope { request: None, command: ShardCommand::RegisterSink(RegisterSink { sink }) };
             let proposed = cluster.propose::<Shard>(group, &envelope, TIMEOUT).await;
             assert!(proposed.expect("a reply comes").0.result.is_ok());
             let applied = async || self.agreed_digest(group).filter(|now| *now != before);
-            eventually("all have applied it", applied).await;
+            eventually("all nodes have applied the command", applied).await;
         }
     }
 
@@ -131,16 +131,16 @@ impl TestCluster {
 
     async fn backup(&self) -> Vec<u8> {
         let head = BackupHead { cluster: self.name.to_owned(), begun_at: Timestamp(1), groups: GROUPS };
-        let mut writer = BackupWriter::new(Vec::new(), &head).expect("memory takes all");
+        let mut writer = BackupWriter::new(Vec::new(), &head).expect("writing to memory succeeds");
         for group in (0..=GROUPS).map(GroupId) {
             let mut taken = eventually("the group has a leader", async || self.cluster.backup(group).await.ok()).await;
-            writer.begin_group(&GroupHead { group, last: taken.last }).expect("memory takes all");
+            writer.begin_group(&GroupHead { group, last: taken.last }).expect("writing to memory succeeds");
             while let Some(rows) = taken.rows().await.expect("rows come") {
-                writer.rows(&rows).expect("memory takes all");
+                writer.rows(&rows).expect("writing to memory succeeds");
             }
-            writer.end_group().expect("memory takes all");
+            writer.end_group().expect("writing to memory succeeds");
         }
-        writer.finish().expect("memory takes all")
+        writer.finish().expect("writing to memory succeeds")
     }
 }
 
@@ -159,7 +159,7 @@ async fn restore(root: &Path, file: &[u8], verified: &Verified, nodes: &TestClus
     for id in 1..=3 {
         let data = open(root, nodes.name, id);
         let config = config(nodes.name, id, &nodes.addresses);
-        backup::restore(file, verified, &config, seams(&data)).await.expect("it can be restored");
+        backup::restore(file, verified, &config, seams(&data)).await.expect("the backup can be restored");
     }
 }
 
@@ -177,7 +177,7 @@ async fn restored_cluster_matches_backup() {
     old.register_sinks().await;
     // Take the backup at once: the checkpoints on disk are older than the last acknowledged command.
     let file = old.backup().await;
-    let verified = backup::verify(&*file).expect("it is whole");
+    let verified = backup::verify(&*file).expect("the backup verifies");
     let taken = &verified.groups[0];
     let taken_at = taken.head.last.expect("a position");
     assert!(taken_at.index >= last.index, "{taken_at:?} is before {last:?}");
@@ -200,7 +200,7 @@ async fn restored_cluster_matches_backup() {
     }
     for (node, _) in new.running.values() {
         for group in (0..=GROUPS).map(GroupId) {
-            node.state(group).expect("it is hosted here").audit().expect("the audit is clean");
+            node.state(group).expect("the node hosts the group").audit().expect("the audit is clean");
         }
     }
     // Earlier requests are remembered, and indexes continue.
@@ -212,12 +212,12 @@ async fn restored_cluster_matches_backup() {
     for id in 1..=3 {
         new.stop(id).await;
     }
-    std::fs::remove_dir_all(root.path().join("new-2/checkpoint")).expect("it can be removed");
+    std::fs::remove_dir_all(root.path().join("new-2/checkpoint")).expect("the directory can be removed");
     for id in 1..=3 {
         new.start(root.path(), id).await;
     }
     assert_eq!(new.organisations().await, 41);
-    eventually("all have the same state", async || {
+    eventually("all nodes have the same state", async || {
         let digests = new.digests(GroupId::DIRECTORY);
         (digests.len() == 3 && digests.iter().all(|digest| *digest == digests[0])).then_some(())
     })

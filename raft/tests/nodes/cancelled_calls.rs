@@ -25,7 +25,7 @@ fn many_cancelled_calls_during_a_stall_do_not_end_the_connection() {
         runtime.block_on(async {
             let world = TestCluster::with_nodes(1).await;
             assert!(create_organisation(&*world.client(), 1).await.result.is_ok());
-            address_sender.send(world.addresses[&1].clone()).expect("somebody waits for it");
+            address_sender.send(world.addresses[&1].clone()).expect("the test waits for the address");
             loop {
                 match held_up.try_recv() {
                     // Blocks the whole node until the sender is dropped.
@@ -44,8 +44,8 @@ fn many_cancelled_calls_during_a_stall_do_not_end_the_connection() {
         let client = AccessClient::new(channel);
         let mut request = Request::new(v1::WatchRequest { group: GroupId::DIRECTORY.0, from: 1 });
         request.metadata_mut().insert("vestibule-level-max", LEVEL_MAX.into());
-        let mut watch = client.clone().watch(request).await.expect("it is served").into_inner();
-        let first = timeout(TIMEOUT, watch.message()).await.expect("in time").expect("it is whole");
+        let mut watch = client.clone().watch(request).await.expect("the watch starts").into_inner();
+        let first = timeout(TIMEOUT, watch.message()).await.expect("a message arrives in time").expect("the stream has no error");
         assert!(first.is_some(), "there are events");
 
         let (let_go, until) = mpsc::channel::<()>();
@@ -60,12 +60,12 @@ fn many_cancelled_calls_during_a_stall_do_not_end_the_connection() {
         tokio::time::sleep(Duration::from_millis(100)).await;
         drop(let_go);
 
-        let status = timeout(TIMEOUT, client.clone().status(v1::StatusRequest {})).await.expect("in time");
+        let status = timeout(TIMEOUT, client.clone().status(v1::StatusRequest {})).await.expect("the status arrives in time");
         status.expect("the connection is there");
         // A command on another connection must show on the first watch.
         let cluster = GrpcCluster::new(vec![address], Arc::new(TcpConnector));
         assert!(create_organisation(&*cluster, 2).await.result.is_ok());
-        let item = timeout(TIMEOUT, watch.message()).await.expect("in time");
+        let item = timeout(TIMEOUT, watch.message()).await.expect("a message arrives in time");
         assert!(matches!(item, Ok(Some(_))), "the watch was cut off: {item:?}");
     });
     drop(hold_up);

@@ -31,14 +31,14 @@ fn runtime() -> tokio::runtime::Runtime {
 /// Writes checkpoints to a new database. Returns the digest of each.
 fn write_checkpoints(directory: &Path, log: &Path) -> BTreeMap<u64, [u8; 32]> {
     runtime().block_on(async {
-        let disk = Arc::new(StdDisk::open(log).expect("a directory"));
+        let disk = Arc::new(StdDisk::open(log).expect("the disk opens"));
         let config = WalConfig { segment_len: 256 << 10, ballast_len: 0, ..WalConfig::default() };
         let (wal, _) = Wal::open(disk, OWNER, config, &ThreadSpawner).await.expect("an empty log");
         let store = SledStore::open(directory, TIMEOUT).expect("sled opens");
         let (checkpoints, task) = Checkpoints::new(Arc::new(store), OWNER, Duration::from_secs(1_000));
         let task = tokio::spawn(task);
-        let state = Arc::new(GroupState::open(GROUP, &checkpoints).await.expect("it is empty"));
-        checkpoints.attach(state.clone(), wal.group(GROUP)).await.expect("it attaches");
+        let state = Arc::new(GroupState::open(GROUP, &checkpoints).await.expect("an empty checkpoint loads"));
+        checkpoints.attach(state.clone(), wal.group(GROUP)).await.expect("the state attaches");
         let mut machine = MachineStore::new(state.clone(), checkpoints.clone());
         let mut digests = BTreeMap::from([(0, state.digest().1)]);
         for index in 0..400 {
@@ -50,14 +50,14 @@ fn write_checkpoints(directory: &Path, log: &Path) -> BTreeMap<u64, [u8; 32]> {
             let batch = Batch::new(Timestamp(1_000 + index), &[codec::encode(&envelope).into()]);
             let position = LogPosition { term: 1, node: 1, index };
             let entry = to_entry(position, EntryBody::Batch(batch.bytes().clone())).map(|entry| (entry, None));
-            machine.apply(stream::iter([entry])).await.expect("it applies");
+            machine.apply(stream::iter([entry])).await.expect("the entry applies");
             if index % 20 == 19 {
-                checkpoints.save(GROUP).await.expect("it is saved");
+                checkpoints.save(GROUP).await.expect("the checkpoint is saved");
                 digests.insert(index + 1, state.digest().1);
             }
         }
-        checkpoints.close().await.expect("it closes");
-        task.await.expect("it has ended");
+        checkpoints.close().await.expect("the checkpointer closes");
+        task.await.expect("the task ends");
         wal.close().await;
         digests
     })
@@ -87,7 +87,7 @@ fn load(directory: PathBuf) -> Result<Loaded, String> {
 
 fn copy(from: &Path, to: &Path) {
     std::fs::create_dir_all(to).expect("directories can be made");
-    for entry in std::fs::read_dir(from).expect("it can be listed").map(|entry| entry.expect("it can be listed")) {
+    for entry in std::fs::read_dir(from).expect("the directory can be listed").map(|entry| entry.expect("an entry")) {
         let target = to.join(entry.file_name());
         if entry.path().is_dir() {
             copy(&entry.path(), &target);
@@ -100,7 +100,7 @@ fn copy(from: &Path, to: &Path) {
 /// Every byte of the files that is not zero. Zeroes are mostly unused space.
 fn nonzero_byte_offsets(directory: &Path) -> Vec<(PathBuf, usize)> {
     let mut found = Vec::new();
-    for entry in std::fs::read_dir(directory).expect("it can be listed").map(|entry| entry.expect("it can be listed")) {
+    for entry in std::fs::read_dir(directory).expect("the directory can be listed").map(|entry| entry.expect("an entry")) {
         let path = entry.path();
         if path.is_dir() {
             found.extend(nonzero_byte_offsets(&path));
@@ -130,7 +130,7 @@ fn flipped_bytes_are_never_served() {
         let (file, at) = &used[usize::try_from(seed >> 33).expect("31 bits") % used.len()];
         let copied = root.path().join(format!("flip{flip}"));
         copy(&whole, &copied);
-        let target = copied.join(file.strip_prefix(&whole).expect("it is in there"));
+        let target = copied.join(file.strip_prefix(&whole).expect("the file is inside the directory"));
         let mut bytes = std::fs::read(&target).expect("files can be read");
         bytes[*at] ^= 1 << (flip % 8);
         std::fs::write(&target, bytes).expect("files can be written");

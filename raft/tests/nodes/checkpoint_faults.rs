@@ -52,12 +52,12 @@ async fn a_store_that_hangs_or_panics_is_noticed() {
         tokio::spawn(task);
         let limit = Duration::from_secs(700);
         let opened = tokio::time::timeout(limit, GroupState::open(GroupId(1), &checkpoints)).await;
-        assert!(opened.expect("it does not take for ever").is_err(), "panics: {panics}");
+        assert!(opened.expect("opening does not hang").is_err(), "panics: {panics}");
         let failed = tokio::time::timeout(Duration::from_secs(700), checkpoints.failed()).await;
-        let reason = failed.expect("it is noticed without anybody asking for anything");
+        let reason = failed.expect("the failure is detected without a request");
         assert!(reason.contains(if panics { "died" } else { "has made no progress" }), "{reason}");
         // After the hang was detected, closing does not wait for it again.
         let closed = tokio::time::timeout(Duration::from_secs(1), checkpoints.close()).await;
-        assert!(closed.expect("it does not take long").is_err(), "panics: {panics}");
+        assert!(closed.expect("closing does not hang").is_err(), "panics: {panics}");
     }
 }

@@ -70,7 +70,7 @@ async fn cluster_survives_node_failure_and_full_restart() {
     for id in 1..=3 {
         world.stop(id).await;
     }
-    std::fs::remove_dir_all(world.directory_of(1).join("checkpoint")).expect("it can be removed");
+    std::fs::remove_dir_all(world.directory_of(1).join("checkpoint")).expect("the directory can be removed");
     for id in 1..=3 {
         world.restart(id).await;
     }
@@ -78,7 +78,7 @@ async fn cluster_survives_node_failure_and_full_restart() {
     assert_eq!(group_count(&*cluster).await, groups);
     wait_until_converged(&world, 1, 2).await;
     for running in world.nodes.values() {
-        running.node.state(GroupId::DIRECTORY).expect("it hosts the directory").audit().expect("the audit is clean");
+        running.node.state(GroupId::DIRECTORY).expect("the node hosts the directory").audit().expect("the audit is clean");
     }
     world.stop_all().await;
 }
@@ -97,7 +97,7 @@ async fn full_queue_rejects_immediately_without_effect() {
     let asked = (1..=500).map(async |request| (request, try_create_organisation(&*cluster, request).await));
     let answers = join_all(asked).await;
     let (taken, refused): (Vec<_>, Vec<_>) = answers.into_iter().partition(|(_, answer)| answer.is_ok());
-    assert!(!taken.is_empty(), "what had room is done");
+    assert!(!taken.is_empty(), "some requests are accepted");
     assert!(refused.len() > 100, "only {} of 500 were refused", refused.len());
     assert!(
         refused.iter().all(|(_, answer)| *answer == Err(ProposeError::Overloaded(GroupId::DIRECTORY))),
@@ -121,7 +121,7 @@ async fn full_queue_rejects_immediately_without_effect() {
 /// Waits until two nodes have the same directory.
 async fn wait_until_converged(world: &TestCluster, one: u64, other: u64) {
     let digest = |id: u64| Some(world.nodes[&id].node.state(GroupId::DIRECTORY)?.digest());
-    eventually("the same directory", || async {
+    eventually("the directory states match", || async {
         digest(one).zip(digest(other)).filter(|(one, other)| one == other).map(drop)
     })
     .await;

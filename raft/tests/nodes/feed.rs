@@ -37,17 +37,17 @@ fn events(item: v1::WatchItem) -> Vec<EventRecord> {
 async fn a_reader_that_stops_reading_slows_nobody_and_resumes() {
     let world = TestCluster::with_nodes(1).await;
     let cluster = world.client();
-    eventually("a leader", || async { world.nodes[&1].node.leader(GROUP) }).await;
+    eventually("a leader is elected", || async { world.nodes[&1].node.leader(GROUP) }).await;
     // Create more events than the buffers between node and reader can hold.
     create_many(&*cluster, 1..16_001).await;
     let alone = create_many(&*cluster, 16_001..18_001).await;
 
     let endpoint = Endpoint::from_shared(format!("http://{}", world.addresses[&1])).expect("an address");
     let small = endpoint.initial_stream_window_size(64 << 10).initial_connection_window_size(64 << 10);
-    let mut client = AccessClient::new(small.connect().await.expect("it connects"));
+    let mut client = AccessClient::new(small.connect().await.expect("the client connects"));
     let mut request = tonic::Request::new(v1::WatchRequest { group: GROUP.0, from: 1 });
     request.metadata_mut().insert("vestibule-level-max", LEVEL_MAX.into());
-    let mut reader = client.watch(request).await.expect("it begins").into_inner();
+    let mut reader = client.watch(request).await.expect("the watch starts").into_inner();
     let mut read = events(reader.message().await.expect("events come").expect("the feed has no end"));
 
     let watched = create_many(&*cluster, 18_001..20_001).await;
@@ -60,15 +60,15 @@ async fn a_reader_that_stops_reading_slows_nobody_and_resumes() {
     // The reader gets what was on its way, and then the reason why the feed ended.
     let status = loop {
         match reader.message().await {
-            Ok(item) => read.extend(events(item.expect("an error comes first"))),
+            Ok(item) => read.extend(events(item.expect("the feed ends only with an error"))),
             Err(status) => break status,
         }
     };
     assert_eq!(status.code(), Code::ResourceExhausted, "{status}");
-    let last = world.nodes[&1].node.state(GROUP).expect("it is here").progress().last_sequence;
+    let last = world.nodes[&1].node.state(GROUP).expect("the node hosts the directory").progress().last_sequence;
     let next = read.last().expect("events were read").sequence + 1;
-    assert!(next < last, "it was cut off at {next} of {last}");
-    let rest = usize::try_from(last + 1 - next).expect("some thousands");
+    assert!(next < last, "the reader was cut off at {next} of {last}");
+    let rest = usize::try_from(last + 1 - next).expect("the count fits in usize");
     let rest: Vec<_> = cluster.watch(GROUP, next).take(rest).try_collect().await.expect("events come");
     read.extend(rest);
     let mut chain = None;
@@ -88,19 +88,19 @@ async fn replica_removal_ends_watch_and_frees_replica() {
         for group in (1..=GROUPS).map(GroupId) {
             let state = eventually("every node has every group", || async { running.node.state(group) }).await;
             let endpoint = Endpoint::from_shared(format!("http://{}", world.addresses[id])).expect("an address");
-            let mut client = AccessClient::new(endpoint.connect().await.expect("it connects"));
+            let mut client = AccessClient::new(endpoint.connect().await.expect("the client connects"));
             let watch = client.watch(v1::WatchRequest { group: group.0, from: 1 });
-            readers.push((*id, group, Arc::downgrade(&state), watch.await.expect("it begins").into_inner()));
+            readers.push((*id, group, Arc::downgrade(&state), watch.await.expect("the watch starts").into_inner()));
         }
     }
 
     world.join(4).await;
-    let moved = eventually("groups are to move", || async {
+    let moved = eventually("the rebalance moves groups", || async {
         world.admin().rebalance().await.ok().filter(|moved| !moved.changed.is_empty())
     });
     let moved = moved.await.changed.len();
     let is_gone = |id: &u64, group: &GroupId| world.nodes[id].node.state(*group).is_none();
-    eventually("they have moved", || async {
+    eventually("the groups have moved", || async {
         (readers.iter().filter(|(id, group, ..)| is_gone(id, group)).count() >= moved).then_some(())
     })
     .await;
@@ -111,7 +111,7 @@ async fn replica_removal_ends_watch_and_frees_replica() {
         let ended = async {
             loop {
                 match reader.message().await {
-                    Ok(item) => item.expect("an error comes first"),
+                    Ok(item) => item.expect("the feed ends only with an error"),
                     Err(status) => break status,
                 };
             }
@@ -144,11 +144,11 @@ async fn late_reader_resyncs_from_state_without_gaps() {
     let limits = SetLimits { events_max: Some(1_000), ..SetLimits::default() };
     let envelope = Envelope { request: None, command: DirectoryCommand::SetLimits(limits) };
     let cluster: &dyn Cluster = &*all;
-    cluster.propose::<Directory>(GROUP, &envelope, TIMEOUT).await.expect("it is limited").0.result.expect("it may be");
+    cluster.propose::<Directory>(GROUP, &envelope, TIMEOUT).await.expect("the proposal gets a reply").0.result.expect("the command is accepted");
     create_many(cluster, 1..2_501).await;
     let follower = *world.nodes.keys().find(|id| **id != leader).expect("there are followers");
     let state = world.nodes[&follower].node.state(GROUP).expect("every node hosts the directory");
-    eventually("the follower has them", || async { (state.progress().last_sequence > 2_500).then_some(()) }).await;
+    eventually("the follower has the events", || async { (state.progress().last_sequence > 2_500).then_some(()) }).await;
 
     let mut from = 1;
     let mut times_late = 0;
@@ -162,7 +162,7 @@ async fn late_reader_resyncs_from_state_without_gaps() {
             if known.len() == ORGANISATION_COUNT {
                 break;
             }
-            match feed.next().await.expect("an error comes first") {
+            match feed.next().await.expect("the feed ends only with an error") {
                 Ok(event) => {
                     assert_eq!(event.sequence, from, "a gap or a duplicate");
                     from += 1;
@@ -189,7 +189,7 @@ async fn late_reader_resyncs_from_state_without_gaps() {
             }
         }
     }
-    more.expect("it has read that far").await.expect("they are made");
+    more.expect("the writer task was started").await.expect("the writes succeed");
     assert_eq!(times_late, 1);
     assert!(read.len() > 1_000, "{} events", read.len());
     assert_eq!(known, organisations(cluster, Consistency::Linearizable).await);

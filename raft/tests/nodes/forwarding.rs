@@ -15,7 +15,7 @@ struct PartitionedConnector(Mutex<String>);
 
 impl Connector for PartitionedConnector {
     fn channel(&self, address: &str) -> io::Result<Channel> {
-        if *self.0.lock().expect("nobody panics") == address {
+        if *self.0.lock().expect("the lock is not poisoned") == address {
             return Err(io::Error::other("there is no way there"));
         }
         TcpConnector.channel(address)
@@ -36,16 +36,16 @@ async fn a_client_that_does_not_reach_the_leader_goes_through_another_node() {
         let answer = (&*client as &dyn Cluster).query::<Directory>(GroupId::DIRECTORY, &query, asked, timeout);
         answer.await.expect("the leader answers through another node");
     }
-    assert!(begun.elapsed() < Duration::from_secs(10), "it took {:?}", begun.elapsed());
-    assert_eq!(world.leader(GroupId::DIRECTORY).await, leader, "it led all the time");
+    assert!(begun.elapsed() < Duration::from_secs(10), "forwarding took {:?}", begun.elapsed());
+    assert_eq!(world.leader(GroupId::DIRECTORY).await, leader, "the leader did not change");
     let forwarded = |node: u64| metric_value(&world.nodes[&node].node, "vestibule_node_requests_forwarded_total");
     assert!((1..=3).map(forwarded).sum::<u64>() >= 40);
     let unreached = || client.nodes().into_iter().filter(|node| node.unreached.is_some()).map(|node| node.node);
-    eventually("it knows whom it does not reach", || async { unreached().eq([leader]).then_some(()) }).await;
+    eventually("the client reports the leader as unreachable", || async { unreached().eq([leader]).then_some(()) }).await;
 
     // Once the leader is reachable again, the client calls it directly.
-    connector.0.lock().expect("nobody panics").clear();
-    eventually("it reaches all", || async { (unreached().count() == 0).then_some(()) }).await;
+    connector.0.lock().expect("the lock is not poisoned").clear();
+    eventually("the client reaches all nodes", || async { (unreached().count() == 0).then_some(()) }).await;
     assert!(create_organisation(&*client, 21).await.result.is_ok());
     let before: u64 = (1..=3).map(forwarded).sum();
     assert!(create_organisation(&*client, 22).await.result.is_ok());

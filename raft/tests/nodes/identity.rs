@@ -18,7 +18,7 @@ async fn open(path: &Path, owner: Owner) -> Result<(), Option<ForeignCheckpoints
     let (checkpoints, task) = Checkpoints::new(Arc::new(sled), owner, Duration::from_millis(20));
     ThreadSpawner.spawn_blocking_task("checkpointer", Box::pin(task)).expect("a thread starts");
     let loaded = GroupState::open(GroupId(1), &checkpoints).await.map(drop);
-    checkpoints.close().await.expect("it closes");
+    checkpoints.close().await.expect("the checkpointer closes");
     loaded.map_err(|error| error.get_ref().and_then(|inner| inner.downcast_ref()).copied())
 }
 

@@ -71,16 +71,16 @@ async fn a_node_joins_takes_its_share_and_replaces_one_that_leaves() {
     assert!(taken >= 2, "node 4 has {taken} groups");
 
     // Remove a founding node that leads groups. Earlier commands are still deduplicated.
-    world.admin().remove_node(1, false).await.expect("there are enough others");
+    world.admin().remove_node(1, false).await.expect("enough nodes remain");
     eventually("the node is removed", || async {
         let node = world.admin().nodes().await.ok()?.remove(&1)?;
         (node.state == NodeState::Removed).then_some(())
     })
     .await;
-    assert_eq!(world.admin().remove_node(1, false).await.expect("it is gone").state, NodeState::Removed);
-    assert!(world.admin().drain(1, false).await.is_err(), "what is gone cannot be drained");
+    assert_eq!(world.admin().remove_node(1, false).await.expect("removing a removed node succeeds").state, NodeState::Removed);
+    assert!(world.admin().drain(1, false).await.is_err(), "a removed node cannot be drained");
     let reason =
-        tokio::time::timeout(TIMEOUT, world.nodes[&1].node.failed()).await.expect("it learns that it was removed");
+        tokio::time::timeout(TIMEOUT, world.nodes[&1].node.failed()).await.expect("the node learns that it was removed");
     assert!(reason.contains("removed"), "{reason}");
     world.stop(1).await;
     wait_for_placement(&world).await;
@@ -88,7 +88,7 @@ async fn a_node_joins_takes_its_share_and_replaces_one_that_leaves() {
     assert!(create_organisation(&*cluster, 7).await.replayed);
     assert!(create_organisation(&*cluster, 1_000).await.result.is_ok());
     for running in world.nodes.values() {
-        running.node.state(GroupId::DIRECTORY).expect("every node has it").audit().expect("the audit is clean");
+        running.node.state(GroupId::DIRECTORY).expect("every node hosts the directory").audit().expect("the audit is clean");
     }
     world.stop_all().await;
 }
@@ -98,7 +98,7 @@ async fn a_node_joins_takes_its_share_and_replaces_one_that_leaves() {
 async fn long_absent_founder_does_not_block_formation() {
     let world = TestCluster::with_absent_nodes(5, &[2]).await;
     wait_for_placement(&world).await;
-    assert_eq!(voters(&world, GroupId::DIRECTORY).await.expect("it is led").len(), 3);
+    assert_eq!(voters(&world, GroupId::DIRECTORY).await.expect("the group has a leader").len(), 3);
     assert!(create_organisation(&*world.client_with_all_seeds(), 1).await.result.is_ok());
     world.stop_all().await;
 }
@@ -146,15 +146,15 @@ async fn only_one_of_two_concurrent_drains_succeeds() {
         (hosted == 0 && !is_voter && node.leader(GroupId::DIRECTORY)? != drained).then_some(())
     })
     .await;
-    assert_eq!(world.admin().nodes().await.expect("they are known")[&drained].state, NodeState::Draining);
+    assert_eq!(world.admin().nodes().await.expect("the nodes can be listed")[&drained].state, NodeState::Draining);
     assert!(create_organisation(&*cluster, 2).await.result.is_ok());
 
     // The drained node is still a member, and can be reactivated.
-    assert_eq!(world.admin().activate(drained).await.expect("it may").state, NodeState::Active);
+    assert_eq!(world.admin().activate(drained).await.expect("the node can be activated").state, NodeState::Active);
     assert!(!world.admin().rebalance().await.expect("the directory answers").changed.is_empty());
     wait_for_placement(&world).await;
     let hosted = (1..=GROUPS).filter(|group| world.nodes[&drained].node.state(GroupId(*group)).is_some()).count();
-    assert!(hosted >= 2, "it has {hosted} groups");
+    assert!(hosted >= 2, "the node hosts {hosted} groups");
     assert!(create_organisation(&*cluster, 1).await.replayed);
     world.stop_all().await;
 }
@@ -166,17 +166,17 @@ async fn wiped_node_must_rejoin_with_new_id() {
     let cluster = world.client_with_all_seeds();
     assert!(create_organisation(&*cluster, 1).await.result.is_ok());
     world.stop(3).await;
-    std::fs::remove_dir_all(world.directory_of(3)).expect("it can be removed");
+    std::fs::remove_dir_all(world.directory_of(3)).expect("the directory can be removed");
 
     // The node is rejected under its old id, because it has lost its votes.
     world.restart(3).await;
-    let reason = tokio::time::timeout(TIMEOUT, world.nodes[&3].node.failed()).await.expect("it is told");
+    let reason = tokio::time::timeout(TIMEOUT, world.nodes[&3].node.failed()).await.expect("the node fails in time");
     assert!(reason.contains("new id"), "{reason}");
     world.stop(3).await;
 
     world.join(4).await;
     eventually("the node is known", || async { world.admin().nodes().await.ok()?.remove(&4) }).await;
-    world.admin().remove_node(3, false).await.expect("there are enough others");
+    world.admin().remove_node(3, false).await.expect("enough nodes remain");
     eventually("the node is removed", || async {
         let node = world.admin().nodes().await.ok()?.remove(&3)?;
         (node.state == NodeState::Removed).then_some(())
@@ -194,7 +194,7 @@ async fn node_with_clock_skew_steps_down_and_timestamps_nothing() {
     let cluster = world.client_with_all_seeds();
     let leader = world.leader(GroupId::DIRECTORY).await;
     world.clocks[&leader].0.store(3_600_000, Ordering::SeqCst);
-    eventually("another leads", || async {
+    eventually("other nodes take over leadership", || async {
         let all = (0..=GROUPS).map(GroupId);
         let others_lead = |group| world.nodes.values().all(|running| running.node.leader(group) != Some(leader));
         all.into_iter().all(others_lead).then_some(())
@@ -202,7 +202,7 @@ async fn node_with_clock_skew_steps_down_and_timestamps_nothing() {
     .await;
     // Log time is not an hour ahead, so ticks from correct clocks still move it.
     assert!(create_organisation(&*cluster, 1).await.result.is_ok());
-    let report = eventually("the watch says so", || async {
+    let report = eventually("the status reports the wrong clock", || async {
         let overview = world.admin().overview().await;
         overview.reports.into_iter().filter_map(|(_, report)| report.ok()).find(|report| report.clock_is_wild)
     })
@@ -214,7 +214,7 @@ async fn node_with_clock_skew_steps_down_and_timestamps_nothing() {
     assert!((3_590_000..3_610_000).contains(&metric_value(node, "vestibule_node_clock_ahead_milliseconds")));
 
     world.clocks[&leader].0.store(0, Ordering::SeqCst);
-    eventually("it is trusted again", || async {
+    eventually("the clock is trusted again", || async {
         let overview = world.admin().overview().await;
         let wild = |report: &vestibule_proto::v1::StatusResponse| report.clock_is_wild;
         let reports: Vec<_> = overview.reports.into_iter().filter_map(|(_, report)| report.ok()).collect();
@@ -234,14 +234,14 @@ async fn node_of_another_cluster_is_rejected() {
     .await;
     wait_for_placement(&world).await;
     world.wait_to_be_added(4).await;
-    let refused = world.admin().add_node(4, &world.addresses[&4]).await.expect_err("it is of another cluster");
+    let refused = world.admin().add_node(4, &world.addresses[&4]).await.expect_err("a node of another cluster is refused");
     assert!(refused.to_string().contains(r#"started for the cluster "other", and this is "test""#), "{refused}");
     // A foreign node cannot join by itself either. A later node of this cluster can.
     world.addresses.remove(&4);
     world.join(5).await;
     world.addresses.remove(&5);
     world.join(6).await;
-    let nodes = eventually("the other one is known", || async {
+    let nodes = eventually("node 6 is registered", || async {
         world.admin().nodes().await.ok().filter(|nodes| nodes.contains_key(&6))
     })
     .await;
@@ -256,7 +256,7 @@ async fn long_a_node_that_was_started_without_others_can_lead_the_directory() {
     let mut world = TestCluster::with_nodes(3).await;
     wait_for_placement(&world).await;
     world.wait_to_be_added(4).await;
-    world.admin().add_node(4, &world.addresses[&4]).await.expect("it is there");
+    world.admin().add_node(4, &world.addresses[&4]).await.expect("node 4 can be added");
     let cluster = world.client_with_all_seeds();
     let place = async |group, voters: [u64; 3]| {
         let voters = voters.map(NodeNumber).into();
@@ -264,11 +264,11 @@ async fn long_a_node_that_was_started_without_others_can_lead_the_directory() {
         let envelope = Envelope { request: Some(RequestId(u128::from(group.0) + 77)), command: request };
         let cluster: &dyn Cluster = &*cluster;
         let placed = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await;
-        assert!(placed.expect("it is applied").0.result.is_ok());
+        assert!(placed.expect("the placement is applied").0.result.is_ok());
     };
     place(GroupId::DIRECTORY, [1, 2, 4]).await;
     wait_for_placement(&world).await;
-    world.admin().transfer(GroupId::DIRECTORY, 4).await.expect("it takes over");
+    world.admin().transfer(GroupId::DIRECTORY, 4).await.expect("the leadership transfer succeeds");
     assert_eq!(world.leader(GroupId::DIRECTORY).await, 4);
 
     // The leader of the directory moves the groups.
@@ -283,8 +283,8 @@ async fn leadership_is_transferred_on_request() {
     let world = TestCluster::with_nodes(3).await;
     wait_for_placement(&world).await;
     let leader = world.leader(GroupId(1)).await;
-    let to = *world.nodes.keys().find(|id| **id != leader).expect("there are others");
-    world.admin().transfer(GroupId(1), to).await.expect("it takes over");
+    let to = *world.nodes.keys().find(|id| **id != leader).expect("there is another node");
+    world.admin().transfer(GroupId(1), to).await.expect("the leadership transfer succeeds");
     assert_eq!(world.leader(GroupId(1)).await, to);
     let refused = world.admin().transfer(GroupId(1), 77).await;
     assert!(matches!(&refused, Err(AdminError::Failed(reason)) if reason.contains("not a voter")), "{refused:?}");
@@ -297,9 +297,9 @@ async fn leadership_is_not_offered_to_a_node_that_is_gone() {
     let mut world = TestCluster::with_nodes(3).await;
     wait_for_placement(&world).await;
     let leader = world.leader(GroupId::DIRECTORY).await;
-    let gone = *world.nodes.keys().find(|id| **id != leader).expect("there are others");
+    let gone = *world.nodes.keys().find(|id| **id != leader).expect("there is another node");
     world.stop(gone).await;
-    eventually("nothing was heard of it for a second", || async {
+    eventually("the stopped node is silent for a second", || async {
         let reports = world.admin().overview().await.reports;
         let groups = reports.into_iter().filter_map(|(_, report)| report.ok()).flat_map(|report| report.groups);
         let mut followers =
@@ -328,7 +328,7 @@ async fn a_showtime_whose_gateway_died_is_finished() {
             let envelope = Envelope { request: Some(RequestId(request)), command };
             let cluster: &dyn Cluster = &*cluster;
             let proposed = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await;
-            proposed.expect("a reply comes").0.result.expect("it is not refused")
+            proposed.expect("a reply comes").0.result.expect("the command is accepted")
         }
     };
     let ask = CreateOrganisation { by, name: "Odeon".to_owned() };
@@ -389,7 +389,7 @@ async fn a_showtime_whose_gateway_died_is_finished() {
     let cluster: &dyn Cluster = &*cluster;
     let hours = cluster.query::<Shard>(of.group(), &asked, Consistency::Linearizable, TIMEOUT).await;
     assert_eq!(hours.expect("an answer").0, ShardAnswer::AccessibleHours(Some(48)));
-    tokio::time::timeout(Duration::from_secs(30), world.stop_all()).await.expect("they stop");
+    tokio::time::timeout(Duration::from_secs(30), world.stop_all()).await.expect("the nodes stop in time");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -403,7 +403,7 @@ async fn simultaneous_clock_jumps_do_not_advance_log_time() {
         async || world.admin().quick_overview().await.ailments().iter().map(ToString::to_string).collect::<Vec<_>>();
 
     set(7_200_000);
-    let said = eventually("all three say so", || async { Some(ailments().await).filter(|said| said.len() == 3) }).await;
+    let said = eventually("all three nodes report the problem", || async { Some(ailments().await).filter(|said| said.len() == 3) }).await;
     assert!(said[0].starts_with("the clock of node 1 jumped by +120 min"), "{said:?}");
 
     // The command is retried until the clocks are corrected.

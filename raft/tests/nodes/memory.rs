@@ -51,7 +51,7 @@ async fn schedule(cluster: &GrpcCluster) -> ShowtimeRecord {
             .await
             .expect("a reply comes")
             .result
-            .expect("it is not refused");
+            .expect("the command is accepted");
     }
     let price = Money { amount: 1_000, currency: Currency::new("EUR").expect("a currency") };
     let seat_map = plan::import(plan::theatre().as_bytes()).expect("the theatre is a good plan");
@@ -71,7 +71,7 @@ async fn schedule(cluster: &GrpcCluster) -> ShowtimeRecord {
     eventually("a showtime is scheduled", || {
         let reported = propose_to_directory(
             cluster,
-            requests.next().expect("enough"),
+            requests.next().expect("the range is unbounded"),
             DirectoryCommand::ScheduleShowtime(ask.clone()),
         );
         async {
@@ -88,7 +88,7 @@ async fn join(cluster: &GrpcCluster, showtime: ShowtimeId, user: u128) -> Result
     let command = ShardCommand::JoinQueue(JoinQueue { showtime, user: UserId(user) });
     let envelope = Envelope { request: None, command };
     let proposed = (cluster as &dyn Cluster).propose::<Shard>(showtime.group(), &envelope, TIMEOUT).await?;
-    Ok(proposed.0.result.expect("it is not refused"))
+    Ok(proposed.0.result.expect("the command is accepted"))
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -96,9 +96,9 @@ async fn low_memory_node_blocks_growth_but_not_sales() {
     let world = TestCluster::with_nodes(3).await;
     let cluster = world.client_with_all_seeds();
     let accepted = schedule(&cluster).await;
-    let short = (1..=3).find(|id| Some(*id) != world.nodes[&1].node.leader(GroupId::DIRECTORY)).expect("two others");
+    let short = (1..=3).find(|id| Some(*id) != world.nodes[&1].node.leader(GroupId::DIRECTORY)).expect("there is another node");
     world.memories[&short].0.store(85, Ordering::SeqCst);
-    eventually("its metrics say so", || async {
+    eventually("the metrics report low memory", || async {
         (metric_value(&world.nodes[&short].node, "vestibule_node_memory_short") == 1).then_some(())
     })
     .await;
@@ -117,11 +117,11 @@ async fn low_memory_node_blocks_growth_but_not_sales() {
 
     let mut requests = 10..;
     let refused = eventually("a venue is refused", || {
-        let (cluster, request) = (cluster.clone(), requests.next().expect("there are enough"));
+        let (cluster, request) = (cluster.clone(), requests.next().expect("the range is unbounded"));
         async move {
             let begun = Instant::now();
             let refused = propose_to_directory(&cluster, request, venue()).await.err()?;
-            assert!(begun.elapsed() < TIMEOUT / 2, "it is not repeated");
+            assert!(begun.elapsed() < TIMEOUT / 2, "the refused request is not retried");
             Some(refused)
         }
     });
@@ -140,18 +140,18 @@ async fn low_memory_node_blocks_growth_but_not_sales() {
     assert!(matches!(join(&cluster, showtime, 1).await, Ok(Outcome::Queued { joined: true, .. })));
     world.memories[&short].0.store(95, Ordering::SeqCst);
     let mut buyers = 2..;
-    let refused = eventually("nobody new gets into the line", || {
-        let (cluster, buyer) = (cluster.clone(), buyers.next().expect("there are enough"));
+    let refused = eventually("new buyers are refused a place in the line", || {
+        let (cluster, buyer) = (cluster.clone(), buyers.next().expect("the range is unbounded"));
         async move { join(&cluster, showtime, buyer).await.err() }
     });
     assert!(matches!(refused.await, ProposeError::ShortOfMemory(_)));
     let again = join(&cluster, showtime, 1).await;
-    assert!(matches!(again, Ok(Outcome::Queued { joined: false, .. })), "who has a ticket keeps it: {again:?}");
+    assert!(matches!(again, Ok(Outcome::Queued { joined: false, .. })), "a queued buyer keeps their ticket: {again:?}");
 
     // The node has got more memory.
     world.memories[&short].0.store(20, Ordering::SeqCst);
-    let late = eventually("a venue is taken", || {
-        let (cluster, request) = (cluster.clone(), requests.next().expect("there are enough"));
+    let late = eventually("a venue is accepted", || {
+        let (cluster, request) = (cluster.clone(), requests.next().expect("the range is unbounded"));
         async move { propose_to_directory(&cluster, request, venue()).await.ok() }
     });
     assert!(late.await.result.is_ok());
@@ -175,12 +175,12 @@ async fn older_gateway_gets_compatible_refusal() {
     request.metadata_mut().insert("vestibule-level-max", 2.into());
     let mut client = AccessClient::new(TcpConnector.channel(&world.addresses[&1]).expect("an address"));
     let mut answers = client.session(request).await.expect("a session").into_inner();
-    let answer = tokio::time::timeout(Duration::from_secs(30), answers.message()).await.expect("it comes in time");
+    let answer = tokio::time::timeout(Duration::from_secs(30), answers.message()).await.expect("the answer arrives in time");
     let Some(v1::response::Body::Answer(reply)) = answer.expect("an answer").expect("an answer").body else {
         panic!("it would repeat the command");
     };
     let reply: Reply = codec::decode(&reply).expect("a reply");
-    let refused = reply.result.expect_err("it is refused");
+    let refused = reply.result.expect_err("the command is refused");
     assert!(matches!(refused, Refusal::AtCapacity { .. }) && refused.to_string().contains("memory"), "{refused}");
     world.stop_all().await;
 }

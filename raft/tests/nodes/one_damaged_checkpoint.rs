@@ -15,7 +15,7 @@ async fn long_a_damaged_checkpoint_of_one_group_costs_the_others_nothing() {
     for request in 1..400 {
         assert!(create_organisation(&*cluster, request).await.result.is_ok());
     }
-    eventually("a purged log", || async {
+    eventually("the log is purged", || async {
         world.nodes[&2].node.log(GroupId::DIRECTORY).purged().filter(|purged| purged.index > 20)
     })
     .await;
@@ -26,11 +26,11 @@ async fn long_a_damaged_checkpoint_of_one_group_costs_the_others_nothing() {
         let store =
             SledStore::open(&world.directory_of(2).join("checkpoint"), Duration::from_secs(30)).expect("sled opens");
         let row = (vec![1, 0x55], Some(b"this is no row that was written".to_vec()));
-        store.write("g1.0", vec![row]).await.expect("it can be written to");
-        store.flush().await.expect("it can be written to");
+        store.write("g1.0", vec![row]).await.expect("the row is written");
+        store.flush().await.expect("the store flushes");
     }
     world.restart(2).await;
-    let alone = world.nodes[&2].node.state(GroupId::DIRECTORY).expect("its own checkpoint reaches the log").progress();
+    let alone = world.nodes[&2].node.state(GroupId::DIRECTORY).expect("the directory's checkpoint reaches the log").progress();
     assert!(alone.next_index > 20, "{alone:?}");
     world.restart(1).await;
     world.restart(3).await;
@@ -38,7 +38,7 @@ async fn long_a_damaged_checkpoint_of_one_group_costs_the_others_nothing() {
     assert_eq!((remade(1), remade(2), remade(3)), (0, 1, 0));
     let state = |id: u64, group: u32| world.nodes[&id].node.state(GroupId(group));
     for group in [0, 1] {
-        eventually("the same state everywhere", || async {
+        eventually("the replicas have the same state", || async {
             (state(2, group)?.digest() == state(1, group)?.digest()).then_some(())
         })
         .await;

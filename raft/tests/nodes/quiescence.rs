@@ -32,7 +32,7 @@ async fn groups_quiesce_wake_for_a_command_and_outlive_their_leaders() {
     let mut world = TestCluster::with_nodes(3).await;
     let cluster = world.client_with_all_seeds();
     assert!(create_organisation(&*cluster, 1).await.result.is_ok());
-    eventually("all groups at rest on all nodes", || async { all_quiescent(&world) }).await;
+    eventually("all groups are quiescent on all nodes", || async { all_quiescent(&world) }).await;
 
     // Wait longer than an election timeout: all groups stay quiescent and nobody is elected.
     let terms = metric_values(&world, "group_term");
@@ -50,7 +50,7 @@ async fn groups_quiesce_wake_for_a_command_and_outlive_their_leaders() {
 
     // A command is applied by the same leader, although its lease has expired. Then the groups quiesce again.
     assert!(create_organisation(&*cluster, 2).await.result.is_ok());
-    eventually("all groups at rest on all nodes again", || async { all_quiescent(&world) }).await;
+    eventually("all groups are quiescent on all nodes again", || async { all_quiescent(&world) }).await;
     // A read wakes the group in the same way.
     let cluster_of_all: &dyn Cluster = &*cluster;
     let (question, now) = (DirectoryQuery::Groups, Consistency::Linearizable);
@@ -60,9 +60,9 @@ async fn groups_quiesce_wake_for_a_command_and_outlive_their_leaders() {
 
     // The leader of quiescent groups dies without warning: the others wake and elect a new one.
     let leader = world.leader(GroupId::DIRECTORY).await;
-    world.nodes.remove(&leader).expect("it runs").node.fall_silent().await;
+    world.nodes.remove(&leader).expect("the node is running").node.fall_silent().await;
     let led = |world: &TestCluster| metric_values(world, "group_leader");
-    eventually("other leaders that all know", || async {
+    eventually("all nodes know the new leaders", || async {
         let led = led(&world);
         let leaders: BTreeSet<(u32, u64)> = led.iter().map(|((_, group), leader)| (*group, *leader)).collect();
         let is_settled = leaders.len() == GROUPS as usize + 1;

@@ -8,7 +8,7 @@ use vestibule_raft::data;
 /// Waits until a node fails, and returns the reason.
 async fn wait_for_failure(world: &TestCluster, id: u64) -> String {
     let failed = world.nodes[&id].node.failed();
-    tokio::time::timeout(support::TIMEOUT, failed).await.expect("it ends")
+    tokio::time::timeout(support::TIMEOUT, failed).await.expect("the node fails in time")
 }
 
 /// A stopped three-node cluster. Node 3 is rolled back to before the last organisations were created, and node 2 never
@@ -17,7 +17,7 @@ async fn cluster_with_rolled_back_node(organisations: std::ops::Range<u128>) -> 
     let mut world = TestCluster::with_nodes(3).await;
     let cluster = world.client_with_all_seeds();
     assert!(create_organisation(&*cluster, 0).await.result.is_ok());
-    eventually("node 3 has it", || async {
+    eventually("node 3 catches up", || async {
         (applied_next_index(&world, 3) >= applied_next_index(&world, 1)).then_some(())
     })
     .await;
@@ -39,8 +39,8 @@ async fn cluster_with_rolled_back_node(organisations: std::ops::Range<u128>) -> 
         .await;
     let leader = world.nodes[&1].node.leader(GroupId::DIRECTORY);
     world.stop(3).await;
-    std::fs::remove_dir_all(&directory).expect("it can be removed");
-    std::fs::rename(&earlier, &directory).expect("it can be put there");
+    std::fs::remove_dir_all(&directory).expect("the directory can be removed");
+    std::fs::rename(&earlier, &directory).expect("the earlier copy can be restored");
     world.stop(1).await;
     (world, leader)
 }
@@ -64,7 +64,7 @@ async fn an_old_copy_of_a_nodes_data_is_refused_and_no_committed_entry_is_lost()
         assert!(create_organisation(&*cluster, organisation).await.replayed, "organisation {organisation} is gone");
     }
     world.restart(3).await;
-    assert!(wait_for_failure(&world, 3).await.contains("older than it was"), "it is refused again");
+    assert!(wait_for_failure(&world, 3).await.contains("older than it was"), "the node is refused again");
     world.stop_all().await;
 }
 
@@ -80,12 +80,12 @@ async fn a_node_stops_and_keeps_its_log_if_a_leader_contradicts_committed_entrie
     };
     // Simulate an undetected rollback.
     for id in 1..=3 {
-        data::accept(&world.directory_of(id)).expect("nobody uses it");
+        data::accept(&world.directory_of(id)).expect("the data directory is not in use");
     }
     world.restart(3).await;
     world.restart(2).await;
     let cluster = world.client_with_all_seeds();
-    assert!(!create_organisation(&*cluster, 5).await.replayed, "it was forgotten");
+    assert!(!create_organisation(&*cluster, 5).await.replayed, "the rolled-back request is forgotten");
     world.restart(1).await;
     // The node whose log is newer by Raft's rules leads, and one of the others stops.
     let ends = world.nodes.keys().map(|id| Box::pin(async { (*id, wait_for_failure(&world, *id).await) }));

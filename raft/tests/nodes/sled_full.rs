@@ -36,7 +36,7 @@ impl Tmpfs {
         let found = rustix::fs::statvfs(self.path()).expect("there is a file system");
         let len = (found.f_bavail * found.f_frsize).saturating_sub(free);
         let file = std::fs::File::create(self.filler()).expect("a filler");
-        rustix::fs::fallocate(file, rustix::fs::FallocateFlags::empty(), 0, len).expect("there was as much room");
+        rustix::fs::fallocate(file, rustix::fs::FallocateFlags::empty(), 0, len).expect("the filler can be allocated");
     }
 
     fn free(&self) -> u64 {
@@ -80,7 +80,7 @@ fn write(store: &SledStore, from: u64) -> io::Result<()> {
 }
 
 fn count(store: &SledStore) -> usize {
-    run_blocking(store.scan("rows", None, usize::MAX)).expect("it can be read").len()
+    run_blocking(store.scan("rows", None, usize::MAX)).expect("the rows can be read").len()
 }
 
 #[test]
@@ -94,56 +94,56 @@ fn database_is_replaced_after_full_disk() {
     // Run on another thread, because sled may hang.
     std::thread::spawn(move || {
         let directory = disk.path().join("checkpoint");
-        let store = SledStore::open(&directory, TIMEOUT).expect("it opens");
+        let store = SledStore::open(&directory, TIMEOUT).expect("the store opens");
         write(&store, 0).expect("there is room");
         disk.fill(1 << 20);
-        let error = write(&store, 1 << 32).expect_err("there is none");
+        let error = write(&store, 1 << 32).expect_err("the disk is full");
         assert_eq!(error.kind(), io::ErrorKind::StorageFull, "{error}");
         assert!(
             run_blocking(store.get("rows", &[0])).is_err() || write(&store, 1 << 33).is_err(),
-            "it is of no use any more"
+            "the store is unusable after the error"
         );
 
         // Simulate stopping the node in this state.
         drop(store);
         std::fs::remove_file(disk.filler()).expect("the filler can be removed");
         // The failed database keeps its lock until this process ends.
-        let store = SledStore::open(&disk.path().join("other"), TIMEOUT).expect("another opens");
+        let store = SledStore::open(&disk.path().join("other"), TIMEOUT).expect("another store opens");
         write(&store, 0).expect("there is room");
         disk.fill(1 << 20);
         // Only one write, so that the flush is the first to notice the full disk.
-        let error = write_pages(&store, 1 << 32, 1).expect_err("there is none");
+        let error = write_pages(&store, 1 << 32, 1).expect_err("the disk is full");
         assert_eq!(error.kind(), io::ErrorKind::StorageFull, "{error}");
         std::fs::remove_file(disk.filler()).expect("the filler can be removed");
         let before = disk.free();
         // The disk fills up again during the replacement, and then has room.
         run_blocking(store.begin_anew()).expect("there is room");
         disk.fill(1 << 20);
-        write(&store, 1 << 34).expect_err("there is none");
+        write(&store, 1 << 34).expect_err("the disk is full");
         std::fs::remove_file(disk.filler()).expect("the filler can be removed");
         run_blocking(store.begin_anew()).expect("there is room");
         write(&store, 1 << 35).expect("there is room");
-        run_blocking(store.commit_anew()).expect("it takes the other's place");
+        run_blocking(store.commit_anew()).expect("the new store replaces the old one");
         assert_eq!(count(&store), 4_096);
         assert!(disk.free() + (6 << 20) > before, "{} bytes were free, and {} are", before, disk.free());
-        write(&store, 1 << 36).expect("it goes on");
+        write(&store, 1 << 36).expect("the store accepts writes again");
         drop(store);
-        let store = SledStore::open(&disk.path().join("other"), TIMEOUT).expect("it opens again");
+        let store = SledStore::open(&disk.path().join("other"), TIMEOUT).expect("the store opens again");
         assert_eq!(count(&store), 8_192);
         assert!(!disk.path().join("other.new").exists() && !disk.path().join("other.old").exists());
         tell.send(()).expect("the test waits");
     });
-    reported.recv_timeout(4 * TIMEOUT).expect("it comes to its end, without a panic and in time");
+    reported.recv_timeout(4 * TIMEOUT).expect("the scenario finishes in time without a panic");
 }
 
 #[test]
 fn a_replacement_that_was_cut_short_is_finished_or_undone() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let [here, new, old] = ["store", "store.new", "store.old"].map(|name| root.path().join(name));
-    let make = |path: &Path, from: u64| write(&SledStore::open(path, TIMEOUT).expect("it opens"), from).expect("room");
+    let make = |path: &Path, from: u64| write(&SledStore::open(path, TIMEOUT).expect("the store opens"), from).expect("the write succeeds");
     let first_key = |path: &Path| {
-        let store = SledStore::open(path, TIMEOUT).expect("it opens");
-        run_blocking(store.scan("rows", None, 1)).expect("it can be read").remove(0).0
+        let store = SledStore::open(path, TIMEOUT).expect("the store opens");
+        run_blocking(store.scan("rows", None, 1)).expect("the rows can be read").remove(0).0
     };
     // A crash before the first rename.
     make(&here, 1);

@@ -48,7 +48,7 @@ async fn long_a_slow_disk_on_one_follower_does_not_slow_commits() {
     let cluster = world.client_with_all_seeds();
     assert!(create_organisation(&*cluster, 0).await.result.is_ok());
     let slow_down = |node: u64, by: Duration| {
-        world.delays[&node].store(u64::try_from(by.as_millis()).expect("short"), Ordering::SeqCst);
+        world.delays[&node].store(u64::try_from(by.as_millis()).expect("the delay fits in u64"), Ordering::SeqCst);
     };
 
     let usual = median_commit_latency(&*cluster, 1_000).await;
@@ -112,10 +112,10 @@ async fn long_a_slow_disk_under_steady_load_starves_no_checkpoint() {
     let world = TestCluster::with_nodes(3).await;
     assert!(create_organisation(&*world.client_with_all_seeds(), 0).await.result.is_ok());
     let leader = world.leader(GroupId::DIRECTORY).await;
-    let follower = world.nodes.keys().copied().find(|id| *id != leader).expect("two others");
+    let follower = world.nodes.keys().copied().find(|id| *id != leader).expect("there is another node");
     for (turn, slow) in [follower, leader].into_iter().enumerate() {
         let node = &world.nodes[&slow].node;
-        world.delays[&slow].store(u64::try_from(SLOWER.as_millis()).expect("short"), Ordering::SeqCst);
+        world.delays[&slow].store(u64::try_from(SLOWER.as_millis()).expect("the delay fits in u64"), Ordering::SeqCst);
         let (is_over, askers) = start_load(&world, 1_000_000 * (turn as u128 + 1));
         let saved =
             || (directory_metric(node, "applied_index") + 1).saturating_sub(directory_metric(node, "checkpoint_lag"));
@@ -132,7 +132,7 @@ async fn long_a_slow_disk_under_steady_load_starves_no_checkpoint() {
         }
         is_over.store(true, Ordering::Relaxed);
         for asker in askers {
-            asker.await.expect("it was answered");
+            asker.await.expect("the client task succeeds");
         }
         world.delays[&slow].store(0, Ordering::SeqCst);
         let longest_log = longest_log.into_inner();
@@ -158,7 +158,7 @@ async fn long_the_leaders_log_does_not_grow_for_a_follower_that_cannot_keep_up()
     .await;
     assert!(create_organisation(&*world.client_with_all_seeds(), 0).await.result.is_ok());
     let leader = world.leader(GroupId::DIRECTORY).await;
-    let follower = world.nodes.keys().copied().find(|id| *id != leader).expect("two others");
+    let follower = world.nodes.keys().copied().find(|id| *id != leader).expect("there is another node");
     world.delays[&follower].store(400, Ordering::SeqCst);
     let node = &world.nodes[&leader].node;
     let begun = node.wal_stats().segments;
@@ -169,7 +169,7 @@ async fn long_the_leaders_log_does_not_grow_for_a_follower_that_cannot_keep_up()
     eventually("the log is short, though far more was written and the follower is slow", || async {
         let text = node.metrics().render();
         let segments = text.lines().find_map(|line| line.strip_prefix("vestibule_node_log_segments ")?.parse().ok());
-        let segments: u64 = segments.expect("it is measured");
+        let segments: u64 = segments.expect("the segment count is reported");
         most.fetch_max(segments, Ordering::Relaxed);
         let written = node.wal_stats().segments - begun;
         (written > 2 * SEGMENTS_MAX && segments < SEGMENTS_MAX).then_some(())
@@ -177,7 +177,7 @@ async fn long_the_leaders_log_does_not_grow_for_a_follower_that_cannot_keep_up()
     .await;
     is_over.store(true, Ordering::Relaxed);
     for asker in askers {
-        asker.await.expect("it was answered");
+        asker.await.expect("the client task succeeds");
     }
     eprintln!("the leader's log had at most {} segments", most.into_inner());
     world.delays[&follower].store(0, Ordering::SeqCst);

@@ -13,14 +13,14 @@ const FRAME_MAGIC: [u8; 4] = 0x4c57_5356_u32.to_le_bytes();
 /// Damages the last frame of a log.
 fn corrupt_last_frame(directory: &Path) {
     let segments =
-        std::fs::read_dir(directory.join("wal")).expect("it is there").map(|entry| entry.expect("a file").path());
+        std::fs::read_dir(directory.join("wal")).expect("the directory can be listed").map(|entry| entry.expect("a file").path());
     let newest = segments.filter(|path| path.extension().is_some_and(|extension| extension == "wal")).max();
     let newest: PathBuf = newest.expect("there is a segment");
-    let mut bytes = std::fs::read(&newest).expect("it can be read");
+    let mut bytes = std::fs::read(&newest).expect("the file can be read");
     let mut starts = (FRAMES_START..bytes.len() - 4).step_by(8);
     let last = starts.rfind(|at| bytes[*at..].starts_with(&FRAME_MAGIC)).expect("there is a frame");
     bytes[last + 40] ^= 1;
-    std::fs::write(newest, bytes).expect("it can be written");
+    std::fs::write(newest, bytes).expect("the file can be written");
 }
 
 /// Stops nodes as a power failure does, and damages the last frame of each.
@@ -52,14 +52,14 @@ async fn idle_cluster() -> TestCluster {
 
 async fn wait_until_recovered(world: &TestCluster, id: u64) {
     let is_settled = || async { (!world.nodes[&id].node.is_in_doubt()).then_some(()) };
-    eventually("it is known what the frame may have held", is_settled).await;
+    eventually("the node is no longer in doubt about the torn frame", is_settled).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_follower_that_lost_the_end_of_its_log_gets_it_again() {
     let mut world = idle_cluster().await;
     let leader = world.leader(GroupId::DIRECTORY).await;
-    let follower = world.nodes.keys().copied().find(|id| *id != leader).expect("two others");
+    let follower = world.nodes.keys().copied().find(|id| *id != leader).expect("there is another node");
     crash_with_torn_tail(&mut world, &[follower]).await;
     world.restart(follower).await;
     assert!(world.nodes[&follower].node.recovery.trimmed.is_some(), "the frame was cut off");
@@ -67,7 +67,7 @@ async fn a_follower_that_lost_the_end_of_its_log_gets_it_again() {
     let cluster = world.client_with_all_seeds();
     assert!(create_organisation(&*cluster, 9).await.result.is_ok());
     let target = applied_next_index(&world, leader);
-    eventually("it catches up", || async { (applied_next_index(&world, follower) >= target).then_some(()) }).await;
+    eventually("the follower catches up", || async { (applied_next_index(&world, follower) >= target).then_some(()) }).await;
     // The torn-tail marker stays cleared after a restart.
     world.stop(follower).await;
     world.restart(follower).await;

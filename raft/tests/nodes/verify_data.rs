@@ -31,7 +31,7 @@ fn open(path: &Path) -> DataDir {
 /// log.
 async fn fill(path: &Path, snapshot_entries: u64, commands: u128) {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
-    let address = listener.local_addr().expect("it is bound").to_string();
+    let address = listener.local_addr().expect("the listener is bound").to_string();
     let data = open(path);
     let mut config = NodeConfig::new(1, "test", BTreeMap::from([(1, address.clone())]), 2);
     config.wal.segment_len = 48 << 10;
@@ -62,7 +62,7 @@ async fn fill(path: &Path, snapshot_entries: u64, commands: u128) {
         assert!(Instant::now() < deadline, "the shards are not formed");
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
-    node.shutdown().await.expect("it stops cleanly");
+    node.shutdown().await.expect("the node stops cleanly");
 }
 
 fn verify_with_retry(path: &Path) -> Result<Report, VerifyError> {
@@ -85,7 +85,7 @@ fn verify_once(path: &Path) -> Result<Report, VerifyError> {
 fn files(directory: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
     let mut found = BTreeMap::new();
     for entry in std::fs::read_dir(directory).expect("the directory is there") {
-        let path = entry.expect("it can be listed").path();
+        let path = entry.expect("the directory can be listed").path();
         if path.is_dir() {
             found.extend(files(&path));
         } else {
@@ -100,7 +100,7 @@ fn with_flip(path: &Path, file: &Path, bytes: &[u8], offset: usize) -> Report {
     let mut bad = bytes.to_vec();
     bad[offset] ^= 0x10;
     std::fs::write(file, bad).expect("files can be written");
-    let report = verify_with_retry(path).expect("it can be looked through");
+    let report = verify_with_retry(path).expect("verification runs");
     std::fs::write(file, bytes).expect("files can be written");
     report
 }
@@ -111,14 +111,14 @@ async fn corruption_is_reported_or_harmless() {
     let path = dir.path().join("node1");
     fill(&path, 5_000, 150).await;
     let before = files(&path);
-    let whole = verify_with_retry(&path).expect("it can be looked through");
+    let whole = verify_with_retry(&path).expect("verification runs");
     assert_eq!(whole.findings, []);
     assert!(whole.segments >= 2 && whole.records > 150 && whole.rows > 150, "{whole:?}");
     assert_eq!(whole.checkpoints.len(), 3, "the directory and two shards");
     let after = files(&path);
     let changed: Vec<_> =
         before.iter().filter(|(file, bytes)| after.get(*file) != Some(bytes)).map(|(file, _)| file).collect();
-    assert!(changed.is_empty() && after.len() == before.len(), "looking changes nothing: {changed:?}");
+    assert!(changed.is_empty() && after.len() == before.len(), "verification changes no file: {changed:?}");
 
     let (logs, checkpoints): (Vec<_>, Vec<_>) =
         before.iter().partition(|(file, _)| !file.starts_with(path.join("checkpoint")));
@@ -136,10 +136,10 @@ async fn corruption_is_reported_or_harmless() {
 
     // Move the checkpoints away to speed up verification. In this test the log holds all the data.
     std::fs::rename(path.join("checkpoint"), dir.path().join("elsewhere")).expect("directories can be renamed");
-    let whole = verify_with_retry(&path).expect("it can be looked through");
+    let whole = verify_with_retry(&path).expect("verification runs");
     assert_eq!((&whole.findings, whole.rows), (&vec![], 0));
     for (file, bytes) in logs {
-        let name = file.strip_prefix(&path).expect("it is in there").to_str().expect("plain names").to_owned();
+        let name = file.strip_prefix(&path).expect("the file is inside the directory").to_str().expect("plain names").to_owned();
         let report_of = |offset| with_flip(&path, file, bytes, offset);
         if name == "identity" {
             for offset in (0..bytes.len()).step_by(7) {
@@ -163,17 +163,17 @@ async fn corruption_is_reported_or_harmless() {
                 let found = report.findings.iter().find(|found| found.file == name);
                 let found = found.unwrap_or_else(|| panic!("byte {offset} of {name}: {:?}", report.findings));
                 assert!(found.is_damage, "{found:?}");
-                let at = found.offset.expect("in a file") as usize;
+                let at = found.offset.expect("the finding has an offset") as usize;
                 assert!(at <= offset && offset - at < 4096, "byte {offset}: {found:?}");
             }
             assert_eq!(report_of(2000), whole, "the header's page is empty behind the header");
             // The end of the file, unless it belongs to the last frame, which may end in zeroes.
             if end + 2 * 4096 < bytes.len() {
-                assert_eq!(report_of(bytes.len() - 1), whole, "no frame has come there yet");
+                assert_eq!(report_of(bytes.len() - 1), whole, "unused space is not checked");
             }
         } else if name == "wal/spare" || name == "wal/ballast" || name == "lock" {
             if !bytes.is_empty() {
-                assert_eq!(report_of(bytes.len() / 2), whole, "nobody reads it");
+                assert_eq!(report_of(bytes.len() / 2), whole, "damage in unread bytes is ignored");
             }
         } else {
             panic!("{name} is not expected");
@@ -182,13 +182,13 @@ async fn corruption_is_reported_or_harmless() {
 
     // Missing files.
     for name in ["identity", "wal/manifest", "wal/0000000000000001.wal"] {
-        let bytes = std::fs::read(path.join(name)).expect("it is there");
+        let bytes = std::fs::read(path.join(name)).expect("the file can be read");
         std::fs::remove_file(path.join(name)).expect("files can be removed");
-        let report = verify_with_retry(&path).expect("it can be looked through");
+        let report = verify_with_retry(&path).expect("verification runs");
         assert!(report.findings.iter().any(|found| found.is_damage && found.file == name), "{name}: {report:?}");
         std::fs::write(path.join(name), bytes).expect("files can be written");
     }
-    assert_eq!(verify_with_retry(&path).expect("it can be looked through"), whole);
+    assert_eq!(verify_with_retry(&path).expect("verification runs"), whole);
     assert!(matches!(verify_with_retry(dir.path()), Err(VerifyError::NoData(_))));
 }
 
@@ -197,21 +197,21 @@ async fn every_corruption_is_reported_with_group_and_entry() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     fill(dir.path(), 5_000, 150).await;
     let first = dir.path().join("wal/0000000000000001.wal");
-    let mut bytes = std::fs::read(&first).expect("it can be read");
+    let mut bytes = std::fs::read(&first).expect("the file can be read");
     // Corrupt the names of three organisations in their log entries.
     let mut flipped = Vec::new();
     for wanted in ["Odeon 20 ", "Odeon 40 ", "Odeon 60 "] {
-        let at = bytes.windows(wanted.len()).position(|window| window == wanted.as_bytes()).expect("it is in the log");
+        let at = bytes.windows(wanted.len()).position(|window| window == wanted.as_bytes()).expect("the text is in the log");
         bytes[at + 30] ^= 1;
         flipped.push(at);
     }
-    std::fs::write(&first, bytes).expect("it can be written");
-    let report = verify_with_retry(dir.path()).expect("it can be looked through");
+    std::fs::write(&first, bytes).expect("the file can be written");
+    let report = verify_with_retry(dir.path()).expect("verification runs");
     let entries: Vec<_> = report.findings.iter().filter(|found| found.index.is_some()).collect();
     assert_eq!(entries.len(), 3, "{:?}", report.findings);
     for (found, at) in entries.iter().zip(flipped) {
         assert_eq!(found.group, Some(GroupId::DIRECTORY), "{found:?}");
-        let offset = found.offset.expect("in a file") as usize;
+        let offset = found.offset.expect("the finding has an offset") as usize;
         assert!(offset < at && at - offset < 200, "{found:?} for byte {at}");
     }
 }
@@ -220,11 +220,11 @@ async fn every_corruption_is_reported_with_group_and_entry() {
 async fn gap_between_checkpoint_and_log_is_reported() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     fill(dir.path(), 20, 600).await;
-    let report = verify_with_retry(dir.path()).expect("it can be looked through");
+    let report = verify_with_retry(dir.path()).expect("verification runs");
     assert_eq!(report.findings, []);
     assert!(report.purged.contains_key(&GroupId::DIRECTORY), "{report:?}");
     std::fs::remove_dir_all(dir.path().join("checkpoint")).expect("directories can be removed");
-    let report = verify_with_retry(dir.path()).expect("it can be looked through");
+    let report = verify_with_retry(dir.path()).expect("verification runs");
     assert!(
         report.findings.iter().any(|found| found.is_damage && found.group == Some(GroupId::DIRECTORY)),
         "{report:?}"
@@ -238,14 +238,14 @@ async fn log_ending_before_checkpoint_is_reported() {
     fill(&path, 5_000, 20).await;
     let earlier = files(&path.join("wal"));
     fill(&path, 5_000, 60).await;
-    assert_eq!(verify_with_retry(&path).expect("it can be looked through").findings, []);
+    assert_eq!(verify_with_retry(&path).expect("verification runs").findings, []);
     // An older log with the newer checkpoint.
     std::fs::remove_dir_all(path.join("wal")).expect("directories can be removed");
     std::fs::create_dir(path.join("wal")).expect("directories can be made");
     for (file, bytes) in earlier {
         std::fs::write(file, bytes).expect("files can be written");
     }
-    let report = verify_with_retry(&path).expect("it can be looked through");
+    let report = verify_with_retry(&path).expect("verification runs");
     let (end, next) = (report.log_ends[&GroupId::DIRECTORY], report.checkpoints[&GroupId::DIRECTORY]);
     assert!(end < next, "{report:?}");
     let of_group = report.findings.iter().filter(|found| found.group == Some(GroupId::DIRECTORY));
@@ -262,12 +262,12 @@ async fn missing_checkpoints_of_a_purged_log_are_damage() {
     let opening = Wal::open(disk, data.owner(), WalConfig::default(), &ThreadSpawner);
     let (wal, _) = opening.await.expect("an empty log");
     drop(data);
-    assert_eq!(verify_with_retry(dir.path()).expect("it can be looked through").findings, [], "it was never started");
+    assert_eq!(verify_with_retry(dir.path()).expect("verification runs").findings, [], "an unused directory has no findings");
     let data = open(dir.path());
-    wal.group(GroupId(3)).purge(LogPosition { term: 0, node: 0, index: 77 }).await.expect("it is written");
+    wal.group(GroupId(3)).purge(LogPosition { term: 0, node: 0, index: 77 }).await.expect("the purge is written");
     wal.close().await;
     drop(data);
-    let report = verify_with_retry(dir.path()).expect("it can be looked through");
+    let report = verify_with_retry(dir.path()).expect("verification runs");
     assert!(report.findings.iter().any(|found| found.is_damage && found.reason.contains("missing")), "{report:?}");
 }
 
@@ -277,19 +277,19 @@ async fn checkpoints_are_found_where_a_replacement_was_cut_short() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let path = dir.path().join("node1");
     fill(&path, 20, 600).await;
-    let whole = verify_with_retry(&path).expect("it can be looked through");
+    let whole = verify_with_retry(&path).expect("verification runs");
     assert!(whole.findings.is_empty() && whole.rows > 600, "{whole:?}");
 
     let (there, old, new) = (path.join("checkpoint"), path.join("checkpoint.old"), path.join("checkpoint.new"));
     std::fs::rename(&there, &old).expect("directories can be renamed");
     assert_eq!(
-        verify_with_retry(&path).expect("it can be looked through"),
+        verify_with_retry(&path).expect("verification runs"),
         whole,
-        "the new one is gone, the old one counts"
+        "the old store counts if the new one is gone"
     );
     std::fs::rename(&old, &new).expect("directories can be renamed");
     std::fs::create_dir(&old).expect("directories can be made");
-    assert_eq!(verify_with_retry(&path).expect("it can be looked through"), whole, "the new one is complete");
+    assert_eq!(verify_with_retry(&path).expect("verification runs"), whole, "the new store is complete");
 
     // Startup picks the same directory as verification, and removes the other one.
     std::fs::remove_dir(&old).expect("directories can be removed");
@@ -298,5 +298,5 @@ async fn checkpoints_are_found_where_a_replacement_was_cut_short() {
     drop(data.checkpoint_store().expect("sled opens"));
     drop(data);
     assert!(there.exists() && !old.exists());
-    assert_eq!(verify_with_retry(&path).expect("it can be looked through"), whole);
+    assert_eq!(verify_with_retry(&path).expect("verification runs"), whole);
 }

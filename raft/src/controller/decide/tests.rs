@@ -54,7 +54,7 @@ fn group(wanted: &[NodeId], leader: NodeId, voters: &[NodeId]) -> ObservedGroup 
 fn view(states: &[(NodeId, NodeState)], groups: Vec<ObservedGroup>) -> View {
     View {
         nodes: states.iter().map(|(id, state)| (*id, node(*state))).collect(),
-        group_count: u32::try_from(groups.len()).expect("few") - 1,
+        group_count: u32::try_from(groups.len()).expect("the count fits in u32") - 1,
         groups: (0..).map(GroupId).zip(groups).collect(),
         directory_applied: 9,
         ..View::default()
@@ -73,20 +73,20 @@ fn groups_that_wait_for_a_silent_node_do_not_block_others() {
     let states = [(1, ACTIVE), (2, ACTIVE), (3, ACTIVE), (4, ACTIVE), (5, ACTIVE)];
     let to_silent = || {
         let mut group = group(&[1, 2, 4], 1, &[1, 2, 3]);
-        group.leader_view.as_mut().expect("it is led").learners.insert(4);
+        group.leader_view.as_mut().expect("the group has a leader").learners.insert(4);
         group
     };
     let directory = group(&[1, 2, 3], 1, &[1, 2, 3]);
     let to_other = group(&[1, 2, 5], 1, &[1, 2, 3]);
     let mut view = view(&states, vec![directory, to_silent(), to_silent(), to_silent(), to_other]);
-    view.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("it is led").learners =
+    view.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("the group has a leader").learners =
         nodes([4, 5]);
     let moves = |view: &View| {
         let steps = steps(view).into_iter();
         steps.filter(|step| !matches!(step, Step::Transfer { .. })).collect::<Vec<_>>()
     };
     assert_eq!(moves(&view), [], "two groups wait for a node that catches up");
-    view.nodes.get_mut(&4).expect("it is there").is_reachable = false;
+    view.nodes.get_mut(&4).expect("the node exists").is_reachable = false;
     assert_eq!(moves(&view), [Step::AddLearner { group: GroupId(4), leader: 1, node: 5, seen: membership(5) }]);
     assert_eq!(decide(&view, true).obstacles.len(), 3);
 }
@@ -104,15 +104,15 @@ fn a_new_cluster_is_placed_and_then_formed() {
     for group in young.groups.values_mut() {
         group.desired_voters.clone_from(&all);
     }
-    assert_eq!(decide(&young, true).obstacles.len(), 2, "they are not ready");
+    assert_eq!(decide(&young, true).obstacles.len(), 2, "two obstacles are reported");
     for id in [1, 2] {
-        let hosts = young.groups.get_mut(&GroupId(id)).expect("it is there");
+        let hosts = young.groups.get_mut(&GroupId(id)).expect("the group exists");
         hosts.hosts = all.iter().map(|node| (*node, false)).collect();
     }
     let form = |group, on| Step::Form { group: GroupId(group), on, voters: all.clone(), placement: 0 };
     assert_eq!(steps(&young), [form(1, 2), form(2, 3)]);
     // A group that is formed on any node is never formed again.
-    young.groups.get_mut(&GroupId(2)).expect("it is there").hosts.insert(3, true);
+    young.groups.get_mut(&GroupId(2)).expect("the group exists").hosts.insert(3, true);
     assert_eq!(steps(&young), [form(1, 2)]);
 }
 
@@ -149,7 +149,7 @@ fn reassigned_group_forms_once_all_nodes_have_its_placement() {
     };
     let of = |version| {
         let mut directory = group(&[1, 3, 4], 1, &[1, 3, 4]);
-        directory.leader_view.as_mut().expect("it is led").learners.insert(2);
+        directory.leader_view.as_mut().expect("the group has a leader").learners.insert(2);
         view(&states, vec![directory, unformed(version)])
     };
     let form = |placement| Step::Form { group: GroupId(1), on: 3, voters: wanted.clone(), placement };
@@ -157,7 +157,7 @@ fn reassigned_group_forms_once_all_nodes_have_its_placement() {
     assert_eq!((steps(&first), steps(&second)), (vec![form(1)], vec![form(2)]));
     for view in [&mut first, &mut second] {
         // Node 2 may still execute an earlier request to form the group.
-        view.nodes.get_mut(&2).expect("it is there").is_current = false;
+        view.nodes.get_mut(&2).expect("the node exists").is_current = false;
     }
     assert_eq!((steps(&first), steps(&second)), (vec![form(1)], vec![]));
     let waits = "g1 was placed on other nodes before: it waits until node 2 knows the new placement";
@@ -168,20 +168,20 @@ fn reassigned_group_forms_once_all_nodes_have_its_placement() {
 fn a_replica_moves_one_safe_step_at_a_time() {
     let states = [(1, ACTIVE), (2, ACTIVE), (3, ACTIVE), (4, ACTIVE)];
     let mut directory = group(&[1, 2, 3], 2, &[1, 2, 3]);
-    directory.leader_view.as_mut().expect("led").learners.insert(4);
+    directory.leader_view.as_mut().expect("the group has a leader").learners.insert(4);
     let mut moving = view(&states, vec![directory, group(&[1, 2, 4], 3, &[1, 2, 3])]);
     let id = GroupId(1);
     let led = |view: &mut View, change: &dyn Fn(&mut LeaderView)| {
-        change(view.groups.get_mut(&id).and_then(|group| group.leader_view.as_mut()).expect("led"));
+        change(view.groups.get_mut(&id).and_then(|group| group.leader_view.as_mut()).expect("the group has a leader"));
     };
     assert_eq!(steps(&moving), [Step::AddLearner { group: id, leader: 3, node: 4, seen: membership(5) }]);
     led(&mut moving, &|led| led.learners.extend([4]));
-    assert!(steps(&moving).is_empty(), "it has not caught up");
+    assert!(steps(&moving).is_empty(), "the move waits for the replica to catch up");
     led(&mut moving, &|led| led.matched.extend([(4, 799)]));
-    assert!(steps(&moving).is_empty(), "it has not caught up");
+    assert!(steps(&moving).is_empty(), "the move waits for the replica to catch up");
     led(&mut moving, &|led| led.matched.extend([(4, 800)]));
-    assert!(steps(&moving).is_empty(), "it had caught up, and has lost its data since");
-    moving.groups.get_mut(&id).expect("it is there").hosts.insert(4, true);
+    assert!(steps(&moving).is_empty(), "the move waits for a replica that lost its data");
+    moving.groups.get_mut(&id).expect("the group exists").hosts.insert(4, true);
     // The leader must leave, so first another node takes over.
     assert_eq!(steps(&moving), [Step::Transfer { group: id, leader: 3, to: 1 }]);
     led(&mut moving, &|led| led.leader = 1);
@@ -199,7 +199,7 @@ fn a_replica_moves_one_safe_step_at_a_time() {
         led.is_joint = false;
     });
     assert_eq!(steps(&moving), [Step::Drop { group: id, on: 3, seen: membership(5) }]);
-    moving.groups.get_mut(&id).expect("it is there").hosts.remove(&3);
+    moving.groups.get_mut(&id).expect("the group exists").hosts.remove(&3);
     assert_eq!(decide(&moving, true), Decision::default());
 }
 
@@ -210,12 +210,12 @@ fn membership_changes_preserve_quorum() {
     let set = |voters| Step::SetVoters { group: GroupId(0), leader: 1, voters, seen: membership(5) };
     assert_eq!(steps(&thin), [set(nodes([1, 2]))]);
     // With node 2 dead, nodes 1 and 4 are needed for a majority.
-    thin.nodes.get_mut(&2).expect("it is there").is_reachable = false;
+    thin.nodes.get_mut(&2).expect("the node exists").is_reachable = false;
     assert!(steps(&thin).is_empty());
     assert_eq!(decide(&thin, true).obstacles, ["g0 would have too few reachable voters for a quorum"]);
     // The node responds again, but has lost its data and is about to be rejected.
-    thin.nodes.get_mut(&2).expect("it is there").is_reachable = true;
-    thin.groups.get_mut(&GroupId(0)).expect("it is there").hosts.insert(2, false);
+    thin.nodes.get_mut(&2).expect("the node exists").is_reachable = true;
+    thin.groups.get_mut(&GroupId(0)).expect("the group exists").hosts.insert(2, false);
     assert!(steps(&thin).is_empty());
     assert_eq!(decide(&thin, true).obstacles, ["g0 would have too few reachable voters for a quorum"]);
 }
@@ -224,26 +224,26 @@ fn membership_changes_preserve_quorum() {
 fn a_dead_node_that_leaves_is_replaced_and_removed() {
     let states = [(1, ACTIVE), (2, ACTIVE), (3, NodeState::Leaving), (4, ACTIVE)];
     let mut directory = group(&[1, 2, 3], 1, &[1, 2, 3]);
-    directory.leader_view.as_mut().expect("led").learners.insert(4);
+    directory.leader_view.as_mut().expect("the group has a leader").learners.insert(4);
     let mut dying = view(&states, vec![directory]);
-    dying.nodes.get_mut(&3).expect("it is there").is_reachable = false;
+    dying.nodes.get_mut(&3).expect("the node exists").is_reachable = false;
     let place = Step::Place { group: GroupId(0), voters: nodes([1, 2, 4]), expected: 1 };
     assert_eq!(steps(&dying), [place]);
 
-    let directory = dying.groups.get_mut(&GroupId(0)).expect("it is there");
+    let directory = dying.groups.get_mut(&GroupId(0)).expect("the group exists");
     directory.desired_voters = nodes([1, 2, 4]);
     directory.hosts.insert(4, true);
-    directory.leader_view.as_mut().expect("led").matched.insert(4, 1_000);
+    directory.leader_view.as_mut().expect("the group has a leader").matched.insert(4, 1_000);
     let seen = membership(5);
     let swap = Step::SetVoters { group: GroupId(0), leader: 1, voters: nodes([1, 2, 4]), seen };
     assert_eq!(steps(&dying), [swap]);
 
-    let led = dying.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("led");
+    let led = dying.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("the group has a leader");
     led.voters = nodes([1, 2, 4]);
     led.learners = nodes([3]);
     assert_eq!(steps(&dying), [Step::Remove { node: 3, expected: 7 }]);
 
-    dying.nodes.get_mut(&3).expect("it is there").state = NodeState::Removed;
+    dying.nodes.get_mut(&3).expect("the node exists").state = NodeState::Removed;
     assert_eq!(steps(&dying), [Step::RemoveLearner { group: GroupId(0), leader: 1, node: 3, seen }]);
 }
 
@@ -256,10 +256,10 @@ fn leaders_are_balanced_across_healthy_nodes() {
     assert_eq!(steps(&view(&THREE, groups(&[1, 1, 1, 2, 2, 3]))), [], "a difference of two is left alone");
     assert_eq!(steps(&view(&THREE, groups(&[1, 1, 1, 1, 2, 3]))), [transfer(0, 1, 2)]);
     let mut wild = view(&THREE, groups(&[1, 2, 3]));
-    wild.nodes.get_mut(&3).expect("it is there").is_healthy = false;
+    wild.nodes.get_mut(&3).expect("the node exists").is_healthy = false;
     assert_eq!(steps(&wild), [transfer(2, 3, 1)]);
     let mut silent = view(&THREE, groups(&[1, 1, 1]));
-    silent.nodes.get_mut(&2).expect("it is there").is_reachable = false;
+    silent.nodes.get_mut(&2).expect("the node exists").is_reachable = false;
     assert_eq!(steps(&silent), [transfer(0, 1, 3)]);
 }
 
@@ -267,9 +267,9 @@ fn leaders_are_balanced_across_healthy_nodes() {
 fn full_disk_gets_no_new_replicas() {
     let four = [(1, ACTIVE), (2, ACTIVE), (3, ACTIVE), (4, ACTIVE)];
     let mut directory = group(&[1, 2, 3], 1, &[1, 2, 3]);
-    directory.leader_view.as_mut().expect("led").learners.insert(4);
+    directory.leader_view.as_mut().expect("the group has a leader").learners.insert(4);
     let fill = |view: &mut View, node| {
-        let seen = view.nodes.get_mut(&node).expect("it is there");
+        let seen = view.nodes.get_mut(&node).expect("the node exists");
         (seen.is_disk_full, seen.is_healthy) = (true, false);
     };
 
@@ -295,17 +295,17 @@ fn a_full_node_does_not_block_changes_of_other_nodes() {
     let mut directory = group(&[1, 2, 5], 1, &[1, 2, 3]);
     directory.hosts.insert(5, true);
     let mut mixed = view(&five, vec![directory]);
-    mixed.nodes.get_mut(&3).expect("it is there").is_reachable = false;
-    mixed.nodes.get_mut(&4).expect("it is there").is_disk_full = true;
+    mixed.nodes.get_mut(&3).expect("the node exists").is_reachable = false;
+    mixed.nodes.get_mut(&4).expect("the node exists").is_disk_full = true;
     // Node 5 has room, so it is added although node 4 comes first.
     assert_eq!(steps(&mixed), [Step::AddLearner { group: GroupId(0), leader: 1, node: 5, seen: membership(5) }]);
-    let led = mixed.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("it is led");
+    let led = mixed.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("the group has a leader");
     led.learners.insert(5);
     led.matched.insert(5, 1_000);
     // Then the dead voter can be replaced.
     let swap = Step::SetVoters { group: GroupId(0), leader: 1, voters: nodes([1, 2, 5]), seen: membership(5) };
     assert_eq!(steps(&mixed), [swap]);
-    let led = mixed.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("it is led");
+    let led = mixed.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("the group has a leader");
     (led.voters, led.learners) = (nodes([1, 2, 5]), nodes([3]));
     assert_eq!(decide(&mixed, true).obstacles, ["g0 waits for room on the disk of node 4"]);
 }
@@ -314,20 +314,20 @@ fn a_full_node_does_not_block_changes_of_other_nodes() {
 fn nothing_is_placed_on_a_node_that_does_not_answer() {
     let states = [(1, ACTIVE), (2, ACTIVE), (3, NodeState::Draining), (4, ACTIVE), (5, ACTIVE)];
     let mut directory = group(&[1, 2, 4], 1, &[1, 2, 4]);
-    directory.leader_view.as_mut().expect("it is led").learners.extend([3, 5]);
+    directory.leader_view.as_mut().expect("the group has a leader").learners.extend([3, 5]);
     let mut draining = view(&states, vec![directory, group(&[1, 2, 3], 1, &[1, 2, 3])]);
     let place = |node| Step::Place { group: GroupId(1), voters: nodes([1, 2, node]), expected: 1 };
     assert!(steps(&draining).contains(&place(5)), "node 5 has the fewest");
-    draining.nodes.get_mut(&5).expect("it is there").is_reachable = false;
+    draining.nodes.get_mut(&5).expect("the node exists").is_reachable = false;
     assert!(steps(&draining).contains(&place(4)));
-    draining.nodes.get_mut(&4).expect("it is there").is_reachable = false;
+    draining.nodes.get_mut(&4).expect("the node exists").is_reachable = false;
     let waits = decide(&draining, true);
     assert!(!waits.steps.iter().any(|step| matches!(step, Step::Place { .. })), "{waits:?}");
     assert_eq!(waits.obstacles, ["no other node can take g1 over from node 3"]);
     // This also applies to a group without a placement.
     let mut young = view(&[(1, ACTIVE), (2, ACTIVE), (4, ACTIVE), (5, ACTIVE)], vec![group(&[1, 2, 4], 1, &[1, 2, 4])]);
     young.groups.insert(GroupId(1), ObservedGroup::default());
-    young.nodes.get_mut(&2).expect("it is there").is_reachable = false;
+    young.nodes.get_mut(&2).expect("the node exists").is_reachable = false;
     let place = Step::Place { group: GroupId(1), voters: nodes([1, 4, 5]), expected: 0 };
     assert!(steps(&young).contains(&place), "{:?}", steps(&young));
 }
@@ -339,14 +339,14 @@ fn a_node_that_cannot_remove_its_replica_blocks_nothing() {
     left.groups
         .get_mut(&GroupId(0))
         .and_then(|group| group.leader_view.as_mut())
-        .expect("it is led")
+        .expect("the group has a leader")
         .learners
         .insert(4);
-    left.groups.get_mut(&GroupId(1)).expect("it is there").hosts.insert(4, true);
+    left.groups.get_mut(&GroupId(1)).expect("the group exists").hosts.insert(4, true);
     let drop = Step::Drop { group: GroupId(1), on: 4, seen: membership(5) };
     let transfer = Step::Transfer { group: GroupId(0), leader: 1, to: 2 };
     assert_eq!(steps(&left), [drop, transfer.clone()]);
-    left.nodes.get_mut(&4).expect("it is there").is_disk_full = true;
+    left.nodes.get_mut(&4).expect("the node exists").is_disk_full = true;
     assert_eq!(steps(&left), [transfer]);
     let waits = "g1 waits for room on the disk of node 4, which must remove its replica";
     assert_eq!(decide(&left, true).obstacles, [waits]);
@@ -359,7 +359,7 @@ fn no_replica_is_removed_before_the_membership_is_committed() {
     let moved = |is_agreed: bool| {
         let mut moved = group(&[1, 2, 4], 1, &[1, 2, 4]);
         moved.hosts.insert(3, true);
-        moved.leader_view.as_mut().expect("it is led").is_committed = is_agreed;
+        moved.leader_view.as_mut().expect("the group has a leader").is_committed = is_agreed;
         decide(&view(&states, vec![group(&[1, 2, 4], 1, &[1, 2, 4]), moved]), true).steps
     };
     let gives_up = |step: &Step| matches!(step, Step::Drop { on: 3, .. } | Step::Remove { node: 3, .. });
@@ -390,19 +390,19 @@ fn level_is_raised_directory_first_once_all_support_it() {
         steps.filter(|step| matches!(step, Step::Raise { .. })).collect::<Vec<_>>()
     };
     let raise = |group| Step::Raise { group: GroupId(group), to: 2 };
-    view.nodes.get_mut(&1).expect("it is there").level_max = 2;
-    view.nodes.get_mut(&2).expect("it is there").level_max = 3;
+    view.nodes.get_mut(&1).expect("the node exists").level_max = 2;
+    view.nodes.get_mut(&2).expect("the node exists").level_max = 3;
     assert_eq!(raised(&view), [], "node 3 cannot follow");
-    view.nodes.get_mut(&3).expect("it is there").level_max = 2;
-    view.nodes.get_mut(&2).expect("it is there").is_reachable = false;
+    view.nodes.get_mut(&3).expect("the node exists").level_max = 2;
+    view.nodes.get_mut(&2).expect("the node exists").is_reachable = false;
     assert_eq!(raised(&view), [], "node 2 may come back with an older program");
-    view.nodes.get_mut(&2).expect("it is there").is_reachable = true;
+    view.nodes.get_mut(&2).expect("the node exists").is_reachable = true;
     assert_eq!(raised(&view), [raise(0)]);
     let mut set = |group: u32, level, has_history| {
-        let led = view.groups.get_mut(&GroupId(group)).and_then(|group| group.leader_view.as_mut()).expect("it is led");
+        let led = view.groups.get_mut(&GroupId(group)).and_then(|group| group.leader_view.as_mut()).expect("the group has a leader");
         (led.level, led.has_history) = (level, has_history);
     };
     set(0, 2, true);
     set(1, 2, false);
-    assert_eq!(raised(&view), [raise(1), raise(2)], "one was restored from a backup");
+    assert_eq!(raised(&view), [raise(1), raise(2)], "a restored group's level is raised again");
 }

@@ -10,7 +10,7 @@ fn directory() -> Directory {
     let mut directory = Directory::new(GroupId::DIRECTORY);
     let mut run = |number: u128, command| {
         let envelope = Envelope { request: Some(RequestId(number)), command };
-        check_envelope(GroupId::DIRECTORY, &codec::encode(&envelope), 1).expect("it is a command");
+        check_envelope(GroupId::DIRECTORY, &codec::encode(&envelope), 1).expect("the command is valid");
         assert!(directory.apply(Timestamp(5), &[envelope]).remove(0).result.is_ok());
     };
     run(1, DirectoryCommand::SetGroups(SetGroups { count: 1, expected_version: None }));
@@ -20,9 +20,9 @@ fn directory() -> Directory {
 
 fn write_group(writer: &mut BackupWriter<Vec<u8>>, group: u32, rows: &[Row]) {
     let last = Some(LogPosition { term: 3, node: 2, index: 40 + u64::from(group) });
-    writer.begin_group(&GroupHead { group: GroupId(group), last }).expect("memory takes all");
-    rows.chunks(2).for_each(|rows| writer.rows(rows).expect("memory takes all"));
-    writer.end_group().expect("memory takes all");
+    writer.begin_group(&GroupHead { group: GroupId(group), last }).expect("writing to memory succeeds");
+    rows.chunks(2).for_each(|rows| writer.rows(rows).expect("writing to memory succeeds"));
+    writer.end_group().expect("writing to memory succeeds");
 }
 
 fn head() -> BackupHead {
@@ -30,23 +30,23 @@ fn head() -> BackupHead {
 }
 
 fn sample_backup() -> Vec<u8> {
-    let mut writer = BackupWriter::new(Vec::new(), &head()).expect("memory takes all");
+    let mut writer = BackupWriter::new(Vec::new(), &head()).expect("writing to memory succeeds");
     write_group(&mut writer, 0, &directory().rows());
     // Simulate a leader failure partway through a group's transfer.
     let mark = writer.mark();
     write_group(&mut writer, 1, &directory().rows());
     let cut = |out: &mut Vec<u8>, len: u64| {
-        out.truncate(usize::try_from(len).expect("it fits"));
+        out.truncate(usize::try_from(len).expect("the length fits in usize"));
         Ok(())
     };
-    writer.rewind(mark, cut).expect("memory can be cut");
+    writer.rewind(mark, cut).expect("the buffer can be truncated");
     write_group(&mut writer, 1, &Shard::new(GroupId(1)).rows());
-    writer.finish().expect("memory takes all")
+    writer.finish().expect("writing to memory succeeds")
 }
 
 #[test]
 fn backup_round_trips() {
-    let verified = verify(&*sample_backup()).expect("it is whole");
+    let verified = verify(&*sample_backup()).expect("the backup verifies");
     assert_eq!(verified.head, head());
     assert_eq!(verified.groups.len(), 2);
     let group = &verified.groups[0];
@@ -63,7 +63,7 @@ fn every_flipped_bit_and_every_missing_byte_is_noticed() {
     for at in 0..whole.len() {
         let mut bytes = whole.clone();
         bytes[at] ^= 1 << (at % 8);
-        let error = verify(&*bytes).expect_err("a byte was changed");
+        let error = verify(&*bytes).expect_err("a changed byte is detected");
         if let BackupError::Damaged { part, at: begins, .. } = &error {
             assert!(*begins <= at as u64, "byte {at}: {error}");
             parts.insert(part.clone());
@@ -80,7 +80,7 @@ fn every_flipped_bit_and_every_missing_byte_is_noticed() {
         ["the beginning of g0", "the beginning of g1", "the head", "the rows of g0", "the rows of g1", "the trailer"];
     assert_eq!(named, expected);
     let longer = [&whole[..], &[0]].concat();
-    let error = verify(&*longer).expect_err("a byte too many").to_string();
+    let error = verify(&*longer).expect_err("a trailing byte is detected").to_string();
     assert!(error.starts_with("what follows the trailer"), "{error}");
 }
 
@@ -111,10 +111,10 @@ fn misplaced_frames_are_detected() {
 
 #[test]
 fn invalid_state_is_rejected() {
-    let mut writer = BackupWriter::new(Vec::new(), &head()).expect("memory takes all");
+    let mut writer = BackupWriter::new(Vec::new(), &head()).expect("writing to memory succeeds");
     write_group(&mut writer, 0, &directory().rows());
     // All checksums are right, but these are not the rows of a shard.
     write_group(&mut writer, 1, &directory().rows());
-    let error = verify(&*writer.finish().expect("memory takes all")).expect_err("they make no sense");
+    let error = verify(&*writer.finish().expect("writing to memory succeeds")).expect_err("invalid rows are refused");
     assert!(matches!(error, BackupError::Unsound { group: GroupId(1), .. }), "{error}");
 }

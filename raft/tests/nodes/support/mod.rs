@@ -116,7 +116,7 @@ impl TestCluster {
         let mut listeners = BTreeMap::new();
         for id in 1..=count {
             let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
-            world.addresses.insert(id, listener.local_addr().expect("it is bound").to_string());
+            world.addresses.insert(id, listener.local_addr().expect("the listener is bound").to_string());
             listeners.insert(id, listener);
         }
         let peers = world.addresses.clone();
@@ -163,14 +163,14 @@ impl TestCluster {
 
     async fn join_via(&mut self, id: u64, others: Vec<String>) {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
-        let address = listener.local_addr().expect("it is bound").to_string();
+        let address = listener.local_addr().expect("the listener is bound").to_string();
         self.addresses.insert(id, address.clone());
         self.start(NodeConfig::joining(id, "test", address, others), listener).await;
     }
 
     /// Stops a node cleanly.
     pub(crate) async fn stop(&mut self, id: u64) {
-        self.nodes.remove(&id).expect("it runs").node.shutdown().await.expect("it stops cleanly");
+        self.nodes.remove(&id).expect("the node is running").node.shutdown().await.expect("the node stops cleanly");
     }
 
     /// Simulates a power failure: the nodes' logs contain all acknowledged writes, but are not closed cleanly.
@@ -178,13 +178,13 @@ impl TestCluster {
         ids.iter().for_each(|id| self.nodes[id].is_disk_dead.store(true, Ordering::SeqCst));
         for id in ids {
             // Shutdown may fail without a disk. It is only needed to free the node's port and files.
-            let _ = self.nodes.remove(id).expect("it runs").node.shutdown().await;
+            let _ = self.nodes.remove(id).expect("the node is running").node.shutdown().await;
         }
     }
 
     pub(crate) async fn stop_all(mut self) {
         for (_, running) in std::mem::take(&mut self.nodes) {
-            running.node.shutdown().await.expect("it stops cleanly");
+            running.node.shutdown().await.expect("the node stops cleanly");
         }
     }
 
@@ -204,7 +204,7 @@ impl TestCluster {
 
     /// The leader of a group, once all running nodes agree on one of them.
     pub(crate) async fn leader(&self, group: GroupId) -> u64 {
-        eventually("a leader that all know", || async {
+        eventually("all nodes agree on a leader", || async {
             let mut known = self.nodes.values().filter_map(|running| running.node.leader(group));
             let first = known.next()?;
             (self.nodes.contains_key(&first) && known.all(|leader| leader == first)).then_some(first)
@@ -254,13 +254,13 @@ pub(crate) async fn start(
 
 /// Copies a directory with its content.
 pub(crate) fn copy(from: &Path, to: &Path) {
-    std::fs::create_dir_all(to).expect("it can be made");
-    for entry in std::fs::read_dir(from).expect("it is there").map(|entry| entry.expect("it can be read")) {
+    std::fs::create_dir_all(to).expect("the directory can be created");
+    for entry in std::fs::read_dir(from).expect("the directory can be listed").map(|entry| entry.expect("an entry")) {
         let target = to.join(entry.file_name());
         if entry.path().is_dir() {
             copy(&entry.path(), &target);
         } else {
-            std::fs::copy(entry.path(), target).expect("it can be copied");
+            std::fs::copy(entry.path(), target).expect("the file can be copied");
         }
     }
 }

@@ -20,11 +20,11 @@ fn explanations(view: &View) -> Vec<String> {
 }
 
 fn update_group(view: &mut View, group: u32, change: impl FnOnce(&mut ObservedGroup)) {
-    change(view.groups.get_mut(&GroupId(group)).expect("it is there"));
+    change(view.groups.get_mut(&GroupId(group)).expect("the group exists"));
 }
 
 fn set_unreachable(view: &mut View, node: NodeId) {
-    view.nodes.get_mut(&node).expect("it is there").is_reachable = false;
+    view.nodes.get_mut(&node).expect("the node exists").is_reachable = false;
     view.groups.values_mut().for_each(|group| _ = group.hosts.remove(&node));
 }
 
@@ -72,7 +72,7 @@ fn busy_groups_are_separated_and_busiest_stays() {
         ]
     );
     assert_eq!(steps(&led(&[(2, 0), (2, 0), (3, 30), (3, 0), (1, 90), (2, 20)])), []);
-    assert_eq!(steps(&led(&[(1, 24), (1, 22), (2, 20), (3, 19)])), [], "it would be hardly better");
+    assert_eq!(steps(&led(&[(1, 24), (1, 22), (2, 20), (3, 19)])), [], "a marginal gain causes no step");
     assert_eq!(
         explanations(&led(&[(1, 90), (1, 0), (3, 0)])),
         ["node 2 takes the lead of g1 from node 1: node 1 led 2 groups, and node 2 led 0"]
