@@ -92,11 +92,11 @@ mod tests {
     #[tokio::test]
     async fn listener_has_large_backlog_and_nodelay() {
         let listener = listen((Ipv4Addr::LOCALHOST, 0).into()).expect("loopback has free ports");
-        let address = listener.local_addr().expect("it is bound");
+        let address = listener.local_addr().expect("the listener is bound");
         let allowed = std::fs::read_to_string("/proc/sys/net/core/somaxconn").ok();
         let allowed = allowed.and_then(|text| text.trim().parse().ok()).unwrap_or(128_usize);
         let connect = |_| std::net::TcpStream::connect_timeout(&address, std::time::Duration::from_secs(20));
-        let _waiting: Vec<_> = (0..allowed.min(300)).map(connect).collect::<Result<_, _>>().expect("all are heard");
-        assert!(listener.accept().await.expect("one waits").0.nodelay().expect("it is a socket"));
+        let _waiting: Vec<_> = (0..allowed.min(300)).map(connect).collect::<Result<_, _>>().expect("every connection fits in the backlog");
+        assert!(listener.accept().await.expect("a connection is waiting to be accepted").0.nodelay().expect("TCP_NODELAY can be read"));
     }
 }

@@ -63,7 +63,7 @@ mod tests {
         assert_eq!(fit_connections(None, 20_000, 4_096).ok(), Some(3_840));
         assert_eq!(fit_connections(None, 20_000, 256).ok(), Some(128));
         assert_eq!(fit_connections(Some(100_000), 20_000, 100_256).ok(), Some(100_000));
-        let refusal = fit_connections(Some(100_000), 20_000, 4_096).expect_err("they do not fit").to_string();
+        let refusal = fit_connections(Some(100_000), 20_000, 4_096).expect_err("the file limit is too low").to_string();
         assert!(
             refusal.contains("100256 open files") && refusal.contains("4096") && refusal.contains("3840"),
             "{refusal}"

@@ -78,7 +78,7 @@ mod tests {
     fn cursor_matches_only_its_history() {
         assert!(Since::new(7, 1).is_of(7));
         assert!(!Since::new(7, 1).is_of(8));
-        assert!(!Since::new(0, 1).is_of(0), "a history without a name is any");
+        assert!(!Since::new(0, 1).is_of(0), "an unnamed history matches no history");
         let bare: Since = "1".parse().expect("a number");
         assert!(bare.is_of(0) && bare.is_of(7));
     }

@@ -114,7 +114,7 @@ fn measure_queue() {
     println!("rows: {} in {:?}", all.len(), rows.elapsed());
     drop(shard);
     let loading = Instant::now();
-    let shard = Shard::load(GROUP, all.into_iter()).expect("its own rows");
+    let shard = Shard::load(GROUP, all.into_iter()).expect("the shard loads its own rows");
     println!("loaded: {:?}, {} joined", loading.elapsed(), BUYERS);
     drop(shard);
 }
@@ -241,7 +241,7 @@ fn venue_memory() {
     const SEATS: u64 = 20_000;
     let layout = codec::encode(&*layout(200, 100));
     // A node decodes the layout from each command, so commands never share one.
-    let map = || Arc::new(codec::decode::<SeatMap>(&layout).expect("it was encoded"));
+    let map = || Arc::new(codec::decode::<SeatMap>(&layout).expect("the encoded layout decodes"));
     // Use distinct names, because identical seat maps are deduplicated.
     let map_of = |show: u64| Arc::new(SeatMap { name: format!("Odeon {show}"), ..Arc::unwrap_or_clone(map()) });
     let tell = |of: &str, count: u64, before: u64| {

@@ -175,7 +175,7 @@ fn joins() {
         let id = number.wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835);
         let join = ShardCommand::JoinQueue(JoinQueue { showtime: SHOWTIME, user: UserId(id) });
         let (took, result) = group.apply(Some(RequestId(id)), join);
-        result.expect("anybody may join");
+        result.expect("the join is accepted");
         all += took;
         longest = longest.max((took, number));
         // Rows are written now and then, as a checkpoint would.

@@ -43,14 +43,14 @@ impl Bare {
     fn new() -> Self {
         let dir = directory();
         let file = OpenOptions::new().write(true).create_new(true).open(dir.path().join("bare")).expect("a file");
-        file.write_all_at(&vec![0; Self::LEN as usize], 0).expect("it can be filled");
-        file.sync_all().expect("it can be synced");
+        file.write_all_at(&vec![0; Self::LEN as usize], 0).expect("the file can be filled");
+        file.sync_all().expect("the file can be synced");
         Self { file, offset: 0, _dir: dir }
     }
 
     fn write(&mut self) {
-        self.file.write_all_at(&[7; FRAME_LEN], self.offset).expect("it can be written");
-        self.file.sync_data().expect("it can be synced");
+        self.file.write_all_at(&[7; FRAME_LEN], self.offset).expect("the file can be written");
+        self.file.sync_data().expect("the file can be synced");
         self.offset = (self.offset + FRAME_LEN as u64) % (Self::LEN - 4096);
     }
 }
@@ -113,7 +113,7 @@ fn entries_per_sync() {
                 tokio::spawn(async move {
                     let mut count = 0;
                     while begun.elapsed() < Duration::from_secs(2) {
-                        append_to(&wal, number).await.await.expect("it is told").expect("the disk works");
+                        append_to(&wal, number).await.await.expect("the flush is reported").expect("the disk works");
                         count += 1;
                     }
                     count
@@ -122,7 +122,7 @@ fn entries_per_sync() {
             let appending: Vec<_> = appending.collect();
             let mut sum = 0;
             for task in appending {
-                sum += task.await.expect("it does not panic");
+                sum += task.await.expect("the task does not panic");
             }
             sum
         });
@@ -169,22 +169,22 @@ async fn append_and_wait(wal: &Wal, groups: u64) {
         waiting.push(append_to(wal, number).await);
     }
     for reported in waiting {
-        reported.await.expect("it is told").expect("the disk works");
+        reported.await.expect("the flush is reported").expect("the disk works");
     }
 }
 
 /// Appends an entry in a group. The result resolves when the entry is durable.
 async fn append_to(wal: &Wal, group: u64) -> oneshot::Receiver<io::Result<()>> {
-    let log: WalGroup = wal.group(GroupId(u32::try_from(group).expect("few groups")));
+    let log: WalGroup = wal.group(GroupId(u32::try_from(group).expect("the group number fits in a u32")));
     let index = log.last().map_or(0, |last| last.index + 1);
     if index > 4_000 && index.is_multiple_of(1_000) {
         let upto = LogPosition { term: 1, node: 1, index: index - 1_000 };
-        log.purge(upto).await.expect("it purges");
+        log.purge(upto).await.expect("the purge succeeds");
     }
     let (tell, reported) = oneshot::channel();
     let body = EntryBody::Batch(Bytes::from_static(&[7; ENTRY_LEN]));
-    let on_flushed = Box::new(|result| tell.send(result).expect("it is waited for"));
-    log.append(vec![(LogPosition { term: 1, node: 1, index }, body)], on_flushed).await.expect("it appends");
+    let on_flushed = Box::new(|result| tell.send(result).expect("the flush receiver is still open"));
+    log.append(vec![(LogPosition { term: 1, node: 1, index }, body)], on_flushed).await.expect("the append succeeds");
     reported
 }
 

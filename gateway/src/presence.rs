@@ -196,7 +196,7 @@ mod tests {
         for _ in 0..3 {
             assert_eq!(users(&presence), Some(vec![]), "the gateway still listens");
         }
-        assert_eq!(users(&presence), None, "nobody has asked for long");
+        assert_eq!(users(&presence), None, "reporting stops after a long time without requests");
     }
 
     #[test]

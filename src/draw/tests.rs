@@ -37,7 +37,7 @@ fn tampering_is_detected() {
     for member in ["commitment", "secret", "seed", "merkleRoot"] {
         assert!(count_failures(&check_modified(|draw, _| draw[member] = other.clone())) > 0, "{member}");
     }
-    assert!(count_failures(&check_modified(|draw, _| draw["entrants"] = 6.into())) > 0, "one more");
+    assert!(count_failures(&check_modified(|draw, _| draw["entrants"] = 6.into())) > 0, "a wrong entrant count fails");
     assert!(count_failures(&check_modified(|draw, _| draw["rounds"] = 89.into())) > 0, "fewer rounds");
     assert!(
         count_failures(&check_modified(|draw, _| draw["beaconPlan"]["round"] = 657_414.into())) > 0,

@@ -21,7 +21,7 @@ fn cluster_page_is_keyboard_operable() {
     // The statistics refresh without moving the focus.
     window.run(&format!("document.querySelector(\"{drain}\").focus()"));
     let first = window.text("[data-live=at]");
-    eventually("the figures are new", || (window.text("[data-live=at]") != first).then_some(()));
+    eventually("the page refreshes its figures", || (window.text("[data-live=at]") != first).then_some(()));
     assert_eq!(window.run(&format!("return document.activeElement.matches(\"{drain}\")")), json!(true));
     window.send_keys([ENTER]);
     window.wait_for(".toast");
@@ -31,7 +31,7 @@ fn cluster_page_is_keyboard_operable() {
 
     // A dead node is reported without a reload.
     cluster.kill_node(2);
-    eventually("it is missed", || {
+    eventually("the page reports the dead node", || {
         let troubles = window.text("[data-live=troubles]")?;
         troubles.contains("Node 2 cannot be reached; every group still has a majority").then_some(())
     });

@@ -32,7 +32,7 @@ impl Driver {
             .stderr(Stdio::null())
             .spawn()
             .expect("chromedriver starts");
-        let lines = BufReader::new(process.stdout.take().expect("it is read once")).lines();
+        let lines = BufReader::new(process.stdout.take().expect("stdout is piped and taken only once")).lines();
         let port = lines
             .map_while(Result::ok)
             .find_map(|line| line.split_once("successfully on port ")?.1.trim_end_matches('.').parse().ok());
@@ -82,7 +82,7 @@ impl Driver {
         let body = if method == "POST" { body.to_string() } else { String::new() };
         let head = format!("{method} {path} HTTP/1.1\r\nHost: 127.0.0.1:{}\r\nConnection: close", self.port);
         write!(stream, "{head}\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n{body}", body.len())
-            .expect("it is sent");
+            .expect("the request is sent");
         // chromedriver ignores `Connection: close`, so read by content length.
         let mut stream = BufReader::new(stream);
         let mut len = 0;
@@ -132,7 +132,7 @@ impl Window<'_> {
 
     /// Sends a Chrome DevTools Protocol command.
     pub(crate) fn command(&self, name: &str, settings: &Value) -> Value {
-        self.post("/goog/cdp/execute", &json!({ "cmd": name, "params": settings })).expect("the browser knows it")
+        self.post("/goog/cdp/execute", &json!({ "cmd": name, "params": settings })).expect("the CDP command succeeds")
     }
 
     /// Opens a URL and waits for the page to load.
@@ -142,7 +142,7 @@ impl Window<'_> {
 
     /// Navigates to the previous page.
     pub(crate) fn back(&self) {
-        self.post("/back", &json!({})).expect("there is a page before");
+        self.post("/back", &json!({})).expect("the browser has a previous page");
     }
 
     pub(crate) fn url(&self) -> String {
@@ -251,7 +251,7 @@ impl Window<'_> {
         let Ok(directory) = std::env::var("VESTIBULE_PICTURES") else { return };
         let taken = self.command("Page.captureScreenshot", &json!({ "captureBeyondViewport": true }));
         let path = std::path::Path::new(&directory).join(format!("{name}.png.base64"));
-        std::fs::write(path, taken["data"].as_str().expect("a picture")).expect("it can be written");
+        std::fs::write(path, taken["data"].as_str().expect("a picture")).expect("the file can be written");
     }
 }
 

@@ -57,7 +57,7 @@ fn buyer_registers_uses_a_passkey_and_solves_proof_of_work() {
     window.wait_for("[data-work]");
     axe::check(&window, "entry");
     window.click("main button.main");
-    eventually("the work is done", || window.text(".map canvas"));
+    eventually("the proof of work completes", || window.text(".map canvas"));
     choose_on_map(&window, 1);
     window.wait_for(HOLD_TIMER);
 }

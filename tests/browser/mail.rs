@@ -76,7 +76,7 @@ fn emailed_tickets_scan_and_verify() {
 fn scan(pdf: &[u8]) -> Vec<String> {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let printed = |command: &mut Command| {
-        let output = command.current_dir(&directory).output().expect("it runs");
+        let output = command.current_dir(&directory).output().expect("the command runs");
         assert!(output.status.success(), "{command:?}: {}", String::from_utf8_lossy(&output.stderr));
         String::from_utf8(output.stdout).expect("text").trim_end_matches('\n').to_owned()
     };
@@ -97,7 +97,7 @@ fn from_base45(code: &str) -> Vec<u8> {
 /// Verifies a pass as `docs/api.md` specifies for door scanners.
 fn is_signed(pass: &[u8], keys: &Value) -> bool {
     let number = pass[1].to_string();
-    let key = keys["keys"].as_array().expect("a list").iter().find(|key| key["kid"] == *number).expect("its key");
+    let key = keys["keys"].as_array().expect("a list").iter().find(|key| key["kid"] == *number).expect("the signing key is published");
     let point = BASE64_URL_SAFE_NO_PAD.decode(key["x"].as_str().expect("a text")).expect("base64");
     UnparsedPublicKey::new(&ED25519, point).verify(&pass[..24], &pass[24..]).is_ok()
 }

@@ -173,7 +173,7 @@ fn second_buyer_of_a_seat_sees_the_conflict() {
     slow.click(".basket button[form=seats]");
     slow.wait_for(".notice");
     slow.screenshot("seat-taken-desktop");
-    assert_eq!(slow.text(HOLD_TIMER), None, "nothing is kept for the second");
+    assert_eq!(slow.text(HOLD_TIMER), None, "the second buyer has no hold");
     quick.click(".basket button[form=seats]");
     pay(&quick, 1);
 }

@@ -59,7 +59,7 @@ fn redirect_and_transfer_payments_appear_in_the_ledger() {
     let reference = buyer.run("return document.getElementById('reference').value");
     let file = tempfile::NamedTempFile::new().expect("a file");
     let line = format!("01.01.2026;Ann Byrne;{};999,00", reference.as_str().expect("text"));
-    std::fs::write(&file, format!("Date;Name;Reference;Amount\n{line}\n")).expect("room");
+    std::fs::write(&file, format!("Date;Name;Reference;Amount\n{line}\n")).expect("the file can be written");
     office.click("a[href='/organiser/money']");
     office.attach("#statement", file.path());
     office.click("form[action$='/statement'] button");

@@ -20,7 +20,7 @@ fn html_report_opens_at_the_failure_and_shows_histories() {
     }
     let Some(driver) = Driver::start() else { return };
     let folder = tempfile::tempdir().expect("a folder");
-    std::fs::write(folder.path().join("it.txt"), SCENARIO).expect("it can be written");
+    std::fs::write(folder.path().join("it.txt"), SCENARIO).expect("the file can be written");
     let mut explain = Command::new(simulator);
     explain.args(["explain", "--scenario", "it.txt", "--html", "run.html"]).current_dir(folder.path());
     assert!(!explain.output().expect("the simulator runs").status.success(), "ann has tickets");
@@ -31,7 +31,7 @@ fn html_report_opens_at_the_failure_and_shows_histories() {
     assert!(window.wait_for("#story .broken").contains("`at 3 s: expect ann has no tickets` does not hold"));
     window.wait_for("#rows .broken");
     let rows = window.run("return document.querySelectorAll('#rows > *').length").as_u64();
-    assert!(rows.is_some_and(|rows| rows < 40), "only what is in sight is made: {rows:?}");
+    assert!(rows.is_some_and(|rows| rows < 40), "only visible rows are rendered: {rows:?}");
     axe::check(&window, "the page of a run");
 
     window.click("#story .broken .id");

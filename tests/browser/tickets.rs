@@ -21,7 +21,7 @@ fn tickets_bought_on_a_laptop_open_offline_on_a_phone() {
 
     let (phone, home) = (driver.window(PHONE.0, PHONE.1), cluster.urls()[0].clone());
     phone.open(&link);
-    eventually("the page says that it is kept", || phone.text("[data-kept]").filter(|text| !text.is_empty()));
+    eventually("the page says that the ticket is saved", || phone.text("[data-kept]").filter(|text| !text.is_empty()));
     axe::check(&phone, "tickets by link");
     drop(cluster);
 
@@ -31,7 +31,7 @@ fn tickets_bought_on_a_laptop_open_offline_on_a_phone() {
     assert_eq!(
         phone.run("return getComputedStyle(document.querySelector('.ticket')).display"),
         "grid",
-        "it has its styles"
+        "the ticket page has its styles"
     );
     phone.open(&home);
     phone.click(".programme a");

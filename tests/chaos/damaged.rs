@@ -81,19 +81,19 @@ fn frames(bytes: &[u8]) -> Vec<usize> {
 }
 
 fn flip_byte(file: &Path, at: usize) {
-    let mut bytes = std::fs::read(file).expect("it can be read");
+    let mut bytes = std::fs::read(file).expect("the file is readable");
     if at == bytes.len() {
         bytes.push(0);
     }
     bytes[at] ^= 0x20;
-    std::fs::write(file, &bytes).expect("it can be written");
+    std::fs::write(file, &bytes).expect("the file can be written");
 }
 
 /// Removes quarantined checkpoints, as the node itself does later. The node refuses to start if there are three.
 fn remove_quarantined(data: &Path) {
-    for entry in std::fs::read_dir(data).expect("it is there").map(|entry| entry.expect("it can be read")) {
+    for entry in std::fs::read_dir(data).expect("the data directory exists").map(|entry| entry.expect("the directory entry is readable")) {
         if entry.file_name().to_string_lossy().starts_with("checkpoint.broken.") {
-            std::fs::remove_dir_all(entry.path()).expect("it can be removed");
+            std::fs::remove_dir_all(entry.path()).expect("the path can be removed");
         }
     }
 }
@@ -146,7 +146,7 @@ fn corrupt_file_is_reported_or_repaired() {
     let data = cluster.node_data(VICTIM);
     let mut seen: BTreeMap<&str, (usize, usize, usize)> = BTreeMap::new();
     for file in files(&data) {
-        let path = file.strip_prefix(&data).expect("it is below").to_owned();
+        let path = file.strip_prefix(&data).expect("the file is inside the data directory").to_owned();
         let (kind, expected) = kind(&path);
         let (tried, ..) = *seen.entry(kind).or_default();
         if tried >= repetitions(1, usize::MAX) {
@@ -162,7 +162,7 @@ fn corrupt_file_is_reported_or_repaired() {
             let Some(&(at, expected)) = spots.get(nth) else { break };
             flip_byte(&file, at);
             let is_clean = is_clean(&cluster);
-            let (_, refused, made_good) = seen.get_mut(kind).expect("it was entered");
+            let (_, refused, made_good) = seen.get_mut(kind).expect("the file kind has an entry");
             match start(&mut cluster, &format!("byte {at} of {}", path.display())) {
                 Ok(says) => {
                     assert_ne!(expected, Expected::Refused, "byte {at} of {} was not noticed", path.display());
@@ -187,7 +187,7 @@ fn corrupt_file_is_reported_or_repaired() {
                 }
             }
         }
-        seen.get_mut(kind).expect("it was entered").0 += 1;
+        seen.get_mut(kind).expect("the file kind has an entry").0 += 1;
     }
     eprintln!("(files, refused, made good) by kind: {seen:?}");
     let kinds = ["checkpoint", "identity", "lock", "manifest", "reserve", "segment"];

@@ -48,7 +48,7 @@ fn resumed_leader_serves_no_stale_reads_and_loses_no_writes() {
         let mut session = Session::open(&cluster.node_address(old));
         cluster.node(old).signal("STOP");
         let began = Instant::now();
-        eventually("another leads", || (cluster.leader(group) != old).then_some(()));
+        eventually("another node becomes leader", || (cluster.leader(group) != old).then_some(()));
         let hold: HoldId = crowd.hold_one().parse().expect("a hold's id");
         while began.elapsed() < span {
             crowd.wait_for_responses(10);

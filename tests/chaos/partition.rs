@@ -134,14 +134,14 @@ fn gateway_partitioned_from_the_leader_keeps_selling() {
     crowd.wait_for_responses(100);
     let took = began.elapsed();
     assert!(took < Duration::from_secs(10), "the next hundred answers took {took:?}");
-    eventually("the gateway says whom it does not reach", || {
+    eventually("the gateway reports the unreachable node", || {
         let ready = http_request(cluster.http_address(), "GET /health/ready HTTP/1.1", "");
         ready.contains(&format!("\"unreachedNodes\":[{leader}]")).then_some(())
     });
     crowd.wait_for_responses(100);
     network.unblock_host(leader);
     crowd.wait_for_responses(20);
-    assert_eq!(cluster.leader(group_of(&showtime)), leader, "it led all the time");
+    assert_eq!(cluster.leader(group_of(&showtime)), leader, "the leader did not change");
     eprintln!("without the leader in reach, a hundred answers took {took:?}");
     crowd.finish().check(&cluster);
     // Kill the nodes before their networks are removed.
@@ -168,18 +168,18 @@ fn only_the_majority_serves_until_the_partition_heals() {
     for _ in 0..repetitions(1, 5) {
         crowd.wait_for_responses(20);
         let alone = cluster.leader(group);
-        assert!(accepts_commands(&network, &cluster, alone), "it does while it is not alone");
-        assert!(answers_queries(&network, &cluster, alone), "it does while it is not alone");
+        assert!(accepts_commands(&network, &cluster, alone), "the leader accepts commands while connected");
+        assert!(answers_queries(&network, &cluster, alone), "the leader answers queries while connected");
         network.disconnect(alone);
         let began = Instant::now();
-        eventually("another leads", || (cluster.leader(group) != alone).then_some(()));
+        eventually("another node becomes leader", || (cluster.leader(group) != alone).then_some(()));
         crowd.wait_for_responses(20);
         // Run both checks concurrently, because the node takes a while to refuse.
         let (answers, takes) = std::thread::scope(|scope| {
             let takes = scope.spawn(|| accepts_commands(&network, &cluster, alone));
-            (answers_queries(&network, &cluster, alone), takes.join().expect("it does not panic"))
+            (answers_queries(&network, &cluster, alone), takes.join().expect("the thread does not panic"))
         });
-        assert!(!takes && !answers, "without a majority it takes commands: {takes}, answers questions: {answers}");
+        assert!(!takes && !answers, "without quorum the node accepts commands: {takes}, answers queries: {answers}");
         while began.elapsed() < span {
             crowd.wait_for_responses(10);
         }

@@ -45,8 +45,8 @@ impl Disk {
     fn replace(&self) {
         let (image, copy) = (self.directory.path().join("image"), self.directory.path().join("copy"));
         run(&["cp", "--sparse=always", text(&image), text(&copy)]).expect("the image can be copied");
-        run(&["umount", text(&self.mount)]).expect("nobody uses it any more");
-        std::fs::rename(&copy, &image).expect("it can be renamed");
+        run(&["umount", text(&self.mount)]).expect("the file system can be unmounted");
+        std::fs::rename(&copy, &image).expect("the path can be renamed");
         self.mount().expect("the copy can be mounted");
     }
 }
@@ -86,7 +86,7 @@ fn acknowledged_writes_survive_a_power_cut_of_all_nodes() {
             let mut groups = node["groups"].as_array().into_iter().flatten();
             groups.any(|one| one["group"] == group && one["checkpointedIndex"].as_u64() >= Some(applied))
         };
-        eventually("all nodes have saved it", || {
+        eventually("all nodes have checkpointed the applied index", || {
             (cluster.status().iter().filter(has_saved).count() == 3).then_some(())
         });
         disk.cut_power();

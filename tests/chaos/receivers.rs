@@ -72,7 +72,7 @@ fn delivery_is_complete_and_ordered_despite_receiver_faults() {
         poll_until("the wave has begun", || fixture.troubled.count() > before + repetitions(5, 200));
         if wave == 2 {
             fixture.relays.sort_by_cached_key(|relay| relay.metric_value("leases"));
-            fixture.relays.pop().expect("there are two").process.kill();
+            fixture.relays.pop().expect("a relay is running").process.kill();
             killed_at = Some(SystemTime::now());
         }
         let failures = fixture.failures();
@@ -112,7 +112,7 @@ fn delivery_is_complete_and_ordered_despite_receiver_faults() {
 
     let hooks = fixture.troubled.hooks();
     check_same("the troubled endpoint", &check_webhooks("the troubled endpoint", &hooks, &secrets[1]), &events);
-    assert!(hooks.len() > events.values().map(Vec::len).sum(), "what it answered too late came again");
+    assert!(hooks.len() > events.values().map(Vec::len).sum(), "webhooks that timed out were delivered again");
     for broker in &fixture.brokers {
         let bodies = fixture.runtime.block_on(broker.messages());
         check_same(broker.name(), &first_deliveries(broker.name(), bodies.iter().map(Vec::as_slice)), &events);
@@ -257,7 +257,7 @@ fn check_orders(orders: &[Value], events: &FirstDeliveries, mails: &[FakeMail]) 
             assert!(mail.recipient == order["email"] && is_ticket_email(mail), "{mail:?} for {order}");
         }
     }
-    assert_eq!(by_id.into_values().find(|mail| is_ticket_email(mail)), None, "nobody has paid for these tickets");
+    assert_eq!(by_id.into_values().find(|mail| is_ticket_email(mail)), None, "unpaid orders get no ticket email");
 }
 
 fn is_ticket_email(mail: &FakeMail) -> bool {

@@ -20,10 +20,10 @@ fn rolled_back_node_is_rejected_without_data_loss() {
 
     let data = cluster.node_data(VICTIM);
     let snapshot = data.with_extension("snapshot");
-    let (data, snapshot) = (data.to_str().expect("it is text"), snapshot.to_str().expect("it is text"));
+    let (data, snapshot) = (data.to_str().expect("the path is UTF-8"), snapshot.to_str().expect("the path is UTF-8"));
     // Suspend the process, so that the copy is consistent.
     cluster.node(VICTIM).signal("STOP");
-    run(&["cp", "-a", data, snapshot]).expect("it can be copied");
+    run(&["cp", "-a", data, snapshot]).expect("the data directory can be copied");
     cluster.node(VICTIM).signal("CONT");
     cluster.wait_until_caught_up(VICTIM);
     crowd.wait_for_responses(20);
@@ -32,8 +32,8 @@ fn rolled_back_node_is_rejected_without_data_loss() {
     crowd.wait_for_responses(20);
 
     cluster.kill_node(VICTIM);
-    run(&["rm", "-r", data]).expect("it can be removed");
-    run(&["mv", snapshot, data]).expect("it can be put there");
+    run(&["rm", "-r", data]).expect("the path can be removed");
+    run(&["mv", snapshot, data]).expect("the snapshot can be moved into place");
     cluster.kill_node(1);
     cluster.start_node(VICTIM);
     cluster.start_node(2);

@@ -41,7 +41,7 @@ fn cluster_scales_out_during_a_sale() {
         cluster.wait_until_caught_up(leader);
         gap.max(crowd.take_longest_wait())
     });
-    let killed = killed.max().expect("three were killed");
+    let killed = killed.max().expect("at least one leader was killed");
 
     for _ in 4..=6 {
         let id = cluster.start_another(Origin::Joins);

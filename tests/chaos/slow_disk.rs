@@ -109,7 +109,7 @@ fn slow_follower_disk_causes_no_slowdown_or_crash() {
     assert!(cluster.node(slow).is_running(), "the node with the slow disk ended: {says}");
     let count = count.load(Ordering::SeqCst);
     eprintln!("{count} commands of {LOAD_LEN} bytes in {span:?}, beside the crowd");
-    assert!(count * LOAD_LEN > 8 << 20, "{count} commands are no load");
+    assert!(count * LOAD_LEN > 8 << 20, "{count} commands are too little load");
     // The slow node replicates all of the load's writes. It stays a few syncs behind, because buyers are still active.
     let ended = Instant::now();
     cluster.wait_until_caught_up(slow);

@@ -134,7 +134,7 @@ fn replace_all(released: &Path, order: &[ClusterProcess]) {
     wait_for_level(&cluster);
     // Tokens issued by the old version survive key rotation. Rotating also creates the operator key, which the nodes
     // might otherwise create while they are being stopped one by one.
-    eventually("the keys turn", || cluster.ctl(&["rotate-keys"]).output().ok()?.status.success().then_some(()));
+    eventually("the keys are rotated", || cluster.ctl(&["rotate-keys"]).output().ok()?.status.success().then_some(()));
     crowd.wait_for_responses(20);
 
     clean_report(rush.finish());
@@ -191,7 +191,7 @@ pub(crate) fn wait_for_level(cluster: &Cluster) {
 fn all_nodes_report(cluster: &Cluster, program: &Path) -> bool {
     let output = cluster.ctl_of(program, &["status", "--json"]).output().expect("the program runs");
     let overview: Value = serde_json::from_slice(&output.stdout).expect("JSON");
-    let reports = overview["reports"].as_array().expect("reports");
+    let reports = overview["reports"].as_array().expect("the overview has a list of reports");
     let is_led =
         |node: &Value| node["groups"].as_array().is_some_and(|groups| groups.iter().all(|group| group["leader"] != 0));
     reports.len() == 3 && reports.iter().all(is_led)
@@ -205,7 +205,7 @@ fn state_digests(data: &Path, id: usize) -> BTreeMap<u64, String> {
     ThreadSpawner.spawn_blocking_task("checkpointer", Box::pin(task)).expect("a thread");
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let digest = |group: u64| {
-        let group = GroupId(group.try_into().expect("groups are few"));
+        let group = GroupId(group.try_into().expect("the group number fits in a group id"));
         let state = runtime.block_on(GroupState::open(group, &checkpoints)).expect("a good checkpoint");
         hex(&state.digest().1)
     };

@@ -8,7 +8,7 @@ use std::path::Path;
 use vestibule_client::{Client, HoldRequest, IdempotencyKey, Order, OrderState, PaymentStatus, Settings, Token};
 
 fn text(path: &Path) -> &str {
-    path.to_str().expect("a plain name")
+    path.to_str().expect("the path is UTF-8")
 }
 
 fn key(buyer: usize, step: &str) -> IdempotencyKey {
@@ -91,25 +91,25 @@ fn long_backup_taken_during_a_sale_can_be_restored() {
     assert_eq!(made["groups"].as_array().map(Vec::len), Some(5), "{made}");
     clean_report(rush.finish());
     assert_eq!(
-        old.ctl(&["backup", "--out", text(&file)]).status().expect("it runs").code(),
+        old.ctl(&["backup", "--out", text(&file)]).status().expect("the command runs").code(),
         Some(1),
-        "never over another"
+        "a backup never overwrites an existing file"
     );
 
     // A damaged backup is refused, and the error names its file.
     let verified = vestibule(&["ctl", "verify-backup", text(&file), "--json"]).output().expect("the binary runs");
     assert_eq!(serde_json::from_slice::<Value>(&verified.stdout).expect("one line of JSON"), made);
-    let whole = std::fs::read(&file).expect("it is there");
+    let whole = std::fs::read(&file).expect("the file exists");
     let bad = root.path().join("bad");
     for part in 0..16 {
         let mut bytes = whole.clone();
         let at = (bytes.len() - 1) * part / 15;
         bytes[at] ^= 0x10;
-        std::fs::write(&bad, &bytes).expect("it can be written");
+        std::fs::write(&bad, &bytes).expect("the file can be written");
         let says = refusal(&["ctl", "verify-backup", text(&bad)]);
         assert!(says.contains(text(&bad)), "{says}");
         bytes.truncate(at);
-        std::fs::write(&bad, &bytes).expect("it can be written");
+        std::fs::write(&bad, &bytes).expect("the file can be written");
         let says = refusal(&["ctl", "verify-backup", text(&bad)]);
         assert!(says.contains(text(&bad)) && says.contains("cut short"), "{says}");
     }
@@ -156,7 +156,7 @@ fn long_backup_taken_during_a_sale_can_be_restored() {
         clean_report(rush.finish());
         // The new cluster can be backed up too.
         let again = root.path().join(format!("backup-{name}"));
-        assert!(new.ctl(&["backup", "--out", text(&again)]).status().expect("it runs").success());
+        assert!(new.ctl(&["backup", "--out", text(&again)]).status().expect("the command runs").success());
     }
 }
 

@@ -34,7 +34,7 @@ fn brokers_get_cloud_events_and_the_metrics_count_them() {
     let (source, mut all) = (format!("{}/showtimes/{showtime}", cluster.urls()[0]), Vec::new());
     for broker in &brokers {
         let delivered = format!("delivered_total{{sink=\"broker:{}\"}}", broker.name());
-        eventually("the relay has counted all", || {
+        eventually("the relay has counted every delivery", || {
             (relay.metric_value(&delivered) >= PURCHASE.len() as u64).then_some(())
         });
         let held = runtime.block_on(broker.held());
@@ -61,7 +61,7 @@ fn brokers_get_cloud_events_and_the_metrics_count_them() {
         }
         all.push(held.into_iter().map(|message| message.body).collect::<Vec<_>>());
     }
-    assert!(all.is_sorted_by(|one, other| one == other), "all brokers get the same");
+    assert!(all.is_sorted_by(|one, other| one == other), "all brokers receive the same messages");
 
     assert!(health(relay.metrics, "live") && health(relay.metrics, "ready"));
     let before = scrape_metrics(relay.metrics);
@@ -70,12 +70,12 @@ fn brokers_get_cloud_events_and_the_metrics_count_them() {
     assert_eq!(
         before.value_of("vestibule_relay_dropped_total{sink=\"webhooks\"}"),
         0.0,
-        "an alarm needs the first rise"
+        "the counter starts at zero, so that an alert sees its first increase"
     );
 
     // Without its cluster the relay is live but not ready, and still shuts down on request.
     cluster.kill_node(1);
-    eventually("the relay notices", || (!health(relay.metrics, "ready")).then_some(()));
+    eventually("the relay reports that it is not ready", || (!health(relay.metrics, "ready")).then_some(()));
     assert!(health(relay.metrics, "live"));
     assert_eq!(relay.metric_value("groups_silent"), GROUPS);
     relay.process.signal("TERM");

@@ -56,31 +56,31 @@ fn long_corruption_is_reported_and_checkpoints_are_rebuilt() {
     clean_report(cluster.start_rush(&showtime, "60", &["--seed", "22"]).finish());
     // The damaged files are kept until the new checkpoint is complete.
     let aside = cluster.node_data(2).join("checkpoint.broken.1");
-    eventually("what was put aside is removed", || (!aside.exists()).then_some(()));
+    eventually("the quarantined checkpoint is removed", || (!aside.exists()).then_some(()));
     cluster.kill_node(2);
 
     // An unreadable checkpoint may be intact, so it stays in place. Replacing the directory with a file simulates a
     // disk error.
     let (checkpoint, elsewhere) = (cluster.node_data(2).join("checkpoint"), cluster.node_data(2).join("elsewhere"));
-    std::fs::rename(&checkpoint, &elsewhere).expect("it can be renamed");
-    std::fs::write(&checkpoint, "not a directory").expect("it can be written");
+    std::fs::rename(&checkpoint, &elsewhere).expect("the path can be renamed");
+    std::fs::write(&checkpoint, "not a directory").expect("the file can be written");
     let says = cluster.start_expecting_failure(2);
     assert!(says.contains("may be intact, so nothing was changed"), "{says}");
     assert!(!aside.exists() && checkpoint.is_file(), "nothing is touched");
-    std::fs::remove_file(&checkpoint).expect("it can be removed");
-    std::fs::rename(&elsewhere, &checkpoint).expect("it can be renamed");
+    std::fs::remove_file(&checkpoint).expect("the path can be removed");
+    std::fs::rename(&elsewhere, &checkpoint).expect("the path can be renamed");
 
     // With a corrupt log, the node reports the location and refuses to start. It also refuses another node's data.
     let segment = files(&cluster.node_data(2).join("wal")).into_iter().find(|file| file.extension().is_some());
     let segment = segment.expect("there is a segment");
-    let mut bytes = std::fs::read(&segment).expect("it can be read");
+    let mut bytes = std::fs::read(&segment).expect("the file is readable");
     bytes[4096 + 200] ^= 1;
-    std::fs::write(&segment, &bytes).expect("it can be written");
+    std::fs::write(&segment, &bytes).expect("the file can be written");
     let says = cluster.start_expecting_failure(2);
     assert!(says.contains("damaged in 0000000000000001.wal at byte"), "{says}");
-    std::fs::rename(cluster.node_data(2), cluster.node_data(20)).expect("it can be renamed");
+    std::fs::rename(cluster.node_data(2), cluster.node_data(20)).expect("the path can be renamed");
     cluster.kill_node(1);
-    std::fs::rename(cluster.node_data(1), cluster.node_data(2)).expect("it can be renamed");
+    std::fs::rename(cluster.node_data(1), cluster.node_data(2)).expect("the path can be renamed");
     let says = cluster.start_expecting_failure(2);
     assert!(says.contains("node 1, not to") && says.contains("node 2"), "{says}");
 }
@@ -88,7 +88,7 @@ fn long_corruption_is_reported_and_checkpoints_are_rebuilt() {
 fn files(directory: &std::path::Path) -> Vec<std::path::PathBuf> {
     let mut found = Vec::new();
     for entry in std::fs::read_dir(directory).expect("the directory is there") {
-        let path = entry.expect("it can be listed").path();
+        let path = entry.expect("the directory can be listed").path();
         if path.is_dir() { found.extend(files(&path)) } else { found.push(path) }
     }
     found.sort();
@@ -96,7 +96,7 @@ fn files(directory: &std::path::Path) -> Vec<std::path::PathBuf> {
 }
 
 fn flip_in_the_middle(file: &std::path::Path) {
-    let mut bytes = std::fs::read(file).expect("it can be read");
+    let mut bytes = std::fs::read(file).expect("the file is readable");
     let middle = bytes.len() / 2;
     if let Some(byte) = bytes.get_mut(middle) {
         *byte ^= 0x20;
@@ -105,7 +105,7 @@ fn flip_in_the_middle(file: &std::path::Path) {
     if let Some(byte) = bytes.iter_mut().find(|byte| **byte != 0) {
         *byte ^= 0x20;
     }
-    std::fs::write(file, bytes).expect("it can be written");
+    std::fs::write(file, bytes).expect("the file can be written");
 }
 
 /// The highest index that any node has applied in the group.

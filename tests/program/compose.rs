@@ -36,7 +36,7 @@ fn yaml_to_json(yaml: &Yaml<'_>) -> Value {
 
 fn compose() -> Value {
     let text = include_str!("../../docker-compose.yml");
-    let documents = Yaml::load_from_str(text).expect("it is YAML");
+    let documents = Yaml::load_from_str(text).expect("the compose file is valid YAML");
     assert_eq!(documents.len(), 1);
     yaml_to_json(&documents[0])
 }
@@ -215,7 +215,7 @@ fn every_issued_certificate_is_renewed_when_due() {
     let compose = compose();
     let directory = tempfile::tempdir().expect("a temporary directory");
     let command = |service: &str| {
-        let path = directory.path().to_str().expect("a plain name");
+        let path = directory.path().to_str().expect("the path is UTF-8");
         let mut command = vestibule(&[]);
         command.args(words(&compose["services"][service]["command"]).iter().map(|word| word.replace("/certs", path)));
         command
@@ -224,13 +224,13 @@ fn every_issued_certificate_is_renewed_when_due() {
         let files = support::files(directory.path()).into_iter();
         let files =
             files.filter(|file| file.extension().is_some_and(|ending| ending == "pem") && !file.ends_with("ca.pem"));
-        files.map(|file| std::fs::read(file).expect("it is there")).collect::<BTreeSet<_>>()
+        files.map(|file| std::fs::read(file).expect("the file exists")).collect::<BTreeSet<_>>()
     };
     assert!(command("certs").args(["--days", "100"]).output().expect("the binary runs").status.success());
     let first = read();
     assert_eq!(first.len(), 6);
     let mut renewal = support::Process::spawn("renewal", command("certs-renewal"));
-    support::eventually("all are new", || read().is_disjoint(&first).then_some(()));
+    support::eventually("all certificates are renewed", || read().is_disjoint(&first).then_some(()));
     assert!(renewal.is_running());
 }
 
@@ -256,7 +256,7 @@ fn replace(broken: &str, more: &[&str]) -> (Vec<String>, bool) {
     shell.args(["-c", docker, concat!(env!("CARGO_MANIFEST_DIR"), "/deploy/replace")]);
     shell.env("SERVICES", names.join("\n")).env("RUNNING", running);
     let status = shell.env("LOG", &log).env("BROKEN", broken).status();
-    let log = std::fs::read_to_string(log).expect("something was asked");
+    let log = std::fs::read_to_string(log).expect("the script logged its calls");
     let last_words = log.lines().filter_map(|line| line.rsplit(' ').next()).map(str::to_owned).collect();
     (last_words, status.expect("there is a shell").success())
 }

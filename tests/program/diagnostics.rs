@@ -53,7 +53,7 @@ fn quorum_loss_is_reported_everywhere() {
         "INFO",
         &["the node is up: it reaches 2 of 2 other nodes, and", "groups here have a leader"],
     );
-    eventually("all is ready", || {
+    eventually("all processes are ready", || {
         let all = (1..=3).map(|id| cluster.metrics_address(id)).chain([cluster.http_address()]);
         all.map(readiness).all(|ready| ready.is_ok()).then_some(())
     });
@@ -80,9 +80,9 @@ fn quorum_loss_is_reported_everywhere() {
             assert!(figures.lines().any(|line| line == figure), "{figure} is not in {figures}");
         }
     }
-    let reason = readiness(cluster.metrics_address(1)).expect_err("nobody leads");
+    let reason = readiness(cluster.metrics_address(1)).expect_err("readiness fails without a leader");
     assert!(reason.contains("5 of 5 groups here have no leader") && reason.contains(&second), "{reason}");
-    let reason = readiness(cluster.http_address()).expect_err("nobody leads");
+    let reason = readiness(cluster.http_address()).expect_err("readiness fails without a leader");
     assert!(reason.contains("not ready: the metadata group did not respond within 800 ms"), "{reason}");
 
     cluster.start_node(2);
@@ -110,12 +110,12 @@ fn unreachable_cluster_logs_addresses_and_causes() {
     let said = |log: &Path, parts: &[&str]| {
         eventually(&format!("the log says {parts:?}"), || {
             let text = std::fs::read_to_string(log).expect("a log");
-            assert!(!text.contains('\u{1b}'), "colours are for people: {text}");
+            assert!(!text.contains('\u{1b}'), "the log file contains colour codes: {text}");
             text.lines().find(|line| parts.iter().all(|part| line.contains(part))).map(str::to_owned)
         })
     };
     let (peers, data) = (format!("1={node},2={absent}"), root.path().join("data"));
-    let data = data.to_str().expect("a plain name");
+    let data = data.to_str().expect("the path is UTF-8");
     let (listen, metrics) = (node.to_string(), figures.to_string());
     let args = ["node", "--id", "1", "--listen", &listen, "--peers", &peers, "--data", data, "--metrics", &metrics];
     let (_node, log) = logged("node", &args);
@@ -150,7 +150,7 @@ fn ctl_reports_missing_or_unexpected_certificates() {
         assert!(!bare.status.success(), "{stderr}");
         (stderr.contains("the node requires TLS") && stderr.contains("--tls-ca")).then_some(())
     });
-    eventually("another says so too", || {
+    eventually("another command reports that TLS is required", || {
         let stderr = refusal(&["ctl", "token", "--nodes", &secured.node_list()]);
         stderr.contains("the node requires TLS").then_some(())
     });
@@ -170,7 +170,7 @@ fn command_exits_quietly_on_a_broken_pipe() {
         let mut command = vestibule(args);
         let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the binary starts");
         drop(child.stdout.take());
-        let output = child.wait_with_output().expect("it ends");
+        let output = child.wait_with_output().expect("the process exits");
         let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
         assert_eq!((output.status.code(), stderr.as_str()), (Some(code), ""), "{args:?}");
     }
@@ -184,9 +184,9 @@ fn logs_in_files_have_no_colours() {
         let mut command = vestibule(&args);
         command.env("VESTIBULE_LOG", "info").stderr(Stdio::piped()).stdout(Stdio::null());
         let mut gateway = command.spawn().expect("the binary starts");
-        eventually("it listens", || std::net::TcpStream::connect(http).ok());
-        gateway.kill().expect("it runs");
-        let output = gateway.wait_with_output().expect("it has ended");
+        eventually("the gateway listens", || std::net::TcpStream::connect(http).ok());
+        gateway.kill().expect("the gateway can be killed");
+        let output = gateway.wait_with_output().expect("the gateway has exited");
         let log = String::from_utf8(output.stderr).expect("text");
         assert!(log.contains("the gateway is up") && !log.contains('\u{1b}'), "{log:?}");
     }
@@ -201,7 +201,7 @@ async fn over_http2(address: SocketAddr, headers: usize, body: Vec<u8>) -> (u16,
         request = request.header(format!("x-{number}"), "x".repeat(1_000));
     }
     let body = tonic::body::Body::new(Full::new(body.into()).map_err(|never| match never {}));
-    std::future::poll_fn(|cx| channel.poll_ready(cx)).await.expect("it is ready");
+    std::future::poll_fn(|cx| channel.poll_ready(cx)).await.expect("the channel is ready");
     let answer = channel.call(request.body(body).expect("a request")).await.expect("an answer");
     let kind = answer.headers().get("content-type").and_then(|kind| kind.to_str().ok()).unwrap_or_default().to_owned();
     let status = answer.status().as_u16();
@@ -213,7 +213,7 @@ async fn over_http2(address: SocketAddr, headers: usize, body: Vec<u8>) -> (u16,
 async fn oversized_http2_request_gets_a_problem_response() {
     let [http] = free_addresses(1)[..] else { panic!("one address") };
     let _gateway = Process::start("gateway", &["gateway", "--http", &http.to_string(), "--nodes", "127.0.0.1:1"]);
-    eventually("it listens", || std::net::TcpStream::connect(http).ok());
+    eventually("the gateway listens", || std::net::TcpStream::connect(http).ok());
     for (headers, len, status, code) in [(100, 0, 431, "head_too_large"), (0, 8 << 20, 413, "body_too_large")] {
         let (found, kind, body) = over_http2(http, headers, vec![b'x'; len]).await;
         assert_eq!((found, kind.as_str()), (status, "application/problem+json"), "{body}");
@@ -243,7 +243,7 @@ fn every_warning_and_error_is_in_the_runbook() {
         sources.iter().flat_map(|part| files(part)).filter(|file| file.extension().is_some_and(|end| end == "rs"));
     let mut count = 0;
     for file in sources {
-        for message in messages(&std::fs::read_to_string(&file).expect("it can be read")) {
+        for message in messages(&std::fs::read_to_string(&file).expect("the file is readable")) {
             // The runbook may omit the end of a message.
             let begins = message.split([':', ';', ',']).next().unwrap_or_default();
             assert!(

@@ -46,8 +46,8 @@ impl Tmpfs {
         let given_back = std::fs::metadata(self.0.join("more")).map_or(0, |more| more.len());
         self.undo_refill();
         let filler = std::fs::File::options().write(true).open(self.0.join("filler")).expect("the filler is there");
-        let len = filler.metadata().expect("it has a length").len();
-        filler.set_len(len - (4_u64 << 20).saturating_sub(given_back)).expect("it can be cut");
+        let len = filler.metadata().expect("the filler's metadata can be read").len();
+        filler.set_len(len - (4_u64 << 20).saturating_sub(given_back)).expect("the filler can be truncated");
     }
 
     fn free_space(&self) {
@@ -95,21 +95,21 @@ fn long_sales_survive_one_full_disk_and_resume_after_all_are_full() {
     // One disk is full: other nodes take over that node's leaderships, and buyers notice nothing.
     let leader = cluster.leader(group(&queued));
     disks[leader - 1].fill();
-    eventually("the node notices", || (disk_full_flags(&cluster)[leader - 1] == Some(true)).then_some(()));
+    eventually("the node reports a full disk", || (disk_full_flags(&cluster)[leader - 1] == Some(true)).then_some(()));
     eventually("another node leads", || (cluster.leader(group(&queued)) != leader).then_some(()));
     clean_report(cluster.start_rush(&queued, "200", &["--seed", "31"]).finish());
 
     // All disks are full: new commands are refused with a reason, and reads still work.
     disks.iter().enumerate().filter(|(at, _)| at + 1 != leader).for_each(|(_, disk)| disk.fill());
-    eventually("all nodes notice", || disk_full_flags(&cluster).iter().all(|full| *full == Some(true)).then_some(()));
+    eventually("all nodes report their full disks", || disk_full_flags(&cluster).iter().all(|full| *full == Some(true)).then_some(()));
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     runtime.block_on(async {
         let client = Client::new(cluster.urls(), Settings::default(), 5).expect("a client");
-        let seats = client.seats(&open.as_str().into(), None).await.expect("reading goes on").states;
+        let seats = client.seats(&open.as_str().into(), None).await.expect("reads still succeed").states;
         let guest = client.guest().await.expect("a guest").access_token;
         let wish = HoldRequest::Seats { seats: seats.into_keys().take(1).collect() };
         let key = IdempotencyKey::new("hold").expect("a key");
-        let refused = client.hold(&guest, &open.as_str().into(), &wish, &key).await.expect_err("it is refused");
+        let refused = client.hold(&guest, &open.as_str().into(), &wish, &key).await.expect_err("the hold is refused");
         assert!(format!("{refused:?}").contains("disk_full"), "{refused:?}");
 
         // Once space is freed, the same request succeeds.
@@ -140,7 +140,7 @@ fn long_node_restarted_on_a_full_disk_rejoins_and_keeps_its_checkpoints() {
     cluster.wait_until_caught_up(1);
 
     disk.fill();
-    eventually("the node notices", || (disk_full_flags(&cluster)[0] == Some(true)).then_some(()));
+    eventually("the node reports a full disk", || (disk_full_flags(&cluster)[0] == Some(true)).then_some(()));
     // Also fill the space that the node freed by deleting its ballast file.
     disk.refill();
     for (what, seed) in [("killed", "42"), ("stopped", "43")] {
@@ -151,7 +151,7 @@ fn long_node_restarted_on_a_full_disk_rejoins_and_keeps_its_checkpoints() {
         disk.refill();
         cluster.start_node(1);
         let is_full = |node: &serde_json::Value| node["node"] == 1 && node["diskFull"] == true;
-        let is_up = eventually("it is up, and says that its disk is full, or it has ended", || {
+        let is_up = eventually("the node reports its full disk or exits", || {
             let is_up = cluster.status().iter().any(is_full);
             (is_up || !cluster.node(1).is_running()).then_some(is_up)
         });
@@ -163,10 +163,10 @@ fn long_node_restarted_on_a_full_disk_rejoins_and_keeps_its_checkpoints() {
         }
         clean_report(cluster.start_rush(&showtime, "40", &["--seed", seed]).finish());
         cluster.wait_until_caught_up(1);
-        assert!(cluster.node(1).is_running(), "{what}: it goes on");
-        let aside = std::fs::read_dir(cluster.node_data(1)).expect("it can be listed");
+        assert!(cluster.node(1).is_running(), "{what}: the node keeps running");
+        let aside = std::fs::read_dir(cluster.node_data(1)).expect("the directory can be listed");
         let is_aside = |name: std::ffi::OsString| name.to_string_lossy().starts_with("checkpoint.broken");
-        assert!(!aside.flatten().any(|entry| is_aside(entry.file_name())), "{what}: its checkpoint was not damaged");
+        assert!(!aside.flatten().any(|entry| is_aside(entry.file_name())), "{what}: the checkpoint is intact");
     }
 
     disk.free_space();

@@ -36,7 +36,7 @@ fn assert_private(root: &Path) {
 #[test]
 fn key_files_are_readable_only_by_the_owner() {
     let root = tempfile::tempdir().expect("a temporary directory");
-    let path = |name: &str| root.path().join(name).to_str().expect("plain names").to_owned();
+    let path = |name: &str| root.path().join(name).to_str().expect("the path is UTF-8").to_owned();
     let (data, certs, backup) = (path("demo"), path("certs"), path("monday"));
     let start = || {
         let args = ["demo", "--http", "127.0.0.1:0", "--json", "--nodes", "1", "--groups", "1", "--data", &data];
@@ -51,8 +51,8 @@ fn key_files_are_readable_only_by_the_owner() {
     assert_private(data.as_ref());
 
     // A world-readable temporary file left by an earlier attempt.
-    std::fs::write(format!("{backup}.draft"), "").expect("it can be written");
-    std::fs::set_permissions(format!("{backup}.draft"), Permissions::from_mode(0o666)).expect("it is ours");
+    std::fs::write(format!("{backup}.draft"), "").expect("the file can be written");
+    std::fs::set_permissions(format!("{backup}.draft"), Permissions::from_mode(0o666)).expect("the mode can be set");
     for args in [vec!["ctl", "backup", "--nodes", &node, "--out", &backup], vec!["ctl", "certs", &certs, "--node", "1"]]
     {
         let output = with_open_umask(&args).output().expect("the binary runs");
@@ -68,7 +68,7 @@ fn key_files_are_readable_only_by_the_owner() {
     let node_data = Path::new(&data).join("node1");
     for path in list_recursively(&node_data) {
         let open = if path.is_dir() { 0o755 } else { 0o644 };
-        std::fs::set_permissions(path, Permissions::from_mode(open)).expect("it is ours");
+        std::fs::set_permissions(path, Permissions::from_mode(open)).expect("the mode can be set");
     }
     let (mut demo, _) = start();
     assert_private(&node_data);

@@ -32,7 +32,7 @@ async fn gateway_cannot_rotate_keys_or_become_an_operator() {
         })
     };
     eventually("the gateway listens", || TcpStream::connect(cluster.http_address()).ok());
-    eventually("both tokens count", || (statuses() == ["200"; 2]).then_some(()));
+    eventually("both tokens are accepted", || (statuses() == ["200"; 2]).then_some(()));
 
     let (nodes, security) = (cluster.node_list(), cluster.tls_args("gateway"));
     for command in [&["rotate-keys"][..], &["token", "--admin"], &["sign-in", "--admin"]] {
@@ -41,8 +41,8 @@ async fn gateway_cannot_rotate_keys_or_become_an_operator() {
         assert!(says.contains("operator"), "{command:?}: {says}");
     }
     // The nodes also refuse these commands if a gateway bypasses its own checks.
-    let [authority, certificate, key] = [1, 3, 5].map(|at| std::fs::read(&security[at]).expect("it is there"));
-    let tls = Tls::from_pem(&authority, &certificate, &key).expect("they fit");
+    let [authority, certificate, key] = [1, 3, 5].map(|at| std::fs::read(&security[at]).expect("the file exists"));
+    let tls = Tls::from_pem(&authority, &certificate, &key).expect("the key matches");
     let nodes: Arc<dyn vestibule_cluster::Cluster> = GrpcCluster::new(vec![nodes], Arc::new(TlsConnector(tls)));
     let (by, user) = (UserId(1), UserId(2));
     for command in [
@@ -63,12 +63,12 @@ async fn gateway_cannot_rotate_keys_or_become_an_operator() {
     let reported = nodes.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await;
     assert!(reported.is_err());
     let query = DirectoryQuery::Staff(StaffQuery::Keys);
-    nodes.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await.expect("the others");
+    nodes.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await.expect("the nodes answer the query for keys");
 
     ctl_output(&cluster, &["rotate-keys"]);
     assert_eq!(statuses(), ["200"; 2], "the old keys overlap");
     ctl_output(&cluster, &["rotate-keys", "--compromised"]);
-    eventually("neither counts", || (statuses() == ["401"; 2]).then_some(()));
+    eventually("both tokens are rejected", || (statuses() == ["401"; 2]).then_some(()));
     cluster.call(&cluster.token(), "GET", "/venues", &Value::Null);
 }
 
@@ -89,15 +89,15 @@ fn restored_cluster_reapplies_later_erasures() {
     old.call(&staff, "POST", "/erasures", &json!({"email": "ann@example.org"}));
     let words = ctl_output(&old, &["erasures"]);
     assert!(words.starts_with("erasure:") && !words.contains("ann"), "{words}");
-    std::fs::write(&list, words).expect("it can be written");
+    std::fs::write(&list, words).expect("the file can be written");
     drop(old);
 
     let names_her = |cluster: &Cluster| {
-        eventually("its gateway listens", || TcpStream::connect(cluster.http_address()).ok());
+        eventually("the restored cluster's gateway listens", || TcpStream::connect(cluster.http_address()).ok());
         cluster.call(&staff, "GET", &order, &Value::Null).to_string().contains("ann@")
     };
     let reported = Cluster::restore_with(backup.as_ref(), "second", 1, &["--erasures", &list]);
-    eventually("she is erased again", || (!names_her(&reported)).then_some(()));
+    eventually("the erasure is applied again after the restore", || (!names_her(&reported)).then_some(()));
     drop(reported);
     let untold = Cluster::restore(backup.as_ref(), "third", 1);
     assert!(names_her(&untold));

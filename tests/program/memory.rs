@@ -22,44 +22,44 @@ fn sales_continue_while_a_node_is_low_on_memory() {
         let ticket = client.join(&ann, &line).await.expect("a ticket");
         (ann, ticket)
     });
-    assert!(cluster.ctl(&["status"]).output().expect("it runs").status.success());
+    assert!(cluster.ctl(&["status"]).output().expect("the command runs").status.success());
 
     // Restart with a memory limit below the process's baseline usage.
     cluster.stop_node(3);
     cluster.start_node_with(3, &["--memory-mib", "20"]);
-    let status = eventually("the status names it", || {
-        let output = cluster.ctl(&["status"]).output().expect("it runs");
+    let status = eventually("the status reports the memory shortage", || {
+        let output = cluster.ctl(&["status"]).output().expect("the command runs");
         let status = text(&output);
         (status.contains("of 20 MiB of memory") && !output.status.success()).then_some(status)
     });
     assert!(status.contains("! node 3 uses ") && status.contains("no new venues, drafts and shows"), "{status}");
-    let node = cluster.status().into_iter().find(|node| node["node"] == 3).expect("it answers");
+    let node = cluster.status().into_iter().find(|node| node["node"] == 3).expect("node 3 answers");
     assert_eq!(node["memoryLimitBytes"], 20 << 20);
     assert!(node["memoryUsedBytes"].as_u64().is_some_and(|used| used > 20 << 20), "{node}");
     let metrics = http_request(cluster.metrics_address(3), "GET /metrics HTTP/1.1", "");
     assert!(metrics.contains("\nvestibule_node_memory_short 1\n"), "{metrics}");
-    let log = std::fs::read_to_string(cluster.node_log(3)).expect("its log");
+    let log = std::fs::read_to_string(cluster.node_log(3)).expect("the node's log is readable");
     let reported: Vec<&str> = log.lines().filter(|line| line.contains("of 20 MiB of memory")).collect();
     assert!(reported.len() == 1 && reported[0].contains("running sales continue"), "{reported:?}");
 
     // An organiser gets an immediate refusal with the reason.
-    let refused = eventually("something new is refused", || {
+    let refused = eventually("a new sale is refused", || {
         let args = ["ctl", "sell", "--url", &cluster.urls()[0], "--token", &token];
-        let output = vestibule(&args).output().expect("it runs");
+        let output = vestibule(&args).output().expect("the command runs");
         (!output.status.success()).then(|| text(&output))
     });
     assert!(refused.contains("node 3 has too little memory for new venues, drafts and shows"), "{refused}");
     clean_report(cluster.start_rush(&sale, "60", &["--seed", "61"]).finish());
     runtime.block_on(async {
         let bob = client.guest().await.expect("a guest").access_token;
-        let refused = client.join(&bob, &line).await.expect_err("nobody new gets in");
+        let refused = client.join(&bob, &line).await.expect_err("a new buyer cannot join the queue");
         assert_eq!(refused.code(), Some("queue_full"), "{refused:?}");
-        assert_eq!(client.join(&ann, &line).await.expect("it is hers").ticket_id, ticket.ticket_id);
+        assert_eq!(client.join(&ann, &line).await.expect("Ann gets her existing ticket").ticket_id, ticket.ticket_id);
     });
 
     // With more memory, normal service resumes.
     cluster.stop_node(3);
     cluster.start_node(3);
-    eventually("all is well", || cluster.ctl(&["status"]).output().expect("it runs").status.success().then_some(()));
+    eventually("the cluster is healthy", || cluster.ctl(&["status"]).output().expect("the command runs").status.success().then_some(()));
     cluster.sell(&token, &[]);
 }

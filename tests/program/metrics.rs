@@ -8,7 +8,7 @@ use std::net::SocketAddr;
 pub(crate) fn scrape_metrics(address: SocketAddr) -> MetricSamples {
     let answer = http_request(address, "GET /metrics HTTP/1.1", "");
     assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");
-    assert!(answer.contains("# EOF"), "it is whole");
+    assert!(answer.contains("# EOF"), "the metrics response is complete");
     let samples = answer.lines().filter(|line| line.starts_with("vestibule_"));
     let samples = samples.filter_map(|line| {
         let (name, value) = line.rsplit_once(' ')?;
@@ -74,9 +74,9 @@ fn metrics_are_accurate() {
     assert!(health(cluster.http_address(), "ready"));
     cluster.kill_node(2);
     cluster.kill_node(3);
-    eventually("the node notices", || (!health(cluster.metrics_address(1), "ready")).then_some(()));
+    eventually("the node stops being ready", || (!health(cluster.metrics_address(1), "ready")).then_some(()));
     assert!(health(cluster.metrics_address(1), "live"));
-    assert!(!health(cluster.metrics_address(2), "live"), "nobody answers");
+    assert!(!health(cluster.metrics_address(2), "live"), "the killed node does not answer");
 }
 
 #[test]

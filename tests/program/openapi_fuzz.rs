@@ -78,7 +78,7 @@ impl Demo {
         let token = (caller.token)(self);
         let buyer = token.clone().filter(|_| caller.buys).unwrap_or_else(|| self.guest());
         let (staff, webhook) =
-            (self.ctl_token(&[]), format!("http://{}/", self.webhook.local_addr().expect("it is bound")));
+            (self.ctl_token(&[]), format!("http://{}/", self.webhook.local_addr().expect("the listener is bound")));
         // An organisation's endpoints are limited, and earlier callers have added some.
         for old in
             self.call(&staff, "GET", "/webhook-endpoints", &Value::Null)["items"].as_array().into_iter().flatten()
@@ -111,7 +111,7 @@ impl Demo {
         } else {
             &["--phases", "examples"]
         });
-        let output = command.output().expect("it runs");
+        let output = command.output().expect("the command runs");
         println!("as {}:\n{}", caller.name, String::from_utf8_lossy(&[output.stdout, output.stderr].concat()));
         output.status.success()
     }

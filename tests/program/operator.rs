@@ -64,7 +64,7 @@ fn long_node_is_drained_under_load_and_reactivated() {
     assert_eq!((&record["node"], &record["state"]), (&drained.into(), &"draining".into()), "{record}");
     // Every node hosts the directory. A drained node is neither leader nor voter in any group.
     eventually("the node is empty", || (groups_of(&cluster, drained) == (vec![0], 0, 0)).then_some(()));
-    assert!(cluster.node(drained).is_running(), "a drained node goes on");
+    assert!(cluster.node(drained).is_running(), "a drained node keeps running");
     // Without this node, too few active ones would be left.
     let stderr = expect_refusal(run_ctl(&cluster, &["remove-node", &id.to_string()]));
     assert!(stderr.contains("2 active nodes"), "{stderr}");
@@ -125,11 +125,11 @@ fn long_leadership_transfers_to_the_requested_node() {
     }
     clean_report(rush.finish());
 
-    eventually("the table says the same", || table_matches_reports(&cluster).then_some(()));
+    eventually("the status table matches the reports", || table_matches_reports(&cluster).then_some(()));
     cluster.kill_node(3);
     let row = eventually("the directory says that there is a node 3", || {
         let (rows, is_well) = status_table(&cluster);
-        assert!(!is_well, "it is dead");
+        assert!(!is_well, "the status is unhealthy while a node is dead");
         rows.into_iter().find(|row| row.first().is_some_and(|word| word == "3"))
     });
     assert!(row[1] == cluster.node_address(3) && row[2] == "active" && row.len() > 3, "{row:?}");
@@ -160,7 +160,7 @@ fn long_membership_changes_work_with_mutual_tls() {
     assert!(!cluster.wait_for_node_exit(1).success());
     cluster.stop_node(joined);
     cluster.start_node(joined);
-    eventually("all is well again", || status_table(&cluster).1.then_some(()));
+    eventually("the cluster is healthy again", || status_table(&cluster).1.then_some(()));
     clean_report(rush.finish());
 
     // Now quorum depends on the added nodes.
@@ -184,7 +184,7 @@ fn gateway_needs_an_operator_certificate_to_change_the_cluster() {
     let token = String::from_utf8(cluster.ctl(&["token", "--admin"]).output().expect("the binary runs").stdout);
     let token = token.expect("text").trim().to_owned();
     let looks = cluster.http_address();
-    eventually("all is well", || {
+    eventually("the cluster is healthy", || {
         let (status, body) = call(looks, &token, "GET /api/v1/admin/cluster");
         assert_eq!(status, "HTTP/1.1 200 OK", "{body}");
         (body["troubles"] == serde_json::json!([])).then_some(())
@@ -200,7 +200,7 @@ fn gateway_needs_an_operator_certificate_to_change_the_cluster() {
     args.push(&operator[5]);
     args.extend(security.iter().map(String::as_str));
     let _gateway = Process::start("gateway of operators", &args);
-    eventually("it listens", || std::net::TcpStream::connect(changes).ok());
+    eventually("the gateway listens", || std::net::TcpStream::connect(changes).ok());
     let (status, record) = call(changes, &token, "POST /api/v1/admin/nodes/4/drain");
     assert_eq!((status.as_str(), &record["state"]), ("HTTP/1.1 200 OK", &"draining".into()), "{record}");
     let (_, record) = call(changes, &token, "DELETE /api/v1/admin/nodes/4/drain");

@@ -67,7 +67,7 @@ fn configuration(proxy: SocketAddr, gateways: [SocketAddr; 2]) -> String {
 }
 
 fn wait_until_serving(address: SocketAddr) {
-    eventually("it serves", || {
+    eventually("the server answers requests", || {
         TcpStream::connect(address).ok()?;
         http_request(address, "GET /health/serving HTTP/1.1", "").starts_with("HTTP/1.1 200").then_some(())
     });
@@ -77,16 +77,16 @@ fn wait_until_serving(address: SocketAddr) {
 fn new_guest(address: SocketAddr) -> String {
     let answer = http_request(address, "POST /api/v1/auth/guest HTTP/1.1", "");
     assert!(answer.starts_with("HTTP/1.1 201"), "{answer}");
-    let (_, body) = answer.split_once("\r\n\r\n").expect("a head");
+    let (_, body) = answer.split_once("\r\n\r\n").expect("the response has a header section");
     let body: Value = serde_json::from_str(body).expect("JSON");
     body["accessToken"].as_str().expect("a token").to_owned()
 }
 
 /// Sends a request, and leaves the connection open.
 fn open(address: SocketAddr, path: &str, headers: &str) -> TcpStream {
-    let mut stream = TcpStream::connect(address).expect("somebody listens");
+    let mut stream = TcpStream::connect(address).expect("the server accepts the connection");
     stream.set_read_timeout(Some(TIMEOUT)).expect("a time limit");
-    write!(stream, "GET {path} HTTP/1.1\r\nHost: test\r\n{headers}\r\n").expect("it is sent");
+    write!(stream, "GET {path} HTTP/1.1\r\nHost: test\r\n{headers}\r\n").expect("the request is sent");
     stream
 }
 

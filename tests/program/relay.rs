@@ -91,7 +91,7 @@ fn bounces_appear_on_their_orders_unless_forged() {
 fn invalid_settings_are_rejected_with_their_location() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let file = directory.path().join("relay.toml");
-    let file = file.to_str().expect("a plain name");
+    let file = file.to_str().expect("the path is UTF-8");
     let unused = free_addresses(2);
     let (mail, nodes) = (mail_table(unused[0].port()), unused[1].to_string());
     for (settings, named) in [

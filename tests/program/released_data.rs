@@ -37,7 +37,7 @@ struct RecordingDayClock {
 
 impl Clock for RecordingDayClock {
     fn now(&self) -> Timestamp {
-        let elapsed = u64::try_from(self.since.elapsed().as_millis()).expect("a test is short");
+        let elapsed = u64::try_from(self.since.elapsed().as_millis()).expect("the elapsed milliseconds fit in a u64");
         Timestamp(self.at.0 + elapsed)
     }
 }
@@ -76,7 +76,7 @@ impl ReleasedCluster {
             let (mut moved, mut listeners) = (RemappingConnector::default(), BTreeMap::new());
             for (id, address) in &peers {
                 let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
-                moved.0.insert(address.clone(), listener.local_addr().expect("it is bound"));
+                moved.0.insert(address.clone(), listener.local_addr().expect("the listener is bound"));
                 listeners.insert(*id, listener);
             }
             let connector = Arc::new(moved);
@@ -101,7 +101,7 @@ impl ReleasedCluster {
             let cluster = GrpcCluster::new(peers.into_values().collect(), connector);
             let gateway = Gateway::new(GatewayConfig::default(), cluster, clock, Arc::new(SystemIds));
             let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
-            let http = listener.local_addr().expect("it is bound");
+            let http = listener.local_addr().expect("the listener is bound");
             tokio::spawn(serve(listener, gateway.clone(), std::future::pending()));
             let token = tokio::time::timeout(TIMEOUT, async {
                 loop {
@@ -215,7 +215,7 @@ fn check_data(release: Release) {
     let groups =
         groups.map(|stored| (GroupId(serde_json::from_value(stored["group"].clone()).expect("a number")), stored));
     let groups: Vec<(GroupId, &Value)> = groups.collect();
-    eventually("all groups follow today's rules", || {
+    eventually("all groups reach the current level", || {
         let has_risen = |(group, _): &(GroupId, _)| {
             world.nodes.iter().all(|(node, _)| node.state(*group).is_some_and(|it| it.progress().level == LEVEL_MAX))
         };

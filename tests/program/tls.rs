@@ -31,7 +31,7 @@ struct CertAndKey {
 impl CertAndKey {
     fn read(directory: &Path, who: &str) -> Self {
         let read =
-            |ending: &str| std::fs::read_to_string(directory.join(format!("{who}.{ending}"))).expect("it is there");
+            |ending: &str| std::fs::read_to_string(directory.join(format!("{who}.{ending}"))).expect("the file exists");
         Self { certificate: read("pem"), key: read("key") }
     }
 
@@ -42,17 +42,17 @@ impl CertAndKey {
 
     /// A node certificate that expires at `until`.
     fn signed_until(authority: &str, key: KeyPair, node: u64, until: OffsetDateTime) -> Self {
-        let mut signer = CertificateParams::new(Vec::new()).expect("no names");
+        let mut signer = CertificateParams::new(Vec::new()).expect("an empty list of names is valid");
         signer.distinguished_name.push(DnType::CommonName, authority);
         signer.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
         let signer = Issuer::new(signer, key);
         let names = vec![node_name(node), "node.vestibule".to_owned()];
-        let mut params = CertificateParams::new(names).expect("names");
+        let mut params = CertificateParams::new(names).expect("the certificate names are valid");
         params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
         params.not_before = rcgen::date_time_ymd(2000, 1, 1);
         params.not_after = until;
         let key = KeyPair::generate().expect("a key");
-        let certificate = params.signed_by(&key, &signer).expect("it can be signed").pem();
+        let certificate = params.signed_by(&key, &signer).expect("the certificate can be signed").pem();
         Self { certificate, key: key.serialize_pem() }
     }
 }
@@ -118,10 +118,10 @@ async fn certificates_determine_identity_and_permissions() {
     clean_report(cluster.start_rush(&showtime, "60", &["--seed", "31"]).finish());
 
     let directory = cluster.certificates();
-    let authority = std::fs::read_to_string(directory.join("ca.pem")).expect("it is there");
+    let authority = std::fs::read_to_string(directory.join("ca.pem")).expect("the file exists");
     let nodes = cluster.status();
     let second = nodes.iter().find(|node| node["node"] == 2).expect("node 2 answers");
-    let incarnation = second["incarnation"].as_str().expect("it has one").to_owned();
+    let incarnation = second["incarnation"].as_str().expect("node 2 reports an incarnation").to_owned();
     let with = |pair| Caller {
         address: cluster.node_address(1),
         authority: authority.clone(),
@@ -150,14 +150,14 @@ async fn certificates_determine_identity_and_permissions() {
     let status = backup("operator").await.expect_err("there is no such group");
     assert!(is_authorised(&status), "{status:?}");
     for who in ["gateway", "node-2"] {
-        let status = backup(who).await.expect_err("it is not for them");
+        let status = backup(who).await.expect_err("this certificate may not take backups");
         assert_eq!(status.code(), Code::PermissionDenied, "{who}: {status:?}");
     }
 
     // Commands that change the cluster require an operator or node certificate.
     for (who, is_allowed) in [("operator", true), ("node-2", true), ("gateway", false)] {
         let CertAndKey { certificate, key } = CertAndKey::read(directory, who);
-        let tls = Tls::from_pem(authority.as_bytes(), certificate.as_bytes(), key.as_bytes()).expect("they fit");
+        let tls = Tls::from_pem(authority.as_bytes(), certificate.as_bytes(), key.as_bytes()).expect("the key matches");
         let nodes = GrpcCluster::new(vec![cluster.node_address(1)], Arc::new(TlsConnector(tls)));
         let ask = SetNodeState { node: NodeNumber(99), expected_version: None, state: NodeState::Draining };
         let envelope = Envelope { request: None, command: DirectoryCommand::SetNodeState(ask) };
@@ -178,7 +178,7 @@ async fn certificates_determine_identity_and_permissions() {
     }
 
     // A request forwarded to the leader has its sender's permissions, not those of the forwarding node.
-    let elsewhere = (1..=4).find(|group| cluster.leader(*group) != 1).expect("node 1 does not lead all");
+    let elsewhere = (1..=4).find(|group| cluster.leader(*group) != 1).expect("another node leads at least one group");
     let limits = || {
         codec::encode(&Envelope::<ShardCommand> {
             request: None,
@@ -214,9 +214,9 @@ async fn certificates_determine_identity_and_permissions() {
     assert!(kind(&sent_on).is_none() && !sent_on.forwarded_to.is_empty(), "{sent_on:?}");
     assert_eq!(kind(&ask("gateway", None).await), Some(Kind::Forbidden));
     let sender = |may_change_cluster| Some(v1::Sender { may_change_cluster, level_max: vestibule_engine::LEVEL_MAX });
-    assert_eq!(kind(&ask("node-2", sender(false)).await), Some(Kind::Forbidden), "as the gateway that sent it");
-    assert_eq!(kind(&ask("gateway", sender(true)).await), Some(Kind::Forbidden), "nobody gives themselves rights");
-    assert_eq!(kind(&ask("node-2", sender(true)).await), Some(Kind::NotLeader), "it is not sent on twice");
+    assert_eq!(kind(&ask("node-2", sender(false)).await), Some(Kind::Forbidden), "the sender's permissions apply");
+    assert_eq!(kind(&ask("gateway", sender(true)).await), Some(Kind::Forbidden), "a gateway cannot grant itself rights");
+    assert_eq!(kind(&ask("node-2", sender(true)).await), Some(Kind::NotLeader), "a request is not forwarded twice");
 
     // Expired certificates and those not signed by the CA are refused.
     let ca_key = || KeyPair::from_pem(&CertAndKey::read(directory, "ca").key).expect("the authority's key");
@@ -237,7 +237,7 @@ async fn certificates_determine_identity_and_permissions() {
 
     // The client also verifies that it has reached the right node.
     let CertAndKey { certificate, key } = CertAndKey::read(directory, "node-2");
-    let tls = Tls::from_pem(authority.as_bytes(), certificate.as_bytes(), key.as_bytes()).expect("they fit");
+    let tls = Tls::from_pem(authority.as_bytes(), certificate.as_bytes(), key.as_bytes()).expect("the key matches");
     let connector = TlsConnector(tls);
     let at = |id| cluster.node_address(id);
     let status = vote(connector.channel_to_node(1, &at(1)).expect("a channel"), 2, &incarnation).await;
@@ -252,22 +252,22 @@ async fn certificates_determine_identity_and_permissions() {
 #[test]
 fn unusable_certificates_are_reported_at_startup() {
     let root = tempfile::tempdir().expect("a temporary directory");
-    let file = |name: &str| root.path().join(name).to_str().expect("a plain name").to_owned();
+    let file = |name: &str| root.path().join(name).to_str().expect("the path is UTF-8").to_owned();
     let made = vestibule(&["ctl", "certs", &file(""), "--node", "1=localhost,127.0.0.1", "--node", "2", "--gateway"]);
     let make =
         |mut command: std::process::Command| assert!(command.output().expect("the binary runs").status.success());
     make(made);
     // A second run signs the missing certificates with the same CA and keeps the rest.
-    let before = std::fs::read(file("node-1.pem")).expect("it is there");
+    let before = std::fs::read(file("node-1.pem")).expect("the file exists");
     make(vestibule(&["ctl", "certs", &file(""), "--node", "1", "--node", "3"]));
-    assert_eq!(std::fs::read(file("node-1.pem")).expect("it is there"), before);
+    assert_eq!(std::fs::read(file("node-1.pem")).expect("the file exists"), before);
     let says = refusal(&["ctl", "certs", &file("elsewhere"), "--node", "1", "--renew"]);
     assert!(says.contains("there is no"), "{says}");
     // A renewed certificate has the same key.
-    let key = std::fs::read(file("node-1.key")).expect("it is there");
+    let key = std::fs::read(file("node-1.key")).expect("the file exists");
     make(vestibule(&["ctl", "certs", &file(""), "--node", "1=localhost,127.0.0.1", "--renew"]));
-    assert_ne!(std::fs::read(file("node-1.pem")).expect("it is there"), before);
-    assert_eq!(std::fs::read(file("node-1.key")).expect("it is there"), key);
+    assert_ne!(std::fs::read(file("node-1.pem")).expect("the file exists"), before);
+    assert_eq!(std::fs::read(file("node-1.key")).expect("the file exists"), key);
     let mode =
         std::os::unix::fs::PermissionsExt::mode(&std::fs::metadata(file("ca.key")).expect("a key").permissions());
     assert_eq!(mode & 0o777, 0o600);
@@ -276,8 +276,8 @@ fn unusable_certificates_are_reported_at_startup() {
     let expired = CertAndKey::signed("Vestibule cluster authority", ca_key, 1, 2020);
     let foreign = CertAndKey::signed("Somebody", KeyPair::generate().expect("a key"), 1, 2999);
     for (who, pair) in [("expired", expired), ("foreign", foreign)] {
-        std::fs::write(file(&format!("{who}.pem")), pair.certificate).expect("it can be written");
-        std::fs::write(file(&format!("{who}.key")), pair.key).expect("it can be written");
+        std::fs::write(file(&format!("{who}.pem")), pair.certificate).expect("the file can be written");
+        std::fs::write(file(&format!("{who}.key")), pair.key).expect("the file can be written");
     }
 
     let (ca, data) = (file("ca.pem"), file("data"));
@@ -329,7 +329,7 @@ fn certificate_reload_rejects_invalid_files() {
     let directory = root.path();
     let certs = |more: &[&str]| {
         let made =
-            vestibule(&[&["ctl", "certs", directory.to_str().expect("a plain name"), "--node", "1"], more].concat())
+            vestibule(&[&["ctl", "certs", directory.to_str().expect("the path is UTF-8"), "--node", "1"], more].concat())
                 .output()
                 .expect("the binary runs");
         assert!(made.status.success(), "{}", String::from_utf8_lossy(&made.stderr));
@@ -338,23 +338,23 @@ fn certificate_reload_rejects_invalid_files() {
     let ca = || CertAndKey::read(directory, "ca").certificate;
     let (first_ca, now) = (ca(), SystemClock.now());
     let CertAndKey { certificate, key } = CertAndKey::read(directory, "node-1");
-    let tls = Tls::from_pem(first_ca.as_bytes(), certificate.as_bytes(), key.as_bytes()).expect("they fit");
+    let tls = Tls::from_pem(first_ca.as_bytes(), certificate.as_bytes(), key.as_bytes()).expect("the key matches");
     let renew = |authority: &str, pair: &CertAndKey| {
         tls.renew(authority.as_bytes(), pair.certificate.as_bytes(), pair.key.as_bytes(), now)
     };
     let clone = tls.clone();
     let before = tls.terms();
-    assert_eq!(renew(&first_ca, &CertAndKey::read(directory, "node-1")), Ok(false), "nothing is new");
+    assert_eq!(renew(&first_ca, &CertAndKey::read(directory, "node-1")), Ok(false), "unchanged files cause no renewal");
     let other = CertAndKey::read(directory, "node-2");
     let half = CertAndKey { certificate: other.certificate.clone(), key: key.clone() };
-    assert!(matches!(renew(&first_ca, &half), Err(TlsError::Identity(_))), "one of two files was written yet");
+    assert!(matches!(renew(&first_ca, &half), Err(TlsError::Identity(_))), "a mismatched key is rejected");
     let cut = CertAndKey { certificate: certificate[..200].to_owned(), key: key.clone() };
     assert!(matches!(renew(&first_ca, &cut), Err(TlsError::Certificate(_))));
     assert_eq!(renew(&first_ca, &other), Err(TlsError::OtherBearer(node_name(1))));
     let (name, ca_key) = authority(directory);
     let expired = CertAndKey::signed(name, ca_key, 1, 2020);
     assert!(matches!(renew(&first_ca, &expired), Err(TlsError::Unacceptable(_))));
-    assert_eq!(tls.terms(), before, "what was there stays");
+    assert_eq!(tls.terms(), before, "a failed renewal keeps the current certificates");
 
     // A CA that would expire before a certificate it signs is renewed with the same key.
     certs(&["--renew"]);
@@ -363,10 +363,10 @@ fn certificate_reload_rejects_invalid_files() {
     assert_ne!(ca(), first_ca);
     assert_eq!(renew(&ca(), &CertAndKey::read(directory, "node-1")), Ok(true));
     // The CA's expiry is in whole seconds, and the CA was created a moment ago.
-    assert!(clone.terms().own > before.own && clone.terms().authority >= before.authority, "clones share them");
+    assert!(clone.terms().own > before.own && clone.terms().authority >= before.authority, "clones share the renewal");
     Tls::from_pem(ca().as_bytes(), other.certificate.as_bytes(), other.key.as_bytes())
         .and_then(|tls| tls.check(now))
-        .expect("what was signed before stays good");
+        .expect("a certificate signed earlier stays valid");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -393,7 +393,7 @@ async fn long_expired_certificate_is_reported_and_renewed_without_a_restart() {
     let seconds_left = || {
         let figures = figures();
         let own = "vestibule_node_certificate_left_seconds{certificate=\"own\"} ";
-        let line = figures.lines().find_map(|line| line.strip_prefix(own)).expect("it is exported");
+        let line = figures.lines().find_map(|line| line.strip_prefix(own)).expect("the expiry metric is exported");
         line.parse::<i64>().expect("a number")
     };
     let leads =
@@ -406,14 +406,14 @@ async fn long_expired_certificate_is_reported_and_renewed_without_a_restart() {
     let named =
         ["node 1", "the gateway at 127.0.0.1", "the operator at 127.0.0.1"].map(|whose| format!("364  {whose}\n"));
     eventually("all certificates are named", || Some(status()).filter(|said| named.iter().all(|it| said.contains(it))));
-    eventually("node 1 leads something", || leads().then_some(()));
+    eventually("node 1 leads a group", || leads().then_some(()));
 
     // Replace the certificate with one that is valid for 30 seconds.
     let directory = cluster.certificates().to_owned();
     let (name, ca_key) = authority(&directory);
     let short = CertAndKey::signed_until(name, ca_key, 1, OffsetDateTime::now_utc() + Duration::from_secs(30));
     let write = |ending: &str, text: &str| {
-        std::fs::write(directory.join(format!("node-1.{ending}")), text).expect("it can be written");
+        std::fs::write(directory.join(format!("node-1.{ending}")), text).expect("the file can be written");
     };
     write("key", &short.key);
     write("pem", &short.certificate);
@@ -424,17 +424,17 @@ async fn long_expired_certificate_is_reported_and_renewed_without_a_restart() {
     let renew = field("renew");
     assert!(renew.starts_with("vestibule ctl certs ") && renew.ends_with("/certs --node 1 --renew"), "{renew}");
     assert!(seconds_left() <= 30);
-    eventually("others lead in its place", || (!leads()).then_some(()));
+    eventually("other nodes take over node 1's groups", || (!leads()).then_some(()));
 
     // After expiry, existing connections stay open, and new ones are refused with the reason.
     assert_eq!(logged(1, "a certificate has expired")["level"], "ERROR");
-    eventually("its last second is over", || (seconds_left() < -1).then_some(()));
+    eventually("the certificate has fully expired", || (seconds_left() < -1).then_some(()));
     let CertAndKey { certificate, key } = CertAndKey::read(&directory, "operator");
     let ca = CertAndKey::read(&directory, "ca").certificate;
-    let tls = Tls::from_pem(ca.as_bytes(), certificate.as_bytes(), key.as_bytes()).expect("they fit");
+    let tls = Tls::from_pem(ca.as_bytes(), certificate.as_bytes(), key.as_bytes()).expect("the key matches");
     let nodes = GrpcCluster::new(vec![cluster.node_address(2)], Arc::new(TlsConnector(tls)));
     let address = cluster.node_address(1);
-    let refused = nodes.status(&address, Duration::from_secs(5)).await.expect_err("its certificate has expired");
+    let refused = nodes.status(&address, Duration::from_secs(5)).await.expect_err("the node's certificate has expired");
     let says = format!("the certificate of node.vestibule at {address} has expired");
     assert!(refused.message().contains(&says), "{refused:?}");
     let status = cluster.ctl(&["status"]).output().expect("the binary runs");
@@ -450,15 +450,15 @@ async fn long_expired_certificate_is_reported_and_renewed_without_a_restart() {
 
     let renew: Vec<&str> = renew.split(' ').skip(1).collect();
     assert!(vestibule(&renew).output().expect("the binary runs").status.success());
-    eventually("it is taken", || (seconds_left() > 300 * 86_400).then_some(()));
-    assert_eq!(nodes.status(&address, Duration::from_secs(5)).await.expect("it is let in").node, 1);
+    eventually("the node loads the renewed certificate", || (seconds_left() > 300 * 86_400).then_some(()));
+    assert_eq!(nodes.status(&address, Duration::from_secs(5)).await.expect("the new certificate is accepted").node, 1);
     logged(1, "this node may lead again");
 }
 
 #[test]
 fn plaintext_is_loopback_only_by_default() {
     let root = tempfile::tempdir().expect("a temporary directory");
-    let data = root.path().join("data").to_str().expect("a plain name").to_owned();
+    let data = root.path().join("data").to_str().expect("the path is UTF-8").to_owned();
     let node = |listen: &str, peers: &str| {
         refusal(&["node", "--id", "1", "--data", &data, "--listen", listen, "--peers", peers])
     };

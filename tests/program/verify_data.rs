@@ -11,7 +11,7 @@ const FLIPS: usize = 24;
 fn files(directory: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
     for entry in std::fs::read_dir(directory).expect("the directory is there") {
-        let path = entry.expect("it can be listed").path();
+        let path = entry.expect("the directory can be listed").path();
         if path.is_dir() { found.extend(files(&path)) } else { found.push(path) }
     }
     found.sort();
@@ -20,7 +20,7 @@ fn files(directory: &Path) -> Vec<PathBuf> {
 
 /// Runs `ctl verify-data`. Returns whether it succeeded, and its report.
 fn run_verify_data(directory: &Path) -> (bool, Value) {
-    let directory = directory.to_str().expect("plain names");
+    let directory = directory.to_str().expect("the path is UTF-8");
     let args = ["ctl", "verify-data", directory, "--read-timeout-seconds", "5", "--json"];
     let output = vestibule(&args).output().expect("the binary runs");
     let report = serde_json::from_slice(&output.stdout);
@@ -43,15 +43,15 @@ fn checkpoint_corruption_is_detected_or_repaired() {
     assert!(succeeded && whole["rows"].as_u64() > Some(20), "{whole}");
     let mut spots = Vec::new();
     for file in files(&data.join("checkpoint")) {
-        let bytes = std::fs::read(&file).expect("it can be read");
+        let bytes = std::fs::read(&file).expect("the file is readable");
         spots.extend((0..bytes.len()).filter(|at| bytes[*at] != 0).map(|at| (file.clone(), at)));
     }
     let (mut named, mut outlived) = (0, 0);
     for (file, at) in spots.iter().step_by((spots.len() / FLIPS).max(1)) {
-        let bytes = std::fs::read(file).expect("it can be read");
+        let bytes = std::fs::read(file).expect("the file is readable");
         let mut bad = bytes.clone();
         bad[*at] ^= 0x20;
-        std::fs::write(file, &bad).expect("it can be written");
+        std::fs::write(file, &bad).expect("the file can be written");
         let (succeeded, report) = run_verify_data(&data);
         let findings = report["findings"].as_array().unwrap_or_else(|| panic!("{report}"));
         if succeeded {
@@ -61,7 +61,7 @@ fn checkpoint_corruption_is_detected_or_repaired() {
             assert!(findings.iter().any(|found| found["file"] == "checkpoint"), "{report}");
             named += 1;
         }
-        std::fs::write(file, &bytes).expect("it can be written");
+        std::fs::write(file, &bytes).expect("the file can be written");
     }
     assert!(named > 0 && named + outlived >= FLIPS, "{named} named, {outlived} outlived");
     assert_eq!(run_verify_data(&data).1, whole);
@@ -80,9 +80,9 @@ fn slow_sync_does_not_fail_checkpoint_verification() {
     let slow = tempfile::tempdir().expect("a temporary directory");
     let sync = slow.path().join("sync");
     std::fs::write(&sync, "#!/bin/sh\nexec sleep 3\n").expect("files can be written");
-    std::fs::set_permissions(&sync, std::os::unix::fs::PermissionsExt::from_mode(0o700)).expect("it is ours");
-    let path = format!("{}:{}", slow.path().display(), std::env::var("PATH").expect("programs are found by it"));
-    let args = ["ctl", "verify-data", data.to_str().expect("plain names"), "--read-timeout-seconds", "1"];
+    std::fs::set_permissions(&sync, std::os::unix::fs::PermissionsExt::from_mode(0o700)).expect("the mode can be set");
+    let path = format!("{}:{}", slow.path().display(), std::env::var("PATH").expect("PATH is set"));
+    let args = ["ctl", "verify-data", data.to_str().expect("the path is UTF-8"), "--read-timeout-seconds", "1"];
     let begun = std::time::Instant::now();
     let output = vestibule(&args).env("PATH", path).output().expect("the binary runs");
     let says = String::from_utf8_lossy(&output.stdout);

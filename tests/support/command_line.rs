@@ -77,14 +77,14 @@ fn describe_command(program: &Path, path: &[&str], lines: &mut BTreeSet<String>)
                 describe_command(program, &[path, &[name]].concat(), lines);
             }
         } else if first.starts_with('-') {
-            let signature = entry.split("  ").next().expect("a first part");
+            let signature = entry.split("  ").next().expect("the entry starts with a signature");
             let flags = signature.split([' ', ',']).filter(|word| word.starts_with('-'));
             let value = if signature.contains(" <") { " VALUE" } else { "" };
             for flag in flags.chain(bracketed(&entry, "alias")) {
                 facts.extend(facts_about(&format!("{}{value}", flag.trim_end_matches('.')), &entry));
             }
         } else if first.starts_with(['<', '[']) {
-            facts.extend(facts_about(&format!("argument {}", positions.next().expect("there is no end")), &entry));
+            facts.extend(facts_about(&format!("argument {}", positions.next().expect("the position counter is unbounded")), &entry));
         }
     }
     lines.extend(facts.into_iter().map(|fact| format!("{command}: {fact}")));

@@ -93,22 +93,22 @@ impl Process {
 
     /// The first line of the process's output.
     pub(crate) fn first_line(&mut self) -> String {
-        let stdout = self.child.stdout.take().expect("it is read once");
+        let stdout = self.child.stdout.take().expect("stdout is piped and taken only once");
         let mut line = String::new();
-        BufReader::new(stdout).read_line(&mut line).expect("it prints text");
+        BufReader::new(stdout).read_line(&mut line).expect("the process prints UTF-8");
         assert!(!line.is_empty(), "{} ended without a line", self.name);
         line
     }
 
     /// Whether the process is still running.
     pub(crate) fn is_running(&mut self) -> bool {
-        self.child.try_wait().expect("its state can be read").is_none()
+        self.child.try_wait().expect("the process status can be read").is_none()
     }
 
     /// Sends SIGKILL.
     pub(crate) fn kill(&mut self) {
-        self.child.kill().expect("it can be killed");
-        self.child.wait().expect("it ends");
+        self.child.kill().expect("the process can be killed");
+        self.child.wait().expect("the process exits");
     }
 
     /// Sends SIGINT, like Ctrl-C.
@@ -126,7 +126,7 @@ impl Process {
     pub(crate) fn wait(&mut self) -> ExitStatus {
         let deadline = Instant::now() + TIMEOUT;
         loop {
-            if let Some(status) = self.child.try_wait().expect("its state can be read") {
+            if let Some(status) = self.child.try_wait().expect("the process status can be read") {
                 return status;
             }
             assert!(Instant::now() < deadline, "{} does not end", self.name);
@@ -137,8 +137,8 @@ impl Process {
     /// Waits for the process to exit, and returns its output.
     pub(crate) fn finish(mut self) -> (ExitStatus, String) {
         let mut text = String::new();
-        let mut stdout = self.child.stdout.take().expect("it is read once");
-        stdout.read_to_string(&mut text).expect("it prints text");
+        let mut stdout = self.child.stdout.take().expect("stdout is piped and taken only once");
+        stdout.read_to_string(&mut text).expect("the process prints UTF-8");
         (self.wait(), text)
     }
 }
@@ -158,7 +158,7 @@ pub(crate) fn free_addresses(count: usize) -> Vec<SocketAddr> {
     let first = std::process::id().wrapping_mul(97);
     let ports = std::iter::repeat_with(|| {
         let port = first.wrapping_add(GIVEN.fetch_add(1, Ordering::Relaxed)) % 20_000;
-        SocketAddr::from(([127, 0, 0, 1], 10_000 + u16::try_from(port).expect("it is below 20,000")))
+        SocketAddr::from(([127, 0, 0, 1], 10_000 + u16::try_from(port).expect("the port offset is below 20,000")))
     });
     ports.filter(|address| TcpListener::bind(address).is_ok()).take(count).collect()
 }
@@ -279,7 +279,7 @@ impl Cluster {
             let (data, id) = (cluster.node_data(id), id.to_string());
             let args = ["ctl", "restore", "--from", text(backup), "--data", text(&data), "--id", &id];
             let output =
-                vestibule(&args).args(["--peers", &peers, "--cluster", name]).args(more).output().expect("it runs");
+                vestibule(&args).args(["--peers", &peers, "--cluster", name]).args(more).output().expect("the command runs");
             assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
         }
         cluster.start_all();
@@ -567,17 +567,17 @@ impl Cluster {
 
     /// Kills a node with SIGKILL.
     pub(crate) fn kill_node(&mut self, id: usize) {
-        self.nodes[id - 1].take().expect("it runs").kill();
+        self.nodes[id - 1].take().expect("the node is running").kill();
     }
 
     /// The process of a running node.
     pub(crate) fn node(&mut self, id: usize) -> &mut Process {
-        self.nodes[id - 1].as_mut().expect("it runs")
+        self.nodes[id - 1].as_mut().expect("the node is running")
     }
 
     /// Stops a node gracefully, which must succeed.
     pub(crate) fn stop_node(&mut self, id: usize) {
-        let mut node = self.nodes[id - 1].take().expect("it runs");
+        let mut node = self.nodes[id - 1].take().expect("the node is running");
         node.signal("TERM");
         let status = node.wait();
         assert!(status.success(), "node {id}: {status}");
@@ -585,7 +585,7 @@ impl Cluster {
 
     /// Waits for a node to exit by itself, and returns its exit status.
     pub(crate) fn wait_for_node_exit(&mut self, id: usize) -> ExitStatus {
-        self.nodes[id - 1].take().expect("it runs").wait()
+        self.nodes[id - 1].take().expect("the node is running").wait()
     }
 
     /// Kills all nodes and gateways with SIGKILL, and restarts them.
@@ -625,7 +625,7 @@ impl Cluster {
             Some(http_request(self.http_address(), &head, &body)).filter(|answer| !answer.starts_with("HTTP/1.1 503"))
         });
         assert!(answer.starts_with("HTTP/1.1 20"), "{method} {path}: {answer}");
-        let (_, body) = answer.split_once("\r\n\r\n").expect("a head");
+        let (_, body) = answer.split_once("\r\n\r\n").expect("the response has a header section");
         if body.is_empty() { Value::Null } else { serde_json::from_str(body).expect("JSON") }
     }
 
@@ -643,7 +643,7 @@ impl Cluster {
             "PATCH /api/v1/showtimes/{showtime}/sale HTTP/1.1\r\nAuthorization: Bearer {token}\r\nContent-Type: \
              application/json"
         );
-        eventually("any seat is for everybody", || {
+        eventually("the wheelchair reservation is lifted", || {
             let answer = http_request(self.http_address(), &head, r#"{"accessibleOpensHours": null}"#);
             // Older gateways and level 1 groups do not reserve wheelchair spaces.
             let is_so = ["HTTP/1.1 200", "unknown_field", "upgrading"].iter().any(|sign| answer.contains(sign));
@@ -664,7 +664,7 @@ impl Cluster {
     pub(crate) fn status(&self) -> Vec<Value> {
         let output = self.ctl(&["status", "--json"]).output().expect("the binary runs");
         let overview: Value = serde_json::from_slice(&output.stdout).expect("JSON");
-        overview["reports"].as_array().expect("reports").clone()
+        overview["reports"].as_array().expect("the overview has a list of reports").clone()
     }
 
     /// The highest index that any node has applied in the group.
@@ -732,7 +732,7 @@ pub(crate) fn hex(bytes: &[u8]) -> String {
 pub(crate) fn files(directory: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
     for entry in std::fs::read_dir(directory).expect("the directory is there") {
-        let path = entry.expect("it can be listed").path();
+        let path = entry.expect("the directory can be listed").path();
         if path.is_dir() { found.extend(files(&path)) } else { found.push(path) }
     }
     found.sort();
@@ -741,10 +741,10 @@ pub(crate) fn files(directory: &Path) -> Vec<PathBuf> {
 
 /// Sends one HTTP request and returns the raw response.
 pub(crate) fn http_request(address: SocketAddr, head: &str, body: &str) -> String {
-    let mut stream = TcpStream::connect(address).expect("somebody listens");
+    let mut stream = TcpStream::connect(address).expect("the server accepts the connection");
     stream.set_read_timeout(Some(TIMEOUT)).expect("a time limit");
     let (len, host) = (body.len(), if head.contains("\r\nHost: ") { "" } else { "\r\nHost: test" });
-    write!(stream, "{head}{host}\r\nConnection: close\r\nContent-Length: {len}\r\n\r\n{body}").expect("it is sent");
+    write!(stream, "{head}{host}\r\nConnection: close\r\nContent-Length: {len}\r\n\r\n{body}").expect("the request is sent");
     let mut answer = String::new();
     stream.read_to_string(&mut answer).expect("an answer");
     answer
@@ -772,7 +772,7 @@ fn text(path: &Path) -> &str {
 /// The error output of a command that the binary has to refuse.
 pub(crate) fn refusal(args: &[&str]) -> String {
     let mut child = vestibule(args).stderr(Stdio::piped()).stdout(Stdio::null()).spawn().expect("the binary starts");
-    let mut stderr = child.stderr.take().expect("it is piped");
+    let mut stderr = child.stderr.take().expect("stderr is piped");
     // If the command keeps running instead, it is killed at the timeout.
     let mut process = Process { child, name: args.join(" ") };
     assert!(!process.wait().success(), "{args:?} was not refused");

@@ -43,8 +43,8 @@ impl Release {
 
     /// The content of a compressed file.
     fn decompressed(self, name: &str) -> impl io::Read {
-        let packed = File::open(self.file(name)).expect("it is part of the repository");
-        zstd::stream::read::Decoder::new(packed).expect("it is packed with zstd")
+        let packed = File::open(self.file(name)).expect("the file is in the repository");
+        zstd::stream::read::Decoder::new(packed).expect("the file is compressed with zstd")
     }
 
     /// A recorded API response, or `None` if it was not recorded.
@@ -58,7 +58,7 @@ impl Release {
         if let Some(mut answers) = self.recorded_response("answers") {
             return serde_json::from_value(answers["asOrganiser"].take()).expect("answers by path");
         }
-        let showtime = self.recorded_response("showtime").expect("every release recorded that");
+        let showtime = self.recorded_response("showtime").expect("every release recorded the showtime response");
         let id = showtime["showtimeId"].as_str().expect("an id");
         ANSWER_FILES
             .iter()
@@ -113,7 +113,7 @@ impl Release {
     pub(crate) fn backup(self, directory: &Path) -> PathBuf {
         let path = directory.join("backup");
         let mut file = File::create(&path).expect("a file");
-        io::copy(&mut self.decompressed("backup.zst"), &mut file).expect("it can be unpacked");
+        io::copy(&mut self.decompressed("backup.zst"), &mut file).expect("the backup can be decompressed");
         path
     }
 
@@ -121,10 +121,10 @@ impl Release {
     pub(crate) fn data(self, directory: &Path) -> PathBuf {
         let mut command = Command::new("tar");
         let mut tar = command.arg("--extract").current_dir(directory).stdin(Stdio::piped()).spawn().expect("tar runs");
-        let mut archive = tar.stdin.take().expect("it is piped");
-        io::copy(&mut self.decompressed("data.tar.zst"), &mut archive).expect("tar reads all of it");
+        let mut archive = tar.stdin.take().expect("tar's stdin is piped");
+        io::copy(&mut self.decompressed("data.tar.zst"), &mut archive).expect("tar reads the whole archive");
         drop(archive);
-        assert!(tar.wait().expect("it ends").success(), "tar cannot read the archive");
+        assert!(tar.wait().expect("the process exits").success(), "tar cannot read the archive");
         directory.join("data")
     }
 }
@@ -135,7 +135,7 @@ fn program(release: Release, directory: &Path) -> Result<PathBuf, String> {
     }
     let (mut unpacking, program) = (decompress_command(release)?, directory.join("vestibule"));
     let status = unpacking.stdout(File::create(&program).expect("a file")).status();
-    assert!(status.expect("it was there just now").success(), "{unpacking:?}");
+    assert!(status.expect("the decompressor runs").success(), "{unpacking:?}");
     // A program that is still open for writing cannot be started.
     drop(unpacking);
     std::fs::set_permissions(&program, Permissions::from_mode(0o755)).expect("the file is ours");

@@ -40,7 +40,7 @@ mod tests {
     /// The finder pattern, a ring of 7 by 7 modules, is in three corners.
     #[test]
     fn has_finder_patterns() {
-        let (size, path) = path("https://tickets.example/place/abc", EcLevel::L).expect("short");
+        let (size, path) = path("https://tickets.example/place/abc", EcLevel::L).expect("the URL fits in a QR code");
         assert_eq!(size, 29);
         assert!(path.starts_with("M0 0h7v1h-7z"));
         assert!(path.contains("M22 0h7v1h-7z") && path.contains("M0 28h7v1h-7z") && path.contains("M2 3h3v1h-3z"));

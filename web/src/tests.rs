@@ -505,8 +505,8 @@ fn the_waiting_page_is_small_and_cheap() {
     for language in Language::OFFERED {
         let page = waiting(language, samples::waiting());
         let mut gzip = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::default());
-        gzip.write_all(page.as_bytes()).expect("memory");
-        let size = gzip.finish().expect("memory").len();
+        gzip.write_all(page.as_bytes()).expect("compressing into memory succeeds");
+        let size = gzip.finish().expect("compressing into memory succeeds").len();
         println!("{}: {} bytes, {size} compressed", language.code(), page.len());
         assert!(size < 14_000, "{size} bytes");
     }

@@ -122,7 +122,7 @@ mod tests {
     }
 
     fn texts() -> [Texts; 2] {
-        [Language::English, Language::German].map(|language| Texts::new(language).expect("texts"))
+        [Language::English, Language::German].map(|language| Texts::new(language).expect("the texts load"))
     }
 
     #[test]

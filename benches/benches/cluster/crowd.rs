@@ -90,7 +90,7 @@ impl Crowd {
         }
         let mut people = Vec::with_capacity(count);
         for join in joins {
-            people.extend(join.await.expect("nobody panics"));
+            people.extend(join.await.expect("the task does not panic"));
         }
         people
     }

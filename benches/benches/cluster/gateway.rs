@@ -21,8 +21,8 @@ pub(crate) struct Gateway {
 
 impl Drop for Gateway {
     fn drop(&mut self) {
-        self.process.kill().expect("it can be killed");
-        self.process.wait().expect("it ends");
+        self.process.kill().expect("the process can be killed");
+        self.process.wait().expect("the process exits");
     }
 }
 
@@ -78,7 +78,7 @@ impl Gateway {
 
 /// Runs a program and returns its output.
 pub(crate) fn capture_output(command: &mut Command) -> String {
-    let output = command.output().expect("it runs");
+    let output = command.output().expect("the command runs");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).expect("text").trim().to_owned()
 }

@@ -73,9 +73,9 @@ pub(crate) async fn run(args: &Sizes) {
         let name = format!("{part:?}").to_lowercase();
         let [usual, more] = part.sizes();
         let [[bytes, micros], [more_bytes, more_micros]] = [usual, more].map(|size| {
-            let mut command = Command::new(std::env::current_exe().expect("a program knows where it is"));
+            let mut command = Command::new(std::env::current_exe().expect("the path of this executable is known"));
             let text = capture_output(command.args(["growth", &name, "--size", &size.to_string()]));
-            let figures = text.lines().last().and_then(|line| line.split_once(' ')).expect("two figures");
+            let figures = text.lines().last().and_then(|line| line.split_once(' ')).expect("two figures are printed");
             [figures.0, figures.1].map(|figure| figure.parse::<f64>().expect("a number"))
         });
         let (in_memory, in_time) = (more_bytes / bytes, more_micros / micros);
@@ -205,15 +205,15 @@ async fn streams(count: usize) -> Cost {
     let before = (taken(), used());
     let mut open = Vec::new();
     for gateway in gateways.iter().cycle().take(count / ON_A_CONNECTION) {
-        let socket = TokioIo::new(tokio::net::TcpStream::connect(gateway.address).await.expect("the gateway takes it"));
+        let socket = TokioIo::new(tokio::net::TcpStream::connect(gateway.address).await.expect("the gateway accepts the connection"));
         let (sender, connection) =
-            hyper::client::conn::http2::handshake(TokioExecutor::new(), socket).await.expect("it speaks HTTP/2");
+            hyper::client::conn::http2::handshake(TokioExecutor::new(), socket).await.expect("the handshake succeeds");
         tokio::spawn(connection);
         let stream = async |_| {
             let request = hyper::Request::get(format!("http://bench{path}")).body(Empty::<bytes::Bytes>::new());
             let mut answer = sender.clone().send_request(request.expect("a request")).await.expect("an answer");
             assert_eq!(answer.status(), 200);
-            answer.frame().await.expect("the status comes first").expect("and whole");
+            answer.frame().await.expect("the status comes first").expect("the first frame is read without error");
             answer
         };
         let streams: Vec<_> =

@@ -98,17 +98,17 @@ async fn fill(directory: &Path, places: u64, is_remembered: bool) {
     let (checkpoints, task) = Checkpoints::new(store, data.owner(), Duration::from_secs(1));
     ThreadSpawner.spawn_blocking_task("checkpointer", Box::pin(task)).expect("a thread");
     let mut reading = checkpoints.begin_read(GROUP).await.expect("there is a checkpoint");
-    let (mut last, membership) = (reading.meta().last.expect("it has entries"), reading.meta().membership.clone());
+    let (mut last, membership) = (reading.meta().last.expect("the checkpoint has entries"), reading.meta().membership.clone());
     let mut rows: Vec<Row> = Vec::new();
     loop {
-        let page = reading.next_page().await.expect("it can be read");
+        let page = reading.next_page().await.expect("the checkpoint page is readable");
         if page.is_empty() {
             break;
         }
         rows.extend(page);
     }
     drop(reading);
-    let mut shard = Shard::load(GROUP, rows.into_iter()).expect("a node wrote it");
+    let mut shard = Shard::load(GROUP, rows.into_iter()).expect("the checkpoint's rows load");
     if !is_remembered {
         // Retain only the queue, without events or stored replies.
         let limits = SetLimits {
@@ -127,7 +127,7 @@ async fn fill(directory: &Path, places: u64, is_remembered: bool) {
         };
         let batch: Vec<_> = (first..places.min(first + BATCH)).map(join).collect();
         for reply in shard.apply(SystemClock.now(), &batch) {
-            reply.result.expect("everybody may join");
+            reply.result.expect("the join is accepted");
         }
         // Drain dirty rows periodically, as a checkpoint would.
         if (first / BATCH).is_multiple_of(64) {
@@ -154,7 +154,7 @@ fn load() -> String {
 /// An unused loopback address.
 async fn address() -> String {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
-    listener.local_addr().expect("it is bound").to_string()
+    listener.local_addr().expect("the listener is bound").to_string()
 }
 
 /// Reads a node's histogram: each bucket's upper bound in seconds, with its cumulative count.
@@ -288,7 +288,7 @@ async fn stream(root: &Path, running: &Running, cluster: &Arc<GrpcCluster>, args
     for buyer in buyers {
         buyer.await.expect("a buyer does not panic");
     }
-    other.node.shutdown().await.expect("it stops cleanly");
+    other.node.shutdown().await.expect("the node shuts down cleanly");
 }
 
 async fn measure(args: &Sizes, is_remembered: bool) {
@@ -316,7 +316,7 @@ async fn measure(args: &Sizes, is_remembered: bool) {
     let created = request.propose::<Shard>(GROUP, &envelope, TIMEOUT).await.expect("the group answers");
     created.0.result.expect("the showtime is new");
     drop(cluster);
-    running.node.shutdown().await.expect("it stops cleanly");
+    running.node.shutdown().await.expect("the node shuts down cleanly");
     drop(running._data);
 
     let begun = Instant::now();
@@ -329,7 +329,7 @@ async fn measure(args: &Sizes, is_remembered: bool) {
         let (running, times) = start(&directory, config.clone()).await;
         let (loaded, cpu) = (begun.elapsed(), cpu_time(std::process::id()) - cpu_before);
         let cluster = client();
-        assert_eq!(place_count(&cluster).await, args.places, "everybody waits");
+        assert_eq!(place_count(&cluster).await, args.places, "the queue still has every place");
         println!(
             "  restart: state loaded and verified after {:.0} ms (files opened {:.0}, node started {:.0}), on \
              the processor {:.0} ms; first answer after {:.0} ms (load {})",
@@ -344,7 +344,7 @@ async fn measure(args: &Sizes, is_remembered: bool) {
             stream(root.path(), &running, &cluster, args).await;
         }
         drop(cluster);
-        running.node.shutdown().await.expect("it stops cleanly");
+        running.node.shutdown().await.expect("the node shuts down cleanly");
         drop(running._data);
     }
 }

@@ -87,7 +87,7 @@ impl HttpBuyer {
         assert!(count as usize <= sale.seats.len(), "there is a seat for everybody");
         let mut buyers = Vec::new();
         for seat in &sale.seats[..count as usize] {
-            let mut connection = Connection::open(gateway.address).await.expect("the gateway takes it");
+            let mut connection = Connection::open(gateway.address).await.expect("the gateway accepts the connection");
             let guest = connection.send(Request::post("/api/v1/auth/guest", "", "")).await.expect("an answer");
             let authorization = format!("authorization: Bearer {}\r\n", guest.text("accessToken"));
             let (holds, wish) = (sale.path("holds"), serde_json::json!({"seats": [seat]}).to_string());
@@ -121,7 +121,7 @@ impl FixedRequestClient {
     pub(crate) async fn many(address: SocketAddr, path: &str, body: &'static str, count: u32) -> Vec<Self> {
         let mut clients = Vec::new();
         for _ in 0..count {
-            let connection = Connection::open(address).await.expect("the server takes it");
+            let connection = Connection::open(address).await.expect("the server accepts the connection");
             clients.push(Self { connection, path: path.to_owned(), body });
         }
         clients

@@ -47,8 +47,8 @@ pub(crate) async fn run(args: &Sizes) {
         let people = crowd.arrive(&sale, count, rate).await;
         let placed = places(&*cluster, &sale, &people).await;
         println!("{rate:>9.0} {count:>9} {placed:>9} {}", crowd.table_row("join"));
-        assert_eq!(placed, people.len(), "somebody was told of a place, and has none of their own");
-        assert!(tried > 0 || placed == count, "somebody of the crowd that was named got no place");
+        assert_eq!(placed, people.len(), "the number of places differs from the number of accepted joins");
+        assert!(tried > 0 || placed == count, "a buyer in the requested crowd got no place");
         let ([_, p99, _], _) = crowd.statistics("join");
         if placed == count && p99 < P99_MAX {
             carried = rate;

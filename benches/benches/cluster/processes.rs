@@ -27,7 +27,7 @@ pub(crate) fn directory() -> tempfile::TempDir {
 
 pub(crate) fn target_directory() -> PathBuf {
     // target/release/deps/bench
-    let own = std::env::current_exe().expect("a program knows where it is");
+    let own = std::env::current_exe().expect("the path of this executable is known");
     own.ancestors().nth(3).expect("cargo puts programs that deep").to_owned()
 }
 
@@ -97,7 +97,7 @@ impl Nodes {
         let held: Vec<TcpListener> =
             (0..2 * count).map(|_| TcpListener::bind("127.0.0.1:0").expect("loopback has free ports")).collect();
         let mut addresses: Vec<SocketAddr> =
-            held.iter().map(|listener| listener.local_addr().expect("it is bound")).collect();
+            held.iter().map(|listener| listener.local_addr().expect("the listener is bound")).collect();
         drop(held);
         let metrics = addresses.split_off(count);
         let processes = (0..count).map(|_| None).collect();
@@ -121,8 +121,8 @@ impl Nodes {
     /// `kill -9`; returns once the process is gone.
     pub(crate) fn kill(&mut self, id: usize) {
         if let Some(mut process) = self.processes[id - 1].take() {
-            process.kill().expect("it can be killed");
-            process.wait().expect("it ends");
+            process.kill().expect("the process can be killed");
+            process.wait().expect("the process exits");
         }
     }
 
@@ -237,7 +237,7 @@ pub(crate) fn get(address: SocketAddr, path: &str) -> io::Result<String> {
 /// CPU time that a process has used so far, in user space and in the kernel.
 pub(crate) fn cpu_time(pid: u32) -> Duration {
     let stat = fs::read_to_string(format!("/proc/{pid}/stat")).expect("the process runs, on Linux");
-    let (_, fields) = stat.rsplit_once(')').expect("its name is in parentheses");
+    let (_, fields) = stat.rsplit_once(')').expect("the process name is in parentheses");
     let ticks: u64 = fields.split_whitespace().skip(11).take(2).map(|ticks| ticks.parse().unwrap_or(0)).sum();
     // Linux reports CPU time to user space in ticks of 10 ms.
     Duration::from_millis(ticks * 10)
@@ -245,8 +245,8 @@ pub(crate) fn cpu_time(pid: u32) -> Duration {
 
 /// The memory usage of a process, in bytes.
 pub(crate) fn memory(pid: u32) -> f64 {
-    let status = fs::read_to_string(format!("/proc/{pid}/status")).expect("it runs, on Linux");
-    let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).expect("its memory is there");
+    let status = fs::read_to_string(format!("/proc/{pid}/status")).expect("the process is running on Linux");
+    let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).expect("the status has a VmRSS line");
     let kib: f64 = line.trim().trim_end_matches("kB").trim().parse().expect("a number");
     kib * 1_024.0
 }
@@ -268,17 +268,17 @@ pub(crate) fn bare_syncs(directory: &Path, count: usize) -> Vec<Duration> {
     use std::os::unix::fs::FileExt;
     let path = directory.join("bare");
     let file = fs::File::create(&path).expect("a file");
-    file.write_all_at(&vec![0; 1 << 20], 0).expect("it can be filled");
-    file.sync_all().expect("it can be synced");
+    file.write_all_at(&vec![0; 1 << 20], 0).expect("the file can be filled");
+    file.sync_all().expect("the file can be synced");
     let mut times: Vec<Duration> = (0..count)
         .map(|number| {
             let begun = Instant::now();
-            file.write_all_at(&[7; 240], (number as u64 * 240) % (1 << 19)).expect("it can be written");
-            file.sync_data().expect("it can be synced");
+            file.write_all_at(&[7; 240], (number as u64 * 240) % (1 << 19)).expect("the file can be written");
+            file.sync_data().expect("the file can be synced");
             begun.elapsed()
         })
         .collect();
-    fs::remove_file(path).expect("it is there");
+    fs::remove_file(path).expect("the file exists");
     times.sort_unstable();
     times
 }

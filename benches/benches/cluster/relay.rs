@@ -131,7 +131,7 @@ async fn sell(args: &Sizes, kind: Kind, seed: u32, turn: Duration, brokers: &mut
         trouble(has_troubles.then_some(step)).await;
         step += 1;
         tokio::select! {
-            report = &mut rush => break report.expect("the books are in order"),
+            report = &mut rush => break report.expect("the rush passes its checks"),
             () = sleep(turn), if has_troubles => {}
         }
     };
@@ -165,7 +165,7 @@ async fn drain(nodes: &Nodes, gateway: &Gateway) {
             let path = format!("/api/v1/admin/sinks/{name}/dead-letters");
             gateway.send("POST", &path, &token, r#"{"action": "retry"}"#).await;
         }
-        assert!(Instant::now() < deadline, "not all is sent: {view}");
+        assert!(Instant::now() < deadline, "some messages are still undelivered: {view}");
         sleep(Duration::from_millis(250)).await;
     }
 }
@@ -175,8 +175,8 @@ pub(crate) struct Relay(Child);
 
 impl Drop for Relay {
     fn drop(&mut self) {
-        self.0.kill().expect("it can be killed");
-        self.0.wait().expect("it ends");
+        self.0.kill().expect("the process can be killed");
+        self.0.wait().expect("the process exits");
     }
 }
 
@@ -199,7 +199,7 @@ impl Relay {
         command.args(["--webhook-hosts", "127.0.0.1", "--metrics", &metrics.to_string(), "--relay"]).arg(file);
         let (mut relay, deadline) = (Self(command.spawn().expect("the binary starts")), Instant::now() + TIMEOUT);
         while !get(metrics, "/health/ready").is_ok_and(|answer| answer.starts_with("HTTP/1.1 200")) {
-            if relay.0.try_wait().expect("its state can be read").is_some() {
+            if relay.0.try_wait().expect("the process status can be read").is_some() {
                 return None;
             }
             assert!(Instant::now() < deadline, "the relay is not ready");

@@ -138,7 +138,7 @@ pub(crate) async fn run(args: &Sizes) {
         for sale in &lines {
             let mut joiners = Vec::new();
             for _ in 0..args.in_flight {
-                let connection = Connection::open(gateway.address).await.expect("the gateway takes it");
+                let connection = Connection::open(gateway.address).await.expect("the gateway accepts the connection");
                 joiners.push(Joiner { connection, path: format!("/showtimes/{}/join", sale.showtime) });
             }
             turns.push(joiners);

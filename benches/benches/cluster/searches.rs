@@ -40,7 +40,7 @@ const NOWHERE: &str = "nowhere";
 async fn propose_to_directory(cluster: &dyn Cluster, command: DirectoryCommand) -> Outcome {
     let envelope = Envelope { request: Some(next_request()), command };
     let reply = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await;
-    reply.expect("the directory answers").0.result.expect("it is granted")
+    reply.expect("the directory answers").0.result.expect("the command is accepted")
 }
 
 /// Fills the catalogue with events of about 100 words each.

@@ -77,7 +77,7 @@ pub(crate) async fn run(args: &Sizes) {
             people = crowd.arrive(&sale, args.joins * args.seconds, args.joins as f64) => people,
             _ = storm => unreachable!("the storm does not end"),
         };
-        assert_eq!(people.len(), args.joins * args.seconds, "somebody got no place");
+        assert_eq!(people.len(), args.joins * args.seconds, "a buyer got no place in the queue");
         let rate = (signed_in.load(Ordering::Relaxed) - before) as f64 / begun.elapsed().as_secs_f64();
         println!("{rate:>17.0} {}", crowd.table_row("join"));
     }

@@ -41,18 +41,18 @@ enum Open {
 
 /// Opens a connection and reads the first message.
 async fn open(address: SocketAddr, path: &str, is_seats: bool) -> Open {
-    let mut stream = TcpStream::connect(address).await.expect("the gateway takes it: raise `ulimit -n`");
+    let mut stream = TcpStream::connect(address).await.expect("the gateway accepts the connection: raise `ulimit -n`");
     if is_seats {
         let config = WebSocketConfig::default().read_buffer_size(1 << 10);
         let opened = client_async_with_config(format!("ws://bench{path}"), stream, Some(config)).await;
-        let (mut socket, _) = opened.expect("the gateway opens it");
-        let first = socket.next().await.expect("all seats come first").expect("and whole");
+        let (mut socket, _) = opened.expect("the WebSocket handshake succeeds");
+        let first = socket.next().await.expect("all seats come first").expect("the first message is readable");
         assert!(first.is_text());
         return Open::Seats(Box::new(socket));
     }
-    stream.write_all(format!("GET {path} HTTP/1.1\r\nhost: bench\r\n\r\n").as_bytes()).await.expect("it is taken");
+    stream.write_all(format!("GET {path} HTTP/1.1\r\nhost: bench\r\n\r\n").as_bytes()).await.expect("the request is sent");
     let mut bytes = [0; 4_096];
-    let len = stream.read(&mut bytes).await.expect("something comes");
+    let len = stream.read(&mut bytes).await.expect("the response can be read");
     assert!(bytes[..len].starts_with(b"HTTP/1.1 200"), "{}", String::from_utf8_lossy(&bytes[..len]));
     Open::Plain(stream)
 }
@@ -120,9 +120,9 @@ async fn measure_fan_out(gateway: &Gateway, showtime: &str, open: Vec<Open>, arg
 async fn wait_for_change(reader: &mut WebSocketStream<TcpStream>) {
     loop {
         let message =
-            tokio::time::timeout(TIMEOUT, reader.next()).await.expect("it is told").expect("the stream is open");
+            tokio::time::timeout(TIMEOUT, reader.next()).await.expect("a message arrives in time").expect("the stream is open");
         // A message without changes only keeps the stream alive.
-        if let Message::Text(text) = message.expect("it is whole")
+        if let Message::Text(text) = message.expect("the message is read without error")
             && !text.contains(r#""changes":{}"#)
         {
             return;

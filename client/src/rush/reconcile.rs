@@ -501,7 +501,7 @@ mod tests {
         let (completed, refunded) = (OrderState::Completed, OrderState::Refunded);
         assert_eq!(failed_checks(false, found(completed, &["A1", "A2"], false)), [""; 0]);
         assert_eq!(failed_checks(true, found(completed, &["A2"], true)), [""; 0], "one seat went back");
-        assert_eq!(failed_checks(true, found(refunded, &["A1", "A2"], true)), [""; 0], "both went back");
+        assert_eq!(failed_checks(true, found(refunded, &["A1", "A2"], true)), [""; 0], "both seats were returned");
         assert_eq!(failed_checks(false, found(completed, &["A2"], true)), ["a paid order has its seats"]);
         assert_eq!(
             failed_checks(true, found(completed, &["A2"], false)),

@@ -41,7 +41,7 @@ async fn correct_server_passes_all_checks() {
     // All buyers were queued at once, with only 32 requests in flight and 50 buyers admitted at a time.
     assert!(gateway.peak_queue_len() > 200, "{}", gateway.peak_queue_len());
     for check in &report.checks {
-        assert!(check.looked_at > 0, "nothing to look at: {report}");
+        assert!(check.looked_at > 0, "a check examined nothing: {report}");
     }
     assert_eq!(report.outcomes.values().sum::<u64>(), 400);
     for outcome in [

@@ -84,7 +84,7 @@ impl<M: StateMachine> Harness<M> {
         self.wait(0);
         let before = self.machine.rows();
         let result = self.machine.apply(Timestamp(self.now), &[Envelope { request: None, command }]).remove(0).result;
-        assert!(result.is_ok() || self.machine.rows() == before, "{result:?} has left a trace");
+        assert!(result.is_ok() || self.machine.rows() == before, "the refusal {result:?} changed the state");
         self.stored.merge(self.machine.drain_dirty());
         let rows =
             self.stored.0.iter().filter_map(|(key, value)| Some(Row { key: key.clone(), value: value.clone()? }));

@@ -104,7 +104,7 @@ mod tests {
                 ranks.remove(list.remove(index));
             }
             assert_eq!(ranks.len(), list.len());
-            assert!(ranks.added.len() <= 2 * list.len() + 1, "those taken out are forgotten");
+            assert!(ranks.added.len() <= 2 * list.len() + 1, "removed entries do not accumulate");
             for number in [0, 1, dice % (step * 3 + 2), step * 3, u64::MAX] {
                 let before = list.iter().filter(|&&other| other < number).count() as u64;
                 assert_eq!(ranks.before(number), before, "before {number} after {step} steps");

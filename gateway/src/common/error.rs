@@ -423,7 +423,7 @@ mod tests {
 
     #[test]
     fn bounds_are_reported_in_api_units() {
-        let refused = |sale: Sale| ServiceError::from(sale.validate().expect_err("it is out of bounds"));
+        let refused = |sale: Sale| ServiceError::from(sale.validate().expect_err("the sale is out of bounds"));
         let says = |sale| refused(sale).to_string();
         let hold = |secs| Sale { hold_ttl: Millis::from_secs(secs), ..Sale::default() };
         assert_eq!(says(hold(90_000)), "holdSeconds is out of bounds: 90000 is not between 1 and 86400");

@@ -53,6 +53,6 @@ mod tests {
         }
         assert!(by_second.len() <= 61 && by_second.values().all(|&count| count <= 2 * RETRIES_PER_SECOND + 1));
         advance(Duration::from_secs(60)).await;
-        assert_eq!(schedule.next_secs(), 1, "the crowd is gone");
+        assert_eq!(schedule.next_secs(), 1, "the retry delay resets after a quiet minute");
     }
 }

@@ -126,7 +126,7 @@ mod tests {
         drop(permits);
         live.set_limit(2);
         let few: Vec<_> = (0..3).map(|_| live.try_open("seats").is_ok()).collect();
-        assert_eq!(few, [true; 3], "each has left before the next one came");
+        assert_eq!(few, [true; 3], "each stream closes before the next one opens");
         let _two = (live.try_open("seats"), live.try_open("seats"));
         assert!(live.try_open("seats").is_err());
     }

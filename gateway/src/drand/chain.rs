@@ -146,7 +146,7 @@ mod tests {
     fn only_published_rounds_verify() {
         for (chain, round, json) in [(QUICKNET, 657_413, ROUND_657413), (DEFAULT, 72_785, ROUND_72785)] {
             let proof = chain.read(round, json.as_bytes()).unwrap();
-            assert!(proof.len() <= 256, "more is not recorded");
+            assert!(proof.len() <= 256, "the proof fits in the 256 bytes that are recorded");
             assert_eq!(chain.check(round, &proof), Ok(()));
             assert_eq!(chain.check(round + 1, &proof), Err(BadRound::Forged(round + 1, chain.name)));
             assert_eq!(chain.read(round + 1, json.as_bytes()), Err(BadRound::Other(round, round + 1)));
@@ -159,7 +159,7 @@ mod tests {
                 assert!(chain.check(round, wrong).is_err(), "{} bytes", wrong.len());
             }
         }
-        assert!(DEFAULT.read(657_413, ROUND_657413.as_bytes()).is_err(), "of another chain");
+        assert!(DEFAULT.read(657_413, ROUND_657413.as_bytes()).is_err(), "a round of another chain is rejected");
         for bad in ["", "{}", r#"{"round":657413}"#, r#"{"round":657413,"signature":"b"}"#, "<html>"] {
             assert!(matches!(QUICKNET.read(657_413, bad.as_bytes()), Err(BadRound::Unreadable(_))), "{bad}");
         }

@@ -159,7 +159,7 @@ mod tests {
         assert_eq!(with_round(patch, None, &first.apply(&before)).unwrap(), first);
 
         let chosen = Sale { beacon: plan(ROUND + 500), ..sale() };
-        assert_eq!(after(&chosen, moved(OPENING.0), None).unwrap().unwrap().1, ROUND + 500, "it suits this opening");
+        assert_eq!(after(&chosen, moved(OPENING.0), None).unwrap().unwrap().1, ROUND + 500, "the chosen round is kept");
         let other = Sale { beacon: Some(BeaconPlan { source: "a lottery".to_owned(), round: 7 }), ..sale() };
         assert_eq!(after(&other, moved(OPENING.0 + day), None), Ok(Some(("a lottery".to_owned(), 7))));
         assert_eq!(after(&before, SalePatch::default(), Some(None)), Ok(None));

@@ -24,7 +24,7 @@ fn openapi_lists_exactly_the_served_routes() {
 
 /// Whether this sale patch passes validation.
 fn is_accepted(change: Value) -> bool {
-    let input: SaleInput = serde_json::from_value(change).expect("it can be read");
+    let input: SaleInput = serde_json::from_value(change).expect("the change deserializes");
     let change = SaleChange::from(input);
     change.check().is_ok() && change.patch(&Sale::default()).is_ok_and(|patch| patch.validate().is_ok())
 }
@@ -41,7 +41,7 @@ fn documented_sale_bounds_match_validation() {
                 around.map_or(member.clone(), |around| json!({around: member}))
             };
             let Some(max) = member["maximum"].as_i64() else { continue };
-            let min = member["minimum"].as_i64().expect("what has a highest value has a lowest");
+            let min = member["minimum"].as_i64().expect("a member with a maximum has a minimum");
             assert!(is_accepted(change(min)) && is_accepted(change(max)), "{name}");
             assert!(!is_accepted(change(max + 1)) && (min == 0 || !is_accepted(change(min - 1))), "{name}");
             seen += 1;

@@ -123,7 +123,7 @@ mod tests {
         let crowd = fill(&slots, &hot);
         assert_eq!(crowd.len(), 3_072);
         assert_eq!(slots.take(&hot).err(), Some(ShedReason::Share));
-        assert_eq!(fill(&slots, &cold).len(), 768, "the others have most of the rest");
+        assert_eq!(fill(&slots, &cold).len(), 768, "another showtime gets most of the remaining slots");
         assert!(slots.take("/health/live").is_ok());
         drop(crowd);
         assert_eq!(fill(&slots, &cold).len(), 3_072);

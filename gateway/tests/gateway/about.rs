@@ -27,7 +27,7 @@ async fn short_link_works_in_any_browser_until_replaced() {
     );
     assert!(!phone.open(&format!("{link}?gift=1")).await.contains("Ann Byrne") && !phone.page.contains("€"));
     assert_eq!(phone.open("/tickets").await.link("/t/"), link);
-    assert_eq!(phone.open(&order).await.status, 404, "it opens nothing but the tickets");
+    assert_eq!(phone.open(&order).await.status, 404, "the ticket link does not grant access to the order");
     assert_eq!(phone.send("POST", &format!("{order}/link"), "key=1".to_owned()).await.status, 404);
 
     laptop.submit(&format!("{order}/link"), &[]).await.expect(200, "paid");

@@ -59,7 +59,7 @@ async fn organisations_and_api_keys_are_rate_limited() {
     let mut office = signed_in(&world, ORGANISATION).await;
     world.advance(MINUTE).await;
     assert_eq!(served(&world, &world.organizer().await).await, 20);
-    assert_eq!(office.open("/organiser").await.status, 429, "its pages count too");
+    assert_eq!(office.open("/organiser").await.status, 429, "the organiser's pages count towards the rate limit");
     let other = world.gateway.organizer_token("Another").await.unwrap().token;
     let (guest, operator) = (world.guest().await, world.gateway.admin_token().await.unwrap());
     for (token, wanted) in
@@ -134,7 +134,7 @@ async fn load_shedding_prioritises_admitted_buyers() {
     bob.submit(&format!("{path}/claim"), &[]).await.expect(200, "seats");
     assert_eq!(eve.open(&path).await.status, 503);
     eve.cookies.insert("__Host-admitted".to_owned(), eve.cookies["__Host-session"].clone());
-    assert_eq!(eve.open(&path).await.status, 503, "that is no admission token");
+    assert_eq!(eve.open(&path).await.status, 503, "a session token is not an admission token");
     assert_eq!(fill(&world, &holds, &admission).await, 3, "one show gets three quarters of the reserve too");
 }
 

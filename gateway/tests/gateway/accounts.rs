@@ -21,7 +21,7 @@ async fn sessions_and_sign_outs_apply_across_gateways() {
     };
     let second = Person::of(&refresh("a", &first.refresh).await.expect(StatusCode::OK));
     assert_ne!(second.refresh, first.refresh);
-    assert_eq!(refresh("a", &first.refresh).await.json()["refreshToken"], second.refresh, "a retry");
+    assert_eq!(refresh("a", &first.refresh).await.json()["refreshToken"], second.refresh, "a retry is idempotent");
     assert_eq!(one.ok(&second.token, "GET /account/sessions", Null).await["items"].as_array().unwrap().len(), 2);
 
     refresh("b", &first.refresh).await.expect_problem(401, "session_over");

@@ -95,7 +95,7 @@ async fn cancellation_refunds_all_buyers_and_shows_reason() {
     office.submit(&format!("{page}/cancel"), &[("reason", "A <storm> is coming")]).await;
     assert!(
         office.page.contains("Cancel the show on") && ann.open(&tickets).await.contains("class=\"qr\""),
-        "it only asks"
+        "the page asks for confirmation and cancels nothing yet"
     );
     office.submit(&format!("{page}/cancel"), &[("reason", "A <storm> is coming"), ("sure", "1")]).await;
     assert!(office.page.contains("This date is cancelled"), "{}", office.page.html);

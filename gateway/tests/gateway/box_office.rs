@@ -162,7 +162,7 @@ async fn box_office_refunds_seat_changes_email_and_shares_link() {
             || office.page.contains("seat\u{a0}2")
     );
     let order = world.get(&format!("/orders/{id}")).token(&own).send().await.expect(StatusCode::OK);
-    assert_eq!(order["seats"].as_array().unwrap().len(), 1, "the second seat is still theirs");
+    assert_eq!(order["seats"].as_array().unwrap().len(), 1, "the buyer keeps the second seat");
     let back = order["refundDue"]["amount"].as_i64().unwrap() + order["refunded"]["amount"].as_i64().unwrap();
     assert_eq!(back, 10_000);
 

@@ -797,7 +797,7 @@ async fn lagging_replica_causes_no_404() {
     // Repeat on a gateway with a cold cache.
     let elsewhere = world.another_gateway();
     let about = elsewhere.get(&path).send().await.expect(StatusCode::OK);
-    let event = format!("/events/{}", about["eventId"].as_str().expect("a showtime is of an event"));
+    let event = format!("/events/{}", about["eventId"].as_str().expect("the showtime has an event id"));
     let event = elsewhere.get(&event).send().await.expect(StatusCode::OK);
     assert_eq!(event["showtimes"][0]["showtimeId"], showtime);
 }
@@ -858,7 +858,7 @@ async fn seat_reads_include_acknowledged_writes() {
     assert_eq!(world.cluster.watches.load(std::sync::atomic::Ordering::SeqCst), 1);
     while counts().await["held"] != 1 {
         tokio::time::sleep(Duration::from_millis(100)).await;
-        assert!(before.elapsed() < Duration::from_secs(5), "nobody noticed the missing events");
+        assert!(before.elapsed() < Duration::from_secs(5), "the gateway did not notice the missing events");
     }
     assert_eq!(world.cluster.watches.load(std::sync::atomic::Ordering::SeqCst), 2);
 }

@@ -196,7 +196,7 @@ async fn representations_are_negotiated_and_have_distinct_etags() {
             let again = request(accept, encoding, &tag).await;
             assert_eq!((again.status, again.body.len(), again.header("etag")), (StatusCode::NOT_MODIFIED, 0, &*tag));
             assert_eq!(again.header("content-encoding"), "");
-            assert!(!tags.contains(&tag), "{tag} names two things");
+            assert!(!tags.contains(&tag), "the ETag {tag} is used for two representations");
             tags.push(tag);
         }
     }

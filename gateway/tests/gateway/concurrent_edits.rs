@@ -193,7 +193,7 @@ async fn review_prompts_about_overlapping_showtime() {
     assert_eq!(status["state"], "closed");
     world.advance(Duration::from_secs(10)).await;
     let page = ann.open(&format!("/showtimes/{old}")).await;
-    assert!(page.contains(&format!("data-showtime=\"{draft}\"")), "nobody has anything in the old sale: {}", page.html);
+    assert!(page.contains(&format!("data-showtime=\"{draft}\"")), "the old page shows the new showtime: {}", page.html);
 }
 
 /// The planned opening passes while the review is open.
@@ -319,7 +319,7 @@ async fn stale_page_does_not_overwrite_emails_or_blocks() {
     let keep = |reason: &'static str| [("words", "Stalls A 1-2"), ("reason", reason), ("channel", ""), ("do", "keep")];
     let twice = ann.fill(&path, &keep("press"));
     for _ in 0..2 {
-        assert_eq!(ann.send_once("POST", &path, twice.clone()).await.status, 303, "a double click");
+        assert_eq!(ann.send_once("POST", &path, twice.clone()).await.status, 303, "a resubmission redirects");
     }
     bob.submit(&path, &keep("cameras")).await.expect(412, "other");
     assert!(bob.page.contains("<bdi>press</bdi>") && bob.page.contains("value=\"cameras\""), "{}", bob.page.html);

@@ -104,7 +104,7 @@ async fn early_opening_can_be_undone() {
         "{}",
         ann.page.html
     );
-    assert_eq!(call(&announced, "open", "early").await.expect(StatusCode::OK)["state"], "open", "it is moved");
+    assert_eq!(call(&announced, "open", "early").await.expect(StatusCode::OK)["state"], "open", "the sale opens early");
     let drawn = world.showtime(json!({"method": "draw"})).await;
     let path = format!("/organiser/showtimes/{drawn}");
     ann.open(&path).await.expect(200, "console");

@@ -100,7 +100,7 @@ async fn funnel_counts_each_ticket_once_at_its_last_step() {
     );
 
     world.cluster.restore(world.cluster.back_up(), 2);
-    assert_eq!(get_stats(&world.another_gateway(), &showtime).await, counted, "the stored rows have it all");
+    assert_eq!(get_stats(&world.another_gateway(), &showtime).await, counted, "the statistics survive a restore");
 
     let mut office = signed_in(&world, "Theatre Royal").await;
     let page = office.open(&format!("/organiser/showtimes/{showtime}/figures")).await;

@@ -252,7 +252,7 @@ async fn planner_publishes_sale_with_generated_venue() {
     let publish = format!("{draft}/publish");
     let twice = ann.fill(&publish, &[]);
     ann.submit(&publish, &[]).await.expect(200, "console");
-    assert_eq!(ann.send_once("POST", &publish, twice).await.status, 303, "a double click");
+    assert_eq!(ann.send_once("POST", &publish, twice).await.status, 303, "a resubmission redirects");
     ann.open(&draft).await.expect(200, "console");
 
     let showtime = world.get(&format!("/showtimes/{id}")).send().await.expect(StatusCode::OK);
@@ -273,7 +273,7 @@ async fn planner_publishes_sale_with_generated_venue() {
     let discard = format!("{copy}/discard");
     let twice = ann.fill(&discard, &[]);
     assert!(ann.submit(&discard, &[]).await.contains("There are no drafts."));
-    assert_eq!(ann.send_once("POST", &discard, twice).await.status, 303, "a double click");
+    assert_eq!(ann.send_once("POST", &discard, twice).await.status, 303, "a resubmission redirects");
 }
 
 /// A file with an error is drawn with the error marked, and no venue is made.
@@ -397,7 +397,7 @@ async fn concurrent_draft_edit_reports_conflict() {
     );
     let twice = ann.fill(&limits, &[("seats", "2"), ("minutes", "9")]);
     for _ in 0..2 {
-        assert_eq!(ann.send_once("POST", &limits, twice.clone()).await.status, 303, "a double click");
+        assert_eq!(ann.send_once("POST", &limits, twice.clone()).await.status, 303, "a resubmission redirects");
     }
     let seen = world.get(&path).token(&token).send().await.expect(StatusCode::OK);
     assert_eq!([&seen["sale"]["maxSeatsPerBuyer"], &seen["sale"]["holdSeconds"]], [&json!(2), &json!(540)]);
@@ -445,7 +445,7 @@ async fn creation_reports_low_memory() {
     let short = || *world.cluster.injected_fault.lock() = Some((0, InjectedFault::ShortOfMemory));
     short();
     let refused = world.post("/venues").token(&token).json(venue()).send().await;
-    assert_eq!(refused.header("retry-after"), "60", "repeating it sooner does not help");
+    assert_eq!(refused.header("retry-after"), "60", "the refusal asks for a retry after a minute");
     refused.expect_problem(503, "short_of_memory");
 
     let mut ann = signed_in(&world, ORGANISATION).await;
@@ -512,7 +512,7 @@ async fn ambiguous_local_time_prompts_for_choice() {
     assert_eq!(starts().await, "2027-10-31T01:30:00Z");
     ann.open(&path).await.expect(200, "planner");
     ann.submit(&path, &night).await.expect(200, "planner");
-    assert_eq!(starts().await, "2027-10-31T01:30:00Z", "it is not asked again");
+    assert_eq!(starts().await, "2027-10-31T01:30:00Z", "the ambiguous time needs no second confirmation");
 }
 
 #[tokio::test(start_paused = true)]
@@ -564,5 +564,5 @@ async fn seat_attributes_in_plan_are_imported_or_prompted() {
     let seen = preview("", &plan).await;
     assert_eq!((kept(&seen), &seen["questions"][0]["source"]), (json!(2), &json!("pew")), "{seen}");
     let decided = preview("?answers=1:sell", &plan).await;
-    assert_eq!(kept(&preview("", &decided["plan"]).await), 1, "the plan that comes back has the answer in it");
+    assert_eq!(kept(&preview("", &decided["plan"]).await), 1, "the returned plan includes the answer");
 }

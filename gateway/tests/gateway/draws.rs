@@ -60,7 +60,7 @@ async fn entrants_are_published_before_randomness() {
     assert_eq!((&fixed["entrants"], &fixed["commitment"]), (&json!(2), &before["commitment"]));
     assert_eq!((fixed.get("secret"), fixed.get("beacon"), fixed.get("seed")), (None, None, None));
     assert_eq!((&receipt["merkleRoot"], &receipt["place"]), (&fixed["merkleRoot"], &Value::Null));
-    assert_eq!(files(&world, &queue_path, &eve).await, (fixed.clone(), Value::Null), "she came too late");
+    assert_eq!(files(&world, &queue_path, &eve).await, (fixed.clone(), Value::Null), "a late joiner is not drawn");
 
     let organiser = world.organizer().await;
     let body = json!({"round": 71, "randomness": "00ffa5"});
@@ -215,7 +215,7 @@ async fn the_round_of_a_sale_comes_after_its_opening() {
     // The first round that is published at least half a minute after the opening.
     assert_eq!(change(json!({"holdSeconds": 60})).await.json()["beacon"], beacon(ROUND + 9));
     let later = change(json!({"opensAt": "2023-09-15T12:00:00Z"})).await.json();
-    assert_eq!(later["beacon"], beacon(ROUND + 9 + 1_200), "it follows the opening");
+    assert_eq!(later["beacon"], beacon(ROUND + 9 + 1_200), "the beacon round moves with the opening time");
     change(json!({"beacon": beacon(ROUND)})).await.expect_problem(422, "out_of_bounds");
     change(json!({"beacon": {"source": "drand", "round": 5}})).await.expect_problem(422, "out_of_bounds");
     change(json!({"beacon": {"source": "drand:unheard", "round": 7}})).await.expect_problem(422, "out_of_bounds");

@@ -310,7 +310,7 @@ async fn organiser_previews_template_and_sends_test_email() {
     );
     assert!(
         !office.send_once("GET", &format!("{page}/preview"), String::new()).await.contains("Sorry from"),
-        "it is not saved"
+        "the previewed text is not saved"
     );
     assert_eq!(office.submit(page, &[("subject", ""), ("text", "Hello")]).await.status, 422);
     assert_contains_all(&office.submit(page, &typed).await.html, &["Buyers get this text from now on"]);
@@ -515,7 +515,7 @@ async fn tickets_are_mailed_though_their_events_were_dropped() {
     let [late] = fixture.expect_emails().await;
     assert_eq!(late.to, "de@example.org");
     assert_contains_all(&late.subject, &["Ihre Karten"]);
-    assert_eq!(fixture.mailbox.all()[0].0.split('-').count(), 3, "it is a part of what stands for the gap");
+    assert_eq!(fixture.mailbox.all()[0].0.split('-').count(), 3, "the email's id has three parts");
     fixture.sold("B-1").await;
     let [_] = fixture.expect_emails().await;
 }

@@ -34,7 +34,7 @@ fn forged(mut claims: Value) -> String {
 async fn gateway_keys_cannot_sign_operator_tokens() {
     let fixture = RelayFixture::open().await;
     let (world, list) = (&fixture.world, "GET /admin/organisations");
-    assert_eq!(world.result(&forged(json!({"role": "admin"})), list).await, "200", "until operators have a key");
+    assert_eq!(world.result(&forged(json!({"role": "admin"})), list).await, "200", "no operator key exists yet");
     assert_eq!(world.result(&world.gateway.admin_token().await.unwrap(), list).await, "200");
     assert_eq!(world.result(&forged(json!({"role": "admin"})), list).await, "invalid_token");
     assert_eq!(world.result(&forged(json!({"role": "admin", "sid": "1"})), list).await, "session_over");
@@ -84,7 +84,7 @@ async fn compromised_key_rotation_keeps_only_positions_codes_and_passes() {
     assert_eq!(
         other.result(&world.guest().await, &format!("POST /showtimes/{show}/queue/entries")).await,
         "201",
-        "a new key counts at once"
+        "a new key is accepted immediately"
     );
     assert_eq!(results().await, "200 200 200 200 200");
 

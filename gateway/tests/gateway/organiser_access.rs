@@ -26,7 +26,7 @@ async fn sign_in_link_is_single_use() {
     browser.open(&path).await.expect(200, "sign_in");
     let twice = browser.fill(&path, &[]);
     for _ in 0..2 {
-        assert_eq!(browser.send_once("POST", &path, twice.clone()).await.status, 303, "a double click");
+        assert_eq!(browser.send_once("POST", &path, twice.clone()).await.status, 303, "a resubmission redirects");
     }
     browser.open("/organiser").await.expect(200, "evenings");
     assert!(browser.page.contains("Hamlet"), "{}", browser.page.html);

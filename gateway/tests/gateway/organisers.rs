@@ -348,7 +348,7 @@ async fn a_draw_takes_the_randomness_that_was_planned_and_no_other() {
     record(&organiser, good.clone()).await.expect_problem(409, "wrong_queue_state");
 
     world.advance(Duration::from_secs(61)).await;
-    assert_eq!(world.get(&path).send().await.json()["state"], "prequeue", "it waits for the randomness");
+    assert_eq!(world.get(&path).send().await.json()["state"], "prequeue", "the sale waits for the beacon's randomness");
     for bad in [json!("0"), json!("0g"), json!(" 00"), json!("+100"), json!("é"), json!(7), json!(null)] {
         let body = json!({"round": 71, "randomness": bad});
         record(&organiser, body).await.expect_problem(400, "malformed_request");

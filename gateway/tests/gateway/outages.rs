@@ -60,13 +60,13 @@ async fn a_dead_group_stops_only_its_own_shows() {
     let crowd = join_all((0..1_000).map(|_| world.get(&line).send()));
     let (crowd, (held, took)) = tokio::join!(crowd, hold(&world, &healthy, "Stalls-A-1"));
     held.expect(StatusCode::CREATED);
-    assert_eq!(took, Duration::ZERO, "nobody waits for another show");
+    assert_eq!(took, Duration::ZERO, "a hold on a healthy showtime is not delayed");
     // After one failed query, all waiting requests get the last status and its age. The rest are rejected with a
     // reason.
     let timeout = config().read_patience;
-    assert!(begun.elapsed() < timeout * 2, "it took {:?}", begun.elapsed());
+    assert!(begun.elapsed() < timeout * 2, "the requests took {:?}", begun.elapsed());
     let (served, shed): (Vec<_>, Vec<_>) = crowd.into_iter().partition(|answer| answer.status == StatusCode::OK);
-    assert_eq!(served.len(), 300, "a show gets three places in four");
+    assert_eq!(served.len(), 300, "one showtime gets three quarters of the slots");
     assert!(served.iter().all(|answer| answer.body == before.body && answer.header("age") == "12"));
     for answer in shed.into_iter().take(3) {
         let problem = answer.expect_problem(503, "overloaded");

@@ -245,11 +245,11 @@ async fn possible_duplicate_payment_needs_manual_review() {
         shop.choose_transfer(order).await;
     }
     shop.book(&by_hand, "transfers", json!({"amount": eur(3_000)})).await.expect(StatusCode::OK);
-    assert_eq!(load(&by_hand, &[("19", "29,50")]).await, ["doubtful"], "less a fee");
+    assert_eq!(load(&by_hand, &[("19", "29,50")]).await, ["doubtful"], "a payment short by a fee is doubtful");
     assert_eq!(load(&by_hand, &[("18", "20,00"), ("19", "30,00")]).await, ["paid", "bookedBefore"]);
 
     assert_eq!(load(&by_file, &[("19", "25,00")]).await, ["part"]);
-    assert_eq!(load(&by_file, &[("18", "25,00")]).await, ["doubtful"], "by its value date");
+    assert_eq!(load(&by_file, &[("18", "25,00")]).await, ["doubtful"], "the value date makes the payment doubtful");
     let all = [("19", "25,00"), ("20", "25,00"), ("20", "7,00"), ("20", "8,00")];
     assert_eq!(load(&by_file, &all).await[0], "bookedBefore");
     let (mut staff, path) = (signed_in(&shop.world, ORGANISATION).await, format!("/organiser/orders/{}", by_file.id));

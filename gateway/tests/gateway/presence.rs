@@ -62,9 +62,9 @@ async fn idle_buyer_frees_capacity_and_can_resume() {
     let admission = world.post(&claim).token(&ann.0).send().await.expect(StatusCode::OK)["admissionToken"].clone();
     let bob = queue.join().await;
     queue.pass(30).await;
-    assert_eq!(queue.state(&bob).await, "waiting", "she was there half a minute ago");
+    assert_eq!(queue.state(&bob).await, "waiting", "Bob waits: Ann was seen half a minute ago");
     queue.pass(60).await;
-    assert_eq!(queue.state(&bob).await, "called", "nobody has heard of her for a minute");
+    assert_eq!(queue.state(&bob).await, "called", "Bob is called once Ann is absent for a minute");
 
     let holds = format!("/showtimes/{showtime}/holds");
     let hold = world.post(&holds).token(admission.as_str().unwrap()).key("1").json(json!({"seats": ["Stalls-A-1"]}));
@@ -135,7 +135,7 @@ async fn no_presence_reports_without_admitted_buyers() {
     queue.pass(30).await;
     let before = commands(&world);
     queue.pass(60).await;
-    assert!(commands(&world) > before, "she is called, so the gateway says that it listens");
+    assert!(commands(&world) > before, "the gateway reports presence while a buyer is called");
     world
         .call("DELETE", &format!("{}/{}", queue.entries, ann.1))
         .token(&ann.0)
@@ -215,7 +215,7 @@ async fn queue_without_free_seats_reports_stall() {
     let card = json!({"method": {"type": "card", "token": "tok_ok"}});
     world.post(&pay).token(&ann.0).key("3").json(card).send().await.expect(StatusCode::OK);
     queue.pass(4).await;
-    assert!(bob.open(&path).await.expect(200, "returns").contains("Sold out"), "he keeps his place");
+    assert!(bob.open(&path).await.expect(200, "returns").contains("Sold out"), "Bob keeps his place");
     assert!(bob.page.contains("You’re next"));
     let mut cid = Browser::new(&world);
     cid.open(&path).await.expect(200, "returns");

@@ -47,7 +47,7 @@ async fn erasure_keeps_ledger_and_is_reapplied_after_restore() {
     let later = fixture.sold("A-3").await;
     assert_eq!(world.gateway.repeat_erasures(&list).await.unwrap(), 3);
     assert_eq!((world.log_in(ANN, PASSWORD).await.status.as_u16(), order_of(&fixture, &paid).await), (401, wanted));
-    assert_eq!(order_of(&fixture, &later).await["email"], ANN, "she has come back since");
+    assert_eq!(order_of(&fixture, &later).await["email"], ANN, "the later order keeps Ann's email address");
 }
 
 #[tokio::test(start_paused = true)]

@@ -247,7 +247,7 @@ async fn polling_finds_payment_without_return_or_webhook() {
         assert_eq!(shop.get_order(&early).await["state"], "completed");
         assert!(fake.pay(&reference));
         shop.run(19 * SECOND, SECOND).await;
-        assert_eq!(shop.get_order(&late).await["state"], "completed", "before its seat comes free");
+        assert_eq!(shop.get_order(&late).await["state"], "completed", "the order completes before its seat is freed");
     }
 }
 

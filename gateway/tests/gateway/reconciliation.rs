@@ -60,7 +60,7 @@ impl PaymentProvider for Bank {
             assert!(refund.payments.iter().all(|payment| self.charged.lock().contains_key(payment)));
             assert!(!refund.payments.is_empty());
             let before = self.returned.lock().insert(refund.refund, refund.amount.amount);
-            assert!(before.is_none_or(|before| before == refund.amount.amount), "one id, one amount");
+            assert!(before.is_none_or(|before| before == refund.amount.amount), "a refund id keeps its amount");
             if self.is_silent.load(Ordering::SeqCst) {
                 Err(RefundError::NoAnswer)
             } else {
@@ -308,7 +308,7 @@ async fn timed_out_charge_is_reported_unknown_then_recorded() {
         bank.seconds.store(25, Ordering::SeqCst);
         let asked_at = tokio::time::Instant::now();
         fixture.pay(&order).await.expect_problem(503, "outcome_unknown");
-        assert!(asked_at.elapsed() < support::config().request_timeout, "the edge has not given up");
+        assert!(asked_at.elapsed() < support::config().request_timeout, "the response precedes the request timeout");
         fixture.until(&order, |order| order["state"] == "completed").await;
         bank.seconds.store(0, Ordering::SeqCst);
         assert_eq!(fixture.pay(&order).await.expect(StatusCode::OK)["status"], "succeeded");

@@ -24,7 +24,7 @@ async fn cached_status_has_same_response_and_metrics_as_uncached() {
         ids.extend([&mut read, &mut at_hand].map(|answer| answer.headers.remove("x-request-id").unwrap()));
         assert_eq!((at_hand.status, at_hand.headers, at_hand.body), (StatusCode::OK, read.headers, read.body));
     }
-    assert_eq!(ids.len(), 4, "each has an id of its own");
+    assert_eq!(ids.len(), 4, "each response has its own id");
     assert_eq!(world.get(&path).header("x-request-id", "mine").send().await.header("x-request-id"), "mine");
     world.post(&path).send().await.expect_problem(405, "method_not_allowed");
     let metrics = String::from_utf8(world.get("/metrics").send().await.body.to_vec()).unwrap();

@@ -280,7 +280,7 @@ async fn access_code_bypasses_queue_when_otherwise_sold_out() {
     let link = sale.for_press(&["Circle-A-1", "Circle-A-2", "Circle-A-3"]).await;
     let (mut ann, mut critic) = (Browser::new(&sale.world), Browser::new(&sale.world));
     let join = format!("{}/join", sale.path());
-    assert!(critic.open(&link).await.contains(&join), "while there are seats for everybody, everybody queues");
+    assert!(critic.open(&link).await.contains(&join), "a code holder queues while public seats remain");
     ann.open(&sale.path()).await;
     ann.submit(&join, &[("enter", "1")]).await.expect(200, "seats");
     press(&mut ann, "find", &[("quantity", "2")]).await;
@@ -307,7 +307,7 @@ async fn seat_limit_is_explained() {
     };
     press(&mut ann, "find", &[("quantity", "2")]).await;
     pay(&mut ann).await;
-    assert!(ann.page.contains("/hold\" novalidate>"), "the browser has no bubble of its own");
+    assert!(ann.page.contains("/hold\" novalidate>"), "the form disables browser validation");
     assert_text(
         press(&mut ann, "find", &[("quantity", "5")]).await,
         "The limit is 6 per person, and you already have 2.",

@@ -187,7 +187,7 @@ async fn client_still_sending_oversized_body_gets_error() {
         // Like clients that read nothing before they have sent everything.
         stream.write_all(&body).await.expect("the whole body is accepted");
         if how.ends_with("chunked") {
-            stream.write_all(b"\r\n0\r\n\r\n").await.expect("the end too");
+            stream.write_all(b"\r\n0\r\n\r\n").await.expect("the final chunk is accepted");
         }
         expect_problem(&read_all(stream).await, 413, "body_too_large");
     }
@@ -215,7 +215,7 @@ async fn client_that_does_not_read_loses_its_slot() {
     let deaf = connect(&"GET /metrics HTTP/1.1\r\nhost: x\r\n\r\n".repeat(2)).await;
     let mut next = connect("GET /health/live HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n").await;
     let mut answer = String::new();
-    timeout(write_timeout * 10, next.read_to_string(&mut answer)).await.expect("the place is free").unwrap();
+    timeout(write_timeout * 10, next.read_to_string(&mut answer)).await.expect("the connection slot is free").unwrap();
     assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");
     let waited = start.elapsed();
     assert!(waited >= write_timeout && waited < write_timeout + Duration::from_secs(1), "after {waited:?}");

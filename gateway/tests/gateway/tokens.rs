@@ -492,7 +492,7 @@ async fn cookies_are_signed_with_ed25519_once_every_gateway_reads_them() {
     refresh_key_cache(&world).await;
     let after = new_cookie().await;
     assert_eq!([&before, &after].map(|token| algorithm(token)), [Algorithm::RS256, Algorithm::EdDSA]);
-    assert_eq!(algorithm(&world.guest().await), Algorithm::RS256, "programs may count on it");
+    assert_eq!(algorithm(&world.guest().await), Algorithm::RS256, "guest tokens use RS256, which clients may rely on");
     // Both guests keep their queue positions, even on a gateway that has never seen them.
     let other = world.another_gateway();
     for token in [before, after] {

@@ -138,7 +138,7 @@ async fn organiser_configures_endpoint_in_browser() {
     server.set_status("/shop", 500);
     assert_contains_all(&office.submit(&page, &[("do", "test")]).await.html, &["The test failed", "it answered 500"]);
     let [_] = server.expect_requests(&fixture, "/shop").await;
-    assert_eq!(parked(&fixture).await, json!([]), "nobody wants a trial later");
+    assert_eq!(parked(&fixture).await, json!([]), "a failed test delivery is not parked for a retry");
     server.set_status("/shop", 204);
     assert_contains_all(&office.submit(&page, &[("do", "test")]).await.html, &["The test was delivered"]);
     let [trial] = server.expect_requests(&fixture, "/shop").await;

@@ -30,7 +30,7 @@ fn both_providers() -> impl Iterator<Item = Fixture> {
 
 fn adapter(fake: &Fake, text: &str) -> Arc<dyn Provider> {
     let transport: Arc<dyn Transport> = Arc::new(fake.clone());
-    Arc::clone(&settings::read(text, &transport).expect("settings").named("main").expect("account").provider)
+    Arc::clone(&settings::read(text, &transport).expect("the settings are valid").named("main").expect("the settings have the account `main`").provider)
 }
 
 fn euros(amount: i64) -> Money {
@@ -96,7 +96,7 @@ impl Fixture {
     }
 
     async fn status(&self, payment: &Payment) -> Status {
-        self.provider.status(payment).await.expect("status")
+        self.provider.status(payment).await.expect("the status query succeeds")
     }
 
     async fn refund(&self, id: u64, amount: i64, of: &Payment) -> Result<ReturnState, ProviderError> {
@@ -105,7 +105,7 @@ impl Fixture {
 
     /// The payment's refunds and disputes, smallest first.
     async fn returns(&self, payment: &Payment) -> Vec<(i64, Cause, ReturnState)> {
-        let mut all = self.provider.returns(payment).await.expect("returns");
+        let mut all = self.provider.returns(payment).await.expect("the provider lists the payment's returns");
         all.sort_by_key(|it| it.amount);
         all.into_iter().map(|it| (it.amount.amount, it.cause, it.state)).collect()
     }
@@ -120,7 +120,7 @@ impl Fixture {
         let all = self.fake.take_notices();
         assert!(!all.is_empty(), "{:?}", self.service);
         for sent in all {
-            let notice = self.parse_webhook(&sent).expect("signed").expect("about a payment");
+            let notice = self.parse_webhook(&sent).expect("the signature is valid").expect("the webhook is about a payment");
             assert!([&payment.reference, &payment.charge].contains(&&notice.reference));
             assert!(notice.of_returns || !of_returns);
         }
@@ -408,7 +408,7 @@ async fn two_gateways_sharing_a_quota_stay_within_the_rate_limit() {
 
         sleep(MINUTE).await;
         crowd([(); 2].map(|()| adapter(&rig.fake, &rig.fake.settings("main")))).await;
-        assert!(rig.fake.limited() > 0, "each has taken the whole limit");
+        assert!(rig.fake.limited() > 0, "two adapters together exceed the provider's rate limit");
     }
 }
 

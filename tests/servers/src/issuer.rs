@@ -49,9 +49,9 @@ impl Issuer {
             let head = format!(
                 "GET {path} HTTP/1.0\r\nhost: 127.0.0.1:{port}\r\nx-subject: {subject}\r\ncookie: {cookies}\r\n\r\n"
             );
-            let mut stream = TcpStream::connect(("127.0.0.1", port)).await.expect("it listens");
-            stream.write_all(head.as_bytes()).await.expect("it reads");
-            stream.read_to_string(&mut answer).await.expect("it answers");
+            let mut stream = TcpStream::connect(("127.0.0.1", port)).await.expect("the issuer accepts the connection");
+            stream.write_all(head.as_bytes()).await.expect("the request is sent");
+            stream.read_to_string(&mut answer).await.expect("the issuer answers");
             let all = |name: &'static str| {
                 let lines = answer.lines().filter_map(|line| line.split_once(": "));
                 lines.filter(move |(other, _)| other.eq_ignore_ascii_case(name)).map(|(_, value)| value)

@@ -14,7 +14,7 @@ static STATUS: [u8; 780] = [b' '; 780];
 /// Re-executes this binary as the bare server.
 pub(super) async fn start() -> (Server, SocketAddr) {
     let address = free_address();
-    let mut command = Command::new(std::env::current_exe().expect("a program knows where it is"));
+    let mut command = Command::new(std::env::current_exe().expect("the path of this executable is known"));
     (Server::start(command.args(["bare", &address.to_string()]), address).await, address)
 }
 
@@ -23,5 +23,5 @@ pub(crate) async fn serve(address: SocketAddr) {
     let router =
         Router::new().route("/echo", post(async |body: Bytes| body)).route("/status", get(async || &STATUS[..]));
     let listener = tokio::net::TcpListener::bind(address).await.expect("the port is free");
-    axum::serve(listener.tap_io(|stream| drop(stream.set_nodelay(true))), router).await.expect("it serves");
+    axum::serve(listener.tap_io(|stream| drop(stream.set_nodelay(true))), router).await.expect("the server runs");
 }

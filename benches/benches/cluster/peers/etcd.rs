@@ -80,7 +80,7 @@ where
 {
     let mut grpc = Grpc::new(channel.clone());
     grpc.ready().await.map_err(|error| tonic::Status::unavailable(error.to_string()))?;
-    let (request, path) = (tonic::Request::new(request), path.parse().expect("it is a path"));
+    let (request, path) = (tonic::Request::new(request), path.parse().expect("the gRPC path is valid"));
     Ok(grpc.unary(request, path, tonic_prost::ProstCodec::default()).await?.into_inner())
 }
 
@@ -106,7 +106,7 @@ impl Etcd {
             command.args(["--listen-client-urls", &clients, "--advertise-client-urls", &clients]);
             command.arg("--data-dir").arg(directory.join(format!("etcd{id}")));
             servers.push(Server::start(&mut command, peer).await);
-            channels.push(Channel::from_shared(clients).expect("it is a URL").connect_lazy());
+            channels.push(Channel::from_shared(clients).expect("the client URL is valid").connect_lazy());
         }
         let deadline = Instant::now() + TIMEOUT;
         for channel in channels.iter().cycle().take_while(|_| Instant::now() < deadline) {

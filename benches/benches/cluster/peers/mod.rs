@@ -107,6 +107,6 @@ pub(crate) async fn run(args: &Sizes) {
     println!("{}", report::table(&comparisons));
     println!("Half of the holds are releases: both count, on both sides.");
     let path = target_directory().join("peers.svg");
-    std::fs::write(&path, report::plot(&comparisons).expect("a text takes it")).expect("a file");
+    std::fs::write(&path, report::plot(&comparisons).expect("writing to a string succeeds")).expect("a file");
     println!("The plot is in {}.", path.display());
 }

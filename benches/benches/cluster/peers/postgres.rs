@@ -39,7 +39,7 @@ impl Postgres {
         let data = crate::processes::directory();
         let is_root = rustix::process::geteuid().is_root();
         if is_root {
-            std::os::unix::fs::chown(data.path(), Some(NOBODY), Some(NOBODY)).expect("root may");
+            std::os::unix::fs::chown(data.path(), Some(NOBODY), Some(NOBODY)).expect("root may change the owner");
         }
         let on_data = |program: &str| {
             let mut command = Command::new(programs.join(program));
@@ -58,7 +58,7 @@ impl Postgres {
         let postgres = Self { programs, port, script, _server: server, _data: data };
 
         let deadline = Instant::now() + TIMEOUT;
-        while !postgres.client("pg_isready").output().expect("it runs").status.success() {
+        while !postgres.client("pg_isready").output().expect("the command runs").status.success() {
             assert!(Instant::now() < deadline, "PostgreSQL is not ready");
             tokio::time::sleep(Duration::from_millis(50)).await;
         }

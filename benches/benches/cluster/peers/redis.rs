@@ -28,8 +28,8 @@ impl Redis {
     pub(super) async fn buyers(&self, count: u32) -> Vec<Buyer> {
         let mut buyers = Vec::new();
         for number in 0..count {
-            let stream = TcpStream::connect(self.address).await.expect("Redis takes it");
-            stream.set_nodelay(true).expect("it is a socket");
+            let stream = TcpStream::connect(self.address).await.expect("Redis accepts the connection");
+            stream.set_nodelay(true).expect("TCP_NODELAY can be set");
             let (hold, release) =
                 (format!("SET seat/{number} {number} NX EX 3600\r\n"), format!("DEL seat/{number}\r\n"));
             buyers.push(Buyer { stream: BufReader::new(stream), hold, release });

@@ -12,11 +12,11 @@ pub(crate) struct Server(Child);
 impl Server {
     /// Starts the server and waits until it listens on `address`.
     pub(crate) async fn start(command: &mut Command, address: SocketAddr) -> Self {
-        let mut server = Self(command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().expect("it starts"));
+        let mut server = Self(command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().expect("the server starts"));
         let deadline = Instant::now() + TIMEOUT;
         while tokio::net::TcpStream::connect(address).await.is_err() {
-            assert!(matches!(server.0.try_wait(), Ok(None)), "it has ended: {command:?}");
-            assert!(Instant::now() < deadline, "it does not listen: {command:?}");
+            assert!(matches!(server.0.try_wait(), Ok(None)), "the server exited: {command:?}");
+            assert!(Instant::now() < deadline, "the server is not listening: {command:?}");
             tokio::time::sleep(Duration::from_millis(20)).await;
         }
         server
@@ -28,7 +28,7 @@ impl Drop for Server {
         // PostgreSQL would leave its children behind if it were killed.
         let pid = rustix::process::Pid::from_child(&self.0);
         if rustix::process::kill_process(pid, rustix::process::Signal::INT).is_ok() {
-            self.0.wait().expect("it ends");
+            self.0.wait().expect("the process exits");
         }
     }
 }

@@ -61,12 +61,12 @@ impl Sampler {
         // the profile.
         let mut perf =
             perf.args(["--", "cat"]).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("perf starts");
-        let (mut input, output) = perf.stdin.take().zip(perf.stdout.take()).expect("they are pipes");
+        let (mut input, output) = perf.stdin.take().zip(perf.stdout.take()).expect("perf's stdin and stdout are piped");
         let echoed = writeln!(input).and_then(|()| BufReader::new(output).read_line(&mut String::new()));
         assert_eq!(echoed.ok(), Some(1), "perf may not sample: be root, or lower kernel.perf_event_paranoid to 1");
         let measured = measure(clients, self.span).await;
         drop(input);
-        perf.wait().expect("it ends");
+        perf.wait().expect("the process exits");
 
         let script = |fields: &str, more: &[&str]| {
             capture_output(

@@ -130,5 +130,5 @@ fn audit_detects_corrupt_records() {
             unseen.push(name);
         }
     }
-    assert!(unseen.is_empty(), "bent, and the audit says nothing: {unseen:?}");
+    assert!(unseen.is_empty(), "the audit missed these corruptions: {unseen:?}");
 }

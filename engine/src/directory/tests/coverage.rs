@@ -42,7 +42,7 @@ fn answers(verb: &str) -> Vec<&'static str> {
 fn every_command_succeeds_in_a_transcript() {
     let is_granted = |verb: &str| answers(verb).iter().any(|answer| !answer.starts_with("refused"));
     let missing: Vec<_> = verbs().into_values().filter(|verb| !is_granted(verb)).collect();
-    assert!(missing.is_empty(), "no transcript does: {missing:?}");
+    assert!(missing.is_empty(), "no transcript runs these commands successfully: {missing:?}");
 }
 
 #[test]
@@ -55,6 +55,6 @@ fn every_refusal_of_each_command_is_in_a_transcript() {
         !refusals.into_iter().any(|answer| matches_refusal(answer, &texts[refusal]))
     };
     let missing: Vec<_> = reasons.iter().filter(is_missing).collect();
-    assert!(missing.is_empty(), "no transcript tells: {missing:?}");
-    assert!(reasons.len() > 70, "{} reasons are not all", reasons.len());
+    assert!(missing.is_empty(), "no transcript covers these refusals: {missing:?}");
+    assert!(reasons.len() > 70, "only {} refusal reasons were found", reasons.len());
 }

@@ -31,7 +31,7 @@ fn only_new_records_grow_the_catalogue() {
         let args = Envelope { request: Some(RequestId(number)), command };
         assert_eq!(directory.growth(&args), adds.then_some(Growth::Catalogue), "{args:?}");
         let reply = directory.apply(Timestamp(1), std::slice::from_ref(&args)).remove(0);
-        reply.result.expect("it is allowed");
+        reply.result.expect("the command is accepted");
         assert_eq!(directory.growth(&args), None, "a repeated request gets its first answer: {args:?}");
     }
 }

@@ -73,9 +73,9 @@ fn refresh_token_is_single_use_except_for_retries() {
     bench.sign_in(2, None).unwrap();
     let mut refresh = |session, used, next| bench.change(Refresh { session, used, next });
     assert_eq!([refresh(1, 100, 101), refresh(1, 100, 101), refresh(1, 101, 102)], [stored(1), stored(1), stored(1)]);
-    assert_eq!(refresh(1, 101, 555), stored(0), "a copy of the token before");
-    assert_eq!(refresh(1, 102, 103), denied(Denial::SessionOver), "that has ended the family");
-    assert_eq!(refresh(2, 100, 101), stored(1), "and no other");
+    assert_eq!(refresh(1, 101, 555), stored(0), "reuse of the previous refresh token is detected");
+    assert_eq!(refresh(1, 102, 103), denied(Denial::SessionOver), "token reuse revokes the token family");
+    assert_eq!(refresh(2, 100, 101), stored(1), "other token families stay valid");
     bench.wait(30 * DAY - 1);
     assert_eq!(bench.change(Refresh { session: 2, used: 101, next: 102 }), stored(1));
     bench.wait(1);
@@ -128,7 +128,7 @@ fn unconfirmed_account_is_restricted_and_expires() {
     bench.wait(1);
     assert_eq!(bench.sign_in(2, None), Err(Refusal::NoSuchUser));
     bench.step(AddressStep::Passed).unwrap();
-    assert!(bench.machine.rows().iter().all(|row| ![0x4a, 0x4b].contains(&row.key[0])), "nothing of it is stored");
+    assert!(bench.machine.rows().iter().all(|row| ![0x4a, 0x4b].contains(&row.key[0])), "the step stores no rows");
 }
 
 #[test]
@@ -192,7 +192,7 @@ fn second_factor_is_required_and_codes_are_single_use() {
     }
     (5..=20).for_each(|id| _ = bench.sign_in(id, Some(Factor::Code(10 + id))));
     (50..60).for_each(|id| _ = bench.sign_in(id, None));
-    assert_eq!(bench.sessions(), Vec::from_iter((1..=20).chain([59])), "nobody was pushed out");
+    assert_eq!(bench.sessions(), Vec::from_iter((1..=20).chain([59])), "no existing session was evicted");
     for change in
         [SetAuthenticator(app, 59), SetAuthenticator(None, 59), AddPasskey(passkey, 59), SetPassword(password(2), 59)]
     {

@@ -55,7 +55,7 @@ fn assert_audit_detects(shard: &Shard, corruptions: &[(&str, Corruption)]) {
             unseen.push(name);
         }
     }
-    assert!(unseen.is_empty(), "bent, and the audit says nothing: {unseen:?}");
+    assert!(unseen.is_empty(), "the audit missed these corruptions: {unseen:?}");
 }
 
 #[test]
@@ -90,7 +90,7 @@ fn audit_checks_queue_and_draw() {
         let mut shard = load(Bounds::SMALL, world.shard.rows()).unwrap();
         shard.audit().unwrap();
         corrupt(shard.showtimes.get_mut(&showtime_id()).unwrap());
-        assert!(shard.audit().is_err(), "{name} was bent, and the audit says nothing");
+        assert!(shard.audit().is_err(), "the audit missed the corruption of {name}");
     }
 }
 

@@ -357,13 +357,13 @@ fn accessible_seats_must_be_requested_or_selected() {
         SeatChoice::Best(BestSeats { quantity, category: None, section: None, accessible, companion, together: false })
     };
     assert_eq!(hold(best(2, false, false)), Ok(vec![1, 2]));
-    assert_eq!(hold(best(3, false, false)), Err(Refusal::NoSeatsFit), "there are only two for everybody");
-    assert_eq!(hold(SeatChoice::Named(vec![SeatId(0), SeatId(3)])), Ok(vec![0, 3]), "who picks by hand gets them");
-    assert_eq!(hold(best(1, true, false)), Ok(vec![0]), "the other would leave seats alone");
+    assert_eq!(hold(best(3, false, false)), Err(Refusal::NoSeatsFit), "only two seats are unrestricted");
+    assert_eq!(hold(SeatChoice::Named(vec![SeatId(0), SeatId(3)])), Ok(vec![0, 3]), "any seat can be held by name");
+    assert_eq!(hold(best(1, true, false)), Ok(vec![0]), "the other choice would leave isolated seats");
     assert_eq!(hold(best(2, true, false)), Ok(vec![3, 4]));
     assert_eq!(hold(best(2, true, true)), Ok(vec![3, 4]));
-    assert_eq!(hold(best(2, false, true)), Ok(vec![3, 4]), "a companion comes with a space");
-    assert_eq!(hold(best(4, false, true)), Ok(vec![1, 2, 3, 4]), "the pair, and what is nearest");
+    assert_eq!(hold(best(2, false, true)), Ok(vec![3, 4]), "a companion seat comes with a wheelchair space");
+    assert_eq!(hold(best(4, false, true)), Ok(vec![1, 2, 3, 4]), "the accessible pair and nearest seats are chosen");
     let too_few = Refusal::out_of_bounds("best.quantity", "a wheelchair space and its companion seat are two");
     assert_eq!(hold(best(1, false, true)), Err(too_few));
 }

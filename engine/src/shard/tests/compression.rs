@@ -142,7 +142,7 @@ fn compression_changes_no_reply_or_row() {
         assert!(compressed.rows() == plain.rows(), "seed {seed}");
         compressed.audit().unwrap();
     }
-    assert!(rested >= 1_000, "showtimes rested {rested} times");
+    assert!(rested >= 1_000, "showtimes were compressed only {rested} times");
 }
 
 #[test]

@@ -54,7 +54,7 @@ fn every_refusal_is_in_a_transcript() {
             missing.push(text);
         }
     }
-    assert!(missing.is_empty(), "no transcript tells: {missing:#?}");
+    assert!(missing.is_empty(), "no transcript covers these refusals: {missing:#?}");
 }
 
 #[test]
@@ -67,5 +67,5 @@ fn every_command_is_in_a_transcript() {
         .flat_map(|(left, _)| left.split_whitespace().skip(2))
         .collect();
     let missing: Vec<_> = verbs.difference(&done).collect();
-    assert!(missing.is_empty(), "no transcript does: {missing:?}");
+    assert!(missing.is_empty(), "no transcript runs these commands successfully: {missing:?}");
 }

@@ -39,11 +39,11 @@ fn apply_log(steps: &[Step], batch_max: usize) -> (RunOutput, Vec<UserId>) {
 }
 
 fn assert_equal(got: &RunOutput, wanted: &RunOutput, what: &str) {
-    assert!(got.replies == wanted.replies, "{what}: other replies");
-    assert!(got.events == wanted.events, "{what}: other events");
-    assert!(got.drained == wanted.drained, "{what}: other rows were drained");
-    assert!(got.rows == wanted.rows, "{what}: other rows");
-    assert!(got.digest == wanted.digest, "{what}: another digest");
+    assert!(got.replies == wanted.replies, "{what}: the replies differ");
+    assert!(got.events == wanted.events, "{what}: the events differ");
+    assert!(got.drained == wanted.drained, "{what}: the drained rows differ");
+    assert!(got.rows == wanted.rows, "{what}: the rows differ");
+    assert!(got.digest == wanted.digest, "{what}: the digests differ");
 }
 
 #[test]

@@ -359,7 +359,7 @@ fn departed_entrants_are_located_incrementally() {
         let loaded = load(Bounds::SMALL, shard.rows()).unwrap();
         assert_eq!(loaded.rows(), shard.rows());
         shard.apply(shard.next_due().unwrap(), &[]);
-        assert!(most.len() < 300, "the line stands still");
+        assert!(most.len() < 300, "the queue makes no progress");
     }
     assert!(most[..20].iter().all(|&called| called <= 2) && most[..20].iter().sum::<u64>() > 10, "{most:?}");
     for number in (1..=300).map(TicketNumber) {

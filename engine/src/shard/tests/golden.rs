@@ -147,7 +147,7 @@ fn row_encoding_matches_version_1() {
         [0x01, 0x02, 0x10, 0x11, 0x12, 0x13, 0x14, 0x15, 0x16, 0x20, 0x21, 0x22, 0x30, 0x31, 0x32, 0x33, 0x70, 0x71];
     let all: BTreeSet<u8> = [&full, &small, &offering].into_iter().flat_map(tables).collect();
     assert_eq!(Vec::from_iter(all), wanted, "a table without a row is a table untested");
-    assert_eq!(wanted.len() - tables(&small).len(), 2, "but for tables 16 and 22 they stand there whole");
+    assert_eq!(wanted.len() - tables(&small).len(), 2, "the small state lacks only tables 16 and 22");
     let lines = |shard: &Shard, line: fn(&Row) -> String| -> Vec<String> { shard.rows().iter().map(line).collect() };
     golden::check("shard-rows-v1.txt", ROWS, &lines(&full, short_row_line));
     golden::check("shard-state-v1.txt", STATE, &lines(&small, row_line));

@@ -22,6 +22,6 @@ fn only_buyers_without_a_ticket_grow_the_queue() {
     {
         let args = Envelope { request: None, command };
         assert_eq!(shard.growth(&args), adds.then_some(Growth::Line), "{args:?}");
-        shard.apply(Timestamp(1), &[args]).remove(0).result.expect("it is allowed");
+        shard.apply(Timestamp(1), &[args]).remove(0).result.expect("the command is accepted");
     }
 }

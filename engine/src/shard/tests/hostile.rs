@@ -33,7 +33,7 @@ fn mutated_commands_never_panic() {
             }
         }
     }
-    assert!(decoded > 3_000, "only {decoded} bent commands decoded");
+    assert!(decoded > 3_000, "only {decoded} corrupted commands decoded");
 }
 
 #[test]

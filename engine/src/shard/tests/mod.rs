@@ -292,7 +292,7 @@ impl World {
                 let place = place["place".len()..].parse().unwrap();
                 match self.shard.query(&ShardQuery::TicketAt { showtime, place }) {
                     ShardAnswer::Ticket(Some(view)) => {
-                        assert_eq!(view.place, Some(place), "the ticket there says it is elsewhere");
+                        assert_eq!(view.place, Some(place), "the ticket at this place reports a different place");
                         format!("{} of {}", view.number, user_name(view.user))
                     }
                     _ => "no ticket".into(),

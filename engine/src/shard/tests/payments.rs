@@ -77,7 +77,7 @@ fn table() -> BTreeMap<(String, String), (String, String)> {
             let then = if cells[2] == "unchanged" { state } else { cells[2] };
             let key = (state.to_owned(), cells[1].to_owned());
             let before = table.insert(key, (then.to_owned(), cells[3].to_owned()));
-            assert!(before.is_none(), "the table says two things of {state} and {}", cells[1]);
+            assert!(before.is_none(), "the table has two entries for {state} and {}", cells[1]);
         }
     }
     table

@@ -185,7 +185,7 @@ fn event_retention_respects_sinks_age_and_limits() {
     for number in 0..1_000 {
         args(&mut shard, 2, message(number)).unwrap();
     }
-    assert!(args(&mut shard, 2, acknowledge(5_000)).is_err(), "events to come");
+    assert!(args(&mut shard, 2, acknowledge(5_000)).is_err(), "future events cannot be acknowledged");
     // The events are old enough to prune, but not acknowledged.
     args(&mut shard, 20_000, ShardCommand::Tick).unwrap();
     assert_eq!(shard.events(1, 1).map(|events| events.len()), Ok(1));

@@ -29,7 +29,7 @@ mod tests {
     /// Asserts that `write` fails when the limit is reached, and no earlier.
     async fn times_out(write: impl Future<Output = io::Result<()>>) {
         let start = Instant::now();
-        let error = timeout(FOR_EVER, write).await.expect("the write ends").expect_err("nobody reads");
+        let error = timeout(FOR_EVER, write).await.expect("the write ends").expect_err("the stalled write times out");
         assert_eq!(error.kind(), io::ErrorKind::TimedOut);
         let waited = start.elapsed();
         assert!(waited >= LIMIT && waited < LIMIT + Duration::from_secs(1), "after {waited:?}");
@@ -70,6 +70,6 @@ mod tests {
             }
             Ok(())
         };
-        tokio::try_join!(connection.write_all(&[0; 64]), reader).expect("it made progress all the time");
+        tokio::try_join!(connection.write_all(&[0; 64]), reader).expect("a progressing write does not time out");
     }
 }

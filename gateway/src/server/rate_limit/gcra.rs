@@ -112,12 +112,12 @@ mod tests {
         assert_eq!(spent.take(at("203.0.113.9"), 50), Ok(10));
         assert_eq!(spent.take(at("203.0.113.9"), 10), Ok(0));
         assert_eq!(spent.take(at("203.0.113.9"), 10), Err(QuotaExceeded { left: 0, wait: Duration::from_secs(10) }));
-        assert_eq!(spent.take(at("203.0.113.8"), 1), Ok(59), "this is somebody else");
+        assert_eq!(spent.take(at("203.0.113.8"), 1), Ok(59), "another address has its own quota");
         advance(Duration::from_secs(9)).await;
         assert_eq!(spent.take(at("203.0.113.9"), 10), Err(QuotaExceeded { left: 9, wait: Duration::from_secs(1) }));
         assert_eq!(spent.take(at("203.0.113.9"), 1), Ok(8));
         advance(Duration::from_secs(600)).await;
-        assert_eq!(spent.take(at("203.0.113.9"), 1), Ok(59), "nobody saves up more than a minute");
+        assert_eq!(spent.take(at("203.0.113.9"), 1), Ok(59), "unused quota accumulates for at most a minute");
     }
 
     #[tokio::test(start_paused = true)]
@@ -149,7 +149,7 @@ mod tests {
             }
             assert!(spent.take(address_key(Ipv4Addr::from_bits(0x0a00_0000 + number).into()), 10).is_ok());
         }
-        let refused = spent.take(often, 1_500).expect_err("it has regained 1,000 requests");
+        let refused = spent.take(often, 1_500).expect_err("the address has regained only 1,000 requests");
         assert!((990..=1_010).contains(&refused.left), "{refused:?}");
     }
 }

@@ -87,7 +87,7 @@ mod tests {
         let of = |peer, lines: &[(&'static str, &str)]| sender(&named, peer, lines);
         let (ours, theirs) = (Some("203.0.113.9".to_owned()), Some("198.51.100.4".to_owned()));
         let xff = "x-forwarded-for";
-        assert_eq!(of("198.51.100.4", &[(xff, "203.0.113.9")]), theirs, "this is no proxy of ours");
+        assert_eq!(of("198.51.100.4", &[(xff, "203.0.113.9")]), theirs, "the header of an untrusted peer is ignored");
         assert_eq!(of("10.0.0.1", &[(xff, "203.0.113.9")]), ours);
         assert_eq!(of("::ffff:10.0.0.1", &[(xff, "::ffff:203.0.113.9")]), ours);
         assert_eq!(of("10.0.0.1", &[(xff, "1.2.3.4, 203.0.113.9 , 10.9.9.9,2001:db8::7")]), ours);

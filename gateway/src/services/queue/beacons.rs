@@ -169,8 +169,8 @@ mod tests {
         let named = vec![(drand.showtime, (chain.name, round))];
         let mut watch = BeaconWatcher::default();
         watch.planned.insert(GroupId(1), vec![drand, other]);
-        assert!(watch.newly_overdue(published_at).is_empty(), "another gateway may bring it");
+        assert!(watch.newly_overdue(published_at).is_empty(), "another gateway may still deliver the round");
         assert_eq!(watch.newly_overdue(published_at + WARNING_DELAY), named);
-        assert!(watch.newly_overdue(published_at + WARNING_DELAY).is_empty(), "it was named before");
+        assert!(watch.newly_overdue(published_at + WARNING_DELAY).is_empty(), "an overdue round is reported only once");
     }
 }

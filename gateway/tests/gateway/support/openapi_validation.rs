@@ -173,7 +173,7 @@ fn validate_fields(schema: &Value, value: &Value, is_strict: bool) -> Result<BTr
             "minItems" => value.as_array().is_none_or(|items| items.len() as u64 >= rule.as_u64().unwrap()),
             "maxItems" => value.as_array().is_none_or(|items| items.len() as u64 <= rule.as_u64().unwrap()),
             "pattern" => {
-                assert_eq!(rule, "^([0-9a-fA-F]{2})*$", "the only one so far");
+                assert_eq!(rule, "^([0-9a-fA-F]{2})*$", "the validator supports only this pattern");
                 let is_hex =
                     |text: &str| text.len().is_multiple_of(2) && text.bytes().all(|digit| digit.is_ascii_hexdigit());
                 value.as_str().is_none_or(is_hex)

@@ -80,8 +80,8 @@ impl BrokerServer for Rabbit {
         if self.is_full != (trouble == Some(Trouble::Full)) {
             self.is_full = !self.is_full;
             let (old, new) = if self.is_full { (QUEUE, FULL_QUEUE) } else { (FULL_QUEUE, QUEUE) };
-            self.channel.queue_bind(QueueBindArguments::new(new, EXCHANGE, "#")).await.expect("it can be bound");
-            self.channel.queue_unbind(QueueUnbindArguments::new(old, EXCHANGE, "#")).await.expect("it can be unbound");
+            self.channel.queue_bind(QueueBindArguments::new(new, EXCHANGE, "#")).await.expect("the queue can be bound");
+            self.channel.queue_unbind(QueueUnbindArguments::new(old, EXCHANGE, "#")).await.expect("the queue can be unbound");
         }
         self.proxy.trouble(trouble);
     }

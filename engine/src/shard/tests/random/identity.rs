@@ -64,5 +64,5 @@ fn machine_and_model_agree_on_identity() {
     let wanted = "Register,Change,Address,Adopt,Qualify,Qualify NotEligible,Qualify NoSuchCode,Qualify Used,Qualify HasPlace,\
         JoinQueue NotEligible,JoinQueue HasPlace,HoldSeats NotEligible,JoinWaitlist NotEligible,Erase some,Erase later,Forget some";
     let missing: Vec<_> = wanted.split(',').filter(|it| !tally.identity_outcomes.contains(*it)).collect();
-    assert!(missing.is_empty() || super::command_count(20_000) < 20_000, "these never came: {missing:?}");
+    assert!(missing.is_empty() || super::command_count(20_000) < 20_000, "these outcomes never occurred: {missing:?}");
 }

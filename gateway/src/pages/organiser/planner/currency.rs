@@ -95,7 +95,7 @@ mod tests {
         for (code, _, zones) in CURRENCY_REGIONS {
             assert!(currencies().any(|known| known == code), "{code}");
             let is_known = |zone: &&str| ZONES.iter().any(|known| known == zone);
-            assert!(zones.split_whitespace().any(|zone| is_known(&zone)), "{code} has no zone that there is");
+            assert!(zones.split_whitespace().any(|zone| is_known(&zone)), "{code} has no known time zone");
         }
     }
 }

@@ -92,7 +92,7 @@ mod tests {
         let twice = "2027-10-31T02:30";
         let [first, second] = ["first", "second"].map(|which| vienna.parse(twice, which, &[]).unwrap());
         assert_eq!((second - first, read(twice)), (vestibule_engine::Millis(3_600_000), Err(PlannerFieldError::Twice)));
-        assert_eq!(vienna.parse(twice, "", &[at, second]), Ok(second), "it was saved like this");
+        assert_eq!(vienna.parse(twice, "", &[at, second]), Ok(second), "an ambiguous time keeps the saved instant");
         assert!(ZONES.len() > 300 && ZONES.iter().any(|zone| zone == "Europe/Dublin"));
     }
 }
