@@ -19,7 +19,7 @@ async fn kiosk(site: Site, Stall(counter, book): Stall) -> HostResult {
     loop {
         sleep(Duration::from_millis(300)).await;
         let Some((person, guest)) = counter.borrow().clone() else { continue };
-        let key = |step| IdempotencyKey::new(format!("{step}-{person}-{salt}")).expect("it is short");
+        let key = |step| IdempotencyKey::new(format!("{step}-{person}-{salt}")).expect("the key is short enough");
         let selling = async {
             let hold = client.hold(&guest, &showtime, &wish, &key("hold")).await?;
             let order = client.order(&guest, &hold.hold_id, "kiosk@example.org", &key("order")).await?;

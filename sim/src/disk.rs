@@ -428,7 +428,7 @@ fn record_kinds(frame: &[u8]) -> Vec<u8> {
     let mut rest = frame.strip_prefix(&FRAME_MAGIC).and_then(|_| frame.get(FRAME_HEADER_LEN..)).unwrap_or_default();
     while let Some(record) = rest.get(..RECORD_HEADER_LEN) {
         kinds.push(record[RECORD_KIND_AT]);
-        let payload = u32::from_le_bytes(record[..4].try_into().expect("four bytes")) as usize;
+        let payload = u32::from_le_bytes(record[..4].try_into().expect("the slice is 4 bytes long")) as usize;
         rest = rest.get(RECORD_HEADER_LEN + payload.next_multiple_of(8)..).unwrap_or_default();
     }
     kinds

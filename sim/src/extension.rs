@@ -46,7 +46,7 @@ impl Site {
         let urls = (1..=self.options.gateways).map(|number| format!("http://{}:{PORT}", gateway_name(number)));
         let luck = self.dice(&format!("client {}", self.clients.replace(self.clients.get() + 1))).number();
         let (connector, settings) = (HttpConnector::new(self.trace.clone()), self.options.web.client.clone());
-        Client::with_connector(connector, urls.collect::<Vec<_>>(), settings, luck).expect("the URLs were written here")
+        Client::with_connector(connector, urls.collect::<Vec<_>>(), settings, luck).expect("the URLs are well formed")
     }
 
     /// Waits for the organiser's access token and returns it.

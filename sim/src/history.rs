@@ -183,7 +183,7 @@ impl History {
         match &answer {
             Answer::NotDone(_) if tried.under_way == 0 && !tried.may_be_done && !tried.is_answered => {
                 // No attempt has taken effect. If the request is attempted again, that is a new call.
-                let certain = position.expect("it was found");
+                let certain = position.expect("the attempt was found above");
                 all.remove(certain);
             }
             // Another attempt may have taken effect, or may still do so.
@@ -343,9 +343,9 @@ mod tests {
         drop(attempt(1));
         attempt(1).end(Answer::NotDone("no leader".to_owned()));
         attempt(1).end(done());
-        assert_eq!(told(&history), ["0 called", "0 unknown", "0 done"], "the first attempt may have done it");
+        assert_eq!(told(&history), ["0 called", "0 unknown", "0 done"], "the first attempt may have been applied");
         attempt(2).end(done());
-        assert_eq!(told(&history)[3..], ["1 called", "1 done"], "something else under the same id");
+        assert_eq!(told(&history)[3..], ["1 called", "1 done"], "a different command with the same id is a new call");
     }
 
     #[test]

@@ -426,15 +426,15 @@ mod tests {
     fn missing_data_is_tolerated_until_a_clean_check() {
         let machine = Machine::new(1, &Options::of(3), &Trace::default(), &Tally::default());
         let missing = || Err("something is missing".to_owned());
-        machine.judge_look(missing()).expect_err("nobody took anything");
+        machine.judge_look(missing()).expect_err("missing data without a fault must fail");
         machine.is_marred.set(true);
-        machine.judge_look(missing()).expect("a bit was flipped");
+        machine.judge_look(missing()).expect("a flipped bit explains missing data");
         machine.record_started();
-        assert!(!machine.is_marred.get(), "the node has seen it");
+        assert!(!machine.is_marred.get(), "a start must clear the damage flag");
         machine.judge_look(missing()).expect("a peer's checkpoint may be on its way");
-        machine.judge_look(Ok(())).expect("nothing is missing");
-        machine.judge_look(missing()).expect_err("nothing was");
+        machine.judge_look(Ok(())).expect("complete data is valid");
+        machine.judge_look(missing()).expect_err("recovered data must not go missing again");
         machine.record_started();
-        machine.judge_look(missing()).expect_err("nobody took anything since");
+        machine.judge_look(missing()).expect_err("missing data without a fault must fail");
     }
 }

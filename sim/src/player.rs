@@ -285,12 +285,12 @@ mod tests {
     #[test]
     fn entries_are_replayed_once_and_in_order() {
         let mut player = Player::default();
-        assert!(player.play(&[entry(1)]).expect("it decodes").is_empty());
+        assert!(player.play(&[entry(1)]).expect("the entry decodes").is_empty());
         player.finish().expect_err("entry 0 is missing");
-        let played = player.play(&[entry(0), entry(1), entry(0), entry(2)]).expect("they decode");
+        let played = player.play(&[entry(0), entry(1), entry(0), entry(2)]).expect("the entries decode");
         assert_eq!(played.iter().map(|played| played.position.index).collect::<Vec<_>>(), [0, 1, 2]);
         assert_eq!(played[1].commands[0].request, Some(RequestId(1)));
-        player.finish().expect("nothing is missing");
+        player.finish().expect("no entry is missing");
     }
 
     #[test]
@@ -301,16 +301,16 @@ mod tests {
         let group = GroupId(1);
         let request = |command| Ask::Shard(Box::new(command));
         let mut typed = Typed::new(group, Shard::new(group), ShardModel::new(group), request);
-        Machine::apply(&mut typed, &batch).expect("both know no such sink");
+        Machine::apply(&mut typed, &batch).expect("the machine and the model both reject the sink");
         let register = ShardCommand::RegisterSink(RegisterSink { sink: "relay".to_owned() });
         Model::apply(&mut typed.model, Timestamp(1), &Envelope { request: None, command: register });
-        let error = Machine::apply(&mut typed, &batch).expect_err("the model knows it");
+        let error = Machine::apply(&mut typed, &batch).expect_err("the machine and the model must disagree");
         assert!(error.contains("but the model says"), "{error}");
     }
 
     #[test]
     fn undecodable_entry_is_detected() {
         let body = EntryBody::Batch(bytes::Bytes::from_static(b"?"));
-        Player::default().play(&[AppliedEntry { body, ..entry(0) }]).expect_err("it is no batch");
+        Player::default().play(&[AppliedEntry { body, ..entry(0) }]).expect_err("a malformed batch must fail");
     }
 }

@@ -264,7 +264,7 @@ mod tests {
         assert_eq!(power.pass(Edge::FrameSync), Pass::On);
         assert_eq!(power.pass(Edge::FrameWrite), Pass::On);
         assert_eq!(power.pass(Edge::FrameSync), Pass::Last);
-        assert_eq!(power.pass(Edge::CheckpointFlush), Pass::Off, "the checkpoints have the same power");
+        assert_eq!(power.pass(Edge::CheckpointFlush), Pass::Off, "a power cut must also stop checkpoints");
         assert_eq!(power.take_burnt(), Some((Edge::FrameSync, End::Power)));
         assert_eq!(power.take_burnt(), None);
         assert_eq!(power.ends(), BTreeMap::from([(Edge::FrameSync, 1)]));

@@ -83,7 +83,7 @@ mod tests {
     async fn intact_data_passes_and_flipped_bit_is_reported() {
         let disk = disk(None).await;
         assert_eq!(damage(&disk).await, [""; 0]);
-        disk.rot().expect("there is something to flip a bit of");
+        disk.rot().expect("the disk has data to corrupt");
         assert_ne!(damage(&disk).await, [""; 0]);
     }
 

@@ -69,7 +69,7 @@ mod tests {
         for Scenario { name, about, text } in SCENARIOS {
             let script = Script::parse(text).unwrap_or_else(|error| panic!("{name}: {error}"));
             script.plan(&Added::default()).unwrap_or_else(|error| panic!("{name}: {error}"));
-            assert!(!about.is_empty() && script.about == *about, "{name} says in its first lines what it shows");
+            assert!(!about.is_empty() && script.about == *about, "{name} must open with its description");
             assert_eq!(Script::parse(&script.to_string()), Ok(script), "{name}");
             assert!(find(name).is_some_and(|options| !options.faults.script.is_empty()), "{name}");
         }

@@ -488,13 +488,13 @@ mod tests {
         let store = SimStore::of_machine(1, Power::default(), tally.clone());
         store.fail_read_after(1);
         sim.client("reader", async move {
-            store.get(CATALOG, IDENTITY_KEY).await.expect("it is the next that fails");
-            let error = store.scan(CATALOG, None, 1).await.expect_err("it is to fail");
+            store.get(CATALOG, IDENTITY_KEY).await.expect("the first read precedes the injected error");
+            let error = store.scan(CATALOG, None, 1).await.expect_err("the injected error must fail the scan");
             assert!(error.to_string().contains("the device failed"), "{error}");
-            store.get(CATALOG, IDENTITY_KEY).await.expect("it fails once");
+            store.get(CATALOG, IDENTITY_KEY).await.expect("the injected error occurs only once");
             Ok(())
         });
-        sim.run().expect("it ends");
+        sim.run().expect("the simulation finishes");
         assert_eq!(tally.of(Kind::CheckpointError), 1);
     }
 
@@ -503,10 +503,10 @@ mod tests {
         let tally = Tally::default();
         let store = SimStore::of_machine(1, Power::default(), tally.clone());
         store.fill_after(Some(1));
-        store.write("a", Vec::new()).await.expect("there is room");
+        store.write("a", Vec::new()).await.expect("the disk has space");
         assert_eq!(tally.of(Kind::DiskFull), 0);
         for _ in 0..2 {
-            store.flush().await.expect_err("there is none");
+            store.flush().await.expect_err("a flush to a full disk must fail");
         }
         assert_eq!(tally.of(Kind::DiskFull), 1);
     }

@@ -3,7 +3,7 @@
 
 use super::{Checker, Look};
 
-/// See the module's documentation.
+/// Checks that a node's log keeps every entry that the node acknowledged to its leader.
 pub struct Acknowledged;
 
 impl Checker for Acknowledged {
@@ -73,15 +73,15 @@ mod tests {
 
     #[test]
     fn detects_lost_acknowledged_entries() {
-        check(node(3, true, 9), node(3, false, 7)).expect("it has it");
-        check(node(3, true, 9), node(3, false, 8)).expect("it has more");
-        check(node(3, true, 9), node(3, false, 6)).expect_err("entry 7 is gone");
-        check(node(3, true, 9), node(4, false, 6)).expect("a later leader may have cut it");
+        check(node(3, true, 9), node(3, false, 7)).expect("the follower has the acknowledged entry");
+        check(node(3, true, 9), node(3, false, 8)).expect("a follower may have extra entries");
+        check(node(3, true, 9), node(3, false, 6)).expect_err("losing acknowledged entry 7 must fail");
+        check(node(3, true, 9), node(4, false, 6)).expect("a later leader may truncate the log");
         let mut empty = node(3, false, 6);
         empty.last.clear();
-        check(node(3, true, 9), empty).expect_err("everything is gone");
+        check(node(3, true, 9), empty).expect_err("an emptied log must fail");
         let mut elsewhere = node(3, false, 6);
         elsewhere.groups.clear();
-        check(node(3, true, 9), elsewhere).expect("it does not host the group any more");
+        check(node(3, true, 9), elsewhere).expect("a node may stop hosting the group");
     }
 }

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use vestibule_engine::{Method, Millis, ShardCommand, ShowtimeId, TicketNumber, Timestamp, UserId};
 
-/// See the module's documentation.
+/// Checks that only users with a current admission hold seats in a showtime with a queue.
 #[derive(Default)]
 pub struct Admitted {
     lines: BTreeSet<ShowtimeId>,
@@ -139,11 +139,11 @@ mod tests {
             let seen = HoldSeen { hold, showtime: SHOWTIME, seats: vec![SeatId(1)], total: 1, expires_at };
             (Some(UserId(user)), HttpAction::Hold(SHOWTIME, String::new()), Said::Hold(seen))
         };
-        check(false, &[hold(1, 0)]).expect("there is no line");
-        check(true, &[claim(1), hold(1, 999)]).expect("they were let in");
-        check(true, &[hold(1, 999), claim(1)]).expect_err("not yet");
-        check(true, &[claim(2), hold(1, 999)]).expect_err("somebody else was");
-        check(true, &[claim(1), hold(1, 1_000)]).expect_err("their time was over");
-        check(true, &[claim(1), claim_until(1, 2_000), hold(1, 1_000)]).expect("they were let in again");
+        check(false, &[hold(1, 0)]).expect("a sale without a queue needs no admission");
+        check(true, &[claim(1), hold(1, 999)]).expect("an admitted user may hold seats");
+        check(true, &[hold(1, 999), claim(1)]).expect_err("a hold before admission must fail");
+        check(true, &[claim(2), hold(1, 999)]).expect_err("another user's admission must not count");
+        check(true, &[claim(1), hold(1, 1_000)]).expect_err("an expired admission must not count");
+        check(true, &[claim(1), claim_until(1, 2_000), hold(1, 1_000)]).expect("a readmitted user may hold seats");
     }
 }

@@ -7,7 +7,7 @@ use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
 use vestibule_raft::wal::{EntryBody, LogPosition};
 
-/// See the module's documentation.
+/// Checks that all nodes apply the same entry at each index and reach the same state.
 #[derive(Default)]
 pub struct Agreement {
     entries: BTreeMap<(GroupId, u64), (NodeId, LogPosition, EntryBody)>,
@@ -64,10 +64,10 @@ mod tests {
     #[test]
     fn different_entries_at_one_index_are_noticed() {
         let mut checker = Agreement::default();
-        checker.observe(&applied(1, position(1, 5), b"a")).expect("the first");
-        checker.observe(&applied(2, position(1, 5), b"a")).expect("the same");
-        checker.observe(&applied(3, position(2, 5), b"a")).expect_err("of another term");
-        checker.observe(&applied(3, position(1, 5), b"b")).expect_err("with another body");
+        checker.observe(&applied(1, position(1, 5), b"a")).expect("the first entry at an index is valid");
+        checker.observe(&applied(2, position(1, 5), b"a")).expect("an identical entry is valid");
+        checker.observe(&applied(3, position(2, 5), b"a")).expect_err("the terms must match");
+        checker.observe(&applied(3, position(1, 5), b"b")).expect_err("the entry bodies must match");
     }
 
     #[test]
@@ -77,8 +77,8 @@ mod tests {
             Look { digests, ..Look::default() }
         };
         let mut checker = Agreement::default();
-        checker.observe(&state(1, 7)).expect("the first");
-        checker.observe(&state(2, 7)).expect("the same");
-        checker.observe(&state(3, 8)).expect_err("another");
+        checker.observe(&state(1, 7)).expect("the first state at an index is valid");
+        checker.observe(&state(2, 7)).expect("an identical state is valid");
+        checker.observe(&state(3, 8)).expect_err("the states must match");
     }
 }

@@ -11,7 +11,7 @@ use vestibule_raft::types::NodeId;
 /// A replica is audited each time it has applied this many entries.
 const EVERY: usize = 25;
 
-/// See the module's documentation.
+/// Checks that every replica passes its own audit.
 #[derive(Default)]
 pub struct Audits {
     since: BTreeMap<(NodeId, GroupId), (u64, usize)>,
@@ -60,14 +60,14 @@ mod tests {
         let wrong = StubReplica { audit: Err("one seat too many".to_owned()), ..StubReplica::default() };
         let good = Look { replicas: stage.replicas(&[1, 2]), ..stage.tick(1) };
         let mut checker = Audits::default();
-        checker.observe(&good).expect("they come out");
-        checker.finish(&good).expect("they come out");
+        checker.observe(&good).expect("a consistent replica passes its audit");
+        checker.finish(&good).expect("a consistent replica passes its audit");
         let mut bad = good;
         bad.replicas.insert((2, stage.group()), std::rc::Rc::new(wrong));
-        checker.finish(&bad).expect_err("the end is looked at");
+        checker.finish(&bad).expect_err("the final audit must detect the error");
         let noticed = (0..EVERY).any(|_| checker.observe(&bad).is_err());
-        assert!(!noticed, "only node 1 has applied anything");
+        assert!(!noticed, "only nodes that applied entries are audited");
         bad.applied.iter_mut().for_each(|entry| entry.node = 2);
-        checker.observe(&bad).expect_err("a replica is looked at when it first applies something");
+        checker.observe(&bad).expect_err("a replica's first entry must trigger an audit");
     }
 }

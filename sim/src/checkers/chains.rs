@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use vestibule_engine::{EventRecord, GroupId, Sequence, ShowtimeId};
 use vestibule_raft::types::NodeId;
 
-/// See the module's documentation.
+/// Checks that events are numbered without gaps, chained by showtime and identical on all replicas and sinks.
 #[derive(Default, Clone)]
 pub struct Chains {
     /// The events of each group as they were first seen.
@@ -141,13 +141,13 @@ mod tests {
     #[test]
     fn gaps_and_broken_links_are_noticed() {
         let (_, look) = played();
-        Chains::default().observe(&look).expect("as it was");
+        Chains::default().observe(&look).expect("the unmodified history is valid");
         let mut gap = look.clone();
         gap.played[0].commands[0].events.remove(0);
-        Chains::default().observe(&gap).expect_err("an event is missing");
+        Chains::default().observe(&gap).expect_err("a missing event must fail");
         let mut broken = look;
         broken.played[0].commands[0].events[0].event = Event::QueueClosed;
-        Chains::default().observe(&broken).expect_err("the link is that of another event");
+        Chains::default().observe(&broken).expect_err("a link to the wrong event must fail");
     }
 
     #[test]
@@ -159,17 +159,17 @@ mod tests {
             Look { sent: vec![Sent { group, next, record }], ..Look::default() }
         };
         let mut early = Chains::default();
-        early.observe(&sent(&events[1])).expect("it may be ahead of who looks");
-        early.clone().finish(&Look::default()).expect_err("nothing has made it");
-        early.observe(&look).expect("now the log says so");
-        early.observe(&sent(&events[1])).expect("once more");
-        early.finish(&Look::default()).expect("as it was");
+        early.observe(&sent(&events[1])).expect("a delivery may precede the observed log");
+        early.clone().finish(&Look::default()).expect_err("a delivered event must be in the log");
+        early.observe(&look).expect("the log confirms the delivered event");
+        early.observe(&sent(&events[1])).expect("a duplicate delivery is allowed");
+        early.finish(&Look::default()).expect("every delivered event is in the log");
         let mut other = events[1].clone();
         other.event = Event::QueueClosed;
-        early.observe(&sent(&other)).expect_err("another event of that number");
+        early.observe(&sent(&other)).expect_err("two events must not share a number");
         let mut skipping = sent(&events[1]);
         skipping.sent[0].next -= 1;
-        early.observe(&skipping).expect_err("one was left out");
+        early.observe(&skipping).expect_err("a skipped event must fail");
     }
 
     #[test]
@@ -177,19 +177,19 @@ mod tests {
         let (stage, mut look) = played();
         look.replicas = stage.replicas(&[1]);
         let mut checker = Chains::default();
-        checker.observe(&look).expect("as it was");
-        checker.finish(&look).expect("as it was");
+        checker.observe(&look).expect("the unmodified history is valid");
+        checker.finish(&look).expect("the unmodified history is valid");
         let mut events: Vec<_> = look.played.iter().flat_map(|played| played.events().cloned()).collect();
         events[1].at.0 += 1;
         let puppet = |events| -> Rc<dyn super::super::replica::Replica> {
             Rc::new(StubReplica { events, ..StubReplica::default() })
         };
         look.replicas.insert((2, stage.group()), puppet(events.clone()));
-        Chains::default().observe(&look).expect_err("event 2 is of another time");
+        Chains::default().observe(&look).expect_err("a changed event time must fail");
         events.truncate(1);
         look.replicas.insert((2, stage.group()), puppet(events));
         let mut checker = Chains::default();
-        checker.observe(&look).expect("it may be behind");
-        checker.finish(&look).expect_err("but not at the end");
+        checker.observe(&look).expect("a replica may lag during the run");
+        checker.finish(&look).expect_err("a replica must catch up by the end");
     }
 }

@@ -4,7 +4,7 @@
 use super::{Checker, Look};
 use crate::visits::{Event, HttpAction, Said};
 
-/// See the module's documentation.
+/// Checks that gateways keep the HTTP contract whatever happens to the cluster.
 pub struct Contract;
 
 /// Whether this request may be refused with this status.
@@ -72,13 +72,13 @@ mod tests {
         let check = |action, said| Contract.observe(&visited(&[(None, action, said)]));
         let refused = |status, code: &str| Said::Refused(status, code.to_owned());
         let hold = || HttpAction::Hold(showtime, String::new());
-        check(hold(), refused(409, "seats_unavailable")).expect("somebody else has them");
-        check(hold(), Said::NotDone("503".to_owned())).expect("not now");
-        check(hold(), refused(404, "no_such_showtime")).expect_err("it is there");
-        check(HttpAction::SeeLine(showtime), refused(404, "no_such_showtime")).expect_err("it is there");
-        check(hold(), Said::Unfit("500 internal".to_owned())).expect_err("a mistake");
+        check(hold(), refused(409, "seats_unavailable")).expect("a seat conflict is allowed");
+        check(hold(), Said::NotDone("503".to_owned())).expect("a 503 response is allowed");
+        check(hold(), refused(404, "no_such_showtime")).expect_err("the showtime must be found");
+        check(HttpAction::SeeLine(showtime), refused(404, "no_such_showtime")).expect_err("the showtime must be found");
+        check(hold(), Said::Unfit("500 internal".to_owned())).expect_err("a 500 response must fail");
         let notice = |is_forged| HttpAction::Notify { reference: String::new(), is_forged };
-        check(notice(true), Said::Done).expect_err("it is forged");
-        check(notice(false), refused(400, "invalid_notice")).expect_err("it is not forged");
+        check(notice(true), Said::Done).expect_err("a forged webhook must be refused");
+        check(notice(false), refused(400, "invalid_notice")).expect_err("a genuine webhook must be accepted");
     }
 }

@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use vestibule_engine::{EventRecord, GroupId, Lane, OutboxMessageId, Outcome, Sequence, ShardCommand};
 
-/// See the module's documentation.
+/// Checks that every event reaches each subscribed receiver at least once.
 #[derive(Default, Clone)]
 pub struct Delivered {
     groups: BTreeMap<GroupId, Group>,
@@ -167,7 +167,7 @@ mod tests {
             let what = check_deliveries(change).expect_err(words);
             assert!(what.contains(words), "{what}");
         };
-        check_deliveries(|all| all.extend(all.clone())).expect("all may come twice");
+        check_deliveries(|all| all.extend(all.clone())).expect("a duplicate delivery is allowed");
         is_noticed("never reached", |all| _ = all.remove(0));
         is_noticed("overtaken", |all| all.swap(0, 1));
         is_noticed("redelivery differs", |all| all.push(Arrival { id: "another".to_owned(), ..all[0].clone() }));

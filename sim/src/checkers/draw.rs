@@ -30,12 +30,12 @@ pub(super) fn shuffled_index(index: u64, count: u64, seed: &Hash) -> u64 {
     let mut index = index;
     for round in 0..ROUNDS {
         let hash = sha256(&[seed, &[round]]);
-        let pivot = u64::from_le_bytes(hash[..8].try_into().expect("8 of 32 bytes")) % count;
+        let pivot = u64::from_le_bytes(hash[..8].try_into().expect("the slice is 8 bytes long")) % count;
         let flip = (pivot + count - index) % count;
         let position = index.max(flip);
-        let block = u32::try_from(position / 256).expect("lines of a simulation are short");
+        let block = u32::try_from(position / 256).expect("simulated queues are short");
         let source = sha256(&[seed, &[round], &block.to_le_bytes()]);
-        let byte = source[usize::try_from(position % 256 / 8).expect("at most 31")];
+        let byte = source[usize::try_from(position % 256 / 8).expect("the byte index is at most 31")];
         if byte >> (position % 8) & 1 == 1 {
             index = flip;
         }
@@ -119,7 +119,7 @@ impl QueueDraw {
     }
 }
 
-/// See the module's documentation.
+/// Checks that each draw and its receipts can be verified without the engine's code.
 #[derive(Default)]
 pub struct Draw {
     lines: BTreeMap<ShowtimeId, QueueDraw>,
@@ -252,7 +252,7 @@ fn check_proof(line: &QueueDraw, number: u64, proof: &Inclusion) -> Result<(), S
     if number > count {
         return Err(format!("ticket {number} was not in the draw"));
     }
-    let user = line.joined[usize::try_from(number - 1).expect("it is an entrant")];
+    let user = line.joined[usize::try_from(number - 1).expect("an entrant number fits in usize")];
     let is_right = proof.number == TicketNumber(number)
         && proof.leaf == leaf(number, user)
         && proof.merkle_root == merkle_root
@@ -341,18 +341,18 @@ mod tests {
             Event::DrawPublished(bundle) => Some(bundle),
             _ => None,
         });
-        change(found.expect("it was drawn"));
+        change(found.expect("the fixture has a draw"));
         Draw::default().observe(&look)
     }
 
     #[test]
     fn a_draw_that_was_tampered_with_is_noticed() {
-        check(|_| {}).expect("as it was");
-        check(|bundle| bundle.secret[0] ^= 1).expect_err("another secret");
-        check(|bundle| bundle.merkle_root[0] ^= 1).expect_err("another root");
-        check(|bundle| bundle.seed[0] ^= 1).expect_err("another seed");
-        check(|bundle| bundle.entrants -= 1).expect_err("one too few");
-        check(|bundle| bundle.rounds -= 1).expect_err("fewer rounds");
+        check(|_| {}).expect("the unmodified history is valid");
+        check(|bundle| bundle.secret[0] ^= 1).expect_err("a wrong secret must fail");
+        check(|bundle| bundle.merkle_root[0] ^= 1).expect_err("a wrong root must fail");
+        check(|bundle| bundle.seed[0] ^= 1).expect_err("a wrong seed must fail");
+        check(|bundle| bundle.entrants -= 1).expect_err("a wrong entrant count must fail");
+        check(|bundle| bundle.rounds -= 1).expect_err("too few rounds must fail");
     }
 
     /// Eleven users enter a draw, and two more join while it waits for public randomness.
@@ -385,15 +385,15 @@ mod tests {
             }
             Draw::default().observe(&look)
         };
-        check(|_| {}).expect("as it was");
-        check(|entrants| entrants.count -= 1).expect_err("one less");
-        check(|entrants| entrants.merkle_root[0] ^= 1).expect_err("another root");
+        check(|_| {}).expect("the unmodified history is valid");
+        check(|entrants| entrants.count -= 1).expect_err("a wrong entrant count must fail");
+        check(|entrants| entrants.merkle_root[0] ^= 1).expect_err("a wrong root must fail");
 
         let mut look = awaited();
         for reported in look.played.iter_mut().flat_map(|played| &mut played.commands) {
             reported.events.retain(|record| !matches!(record.event, Event::EntrantsFixed(_)));
         }
-        Draw::default().observe(&look).expect_err("they were not public before the randomness");
+        Draw::default().observe(&look).expect_err("entrants must be published before the randomness");
     }
 
     #[test]
@@ -408,42 +408,42 @@ mod tests {
             }
             looks.push(stage.run(ShardCommand::OpenQueue(OpenQueue { showtime })));
             let mut look = joined(looks);
-            Draw::default().observe(&look).expect("as it was");
+            Draw::default().observe(&look).expect("the unmodified history is valid");
             for reported in look.played.iter_mut().flat_map(|played| &mut played.commands) {
                 reported.events.retain(|record| !matches!(record.event, Event::DrawPublished(_)));
             }
             Draw::default().observe(&look)
         };
-        opened(Method::Fifo, None).expect("there is nothing to draw");
-        opened(Method::Draw, None).expect_err("it was to be drawn");
-        opened(Method::Fifo, Some(Method::Draw)).expect_err("it was to be drawn after all");
-        opened(Method::Draw, Some(Method::Fifo)).expect("it was not to be drawn any more");
+        opened(Method::Fifo, None).expect("a FIFO queue needs no draw");
+        opened(Method::Draw, None).expect_err("a draw queue must not open undrawn");
+        opened(Method::Fifo, Some(Method::Draw)).expect_err("a switch to a draw requires the draw");
+        opened(Method::Draw, Some(Method::Fifo)).expect("a switch to FIFO needs no draw");
     }
 
     #[test]
     fn a_receipt_that_does_not_verify_is_noticed() {
         let (stage, look) = drawn();
         let mut checker = Draw::default();
-        checker.observe(&look).expect("as it was");
+        checker.observe(&look).expect("the unmodified history is valid");
         let mut last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
-        checker.finish(&last).expect("all verify");
+        checker.finish(&last).expect("every receipt verifies");
         let line = &checker.lines[&stage.showtime()];
         let query = ShardQuery::Receipt { showtime: stage.showtime(), number: TicketNumber(5) };
-        let replica = stage.replicas(&[1]).remove(&(1, stage.group())).expect("node 1");
+        let replica = stage.replicas(&[1]).remove(&(1, stage.group())).expect("node 1 exists");
         let Ok(ShardAnswer::Receipt(Some(receipt))) = replica.ask(&query) else { unreachable!("it has one") };
-        check_receipt(line, 5, &receipt).expect("as it was");
-        check_receipt(line, 6, &receipt).expect_err("of another ticket");
+        check_receipt(line, 5, &receipt).expect("the unmodified receipt verifies");
+        check_receipt(line, 6, &receipt).expect_err("another ticket's receipt must fail");
         let mut wrong = receipt.clone();
         wrong.proof[1][0] ^= 1;
-        check_receipt(line, 5, &wrong).expect_err("another path");
+        check_receipt(line, 5, &wrong).expect_err("a wrong Merkle path must fail");
         let mut wrong = receipt;
         wrong.place += 1;
-        check_receipt(line, 5, &wrong).expect_err("another place");
+        check_receipt(line, 5, &wrong).expect_err("a wrong position must fail");
         last.replicas.insert(
             (1, stage.group()),
             Rc::new(StubReplica { answer: Some(ShardAnswer::Draw(None)), ..StubReplica::default() }),
         );
-        checker.finish(&last).expect_err("the draw is not published there");
+        checker.finish(&last).expect_err("the replica must publish the draw");
     }
     #[test]
     fn detects_wrong_draw_from_gateway() {
@@ -466,19 +466,19 @@ mod tests {
                 Said::Draw(bundle.commitment, Some(entrants), Some(Box::new(bundle.clone()))),
             )
         };
-        draw(&bundle).expect("as it was");
-        draw(&DrawBundle { rounds: 9, ..(*bundle).clone() }).expect_err("fewer rounds");
-        draw(&DrawBundle { commitment: [9; 32], ..(*bundle).clone() }).expect_err("another commitment");
+        draw(&bundle).expect("the unmodified draw verifies");
+        draw(&DrawBundle { rounds: 9, ..(*bundle).clone() }).expect_err("too few rounds must fail");
+        draw(&DrawBundle { commitment: [9; 32], ..(*bundle).clone() }).expect_err("a wrong commitment must fail");
         let receipt_of = |user, receipt: &Receipt| {
             let action = HttpAction::SeeReceipt(TicketId { showtime, number: TicketNumber(5) });
             let Receipt { number, subject_hash, leaf, proof, merkle_root, place } = receipt.clone();
             let proof = Inclusion { number, subject_hash, leaf, proof, merkle_root };
             shown(user, action, Said::Receipt(Box::new(proof), Some(place)))
         };
-        receipt_of(5, &receipt).expect("as it was");
-        receipt_of(6, &receipt).expect_err("to another buyer");
-        receipt_of(5, &Receipt { place: receipt.place + 1, ..(*receipt).clone() }).expect_err("another place");
-        receipt_of(5, &Receipt { subject_hash: [9; 32], ..(*receipt).clone() }).expect_err("another owner");
-        receipt_of(5, &Receipt { proof: Vec::new(), ..(*receipt).clone() }).expect_err("without a path");
+        receipt_of(5, &receipt).expect("the unmodified receipt verifies");
+        receipt_of(6, &receipt).expect_err("another buyer's receipt must fail");
+        receipt_of(5, &Receipt { place: receipt.place + 1, ..(*receipt).clone() }).expect_err("the place must match");
+        receipt_of(5, &Receipt { subject_hash: [9; 32], ..(*receipt).clone() }).expect_err("a wrong owner must fail");
+        receipt_of(5, &Receipt { proof: Vec::new(), ..(*receipt).clone() }).expect_err("a proof is required");
     }
 }

@@ -22,7 +22,7 @@ struct Undoing {
     is_alone: bool,
 }
 
-/// See the module's documentation.
+/// Checks that acknowledged data exists on all replicas at the end, or the log records how it ended.
 #[derive(Default)]
 pub struct Durability {
     holds: BTreeMap<HoldId, UserId>,
@@ -341,12 +341,12 @@ mod tests {
     fn a_lost_hold_is_noticed() {
         let mut stage = Stage::without_queue();
         let mut checker = Durability::default();
-        checker.observe(&joined([stage.open(), stage.hold(ANN, &[SeatId(4)])])).expect("as it was");
-        checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("it lives");
-        ends_with(&stage, &mut checker, ShardAnswer::Hold(HoldAnswer::Gone)).expect_err("nothing ended it");
-        checker.observe(&stage.tick(400_000)).expect("it expires");
-        ends_with(&stage, &mut checker, ShardAnswer::Hold(HoldAnswer::Gone)).expect("it expired");
-        ends_with(&stage, &mut checker, ShardAnswer::Hold(HoldAnswer::Unknown)).expect_err("it had been made");
+        checker.observe(&joined([stage.open(), stage.hold(ANN, &[SeatId(4)])])).expect("the history is valid");
+        checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("the hold is active");
+        ends_with(&stage, &mut checker, ShardAnswer::Hold(HoldAnswer::Gone)).expect_err("the hold must be active");
+        checker.observe(&stage.tick(400_000)).expect("a hold may expire");
+        ends_with(&stage, &mut checker, ShardAnswer::Hold(HoldAnswer::Gone)).expect("an expired hold may be gone");
+        ends_with(&stage, &mut checker, ShardAnswer::Hold(HoldAnswer::Unknown)).expect_err("the hold must be known");
     }
 
     #[test]
@@ -354,16 +354,16 @@ mod tests {
         let mut stage = Stage::without_queue();
         let mut checker = Durability::default();
         let looks = [stage.open(), stage.hold(ANN, &[SeatId(4)]), stage.place(ANN, 1)];
-        checker.observe(&joined(looks)).expect("as it was");
+        checker.observe(&joined(looks)).expect("the unmodified history is valid");
         let id = OrderId::new(stage.group(), 1);
-        let placed = stage.replicas(&[1])[&(1, stage.group())].ask(&ShardQuery::Order(id)).expect("it answers");
-        checker.observe(&stage.pay(1, 5, 2_500)).expect("as it was");
-        checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("all is there");
+        let placed = stage.replicas(&[1])[&(1, stage.group())].ask(&ShardQuery::Order(id)).expect("the query succeeds");
+        checker.observe(&stage.pay(1, 5, 2_500)).expect("the unmodified history is valid");
+        checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("the order is intact");
         let ShardAnswer::Order(Some(mut order)) = placed else { unreachable!("it was placed") };
-        checker.check_order(id, ANN, &ShardAnswer::Order(None)).expect_err("the order is lost");
-        checker.check_order(id, ANN, &ShardAnswer::Order(Some(order.clone()))).expect_err("it was completed");
+        checker.check_order(id, ANN, &ShardAnswer::Order(None)).expect_err("a lost order must fail");
+        checker.check_order(id, ANN, &ShardAnswer::Order(Some(order.clone()))).expect_err("the order must complete");
         order.state = OrderState::Completed;
-        checker.check_order(id, ANN, &ShardAnswer::Order(Some(order))).expect_err("the payment is lost");
+        checker.check_order(id, ANN, &ShardAnswer::Order(Some(order))).expect_err("a lost payment must fail");
     }
 
     #[test]
@@ -372,9 +372,9 @@ mod tests {
         let mut checker = Durability::default();
         let showtime = stage.showtime();
         let looks = [stage.open(), stage.run(ShardCommand::JoinQueue(JoinQueue { showtime, user: ANN }))];
-        checker.observe(&joined(looks)).expect("as it was");
-        checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("it is there");
-        ends_with(&stage, &mut checker, ShardAnswer::Ticket(None)).expect_err("it is lost");
+        checker.observe(&joined(looks)).expect("the unmodified history is valid");
+        checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("the ticket exists");
+        ends_with(&stage, &mut checker, ShardAnswer::Ticket(None)).expect_err("a lost ticket must fail");
     }
 
     #[test]
@@ -387,15 +387,15 @@ mod tests {
         let mut looks = vec![stage.open(), stage.fill_areas()];
         looks.extend((0..60).map(|seat| stage.hold(UserId(u128::from(seat) + 100), &[SeatId(seat)])));
         looks.push(stage.run(join));
-        checker.observe(&joined(looks)).expect("as it was");
+        checker.observe(&joined(looks)).expect("the unmodified history is valid");
         let blank = Look { replicas: stage.replicas(&[1]), ..Look::default() };
-        checker.finish(&blank).expect("she waits");
+        checker.finish(&blank).expect("the waitlist entry exists");
         checker.holds.clear();
-        ends_with(&stage, &mut checker, ShardAnswer::Waitlist(None)).expect_err("she is forgotten");
+        ends_with(&stage, &mut checker, ShardAnswer::Waitlist(None)).expect_err("a lost waitlist entry must fail");
         let entry = OfferId::new(stage.group(), 1);
         let left = stage.run(ShardCommand::LeaveWaitlist(LeaveWaitlist { entry, user: ANN }));
-        checker.observe(&left).expect("as it was");
-        ends_with(&stage, &mut checker, ShardAnswer::Waitlist(None)).expect("she has gone");
+        checker.observe(&left).expect("the unmodified history is valid");
+        ends_with(&stage, &mut checker, ShardAnswer::Waitlist(None)).expect("the user left the waitlist");
     }
 
     #[test]
@@ -404,25 +404,25 @@ mod tests {
         let mut checker = Durability::default();
         let (showtime, seats, reason) = (stage.showtime(), vec![SeatId(4)], "camera".to_owned());
         let before = stage.open();
-        checker.observe(&before).expect("as it was");
+        checker.observe(&before).expect("the unmodified history is valid");
         let request = |stage: &Stage, query: &ShardQuery| {
-            stage.replicas(&[1])[&(1, stage.group())].ask(query).expect("it answers")
+            stage.replicas(&[1])[&(1, stage.group())].ask(query).expect("the query succeeds")
         };
         let free = request(&stage, &ShardQuery::Seats(showtime));
         let block = BlockSeats { showtime, seats: seats.clone(), reason, channel: None };
-        checker.observe(&stage.run(ShardCommand::BlockSeats(block))).expect("as it was");
-        checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("it is blocked");
-        ends_with(&stage, &mut checker, free.clone()).expect_err("nobody unblocked it");
+        checker.observe(&stage.run(ShardCommand::BlockSeats(block))).expect("the unmodified history is valid");
+        checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("the seat is blocked");
+        ends_with(&stage, &mut checker, free.clone()).expect_err("the seat must stay blocked");
         let mut unblocked = stage.run(ShardCommand::UnblockSeats(UnblockSeats { showtime, seats }));
         unblocked.happenings.truncate(1);
-        checker.observe(&unblocked).expect("nobody heard what came of it");
-        ends_with(&stage, &mut checker, free).expect("it may have been unblocked");
+        checker.observe(&unblocked).expect("an unblock may have an unknown outcome");
+        ends_with(&stage, &mut checker, free).expect("the seat may have been unblocked");
 
         let patch = SalePatch { rate_per_minute: Some(77), ..SalePatch::default() };
         let before = request(&stage, &ShardQuery::Showtime(showtime));
-        checker.observe(&stage.run(ShardCommand::UpdateSale(UpdateSale { showtime, patch }))).expect("as it was");
-        checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("it was changed");
-        ends_with(&stage, &mut checker, before).expect_err("the change is forgotten");
+        checker.observe(&stage.run(ShardCommand::UpdateSale(UpdateSale { showtime, patch }))).expect("the history is valid");
+        checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("the update is stored");
+        ends_with(&stage, &mut checker, before).expect_err("a lost sale update must fail");
     }
 
     #[test]
@@ -435,7 +435,7 @@ mod tests {
                 Rc::new(StubReplica { has_record: knows, ..StubReplica::default() });
             checker.finish(&Look { replicas: [((1, GroupId::DIRECTORY), puppet)].into(), ..Look::default() })
         };
-        end(true).expect("it is known");
-        end(false).expect_err("it is lost");
+        end(true).expect("the directory has the record");
+        end(false).expect_err("a lost directory record must fail");
     }
 }

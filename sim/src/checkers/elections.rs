@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use vestibule_engine::GroupId;
 use vestibule_raft::wal::LogPosition;
 
-/// See the module's documentation.
+/// Checks that a leader has every entry that was applied under earlier leaders.
 #[derive(Default)]
 pub struct Elections {
     /// The last entry that any node has applied.
@@ -87,9 +87,9 @@ mod tests {
         let mut checker = Elections::default();
         for look in [accepted(3, 1, 10), accepted(3, 2, 11), accepted(3, 1, 10), accepted(3, 2, 12), accepted(4, 1, 13)]
         {
-            checker.observe(&look).expect("one after the other");
+            checker.observe(&look).expect("a term may have successive leaders");
         }
-        checker.observe(&accepted(3, 2, 14)).expect_err("the leader of term 4 had taken over");
+        checker.observe(&accepted(3, 2, 14)).expect_err("a superseded leader must not commit entries");
     }
 
     #[test]
@@ -98,8 +98,8 @@ mod tests {
         let position = LogPosition { term: 3, node: 1, index: 10 };
         let applied = vec![AppliedEntry { node: 1, group: GROUP, position, body: EntryBody::Blank }];
         checker.observe(&Look { applied, ..Look::default() }).expect("an entry is applied");
-        checker.observe(&leading(1, 4, 10)).expect("it has the entry");
-        checker.observe(&leading(2, 5, 9)).expect_err("it does not");
-        checker.observe(&leading(2, 3, 9)).expect_err("it comes after node 1 in the same term, and does not");
+        checker.observe(&leading(1, 4, 10)).expect("the leader has the applied entry");
+        checker.observe(&leading(2, 5, 9)).expect_err("a leader must have every applied entry");
+        checker.observe(&leading(2, 3, 9)).expect_err("a later leader of the same term needs the entry too");
     }
 }

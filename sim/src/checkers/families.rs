@@ -11,7 +11,7 @@ use crate::player::Told;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{Denial, Event, EventRecord, HoldId, PeopleCommand, Refusal, ShardCommand, ShowtimeId, UserId};
 
-/// See the module's documentation.
+/// Checks that an account and its merged guests share one queue position and seat limit in a sale by invitation.
 #[derive(Default)]
 pub struct Families {
     limits: BTreeMap<ShowtimeId, u32>,
@@ -183,10 +183,10 @@ mod tests {
         let sale =
             |method| Stage::new(Sale { method, seats_per_hold_max: 1, seats_per_buyer_max: 1, ..Sale::default() });
         let hold = |stage: &mut Stage, user| stage.hold(UserId(user), &[SeatId(user as u32)]);
-        check(sale(Method::Fifo), false, 2, Stage::join).expect("they are two");
-        check(sale(Method::Fifo), false, 1, Stage::join).expect_err("they have one code");
-        check(sale(Method::Fifo), true, 2, Stage::join).expect_err("they are one, with two places");
-        check(sale(Method::Passthrough), false, 2, hold).expect("they are two");
-        check(sale(Method::Passthrough), true, 2, hold).expect_err("they are one, with two seats");
+        check(sale(Method::Fifo), false, 2, Stage::join).expect("two people with two codes may join");
+        check(sale(Method::Fifo), false, 1, Stage::join).expect_err("one code must not admit two people");
+        check(sale(Method::Fifo), true, 2, Stage::join).expect_err("merged users must not get two positions");
+        check(sale(Method::Passthrough), false, 2, hold).expect("two people have separate seat limits");
+        check(sale(Method::Passthrough), true, 2, hold).expect_err("merged users must share a seat limit");
     }
 }

@@ -7,7 +7,7 @@ use crate::player::Told;
 use std::collections::BTreeSet;
 use vestibule_engine::{DirectoryCommand, GroupId, Outcome, ShardCommand};
 
-/// See the module's documentation.
+/// Checks that a new group is assigned showtimes only once it has a leader and an agreed level.
 #[derive(Default)]
 pub struct Formed {
     /// The cluster's initial number of groups.
@@ -83,11 +83,11 @@ mod tests {
     #[test]
     fn detects_group_activated_before_it_is_formed() {
         let (mut stage, mut checker) = (Stage::without_queue(), Formed::default());
-        checker.observe(&counted(&mut stage, 2)).expect("the first groups are formed afterwards");
-        checker.observe(&counted(&mut stage, 3)).expect_err("the third has agreed on nothing");
+        checker.observe(&counted(&mut stage, 2)).expect("the initial groups may form later");
+        checker.observe(&counted(&mut stage, 3)).expect_err("an unformed group must not be counted");
         let mut raised = stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
         raised.played[0].group = GroupId(3);
         checker.observe(&raised).unwrap();
-        checker.observe(&counted(&mut stage, 3)).expect("now it has");
+        checker.observe(&counted(&mut stage, 3)).expect("a formed group may be counted");
     }
 }

@@ -75,7 +75,7 @@ struct Order {
     is_final: bool,
 }
 
-/// See the module's documentation.
+/// Checks that the seat inventory, recomputed from the log's events, stays consistent.
 #[derive(Default)]
 pub struct Inventory {
     venues: BTreeMap<ShowtimeId, Venue>,
@@ -490,35 +490,35 @@ mod tests {
     fn event<'a>(played: &'a mut [Played], kind: &str) -> &'a mut EventRecord {
         let commands = played.iter_mut().flat_map(|played| &mut played.commands);
         let mut events = commands.flat_map(|reported| &mut reported.events);
-        events.find(|record| record.event.kind() == kind).expect("it is part of the sale")
+        events.find(|record| record.event.kind() == kind).expect("the fixture emits this event")
     }
 
     #[test]
     fn detects_inconsistent_seat_events() {
-        check(|_| {}).expect("as it was");
+        check(|_| {}).expect("the unmodified history is valid");
         check(|played| {
             let Event::SeatsHeld { places, .. } = &mut event(&mut played[3..], "inventory.hold.created").event else {
                 unreachable!("that is its kind")
             };
             places.seats = vec![SeatId(4)].into();
         })
-        .expect_err("seat 4 is held twice");
-        check(|played| event(played, "inventory.seats.purchased").at.0 += 10_000_000).expect_err("paid too late");
+        .expect_err("holding seat 4 twice must fail");
+        check(|played| event(played, "inventory.seats.purchased").at.0 += 10_000_000).expect_err("payment is late");
         check(|played| {
             let mut again = event(played, "inventory.seats.purchased").clone();
             again.sequence += 1;
             played[5].commands[0].events.push(again);
         })
-        .expect_err("it completed twice");
+        .expect_err("completing an order twice must fail");
         check(|played| played[6].commands[0].ask = Ask::Shard(Box::new(ShardCommand::Tick)))
-            .expect_err("sold became free without a refund");
+            .expect_err("only a refund may free a sold seat");
         check(|played| {
             let hold = HoldId::new(GroupId(1), 2);
             played[7].commands[0].ask =
                 Ask::Shard(Box::new(ShardCommand::ReleaseHold(ReleaseHold { hold, user: ANN })));
         })
-        .expect_err("Ann released what was Bob's");
-        check(|played| played[3].at = Some(Timestamp(301_000))).expect_err("a hold outlived its time");
+        .expect_err("Ann must not release Bob's hold");
+        check(|played| played[3].at = Some(Timestamp(301_000))).expect_err("a hold must not outlive its deadline");
     }
 
     #[test]
@@ -548,12 +548,12 @@ mod tests {
             checker.finish(&last)
         };
         let (held, released) = ("inventory.hold.created", "inventory.seats.released");
-        check(held, 3).expect("as it was");
-        let full = check(held, 5).expect_err("there are 6 places, and Bob has 2");
+        check(held, 3).expect("the unmodified history is valid");
+        let full = check(held, 5).expect_err("5 places must not fit: Bob has 2 of 6");
         assert!(full.contains("places of area 1"), "{full}");
-        check("inventory.seats.purchased", 2).expect_err("it was for 3");
-        check(released, 4).expect_err("3 were sold");
-        let short = check(released, 2).expect_err("3 went back");
+        check("inventory.seats.purchased", 2).expect_err("a purchase must cover all 3 held places");
+        check(released, 4).expect_err("releasing 4 of 3 sold places must fail");
+        let short = check(released, 2).expect_err("releasing 2 of 3 refunded places must fail");
         assert!(short.contains("the area counts are"), "{short}");
     }
 
@@ -561,13 +561,13 @@ mod tests {
     fn detects_replica_seats_differing_from_log() {
         let (mut stage, look) = sale();
         let mut checker = Inventory::default();
-        checker.observe(&look).expect("as it was");
+        checker.observe(&look).expect("the unmodified history is valid");
         let mut last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
-        checker.finish(&last).expect("as it was");
+        checker.finish(&last).expect("the replica matches the log");
         // Change the replica without passing the events to the checker.
         stage.hold(ANN, &[SeatId(9)]);
-        checker.finish(&last).expect_err("seat 9 is held there");
+        checker.finish(&last).expect_err("a replica with an extra hold must fail");
         last.replicas.insert((2, stage.group()), Rc::new(StubReplica::default()));
-        checker.finish(&last).expect_err("it knows nothing");
+        checker.finish(&last).expect_err("an empty replica must fail");
     }
 }

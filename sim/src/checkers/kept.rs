@@ -11,7 +11,7 @@ use vestibule_engine::{
     ShardQuery, UserId,
 };
 
-/// See the module's documentation.
+/// Checks that holds, orders and payments acknowledged over HTTP are durable.
 #[derive(Default)]
 pub struct Kept {
     holds: BTreeMap<HoldId, (HoldSeen, Option<UserId>)>,
@@ -204,18 +204,18 @@ mod tests {
         let action = HttpAction::Hold(stage.showtime(), String::new());
         let reported = |user, hold: &HoldSeen| (Some(user), action.clone(), Said::Hold(hold.clone()));
         let mine = reported(ANN, &hold);
-        check(&stage, looks.clone(), std::slice::from_ref(&mine)).expect("as it is");
-        check(&stage, looks.clone(), &[reported(BOB, &hold)]).expect_err("another's");
-        check(&stage, looks.clone(), &[reported(ANN, &seen(&stage, 2))]).expect_err("it was never made");
+        check(&stage, looks.clone(), std::slice::from_ref(&mine)).expect("the hold matches the replica");
+        check(&stage, looks.clone(), &[reported(BOB, &hold)]).expect_err("the hold's owner must match");
+        check(&stage, looks.clone(), &[reported(ANN, &seen(&stage, 2))]).expect_err("the hold must exist");
         let more = HoldSeen { seats: vec![SeatId(4), SeatId(5)], ..hold.clone() };
-        check(&stage, looks.clone(), &[reported(ANN, &more)]).expect_err("it has one seat only");
-        check(&stage, looks.clone(), &[mine.clone(), reported(ANN, &more)]).expect_err("it changed");
+        check(&stage, looks.clone(), &[reported(ANN, &more)]).expect_err("the hold's seats must match");
+        check(&stage, looks.clone(), &[mine.clone(), reported(ANN, &more)]).expect_err("a hold must not change");
         let released = (Some(ANN), HttpAction::Release(hold.hold), Said::Done);
-        check(&stage, looks.clone(), &[mine.clone(), released.clone()]).expect_err("it was not released");
+        check(&stage, looks.clone(), &[mine.clone(), released.clone()]).expect_err("a released hold must be gone");
         looks.push(stage.run(ShardCommand::ReleaseHold(ReleaseHold { hold: hold.hold, user: ANN })));
-        check(&stage, looks.clone(), &[mine.clone(), released]).expect("now it is");
+        check(&stage, looks.clone(), &[mine.clone(), released]).expect("the log records the release");
         looks.pop();
-        check(&stage, looks, &[mine]).expect_err("it is gone, and nobody said how");
+        check(&stage, looks, &[mine]).expect_err("the log must record how a hold ended");
     }
 
     #[test]
@@ -231,18 +231,18 @@ mod tests {
             (Some(ANN), action, Said::Payment(PaymentId(payment), status, order.clone()))
         };
         let ok = reported(44, PaymentStatus::Succeeded, &paid);
-        check(&stage, looks.clone(), std::slice::from_ref(&ok)).expect("as it is");
-        check(&stage, looks.clone(), &[reported(45, PaymentStatus::Succeeded, &paid)]).expect_err("another payment");
-        check(&stage, looks.clone(), &[reported(44, PaymentStatus::Failed, &paid)]).expect_err("it succeeded");
+        check(&stage, looks.clone(), std::slice::from_ref(&ok)).expect("the payment matches the replica");
+        check(&stage, looks.clone(), &[reported(45, PaymentStatus::Succeeded, &paid)]).expect_err("payment ids differ");
+        check(&stage, looks.clone(), &[reported(44, PaymentStatus::Failed, &paid)]).expect_err("statuses differ");
         let other = OrderSeen { order: OrderId::new(stage.group(), 2), ..paid.clone() };
-        check(&stage, looks.clone(), &[reported(44, PaymentStatus::Succeeded, &other)]).expect_err("it is not there");
+        check(&stage, looks.clone(), &[reported(44, PaymentStatus::Succeeded, &other)]).expect_err("the order is lost");
         let canceled = OrderSeen { state: Seen::Canceled, ..paid };
         let cancel = (Some(ANN), HttpAction::Cancel(order), Said::Order(canceled));
-        check(&stage, looks.clone(), &[cancel]).expect("a late payment may have completed it");
+        check(&stage, looks.clone(), &[cancel]).expect("a late payment may complete a cancelled order");
         let refund = RefundOrder { order, seats: None, reason: "ill".to_owned() };
         let refunded = stage.run(ShardCommand::RefundOrder(refund));
-        check(&stage, looks.clone(), std::slice::from_ref(&ok)).expect_err("nobody said that it was refunded");
+        check(&stage, looks.clone(), std::slice::from_ref(&ok)).expect_err("the log must record the refund");
         looks.push(refunded);
-        check(&stage, looks, &[ok]).expect("it was refunded");
+        check(&stage, looks, &[ok]).expect("the log records the refund");
     }
 }

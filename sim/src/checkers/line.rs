@@ -332,7 +332,7 @@ impl QueueModel {
     }
 }
 
-/// See the module's documentation.
+/// Checks that queues keep their order, admission limits and ticket rules, according to the log's events.
 #[derive(Default)]
 pub struct Lines {
     /// The log time of each group. It never decreases, even if a new leader's timestamp is earlier.
@@ -596,57 +596,57 @@ pub(super) mod tests {
     }
 
     fn find<'a, 'b>(events: &'a mut [&'b mut EventRecord], kind: &str, nth: usize) -> &'a mut &'b mut EventRecord {
-        events.iter_mut().filter(|record| record.event.kind() == kind).nth(nth).expect("it is part of the line")
+        events.iter_mut().filter(|record| record.event.kind() == kind).nth(nth).expect("the fixture emits this event")
     }
 
     #[test]
     fn detects_invalid_queue_events() {
-        check(|_| {}).expect("as it was");
+        check(|_| {}).expect("the unmodified history is valid");
         check(|events| {
             let Event::QueueAdmitted { from, to, .. } = &mut find(events, "queue.admitted", 1).event else { return };
             (*from, *to) = (*from + 1, *to + 1);
         })
-        .expect_err("somebody was passed over");
+        .expect_err("skipping a buyer must fail");
         check(|events| {
             let Event::QueueAdmitted { to, .. } = &mut find(events, "queue.admitted", 1).event else { return };
             *to += 1;
         })
-        .expect_err("more than rate and room");
-        check(|events| find(events, "queue.admitted", 1).at = Timestamp(1)).expect_err("too early for the rate");
-        check(|events| find(events, "queue.unclaimed", 0).at.0 -= 1_000).expect_err("too early for the claim");
-        check(|events| find(events, "queue.expired", 0).at.0 -= 1_000).expect_err("too early for the session");
-        check(|events| find(events, "queue.claimed", 0).at.0 += 6_000).expect_err("claimed too late");
+        .expect_err("admitting beyond the limits must fail");
+        check(|events| find(events, "queue.admitted", 1).at = Timestamp(1)).expect_err("exceeding the rate must fail");
+        check(|events| find(events, "queue.unclaimed", 0).at.0 -= 1_000).expect_err("a claim must not expire early");
+        check(|events| find(events, "queue.expired", 0).at.0 -= 1_000).expect_err("a session must not expire early");
+        check(|events| find(events, "queue.claimed", 0).at.0 += 6_000).expect_err("a late claim must fail");
         check(|events| {
             let Event::QueueJoined { ticket, .. } = &mut find(events, "queue.joined", 3).event else { return };
             ticket.0 += 1;
         })
-        .expect_err("a number was left out");
-        check(|events| find(events, "queue.opened", 0).event = Event::QueueClosed).expect_err("it was closed");
+        .expect_err("a skipped ticket number must fail");
+        check(|events| find(events, "queue.opened", 0).event = Event::QueueClosed).expect_err("the queue is shut");
     }
 
     #[test]
     fn detects_hold_without_admission() {
         let (stage, look) = queue();
         let mut checker = Lines::default();
-        checker.observe(&look).expect("as it was");
+        checker.observe(&look).expect("the unmodified history is valid");
         let showtime = stage.showtime();
-        checker.check_shopper(showtime, UserId(9), None).expect_err("no ticket");
-        checker.check_shopper(showtime, UserId(9), Some(TicketNumber(9))).expect_err("it waits");
-        checker.check_shopper(showtime, UserId(9), Some(TicketNumber(1))).expect_err("another's");
+        checker.check_shopper(showtime, UserId(9), None).expect_err("shopping requires a ticket");
+        checker.check_shopper(showtime, UserId(9), Some(TicketNumber(9))).expect_err("a waiting ticket must not shop");
+        checker.check_shopper(showtime, UserId(9), Some(TicketNumber(1))).expect_err("another user's ticket must fail");
     }
 
     #[test]
     fn detects_replica_queue_differing_from_log() {
         let (mut stage, look) = queue();
         let mut checker = Lines::default();
-        checker.observe(&look).expect("as it was");
+        checker.observe(&look).expect("the unmodified history is valid");
         let mut last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
-        checker.finish(&last).expect("as it was");
+        checker.finish(&last).expect("the replica matches the log");
         let showtime = stage.showtime();
         stage.run(ShardCommand::JoinQueue(JoinQueue { showtime, user: UserId(99) }));
-        checker.finish(&last).expect_err("one more has joined there");
+        checker.finish(&last).expect_err("a replica with an extra ticket must fail");
         last.replicas.insert((1, stage.group()), Rc::new(StubReplica::default()));
-        checker.finish(&last).expect_err("it knows nothing");
+        checker.finish(&last).expect_err("an empty replica must fail");
     }
 
     /// Runs a sale under the newest rules, or under older rules presented to the checker as the newest.
@@ -678,8 +678,8 @@ pub(super) mod tests {
         let (claim_ttl, session_ttl) = (Millis(5_000), Millis(600_000));
         let admission = Admission { rate_per_minute: 6_000, active_max: 1, claim_ttl, session_ttl };
         let look = run_sale(true, admission, missed_call);
-        Lines::default().observe(&look).expect("as it was");
-        let lost = Lines::default().observe(&run_sale(false, admission, missed_call)).expect_err("another ticket");
+        Lines::default().observe(&look).expect("the unmodified history is valid");
+        let lost = Lines::default().observe(&run_sale(false, admission, missed_call)).expect_err("the ticket is lost");
         assert!(lost.contains("lost their queue position"), "{lost}");
 
         let mut overtaken = look;
@@ -688,9 +688,9 @@ pub(super) mod tests {
             due.chain(played.commands.iter_mut().flat_map(|reported| &mut reported.events))
         });
         let is_recall = |record: &&mut EventRecord| matches!(record.event, Event::QueueRecalled { .. });
-        let recall = { events }.find(is_recall).expect("the first is called again");
+        let recall = { events }.find(is_recall).expect("the first buyer is called again");
         recall.event = Event::QueueAdmitted { from: 3, to: 3, claim_by: Timestamp(99_000) };
-        let overtaken = Lines::default().observe(&overtaken).expect_err("the third was first");
+        let overtaken = Lines::default().observe(&overtaken).expect_err("the third buyer must not be overtaken");
         assert!(overtaken.contains("missed an earlier admission"), "{overtaken}");
     }
 }

@@ -164,7 +164,7 @@ type BuildFixed = std::hash::BuildHasherDefault<std::hash::DefaultHasher>;
 /// A call and its first reply, each with its history index.
 type RecordedCall = (Arc<Call>, usize, Option<(Reply, usize)>);
 
-/// See the module's documentation.
+/// Checks that the calls on each seat and hold are linearizable.
 #[derive(Default)]
 pub struct Linearizable {
     /// The time of each history entry.
@@ -571,18 +571,18 @@ mod tests {
         let (one, other) = (HoldId(1), HoldId(2));
         let take = |hold, called, returned| operation(Effect::Take(hold), called, returned);
         let free = |hold, called, returned| operation(Effect::Free(hold), called, returned);
-        explain(&[take(one, 0, 1), take(other, 2, 3)]).expect_err("the first was not over");
-        explain(&[take(one, 0, 1), free(one, 2, 3), take(other, 4, 5)]).expect("it was released");
-        explain(&[take(one, 0, 1), free(one, 4, 5), take(other, 2, 3)]).expect_err("it was released too late");
-        explain(&[take(one, 0, 1), free(one, 2, 5), take(other, 3, 4)]).expect("it was released meanwhile");
-        explain(&[take(one, 0, 1), free(one, 2, usize::MAX), take(other, 8, 9)]).expect("it may take effect later");
-        explain(&[take(one, 0, 1), free(one, 7, usize::MAX), take(other, 3, 4)]).expect_err("it was not called yet");
+        explain(&[take(one, 0, 1), take(other, 2, 3)]).expect_err("overlapping holds must fail");
+        explain(&[take(one, 0, 1), free(one, 2, 3), take(other, 4, 5)]).expect("a released seat may be held");
+        explain(&[take(one, 0, 1), free(one, 4, 5), take(other, 2, 3)]).expect_err("the release must come first");
+        explain(&[take(one, 0, 1), free(one, 2, 5), take(other, 3, 4)]).expect("a release may be concurrent");
+        explain(&[take(one, 0, 1), free(one, 2, usize::MAX), take(other, 8, 9)]).expect("a release may apply late");
+        explain(&[take(one, 0, 1), free(one, 7, usize::MAX), take(other, 3, 4)]).expect_err("the release is too late");
         let lost = Operation { is_optional: true, ..free(one, 2, 3) };
         explain(&[take(one, 0, 1), lost, operation(Effect::See(one), 4, 5), take(other, 6, 7)])
-            .expect_err("what had returned before it was seen held cannot free it later");
+            .expect_err("a release that returned before the seat was seen held must not free it later");
         let seen = operation(Effect::SeeTaken, 2, 3);
-        explain(&[seen]).expect_err("nobody had it");
-        explain(&[take(one, 0, 4), seen]).expect("somebody was about to have it");
+        explain(&[seen]).expect_err("a seat seen as held needs a hold");
+        explain(&[take(one, 0, 4), seen]).expect("a concurrent hold explains the read");
     }
 
     #[test]
@@ -593,7 +593,7 @@ mod tests {
             operation(Effect::Block, 3, 7),
             operation(Effect::SeeTaken, 8, 9),
         ];
-        explain(&operations).expect("blocked, freed, blocked again");
+        explain(&operations).expect("a seat may be blocked, freed and blocked again");
     }
 
     #[test]
@@ -602,7 +602,7 @@ mod tests {
             (0..40).map(|hold| Operation { is_optional: false, ..operation(Effect::Take(HoldId(hold)), 0, 99) });
         let frees = (0..40).map(|hold| operation(Effect::Free(HoldId(hold)), 0, usize::MAX));
         let never = operation(Effect::See(HoldId(77)), 0, 99);
-        let error = explain(&takes.chain(frees).chain([never]).collect::<Vec<_>>()).expect_err("there is no order");
+        let error = explain(&takes.chain(frees).chain([never]).collect::<Vec<_>>()).expect_err("no valid order exists");
         assert!(error.contains("gave up"), "{error}");
     }
 
@@ -611,24 +611,24 @@ mod tests {
         let refused = |called| operation(Effect::SeeTaken, called, called + 1);
         let one = operation(Effect::Take(HoldId(1)), 6, 7);
         let explain = |operations: &[Operation], strangers: &[usize]| search(operations, strangers, 1_000);
-        explain(&[refused(2)], &[]).expect_err("nobody had it");
-        explain(&[refused(2)], &[1]).expect("unknown hold, then refused");
-        explain(&[refused(2)], &[4]).expect_err("they came later");
-        explain(&[refused(2), refused(4), one], &[1]).expect("they may have given it up");
+        explain(&[refused(2)], &[]).expect_err("a refusal requires a hold");
+        explain(&[refused(2)], &[1]).expect("an unknown hold explains a refusal");
+        explain(&[refused(2)], &[4]).expect_err("a later hold must not explain a refusal");
+        explain(&[refused(2), refused(4), one], &[1]).expect("an unknown hold may have been released");
         let free = operation(Effect::Free(HoldId(1)), 8, 9);
-        explain(&[refused(2), one, free, refused(10)], &[1]).expect_err("they come once");
-        explain(&[refused(2), one, free, refused(10)], &[1, 3]).expect("one each");
-        explain(&[one, operation(Effect::Take(HoldId(2)), 8, 9)], &[1]).expect_err("a stranger frees nothing");
+        explain(&[refused(2), one, free, refused(10)], &[1]).expect_err("an unknown hold must apply only once");
+        explain(&[refused(2), one, free, refused(10)], &[1, 3]).expect("each refusal has its own unknown hold");
+        explain(&[one, operation(Effect::Take(HoldId(2)), 8, 9)], &[1]).expect_err("an unknown hold frees no seat");
     }
 
     #[test]
     fn free_seat_is_sold_only_by_late_payment() {
         let (take, free) = (operation(Effect::Take(HoldId(1)), 0, 1), operation(Effect::Free(HoldId(1)), 2, 3));
         let sold = |effect| operation(effect, 4, 5);
-        explain(&[take, free, sold(Effect::Sell(HoldId(1)))]).expect_err("it had been released");
-        explain(&[take, free, sold(Effect::SellLate(HoldId(1)))]).expect("it was still free");
+        explain(&[take, free, sold(Effect::Sell(HoldId(1)))]).expect_err("a released hold must not be sold");
+        explain(&[take, free, sold(Effect::SellLate(HoldId(1)))]).expect("a free seat may be sold late");
         let other = operation(Effect::Take(HoldId(2)), 3, 3);
-        explain(&[take, free, other, sold(Effect::SellLate(HoldId(1)))]).expect_err("it was another's");
+        explain(&[take, free, other, sold(Effect::SellLate(HoldId(1)))]).expect_err("a retaken seat must not be sold");
     }
 
     fn check(looks: Vec<Look>) -> Result<(), String> {
@@ -648,8 +648,8 @@ mod tests {
         let released = stage.run(ShardCommand::ReleaseHold(ReleaseHold { hold, user: ANN }));
         let second = stage.hold(BOB, &[SeatId(4)]);
         let all = vec![opened.clone(), first.clone(), refused, released, second.clone()];
-        check(all).expect("as it was");
-        check(vec![opened, first, second]).expect_err("nobody had released it");
+        check(all).expect("the unmodified history is valid");
+        check(vec![opened, first, second]).expect_err("a second hold requires a release");
     }
 
     /// Ann holds seat 4 for 120 s. Then Bob is refused, but no client knows of her hold.
@@ -664,9 +664,9 @@ mod tests {
 
     #[test]
     fn unobserved_hold_explains_refusal() {
-        refused(|_| {}).expect("as it was");
-        refused(Vec::clear).expect_err("nobody had asked for it");
-        refused(|happenings| drop(happenings.pop())).expect("it was asked for, and nobody heard what came of it");
+        refused(|_| {}).expect("the known hold explains the refusal");
+        refused(Vec::clear).expect_err("a refusal requires a hold");
+        refused(|happenings| drop(happenings.pop())).expect("a hold with an unknown outcome explains the refusal");
     }
 
     #[test]
@@ -678,6 +678,6 @@ mod tests {
             let request = Ask::Shard(Box::new(ShardCommand::JoinWaitlist(request)));
             *happenings = vec![Happening::Called(Arc::new(Call { ask: request, ..(**call).clone() }))];
         };
-        refused(waiting).expect("she may have been offered it");
+        refused(waiting).expect("a waitlist offer may explain the refusal");
     }
 }

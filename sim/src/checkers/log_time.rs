@@ -5,7 +5,7 @@ use super::{Checker, Look};
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};
 use std::time::Duration;
 
-/// See the module's documentation.
+/// Checks that log time is never far ahead of true time.
 pub struct LogTime;
 
 impl Checker for LogTime {
@@ -42,10 +42,10 @@ mod tests {
         stage.set_time(latest);
         let mut look = stage.create();
         look.at = Duration::ZERO;
-        LogTime.observe(&look).expect("as far as clocks may be off");
+        LogTime.observe(&look).expect("log time may lead by the allowed clock skew");
         stage.set_time(latest + 1);
         let mut look = stage.tick(latest + 1);
         look.at = Duration::ZERO;
-        LogTime.observe(&look).expect_err("it is later than that");
+        LogTime.observe(&look).expect_err("log time must stay within the allowed clock skew");
     }
 }

@@ -14,7 +14,7 @@ struct Known {
     before: Option<LogPosition>,
 }
 
-/// See the module's documentation.
+/// Checks that the nodes' logs satisfy Raft's log matching and leader completeness properties.
 #[derive(Default)]
 pub struct Logs {
     known: BTreeMap<(GroupId, LogPosition), Known>,
@@ -141,12 +141,12 @@ mod tests {
     fn logs_that_do_not_match_are_noticed() {
         let log = || vec![entry(1, 0, b"a"), entry(1, 1, b"b"), entry(2, 2, b"c")];
         let mut checker = Logs::default();
-        checker.observe(&with_log(1, None, log())).expect("the first");
-        checker.observe(&with_log(2, None, log())).expect("the same");
-        checker.observe(&with_log(3, None, vec![entry(1, 0, b"a"), entry(2, 1, b"x")])).expect("of another term");
-        checker.observe(&with_log(3, None, vec![entry(1, 0, b"?")])).expect_err("another entry of the same term");
+        checker.observe(&with_log(1, None, log())).expect("the first log is valid");
+        checker.observe(&with_log(2, None, log())).expect("an identical log is valid");
+        checker.observe(&with_log(3, None, vec![entry(1, 0, b"a"), entry(2, 1, b"x")])).expect("terms may diverge");
+        checker.observe(&with_log(3, None, vec![entry(1, 0, b"?")])).expect_err("entries of one term must match");
         let other_before = vec![entry(1, 0, b"a"), entry(2, 1, b"x"), entry(2, 2, b"c")];
-        checker.observe(&with_log(3, None, other_before)).expect_err("the same entry after another one");
+        checker.observe(&with_log(3, None, other_before)).expect_err("preceding entries must match");
     }
 
     #[test]
@@ -154,11 +154,11 @@ mod tests {
         let (position, body) = entry(1, 1, b"b");
         let applied = vec![AppliedEntry { node: 1, group: GROUP, position, body }];
         let mut checker = Logs::default();
-        checker.observe(&Look { applied, ..Look::default() }).expect("applied");
+        checker.observe(&Look { applied, ..Look::default() }).expect("an entry is applied");
         let whole = vec![entry(1, 0, b"a"), entry(1, 1, b"b"), entry(2, 2, b"")];
-        checker.observe(&with_log(2, Some(2), whole)).expect("it has it");
+        checker.observe(&with_log(2, Some(2), whole)).expect("the leader has the applied entry");
         let replaced = vec![entry(1, 0, b"a"), entry(2, 1, b"x"), entry(3, 2, b"")];
-        checker.observe(&with_log(3, Some(3), replaced)).expect_err("it has another one there");
-        checker.observe(&with_log(3, Some(4), vec![entry(1, 0, b"a")])).expect_err("it has nothing there");
+        checker.observe(&with_log(3, Some(3), replaced)).expect_err("a leader must not replace an applied entry");
+        checker.observe(&with_log(3, Some(4), vec![entry(1, 0, b"a")])).expect_err("a leader must have the entry");
     }
 }

@@ -35,7 +35,7 @@ struct Order {
     accounts: BTreeMap<Currency, Account>,
 }
 
-/// See the module's documentation.
+/// Checks that payments, refunds and the prices of sold seats always balance.
 #[derive(Default)]
 pub struct MoneyAtRest {
     venues: BTreeMap<ShowtimeId, (Arc<SeatMap>, Vec<Money>)>,
@@ -289,14 +289,14 @@ mod tests {
     #[test]
     fn detects_unbalanced_accounts() {
         let (_, look) = sale(0);
-        MoneyAtRest::default().observe(&look).expect("as it was");
+        MoneyAtRest::default().observe(&look).expect("the unmodified history is valid");
         let kinds = ["payments.succeeded", "payments.refund.due", "orders.completed"];
         for kind in kinds {
             let (_, mut look) = sale(0);
             let commands = look.played.iter_mut().flat_map(|played| &mut played.commands);
             let reported =
                 { commands }.find(|reported| reported.events.iter().any(|record| record.event.kind() == kind));
-            reported.expect("it is part of the sale").events.retain(|record| record.event.kind() != kind);
+            reported.expect("the fixture emits this event").events.retain(|record| record.event.kind() != kind);
             MoneyAtRest::default().observe(&look).expect_err(kind);
         }
         for kind in ["payments.succeeded", "orders.completed"] {
@@ -304,7 +304,7 @@ mod tests {
             let commands = look.played.iter_mut().flat_map(|played| &mut played.commands);
             let reported =
                 { commands }.find(|reported| reported.events.iter().any(|record| record.event.kind() == kind));
-            let reported = reported.expect("it is part of the sale");
+            let reported = reported.expect("the fixture emits this event");
             reported.events.extend(reported.events.clone());
             MoneyAtRest::default().observe(&look).expect_err(kind);
         }
@@ -333,58 +333,58 @@ mod tests {
             MoneyAtRest::default().observe(&look)
         };
         let (seat, places) = (4, 5);
-        check(seat, 2_500).expect("a seat of the floor");
-        check(places, 2 * 2_700).expect("two places of the gallery");
-        let wrong = check(seat, 2_700).expect_err("the price of the gallery");
+        check(seat, 2_500).expect("a floor seat costs the floor price");
+        check(places, 2 * 2_700).expect("two gallery places cost twice the gallery price");
+        let wrong = check(seat, 2_700).expect_err("a floor seat at the gallery price must fail");
         assert!(wrong.contains("costs 2700, but its seat prices total 2500"), "{wrong}");
-        check(places, 2 * 2_500).expect_err("the price of the floor");
+        check(places, 2 * 2_500).expect_err("gallery places at the floor price must fail");
     }
 
     #[test]
     fn a_refund_that_bounces_is_due_again() {
         let (mut stage, look) = sale(0);
         let mut checker = MoneyAtRest::default();
-        checker.observe(&look).expect("as it was");
+        checker.observe(&look).expect("the unmodified history is valid");
         let (order, refund, outcome) = (OrderId::new(stage.group(), 1), PaymentId(4), PaymentOutcome::Failed);
         let amount = Money { amount: 5_007, ..super::super::stage::PRICE };
         let request = RecordRefund { order, refund, outcome, amount };
-        checker.observe(&stage.run(ShardCommand::RecordRefund(request.clone()))).expect("it is due again");
+        checker.observe(&stage.run(ShardCommand::RecordRefund(request.clone()))).expect("a refund may be due again");
         let last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
-        checker.finish(&last).expect_err("it is still due");
+        checker.finish(&last).expect_err("no refund may be due at the end");
         let request = RecordRefund { refund: PaymentId(5), outcome: PaymentOutcome::Succeeded, ..request };
-        checker.observe(&stage.run(ShardCommand::RecordRefund(request))).expect("it went back again");
+        checker.observe(&stage.run(ShardCommand::RecordRefund(request))).expect("the retried refund succeeds");
         let last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
-        checker.finish(&last).expect("nothing is due");
+        checker.finish(&last).expect("no refund is due");
     }
 
     #[test]
     fn detects_refund_still_due_at_end() {
         let (stage, look) = sale(7);
         let mut checker = MoneyAtRest::default();
-        checker.observe(&look).expect("it is due");
+        checker.observe(&look).expect("a refund may be due during the run");
         let last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
-        checker.finish(&last).expect_err("it is still due");
+        checker.finish(&last).expect_err("no refund may be due at the end");
     }
 
     #[test]
     fn detects_replica_accounts_differing_from_log() {
         let (mut stage, look) = sale(0);
         let mut checker = MoneyAtRest::default();
-        checker.observe(&look).expect("as it was");
+        checker.observe(&look).expect("the unmodified history is valid");
         let last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
-        checker.finish(&last).expect("as it was");
+        checker.finish(&last).expect("the replica matches the log");
         stage.pay(1, 9, 5);
-        checker.finish(&last).expect_err("the replica has taken more");
+        checker.finish(&last).expect_err("a replica with an extra payment must fail");
         let (stage, mut look) = sale(0);
         for reported in look.played.iter_mut().flat_map(|played| &mut played.commands) {
             reported.events.retain(|record| record.event.kind() != "payments.refunded");
         }
         let mut checker = MoneyAtRest::default();
-        checker.observe(&look).expect("it is still due");
+        checker.observe(&look).expect("a refund may be due during the run");
         let mut last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
-        checker.finish(&last).expect_err("the replica has given it back");
+        checker.finish(&last).expect_err("a replica with an extra refund must fail");
         let lost = StubReplica { answer: Some(ShardAnswer::Order(None)), ..StubReplica::default() };
         last.replicas.insert((1, stage.group()), Rc::new(lost));
-        checker.finish(&last).expect_err("the order is lost");
+        checker.finish(&last).expect_err("a lost order must fail");
     }
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
 
-/// See the module's documentation.
+/// Checks that a running node's terms, commit points and applied indexes never decrease, and votes never regress.
 #[derive(Default)]
 pub struct Monotony {
     seen: BTreeMap<(NodeId, GroupId), Seen>,
@@ -89,31 +89,31 @@ mod tests {
     fn a_step_back_is_noticed_unless_the_node_was_restarted() {
         let mut checker = Monotony::default();
         for step in [look(1, 1, 1), look(1, 2, 5), look(2, 2, 3)] {
-            checker.observe(&step).expect("forward, or another life");
+            checker.observe(&step).expect("advancing or restarting is allowed");
         }
-        checker.observe(&look(2, 1, 3)).expect_err("the term went back");
-        checker.observe(&look(2, 2, 4)).expect("forward");
-        checker.observe(&seen(2, 2, 4, 3, None)).expect_err("the applied index went back");
+        checker.observe(&look(2, 1, 3)).expect_err("the term must not decrease");
+        checker.observe(&look(2, 2, 4)).expect("advancing is allowed");
+        checker.observe(&seen(2, 2, 4, 3, None)).expect_err("the applied index must not decrease");
         let mut checker = Monotony::default();
-        checker.observe(&seen(1, 1, 5, 5, None)).expect("the first");
-        checker.observe(&seen(1, 1, 4, 5, None)).expect_err("the commit point went back");
+        checker.observe(&seen(1, 1, 5, 5, None)).expect("the first observation is valid");
+        checker.observe(&seen(1, 1, 4, 5, None)).expect_err("the commit point must not decrease");
     }
 
     #[test]
     fn vote_may_regress_after_detected_frame_loss() {
         let vote = |term, forgot| {
             let mut look = seen(1, term, 0, 0, Some(Ballot { term, node: 1, committed: false }));
-            look.nodes.get_mut(&1).expect("it is there").forgot = forgot;
+            look.nodes.get_mut(&1).expect("node 1 exists").forgot = forgot;
             look
         };
         let mut checker = Monotony::default();
-        checker.observe(&vote(3, 0)).expect("the first");
+        checker.observe(&vote(3, 0)).expect("the first vote is valid");
         let later = |mut look: Look| {
-            look.nodes.get_mut(&1).expect("it is there").life = 2;
+            look.nodes.get_mut(&1).expect("node 1 exists").life = 2;
             look
         };
-        checker.observe(&later(vote(2, 1))).expect("it knew");
-        checker.observe(&later(vote(1, 1))).expect_err("it did not");
+        checker.observe(&later(vote(2, 1))).expect("the vote survives a restart");
+        checker.observe(&later(vote(1, 1))).expect_err("a vote must not regress after a restart");
     }
 
     #[test]
@@ -121,10 +121,10 @@ mod tests {
         let vote = |life, term, node, committed| seen(life, term, 0, 0, Some(Ballot { term, node, committed }));
         let mut checker = Monotony::default();
         for step in [vote(1, 1, 1, false), vote(1, 1, 1, true), vote(2, 1, 2, false), vote(3, 2, 1, false)] {
-            checker.observe(&step).expect("forward");
+            checker.observe(&step).expect("votes may advance");
         }
-        checker.observe(&vote(4, 1, 2, false)).expect_err("the node had voted in term 2");
-        checker.observe(&vote(4, 2, 1, false)).expect("as it was");
-        checker.observe(&seen(4, 2, 0, 0, None)).expect_err("it is as if the node had never voted");
+        checker.observe(&vote(4, 1, 2, false)).expect_err("a vote must not go back from term 2");
+        checker.observe(&vote(4, 2, 1, false)).expect("an unchanged vote is valid");
+        checker.observe(&seen(4, 2, 0, 0, None)).expect_err("a forgotten vote must fail");
     }
 }

@@ -16,7 +16,7 @@ struct KeyUsage {
     all: Vec<(HttpAction, Said)>,
 }
 
-/// See the module's documentation.
+/// Checks that each idempotency key has one outcome.
 #[derive(Default)]
 pub struct OneAnswer {
     /// The requests under each key of each buyer.
@@ -138,14 +138,14 @@ mod tests {
 
     #[test]
     fn a_second_answer_under_one_key_is_noticed() {
-        check(&[(1, "k", "A", held(1)), (1, "k", "A", held(1))]).expect("the same again");
-        check(&[(1, "k", "A", held(1)), (1, "k", "A", held(2))]).expect_err("another hold");
-        check(&[(1, "k", "A", held(1)), (2, "k", "A", held(2))]).expect("another buyer's key");
-        check(&[(1, "k", "A", held(1)), (1, "l", "A", held(2))]).expect("another key");
-        check(&[(1, "k", "A", refused(409)), (1, "k", "A", held(1))]).expect_err("it had been refused");
-        check(&[(1, "k", "A", held(1)), (1, "k", "A", refused(409))]).expect_err("it had been done");
-        check(&[(1, "k", "A", held(1)), (1, "k", "A", refused(401))]).expect("the token ran out");
-        check(&[(1, "k", "A", Said::Unknown(String::new())), (1, "k", "A", held(1))]).expect("now it is known");
+        check(&[(1, "k", "A", held(1)), (1, "k", "A", held(1))]).expect("a retry may repeat the response");
+        check(&[(1, "k", "A", held(1)), (1, "k", "A", held(2))]).expect_err("a retry must return the same hold");
+        check(&[(1, "k", "A", held(1)), (2, "k", "A", held(2))]).expect("keys are scoped to a buyer");
+        check(&[(1, "k", "A", held(1)), (1, "l", "A", held(2))]).expect("keys are independent");
+        check(&[(1, "k", "A", refused(409)), (1, "k", "A", held(1))]).expect_err("a refusal must be final");
+        check(&[(1, "k", "A", held(1)), (1, "k", "A", refused(409))]).expect_err("a success must be final");
+        check(&[(1, "k", "A", held(1)), (1, "k", "A", refused(401))]).expect("a retry's token may expire");
+        check(&[(1, "k", "A", Said::Unknown(String::new())), (1, "k", "A", held(1))]).expect("a retry may succeed");
     }
 
     /// Whether a request first sent at `since` may get a different response at `at`, given five minutes of retention
@@ -158,7 +158,7 @@ mod tests {
             ..OneAnswer::default()
         };
         let action = HttpAction::Hold(SHOWTIME, String::new());
-        checker.record_response(UserId(1), "k", &action, &held(1), (since, since)).expect("it is the first");
+        checker.record_response(UserId(1), "k", &action, &held(1), (since, since)).expect("the response is the first");
         checker.record_response(UserId(1), "k", &action, &held(2), (at, at)).is_ok()
     }
 
@@ -168,13 +168,13 @@ mod tests {
         let soonest = 7 + 5 * 60 - 60 - LOG_TIME_AHEAD_MAX.as_secs();
         assert!(!may_be_evicted(7, soonest - 1));
         assert!(may_be_evicted(7, soonest + 1));
-        check(&[(1, "k", "A", held(1)), (1, "k", "A", held(2))]).expect_err("nothing says how long is remembered");
+        check(&[(1, "k", "A", held(1)), (1, "k", "A", held(2))]).expect_err("keys must not expire by default");
     }
 
     #[test]
     fn detects_key_accepted_for_two_requests() {
-        check(&[(1, "k", "A", held(1)), (1, "k", "B", refused(422)), (1, "k", "A", held(1))]).expect("it was refused");
-        check(&[(1, "k", "A", held(1)), (1, "k", "B", held(2))]).expect_err("both were done");
-        check(&[(1, "k", "A", held(1)), (1, "k", "B", held(1))]).expect_err("something else was asked");
+        check(&[(1, "k", "A", held(1)), (1, "k", "B", refused(422)), (1, "k", "A", held(1))]).expect("key reuse is refused");
+        check(&[(1, "k", "A", held(1)), (1, "k", "B", held(2))]).expect_err("one key must not serve two requests");
+        check(&[(1, "k", "A", held(1)), (1, "k", "B", held(1))]).expect_err("a different request must be refused");
     }
 }

@@ -28,7 +28,7 @@ struct Claim {
     refunded_from: Option<Duration>,
 }
 
-/// See the module's documentation.
+/// Checks that no HTTP response grants a seat that belongs to another buyer.
 #[derive(Default)]
 pub struct OneHolder {
     claims: BTreeMap<HoldId, Claim>,
@@ -203,18 +203,18 @@ mod tests {
 
     #[test]
     fn a_seat_that_is_held_twice_is_noticed() {
-        check(&[held(1, 1, 0), held(2, 2, TTL)]).expect("the first had expired");
-        check(&[held(1, 1, 0), held(2, 2, TTL - 1)]).expect_err("the first lived");
+        check(&[held(1, 1, 0), held(2, 2, TTL)]).expect("the first hold has expired");
+        check(&[held(1, 1, 0), held(2, 2, TTL - 1)]).expect_err("overlapping holds must fail");
         let release = asked(HttpAction::Release(HoldId::new(GROUP, 1)));
-        check(&[held(1, 1, 0), release.clone(), held(2, 2, 1)]).expect("it may have been released");
-        check(&[held(1, 1, 0), held(2, 2, 1), release]).expect_err("it was released too late");
+        check(&[held(1, 1, 0), release.clone(), held(2, 2, 1)]).expect("the hold may be released");
+        check(&[held(1, 1, 0), held(2, 2, 1), release]).expect_err("the release must come first");
     }
 
     #[test]
     fn detects_hold_on_sold_seat() {
         let (order, refund) = (asked(HttpAction::Order(HoldId::new(GROUP, 1))), asked(HttpAction::Refund(ORDER)));
-        check(&[held(1, 1, 0), order.clone(), held(2, 2, TTL * 9)]).expect("the order may be over");
-        check(&[held(1, 1, 0), order.clone(), paid(), held(2, 2, TTL * 9)]).expect_err("it was sold");
-        check(&[held(1, 1, 0), order, paid(), refund, held(2, 2, TTL * 9)]).expect("it may have been given back");
+        check(&[held(1, 1, 0), order.clone(), held(2, 2, TTL * 9)]).expect("the order may have ended");
+        check(&[held(1, 1, 0), order.clone(), paid(), held(2, 2, TTL * 9)]).expect_err("a sold seat must stay sold");
+        check(&[held(1, 1, 0), order, paid(), refund, held(2, 2, TTL * 9)]).expect("a refund may free the seat");
     }
 }

@@ -64,10 +64,10 @@ mod tests {
     #[test]
     fn detects_expiry_during_outage() {
         let check = |level, at| check_end(level, Timestamp(10_000), Timestamp(at));
-        check(3, 10_000).expect("in time");
-        check(3, 14_999).expect("another leader was elected meanwhile");
-        check(3, 9_999).expect_err("too early");
-        check(3, 15_000).expect_err("nobody could use it");
-        check(2, 15_000).expect("outages cost time by the old rules");
+        check(3, 10_000).expect("expiry at the deadline is allowed");
+        check(3, 14_999).expect("expiry just after an election is allowed");
+        check(3, 9_999).expect_err("expiry before the deadline must fail");
+        check(3, 15_000).expect_err("an outage must not cause an expiry");
+        check(2, 15_000).expect("level 2 allows expiry during an outage");
     }
 }

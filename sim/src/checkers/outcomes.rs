@@ -36,7 +36,7 @@ struct First {
     number: u64,
 }
 
-/// See the module's documentation.
+/// Checks that each request id has one outcome and is applied at most once while it is retained.
 #[derive(Default)]
 pub struct Outcomes {
     first: BTreeMap<(GroupId, RequestId), First>,
@@ -197,21 +197,21 @@ mod tests {
         let first = stage.hold(UserId(7), &[SeatId(4)]);
         let again = stage.repeat();
         let mut checker = Outcomes::default();
-        checker.observe(&first).expect("the first");
-        checker.observe(&again).expect("told again");
+        checker.observe(&first).expect("the first outcome is valid");
+        checker.observe(&again).expect("a retry may repeat the outcome");
         let mut done_again = again.clone();
         done_again.played[0].commands[0].reply.replayed = false;
-        checker.observe(&done_again).expect_err("it was done again");
+        checker.observe(&done_again).expect_err("applying a request twice must fail");
         let mut other = again.clone();
         other.played[0].commands[0].reply.result = Ok(Outcome::Done);
-        checker.observe(&other).expect_err("another outcome");
+        checker.observe(&other).expect_err("a second, different outcome must fail");
         let mut release = again;
         let hold = vestibule_engine::HoldId::new(stage.group(), 1);
         let mut record = first.played[0].commands[0].events[0].clone();
         record.event = Event::HoldReleased { hold, places: vestibule_engine::Places::default() };
         release.played[0].commands[0].events.push(record);
-        checker.observe(&release).expect_err("it did something");
-        Outcomes::default().observe(&stage.repeat()).expect_err("it was never asked before");
+        checker.observe(&release).expect_err("a retry must have no effect");
+        Outcomes::default().observe(&stage.repeat()).expect_err("a repeat requires an earlier request");
     }
 
     #[test]
@@ -229,11 +229,11 @@ mod tests {
             let mut checker = Outcomes::default();
             looks.iter().try_for_each(|look| checker.observe(look))
         };
-        check(&[&limits, &first, &anew]).expect("its time was over, and the client may hear both");
-        check(&[&first, &anew]).expect_err("nothing was to be forgotten");
+        check(&[&limits, &first, &anew]).expect("an evicted request may be applied again");
+        check(&[&first, &anew]).expect_err("eviction requires retention limits");
         let mut early = anew;
         early.played[0].at = Some(Timestamp(span.0));
-        check(&[&limits, &first, &early]).expect_err("a moment too early");
+        check(&[&limits, &first, &early]).expect_err("early eviction must fail");
     }
 
     #[test]
@@ -243,14 +243,14 @@ mod tests {
         let look = stage.hold(UserId(7), &[SeatId(4)]);
         let mut checker = Outcomes::default();
         let mut received = Look { happenings: look.happenings.clone(), ..Look::default() };
-        checker.observe(&received).expect("the first");
-        checker.observe(&received).expect("the same again");
+        checker.observe(&received).expect("the first outcome is valid");
+        checker.observe(&received).expect("a retry may repeat the outcome");
         for happening in &mut received.happenings {
             if let Happening::Answered { answer: Answer::Reply(reply, _), .. } = happening {
                 reply.result = Ok(Outcome::Done);
             }
         }
-        checker.observe(&received).expect_err("another outcome");
+        checker.observe(&received).expect_err("a second, different outcome must fail");
     }
     #[test]
     fn detects_applied_request_reported_as_not_done() {
@@ -273,12 +273,12 @@ mod tests {
             });
             looks.try_for_each(|look| checker.observe(&look))
         };
-        check([Some(vec![called(1)]), None, Some(vec![])]).expect("nobody was told anything");
-        check([Some(vec![called(1), refused(1)]), None, None]).expect_err("it was done afterwards");
-        check([Some(vec![called(1)]), None, Some(vec![refused(1)])]).expect_err("it had been done");
+        check([Some(vec![called(1)]), None, Some(vec![])]).expect("an unanswered request may be applied");
+        check([Some(vec![called(1), refused(1)]), None, None]).expect_err("a rejected call must not apply later");
+        check([Some(vec![called(1)]), None, Some(vec![refused(1)])]).expect_err("an applied call must not be rejected");
         let again = || vec![called(1), refused(1), called(2)];
-        check([Some(again()), None, Some(vec![])]).expect("it was asked again");
-        check([Some(again()), None, Some(vec![refused(2)])]).expect_err("that was not done either");
-        check([None, Some(vec![]), Some(vec![])]).expect("nobody asked for it");
+        check([Some(again()), None, Some(vec![])]).expect("a retried request may be applied");
+        check([Some(again()), None, Some(vec![refused(2)])]).expect_err("a rejected retry must not be applied");
+        check([None, Some(vec![]), Some(vec![])]).expect("a request without a recorded call is allowed");
     }
 }

@@ -5,7 +5,7 @@ use crate::history::{Answer, Ask, Happening};
 use std::collections::BTreeMap;
 use vestibule_engine::{HoldId, OrderId, Outcome, PlaceNamedOrder, ShardCommand, UserId};
 
-/// See the module's documentation.
+/// Checks that a buyer can change only their own holds and orders.
 #[derive(Default)]
 pub struct Owners {
     holds: BTreeMap<HoldId, UserId>,
@@ -90,7 +90,7 @@ mod tests {
             let mut owners = Owners { holds: [(hold, UserId(1))].into(), ..Owners::default() };
             owners.observe(&Look { happenings, ..Look::default() })
         };
-        release(1).expect("their own");
-        release(2).expect_err("another's");
+        release(1).expect("a buyer may release their own hold");
+        release(2).expect_err("releasing another buyer's hold must fail");
     }
 }

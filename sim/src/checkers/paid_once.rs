@@ -10,7 +10,7 @@ use vestibule_engine::{Event as Fact, GroupId, Money, OrderId, PaymentId, Paymen
 /// From this level on an order is charged by one payment at a time.
 const LEVEL: u32 = 2;
 
-/// See the module's documentation.
+/// Checks that no buyer is charged twice for one order.
 #[derive(Default)]
 pub struct PaidOnce {
     /// Groups at [`LEVEL`] or above.
@@ -99,8 +99,8 @@ mod tests {
     #[test]
     fn a_second_charge_is_noticed() {
         let (ok, no) = (PaymentOutcome::Succeeded, PaymentOutcome::Failed);
-        check(true, &[(1, no), (2, ok), (2, ok)]).expect("the bank declined one, and the other was asked for again");
-        check(true, &[(1, ok), (2, ok)]).expect_err("both took the money");
-        check(false, &[(1, ok), (2, ok)]).expect("nothing kept them apart yet");
+        check(true, &[(1, no), (2, ok), (2, ok)]).expect("a declined charge and a retry are not a double charge");
+        check(true, &[(1, ok), (2, ok)]).expect_err("a double charge must fail");
+        check(false, &[(1, ok), (2, ok)]).expect("level 1 allows a double charge");
     }
 }

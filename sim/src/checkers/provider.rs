@@ -14,7 +14,7 @@ use vestibule_engine::{
     RequestId, ShardAnswer, ShardCommand, ShardQuery,
 };
 
-/// See the module's documentation.
+/// Checks that the payment provider and the log agree on every charge and refund.
 #[derive(Default)]
 pub struct Provider {
     /// Charges, as the provider decided them.
@@ -341,11 +341,11 @@ mod tests {
         let (mut stage, begun) = ordered();
         let taken = charges(&[charged(&stage, 44)]);
         let declined = charges(&[Charged { outcome: PaymentOutcome::Failed, ..charged(&stage, 45) }]);
-        check(&stage, &[begun.clone(), declined.clone()]).expect("nothing was taken");
-        let error = check(&stage, &[begun.clone(), taken.clone()]).expect_err("nobody recorded it");
+        check(&stage, &[begun.clone(), declined.clone()]).expect("a declined charge needs no record");
+        let error = check(&stage, &[begun.clone(), taken.clone()]).expect_err("a charge must be recorded");
         assert!(error.contains("is missing from the log"), "{error}");
         let paid = by("gateway-1", stage.pay(1, 44, 2_500));
-        check(&stage, &[begun, taken, declined, paid]).expect("as it should be");
+        check(&stage, &[begun, taken, declined, paid]).expect("the charge matches the log");
     }
 
     #[test]
@@ -354,25 +354,25 @@ mod tests {
         let taken = charged(&stage, 44);
         let paid = by("gateway-1", stage.pay(1, 44, 2_500));
         let check = |charges: Look| check(&stage, &[begun.clone(), charges, paid.clone()]);
-        check(charges(&[taken])).expect("as it should be");
-        check(Look::default()).expect_err("nobody took it");
-        check(charges(&[Charged { outcome: PaymentOutcome::Failed, ..taken }])).expect_err("it was declined");
-        check(charges(&[Charged { order: OrderId::new(stage.group(), 2), ..taken }])).expect_err("another order");
-        check(charges(&[Charged { amount: Money { amount: 7, ..PRICE }, ..taken }])).expect_err("another sum");
+        check(charges(&[taken])).expect("the charge matches the log");
+        check(Look::default()).expect_err("a recorded payment requires a charge");
+        check(charges(&[Charged { outcome: PaymentOutcome::Failed, ..taken }])).expect_err("the charge was declined");
+        check(charges(&[Charged { order: OrderId::new(stage.group(), 2), ..taken }])).expect_err("the orders differ");
+        check(charges(&[Charged { amount: Money { amount: 7, ..PRICE }, ..taken }])).expect_err("the amounts differ");
         check(charges(&[taken, Charged { amount: Money { amount: 7, ..PRICE }, ..taken }]))
-            .expect_err("two sums under one id");
+            .expect_err("one id must not have two amounts");
         let mut twice = paid.clone();
         let events = &mut twice.played[0].commands[0].events;
         events.extend(events.clone());
-        super::Provider::default().observe(&joined([charges(&[taken]), twice])).expect_err("captured twice");
+        super::Provider::default().observe(&joined([charges(&[taken]), twice])).expect_err("the capture repeats");
     }
 
     #[test]
     fn rpc_client_payments_need_no_provider_charge() {
         let (mut stage, begun) = ordered();
         let paid = stage.pay(1, 44, 2_500);
-        check(&stage, &[begun.clone(), by("buyer-101", paid.clone())]).expect("no provider took part in it");
-        check(&stage, &[begun, by("gateway-1", paid)]).expect_err("the provider knows nothing of it");
+        check(&stage, &[begun.clone(), by("buyer-101", paid.clone())]).expect("a direct payment needs no charge");
+        check(&stage, &[begun, by("gateway-1", paid)]).expect_err("a gateway's payment requires a charge");
     }
 
     #[test]
@@ -382,14 +382,14 @@ mod tests {
         let received = told(&stage, 44, PaymentStatus::Succeeded);
         let noticed = by(PROVIDER, stage.pay(1, 44, 2_500));
         let all = [begun, taken, noticed];
-        check(&stage, &all).expect("nobody was told");
+        check(&stage, &all).expect("an unreported payment is valid");
         let told_too = |more: &[Look]| check(&stage, &[&all[..], more].concat());
-        let error = told_too(std::slice::from_ref(&received)).expect_err("only the notice says so");
+        let error = told_too(std::slice::from_ref(&received)).expect_err("a webhook alone must not confirm a payment");
         assert!(error.contains("no gateway has recorded"), "{error}");
-        told_too(&[told(&stage, 44, PaymentStatus::Failed)]).expect_err("it was taken");
-        told_too(&[told(&stage, 45, PaymentStatus::Succeeded)]).expect_err("the provider does not know it");
+        told_too(&[told(&stage, 44, PaymentStatus::Failed)]).expect_err("the charge succeeded");
+        told_too(&[told(&stage, 45, PaymentStatus::Succeeded)]).expect_err("a reported payment requires a charge");
         let again = by("gateway-1", stage.pay(1, 44, 2_500));
-        check(&stage, &[&all[..], &[received, again]].concat()).expect("the gateway recorded it after the notice");
+        check(&stage, &[&all[..], &[received, again]].concat()).expect("a gateway may record after the webhook");
     }
 
     #[test]
@@ -397,12 +397,12 @@ mod tests {
         let (mut stage, begun) = ordered();
         let mut looks = vec![begun, charges(&[charged(&stage, 44), charged(&stage, 45)])];
         looks.extend([44, 45].map(|payment| by("gateway-1", stage.pay(1, payment, 2_500))));
-        let error = check(&stage, &looks).expect_err("it was paid twice");
+        let error = check(&stage, &looks).expect_err("an unrefunded double payment must fail");
         assert!(error.contains("more than its price"), "{error}");
         looks.push(refund(&mut stage, 2_500));
-        check(&stage, &looks).expect("one of the two went back");
+        check(&stage, &looks).expect("the duplicate payment is refunded");
         looks.remove(3);
-        check(&stage, &looks).expect_err("the second is not in the log");
+        check(&stage, &looks).expect_err("the second charge must be in the log");
     }
 
     #[test]
@@ -412,12 +412,12 @@ mod tests {
         looks.extend([44, 45].map(|payment| by("gateway-1", stage.pay(1, payment, 2_500))));
         let recorded = record_refund(&mut stage, 2_500);
         let with = |more: &[Look]| check(&stage, &[&looks[..], more].concat());
-        with(std::slice::from_ref(&recorded)).expect_err("the provider gave nothing back");
+        with(std::slice::from_ref(&recorded)).expect_err("a recorded refund must exist at the provider");
         let gone = returned(&stage, 99, 2_500);
-        with(&[gone.clone(), recorded.clone()]).expect("as it should be");
-        with(&[returned(&stage, 99, 7), recorded.clone()]).expect_err("another sum");
-        with(&[gone.clone(), returned(&stage, 99, 7), recorded.clone()]).expect_err("two sums under one id");
-        let error = with(&[gone, returned(&stage, 98, 2_500), recorded]).expect_err("it went back twice");
+        with(&[gone.clone(), recorded.clone()]).expect("the refund matches the log");
+        with(&[returned(&stage, 99, 7), recorded.clone()]).expect_err("the amount must match");
+        with(&[gone.clone(), returned(&stage, 99, 7), recorded.clone()]).expect_err("one id must not have two amounts");
+        let error = with(&[gone, returned(&stage, 98, 2_500), recorded]).expect_err("a double refund must fail");
         assert!(error.contains("is missing from the log"), "{error}");
     }
 
@@ -427,7 +427,7 @@ mod tests {
         let mut looks = vec![begun, charges(&[charged(&stage, 44), charged(&stage, 45)])];
         looks.extend([44, 45].map(|payment| by("gateway-1", stage.pay(1, payment, 2_500))));
         looks.push(refund(&mut stage, 2_500));
-        let with = |more: Look| check(&stage, &[&looks[..], &[more]].concat()).expect_err("it is wrong");
+        let with = |more: Look| check(&stage, &[&looks[..], &[more]].concat()).expect_err("a mismatch must fail");
         assert!(with(returned(&stage, 99, 2_500)).contains("conflicts with the provider's earlier result"));
         assert!(with(returned(&stage, 98, 2_501)).contains("refunds exceed"));
         let mut bounce = returned(&stage, 99, 2_500);
@@ -444,8 +444,8 @@ mod tests {
             let sums = [((charged(&stage, 44).order, PRICE.currency), sum)].into();
             check(&stage, &[&looks[..], &[visited(&[(None, HttpAction::SeeLedger, Said::Ledger(sums))])]].concat())
         };
-        shows(2_500).expect("as it is");
-        shows(5_000).expect_err("it is booked twice");
+        shows(2_500).expect("the ledger matches the provider");
+        shows(5_000).expect_err("a double ledger entry must fail");
     }
 
     #[test]
@@ -455,10 +455,10 @@ mod tests {
         looks.push(by("gateway-1", stage.pay(1, 44, 2_500)));
         let mut last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
         let mut checker = Provider::default();
-        looks.iter().try_for_each(|look| checker.observe(look)).expect("as it was");
-        checker.finish(&last).expect("as it is");
+        looks.iter().try_for_each(|look| checker.observe(look)).expect("the unmodified history is valid");
+        checker.finish(&last).expect("the unmodified order is valid");
         let query = ShardQuery::Order(OrderId::new(stage.group(), 1));
-        let known = last.replicas[&(1, stage.group())].ask(&query).expect("it is there");
+        let known = last.replicas[&(1, stage.group())].ask(&query).expect("the order exists");
         let mut show = |change: fn(&mut vestibule_engine::OrderView)| {
             let ShardAnswer::Order(Some(mut order)) = known.clone() else { panic!("it is an order") };
             change(&mut order);
@@ -466,18 +466,18 @@ mod tests {
             last.replicas.insert((1, stage.group()), Rc::new(puppet));
             checker.finish(&last)
         };
-        show(|order| order.state = OrderState::Expired).expect_err("paid for and not bought");
-        show(|order| order.captured.amount = 0).expect_err("the money is not there");
-        show(|order| order.refunded.amount = 2_500).expect_err("bought, and given back");
-        show(|order| order.refunded.amount = 2_501).expect_err("more than was taken");
-        show(|_| {}).expect("as it is");
+        show(|order| order.state = OrderState::Expired).expect_err("a paid order must not be expired");
+        show(|order| order.captured.amount = 0).expect_err("the captured amount must match");
+        show(|order| order.refunded.amount = 2_500).expect_err("a completed order must not be fully refunded");
+        show(|order| order.refunded.amount = 2_501).expect_err("a refund must not exceed the charge");
+        show(|_| {}).expect("the unmodified order is valid");
         let lost = StubReplica { answer: Some(ShardAnswer::Order(None)), ..StubReplica::default() };
         last.replicas.insert((1, stage.group()), Rc::new(lost));
-        checker.finish(&last).expect_err("it is lost");
+        checker.finish(&last).expect_err("a lost order must fail");
         let (order, reason) = (OrderId::new(stage.group(), 1), String::new());
         looks.push(stage.run(ShardCommand::RefundOrder(RefundOrder { order, seats: None, reason })));
-        check(&stage, &looks).expect_err("it has to go back");
+        check(&stage, &looks).expect_err("the charge must be refunded");
         looks.push(refund(&mut stage, 2_500));
-        check(&stage, &looks).expect("it went back");
+        check(&stage, &looks).expect("the charge is refunded");
     }
 }

@@ -18,7 +18,7 @@ use vestibule_engine::{
 use vestibule_raft::types::Batch;
 use vestibule_raft::wal::{EntryBody, LogPosition};
 
-/// See the module's documentation.
+/// Checks that every read is as recent as its consistency level requires and matches a replay of the log.
 #[derive(Default)]
 pub struct Reads {
     /// For each group the latest index in any reply.
@@ -186,12 +186,12 @@ mod tests {
             Look { happenings, ..Look::default() }
         };
         let mut checker = Reads::default();
-        checker.observe(&stage.open()).expect("it was heard that entry 2 is there");
-        checker.observe(&read(Consistency::Linearizable, 2)).expect("as of then");
-        checker.observe(&read(Consistency::AppliedMin(0), 1)).expect("it may be behind");
-        checker.observe(&read(Consistency::Linearizable, 1)).expect_err("it must not be behind");
-        checker.observe(&read(Consistency::AppliedMin(1), 1)).expect("that was asked for");
-        checker.observe(&read(Consistency::AppliedMin(2), 1)).expect_err("more was asked for");
+        checker.observe(&stage.open()).expect("entry 2 is acknowledged");
+        checker.observe(&read(Consistency::Linearizable, 2)).expect("an up-to-date read is valid");
+        checker.observe(&read(Consistency::AppliedMin(0), 1)).expect("a relaxed read may be stale");
+        checker.observe(&read(Consistency::Linearizable, 1)).expect_err("a linearizable read must not be stale");
+        checker.observe(&read(Consistency::AppliedMin(1), 1)).expect("the read is at the requested position");
+        checker.observe(&read(Consistency::AppliedMin(2), 1)).expect_err("a read must reach the requested position");
     }
 
     #[test]
@@ -205,23 +205,23 @@ mod tests {
             position: LogPosition { term: 1, node: 1, index: 0 },
             body: EntryBody::Blank,
         };
-        checker.observe(&Look { applied: vec![blank], ..Look::default() }).expect("a leader's first entry");
+        checker.observe(&Look { applied: vec![blank], ..Look::default() }).expect("a leader's blank entry is valid");
         let opened = stage.open();
-        let index = opened.applied.last().expect("entries").position.index;
-        let before = stage.replicas(&[1])[&(1, stage.group())].ask(&query).expect("it answers");
-        checker.observe(&opened).expect("as it was");
-        checker.observe(&stage.hold(UserId(7), &[SeatId(4)])).expect("as it was");
+        let index = opened.applied.last().expect("opening a sale applies entries").position.index;
+        let before = stage.replicas(&[1])[&(1, stage.group())].ask(&query).expect("the query succeeds");
+        checker.observe(&opened).expect("the unmodified history is valid");
+        checker.observe(&stage.hold(UserId(7), &[SeatId(4)])).expect("the unmodified history is valid");
         let mut read = |index: u64| {
             let request = Ask::Read(query.clone(), Consistency::AppliedMin(0));
             let (at, by, group) = (Duration::ZERO, String::new(), GroupId(1));
             let call = Arc::new(Call { number: 99, by, group, request: RequestId(0), ask: request, at });
             let answer = Answer::Read(Box::new(before.clone()), Position { term: 1, index });
             let happenings = vec![Happening::Called(call.clone()), Happening::Answered { call, answer, at }];
-            checker.observe(&Look { happenings, ..Look::default() }).expect("nothing is compared yet");
+            checker.observe(&Look { happenings, ..Look::default() }).expect("reads are compared later");
             checker.finish(&Look::default())
         };
-        read(index).expect("it was so then");
-        read(index + 1).expect_err("a seat was held then");
+        read(index).expect("the read matches the log at its position");
+        read(index + 1).expect_err("a read that misses the hold must fail");
     }
     #[test]
     fn detects_wrong_directory_read() {
@@ -251,7 +251,7 @@ mod tests {
             checker.observe(&Look { applied: applied.clone(), happenings, ..Look::default() })?;
             checker.finish(&Look::default())
         };
-        read(&after).expect("it was so then");
-        read(&before).expect_err("there was an organisation then");
+        read(&after).expect("the read matches the log at its position");
+        read(&before).expect_err("a read that misses the organisation must fail");
     }
 }

@@ -12,7 +12,7 @@ use std::sync::Arc;
 use vestibule_cluster::Position;
 use vestibule_engine::{GroupId, Reply, RequestId};
 
-/// See the module's documentation.
+/// Checks that clients' replies and node states match a replay of the log.
 #[derive(Default)]
 pub struct Replay {
     groups: BTreeMap<GroupId, Replayed>,
@@ -149,7 +149,7 @@ mod tests {
     fn asked() -> (Replay, Look) {
         let mut stage = Stage::without_queue();
         let mut checker = Replay::default();
-        checker.observe(&stage.open()).expect("as it was");
+        checker.observe(&stage.open()).expect("the unmodified history is valid");
         (checker, stage.hold(UserId(7), &[SeatId(4)]))
     }
 
@@ -164,9 +164,9 @@ mod tests {
             }
             checker.observe(&look)
         };
-        change(|_, _| {}).expect("as it was");
-        change(|reply, _| reply.result = Err(Refusal::NoSuchShowtime)).expect_err("another reply");
-        change(|_, at| at.term = 9).expect_err("another term");
+        change(|_, _| {}).expect("the unmodified reply is valid");
+        change(|reply, _| reply.result = Err(Refusal::NoSuchShowtime)).expect_err("a changed reply must fail");
+        change(|_, at| at.term = 9).expect_err("a changed term must fail");
     }
 
     #[test]
@@ -177,7 +177,7 @@ mod tests {
                 at.index = 1;
             }
         }
-        checker.observe(&look).expect_err("the call before had ended at 1");
+        checker.observe(&look).expect_err("a call must be ordered after earlier replies");
     }
 
     #[test]
@@ -193,16 +193,16 @@ mod tests {
             checker.observe(&look)
         };
         let held = asked().1.played[0].position.index;
-        check(held - 1).expect("it was called after that, and stands behind it");
-        check(held).expect_err("it was seen before it was asked for");
+        check(held - 1).expect("a call may follow the observed position");
+        check(held).expect_err("a position must not be seen before its call");
     }
 
     #[test]
     fn detects_results_still_pending_at_end() {
         let (mut checker, mut look) = asked();
         look.played.clear();
-        checker.observe(&look).expect("the entry may be seen yet");
-        checker.finish(&look).expect_err("it never was");
+        checker.observe(&look).expect("a reply may precede the observed entry");
+        checker.finish(&look).expect_err("a reply's entry must be in the log by the end");
     }
 
     #[test]
@@ -213,16 +213,16 @@ mod tests {
         };
         let (mut checker, mut look) = asked();
         look.digests = state(&look, look.played[0].digest);
-        checker.observe(&look).expect("what the log gives");
+        checker.observe(&look).expect("the state matches the replay");
         let (mut checker, mut look) = asked();
         look.digests = state(&look, [0; 32]);
-        checker.observe(&look).expect_err("something else");
+        checker.observe(&look).expect_err("a state that differs from the replay must fail");
     }
 
     #[test]
     fn detects_failed_audit() {
         let (mut checker, mut look) = asked();
         look.played[0].audit = Err("one seat too many".to_owned());
-        checker.observe(&look).expect_err("the audit failed");
+        checker.observe(&look).expect_err("a failed audit must be reported");
     }
 }

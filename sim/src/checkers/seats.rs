@@ -13,7 +13,7 @@ use vestibule_engine::{
     ShowtimeId, Timestamp, UserId,
 };
 
-/// See the module's documentation.
+/// Checks that a seat has at most one owner at a time, according to clients' replies.
 #[derive(Default)]
 pub struct Seats {
     claims: BTreeMap<(ShowtimeId, SeatId), Vec<Claim>>,
@@ -244,8 +244,8 @@ mod tests {
 
     #[test]
     fn detects_two_holders_in_any_reply_order() {
-        check(vec![held(1, 1, 10, 0), held(2, 2, 11, 4_999)]).expect_err("the first hold lived");
-        check(vec![held(2, 2, 11, 4_999), held(1, 1, 10, 0)]).expect_err("the first hold lived");
+        check(vec![held(1, 1, 10, 0), held(2, 2, 11, 4_999)]).expect_err("overlapping holds must fail");
+        check(vec![held(2, 2, 11, 4_999), held(1, 1, 10, 0)]).expect_err("overlapping holds must fail");
         check(vec![held(1, 1, 10, 0), held(2, 2, 11, 5_000)]).expect("the first hold had expired");
     }
 
@@ -253,8 +253,8 @@ mod tests {
     fn possibly_released_seat_has_no_owner() {
         let release = |hold| called(ShardCommand::ReleaseHold(ReleaseHold { hold, user: UserId(1) }));
         let (own, other) = (HoldId::new(GROUP, 1), HoldId::new(GROUP, 9));
-        check(vec![held(1, 1, 10, 0), release(own), held(2, 2, 12, 100)]).expect("it may have been released");
-        check(vec![held(1, 1, 10, 0), release(other), held(2, 2, 12, 100)]).expect_err("another one was released");
+        check(vec![held(1, 1, 10, 0), release(own), held(2, 2, 12, 100)]).expect("the hold may be released");
+        check(vec![held(1, 1, 10, 0), release(other), held(2, 2, 12, 100)]).expect_err("the release must match");
     }
 
     /// Sells seat 4 to the user. `number` identifies both the hold and the order.
@@ -292,10 +292,10 @@ mod tests {
             let order = OrderId::new(GROUP, number);
             called(ShardCommand::RefundOrder(RefundOrder { order, seats: None, reason: String::new() }))
         };
-        check(vec![sold(1, 1, 10), held(2, 2, 12, 100)]).expect_err("it was sold");
-        check(vec![sold(1, 1, 10), refund(1), held(2, 2, 12, 100)]).expect("it may have been given back");
-        check(vec![refund(1), sold(1, 1, 10), held(2, 2, 12, 100)]).expect("the order of the replies does not matter");
-        check(vec![sold(1, 1, 10), refund(9), held(2, 2, 12, 100)]).expect_err("another order was given back");
+        check(vec![sold(1, 1, 10), held(2, 2, 12, 100)]).expect_err("a sold seat must stay sold");
+        check(vec![sold(1, 1, 10), refund(1), held(2, 2, 12, 100)]).expect("a refund may free the seat");
+        check(vec![refund(1), sold(1, 1, 10), held(2, 2, 12, 100)]).expect("reply order does not matter");
+        check(vec![sold(1, 1, 10), refund(9), held(2, 2, 12, 100)]).expect_err("the refund must match");
     }
 
     #[test]

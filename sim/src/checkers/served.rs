@@ -3,7 +3,7 @@
 use super::{Checker, Look};
 use crate::visits::{Event, Said};
 
-/// See the module's documentation.
+/// Checks that a gateway disconnects slow clients and sheds excess load in time, then serves other clients.
 pub struct Served;
 
 impl Checker for Served {
@@ -55,10 +55,10 @@ mod tests {
         let check = |endured: Endured| {
             Served.observe(&visited(&[(None, HttpAction::Offend(Offence::Rush), Said::Endured(endured))]))
         };
-        check(well.clone()).expect("as it should be");
-        check(Endured { borne: Some((secs(3), secs(2))), ..well.clone() }).expect_err("too long");
-        check(Endured { turned_away: (3, 4), ..well.clone() }).expect_err("no room");
-        check(Endured { served_after: None, ..well.clone() }).expect_err("not served");
-        check(Endured { served_after: Some(secs(3)), ..well }).expect_err("served too late");
+        check(well.clone()).expect("timely service is valid");
+        check(Endured { borne: Some((secs(3), secs(2))), ..well.clone() }).expect_err("a late disconnect must fail");
+        check(Endured { turned_away: (3, 4), ..well.clone() }).expect_err("shedding too little load must fail");
+        check(Endured { served_after: None, ..well.clone() }).expect_err("the gateway must serve again");
+        check(Endured { served_after: Some(secs(3)), ..well }).expect_err("late service must fail");
     }
 }

@@ -11,7 +11,7 @@ use vestibule_engine::{
     ShardQuery, UserId,
 };
 
-/// See the module's documentation.
+/// Checks that an acknowledged session is never lost or duplicated, and an ended session never returns.
 #[derive(Default)]
 pub struct Sessions {
     /// Each account's sessions according to the log, with the valid refresh token. The token is `None` once the session
@@ -139,13 +139,13 @@ mod tests {
         ]
         .map(|command| stage.run(ShardCommand::People(Box::new(command))));
         let check = |looks: &[&Look]| Sessions::default().observe(&joined(looks.iter().copied().cloned()));
-        check(&[&registered, &first, &retried, &reused]).expect("the old token has ended it");
-        check(&[&registered, &first, &reused, &again]).expect_err("it has returned");
+        check(&[&registered, &first, &retried, &reused]).expect("token reuse ends the session");
+        check(&[&registered, &first, &reused, &again]).expect_err("an ended session must not return");
         let mut granted = reused;
         granted.played[0].commands[0].reply = first.played[0].commands[0].reply.clone();
-        check(&[&registered, &first, &granted]).expect_err("one token has two successors");
+        check(&[&registered, &first, &granted]).expect_err("a token must not have two successors");
         let mut sessions = Sessions::default();
-        sessions.observe(&Look { played: Vec::new(), ..registered }).expect("the log may still come");
-        sessions.finish(&Look::default()).expect_err("it never came");
+        sessions.observe(&Look { played: Vec::new(), ..registered }).expect("the log may lag the reply");
+        sessions.finish(&Look::default()).expect_err("a session must be in the log by the end");
     }
 }

@@ -42,7 +42,7 @@ impl Stage {
         let mut player = Player::default();
         let position = LogPosition { term: 1, node: 1, index: 0 };
         let first = AppliedEntry { node: 1, group: GROUP, position, body: EntryBody::Blank };
-        player.play(&[first]).expect("it has nothing to decode");
+        player.play(&[first]).expect("a blank entry needs no decoding");
         Self { player, shard, sale, next: 1, at: 1, last: None }
     }
 
@@ -71,7 +71,7 @@ impl Stage {
 
     /// Retries the last command with the same request id.
     pub(super) fn repeat(&mut self) -> Look {
-        let envelope = self.last.clone().expect("something was asked");
+        let envelope = self.last.clone().expect("a command was sent earlier");
         self.apply(envelope)
     }
 
@@ -84,10 +84,10 @@ impl Stage {
         let position = LogPosition { term: 1, node: 1, index };
         let body = EntryBody::Batch(batch.bytes().clone());
         let applied = vec![AppliedEntry { node: 1, group: GROUP, position, body }];
-        let played = self.player.play(&applied).expect("it decodes");
+        let played = self.player.play(&applied).expect("the entry decodes");
         let reply = played[0].commands[0].reply.clone();
         let (ask, request) = (Ask::Shard(Box::new(envelope.command)), envelope.request.unwrap_or(RequestId(0)));
-        let number = usize::try_from(index).expect("tests are short");
+        let number = usize::try_from(index).expect("a test's log index fits in usize");
         let at = Duration::from_millis(self.at).saturating_sub(crate::clock::EPOCH);
         let call = Arc::new(Call { number, by: String::new(), group: GROUP, request, ask, at });
         let answer = Answer::Reply(reply, Position { term: 1, index });

@@ -15,7 +15,7 @@ use vestibule_engine::{ShardCommand, ShowtimeId, TicketId, UserId};
 /// An HTTP client, a gateway with its start count, and a showtime.
 type ViewerKey = (String, (usize, u64), ShowtimeId);
 
-/// See the module's documentation.
+/// Checks that the tickets and queue views that buyers see are consistent and never move back.
 #[derive(Default)]
 pub struct Tickets {
     owners: BTreeMap<TicketId, UserId>,
@@ -168,16 +168,16 @@ mod tests {
     #[test]
     fn a_ticket_that_changes_is_noticed() {
         let check = |visits: &[_]| Tickets::default().observe(&visited(visits));
-        check(&[seen(1, 1, None), seen(1, 1, Some(4)), seen(1, 1, None), seen(2, 2, Some(1))]).expect("as it may be");
-        check(&[seen(1, 1, Some(4)), seen(1, 1, Some(3))]).expect_err("the place changed");
-        check(&[seen(1, 1, None), seen(2, 1, None)]).expect_err("another's ticket");
-        check(&[seen(1, 1, Some(4)), seen(2, 2, Some(4))]).expect_err("another's place");
+        check(&[seen(1, 1, None), seen(1, 1, Some(4)), seen(1, 1, None), seen(2, 2, Some(1))]).expect("the tickets are valid");
+        check(&[seen(1, 1, Some(4)), seen(1, 1, Some(3))]).expect_err("a position must not change");
+        check(&[seen(1, 1, None), seen(2, 1, None)]).expect_err("a ticket must have one owner");
+        check(&[seen(1, 1, Some(4)), seen(2, 2, Some(4))]).expect_err("a position must be unique");
         let (user, action, said) = seen(1, 1, None);
         let Said::Ticket(mut other) = said else { unreachable!("it is a ticket") };
         other.number = 2;
-        check(&[(user, action.clone(), Said::Ticket(other.clone()))]).expect_err("another number");
+        check(&[(user, action.clone(), Said::Ticket(other.clone()))]).expect_err("the ticket number must match");
         (other.number, other.state) = (1, TicketState::Called);
-        check(&[(user, action, Said::Ticket(other))]).expect_err("called, but to no place");
+        check(&[(user, action, Said::Ticket(other))]).expect_err("a called ticket needs a position");
     }
 
     #[test]
@@ -191,9 +191,9 @@ mod tests {
             let ticket = TicketId { showtime: SHOWTIME, number: TicketNumber(number) };
             (Some(UserId(1)), HttpAction::Claim(ticket), Said::Admitted(Timestamp(9)))
         };
-        check(&[join(1), join(1), claim(1), join(3), seen(1, 1, None), claim(3)]).expect("as it may be");
-        check(&[join(3), join(1)]).expect_err("the earlier one came back");
-        check(&[join(1), join(3), claim(1)]).expect_err("let in with both");
+        check(&[join(1), join(1), claim(1), join(3), seen(1, 1, None), claim(3)]).expect("rejoining is allowed");
+        check(&[join(3), join(1)]).expect_err("an older ticket must not return");
+        check(&[join(1), join(3), claim(1)]).expect_err("an older ticket must not be admitted");
     }
 
     #[test]
@@ -208,11 +208,11 @@ mod tests {
             }
             Tickets::default().observe(&look)
         };
-        check(&[(1, 10, 2), (1, 10, 2), (1, 12, 3), (2, 11, 2)]).expect("as it may be");
-        check(&[(1, 10, 2), (1, 9, 2)]).expect_err("the same gateway went back");
-        check(&[(1, 10, 2), (2, 11, 1)]).expect_err("the cursor went back");
-        check(&[(1, 10, 2), (2, 9, 3)]).expect_err("the cursor went back");
-        check(&[(1, 10, 2), (2, 10, 3)]).expect_err("two cursors at once");
-        check(&[(1, 10, 10)]).expect_err("more than there are");
+        check(&[(1, 10, 2), (1, 10, 2), (1, 12, 3), (2, 11, 2)]).expect("monotonic views are valid");
+        check(&[(1, 10, 2), (1, 9, 2)]).expect_err("one gateway's views must be monotonic");
+        check(&[(1, 10, 2), (2, 11, 1)]).expect_err("the cursor must not move back");
+        check(&[(1, 10, 2), (2, 9, 3)]).expect_err("the cursor must not move back");
+        check(&[(1, 10, 2), (2, 10, 3)]).expect_err("one moment must have one cursor");
+        check(&[(1, 10, 10)]).expect_err("the cursor must not pass the last ticket");
     }
 }

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use vestibule_client::SeatState;
 use vestibule_engine::{Event as Fact, GroupId, SeatId, Sequence, ShowtimeId};
 
-/// See the module's documentation.
+/// Checks that a gateway's seat views match the log at the sequence number that they report.
 #[derive(Default)]
 pub struct Views {
     /// The states of every seat, with the events that set them.
@@ -138,14 +138,14 @@ mod tests {
             checker.finish(&Look::default())
         };
         use SeatState::{Available, Held, Sold};
-        see(last, &[Held, Available], None, None).expect("as it is");
-        see(last, &[Held, Available], Some([1, 1, 0, 0]), None).expect("as it is, counted");
-        see(last - 1, &[Available, Available], None, Some(last - 1)).expect("as it was");
-        see(last, &[Available, Available], None, None).expect_err("it is held");
-        see(last - 1, &[Held, Available], None, None).expect_err("it was not held yet");
-        see(last, &[Held, Sold], None, None).expect_err("it was never sold");
-        see(last, &[Held, Available], Some([2, 0, 0, 0]), None).expect_err("counted wrong");
-        see(last + 1, &[Held, Available], None, None).expect_err("that event never happened");
-        see(last - 1, &[Available, Available], None, Some(last)).expect_err("back in time");
+        see(last, &[Held, Available], None, None).expect("the current view is valid");
+        see(last, &[Held, Available], Some([1, 1, 0, 0]), None).expect("the counts match the log");
+        see(last - 1, &[Available, Available], None, Some(last - 1)).expect("an older view is valid");
+        see(last, &[Available, Available], None, None).expect_err("a held seat must not show as free");
+        see(last - 1, &[Held, Available], None, None).expect_err("a hold must not show early");
+        see(last, &[Held, Sold], None, None).expect_err("an unsold seat must not show as sold");
+        see(last, &[Held, Available], Some([2, 0, 0, 0]), None).expect_err("wrong counts must fail");
+        see(last + 1, &[Held, Available], None, None).expect_err("an unknown sequence must fail");
+        see(last - 1, &[Available, Available], None, Some(last)).expect_err("a view must not go back");
     }
 }

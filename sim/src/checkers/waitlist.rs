@@ -62,7 +62,7 @@ fn count(places: &Places) -> u32 {
     places.seats.len() as u32 + places.areas.iter().map(|&(_, count)| count).sum::<u32>()
 }
 
-/// See the module's documentation.
+/// Checks that waitlist offers go to the oldest equivalent entry and match its request, and no entry is lost.
 #[derive(Default)]
 pub struct Waitlist {
     counters: BTreeMap<ShowtimeId, Counter>,
@@ -295,12 +295,12 @@ mod tests {
             let Event::WaitlistOffered { entry, user, .. } = event else { return };
             (*entry, *user) = (OfferId::new(entry.group(), 2), UserId(2));
         })
-        .expect_err("the first was passed over");
+        .expect_err("skipping the first entry must fail");
         check("waitlist.offered", |event| {
             let Event::WaitlistOffered { places, .. } = event else { return };
             places.seats = vec![places.seats[0]].into();
         })
-        .expect_err("two seats were asked for");
+        .expect_err("an offer must have both requested seats");
         check("waitlist.offered", |event| {
             let Event::WaitlistOffered { entry, user, .. } = event else { return };
             (*entry, *user) = (OfferId::new(entry.group(), 3), UserId(3));

@@ -188,7 +188,7 @@ mod tests {
         let mut teller = teller("node");
         assert_eq!(teller.format_line(line("node-1", "warn: no")).len(), 1);
         assert!(teller.format_line(line("node-1", "warn: no")).is_empty());
-        assert_eq!(teller.format_line(line("node-2", "warn: no")).len(), 1, "another host");
+        assert_eq!(teller.format_line(line("node-2", "warn: no")).len(), 1, "repeats are tracked per host");
         let reported = teller.format_line(line("node-1", "yes"));
         assert!(reported.len() == 2 && reported[0].contains("repeats: 1"), "{reported:?}");
     }

@@ -162,7 +162,7 @@ impl Folder {
                 ..Commit::default()
             });
         }
-        let commit = commits.last_mut().expect("there is one now");
+        let commit = commits.last_mut().expect("the list has at least one commit");
         (commit.first, commit.last) = (commit.first.min(seed), commit.last.max(seed));
         commit
     }
@@ -195,22 +195,22 @@ mod tests {
 
     #[test]
     fn sweep_resumes_after_kill_and_counts_across_commits() {
-        let path = tempfile::tempdir().expect("a folder");
+        let path = tempfile::tempdir().expect("a temporary directory can be created");
         let open = |commit| Folder::open(path.path(), 5, commit);
-        let mut folder = open("aaa").expect("it is new");
+        let mut folder = open("aaa").expect("a new folder opens");
         assert!(open("aaa").is_err_and(|error| error.to_string().contains("another sweep")));
         let seeds = [(); 3].map(|()| folder.take_seed());
         folder.record_pass(6, 1_000);
-        folder.save().expect("it can be written");
+        folder.save().expect("the folder can be saved");
         drop(folder);
-        let mut folder = open("bbb").expect("it is free");
+        let mut folder = open("bbb").expect("the folder is unlocked");
         assert_eq!((seeds, [(); 3].map(|()| folder.take_seed())), ([5, 6, 7], [5, 7, 8]));
         folder.record_pass(5, 1_000);
-        folder.save().expect("it can be written");
-        let page = || fs::read_to_string(path.path().join("index.html")).expect("a page");
+        folder.save().expect("the folder can be saved");
+        let page = || fs::read_to_string(path.path().join("index.html")).expect("the index page exists");
         assert!(page().contains("2 seeds have passed in a row since commit aaa"));
-        (7..12).for_each(|seed| folder.record_failure(seed, "<b>wrong", Some("so"), "").expect("it can be written"));
-        folder.save().expect("it can be written");
+        (7..12).for_each(|seed| folder.record_failure(seed, "<b>wrong", Some("so"), "").expect("the failure is saved"));
+        folder.save().expect("the folder can be saved");
         assert_eq!(folder.records.failures.len(), SAME_SIGNATURE_MAX);
         assert!(page().contains("0 seeds have passed in a row since commit bbb") && page().contains("5 failed"));
         assert!(!page().contains("<b>"));
@@ -218,8 +218,8 @@ mod tests {
 
     #[test]
     fn records_that_cannot_be_read_are_left_alone() {
-        let path = tempfile::tempdir().expect("a folder");
-        fs::write(path.path().join(RECORDS), "{").expect("it can be written");
+        let path = tempfile::tempdir().expect("a temporary directory can be created");
+        fs::write(path.path().join(RECORDS), "{").expect("the file is writable");
         assert!(Folder::open(path.path(), 1, "aaa").is_err_and(|error| error.to_string().contains(RECORDS)));
     }
 }

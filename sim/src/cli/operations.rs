@@ -47,8 +47,8 @@ const BY_OTHERS: &[&str] = &[
 /// The names of the calls that must be done at least once.
 pub(super) fn operations() -> BTreeSet<&'static str> {
     let mut all = READS.to_vec();
-    ShardCommand::deserialize(Names(&mut all)).expect_err("it has nothing to give");
-    DirectoryCommand::deserialize(Names(&mut all)).expect_err("it has nothing to give");
+    ShardCommand::deserialize(Names(&mut all)).expect_err("the deserializer yields no value");
+    DirectoryCommand::deserialize(Names(&mut all)).expect_err("the deserializer yields no value");
     all.into_iter().filter(|name| !BY_OTHERS.contains(name)).collect()
 }
 

@@ -120,8 +120,8 @@ mod tests {
     use crate::scenario::Added;
 
     fn read(text: &str) -> (Script, Plan) {
-        let script = Script::parse(text).expect("it is understood");
-        let plan = script.plan(&Added::default()).expect("it can be played");
+        let script = Script::parse(text).expect("the script parses");
+        let plan = script.plan(&Added::default()).expect("the script is playable");
         (script, plan)
     }
 

@@ -200,7 +200,7 @@ impl Totals {
     fn new(of: u64) -> Self {
         let bar = if stderr().is_terminal() { ProgressBar::new(of) } else { ProgressBar::hidden() };
         let style = ProgressStyle::with_template("{bar:40} {pos}/{len} seeds, {elapsed} of {duration}  {msg}");
-        bar.set_style(style.expect("the template is right"));
+        bar.set_style(style.expect("the progress template is valid"));
         Self { bar, of, begun: now(), played: 0, simulated_ms: 0, counts: BTreeMap::new(), failures: Vec::new() }
     }
 

@@ -122,7 +122,7 @@ impl ProviderLedger {
     }
 
     fn settle(&self, inner: &mut Inner, reference: &str, outcome: PaymentOutcome) {
-        let page = inner.pages.get_mut(reference).expect("the caller has found it");
+        let page = inner.pages.get_mut(reference).expect("the caller has already found the page");
         let (charged, what) =
             (Charged { outcome, ..page.charge }, if page.is_wrong { "page-wrong-sum" } else { "page-paid" });
         page.status = match outcome {

@@ -24,10 +24,10 @@ fn is_reported(reason: &str, prepare: impl Fn(&Plant, &Machine)) -> bool {
 fn only_device_errors_justify_an_exit() {
     assert_eq!(ended(false, "the log failed: the device failed", |_, _| ()), (None, true));
     let (loss, comes_again) = ended(false, "the log failed: no storage space", |_, _| ());
-    assert!(loss.is_some_and(|what| what.starts_with("node 1 exited unexpectedly")), "a full disk is no reason");
+    assert!(loss.is_some_and(|what| what.starts_with("node 1 exited unexpectedly")), "a full disk is no exit cause");
     assert!(comes_again);
     let snapshot = format!("g1 stopped: when Write Snapshot: {}", disk_full_message());
-    assert_eq!(ended(false, &snapshot, |_, _| ()), (None, true), "Raft may not go on without it");
+    assert_eq!(ended(false, &snapshot, |_, _| ()), (None, true), "a failed snapshot write may stop Raft");
     let other = format!("g1 stopped: when Write Logs: {}", disk_full_message());
     assert!(ended(false, &other, |_, _| ()).0.is_some());
 }
@@ -36,7 +36,7 @@ fn only_device_errors_justify_an_exit() {
 fn requested_shutdown_may_succeed_or_hit_a_device_error() {
     assert!(!is_reported("it was asked to stop", |_, _| ()));
     let late = "it was asked to stop: the log has not closed in 60s";
-    assert!(is_reported(late, |_, _| ()), "no disk is slow for so long");
+    assert!(is_reported(late, |_, _| ()), "a shutdown timeout must be reported");
     assert!(!is_reported(late, |_, machine| machine.power.record_failure()));
     let full = format!("it was asked to stop: {}", disk_full_message());
     let without_store =
@@ -51,13 +51,13 @@ fn requested_shutdown_may_succeed_or_hit_a_device_error() {
 fn only_non_members_may_be_rejected() {
     for words in MEMBERSHIP_EXIT_REASONS {
         let reason = format!("node 1 {words}");
-        assert!(is_reported(&reason, |_, _| ()), "it belongs to the cluster");
+        assert!(is_reported(&reason, |_, _| ()), "rejecting a member must be reported");
         for standing in [Standing::Lost, Standing::Retired] {
             assert!(!is_reported(&reason, |_, machine| machine.standing.set(standing)));
         }
         assert!(!is_reported(&reason, |plant, _| plant.operator.remove(1)));
         assert!(!is_reported(&reason, |plant, _| plant.operator.add(1)));
-        assert!(is_reported(&reason, |plant, _| plant.operator.remove(2)), "another one goes");
+        assert!(is_reported(&reason, |plant, _| plant.operator.remove(2)), "removing another node is no excuse");
     }
 }
 
@@ -68,9 +68,9 @@ fn damage_is_reported_unless_injected() {
         |(loss, _): (Option<String>, bool)| loss.is_some_and(|what| what.contains("damage that no fault explains"));
     assert!(is_loss(ended(true, reason, |_, _| ())));
     let rot = |_: &Plant, machine: &Machine| machine.is_rotten.set(true);
-    assert_eq!(ended(true, reason, rot), (None, false), "another takes its place");
+    assert_eq!(ended(true, reason, rot), (None, false), "a corrupted node is replaced");
     let rot = |_: &Plant, machine: &Machine| machine.has_rotten_manifest.set(true);
-    assert!(is_loss(ended(true, reason, rot)), "the manifest has nothing to do with that");
+    assert!(is_loss(ended(true, reason, rot)), "manifest corruption must not explain other damage");
 }
 
 #[test]
@@ -84,14 +84,14 @@ fn corrupt_manifest_justifies_related_exits() {
     ] {
         let reason = format!("it cannot start: {error}");
         assert_eq!(ended(true, &reason, rot), (None, false), "{error}");
-        assert!(ended(true, &reason, |_, _| ()).0.is_some(), "nobody did anything to it: {error}");
+        assert!(ended(true, &reason, |_, _| ()).0.is_some(), "damage without a fault must fail: {error}");
     }
     for error in ["frame 9 is invalid, although it had been synced", "the header is corrupt"] {
         let reason = format!("it cannot start: the log is damaged in 0000000000000004.wal at byte 4096: {error}");
         assert!(ended(true, &reason, rot).0.is_some(), "{error}");
     }
     let gone = "it cannot start: the log has segments but no manifest";
-    assert!(ended(true, gone, rot).0.is_some(), "a flipped bit takes no file away");
+    assert!(ended(true, gone, rot).0.is_some(), "a flipped bit must not explain a missing file");
 }
 
 #[test]

@@ -145,7 +145,7 @@ mod tests {
     #[test]
     fn editor_specific_formatting_is_accepted() {
         let saved = "\u{feff}# Two\r\n# lines\r\n\r\nNodes=5 # of them\r\n\tAt 3s:  node 2 is killed\r\n";
-        let script = Script::parse(saved).expect("it is understood");
+        let script = Script::parse(saved).expect("the script parses");
         assert_eq!(script.to_string(), "# Two lines\n\nnodes = 5\n\nat 3 s: node 2 is killed\n");
     }
 

@@ -242,7 +242,7 @@ pub(super) fn plain() -> Plan {
     (options.web.client, options.web.again) = (Default::default(), 5);
     let mut plan = Plan::of(options);
     for setting in SETTINGS.iter().filter(|setting| !setting.plain.is_empty()) {
-        (setting.apply)(&mut plan, setting.plain).expect("every plain value is one that can be set");
+        (setting.apply)(&mut plan, setting.plain).expect("every default value is valid");
     }
     plan
 }

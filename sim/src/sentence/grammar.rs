@@ -215,7 +215,7 @@ mod tests {
                 word => word,
             };
             let text = form.iter().map(sample).collect::<Vec<_>>().join(" ");
-            let sentence = read(&text).expect("it is understood");
+            let sentence = read(&text).expect("the sentence parses");
             assert_eq!((sentence.meaning, sentence.to_string()), (meaning, text));
         }
     }
@@ -231,7 +231,7 @@ mod tests {
     fn natural_spelling_variants_are_accepted() {
         assert_eq!(read("Node-2 is killed for 3s."), read("node 2 is killed for 3000 ms"));
         assert_eq!(read("its disk is slow"), read("the disk of it is slow"));
-        let cut = read("the leader of g1 is cut off from all for 3 s").expect("it is understood");
+        let cut = read("the leader of g1 is cut off from all for 3 s").expect("the sentence parses");
         assert_eq!((cut.who, cut.other), (Some(Who::Leader(GroupId(1))), Some(Who::Others)));
     }
 
@@ -245,7 +245,7 @@ mod tests {
 
     #[test]
     fn unknown_sentence_gets_suggestions() {
-        let error = read("node 2 gets cut off").expect_err("there is no such sentence");
+        let error = read("node 2 gets cut off").expect_err("an unknown sentence must be rejected");
         assert!(error.contains("MACHINE is cut off"), "{error}");
         for wrong in ["", "its", "ann holds -1 seats", "node 2 hangs for", "näme orders", "node 1 hangs for -3 s"] {
             read(wrong).expect_err(wrong);

@@ -224,7 +224,7 @@ mod tests {
         trace.note(bad, bad);
         let text = || bad.to_owned();
         let heading = Heading { name: text(), about: text(), options: text(), commit: "abc", replay: text() };
-        let page = render_run(&heading, &trace, Some(bad)).expect("it can be made");
+        let page = render_run(&heading, &trace, Some(bad)).expect("the page renders");
         assert!(!page.contains("<img") && page.matches("</script>").count() == 2, "{page}");
     }
 }

@@ -65,7 +65,7 @@ impl Browser {
         let mut client = |urls: &[String]| {
             let connector = HttpConnector::new(trace.clone());
             Client::with_connector(connector, urls, options.web.client.clone(), dice.number())
-                .expect("the URLs were written here")
+                .expect("the generated URLs are valid")
         };
         let mut around = urls.clone();
         around.rotate_left(name.len() % urls.len());

@@ -272,13 +272,13 @@ mod tests {
         assert_eq!(one.begin(&begin(Some("tok_ok"))).await, paid());
         drop(one);
         assert_eq!(other.begin(&begin(Some("tok_ok"))).await, paid());
-        assert_eq!(other.begin(&begin(Some("tok_declined"))).await, paid(), "it gives the first answer");
+        assert_eq!(other.begin(&begin(Some("tok_declined"))).await, paid(), "a retry repeats the result");
         assert_eq!(seen(books).len(), 1);
-        assert_eq!(books.take_due(true).len(), 1, "it is told once");
+        assert_eq!(books.take_due(true).len(), 1, "one charge sends one webhook");
         let more = BeginRequest { amount: Money { amount: 1, ..AMOUNT }, ..begin(Some("tok_ok")) };
-        other.begin(&more).await.expect("it answers");
-        assert_eq!(seen(books).len(), 2, "another sum under the same id is shown");
-        assert_eq!(books.take_due(true), [], "but is not taken");
+        other.begin(&more).await.expect("the provider responds");
+        assert_eq!(seen(books).len(), 2, "a different amount under the same id must be recorded");
+        assert_eq!(books.take_due(true), [], "a different amount under the same id must not be charged");
     }
 
     #[tokio::test(start_paused = true)]
@@ -286,15 +286,15 @@ mod tests {
         let shop = shop();
         let bounced = ProviderOptions { bounced: 100, ..Default::default() };
         let (one, other) = (provider(&shop, bounced, "1"), provider(&shop, Default::default(), "2"));
-        assert_eq!(one.refund(&repay(8, "")).await.map(|it| it.state), Err(ProviderError::ByHand), "nothing was taken");
-        one.begin(&begin(Some("tok_ok"))).await.expect("it pays");
+        assert_eq!(one.refund(&repay(8, "")).await.map(|it| it.state), Err(ProviderError::ByHand), "no charge exists");
+        one.begin(&begin(Some("tok_ok"))).await.expect("the payment succeeds");
         assert_eq!(one.refund(&repay(8, "")).await.map(|it| it.state), Ok(ReturnState::Failed));
         assert_eq!(
             other.refund(&repay(8, "")).await.map(|it| it.state),
             Ok(ReturnState::Failed),
-            "it gives the first answer"
+            "a retry repeats the result"
         );
-        assert_eq!(one.refund(&repay(9, "")).await.map(|it| it.state), Ok(ReturnState::Done), "one fails, no more");
+        assert_eq!(one.refund(&repay(9, "")).await.map(|it| it.state), Ok(ReturnState::Done), "only one refund fails");
         assert_eq!(other.refund(&repay(9, "")).await.map(|it| it.state), Ok(ReturnState::Done));
         let refunds = shop.web.visits.since(0).into_iter().filter(|event| matches!(event, Event::Refunded(_)));
         assert_eq!(refunds.count(), 2);
@@ -314,17 +314,17 @@ mod tests {
         let shop = shop();
         let books = &shop.web.books;
         let missed = provider(&shop, ProviderOptions { missed: 100, ..Default::default() }, "1");
-        missed.begin(&begin(Some("tok_ok"))).await.expect_err("there is no answer");
+        missed.begin(&begin(Some("tok_ok"))).await.expect_err("the provider must not respond");
         assert_eq!(seen(books), []);
         let lost = provider(&shop, ProviderOptions { lost: 100, ..Default::default() }, "2");
-        lost.begin(&begin(Some("tok_ok"))).await.expect_err("there is no answer");
+        lost.begin(&begin(Some("tok_ok"))).await.expect_err("the provider must not respond");
         assert_eq!(seen(books).len(), 1);
-        assert!(!books.close(), "it has to be told");
+        assert!(!books.close(), "a pending webhook must keep the ledger open");
         assert_eq!(books.take_due(true), seen(books));
         assert!(books.close());
         let other = BeginRequest { payment: PaymentId(8), ..begin(Some("tok_ok")) };
-        provider(&shop, ProviderOptions::default(), "3").begin(&other).await.expect_err("the books are closed");
-        assert_eq!(seen(books).len(), 1, "nothing is taken any more");
+        provider(&shop, ProviderOptions::default(), "3").begin(&other).await.expect_err("the ledger is closed");
+        assert_eq!(seen(books).len(), 1, "a closed ledger must record no charge");
     }
 
     #[tokio::test(start_paused = true)]
@@ -332,7 +332,7 @@ mod tests {
         let shop = shop();
         let bad = ProviderOptions { lost: 100, missed: 100, slow: 100, slow_max: 12_000, ..Default::default() };
         let provider = provider(&shop, bad, "1");
-        provider.begin(&begin(Some("tok_ok"))).await.expect_err("there is no answer");
+        provider.begin(&begin(Some("tok_ok"))).await.expect_err("the provider must not respond");
         shop.set_stage(Stage::Closing);
         let asked = tokio::time::Instant::now();
         assert_eq!(provider.begin(&begin(Some("tok_ok"))).await, paid());
@@ -344,7 +344,7 @@ mod tests {
         for (choice, cancel, charges) in [(None, Cancel::Canceled, 0), (Some(Choice::LastMoment), Cancel::TooLate, 1)] {
             let shop = shop();
             let (books, provider) = (&shop.web.books, provider(&shop, ProviderOptions::default(), "1"));
-            assert_eq!(provider.begin(&begin(None)).await, provider.begin(&begin(None)).await, "one key, one page");
+            assert_eq!(provider.begin(&begin(None)).await, provider.begin(&begin(None)).await, "one key gets one page");
             choice.into_iter().for_each(|choice| books.choose("page-1", choice));
             assert_eq!(provider.cancel(&payment("page-1")).await, Ok(cancel));
             books.choose("page-1", Choice::Now(PaymentOutcome::Succeeded));

@@ -40,7 +40,7 @@ pub async fn run(
         Gateway::with_payments(config, Arc::new(cluster), Arc::new(clock), Arc::new(ids), Arc::new(NoPayments))
             .with_accounts(Accounts::only(ACCOUNT, Arc::new(payments)))
             .expect("requests leave a provider enough time");
-    let listener = HttpListener::bind(trace.clone()).await.expect("nobody else listens there");
+    let listener = HttpListener::bind(trace.clone()).await.expect("the port is free");
     let _here = shop.web.enter(number);
     let making_token = issue_organiser_token(gateway.clone(), shop.web.clone(), shop.clone());
     tokio::select! {

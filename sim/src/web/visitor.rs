@@ -208,7 +208,7 @@ impl Visitor<'_> {
         wish: &HoldRequest,
         key: &vestibule_client::IdempotencyKey,
     ) -> Said {
-        let action = HttpAction::Hold(showtime, serde_json::to_string(wish).expect("a wish can be written"));
+        let action = HttpAction::Hold(showtime, serde_json::to_string(wish).expect("a hold request serialises"));
         let (again, showtime) = (self.options.web.again, id(showtime));
         let request = |client: vestibule_client::Client<_>| {
             let showtime = &showtime;

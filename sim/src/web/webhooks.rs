@@ -133,7 +133,7 @@ mod tests {
         webhooks.observe(&first);
         webhooks.observe(&first);
         webhooks.observe(&told("buyer", 2, 41, Vec::new()));
-        assert_eq!(webhooks.counts(), BTreeMap::new(), "the same request, and somebody else");
+        assert_eq!(webhooks.counts(), BTreeMap::new(), "retries and other senders must not be counted");
         webhooks.observe(&told(PROVIDER, 3, 41, Vec::new()));
         assert_eq!(webhooks.counts(), BTreeMap::from([("repeated", 1)]));
     }
@@ -144,7 +144,7 @@ mod tests {
         let mut webhooks = Webhooks::default();
         webhooks.observe(&told(PROVIDER, 1, 41, vec![paid(41), expired]));
         webhooks.observe(&told("gateway-1", 2, 42, vec![paid(42)]));
-        assert_eq!(webhooks.counts(), BTreeMap::new(), "in time, and told by somebody else");
+        assert_eq!(webhooks.counts(), BTreeMap::new(), "timely webhooks and gateway reports must not be counted");
         webhooks.observe(&told(PROVIDER, 3, 43, vec![paid(43)]));
         assert_eq!(webhooks.counts(), BTreeMap::from([("late", 1)]));
     }

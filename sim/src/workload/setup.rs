@@ -30,7 +30,7 @@ pub(crate) fn layout(seats: usize) -> SeatMap {
         let (name, category) = (name.to_owned(), category.to_owned());
         ExtraArea { name, capacity, category }
     });
-    plan::import_with_areas(plan.as_bytes(), &areas).expect("a plan that was drawn by rule")
+    plan::import_with_areas(plan.as_bytes(), &areas).expect("the generated plan is valid")
 }
 
 /// A different price for each category, so that mixing up categories is detected.

@@ -43,11 +43,11 @@ impl World {
 
     async fn open_on(store: Arc<dyn CheckpointStore>, interval: Duration) -> Self {
         let config = WalConfig { segment_len: 24 << 10, ballast_len: 0, ..WalConfig::default() };
-        let (wal, _) = Wal::open(Arc::new(SimDisk::new(1)), OWNER, config, &TaskSpawner).await.expect("a log");
+        let (wal, _) = Wal::open(Arc::new(SimDisk::new(1)), OWNER, config, &TaskSpawner).await.expect("the log opens");
         let (checkpoints, task) = Checkpoints::new(store, OWNER, interval);
         tokio::spawn(task);
         let state = Arc::new(GroupState::open(GROUP, &checkpoints).await.expect("the checkpoint loads"));
-        checkpoints.attach(state.clone(), wal.group(GROUP)).await.expect("it attaches");
+        checkpoints.attach(state.clone(), wal.group(GROUP)).await.expect("the group attaches");
         checkpoints.note_all_attached();
         Self { checkpoints, state, _wal: wal }
     }
@@ -68,8 +68,8 @@ impl World {
 
     /// The rows of the group's checkpoint.
     async fn snapshot(&self) -> (CheckpointMeta, Vec<Row>) {
-        self.checkpoints.save(GROUP).await.expect("it is saved");
-        let mut reading = self.checkpoints.begin_read(GROUP).await.expect("it can be read");
+        self.checkpoints.save(GROUP).await.expect("the checkpoint is saved");
+        let mut reading = self.checkpoints.begin_read(GROUP).await.expect("the checkpoint is readable");
         let mut rows: Vec<Row> = Vec::new();
         loop {
             let page = reading.next_page().await.expect("pages can be read");
@@ -94,7 +94,7 @@ impl World {
                 tokio::time::sleep(INTERVAL).await;
             }
         };
-        tokio::time::timeout(TIMEOUT, saved).await.expect("it is saved in the end");
+        tokio::time::timeout(TIMEOUT, saved).await.expect("the checkpoint is saved before the timeout");
     }
 }
 
@@ -152,7 +152,7 @@ async fn snapshot_install_is_atomic_under_power_cuts() {
             let store = SimStore::new(seed);
             let here = World::open(&store, NEVER).await;
             here.apply(0..20).await;
-            here.checkpoints.save(GROUP).await.expect("it is saved");
+            here.checkpoints.save(GROUP).await.expect("the checkpoint is saved");
             let old = here.state.digest();
             store.cut_power_after(cut);
             let installed = here.install(&snapshot).await;
@@ -162,14 +162,14 @@ async fn snapshot_install_is_atomic_under_power_cuts() {
             drop(here);
             let loaded = load(&store).await;
             assert!(loaded == old || loaded == new, "seed {seed}, cut {cut}: neither the old nor the new state");
-            assert!(installed.is_err() || loaded == new, "seed {seed}, cut {cut}: what was installed is lost");
+            assert!(installed.is_err() || loaded == new, "seed {seed}, cut {cut}: the installed snapshot is lost");
             found.insert(loaded == new);
             // Leftovers from the interrupted attempt must not end up in a later snapshot.
             let again = World::open(&store, NEVER).await;
-            again.install(&snapshot).await.expect("with power it is installed");
+            again.install(&snapshot).await.expect("the snapshot installs once power is back");
             again.apply(60..70).await;
-            again.checkpoints.save(GROUP).await.expect("it is saved");
-            assert_eq!(load(&store).await, again.state.digest(), "seed {seed}, cut {cut}: after another attempt");
+            again.checkpoints.save(GROUP).await.expect("the checkpoint is saved");
+            assert_eq!(load(&store).await, again.state.digest(), "seed {seed}, cut {cut}: the retry must be durable");
             if has_power {
                 break;
             }
@@ -200,11 +200,11 @@ async fn store_is_rebuilt_after_full_disk_without_stopping() {
         next += 50;
         tokio::time::sleep(20 * INTERVAL).await;
         // Saving reports the durable position to Raft instead of failing.
-        let reported = here.checkpoints.save(GROUP).await.expect("a full disk is no failure");
+        let reported = here.checkpoints.save(GROUP).await.expect("a full disk does not fail a save");
         assert_eq!(reported.last.map(|last| last.index + 1), Some(saved));
-        let mut pinned = here.checkpoints.begin_read(GROUP).await.expect("nor is it for readers");
+        let mut pinned = here.checkpoints.begin_read(GROUP).await.expect("a full disk does not fail begin_read");
         assert_eq!(pinned.meta().last, reported.last);
-        assert!(pinned.next_page().await.is_err(), "there is nothing to read from");
+        assert!(pinned.next_page().await.is_err(), "an unsaved checkpoint must have no pages");
         assert!(saved < next && saved >= before.0.map_or(0, |last| last.index + 1));
         assert!(futures::FutureExt::now_or_never(here.checkpoints.failed()).is_none());
 
@@ -242,7 +242,7 @@ async fn power_cut_during_store_rebuild_leaves_a_checkpoint() {
         store.restore_power();
         let loaded = load(&store).await;
         assert!(loaded == old || loaded == new, "cut {cut}: neither the old nor the new state");
-        assert!(loaded == new || !was_saved, "cut {cut}: what was saved is lost");
+        assert!(loaded == new || !was_saved, "cut {cut}: the saved checkpoint is lost");
         if loaded == new { new_found += 1 } else { old_found += 1 }
     }
     assert!(old_found > 3 && new_found > 3, "{old_found} old, {new_found} new");
@@ -254,12 +254,12 @@ async fn large_change_triggers_immediate_checkpoint() {
     here.checkpoints.limit_dirt(2_000);
     here.apply(0..10).await;
     tokio::time::sleep(Duration::from_secs(60)).await;
-    assert_eq!(here.checkpoints.saved_next_index(GROUP), 0, "it is little, and the time has not come");
+    assert_eq!(here.checkpoints.saved_next_index(GROUP), 0, "a small change must wait for the interval");
     here.apply(10..100).await;
     here.until_saved(100).await;
     here.apply(100..105).await;
     tokio::time::sleep(Duration::from_secs(60)).await;
-    assert_eq!(here.checkpoints.saved_next_index(GROUP), 100, "counting begins anew");
+    assert_eq!(here.checkpoints.saved_next_index(GROUP), 100, "a save must reset the dirty count");
 }
 
 #[tokio::test(start_paused = true)]
@@ -274,7 +274,7 @@ async fn slow_store_does_not_time_out_while_making_progress() {
     let begun = tokio::time::Instant::now();
     let here = World::open_on(slow.clone(), INTERVAL).await;
     assert_eq!(here.state.digest(), expected);
-    assert!(begun.elapsed() > Duration::from_secs(150), "it was not slow: {:?}", begun.elapsed());
+    assert!(begun.elapsed() > Duration::from_secs(150), "loading must be slow: {:?}", begun.elapsed());
 
     // A replica started during another group's snapshot install waits for the install without failing.
     let (install, started) = tokio::join!(here.install(&snapshot), async {
@@ -283,9 +283,9 @@ async fn slow_store_does_not_time_out_while_making_progress() {
         let opened = GroupState::open(GroupId(5), &here.checkpoints).await;
         opened.map(|_| begun.elapsed())
     });
-    install.expect("it is installed");
+    install.expect("the snapshot installs");
     let waited = started.expect("the replica starts");
-    assert!(waited > Duration::from_secs(100), "it did not have to wait: {waited:?}");
+    assert!(waited > Duration::from_secs(100), "the replica must have waited: {waited:?}");
 }
 
 /// A group whose entries are committed by other nodes and applied before they reach this node's disk.
@@ -301,11 +301,11 @@ impl LaggingLog {
     async fn open() -> Self {
         let disk = SimDisk::new(1);
         let config = WalConfig { segment_len: 1 << 20, ballast_len: 0, ..WalConfig::default() };
-        let (wal, _) = Wal::open(Arc::new(disk.clone()), OWNER, config, &TaskSpawner).await.expect("a log");
+        let (wal, _) = Wal::open(Arc::new(disk.clone()), OWNER, config, &TaskSpawner).await.expect("the log opens");
         let (checkpoints, task) = Checkpoints::new(Arc::new(SimStore::new(7)), OWNER, INTERVAL);
         tokio::spawn(task);
-        let state = Arc::new(GroupState::open(GROUP, &checkpoints).await.expect("it is empty"));
-        checkpoints.attach(state.clone(), wal.group(GROUP)).await.expect("it attaches");
+        let state = Arc::new(GroupState::open(GROUP, &checkpoints).await.expect("an empty group opens"));
+        checkpoints.attach(state.clone(), wal.group(GROUP)).await.expect("the group attaches");
         Self { disk, wal, checkpoints, state, next: 0 }
     }
 
@@ -358,10 +358,10 @@ async fn checkpoints_keep_up_with_a_log_that_never_catches_up() {
         here.apply_next().await;
         tokio::time::sleep(PERIOD).await;
     }
-    let (saved, took) = asked.await.expect("it does not panic");
-    let saved = saved.expect("a late log is no failure").last.expect("there are entries").index;
+    let (saved, took) = asked.await.expect("the save task does not panic");
+    let saved = saved.expect("a slow log does not fail a save").last.expect("the checkpoint has entries").index;
     assert!(saved + 1 >= wanted && took < 4 * SYNC_TAKES, "{saved} of {wanted} after {took:?}");
-    assert!(futures::FutureExt::now_or_never(here.checkpoints.failed()).is_none(), "the node goes on");
+    assert!(futures::FutureExt::now_or_never(here.checkpoints.failed()).is_none(), "the node must keep running");
 }
 
 #[tokio::test(start_paused = true)]
@@ -380,10 +380,10 @@ async fn lagging_log_blocks_neither_node_nor_other_checkpoints() {
         let opened = GroupState::open(OTHER, checkpoints).await;
         opened.map(|_| begun.elapsed())
     });
-    assert_eq!(saved.expect("a late log is no failure").last, None, "the answer is what is durable");
+    assert_eq!(saved.expect("a slow log does not fail a save").last, None, "a save reports only durable entries");
     let waited = other.expect("the other group opens");
     assert!(waited < Duration::from_secs(1), "the other group waited for {waited:?}");
-    assert!(futures::FutureExt::now_or_never(checkpoints.failed()).is_none(), "the node goes on");
+    assert!(futures::FutureExt::now_or_never(checkpoints.failed()).is_none(), "the node must keep running");
     tokio::time::sleep(Duration::from_secs(36_000)).await;
-    assert_eq!(checkpoints.saved_next_index(GROUP), 10, "it is written once the log has it");
+    assert_eq!(checkpoints.saved_next_index(GROUP), 10, "the checkpoint must be saved once the log is durable");
 }

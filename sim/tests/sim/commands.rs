@@ -14,8 +14,8 @@ fn sim(folder: &Path, args: &[&str]) -> (bool, String, String) {
 
 /// Creates a folder with the scenario `it.txt`, in which only named buyers shop.
 fn with_scenario(text: &str) -> tempfile::TempDir {
-    let folder = tempfile::tempdir().expect("a folder");
-    fs::write(folder.path().join("it.txt"), format!("buyers = 0\nvisitors = 0\n{text}")).expect("it can be written");
+    let folder = tempfile::tempdir().expect("a temporary directory can be created");
+    fs::write(folder.path().join("it.txt"), format!("buyers = 0\nvisitors = 0\n{text}")).expect("the file is writable");
     folder
 }
 
@@ -74,7 +74,7 @@ fn long_failure_reports_time_and_faults_and_shrinks_to_its_cause() {
     let steps: Vec<&str> = smallest.lines().filter(|line| line.starts_with("at ")).collect();
     assert!(has_shrunk, "{said}");
     assert_eq!(steps, ["at 500 ms: node 2 is killed for 5 s", "at 1 s: expect node 2 runs"]);
-    fs::write(folder.path().join("small.txt"), smallest).expect("it can be written");
+    fs::write(folder.path().join("small.txt"), smallest).expect("the file is writable");
     assert!(
         sim(folder.path(), &["run", "--scenario", "small.txt"])
             .1
@@ -104,25 +104,25 @@ fn invalid_scenario_is_rejected_with_file_and_line() {
 #[test]
 #[ignore = "long: just long"]
 fn long_seed_exported_as_scenario_gives_the_same_run() {
-    let folder = tempfile::tempdir().expect("a folder");
+    let folder = tempfile::tempdir().expect("a temporary directory can be created");
     let digest = |args: &[&str]| {
         let (has_passed, said, _) = sim(folder.path(), args);
         assert!(has_passed, "{said}");
-        said.lines().find(|line| line.starts_with("trace ")).expect("every run has one").to_owned()
+        said.lines().find(|line| line.starts_with("trace ")).expect("every run prints a trace line").to_owned()
     };
     assert_eq!(digest(&["run", "--seed", "5", "--as-scenario", "5.txt"]), digest(&["run", "--scenario", "5.txt"]));
-    let written = fs::read_to_string(folder.path().join("5.txt")).expect("it was written");
+    let written = fs::read_to_string(folder.path().join("5.txt")).expect("the script was written");
     assert!(written.contains("\nat ") && !written.contains("random"), "{written}");
 }
 
 #[test]
 #[ignore = "long: just long"]
 fn long_sweep_resumes_from_its_folder() {
-    let folder = tempfile::tempdir().expect("a folder");
+    let folder = tempfile::tempdir().expect("a temporary directory can be created");
     for passed in 1..=2 {
         let (has_passed, said, _) = sim(folder.path(), &["sweep", "--seeds", "1", "--first", "3", "--into", "night"]);
         assert!(has_passed && said.trim_end().ends_with(&format!(": {passed}")), "{said}");
     }
-    let page = fs::read_to_string(folder.path().join("night/index.html")).expect("a page");
+    let page = fs::read_to_string(folder.path().join("night/index.html")).expect("the index page exists");
     assert!(page.contains("2 seeds have passed in a row") && page.contains("3 to 4"), "{page}");
 }

@@ -25,7 +25,7 @@ fn config() -> WalConfig {
 }
 
 async fn open(disk: &SimDisk) -> Wal {
-    Wal::open(Arc::new(disk.clone()), OWNER, config(), &TaskSpawner).await.expect("it opens").0
+    Wal::open(Arc::new(disk.clone()), OWNER, config(), &TaskSpawner).await.expect("the log opens").0
 }
 
 fn at(index: u64) -> LogPosition {
@@ -42,11 +42,11 @@ async fn append(log: &WalGroup, index: u64) -> std::io::Result<()> {
 async fn until(wal: &Wal, full: bool) {
     let mut state = wal.watch_full();
     let changed = tokio::time::timeout(Duration::from_secs(30), state.wait_for(|now| *now == full)).await;
-    changed.expect("the log notices").expect("the log lives");
+    changed.expect("the log detects the change").expect("the log is still open");
 }
 
 async fn has_ballast(disk: &SimDisk) -> bool {
-    disk.list().await.expect("it can be listed").iter().any(|name| name == "ballast")
+    disk.list().await.expect("the disk can be listed").iter().any(|name| name == "ballast")
 }
 
 #[tokio::test(start_paused = true)]
@@ -54,7 +54,7 @@ async fn log_detects_and_recovers_from_full_disk() {
     let disk = SimDisk::new(1);
     let wal = open(&disk).await;
     let (log, voter) = (wal.group(GroupId(1)), wal.group(GroupId(2)));
-    append(&log, 0).await.expect("there is room");
+    append(&log, 0).await.expect("the disk has space");
     while !has_ballast(&disk).await {
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
@@ -63,10 +63,10 @@ async fn log_detects_and_recovers_from_full_disk() {
     // Another program fills the disk.
     disk.set_capacity(disk.used_bytes() + BALLAST_LEN - 1);
     until(&wal, true).await;
-    assert!(!has_ballast(&disk).await, "it was given up");
+    assert!(!has_ballast(&disk).await, "a full disk must release the ballast");
     // Votes and entries from other leaders can be written indefinitely, because purging frees space.
     for index in 1..300 {
-        append(&log, index).await.expect("the log goes on");
+        append(&log, index).await.expect("appends still succeed");
         if index % 10 == 0 {
             voter.save_vote(Ballot { term: index, node: 1, committed: false }).await.expect("votes are saved");
             log.purge(at(index - 3)).await.expect("the log purges");
@@ -81,7 +81,7 @@ async fn log_detects_and_recovers_from_full_disk() {
     assert!(log.is_disk_full() && !has_ballast(&disk).await);
     disk.set_capacity(disk.used_bytes() + 3 * BALLAST_LEN);
     until(&wal, false).await;
-    assert!(has_ballast(&disk).await, "it was made again");
+    assert!(has_ballast(&disk).await, "the ballast must be recreated");
     wal.close().await;
 
     let wal = open(&disk).await;
@@ -94,7 +94,7 @@ async fn the_ballast_makes_room_for_a_segment_at_once() {
     let disk = SimDisk::new(2);
     let wal = open(&disk).await;
     let log = wal.group(GroupId(1));
-    append(&log, 0).await.expect("there is room");
+    append(&log, 0).await.expect("the disk has space");
     while !has_ballast(&disk).await {
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
@@ -125,7 +125,7 @@ async fn rest_of_last_segment_is_reserved_for_votes() {
     let disk = SimDisk::new(4);
     let wal = open(&disk).await;
     let (log, voter) = (wal.group(GroupId(1)), wal.group(GroupId(2)));
-    append(&log, 0).await.expect("there is room");
+    append(&log, 0).await.expect("the disk has space");
     while !has_ballast(&disk).await {
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
@@ -152,7 +152,7 @@ async fn rest_of_last_segment_is_reserved_for_votes() {
     while log.is_out_of_room() {
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
-    append(&log, index + 1).await.expect("there is room");
+    append(&log, index + 1).await.expect("the disk has space");
 }
 
 #[tokio::test(start_paused = true)]

@@ -175,7 +175,7 @@ async fn run(seed: u64) -> (u64, u64) {
         }
         disk.restore_power();
     }
-    let (wal, _) = Wal::open(Arc::new(disk.clone()), OWNER, small(), &TaskSpawner).await.expect("it opens");
+    let (wal, _) = Wal::open(Arc::new(disk.clone()), OWNER, small(), &TaskSpawner).await.expect("the log opens");
     check(&wal, &mut known, seed).await;
     wal.close().await;
     (disk.lost_sectors(), trims)
@@ -227,11 +227,11 @@ async fn segment_rotation_is_crash_safe() {
     let config = WalConfig { segment_len: 12 << 10, ..small() };
     let open = async |disk: &SimDisk| Wal::open(Arc::new(disk.clone()), OWNER, config.clone(), &TaskSpawner).await;
     let whole = SimDisk::new(0);
-    let (wal, _) = open(&whole).await.expect("it opens");
+    let (wal, _) = open(&whole).await.expect("the log opens");
     churn(&wal, 0..40).await;
     wal.close().await;
     let operations = whole.operations();
-    assert!(operations > 150, "only {operations}");
+    assert!(operations > 150, "only {operations} disk operations ran");
     for cut in 0..operations {
         for seed in 0..4 {
             let disk = SimDisk::new(seed << 32 | cut);

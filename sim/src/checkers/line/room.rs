@@ -173,7 +173,7 @@ mod tests {
     #[test]
     fn detects_queue_stalled_by_idle_buyer() {
         let look = run_sale(true, admission(1), silence);
-        Lines::default().observe(&look).expect("as it was");
+        Lines::default().observe(&look).expect("the unmodified history is valid");
         let mut still = look;
         for played in &mut still.played {
             let is_second =
@@ -181,7 +181,7 @@ mod tests {
             played.due.retain(|record| !is_second(&record.event));
             played.commands.iter_mut().for_each(|reported| reported.events.retain(|record| !is_second(&record.event)));
         }
-        let still = Lines::default().observe(&still).expect_err("the second waits for ever");
+        let still = Lines::default().observe(&still).expect_err("a stalled queue must fail");
         assert!(still.contains("the queue stalled"), "{still}");
     }
 
@@ -202,7 +202,7 @@ mod tests {
 
     #[test]
     fn detects_call_while_sold_out() {
-        Lines::default().observe(&run_sale(true, admission(5), sold_out)).expect("the second waits");
+        Lines::default().observe(&run_sale(true, admission(5), sold_out)).expect("the second buyer may wait");
         let called = Lines::default().observe(&run_sale(false, admission(5), sold_out)).expect_err("there is no seat");
         assert!(called.contains("0 seats are free"), "{called}");
     }

@@ -43,10 +43,10 @@ mod tests {
             let led_since = led_since.map(|since| (GroupId(1), Duration::from_millis(since))).into_iter().collect();
             check(Duration::from_millis(now), Duration::ZERO, &Health { led_since, ..Health::default() }, &due)
         };
-        check(10_750, Some(0)).expect("in time");
-        check(10_751, Some(0)).expect_err("late");
-        check(30_000, None).expect("nobody leads");
-        check(30_000, Some(28_000)).expect("the leader is new");
-        check(30_000, Some(27_000)).expect_err("it has had its time");
+        check(10_750, Some(0)).expect("a delay within the limit is allowed");
+        check(10_751, Some(0)).expect_err("a delay beyond the limit must fail");
+        check(30_000, None).expect("deadlines may slip without a leader");
+        check(30_000, Some(28_000)).expect("a new leader gets a grace period");
+        check(30_000, Some(27_000)).expect_err("a delay after the grace period must fail");
     }
 }

@@ -104,11 +104,11 @@ mod tests {
             checker.observe(&made, &health)?;
             checker.observe(&seen(stage.showtime(), seconds, 1, sequence), &health)
         };
-        see(10, 0, Some(0)).expect("it may be a second old");
-        see(11, 0, Some(0)).expect_err("it may not be two");
-        see(11, 99, Some(0)).expect("it is new");
-        see(11, 0, None).expect("something is broken");
-        see(11, 0, Some(7)).expect("something was broken just now");
+        see(10, 0, Some(0)).expect("a view may be one second old");
+        see(11, 0, Some(0)).expect_err("a view must not be two seconds old");
+        see(11, 99, Some(0)).expect("a current view is valid");
+        see(11, 0, None).expect("a view may be stale during a fault");
+        see(11, 0, Some(7)).expect("a view may be stale just after a fault");
     }
 
     #[test]
@@ -116,8 +116,8 @@ mod tests {
         let (showtime, mut checker) = (Stage::without_queue().showtime(), Fresh::new(&GatewayConfig::default()));
         let mut see =
             |seconds, life, sequence| checker.observe(&seen(showtime, seconds, life, sequence), &Health::default());
-        see(1, 1, 7).expect("the first");
-        see(2, 2, 6).expect("a gateway that has started anew has heard nothing");
-        see(3, 1, 6).expect_err("it had shown more");
+        see(1, 1, 7).expect("the first view is valid");
+        see(2, 2, 6).expect("a restarted gateway may show an older view");
+        see(3, 1, 6).expect_err("one gateway's views must be monotonic");
     }
 }

@@ -102,7 +102,7 @@ mod tests {
             checker.observe(&Look { at: Duration::from_secs(seconds), ..look }, &health).map(|()| checker.is_done())
         };
         assert_eq!(after(40, true), Ok(false));
-        after(41, true).expect_err("it stalls");
-        after(41, false).expect("the provider may not answer");
+        after(41, true).expect_err("a stalled refund must fail");
+        after(41, false).expect("a refund may wait for an unavailable provider");
     }
 }
