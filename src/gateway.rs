@@ -96,7 +96,16 @@ mod tests {
         let allowed = std::fs::read_to_string("/proc/sys/net/core/somaxconn").ok();
         let allowed = allowed.and_then(|text| text.trim().parse().ok()).unwrap_or(128_usize);
         let connect = |_| std::net::TcpStream::connect_timeout(&address, std::time::Duration::from_secs(20));
-        let _waiting: Vec<_> = (0..allowed.min(300)).map(connect).collect::<Result<_, _>>().expect("every connection fits in the backlog");
-        assert!(listener.accept().await.expect("a connection is waiting to be accepted").0.nodelay().expect("TCP_NODELAY can be read"));
+        let _waiting: Vec<_> =
+            (0..allowed.min(300)).map(connect).collect::<Result<_, _>>().expect("every connection fits in the backlog");
+        assert!(
+            listener
+                .accept()
+                .await
+                .expect("a connection is waiting to be accepted")
+                .0
+                .nodelay()
+                .expect("TCP_NODELAY can be read")
+        );
     }
 }

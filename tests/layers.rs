@@ -73,7 +73,10 @@ fn security_policy_cites_existing_tests() {
 fn no_test_is_skipped_silently() {
     let mut wrong = Vec::new();
     for file in rust_files(repository()).into_iter().filter(|file| !file.ends_with(file!())) {
-        let (text, name) = (read(&file), file.strip_prefix(repository()).expect("the file is inside the repository").display().to_string());
+        let (text, name) = (
+            read(&file),
+            file.strip_prefix(repository()).expect("the file is inside the repository").display().to_string(),
+        );
         for ignored in text.split("#[ignore").skip(1) {
             let (reason, rest) = ignored.split_once('\n').expect("a test follows");
             let test = rest.split_once("fn ").and_then(|(_, rest)| rest.split('(').next()).expect("a test follows");

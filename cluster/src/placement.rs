@@ -212,7 +212,10 @@ mod tests {
 
     fn spread(wanted: &Voters, active: &BTreeSet<NodeId>) -> (usize, usize) {
         let loads = replica_counts(wanted, active);
-        (*loads.values().min().expect("there is at least one node"), *loads.values().max().expect("there is at least one node"))
+        (
+            *loads.values().min().expect("there is at least one node"),
+            *loads.values().max().expect("there is at least one node"),
+        )
     }
 
     #[test]

@@ -97,7 +97,12 @@ fn from_base45(code: &str) -> Vec<u8> {
 /// Verifies a pass as `docs/api.md` specifies for door scanners.
 fn is_signed(pass: &[u8], keys: &Value) -> bool {
     let number = pass[1].to_string();
-    let key = keys["keys"].as_array().expect("a list").iter().find(|key| key["kid"] == *number).expect("the signing key is published");
+    let key = keys["keys"]
+        .as_array()
+        .expect("a list")
+        .iter()
+        .find(|key| key["kid"] == *number)
+        .expect("the signing key is published");
     let point = BASE64_URL_SAFE_NO_PAD.decode(key["x"].as_str().expect("a text")).expect("base64");
     UnparsedPublicKey::new(&ED25519, point).verify(&pass[..24], &pass[24..]).is_ok()
 }

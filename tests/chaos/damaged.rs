@@ -91,7 +91,10 @@ fn flip_byte(file: &Path, at: usize) {
 
 /// Removes quarantined checkpoints, as the node itself does later. The node refuses to start if there are three.
 fn remove_quarantined(data: &Path) {
-    for entry in std::fs::read_dir(data).expect("the data directory exists").map(|entry| entry.expect("the directory entry is readable")) {
+    for entry in std::fs::read_dir(data)
+        .expect("the data directory exists")
+        .map(|entry| entry.expect("the directory entry is readable"))
+    {
         if entry.file_name().to_string_lossy().starts_with("checkpoint.broken.") {
             std::fs::remove_dir_all(entry.path()).expect("the path can be removed");
         }

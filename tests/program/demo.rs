@@ -50,8 +50,16 @@ fn rush_on_the_demo_leaves_consistent_records() {
 fn long_demo_keeps_its_state_across_restarts() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let data = root.path().join("data");
-    let args =
-        ["demo", "--http", "127.0.0.1:0", "--json", "--hold-seconds", "5", "--data", data.to_str().expect("the path is UTF-8")];
+    let args = [
+        "demo",
+        "--http",
+        "127.0.0.1:0",
+        "--json",
+        "--hold-seconds",
+        "5",
+        "--data",
+        data.to_str().expect("the path is UTF-8"),
+    ];
     let mut demo = Process::start("demo", &args);
     let (url, showtime, _) = wait_until_ready(&mut demo);
     let rush = Process::start("rush", &["rush", "--url", &url, "--showtime", &showtime, "--buyers", "60", "--json"]);
@@ -215,7 +223,8 @@ fn seating_plans_are_generated_and_validated() {
         let made = vestibule(&args).output().expect("the binary runs");
         let file = root.path().join("plan.json");
         std::fs::write(&file, &made.stdout).expect("files can be written");
-        let checked = vestibule(&["plan", "check", file.to_str().expect("the path is UTF-8")]).output().expect("the binary runs");
+        let checked =
+            vestibule(&["plan", "check", file.to_str().expect("the path is UTF-8")]).output().expect("the binary runs");
         let says = String::from_utf8_lossy(&checked.stdout);
         assert!(says.contains(&format!("{seats} seats")), "{says}");
     }

@@ -101,7 +101,9 @@ fn long_sales_survive_one_full_disk_and_resume_after_all_are_full() {
 
     // All disks are full: new commands are refused with a reason, and reads still work.
     disks.iter().enumerate().filter(|(at, _)| at + 1 != leader).for_each(|(_, disk)| disk.fill());
-    eventually("all nodes report their full disks", || disk_full_flags(&cluster).iter().all(|full| *full == Some(true)).then_some(()));
+    eventually("all nodes report their full disks", || {
+        disk_full_flags(&cluster).iter().all(|full| *full == Some(true)).then_some(())
+    });
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     runtime.block_on(async {
         let client = Client::new(cluster.urls(), Settings::default(), 5).expect("a client");

@@ -63,7 +63,10 @@ async fn gateway_cannot_rotate_keys_or_become_an_operator() {
     let reported = nodes.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await;
     assert!(reported.is_err());
     let query = DirectoryQuery::Staff(StaffQuery::Keys);
-    nodes.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await.expect("the nodes answer the query for keys");
+    nodes
+        .query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT)
+        .await
+        .expect("the nodes answer the query for keys");
 
     ctl_output(&cluster, &["rotate-keys"]);
     assert_eq!(statuses(), ["200"; 2], "the old keys overlap");

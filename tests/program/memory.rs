@@ -60,6 +60,8 @@ fn sales_continue_while_a_node_is_low_on_memory() {
     // With more memory, normal service resumes.
     cluster.stop_node(3);
     cluster.start_node(3);
-    eventually("the cluster is healthy", || cluster.ctl(&["status"]).output().expect("the command runs").status.success().then_some(()));
+    eventually("the cluster is healthy", || {
+        cluster.ctl(&["status"]).output().expect("the command runs").status.success().then_some(())
+    });
     cluster.sell(&token, &[]);
 }

@@ -215,7 +215,11 @@ async fn certificates_determine_identity_and_permissions() {
     assert_eq!(kind(&ask("gateway", None).await), Some(Kind::Forbidden));
     let sender = |may_change_cluster| Some(v1::Sender { may_change_cluster, level_max: vestibule_engine::LEVEL_MAX });
     assert_eq!(kind(&ask("node-2", sender(false)).await), Some(Kind::Forbidden), "the sender's permissions apply");
-    assert_eq!(kind(&ask("gateway", sender(true)).await), Some(Kind::Forbidden), "a gateway cannot grant itself rights");
+    assert_eq!(
+        kind(&ask("gateway", sender(true)).await),
+        Some(Kind::Forbidden),
+        "a gateway cannot grant itself rights"
+    );
     assert_eq!(kind(&ask("node-2", sender(true)).await), Some(Kind::NotLeader), "a request is not forwarded twice");
 
     // Expired certificates and those not signed by the CA are refused.
@@ -328,10 +332,11 @@ fn certificate_reload_rejects_invalid_files() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let directory = root.path();
     let certs = |more: &[&str]| {
-        let made =
-            vestibule(&[&["ctl", "certs", directory.to_str().expect("the path is UTF-8"), "--node", "1"], more].concat())
-                .output()
-                .expect("the binary runs");
+        let made = vestibule(
+            &[&["ctl", "certs", directory.to_str().expect("the path is UTF-8"), "--node", "1"], more].concat(),
+        )
+        .output()
+        .expect("the binary runs");
         assert!(made.status.success(), "{}", String::from_utf8_lossy(&made.stderr));
     };
     certs(&["--node", "2"]);

@@ -84,7 +84,10 @@ fn describe_command(program: &Path, path: &[&str], lines: &mut BTreeSet<String>)
                 facts.extend(facts_about(&format!("{}{value}", flag.trim_end_matches('.')), &entry));
             }
         } else if first.starts_with(['<', '[']) {
-            facts.extend(facts_about(&format!("argument {}", positions.next().expect("the position counter is unbounded")), &entry));
+            facts.extend(facts_about(
+                &format!("argument {}", positions.next().expect("the position counter is unbounded")),
+                &entry,
+            ));
         }
     }
     lines.extend(facts.into_iter().map(|fact| format!("{command}: {fact}")));

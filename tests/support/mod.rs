@@ -278,8 +278,11 @@ impl Cluster {
         for id in 1..=nodes {
             let (data, id) = (cluster.node_data(id), id.to_string());
             let args = ["ctl", "restore", "--from", text(backup), "--data", text(&data), "--id", &id];
-            let output =
-                vestibule(&args).args(["--peers", &peers, "--cluster", name]).args(more).output().expect("the command runs");
+            let output = vestibule(&args)
+                .args(["--peers", &peers, "--cluster", name])
+                .args(more)
+                .output()
+                .expect("the command runs");
             assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
         }
         cluster.start_all();
@@ -744,7 +747,8 @@ pub(crate) fn http_request(address: SocketAddr, head: &str, body: &str) -> Strin
     let mut stream = TcpStream::connect(address).expect("the server accepts the connection");
     stream.set_read_timeout(Some(TIMEOUT)).expect("a time limit");
     let (len, host) = (body.len(), if head.contains("\r\nHost: ") { "" } else { "\r\nHost: test" });
-    write!(stream, "{head}{host}\r\nConnection: close\r\nContent-Length: {len}\r\n\r\n{body}").expect("the request is sent");
+    write!(stream, "{head}{host}\r\nConnection: close\r\nContent-Length: {len}\r\n\r\n{body}")
+        .expect("the request is sent");
     let mut answer = String::new();
     stream.read_to_string(&mut answer).expect("an answer");
     answer

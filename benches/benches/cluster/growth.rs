@@ -205,7 +205,9 @@ async fn streams(count: usize) -> Cost {
     let before = (taken(), used());
     let mut open = Vec::new();
     for gateway in gateways.iter().cycle().take(count / ON_A_CONNECTION) {
-        let socket = TokioIo::new(tokio::net::TcpStream::connect(gateway.address).await.expect("the gateway accepts the connection"));
+        let socket = TokioIo::new(
+            tokio::net::TcpStream::connect(gateway.address).await.expect("the gateway accepts the connection"),
+        );
         let (sender, connection) =
             hyper::client::conn::http2::handshake(TokioExecutor::new(), socket).await.expect("the handshake succeeds");
         tokio::spawn(connection);

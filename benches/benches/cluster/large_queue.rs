@@ -98,7 +98,8 @@ async fn fill(directory: &Path, places: u64, is_remembered: bool) {
     let (checkpoints, task) = Checkpoints::new(store, data.owner(), Duration::from_secs(1));
     ThreadSpawner.spawn_blocking_task("checkpointer", Box::pin(task)).expect("a thread");
     let mut reading = checkpoints.begin_read(GROUP).await.expect("there is a checkpoint");
-    let (mut last, membership) = (reading.meta().last.expect("the checkpoint has entries"), reading.meta().membership.clone());
+    let (mut last, membership) =
+        (reading.meta().last.expect("the checkpoint has entries"), reading.meta().membership.clone());
     let mut rows: Vec<Row> = Vec::new();
     loop {
         let page = reading.next_page().await.expect("the checkpoint page is readable");

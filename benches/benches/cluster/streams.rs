@@ -50,7 +50,10 @@ async fn open(address: SocketAddr, path: &str, is_seats: bool) -> Open {
         assert!(first.is_text());
         return Open::Seats(Box::new(socket));
     }
-    stream.write_all(format!("GET {path} HTTP/1.1\r\nhost: bench\r\n\r\n").as_bytes()).await.expect("the request is sent");
+    stream
+        .write_all(format!("GET {path} HTTP/1.1\r\nhost: bench\r\n\r\n").as_bytes())
+        .await
+        .expect("the request is sent");
     let mut bytes = [0; 4_096];
     let len = stream.read(&mut bytes).await.expect("the response can be read");
     assert!(bytes[..len].starts_with(b"HTTP/1.1 200"), "{}", String::from_utf8_lossy(&bytes[..len]));
@@ -119,8 +122,10 @@ async fn measure_fan_out(gateway: &Gateway, showtime: &str, open: Vec<Open>, arg
 
 async fn wait_for_change(reader: &mut WebSocketStream<TcpStream>) {
     loop {
-        let message =
-            tokio::time::timeout(TIMEOUT, reader.next()).await.expect("a message arrives in time").expect("the stream is open");
+        let message = tokio::time::timeout(TIMEOUT, reader.next())
+            .await
+            .expect("a message arrives in time")
+            .expect("the stream is open");
         // A message without changes only keeps the stream alive.
         if let Message::Text(text) = message.expect("the message is read without error")
             && !text.contains(r#""changes":{}"#)

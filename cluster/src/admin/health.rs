@@ -517,7 +517,10 @@ mod tests {
         assert!(short.filling().is_empty() && short.differences().is_empty());
         let detour = with(|report| report.forwards_to = vec![1]);
         let expected = "a gateway or tool recently could not reach node 1: node 3 forwarded its requests";
-        assert!(detour.faults().is_empty() && detour.detours() == [expected], "a detour is reported but is not a fault");
+        assert!(
+            detour.faults().is_empty() && detour.detours() == [expected],
+            "a detour is reported but is not a fault"
+        );
         // Older versions are not an error.
         let mut mixed = with(|report| (report.level_max, report.clients_level) = (2, 1));
         assert!(mixed.faults().is_empty());

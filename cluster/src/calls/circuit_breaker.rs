@@ -177,7 +177,10 @@ mod tests {
         assert!(!breaker.record_timeout(LEADER, begun, TIMEOUT), "an early timeout does not open the breaker");
         breaker.record_response(LEADER, 7);
         advance(TIMEOUT).await;
-        assert!(!breaker.record_timeout(LEADER, begun, TIMEOUT), "the breaker stays closed if another call was answered");
+        assert!(
+            !breaker.record_timeout(LEADER, begun, TIMEOUT),
+            "the breaker stays closed if another call was answered"
+        );
         let begun = Instant::now();
         advance(TIMEOUT).await;
         assert!(breaker.record_timeout(LEADER, begun, TIMEOUT) && !breaker.record_timeout(LEADER, begun, TIMEOUT));

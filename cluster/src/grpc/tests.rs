@@ -237,7 +237,11 @@ async fn reads_include_earlier_writes() {
     let (_leader, leader_at) = FakeNode::start().await;
     late.state().leader = Some(leader_at.clone());
     let cluster = GrpcCluster::new(vec![late_at, leader_at], Arc::new(TcpConnector));
-    assert_eq!(organisations(&cluster, Consistency::AppliedMin(0)).await, Ok((0, 0)), "the lagging node serves the read");
+    assert_eq!(
+        organisations(&cluster, Consistency::AppliedMin(0)).await,
+        Ok((0, 0)),
+        "the lagging node serves the read"
+    );
     let command = DirectoryCommand::CreateOrganisation(CreateOrganisation { by: UserId(7), name: "Odeon".to_owned() });
     let envelope = Envelope { request: Some(RequestId(1)), command };
     let done = (&*cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &envelope, Duration::from_secs(2));

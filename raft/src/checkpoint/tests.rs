@@ -479,7 +479,8 @@ async fn loader_error_on_intact_rows_is_not_corruption() {
         world.store.write("g0.0", vec![(key.clone(), Some(sealed.clone()))]).await.expect("there is room");
         assert!(table == 0x03 || is_group_corruption(&refusal().await), "an unknown row is corruption");
 
-        let stored = world.store.get("g0.0", &META_KEY).await.expect("the store is readable").expect("the metadata row exists");
+        let stored =
+            world.store.get("g0.0", &META_KEY).await.expect("the store is readable").expect("the metadata row exists");
         let mut meta = CheckpointMeta::decode(GROUP, &stored, OWNER).expect("the metadata decodes");
         meta.add(&key, &sealed);
         world.store.write("g0.0", vec![(META_KEY.to_vec(), Some(meta.encode(OWNER)))]).await.expect("there is room");

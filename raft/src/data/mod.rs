@@ -485,7 +485,10 @@ mod tests {
         for (level, marked) in [(2, "vestibule-data 3"), (3, "vestibule-data 4"), (2, "vestibule-data 4")] {
             block_downgrade_below(dir.path(), level).expect("the level can be recorded");
             assert_eq!(first_line().as_deref(), Some(marked));
-            assert_eq!(open(dir.path(), "north", 1).expect("the same node reopens the directory").incarnation(), incarnation);
+            assert_eq!(
+                open(dir.path(), "north", 1).expect("the same node reopens the directory").incarnation(),
+                incarnation
+            );
         }
         assert!(matches!(open(dir.path(), "north", 2), Err(DataDirError::Foreign { .. })));
         block_downgrade_below(dir.path(), LEVEL_MAX + 1).expect("the level can be recorded");

@@ -335,8 +335,8 @@ mod tests {
             Ok(())
         });
         assert!(matches!(&hung, Err(VerifyError::Unread(reason)) if reason.contains("made no progress")), "{hung:?}");
-        let broken =
-            read_with_watchdog(TIMEOUT * 600, Report::default(), |_, _tell| panic!("planted")).expect("a panic yields a report");
+        let broken = read_with_watchdog(TIMEOUT * 600, Report::default(), |_, _tell| panic!("planted"))
+            .expect("a panic yields a report");
         assert!(broken.findings.iter().any(|found| found.reason.contains("panicked")), "{broken:?}");
     }
 

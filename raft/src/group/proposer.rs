@@ -297,7 +297,10 @@ mod tests {
         let (node, _data) = start_single_node_with(directory.path(), |config| config.wal.ballast_len = 1 << 60).await;
         let mut full = node.replicas.wal.watch_full();
         let is_full = full.wait_for(|is_full| *is_full);
-        tokio::time::timeout(Duration::from_secs(60), is_full).await.expect("the full disk is detected").expect("the log is open");
+        tokio::time::timeout(Duration::from_secs(60), is_full)
+            .await
+            .expect("the full disk is detected")
+            .expect("the log is open");
         let group = node.replicas.groups.get(GroupId::DIRECTORY).expect("every node hosts the directory");
         assert_eq!(group.propose(machine::tick(group.id)).err(), Some(ProposalError::DiskFull));
         drop(group);

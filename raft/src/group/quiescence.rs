@@ -256,7 +256,10 @@ mod tests {
         agree(&quiescence, now);
         assert!(may_stop(now));
         assert_eq!(quiescence.oldest_agreement_age(now), Some(Duration::ZERO));
-        assert!(!quiescence.may_stop_timer(now, &raft_view(false), || 0), "a former leader without a leader keeps its timer");
+        assert!(
+            !quiescence.may_stop_timer(now, &raft_view(false), || 0),
+            "a former leader without a leader keeps its timer"
+        );
 
         // One member gives no more answers.
         let late = now + Timing::default().election_max;

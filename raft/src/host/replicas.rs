@@ -370,7 +370,10 @@ mod tests {
         drop(asked);
         assert!(eventually(&|| !node.replicas.transitions.contains(group)).await, "the removal was not finished");
         assert!(node.state(group).is_none());
-        assert!(!node.replicas.start_replica(group).await.expect("an empty replica starts"), "the removed replica can start again");
+        assert!(
+            !node.replicas.start_replica(group).await.expect("an empty replica starts"),
+            "the removed replica can start again"
+        );
         node.shutdown().await.expect("the node stops cleanly");
     }
 

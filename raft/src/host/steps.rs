@@ -275,7 +275,9 @@ mod tests {
             let metrics = directory.raft.metrics().borrow_watched().clone();
             metrics.membership_config.membership().learner_ids().collect::<Vec<_>>()
         };
-        add(to_log_id(LogPosition { term: 1, node: 1, index: 99 })).await.expect_err("a step for another membership is refused");
+        add(to_log_id(LogPosition { term: 1, node: 1, index: 99 }))
+            .await
+            .expect_err("a step for another membership is refused");
         assert!(learners().is_empty());
         let seen = *directory.raft.metrics().borrow_watched().membership_config.log_id();
         add(seen.expect("the group is formed")).await.expect("a matching step succeeds");

@@ -63,10 +63,6 @@ mod tests {
         contacts.record_contact(2);
         assert_eq!(contacts.unreachable_reason(2, span), None);
         tokio::time::advance(span).await;
-        assert_eq!(
-            contacts.unreachable_reason(2, span),
-            Some(Unreached::Silent),
-            "an earlier reason is discarded"
-        );
+        assert_eq!(contacts.unreachable_reason(2, span), Some(Unreached::Silent), "an earlier reason is discarded");
     }
 }

@@ -255,7 +255,11 @@ mod tests {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (detector, data) = open(directory.path(), 1).await;
         assert_eq!(detector.record_peer_age(3, 30, age(7, 100, 150)), Ok(()));
-        assert_eq!(detector.record_peer_age(3, 30, age(7, 100, 120)), Ok(()), "calls of one run may arrive out of order");
+        assert_eq!(
+            detector.record_peer_age(3, 30, age(7, 100, 120)),
+            Ok(()),
+            "calls of one run may arrive out of order"
+        );
         assert_eq!(detector.record_peer_age(3, 30, age(8, 150, 151)), Ok(()), "a restarted peer is accepted");
         let refused =
             detector.record_peer_age(3, 30, age(7, 100, 150)).expect_err("a late call from an earlier run is refused");
@@ -270,11 +274,7 @@ mod tests {
             detector.record_peer_age(3, 30, age(9, 151, 160)).is_err(),
             "a rollback is detected despite later writes"
         );
-        assert_eq!(
-            detector.record_peer_age(3, 31, age(10, 0, 1)),
-            Ok(()),
-            "a new incarnation is accepted"
-        );
+        assert_eq!(detector.record_peer_age(3, 31, age(10, 0, 1)), Ok(()), "a new incarnation is accepted");
         detector.wal.close().await;
     }
 
@@ -306,7 +306,10 @@ mod tests {
         assert_eq!(detector.check_own(incarnation, 4, own.frames_at_startup), Ok(()));
         assert_eq!(detector.check_own(incarnation, 5, own.frames), Ok(()), "the node's own reported age is accepted");
         assert_eq!(detector.check_own(incarnation ^ 1, 4, 99), Ok(()), "another incarnation's age is ignored");
-        assert!(detector.check_own(incarnation, 5, own.frames + 1).is_err(), "a rollback that includes memory is detected");
+        assert!(
+            detector.check_own(incarnation, 5, own.frames + 1).is_err(),
+            "a rollback that includes memory is detected"
+        );
         assert!(detector.check_own(incarnation, 4, own.frames).is_err());
         assert!(detector.roster.expelled().await.contains("older than it was"));
         detector.wal.close().await;

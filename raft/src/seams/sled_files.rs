@@ -375,13 +375,15 @@ mod tests {
         let root = tempfile::tempdir().expect("a temporary directory");
         let (first, killed) = (root.path().join("first"), root.path().join("killed"));
         fill(&first, 1);
-        let rows =
-            |store: &SledStore| store.scan("g0.0", None, usize::MAX).now_or_never().expect("sled blocks").expect("the rows can be read");
+        let rows = |store: &SledStore| {
+            store.scan("g0.0", None, usize::MAX).now_or_never().expect("sled blocks").expect("the rows can be read")
+        };
         let store = SledStore::open(&first, LONG_TIMEOUT).expect("sled opens");
         // Recreate the state in which sled has written its snapshot but not yet started a log.
         for file in files(&first).iter().filter(|file| !file.to_string_lossy().contains("/log_")) {
             let copy = killed.join(file.strip_prefix(&first).expect("the file is inside the directory"));
-            std::fs::create_dir_all(copy.parent().expect("the path has a parent")).expect("the directory can be created");
+            std::fs::create_dir_all(copy.parent().expect("the path has a parent"))
+                .expect("the directory can be created");
             std::fs::copy(file, copy).expect("the file can be copied");
         }
         for start in 1..=2 {

@@ -468,7 +468,11 @@ mod tests {
         let all = state.events(1, usize::MAX).expect("the events are retained");
         assert_eq!(all.len() as u64, last);
         for count_max in [0, 1, EVENTS_PER_READ - 1, EVENTS_PER_READ, EVENTS_PER_READ + 1, 300] {
-            assert_eq!(state.events(7, count_max).expect("the events are retained"), all[6..6 + count_max], "{count_max}");
+            assert_eq!(
+                state.events(7, count_max).expect("the events are retained"),
+                all[6..6 + count_max],
+                "{count_max}"
+            );
         }
         assert_eq!(state.events(last + 1, 10).expect("reading past the last event succeeds"), Vec::<Bytes>::new());
     }

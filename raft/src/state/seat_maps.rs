@@ -45,7 +45,8 @@ mod tests {
         let map = SeatMap::new("A venue of this test alone".into(), vec![category], Vec::new(), vec![area]);
         let map = Arc::new(map.expect("a sound plan"));
         let digest: [u8; 32] = Sha256::digest(codec::encode(&*map)).into();
-        let users = || INTERNED.lock().expect("the lock is not poisoned").maps.get(&digest).map_or(0, Weak::strong_count);
+        let users =
+            || INTERNED.lock().expect("the lock is not poisoned").maps.get(&digest).map_or(0, Weak::strong_count);
         let with_two_dates = |group| {
             let create = |number| {
                 let command = ShardCommand::CreateShowtime(CreateShowtime {

@@ -433,7 +433,8 @@ async fn segment_survives_concurrent_spare_replacement() {
 #[tokio::test]
 async fn disk_error_is_permanent() {
     let dir = tempfile::tempdir().expect("a temporary directory");
-    let disk = Arc::new(FailingDisk { inner: StdDisk::open(dir.path()).expect("the disk opens"), fail: Arc::default() });
+    let disk =
+        Arc::new(FailingDisk { inner: StdDisk::open(dir.path()).expect("the disk opens"), fail: Arc::default() });
     let (wal, _) = Wal::open(disk.clone(), OWNER, small_config(), &ThreadSpawner).await.expect("the log opens");
     append(&wal.group(GROUP), 0..3, 10).await;
     disk.fail.store(true, std::sync::atomic::Ordering::SeqCst);

@@ -88,7 +88,8 @@ mod tests {
         distribution.observe_duration(Duration::from_millis(3));
         let observed = distribution.observed();
         assert_eq!(observed.sum, 3_000);
-        let (bound, _) = observed.buckets(1e-6).into_iter().find(|(_, count)| *count == 1).expect("the value was counted");
+        let (bound, _) =
+            observed.buckets(1e-6).into_iter().find(|(_, count)| *count == 1).expect("the value was counted");
         assert!((0.003..0.006).contains(&bound), "{bound}");
     }
 }

@@ -292,7 +292,11 @@ mod tests {
         }
         assert_eq!(push(&queue, long(1, 3)), [(1, 3)]);
         assert_eq!(push(&queue, long(2, 0)), [(1, 2)]);
-        assert_eq!(push(&queue, Item { bytes: 10_001, ..item(3, 0) }), [(3, 0)], "an item larger than the queue is refused");
+        assert_eq!(
+            push(&queue, Item { bytes: 10_001, ..item(3, 0) }),
+            [(3, 0)],
+            "an item larger than the queue is refused"
+        );
         // An oversized item forms its own batch, and does not starve the short one behind it.
         assert_eq!(push(&queue, item(3, 1)), []);
         assert_eq!(batch(&queue), [(1, 0)]);

@@ -45,7 +45,10 @@ fn many_cancelled_calls_during_a_stall_do_not_end_the_connection() {
         let mut request = Request::new(v1::WatchRequest { group: GroupId::DIRECTORY.0, from: 1 });
         request.metadata_mut().insert("vestibule-level-max", LEVEL_MAX.into());
         let mut watch = client.clone().watch(request).await.expect("the watch starts").into_inner();
-        let first = timeout(TIMEOUT, watch.message()).await.expect("a message arrives in time").expect("the stream has no error");
+        let first = timeout(TIMEOUT, watch.message())
+            .await
+            .expect("a message arrives in time")
+            .expect("the stream has no error");
         assert!(first.is_some(), "there are events");
 
         let (let_go, until) = mpsc::channel::<()>();
@@ -60,7 +63,8 @@ fn many_cancelled_calls_during_a_stall_do_not_end_the_connection() {
         tokio::time::sleep(Duration::from_millis(100)).await;
         drop(let_go);
 
-        let status = timeout(TIMEOUT, client.clone().status(v1::StatusRequest {})).await.expect("the status arrives in time");
+        let status =
+            timeout(TIMEOUT, client.clone().status(v1::StatusRequest {})).await.expect("the status arrives in time");
         status.expect("the connection is there");
         // A command on another connection must show on the first watch.
         let cluster = GrpcCluster::new(vec![address], Arc::new(TcpConnector));

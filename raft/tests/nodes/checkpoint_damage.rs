@@ -100,7 +100,9 @@ fn copy(from: &Path, to: &Path) {
 /// Every byte of the files that is not zero. Zeroes are mostly unused space.
 fn nonzero_byte_offsets(directory: &Path) -> Vec<(PathBuf, usize)> {
     let mut found = Vec::new();
-    for entry in std::fs::read_dir(directory).expect("the directory can be listed").map(|entry| entry.expect("an entry")) {
+    for entry in
+        std::fs::read_dir(directory).expect("the directory can be listed").map(|entry| entry.expect("an entry"))
+    {
         let path = entry.path();
         if path.is_dir() {
             found.extend(nonzero_byte_offsets(&path));

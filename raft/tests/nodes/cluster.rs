@@ -78,7 +78,12 @@ async fn cluster_survives_node_failure_and_full_restart() {
     assert_eq!(group_count(&*cluster).await, groups);
     wait_until_converged(&world, 1, 2).await;
     for running in world.nodes.values() {
-        running.node.state(GroupId::DIRECTORY).expect("the node hosts the directory").audit().expect("the audit is clean");
+        running
+            .node
+            .state(GroupId::DIRECTORY)
+            .expect("the node hosts the directory")
+            .audit()
+            .expect("the audit is clean");
     }
     world.stop_all().await;
 }

@@ -144,11 +144,18 @@ async fn late_reader_resyncs_from_state_without_gaps() {
     let limits = SetLimits { events_max: Some(1_000), ..SetLimits::default() };
     let envelope = Envelope { request: None, command: DirectoryCommand::SetLimits(limits) };
     let cluster: &dyn Cluster = &*all;
-    cluster.propose::<Directory>(GROUP, &envelope, TIMEOUT).await.expect("the proposal gets a reply").0.result.expect("the command is accepted");
+    cluster
+        .propose::<Directory>(GROUP, &envelope, TIMEOUT)
+        .await
+        .expect("the proposal gets a reply")
+        .0
+        .result
+        .expect("the command is accepted");
     create_many(cluster, 1..2_501).await;
     let follower = *world.nodes.keys().find(|id| **id != leader).expect("there are followers");
     let state = world.nodes[&follower].node.state(GROUP).expect("every node hosts the directory");
-    eventually("the follower has the events", || async { (state.progress().last_sequence > 2_500).then_some(()) }).await;
+    eventually("the follower has the events", || async { (state.progress().last_sequence > 2_500).then_some(()) })
+        .await;
 
     let mut from = 1;
     let mut times_late = 0;

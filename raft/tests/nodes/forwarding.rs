@@ -41,7 +41,8 @@ async fn a_client_that_does_not_reach_the_leader_goes_through_another_node() {
     let forwarded = |node: u64| metric_value(&world.nodes[&node].node, "vestibule_node_requests_forwarded_total");
     assert!((1..=3).map(forwarded).sum::<u64>() >= 40);
     let unreached = || client.nodes().into_iter().filter(|node| node.unreached.is_some()).map(|node| node.node);
-    eventually("the client reports the leader as unreachable", || async { unreached().eq([leader]).then_some(()) }).await;
+    eventually("the client reports the leader as unreachable", || async { unreached().eq([leader]).then_some(()) })
+        .await;
 
     // Once the leader is reachable again, the client calls it directly.
     connector.0.lock().expect("the lock is not poisoned").clear();

@@ -20,7 +20,10 @@ async fn long_a_follower_without_room_for_its_log_waits_for_room() {
     let next = |id: u64| world.nodes[&id].node.state(GroupId::DIRECTORY).map(|state| state.progress().next_index);
 
     world.free_space[&follower].store(0, Ordering::SeqCst);
-    eventually("the follower detects the full disk", || async { (metric_value(node, "vestibule_node_disk_full") == 1).then_some(()) }).await;
+    eventually("the follower detects the full disk", || async {
+        (metric_value(node, "vestibule_node_disk_full") == 1).then_some(())
+    })
+    .await;
     let mut requests = 1..;
     while metric_value(node, "vestibule_node_log_out_of_room") == 0 {
         let request = requests.next().expect("the range is unbounded");

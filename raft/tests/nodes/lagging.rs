@@ -28,15 +28,14 @@ async fn a_follower_catches_up_from_entries_that_are_on_disk_only() {
     }
     world.restart(away).await;
     let state = |id: u64| world.nodes[&id].node.state(GroupId::DIRECTORY);
-    eventually("the directory states match", || async { (state(away)?.digest() == state(leader)?.digest()).then_some(()) })
-        .await;
+    eventually("the directory states match", || async {
+        (state(away)?.digest() == state(leader)?.digest()).then_some(())
+    })
+    .await;
     assert!(state(away).expect("the node hosts the directory").progress().next_index > 400);
     let node = &world.nodes[&away].node;
     assert_eq!(metric_value(node, "vestibule_node_snapshot_receive_seconds_count"), 0, "no snapshot was needed");
-    assert!(
-        metric_value(node, "vestibule_node_apply_seconds_count") > 0,
-        "the follower applied the entries itself"
-    );
+    assert!(metric_value(node, "vestibule_node_apply_seconds_count") > 0, "the follower applied the entries itself");
     world.stop_all().await;
 }
 
@@ -171,7 +170,9 @@ async fn follower_with_full_disk_installs_snapshot_later() {
 
     world.free_space[&away].store(u64::MAX, Ordering::SeqCst);
     let state = |id: u64| world.nodes[&id].node.state(GroupId::DIRECTORY);
-    eventually("the directory states match", || async { (state(away)?.digest() == state(leader)?.digest()).then_some(()) })
-        .await;
+    eventually("the directory states match", || async {
+        (state(away)?.digest() == state(leader)?.digest()).then_some(())
+    })
+    .await;
     world.stop_all().await;
 }

@@ -77,10 +77,14 @@ async fn a_node_joins_takes_its_share_and_replaces_one_that_leaves() {
         (node.state == NodeState::Removed).then_some(())
     })
     .await;
-    assert_eq!(world.admin().remove_node(1, false).await.expect("removing a removed node succeeds").state, NodeState::Removed);
+    assert_eq!(
+        world.admin().remove_node(1, false).await.expect("removing a removed node succeeds").state,
+        NodeState::Removed
+    );
     assert!(world.admin().drain(1, false).await.is_err(), "a removed node cannot be drained");
-    let reason =
-        tokio::time::timeout(TIMEOUT, world.nodes[&1].node.failed()).await.expect("the node learns that it was removed");
+    let reason = tokio::time::timeout(TIMEOUT, world.nodes[&1].node.failed())
+        .await
+        .expect("the node learns that it was removed");
     assert!(reason.contains("removed"), "{reason}");
     world.stop(1).await;
     wait_for_placement(&world).await;
@@ -88,7 +92,12 @@ async fn a_node_joins_takes_its_share_and_replaces_one_that_leaves() {
     assert!(create_organisation(&*cluster, 7).await.replayed);
     assert!(create_organisation(&*cluster, 1_000).await.result.is_ok());
     for running in world.nodes.values() {
-        running.node.state(GroupId::DIRECTORY).expect("every node hosts the directory").audit().expect("the audit is clean");
+        running
+            .node
+            .state(GroupId::DIRECTORY)
+            .expect("every node hosts the directory")
+            .audit()
+            .expect("the audit is clean");
     }
     world.stop_all().await;
 }
@@ -234,7 +243,8 @@ async fn node_of_another_cluster_is_rejected() {
     .await;
     wait_for_placement(&world).await;
     world.wait_to_be_added(4).await;
-    let refused = world.admin().add_node(4, &world.addresses[&4]).await.expect_err("a node of another cluster is refused");
+    let refused =
+        world.admin().add_node(4, &world.addresses[&4]).await.expect_err("a node of another cluster is refused");
     assert!(refused.to_string().contains(r#"started for the cluster "other", and this is "test""#), "{refused}");
     // A foreign node cannot join by itself either. A later node of this cluster can.
     world.addresses.remove(&4);
@@ -403,7 +413,10 @@ async fn simultaneous_clock_jumps_do_not_advance_log_time() {
         async || world.admin().quick_overview().await.ailments().iter().map(ToString::to_string).collect::<Vec<_>>();
 
     set(7_200_000);
-    let said = eventually("all three nodes report the problem", || async { Some(ailments().await).filter(|said| said.len() == 3) }).await;
+    let said = eventually("all three nodes report the problem", || async {
+        Some(ailments().await).filter(|said| said.len() == 3)
+    })
+    .await;
     assert!(said[0].starts_with("the clock of node 1 jumped by +120 min"), "{said:?}");
 
     // The command is retried until the clocks are corrected.

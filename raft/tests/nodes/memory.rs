@@ -96,7 +96,8 @@ async fn low_memory_node_blocks_growth_but_not_sales() {
     let world = TestCluster::with_nodes(3).await;
     let cluster = world.client_with_all_seeds();
     let accepted = schedule(&cluster).await;
-    let short = (1..=3).find(|id| Some(*id) != world.nodes[&1].node.leader(GroupId::DIRECTORY)).expect("there is another node");
+    let short =
+        (1..=3).find(|id| Some(*id) != world.nodes[&1].node.leader(GroupId::DIRECTORY)).expect("there is another node");
     world.memories[&short].0.store(85, Ordering::SeqCst);
     eventually("the metrics report low memory", || async {
         (metric_value(&world.nodes[&short].node, "vestibule_node_memory_short") == 1).then_some(())
@@ -175,7 +176,8 @@ async fn older_gateway_gets_compatible_refusal() {
     request.metadata_mut().insert("vestibule-level-max", 2.into());
     let mut client = AccessClient::new(TcpConnector.channel(&world.addresses[&1]).expect("an address"));
     let mut answers = client.session(request).await.expect("a session").into_inner();
-    let answer = tokio::time::timeout(Duration::from_secs(30), answers.message()).await.expect("the answer arrives in time");
+    let answer =
+        tokio::time::timeout(Duration::from_secs(30), answers.message()).await.expect("the answer arrives in time");
     let Some(v1::response::Body::Answer(reply)) = answer.expect("an answer").expect("an answer").body else {
         panic!("it would repeat the command");
     };

@@ -30,7 +30,8 @@ async fn long_a_damaged_checkpoint_of_one_group_costs_the_others_nothing() {
         store.flush().await.expect("the store flushes");
     }
     world.restart(2).await;
-    let alone = world.nodes[&2].node.state(GroupId::DIRECTORY).expect("the directory's checkpoint reaches the log").progress();
+    let alone =
+        world.nodes[&2].node.state(GroupId::DIRECTORY).expect("the directory's checkpoint reaches the log").progress();
     assert!(alone.next_index > 20, "{alone:?}");
     world.restart(1).await;
     world.restart(3).await;

@@ -140,7 +140,9 @@ fn database_is_replaced_after_full_disk() {
 fn a_replacement_that_was_cut_short_is_finished_or_undone() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let [here, new, old] = ["store", "store.new", "store.old"].map(|name| root.path().join(name));
-    let make = |path: &Path, from: u64| write(&SledStore::open(path, TIMEOUT).expect("the store opens"), from).expect("the write succeeds");
+    let make = |path: &Path, from: u64| {
+        write(&SledStore::open(path, TIMEOUT).expect("the store opens"), from).expect("the write succeeds")
+    };
     let first_key = |path: &Path| {
         let store = SledStore::open(path, TIMEOUT).expect("the store opens");
         run_blocking(store.scan("rows", None, 1)).expect("the rows can be read").remove(0).0

@@ -12,8 +12,9 @@ const FRAME_MAGIC: [u8; 4] = 0x4c57_5356_u32.to_le_bytes();
 
 /// Damages the last frame of a log.
 fn corrupt_last_frame(directory: &Path) {
-    let segments =
-        std::fs::read_dir(directory.join("wal")).expect("the directory can be listed").map(|entry| entry.expect("a file").path());
+    let segments = std::fs::read_dir(directory.join("wal"))
+        .expect("the directory can be listed")
+        .map(|entry| entry.expect("a file").path());
     let newest = segments.filter(|path| path.extension().is_some_and(|extension| extension == "wal")).max();
     let newest: PathBuf = newest.expect("there is a segment");
     let mut bytes = std::fs::read(&newest).expect("the file can be read");
@@ -67,7 +68,8 @@ async fn a_follower_that_lost_the_end_of_its_log_gets_it_again() {
     let cluster = world.client_with_all_seeds();
     assert!(create_organisation(&*cluster, 9).await.result.is_ok());
     let target = applied_next_index(&world, leader);
-    eventually("the follower catches up", || async { (applied_next_index(&world, follower) >= target).then_some(()) }).await;
+    eventually("the follower catches up", || async { (applied_next_index(&world, follower) >= target).then_some(()) })
+        .await;
     // The torn-tail marker stays cleared after a restart.
     world.stop(follower).await;
     world.restart(follower).await;

@@ -139,7 +139,12 @@ async fn corruption_is_reported_or_harmless() {
     let whole = verify_with_retry(&path).expect("verification runs");
     assert_eq!((&whole.findings, whole.rows), (&vec![], 0));
     for (file, bytes) in logs {
-        let name = file.strip_prefix(&path).expect("the file is inside the directory").to_str().expect("plain names").to_owned();
+        let name = file
+            .strip_prefix(&path)
+            .expect("the file is inside the directory")
+            .to_str()
+            .expect("plain names")
+            .to_owned();
         let report_of = |offset| with_flip(&path, file, bytes, offset);
         if name == "identity" {
             for offset in (0..bytes.len()).step_by(7) {
@@ -201,7 +206,8 @@ async fn every_corruption_is_reported_with_group_and_entry() {
     // Corrupt the names of three organisations in their log entries.
     let mut flipped = Vec::new();
     for wanted in ["Odeon 20 ", "Odeon 40 ", "Odeon 60 "] {
-        let at = bytes.windows(wanted.len()).position(|window| window == wanted.as_bytes()).expect("the text is in the log");
+        let at =
+            bytes.windows(wanted.len()).position(|window| window == wanted.as_bytes()).expect("the text is in the log");
         bytes[at + 30] ^= 1;
         flipped.push(at);
     }
@@ -262,7 +268,11 @@ async fn missing_checkpoints_of_a_purged_log_are_damage() {
     let opening = Wal::open(disk, data.owner(), WalConfig::default(), &ThreadSpawner);
     let (wal, _) = opening.await.expect("an empty log");
     drop(data);
-    assert_eq!(verify_with_retry(dir.path()).expect("verification runs").findings, [], "an unused directory has no findings");
+    assert_eq!(
+        verify_with_retry(dir.path()).expect("verification runs").findings,
+        [],
+        "an unused directory has no findings"
+    );
     let data = open(dir.path());
     wal.group(GroupId(3)).purge(LogPosition { term: 0, node: 0, index: 77 }).await.expect("the purge is written");
     wal.close().await;

@@ -420,7 +420,9 @@ mod tests {
 
         let patch = SalePatch { rate_per_minute: Some(77), ..SalePatch::default() };
         let before = request(&stage, &ShardQuery::Showtime(showtime));
-        checker.observe(&stage.run(ShardCommand::UpdateSale(UpdateSale { showtime, patch }))).expect("the history is valid");
+        checker
+            .observe(&stage.run(ShardCommand::UpdateSale(UpdateSale { showtime, patch })))
+            .expect("the history is valid");
         checker.finish(&Look { replicas: stage.replicas(&[1]), ..Look::default() }).expect("the update is stored");
         ends_with(&stage, &mut checker, before).expect_err("a lost sale update must fail");
     }

@@ -173,7 +173,8 @@ mod tests {
 
     #[test]
     fn detects_key_accepted_for_two_requests() {
-        check(&[(1, "k", "A", held(1)), (1, "k", "B", refused(422)), (1, "k", "A", held(1))]).expect("key reuse is refused");
+        check(&[(1, "k", "A", held(1)), (1, "k", "B", refused(422)), (1, "k", "A", held(1))])
+            .expect("key reuse is refused");
         check(&[(1, "k", "A", held(1)), (1, "k", "B", held(2))]).expect_err("one key must not serve two requests");
         check(&[(1, "k", "A", held(1)), (1, "k", "B", held(1))]).expect_err("a different request must be refused");
     }

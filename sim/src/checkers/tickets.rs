@@ -168,7 +168,8 @@ mod tests {
     #[test]
     fn a_ticket_that_changes_is_noticed() {
         let check = |visits: &[_]| Tickets::default().observe(&visited(visits));
-        check(&[seen(1, 1, None), seen(1, 1, Some(4)), seen(1, 1, None), seen(2, 2, Some(1))]).expect("the tickets are valid");
+        check(&[seen(1, 1, None), seen(1, 1, Some(4)), seen(1, 1, None), seen(2, 2, Some(1))])
+            .expect("the tickets are valid");
         check(&[seen(1, 1, Some(4)), seen(1, 1, Some(3))]).expect_err("a position must not change");
         check(&[seen(1, 1, None), seen(2, 1, None)]).expect_err("a ticket must have one owner");
         check(&[seen(1, 1, Some(4)), seen(2, 2, Some(4))]).expect_err("a position must be unique");

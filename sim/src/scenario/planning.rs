@@ -180,7 +180,10 @@ mod tests {
     fn steps_determine_faults_spares_and_sale_length() {
         let planned = plan("at 9 s: node 2 loses its disks\nat 9 s: shop is killed").expect("the script is valid");
         assert_eq!((planned.options.spares, planned.sale), (1, Duration::from_secs(12)));
-        assert_eq!(plan("at 1 s: node 1 is killed for 20 s").expect("the script is valid").sale, Duration::from_secs(21));
+        assert_eq!(
+            plan("at 1 s: node 1 is killed for 20 s").expect("the script is valid").sale,
+            Duration::from_secs(21)
+        );
         assert!(plan("like = seed 2").expect("the script is valid").options.faults.weights.is_empty());
     }
 

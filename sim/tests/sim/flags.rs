@@ -16,9 +16,11 @@ fn released_flags_and_variables_are_unchanged() {
         let file =
             Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../tests/released/{release}/simulator-flags.txt"));
         if std::env::var_os("UPDATE_EXPECT").is_some() && !file.exists() {
-            std::fs::write(&file, today.iter().map(|line| format!("{line}\n")).collect::<String>()).expect("the snapshot is writable");
+            std::fs::write(&file, today.iter().map(|line| format!("{line}\n")).collect::<String>())
+                .expect("the snapshot is writable");
         }
-        let released = std::fs::read_to_string(file).expect("the snapshot file exists").lines().map(str::to_owned).collect();
+        let released =
+            std::fs::read_to_string(file).expect("the snapshot file exists").lines().map(str::to_owned).collect();
         assert_eq!(command_line::breaking_changes(program, &released, &today), [""; 0], "{release}");
     }
 }

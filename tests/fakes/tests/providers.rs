@@ -30,7 +30,13 @@ fn both_providers() -> impl Iterator<Item = Fixture> {
 
 fn adapter(fake: &Fake, text: &str) -> Arc<dyn Provider> {
     let transport: Arc<dyn Transport> = Arc::new(fake.clone());
-    Arc::clone(&settings::read(text, &transport).expect("the settings are valid").named("main").expect("the settings have the account `main`").provider)
+    Arc::clone(
+        &settings::read(text, &transport)
+            .expect("the settings are valid")
+            .named("main")
+            .expect("the settings have the account `main`")
+            .provider,
+    )
 }
 
 fn euros(amount: i64) -> Money {
@@ -120,7 +126,8 @@ impl Fixture {
         let all = self.fake.take_notices();
         assert!(!all.is_empty(), "{:?}", self.service);
         for sent in all {
-            let notice = self.parse_webhook(&sent).expect("the signature is valid").expect("the webhook is about a payment");
+            let notice =
+                self.parse_webhook(&sent).expect("the signature is valid").expect("the webhook is about a payment");
             assert!([&payment.reference, &payment.charge].contains(&&notice.reference));
             assert!(notice.of_returns || !of_returns);
         }

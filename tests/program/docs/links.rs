@@ -33,7 +33,10 @@ fn broken_links(root: &Path) -> Vec<String> {
                 path.exists()
             };
             if !resolves {
-                broken.push(format!("{}: {target}", file.strip_prefix(root).expect("the file is inside the repository").display()));
+                broken.push(format!(
+                    "{}: {target}",
+                    file.strip_prefix(root).expect("the file is inside the repository").display()
+                ));
             }
         }
     }

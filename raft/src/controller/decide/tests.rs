@@ -79,8 +79,11 @@ fn groups_that_wait_for_a_silent_node_do_not_block_others() {
     let directory = group(&[1, 2, 3], 1, &[1, 2, 3]);
     let to_other = group(&[1, 2, 5], 1, &[1, 2, 3]);
     let mut view = view(&states, vec![directory, to_silent(), to_silent(), to_silent(), to_other]);
-    view.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("the group has a leader").learners =
-        nodes([4, 5]);
+    view.groups
+        .get_mut(&GroupId(0))
+        .and_then(|group| group.leader_view.as_mut())
+        .expect("the group has a leader")
+        .learners = nodes([4, 5]);
     let moves = |view: &View| {
         let steps = steps(view).into_iter();
         steps.filter(|step| !matches!(step, Step::Transfer { .. })).collect::<Vec<_>>()
@@ -238,7 +241,8 @@ fn a_dead_node_that_leaves_is_replaced_and_removed() {
     let swap = Step::SetVoters { group: GroupId(0), leader: 1, voters: nodes([1, 2, 4]), seen };
     assert_eq!(steps(&dying), [swap]);
 
-    let led = dying.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("the group has a leader");
+    let led =
+        dying.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("the group has a leader");
     led.voters = nodes([1, 2, 4]);
     led.learners = nodes([3]);
     assert_eq!(steps(&dying), [Step::Remove { node: 3, expected: 7 }]);
@@ -299,13 +303,15 @@ fn a_full_node_does_not_block_changes_of_other_nodes() {
     mixed.nodes.get_mut(&4).expect("the node exists").is_disk_full = true;
     // Node 5 has room, so it is added although node 4 comes first.
     assert_eq!(steps(&mixed), [Step::AddLearner { group: GroupId(0), leader: 1, node: 5, seen: membership(5) }]);
-    let led = mixed.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("the group has a leader");
+    let led =
+        mixed.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("the group has a leader");
     led.learners.insert(5);
     led.matched.insert(5, 1_000);
     // Then the dead voter can be replaced.
     let swap = Step::SetVoters { group: GroupId(0), leader: 1, voters: nodes([1, 2, 5]), seen: membership(5) };
     assert_eq!(steps(&mixed), [swap]);
-    let led = mixed.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("the group has a leader");
+    let led =
+        mixed.groups.get_mut(&GroupId(0)).and_then(|group| group.leader_view.as_mut()).expect("the group has a leader");
     (led.voters, led.learners) = (nodes([1, 2, 5]), nodes([3]));
     assert_eq!(decide(&mixed, true).obstacles, ["g0 waits for room on the disk of node 4"]);
 }
@@ -399,7 +405,11 @@ fn level_is_raised_directory_first_once_all_support_it() {
     view.nodes.get_mut(&2).expect("the node exists").is_reachable = true;
     assert_eq!(raised(&view), [raise(0)]);
     let mut set = |group: u32, level, has_history| {
-        let led = view.groups.get_mut(&GroupId(group)).and_then(|group| group.leader_view.as_mut()).expect("the group has a leader");
+        let led = view
+            .groups
+            .get_mut(&GroupId(group))
+            .and_then(|group| group.leader_view.as_mut())
+            .expect("the group has a leader");
         (led.level, led.has_history) = (level, has_history);
     };
     set(0, 2, true);

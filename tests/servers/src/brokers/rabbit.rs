@@ -81,7 +81,10 @@ impl BrokerServer for Rabbit {
             self.is_full = !self.is_full;
             let (old, new) = if self.is_full { (QUEUE, FULL_QUEUE) } else { (FULL_QUEUE, QUEUE) };
             self.channel.queue_bind(QueueBindArguments::new(new, EXCHANGE, "#")).await.expect("the queue can be bound");
-            self.channel.queue_unbind(QueueUnbindArguments::new(old, EXCHANGE, "#")).await.expect("the queue can be unbound");
+            self.channel
+                .queue_unbind(QueueUnbindArguments::new(old, EXCHANGE, "#"))
+                .await
+                .expect("the queue can be unbound");
         }
         self.proxy.trouble(trouble);
     }
