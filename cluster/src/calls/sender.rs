@@ -15,6 +15,9 @@ use vestibule_engine::{
     RequestId, Sequence, Shard, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, StateMachine,
 };
 
+/// The result of a query that was sent to its group.
+type QueryResult<M> = Result<(<M as StateMachine>::Answer, Position), QueryError>;
+
 /// Typed calls to a cluster. Cheap to clone.
 #[derive(Clone)]
 pub struct ClusterCalls {
@@ -218,7 +221,7 @@ impl ClusterCalls {
         group: GroupId,
         query: &'a M::Query,
         consistency: Consistency,
-    ) -> BoxFuture<'a, Result<Result<(M::Answer, Position), QueryError>, CallError>> {
+    ) -> BoxFuture<'a, Result<QueryResult<M>, CallError>> {
         Box::pin(async move {
             let (asked, index) = match consistency {
                 Consistency::Linearizable => (Responder::Leader, 0),
