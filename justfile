@@ -6,7 +6,9 @@ default:
     @just --list
 
 # Everything that CI checks, one after the other. `.ci/run` also installs the tools, and runs some of these in parallel.
-ci: fmt-check clippy types unused features proto-check deny package test integration browser brokers long sim guard loom
+ci $VESTIBULE_SERVERS="required":
+    {{just_executable()}} fmt-check clippy types unused features proto-check deny package test integration browser brokers long sim loom
+    {{just_executable()}} guard --strict
 
 # What does not fit into CI: the tests named `nightly_…`, and the longest checks at full size. A skip fails.
 nightly $VESTIBULE_SERVERS="required" $VESTIBULE_SCHEMATHESIS="full":
@@ -152,11 +154,11 @@ profile *options:
 bench-peers *options:
     {{cluster_bench}} peers {{options}}
 
-# 100,000 people join a line in ten seconds; then the highest rate that this machine carries.
+# 100,000 people join a queue in ten seconds; then the highest rate that this machine carries.
 bench-opening *options:
     {{cluster_bench}} opening {{options}}
 
-# Sign-ins a second for a core, and what a storm of them costs the line.
+# Sign-ins a second for a core, and what a flood of them costs the queue.
 bench-sign-ins *options:
     {{cluster_bench}} sign-ins {{options}}
 
