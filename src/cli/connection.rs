@@ -17,7 +17,7 @@ pub(crate) struct Nodes {
 /// Mutual TLS (mTLS) between nodes, gateways and operators.
 #[derive(Debug, Clone, Default, Args)]
 pub(crate) struct SecurityArgs {
-    /// CA certificate of the cluster (PEM). `ctl certs` creates one for trials.
+    /// CA certificate of the cluster (PEM). `ctl certs` creates one.
     #[arg(long, env = "VESTIBULE_TLS_CA", requires_all = ["tls_cert", "tls_key"])]
     pub(crate) tls_ca: Option<PathBuf>,
     /// Certificate of this process (PEM).

@@ -542,7 +542,7 @@ fn command_count(usual: u64) -> u64 {
 
 /// The command count for `cargo test`.
 const SHORT: u64 = 20_000;
-/// The command count for `just long`: enough to cover every command, refusal and event.
+/// The command count for `just nightly`: enough to cover every command, refusal and event.
 const LONG: u64 = 1_000_000;
 
 /// Runs half of the seeds, so that two tests can run in parallel.
