@@ -25,8 +25,6 @@ use axum::extract::{FromRequestParts, RawPathParams};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use cookie::{Cookie, SameSite};
-use futures::FutureExt;
-use futures::future::BoxFuture;
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue, header};
 use std::collections::BTreeMap;
@@ -151,7 +149,7 @@ pub(crate) async fn showtime_of(app: &AppState, params: &RawPathParams) -> Resul
 pub(super) async fn resolve_owner(app: &AppState, caller: Caller, params: &RawPathParams) -> Result<Caller, Problem> {
     let resource = if matches!(caller.via, AuthSource::Session(..)) { path_resource(params) } else { None };
     let Some(resource) = resource else { return Ok(caller) };
-    Ok(app.sessions.resolve_acting_user(caller, resource).boxed().await?)
+    Ok(Box::pin(app.sessions.resolve_acting_user(caller, resource)).await?)
 }
 
 impl FromRequestParts<Arc<AppState>> for Caller {
@@ -205,25 +203,20 @@ impl FromRequestParts<Arc<AppState>> for OptionalOrganiser {
 
 /// The organiser who is signed in here, and a new cookie if theirs is due for renewal. `None` if the request has a
 /// token, which takes precedence.
-pub(crate) fn organiser<'a>(
-    app: &'a AppState,
-    parts: &'a Parts,
-) -> BoxFuture<'a, Result<Option<(Caller, Option<HeaderValue>)>, Problem>> {
-    Box::pin(async move {
-        let site = app.ctx.site();
-        let token = cookie(&parts.headers, ORGANISER_COOKIE, &site);
-        let Some(token) = token.filter(|_| !parts.headers.contains_key(header::AUTHORIZATION)) else { return Ok(None) };
-        let Some(verified) = verify_cookie(app, &token, !parts.method.is_safe()).await? else { return Ok(None) };
-        if !parts.method.is_safe() {
-            require_same_origin(&site, &parts.headers)?;
-        }
-        let is_old = app.ctx.tokens.now_secs() >= verified.issued_at.saturating_add(RENEW_SECS);
-        let cookie = match verified.signed_in_at {
-            Some(signed_in_at) if is_old => organiser_cookie(app, verified.caller, signed_in_at).await?,
-            _ => None,
-        };
-        Ok(Some((verified.caller, cookie)))
-    })
+pub(crate) async fn organiser(app: &AppState, parts: &Parts) -> Result<Option<(Caller, Option<HeaderValue>)>, Problem> {
+    let site = app.ctx.site();
+    let token = cookie(&parts.headers, ORGANISER_COOKIE, &site);
+    let Some(token) = token.filter(|_| !parts.headers.contains_key(header::AUTHORIZATION)) else { return Ok(None) };
+    let Some(verified) = verify_cookie(app, &token, !parts.method.is_safe()).await? else { return Ok(None) };
+    if !parts.method.is_safe() {
+        require_same_origin(&site, &parts.headers)?;
+    }
+    let is_old = app.ctx.tokens.now_secs() >= verified.issued_at.saturating_add(RENEW_SECS);
+    let cookie = match verified.signed_in_at {
+        Some(signed_in_at) if is_old => organiser_cookie(app, verified.caller, signed_in_at).await?,
+        _ => None,
+    };
+    Ok(Some((verified.caller, cookie)))
 }
 
 /// Builds the organiser cookie. `signed_in_at` is in Unix seconds. Returns `None` after the absolute timeout.

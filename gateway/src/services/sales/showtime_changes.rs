@@ -7,7 +7,6 @@ use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_name;
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::tokens::Caller;
-use futures::future::BoxFuture;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_api::time::time_text;
@@ -29,18 +28,16 @@ pub(crate) struct RescheduleRequest {
 
 impl SalesService {
     /// Returns a showtime of the caller's organisation and its event, after refreshing both from the cluster.
-    pub(crate) fn reload_own_showtime(
+    pub(crate) async fn reload_own_showtime(
         &self,
         caller: Caller,
         id: ShowtimeId,
-    ) -> BoxFuture<'_, Result<(Arc<Showtime>, Arc<CachedEvent>), ServiceError>> {
-        Box::pin(async move {
-            let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
-            showtime.read_schedule(Consistency::Linearizable).await?;
-            showtime.read_terms(Consistency::Linearizable).await?;
-            let cached_event = self.ctx.event_cache.refresh(&self.ctx.cluster, showtime.info.event).await?;
-            Ok((showtime, cached_event))
-        })
+    ) -> Result<(Arc<Showtime>, Arc<CachedEvent>), ServiceError> {
+        let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+        showtime.read_schedule(Consistency::Linearizable).await?;
+        showtime.read_terms(Consistency::Linearizable).await?;
+        let cached_event = self.ctx.event_cache.refresh(&self.ctx.cluster, showtime.info.event).await?;
+        Ok((showtime, cached_event))
     }
 
     /// Cancels a showtime. Its group marks all payments as due for refund, and the gateways issue the refunds. Replaced
