@@ -43,25 +43,26 @@ async fn poll_abandoned_holds<C: Connector>(rush: &LoadTest<C>) {
             .collect()
     };
     let answers = stream::iter(due).map(|(position, hold, vanished)| async move {
-        let (gone, is_there) = if let Some(order) = &vanished.order {
+        let (gone, expires_at) = if let Some(order) = &vanished.order {
             let (answer, ..) =
-                rush.step_with_retry(Step::Check, || rush.client.get_order(&vanished.access, order)).await;
-            let is_open = answer.ok().map(|order| order.state == OrderState::PendingPayment);
-            (is_open == Some(false), is_open == Some(true))
+                rush.step_with_retry(Step::Check, || rush.client.order_details(&vanished.access, order)).await;
+            match answer {
+                Ok(order) if order.state == OrderState::PendingPayment => (false, Some(order.pay_by)),
+                answer => (answer.is_ok(), None),
+            }
         } else {
             let (answer, ..) =
                 rush.step_with_retry(Step::Check, || rush.client.get_hold(&vanished.access, &hold)).await;
-            (matches!(&answer, Err(Error::Refused(problem)) if matches!(problem.status, 404 | 410)), answer.is_ok())
+            let gone = matches!(&answer, Err(Error::Refused(problem)) if matches!(problem.status, 404 | 410));
+            (gone, answer.ok().map(|hold| hold.expires_at))
         };
-        let overdue = is_there && now() > vanished.expires_at + EXPIRY_MARGIN;
-        (position, gone, overdue)
+        // An outage extends deadlines, so the expiry in the latest response counts.
+        let overdue = expires_at.is_some_and(|at| now() > at + EXPIRY_MARGIN);
+        (position, Vanished { gone, overdue, expires_at: expires_at.unwrap_or(vanished.expires_at), ..vanished })
     });
     let mut answers = answers.buffer_unordered(rush.options.concurrency.max(1) as usize);
-    while let Some((position, gone, overdue)) = answers.next().await {
-        if let HoldEnd::Vanished(vanished) = &mut rush.record().holds[position].end {
-            vanished.gone = gone;
-            vanished.overdue = overdue;
-        }
+    while let Some((position, vanished)) = answers.next().await {
+        rush.record().holds[position].end = HoldEnd::Vanished(vanished);
     }
 }
 

@@ -72,6 +72,8 @@ pub(crate) struct Settings {
     pub calls_per_ms: f64,
     pub active_max: u64,
     pub hold_ttl: Duration,
+    /// How much longer than first announced each hold lasts, as after an outage.
+    pub hold_extension: Duration,
     /// How long a buyer has to claim a called ticket.
     pub claim_ttl: Duration,
     /// The idle time after which a buyer without a hold stops counting against capacity.
@@ -90,6 +92,7 @@ impl Default for Settings {
             calls_per_ms: 1.0,
             active_max: 50,
             hold_ttl: Duration::from_secs(2),
+            hold_extension: Duration::ZERO,
             claim_ttl: Duration::from_secs(600),
             idle_timeout: Duration::from_secs(600),
             fail_every: 0,
@@ -173,6 +176,7 @@ struct Hold {
     user: u64,
     seats: Vec<String>,
     expires_at: Instant,
+    extension: Duration,
     state: &'static str,
 }
 
@@ -280,7 +284,10 @@ impl GatewayState {
         self.ticked = Instant::now();
         for hold in 0..self.holds.len() {
             let due = self.holds[hold].state == "live" && self.holds[hold].expires_at <= Instant::now();
-            if due && !self.has_fault(Fault::NeverExpires) {
+            if due && !self.holds[hold].extension.is_zero() {
+                let Hold { expires_at, extension, .. } = &mut self.holds[hold];
+                *expires_at += std::mem::take(extension);
+            } else if due && !self.has_fault(Fault::NeverExpires) {
                 self.end_hold(hold, "expired");
             }
         }
@@ -530,7 +537,8 @@ impl GatewayState {
         for seat in &seats {
             self.set_seat(seat, "held", Some(hold));
         }
-        self.holds.push(Hold { user, seats, expires_at: Instant::now() + self.settings.hold_ttl, state: "live" });
+        let (expires_at, extension) = (Instant::now() + self.settings.hold_ttl, self.settings.hold_extension);
+        self.holds.push(Hold { user, seats, expires_at, extension, state: "live" });
         self.hold_response(201, hold)
     }
 

@@ -139,6 +139,16 @@ async fn unexpired_holds_are_reported_but_not_violations() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn holds_extended_by_an_outage_are_not_overdue() {
+    let settings = Settings { seats: 400, hold_extension: Duration::from_secs(7), ..Settings::default() };
+    let gateway = FakeGateway::start(settings).await;
+    let report = rush(&gateway, options(100)).await;
+    assert!(report.is_clean(), "{report}");
+    let expiry = report.checks.iter().find(|check| check.check == "holds expire when they should").unwrap();
+    assert!(expiry.looked_at > 0, "{report}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn time_limit_stops_queued_buyers() {
     let gateway = FakeGateway::start(Settings { calls_per_ms: 0.02, ..Settings::default() }).await;
     let report = rush(&gateway, RushOptions { time_limit: Duration::from_secs(2), ..options(200) }).await;
