@@ -182,13 +182,15 @@ fn logs_in_files_have_no_colours() {
         let [http] = free_addresses(1)[..] else { panic!("one address") };
         let args = ["gateway", "--http", &http.to_string(), "--nodes", "127.0.0.1:1", "--log-format", format];
         let mut command = vestibule(&args);
-        command.env("VESTIBULE_LOG", "info").stderr(Stdio::piped()).stdout(Stdio::null());
+        let file = tempfile::NamedTempFile::new().expect("a temporary file");
+        command.env("VESTIBULE_LOG", "info").stderr(file.reopen().expect("the file exists")).stdout(Stdio::null());
         let mut gateway = command.spawn().expect("the binary starts");
-        eventually("the gateway listens", || std::net::TcpStream::connect(http).ok());
+        let log = eventually("the gateway logs its start", || {
+            std::fs::read_to_string(file.path()).ok().filter(|log| log.contains("the gateway is up"))
+        });
         gateway.kill().expect("the gateway can be killed");
-        let output = gateway.wait_with_output().expect("the gateway has exited");
-        let log = String::from_utf8(output.stderr).expect("text");
-        assert!(log.contains("the gateway is up") && !log.contains('\u{1b}'), "{log:?}");
+        gateway.wait().expect("the gateway has exited");
+        assert!(!log.contains('\u{1b}'), "{log:?}");
     }
 }
 
