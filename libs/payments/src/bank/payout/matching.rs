@@ -3,7 +3,7 @@
 //! A *return* is any line other than a payment: a refund or a dispute, in either direction. Matching runs in several
 //! passes, from the most to the least certain, so that a weak match never takes a line from a stronger one.
 
-use super::{Comparison, Row, Verdict};
+use super::{Comparison, PAYPAL_CHARGE_PREFIX, Row, Verdict};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use vestibule_engine::{LedgerLine, Money, OrderId, TransactionKind};
 
@@ -121,5 +121,5 @@ fn find_missing(ledger: &[LedgerLine], is_used: &[bool]) -> Vec<usize> {
     let span = used().map(|line| line.at).min()..=used().map(|line| line.at).max();
     let is_missing =
         |&at: &usize| !is_used[at] && accounts.contains(&ledger[at].way) && span.contains(&Some(ledger[at].at));
-    (0..ledger.len()).filter(is_missing).collect()
+    (0..ledger.len()).filter(is_missing).filter(|&at| !ledger[at].charge.starts_with(PAYPAL_CHARGE_PREFIX)).collect()
 }

@@ -9,6 +9,9 @@ use super::statement::BadFile;
 use jiff::civil::Date;
 use vestibule_engine::{LedgerLine, Money};
 
+/// The start of the `charge` of a payment that PayPal pays out itself, so that the provider's reports lack it.
+pub const PAYPAL_CHARGE_PREFIX: &str = "paypal:";
+
 /// A row of a payout report.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Row {
@@ -48,11 +51,11 @@ pub struct Comparison {
     /// One verdict per report row.
     pub verdicts: Vec<Verdict>,
     /// The indexes of ledger lines that the report lacks. Only lines of the same payment accounts, between the first
-    /// and last matched line, are considered.
+    /// and last matched line, are considered, and none that [PayPal pays out](PAYPAL_CHARGE_PREFIX).
     pub missing: Vec<usize>,
 }
 
-/// Parses a Stripe or Mollie payout report in CSV format.
+/// Parses a Stripe or Mollie payout report in CSV format. An export of payments is refused.
 pub fn read(file: &[u8]) -> Result<Vec<Row>, BadFile> {
     report::read(file)
 }

@@ -26,6 +26,12 @@ const FEE_KINDS: &[&str] = &["fee", "tax", "networkcost"];
 const ACCOUNT_KINDS: &[&str] =
     &["payout", "reserve", "topup", "transfer", "minimumbalance", "contribution", "advance", "otheradjustment"];
 
+/// Columns that only Stripe's export of payments has.
+const PAYMENT_EXPORT: &[&str] = &["captured", "declinereason", "convertedamountrefunded", "refundeddate"];
+/// The statuses of payments that moved no money, which no payout contains.
+const UNPAID: &[&str] =
+    &["failed", "canceled", "cancelled", "expired", "open", "incomplete", "uncaptured", "blocked", "authorized"];
+
 /// The columns of an amount and of its currency.
 type MoneyColumns = (Option<usize>, Option<usize>);
 
@@ -48,10 +54,26 @@ pub(super) fn read(file: &[u8]) -> Result<Vec<Row>, BadFile> {
     let known = [DATE, ID, KIND, METHOD, DESCRIPTION, GROSS, CURRENCY, FEE, SETTLED];
     let table = Table::read(&table::decode(file)?, &known)?;
     let columns = Columns::detect(&table)?;
+    if is_payment_export(&table, &columns) {
+        return Err(BadFile::Format);
+    }
     let amounts = [columns.gross.0, columns.fee, columns.settled.0];
     let notation = Notation::infer(table.records.iter().flat_map(|record| amounts.map(|at| record.cell(at))));
     let row = |record| columns.parse_row(record, notation).filter(|_| !table.is_shifted(record));
     table.records.iter().map(|record| row(record).ok_or(BadFile::Line(record.line))).collect()
+}
+
+/// Whether the file lists payment attempts. Such an export includes declined payments and has no rows for refunds, so
+/// its sums are not those of a payout.
+fn is_payment_export(table: &Table, columns: &Columns) -> bool {
+    let status = table.column(&["status"]);
+    let is_stripe = |record: &Record| {
+        columns.ids.iter().any(|&at| ["ch_", "py_", "pi_"].iter().any(|prefix| record.cell(at).starts_with(prefix)))
+    };
+    table.column(PAYMENT_EXPORT).is_some()
+        || table.records.iter().any(|record| UNPAID.contains(&normalise(record.cell(status)).as_str()))
+        // Mollie's settlements have this column too, beside their rows for refunds.
+        || (table.column(&["amountrefunded"]).is_some() && table.records.iter().any(is_stripe))
 }
 
 impl Columns {

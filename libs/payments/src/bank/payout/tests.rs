@@ -106,3 +106,23 @@ fn other_files_are_refused_and_garbled_ones_never_panic() {
         }
     }
 }
+
+#[test]
+fn export_of_payments_is_refused() {
+    for file in [
+        "id,Amount,Amount Refunded,Currency,Fee,Status\nch_1,45.00,45.00,eur,0.93,Refunded",
+        "id,Amount,Currency,Captured,Fee\nch_1,45.00,eur,false,0.00",
+        "Date,Payment method,Currency,Amount,Status,ID\n2027-01-02,ideal,EUR,50.00,expired,tr_1",
+    ] {
+        assert_eq!(read(file.as_bytes()), Err(BadFile::Format), "{file}");
+    }
+}
+
+#[test]
+fn paypal_payment_is_not_missing_from_a_settlement() {
+    let mut ledger =
+        ledger(&[(Payment, 100, "tr_1"), (Payment, 100, "tr_2"), (Payment, 100, "tr_3"), (Payment, 100, "tr_4")]);
+    ledger[1].charge = format!("{PAYPAL_CHARGE_PREFIX}tr_2");
+    let rows = read(b"Payment method,Currency,Amount,ID\nideal,EUR,1.00,tr_1\nideal,EUR,1.00,tr_4").unwrap();
+    assert_eq!(compare(&rows, &ledger).missing, [2]);
+}
