@@ -19,3 +19,57 @@ pub enum BadFile {
     #[error("the file has more than {LINES_MAX} lines: export a shorter date range")]
     TooLong,
 }
+
+/// Why a statement cannot be parsed. Unlike [`BadFile`], it names the cell and says what would resolve the error.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum StatementError {
+    /// The file as a whole, or the structure of a line, is unusable.
+    #[error(transparent)]
+    File(#[from] BadFile),
+    /// A cell is invalid or ambiguous.
+    #[error(
+        "line {line}, column {column}{} has {cell:?}: expected {expected}",
+        if heading.is_empty() { String::new() } else { format!(" ({heading})") }
+    )]
+    #[non_exhaustive]
+    Cell {
+        /// The line number, counted from 1.
+        line: usize,
+        /// The column number, counted from 1.
+        column: usize,
+        /// The column's heading. Empty if it has none.
+        heading: String,
+        /// The start of the cell's text.
+        cell: String,
+        /// What the cell should contain.
+        expected: Expected,
+    },
+}
+
+/// The form that a cell should have.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum Expected {
+    /// A date in the mapping's format.
+    #[error("a date such as 2026-12-31 or 31.12.2026, or another date format in the mapping")]
+    Date,
+    /// An amount with an unambiguous decimal separator.
+    #[error("an amount in the line's currency such as 1234.50 or 1.234,50, or a decimal separator in the mapping")]
+    Amount,
+    /// A debit or credit indicator.
+    #[error("a debit or credit indicator such as D or C, or a sign column and its credit values in the mapping")]
+    Sign,
+    /// The currency of the amount.
+    #[error("the amount's currency as a code such as EUR, or a currency column in the mapping")]
+    Currency,
+}
+
+impl From<StatementError> for BadFile {
+    fn from(error: StatementError) -> Self {
+        match error {
+            StatementError::File(error) => error,
+            StatementError::Cell { line, .. } => Self::Line(line),
+        }
+    }
+}

@@ -2,7 +2,7 @@
 //!
 //! - [`reference`](mod@reference): the payment reference that a buyer enters on a transfer.
 //! - [`payee`]: the organisation's bank account, and the QR code for banking apps.
-//! - [`statement`]: parses incoming payments from bank statements.
+//! - [`statement`]: parses bank statements.
 //! - [`payout`]: reconciles a provider's payout report with the ledger.
 
 mod error;

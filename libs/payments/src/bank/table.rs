@@ -1,15 +1,22 @@
 //! Parses CSV files, detecting the encoding, the delimiter and the header row.
 
-use super::error::{BadFile, LINES_MAX};
+use super::error::{BadFile, Expected, LINES_MAX, StatementError};
 use csv::StringRecord;
-use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use encoding_rs::{Encoding, ISO_8859_15, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use vestibule_engine::Currency;
 
 /// The maximum number of records before the header.
 const PREAMBLE_LEN_MAX: usize = 50;
+const COLUMNS_MAX: usize = 256;
+const DELIMITERS: [u8; 4] = *b";,\t|";
+/// The maximum length of a heading or cell that is shown to the user, in characters.
+pub(super) const EXCERPT_LEN_MAX: usize = 60;
 
 /// The header of a table, and the records below it that are not blank.
 pub(super) struct Table {
+    /// The records above the header.
+    pub(super) preamble: Vec<Record>,
+    /// One heading per column. They are empty if the file has no header.
     pub(super) headings: Vec<Heading>,
     pub(super) records: Vec<Record>,
 }
@@ -17,7 +24,9 @@ pub(super) struct Table {
 /// A column heading.
 pub(super) struct Heading {
     /// The name after [`normalise`], without any currency or bracketed remark.
-    name: String,
+    pub(super) name: String,
+    /// The heading as written, for display.
+    pub(super) label: String,
     pub(super) currency: Option<Currency>,
 }
 
@@ -36,22 +45,63 @@ impl Table {
             known.iter().any(|names| names.contains(&name.as_str()))
         };
         let (mut most, mut best) = (1, None);
-        for delimiter in *b";,\t" {
+        for delimiter in DELIMITERS {
             for (at, record) in records(text, delimiter).take(PREAMBLE_LEN_MAX + 1).enumerate() {
-                let count = record.cells().filter(is_known).count();
+                let count = record.cells().take(COLUMNS_MAX).filter(is_known).count();
                 if count > most {
                     (most, best) = (count, Some((delimiter, at)));
                 }
             }
         }
         let (delimiter, at) = best.ok_or(BadFile::Format)?;
-        let mut rest = records(text, delimiter).skip(at);
-        let headings = rest.next().ok_or(BadFile::Format)?.cells().map(Heading::new).collect();
-        let records: Vec<_> = rest.filter(|it| it.cells().any(|cell| !cell.is_empty())).take(LINES_MAX + 1).collect();
+        Self::split(text, delimiter, at, true)
+    }
+
+    /// Parses a table whose header is unknown or missing. Its body starts at the first of the widest records that
+    /// satisfy `is_data`, and the record above is the header if it is about as wide.
+    pub(super) fn read_by_content(text: &str, is_data: impl Fn(&Record) -> bool) -> Result<Self, BadFile> {
+        let (mut widest, mut best) = (2, None);
+        for delimiter in DELIMITERS {
+            let head: Vec<_> = records(text, delimiter).take(PREAMBLE_LEN_MAX + 2).collect();
+            for (at, record) in head.iter().enumerate() {
+                let width = record.cells.len();
+                if width > widest && width <= COLUMNS_MAX && is_data(record) {
+                    let is_header = |above: &usize| head[*above].cells.len() + 1 >= width && !is_data(&head[*above]);
+                    let header = at.checked_sub(1).filter(is_header);
+                    // A wider record further down is a damaged row of the same table.
+                    if best.is_none_or(|(other, _, _)| other != delimiter) || header.is_some() {
+                        (widest, best) = (width, Some((delimiter, header.unwrap_or(at), header.is_some())));
+                    }
+                }
+            }
+        }
+        let (delimiter, at, has_header) = best.ok_or(BadFile::Format)?;
+        Self::split(text, delimiter, at, has_header)
+    }
+
+    /// Splits the records at `start`, the index of the header or of the first row.
+    fn split(text: &str, delimiter: u8, start: usize, has_header: bool) -> Result<Self, BadFile> {
+        let mut rest = records(text, delimiter).peekable();
+        let preamble = rest.by_ref().take(start).collect();
+        let first = rest.peek().ok_or(BadFile::Format)?.cells().take(COLUMNS_MAX);
+        let headings = first.map(|cell| Heading::new(if has_header { cell } else { "" })).collect();
+        let rows = rest.skip(usize::from(has_header)).filter(|it| it.cells().any(|cell| !cell.is_empty()));
+        let records: Vec<_> = rows.take(LINES_MAX + 1).collect();
         if records.len() > LINES_MAX {
             return Err(BadFile::TooLong);
         }
-        Ok(Self { headings, records })
+        Ok(Self { preamble, headings, records })
+    }
+
+    /// The error for a cell that does not have the `expected` form.
+    pub(super) fn cell_error(&self, record: &Record, column: usize, expected: Expected) -> StatementError {
+        StatementError::Cell {
+            line: record.line,
+            column: column + 1,
+            heading: self.headings.get(column).map(|it| it.label.clone()).unwrap_or_default(),
+            cell: one_line(record.cell(column), EXCERPT_LEN_MAX),
+            expected,
+        }
     }
 
     /// Returns the column for the first of `names` that is in the header.
@@ -74,10 +124,16 @@ impl Heading {
     fn new(cell: &str) -> Self {
         let (name, remark) = cell.split_once(['(', '[']).unwrap_or((cell, ""));
         let name = name.trim();
-        match name.rsplit_once(' ').and_then(|(name, last)| Some((name, currency(last)?))) {
-            Some((name, currency)) => Self { name: normalise(name.trim_end_matches(" in")), currency: Some(currency) },
-            None => Self { name: normalise(name), currency: currency(remark.trim_end_matches([')', ']'])) },
-        }
+        let (name, currency) = match name.rsplit_once(' ').and_then(|(name, last)| Some((name, currency(last)?))) {
+            Some((name, currency)) => (name.trim_end_matches(" in"), Some(currency)),
+            None => (name, currency(remark.trim_end_matches([')', ']']).trim_start_matches("in "))),
+        };
+        Self { name: normalise(name), label: one_line(cell, EXCERPT_LEN_MAX), currency }
+    }
+
+    /// Whether the name contains any of `parts`.
+    pub(super) fn mentions(&self, parts: &[&str]) -> bool {
+        parts.iter().any(|part| self.name.contains(part))
     }
 }
 
@@ -102,6 +158,8 @@ pub(super) fn decode(file: &[u8]) -> Result<String, BadFile> {
         [_, 0, ..] => (UTF_16LE, 0),
         [0, _, ..] => (UTF_16BE, 0),
         _ if std::str::from_utf8(file).is_ok() => (UTF_8, 0),
+        // This byte is the euro sign in Latin-9, which leaves unused the range in which Windows-1252 has its own.
+        _ if file.contains(&0xa4) && !file.iter().any(|byte| (0x80..0xa0).contains(byte)) => (ISO_8859_15, 0),
         _ => (WINDOWS_1252, 0),
     });
     Ok(encoding.decode_without_bom_handling(&file[bom_len..]).0.replace("\r\n", "\n").replace('\r', "\n"))

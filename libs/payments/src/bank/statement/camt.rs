@@ -2,18 +2,24 @@
 //!
 //! Elements are found by their local names, so that every version is read.
 
-use super::entries::{Entries, with_references};
-use super::{BadFile, Statement, dates};
+use super::entries::{Entries, Line, with_references};
+use super::{BadFile, dates};
 use crate::amounts::from_decimal;
 use roxmltree::{Document, Node};
 use vestibule_engine::{Currency, Money};
 
 const MESSAGES: [&str; 3] = ["BkToCstmrStmt", "BkToCstmrAcctRpt", "BkToCstmrDbtCdtNtfctn"];
+/// The share of a batch, in percent, that a bank may deduct as charges without listing them.
+const UNLISTED_CHARGES_PERCENT_MAX: i64 = 2;
 const DEPTH_MAX: usize = 40;
 /// The maximum number of attributes on an element and its ancestors combined.
 const ATTRIBUTES_MAX: usize = 32;
 
-pub(super) fn read(text: &str) -> Result<Statement, BadFile> {
+pub(super) fn is_camt(text: &str) -> bool {
+    text.trim_start().starts_with('<') && MESSAGES.iter().any(|name| text.contains(name))
+}
+
+pub(super) fn read(text: &str) -> Result<Entries, BadFile> {
     let xml = text.trim_start();
     let lines_before = text[..text.len() - xml.len()].matches('\n').count();
     check_xml_limits(xml).ok_or(BadFile::Format)?;
@@ -28,48 +34,77 @@ pub(super) fn read(text: &str) -> Result<Statement, BadFile> {
         let bad = || BadFile::Line(lines_before + document.text_pos_at(entry.range().start).row as usize);
         add_entry(&mut entries, entry, bad)?;
     }
-    Ok(entries.statement)
+    Ok(entries)
 }
 
 fn add_entry(entries: &mut Entries, entry: Node<'_, '_>, bad: impl Fn() -> BadFile) -> Result<(), BadFile> {
     let status = first_text(entry, &["Sts/Cd", "Sts/Prtry", "Sts"]).ok_or_else(&bad)?;
-    let direction = first_text(entry, &["CdtDbtInd"]).ok_or_else(&bad)?;
-    if status != "BOOK"
-        || direction != "CRDT"
-        || matches!(first_text(entry, &["RvslInd"]).as_deref(), Some("true" | "1"))
-    {
-        return entries.count_other();
-    }
+    let is_debit = first_text(entry, &["CdtDbtInd"]).ok_or_else(&bad)? != "CRDT";
+    let is_reversal = matches!(first_text(entry, &["RvslInd"]).as_deref(), Some("true" | "1"));
     let day = first_text(entry, &["BookgDt/Dt", "BookgDt/DtTm", "ValDt/Dt", "ValDt/DtTm"]);
     // A date may have a time zone suffix.
-    let day = day.and_then(|day| dates::parse_date(day.get(..10)?)).ok_or_else(&bad)?;
-    let amount = money(entry, "Amt").ok_or_else(&bad)?;
-    let details = find_all(entry, "NtryDtls/TxDtls");
-    if let Some(parts) = parts(&details, amount) {
-        let mut parts = details.iter().zip(parts);
-        return parts.try_for_each(|(&it, part)| entries.add_booked(day, part, &payer(it), &remittance(it)));
-    }
-    let text: Vec<_> = details.iter().map(|&it| remittance(it)).chain(texts(entry, "AddtlNtryInf")).collect();
-    let payers: Vec<_> = details.iter().map(|&it| payer(it)).filter(|name| !name.is_empty()).collect();
-    entries.add_booked(day, amount, &payers.join(", "), &text.join(" "))
-}
-
-/// The amounts of the transfers in a batch, if they add up to the booked total.
-fn parts(details: &[Node<'_, '_>], whole: Money) -> Option<Vec<Money>> {
-    let part = |&detail: &Node<'_, '_>| {
-        let mut amounts =
-            ["Amt", "AmtDtls/TxAmt/Amt", "AmtDtls/InstdAmt/Amt"].iter().filter_map(|it| money(detail, it));
-        let part = amounts.find(|part| part.currency == whole.currency)?;
-        let is_debit = first_text(detail, &["CdtDbtInd"]).is_some_and(|it| it == "DBIT");
-        Some(if is_debit { Money { amount: -part.amount, ..part } } else { part })
+    let day = day.and_then(|day| dates::parse_date(day.get(..10)?));
+    let (day, total) = match (status == "BOOK", day, money(entry, "Amt")) {
+        (true, Some(day), Some(total)) => (day, total),
+        (true, ..) if !is_debit && !is_reversal => return Err(bad()),
+        _ => return entries.skip(),
     };
-    let parts: Vec<Money> = details.iter().map(part).collect::<Option<_>>()?;
-    let sum = parts.iter().try_fold(0_i64, |sum, part| sum.checked_add(part.amount))?;
-    (parts.len() > 1 && sum == whole.amount).then_some(parts)
+    let line = |amount: Money, details: &[Node<'_, '_>], text: String| {
+        let amount = if is_debit { Money { amount: -amount.amount.abs(), ..amount } } else { amount };
+        let names: Vec<_> = details.iter().filter_map(|&it| party(it, is_debit && !is_reversal)).collect();
+        let is_return = is_debit && details.iter().any(|&it| !find_all(it, "RtrInf").is_empty());
+        let iban = match details {
+            [detail] if !is_debit => first_text(*detail, &["RltdPties/DbtrAcct/Id/IBAN"]).unwrap_or_default(),
+            _ => String::new(),
+        };
+        Line { iban, is_reversal: is_reversal || is_return, ..Line::new(day, amount, names.join(", "), text) }
+    };
+    let details = find_all(entry, "NtryDtls/TxDtls");
+    let text: Vec<_> = details.iter().map(|&it| remittance(it)).chain(texts(entry, "AddtlNtryInf")).collect();
+    let whole = line(total, &details, text.join(" "));
+    let is_batch = details.len() > 1
+        || texts(entry, "NtryDtls/Btch/NbOfTxs").iter().any(|count| count.parse().is_ok_and(|count: u64| count > 1));
+    if !is_batch {
+        return entries.add(whole);
+    }
+    let amounts: Option<Vec<_>> = details.iter().map(|&it| detail_amount(it, total.currency, is_debit)).collect();
+    let sum = amounts.iter().flatten().try_fold(0_i64, |sum, part| sum.checked_add(part.amount));
+    let (Some(amounts), Some(sum)) = (amounts, sum.filter(|&sum| is_covered(entry, sum, total))) else {
+        return entries.add(Line { is_batch_total: true, ..whole });
+    };
+    let mut parts = details.iter().zip(amounts).map(|(&it, amount)| line(amount, &[it], remittance(it)));
+    if sum == total.amount && details.len() > 1 {
+        parts.try_for_each(|part| entries.add(part))
+    } else {
+        entries.add_parts(&whole, parts)
+    }
 }
 
-fn payer(detail: Node<'_, '_>) -> String {
-    first_text(detail, &["RltdPties/Dbtr/Nm", "RltdPties/Dbtr/Pty/Nm"]).unwrap_or_default()
+/// The amount of one transfer in a batch. It is negative for a debit within a credit entry.
+fn detail_amount(detail: Node<'_, '_>, currency: Currency, is_debit_entry: bool) -> Option<Money> {
+    let paths = ["Amt", "AmtDtls/TxAmt/Amt", "AmtDtls/InstdAmt/Amt", "AmtDtls/CntrValAmt/Amt"];
+    let part = paths.iter().filter_map(|path| money(detail, path)).find(|part| part.currency == currency)?;
+    let is_debit = !is_debit_entry && first_text(detail, &["CdtDbtInd"]).is_some_and(|it| it == "DBIT");
+    Some(if is_debit { Money { amount: -part.amount, ..part } } else { part })
+}
+
+/// Whether the booked total and the bank's charges cover the `sum` of a batch's transfers.
+fn is_covered(entry: Node<'_, '_>, sum: i64, total: Money) -> bool {
+    let listed = |path: &str| {
+        let amounts = find_all(entry, path).into_iter().filter_map(money_of);
+        amounts.filter(|it| it.currency == total.currency).fold(0_i64, |sum, it| sum.saturating_add(it.amount))
+    };
+    let charges = ["Chrgs/TtlChrgsAndTaxAmt", "Chrgs/Rcrd/Amt", "Chrgs/Amt"]
+        .iter()
+        .flat_map(|path| [listed(path), listed(&format!("NtryDtls/TxDtls/{path}"))])
+        .fold(sum / 100 * UNLISTED_CHARGES_PERCENT_MAX, i64::max);
+    sum > 0 && sum <= total.amount.saturating_add(charges)
+}
+
+/// The name of the debtor or, for an outgoing payment, of the creditor.
+fn party(detail: Node<'_, '_>, is_outgoing: bool) -> Option<String> {
+    let role = if is_outgoing { "Cdtr" } else { "Dbtr" };
+    first_text(detail, &[&format!("RltdPties/{role}/Nm"), &format!("RltdPties/{role}/Pty/Nm")])
 }
 
 fn remittance(detail: Node<'_, '_>) -> String {
@@ -79,7 +114,10 @@ fn remittance(detail: Node<'_, '_>) -> String {
 }
 
 fn money(node: Node<'_, '_>, path: &str) -> Option<Money> {
-    let amount = *find_all(node, path).first()?;
+    money_of(*find_all(node, path).first()?)
+}
+
+fn money_of(amount: Node<'_, '_>) -> Option<Money> {
     from_decimal(amount.text()?.trim(), Currency::new(amount.attribute("Ccy")?)?)
 }
 

@@ -1,101 +1,57 @@
-//! A statement as CSV. Every bank has its own columns, so they are found by their names, in English, German and Dutch.
+//! Reads the rows of a CSV statement.
 
-use super::dates::parse_date;
-use super::entries::Entries;
-use super::numbers::{Notation, currency_in, is_debit};
-use super::{BadFile, Statement};
-use crate::bank::reference::orders_in;
+use super::columns::{Columns, read_table};
+use super::dates::{month_first_reading, parse_date_as, parse_day_near};
+use super::entries::{Entries, Line};
+use super::headings::{BALANCE_PARTS, BALANCES, CURRENCY, NOT_BOOKED};
+use super::numbers::{Notation, currency_in};
+use super::signs::{is_debit, mentions_reversal};
+use super::{BadFile, DateFormat, Expected, Mapping, StatementError};
+use crate::bank::reference::{self, orders_in};
 use crate::bank::table::{self, Record, Table, normalise};
+use jiff::civil::Date;
 use vestibule_engine::{Currency, Money};
 
-// Column names, in order of preference.
-#[rustfmt::skip]
-const DATE: &[&str] = &[
-    "bookingdate", "postingdate", "postdate", "entrydate", "completeddate", "datecompleted", "buchungstag", "buchungsdatum",
-    "buchung", "boekdatum", "boekingsdatum", "date", "datum", "transactiondate", "transactiedatum", "valuedate",
-    "wertstellung", "valutadatum", "rentedatum",
-];
-const AMOUNT: &[&str] = &["amount", "transactionamount", "betrag", "umsatz", "bedrag", "transactiebedrag", "value"];
-#[rustfmt::skip]
-const CREDIT: &[&str] = &[
-    "credit", "credits", "creditamount", "paidin", "moneyin", "deposit", "deposits", "haben", "gutschrift", "eingang", "bij",
-];
-#[rustfmt::skip]
-const DEBIT: &[&str] = &[
-    "debit", "debits", "debitamount", "paidout", "moneyout", "withdrawal", "withdrawals", "soll", "belastung",
-    "lastschrift", "ausgang", "af", "debet",
-];
-#[rustfmt::skip]
-const SIGN: &[&str] = &[
-    "sh", "sollhaben", "sollhabenkennzeichen", "afbij", "bijaf", "debitcredit", "creditdebit", "debetcredit", "creditdebet",
-    "creditdebitindicator", "dc", "cd", "drcr", "crdr",
-];
-const CURRENCY: &[&str] = &["currency", "ccy", "währung", "waehrung", "whg", "munt", "muntsoort", "valutacode"];
-#[rustfmt::skip]
-const TEXT: &[&str] = &[
-    "reference", "paymentreference", "remittanceinformation", "purpose", "description", "transactiondescription", "details",
-    "narrative", "memo", "message", "text", "verwendungszweck", "vorgangverwendungszweck", "zahlungsreferenz", "referenz",
-    "beschreibung", "mitteilung", "buchungsdetails", "betalingskenmerk", "omschrijving", "omschrijving1", "omschrijving2",
-    "omschrijving3", "mededeling", "mededelingen",
-];
-/// Most banks put the transaction type in these columns, but some put the whole remittance text.
-const FALLBACK_TEXT: &[&str] = &["buchungstext", "umsatztext"];
-#[rustfmt::skip]
-const PAYER: &[&str] = &[
-    "payer", "payername", "sender", "counterparty", "counterpartyname", "partnername", "zahlungspflichtiger",
-    "begünstigterzahlungspflichtiger", "beguenstigterzahlungspflichtiger", "namezahlungsbeteiligter", "auftraggeberempfänger",
-    "empfängerzahlungspflichtiger", "auftraggeberbegünstigter", "begünstigterauftraggeber", "auftraggeber", "naamtegenpartij",
-    "naamtegenrekening", "tegenrekeninghouder", "naamomschrijving", "name", "naam", "payee", "namedescription",
-];
-const STATUS: &[&str] = &["status", "state", "info"];
-/// Values in the status or date column that mark an entry as not booked.
-#[rustfmt::skip]
-const NOT_BOOKED: &[&str] = &[
-    "pending", "pdng", "notbooked", "reverted", "reversed", "declined", "failed", "cancelled", "vorgemerkt", "offen",
-    "ausstehend", "nichtgebucht", "storniert", "inbehandeling", "gereserveerd",
-];
-#[rustfmt::skip]
-const BALANCES: &[&str] = &[
-    "openingbalance", "closingbalance", "balancebroughtforward", "balancecarriedforward", "anfangssaldo", "endsaldo",
-    "kontostand", "alterkontostand", "neuerkontostand", "beginsaldo", "eindsaldo",
-];
-
-/// The statement's column indexes.
-struct Columns {
-    date: usize,
-    /// A signed or unsigned amount column, or a credit-only column.
-    amount: usize,
-    debit: Option<usize>,
-    sign: Option<usize>,
-    /// The transaction type. It may be "debit" in some rows and something else in others.
-    kind: Option<usize>,
-    currency: Option<usize>,
-    payer: Option<usize>,
-    texts: Vec<usize>,
-    statuses: Vec<usize>,
+/// A table with everything that was decided for the whole file.
+struct Reader<'a> {
+    table: &'a Table,
+    mapping: &'a Mapping,
+    columns: Columns,
+    notation: Notation,
+    /// Whether the month may come first in every date, and the mapping does not say.
+    is_date_ambiguous: bool,
+    /// The currency named above the header.
+    file_currency: Option<Currency>,
+    default_currency: Currency,
 }
 
-pub(super) fn read(text: &str, default_currency: Currency) -> Result<Statement, BadFile> {
-    let table = Table::read(text, &[DATE, AMOUNT, CREDIT, DEBIT, SIGN, CURRENCY, TEXT, FALLBACK_TEXT, PAYER])?;
-    let columns = Columns::detect(&table)?;
-    let dated: Vec<_> = table.records.iter().filter(|record| parse_date(record.cell(columns.date)).is_some()).collect();
-    let notation =
-        Notation::infer(dated.iter().flat_map(|record| [record.cell(columns.amount), record.cell(columns.debit)]));
+pub(super) fn read(text: &str, mapping: &Mapping, default_currency: Currency) -> Result<Entries, StatementError> {
+    let table = read_table(text)?;
+    let columns = Columns::detect(&table, mapping)?;
+    let dated: Vec<_> = table.records.iter().filter(|record| day(record, columns.date, mapping).is_some()).collect();
     // A file that ends within a row may have lost digits of the amount, or the text.
     if let Some(last) = dated.last()
         && !text.ends_with('\n')
         && table.records.last().is_some_and(|record| record.line == last.line)
         && columns.texts.iter().any(|&at| at >= last.cells().count())
     {
-        return Err(BadFile::Line(last.line));
+        return Err(BadFile::Line(last.line).into());
     }
-    let named = table.headings[columns.amount].currency;
+    let reader = Reader {
+        table: &table,
+        mapping,
+        notation: notation(&table, &columns, &dated, mapping),
+        is_date_ambiguous: mapping.date_format.is_none()
+            && dated.iter().all(|record| month_first_reading(record.cell(columns.date)).is_some()),
+        file_currency: table.preamble.iter().find_map(labelled_currency),
+        default_currency: mapping.currency.unwrap_or(default_currency),
+        columns,
+    };
 
     let mut entries = Entries::default();
     for record in &table.records {
-        let bad = || BadFile::Line(record.line);
-        let text = columns.texts.iter().map(|&at| record.cell(at)).collect::<Vec<_>>().join(" ");
-        let (date, has_order) = (record.cell(columns.date), !orders_in(&text).is_empty());
+        let text = reader.text(record);
+        let (date, has_order) = (record.cell(reader.columns.date), !orders_in(&text).is_empty());
         if !has_order && record.cells().any(|cell| BALANCES.contains(&normalise(cell).as_str())) {
             continue;
         }
@@ -105,72 +61,126 @@ pub(super) fn read(text: &str, default_currency: Currency) -> Result<Statement, 
                 Some(last) => record.line > last.line && !date.starts_with(|it: char| it.is_ascii_digit()),
                 None => !date.contains(|it: char| it.is_ascii_digit()),
             };
-        if columns.is_not_booked(record) || (date.is_empty() && !is_summary) {
-            entries.count_other()?;
+        if reader.is_not_booked(record) || (date.is_empty() && !is_summary) {
+            entries.skip()?;
         } else if !is_summary {
-            let day = parse_date(date).filter(|_| !table.is_shifted(record)).ok_or_else(bad)?;
-            let currency = match record.cell(columns.currency) {
-                "" => named.or_else(|| currency_in(record.cell(columns.amount))).unwrap_or(default_currency),
-                code => named.or_else(|| table::currency(&code.to_uppercase())).ok_or_else(bad)?,
-            };
-            let amount = columns.amount(record, notation, currency).ok_or_else(bad)?;
-            entries.add_booked(day, amount, record.cell(columns.payer), &text)?;
+            entries.add(reader.line(record, text)?)?;
         }
     }
-    Ok(entries.statement)
+    Ok(entries)
 }
 
-impl Columns {
-    fn detect(table: &Table) -> Result<Self, BadFile> {
-        let date = table.column(DATE).ok_or(BadFile::Column("date"))?;
-        let (amount, debit) = match (table.column(CREDIT), table.column(DEBIT), table.column(AMOUNT)) {
-            (Some(credit), debit @ Some(_), _) | (Some(credit), debit, None) => (credit, debit),
-            (_, _, amount) => (amount.ok_or(BadFile::Column("amount"))?, None),
-        };
-        let texts = [table.columns(TEXT), table.columns(FALLBACK_TEXT)].concat();
-        if texts.is_empty() {
-            return Err(BadFile::Column("text"));
-        }
-        // The debit/credit column may have any name, or none. Missing it would count debits as payments.
-        let dated: Vec<_> = table.records.iter().filter(|record| parse_date(record.cell(date)).is_some()).collect();
-        let all = |at: usize, is_so: fn(&str) -> bool| dated.iter().all(|record| is_so(record.cell(at)));
-        let is_sign = |cell: &str| cell != "-" && is_debit(cell).is_some();
-        let has_signs = |&at: &usize| !texts.contains(&at) && all(at, is_sign);
-        let sign = table.column(SIGN).or_else(|| (0..table.headings.len()).find(has_signs));
-        // "Valuta" is the currency in Dutch, but the value date in German.
-        let valuta = table.column(&["valuta"]).filter(|&at| all(at, |cell| table::currency(cell).is_some()));
-        let currency = table.column(CURRENCY).or(valuta);
-        Ok(Self {
-            date,
-            amount,
-            debit,
-            sign,
-            kind: table.column(&["type", "transactiontype"]),
-            currency,
-            payer: table.column(PAYER),
-            texts,
-            statuses: table.columns(STATUS),
-        })
-    }
+/// The date in a column. A date without a year takes it from another date in the row.
+fn day(record: &Record, column: usize, mapping: &Mapping) -> Option<Date> {
+    let (cell, format) = (record.cell(column), mapping.date_format.unwrap_or(DateFormat::DayFirst));
+    parse_date_as(cell, format).or_else(|| {
+        // Eight plain digits may be an account number.
+        let mut others = record.cells().filter(|cell| cell.contains(['.', '-', '/']));
+        parse_day_near(cell, format, others.find_map(|cell| parse_date_as(cell, format))?)
+    })
+}
 
+/// The notation of the amounts. If they do not reveal it, the balances may.
+fn notation(table: &Table, columns: &Columns, rows: &[&Record], mapping: &Mapping) -> Notation {
+    if let Some(separator) = mapping.decimal_separator {
+        return Notation::with_separator(separator);
+    }
+    let amounts = rows.iter().flat_map(|row| [row.cell(columns.amount), row.cell(columns.debit)]);
+    let balance = table.headings.iter().position(|heading| heading.mentions(BALANCE_PARTS));
+    let above = table.preamble.iter().flat_map(Record::cells).filter(|cell| currency_in(cell).is_some());
+    let balances = rows.iter().map(|row| row.cell(balance)).chain(above);
+    Notation::infer(amounts.chain(balances.filter(|cell| cell.contains(['.', ',']))))
+}
+
+/// The currency in a row such as `Currency:;CHF`.
+fn labelled_currency(record: &Record) -> Option<Currency> {
+    let code = record.cell(1).trim_matches(['=', '"']);
+    table::currency(code).filter(|_| CURRENCY.contains(&normalise(record.cell(0)).as_str()))
+}
+
+fn join(record: &Record, columns: &[usize]) -> String {
+    columns.iter().map(|&at| record.cell(at)).collect::<Vec<_>>().join(" ")
+}
+
+impl Reader<'_> {
     fn is_not_booked(&self, record: &Record) -> bool {
-        let mut cells = self.statuses.iter().chain([&self.date]).map(|&at| normalise(record.cell(at)));
+        let mut cells = self.columns.statuses.iter().chain([&self.columns.date]).map(|&at| normalise(record.cell(at)));
         cells.any(|cell| NOT_BOOKED.iter().any(|word| cell.contains(word)))
     }
 
-    /// Returns the amount, which is positive only for a credit.
-    fn amount(&self, record: &Record, notation: Notation, currency: Currency) -> Option<Money> {
-        // A record without this column is truncated.
-        record.cells().nth(self.amount)?;
-        let amount = notation.parse(record.cell(self.amount), currency)?;
-        if amount.amount <= 0 {
-            return Some(amount);
+    /// The text columns, followed by the references that are only in other cells.
+    fn text(&self, record: &Record) -> String {
+        let text = join(record, &self.columns.texts);
+        let (known, all) = (orders_in(&text), orders_in(&record.cells().collect::<String>()));
+        let more = all.into_iter().filter(|order| known.binary_search(order).is_err()).map(reference::of);
+        std::iter::once(text).chain(more).collect::<Vec<_>>().join(" ")
+    }
+
+    fn line(&self, record: &Record, text: String) -> Result<Line, StatementError> {
+        let columns = &self.columns;
+        // A row with extra cells is shifted, and a row without the amount is truncated.
+        if self.table.is_shifted(record) || record.cells().nth(columns.amount).is_none() {
+            return Err(BadFile::Line(record.line).into());
         }
-        if notation.parse(record.cell(self.debit), currency)?.amount != 0 {
-            return None;
+        let day = day(record, columns.date, self.mapping);
+        let day = day.ok_or_else(|| self.table.cell_error(record, columns.date, Expected::Date))?;
+        let currency = self.currency(record)?;
+        let amount = self.amount(record, currency.unwrap_or(self.default_currency))?;
+        let identity = match &columns.checksum_texts[..] {
+            [] => (String::new(), record.cells().collect()),
+            texts => (record.cell(columns.checksum_payer).to_owned(), join(record, texts)),
+        };
+        Ok(Line {
+            swapped_day: month_first_reading(record.cell(columns.date))
+                .filter(|&it| self.is_date_ambiguous && it != day),
+            is_currency_assumed: currency.is_none(),
+            iban: record.cell(columns.iban).to_owned(),
+            is_reversal: amount.amount < 0 && record.cells().any(mentions_reversal),
+            identity: Some(identity),
+            ..Line::new(day, amount, record.cell(columns.payer).to_owned(), text)
+        })
+    }
+
+    /// The currency that the file gives for a row.
+    fn currency(&self, record: &Record) -> Result<Option<Currency>, StatementError> {
+        let Columns { amount, debit, currency, .. } = self.columns;
+        let named = self.table.headings[amount].currency;
+        match currency.filter(|&at| named.is_none() && !record.cell(at).is_empty()) {
+            Some(at) => table::currency(&record.cell(at).to_uppercase())
+                .map(Some)
+                .ok_or_else(|| self.table.cell_error(record, at, Expected::Currency)),
+            None => {
+                let beside = || currency_in(record.cell(amount)).or_else(|| currency_in(record.cell(debit)));
+                Ok(named.or_else(beside).or(self.file_currency))
+            }
         }
-        let is_outgoing = self.sign.map_or(Some(false), |at| is_debit(record.cell(at)))?;
-        let is_outgoing = is_outgoing || normalise(record.cell(self.kind)) == "debit";
-        Some(if is_outgoing { Money { amount: -amount.amount, currency } } else { amount })
+    }
+
+    /// The amount, which is negative for a debit.
+    fn amount(&self, record: &Record, currency: Currency) -> Result<Money, StatementError> {
+        let columns = &self.columns;
+        let bad = |at: usize, expected| self.table.cell_error(record, at, expected);
+        let parse = |at: usize| self.notation.parse(record.cell(at), currency).ok_or_else(|| bad(at, Expected::Amount));
+        let amount = parse(columns.amount)?.amount;
+        let debit = columns.debit.filter(|&at| amount >= 0 && record.cell(at) != "-");
+        let amount = match (amount, debit.map(parse).transpose()?.map_or(0, |it| it.amount), columns.sign) {
+            (0, debit, _) => -debit.abs(),
+            (..0, ..) => amount,
+            (_, 0, None) if normalise(record.cell(columns.kind)) == "debit" => -amount,
+            (_, 0, None) => amount,
+            (_, 0, Some(at)) => match self.is_debit(record.cell(at)).ok_or_else(|| bad(at, Expected::Sign))? {
+                true => -amount,
+                false => amount,
+            },
+            _ => return Err(BadFile::Line(record.line).into()),
+        };
+        Ok(Money { amount, currency })
+    }
+
+    fn is_debit(&self, cell: &str) -> Option<bool> {
+        match &self.mapping.credit_values[..] {
+            [] => is_debit(cell),
+            values => Some(!values.iter().any(|value| value.trim().to_lowercase() == cell.to_lowercase())),
+        }
     }
 }

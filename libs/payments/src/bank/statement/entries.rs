@@ -1,6 +1,9 @@
-//! Collects statement entries from all formats, and gives each credit a checksum for deduplication.
+//! Collects the lines of one file, and gives each a checksum for deduplication.
+//!
+//! Checksums are stored. Changing their input would book old statements a second time.
 
-use super::{BadFile, Credit, LINES_MAX, Statement};
+use super::{BadFile, Entry, EntryKind, LINES_MAX, ParsedStatement};
+use crate::bank::payee;
 use crate::bank::reference::orders_in;
 use crate::bank::table::{normalise, one_line};
 use jiff::civil::Date;
@@ -11,48 +14,126 @@ use vestibule_engine::Money;
 const PAYER_LEN_MAX: usize = 70;
 const TEXT_LEN_MAX: usize = 300;
 
+/// A booked line as a format's parser reads it. See [`Entry`] for the fields.
+pub(super) struct Line {
+    pub(super) day: Date,
+    pub(super) swapped_day: Option<Date>,
+    pub(super) amount: Money,
+    pub(super) is_currency_assumed: bool,
+    pub(super) payer: String,
+    pub(super) iban: String,
+    pub(super) text: String,
+    pub(super) is_reversal: bool,
+    pub(super) is_batch_total: bool,
+    /// The payer and text that the checksum covers, if they are not the displayed ones.
+    pub(super) identity: Option<(String, String)>,
+}
+
 /// A statement under construction.
 #[derive(Default)]
 pub(super) struct Entries {
-    pub(super) statement: Statement,
-    /// How many credits so far had the same checksum input.
+    statement: ParsedStatement,
+    /// How many lines so far had the same checksum input.
     occurrences: BTreeMap<String, usize>,
+    /// The index and checksum input of each entry that has a former checksum. These entries are counted last, so that
+    /// they do not change the checksum of an identical line.
+    deferred: Vec<(usize, String)>,
 }
 
-impl Entries {
-    /// Adds a booked line. It is a credit only if its amount is above 0.
-    pub(super) fn add_booked(&mut self, day: Date, amount: Money, payer: &str, text: &str) -> Result<(), BadFile> {
-        if amount.amount <= 0 {
-            return self.count_other();
+impl Line {
+    pub(super) fn new(day: Date, amount: Money, payer: String, text: String) -> Self {
+        let (swapped_day, is_currency_assumed, iban, is_reversal, is_batch_total, identity) = Default::default();
+        Self { day, swapped_day, amount, is_currency_assumed, payer, iban, text, is_reversal, is_batch_total, identity }
+    }
+
+    fn kind(&self) -> EntryKind {
+        match self {
+            Self { is_reversal: true, .. } => EntryKind::Reversal,
+            _ if self.amount.amount < 0 => EntryKind::Debit,
+            Self { is_batch_total: true, .. } => EntryKind::BatchTotal,
+            _ => EntryKind::Credit,
         }
-        self.check_line_limit()?;
+    }
+
+    fn checksum_input(&self, payer: &str, text: &str) -> String {
         let orders = orders_in(text);
-        // Checksums are stored. Changing this input format would book old statements a second time.
         let about = if orders.is_empty() {
             format!("text {}{}", normalise(payer), normalise(text))
         } else {
             format!("orders {}", orders.iter().map(ToString::to_string).collect::<Vec<_>>().join(" "))
         };
-        let facts = format!("{day}\n{}\n{}\n{about}\n", amount.amount, amount.currency);
-        let hash = Sha256::new_with_prefix(&facts);
-        let before = self.occurrences.entry(facts).or_default();
+        // The reversal of a debit must not be counted among equal credits.
+        let kind = if self.is_reversal { "reversal\n" } else { "" };
+        format!("{}\n{}\n{}\n{about}\n{kind}", self.day, self.amount.amount, self.amount.currency)
+    }
+}
+
+impl Entries {
+    pub(super) fn add(&mut self, line: Line) -> Result<(), BadFile> {
+        let (payer, text) = line.identity.as_ref().map_or((&line.payer, &line.text), |(payer, text)| (payer, text));
+        let checksum = self.next_checksum(line.checksum_input(payer, text));
+        let has_more_references = line.identity.is_some() && orders_in(text) != orders_in(&line.text);
+        self.push(line, checksum, has_more_references, false)
+    }
+
+    /// Adds the transfers of a batch that earlier releases booked as the one line `whole`.
+    pub(super) fn add_parts(&mut self, whole: &Line, mut parts: impl Iterator<Item = Line>) -> Result<(), BadFile> {
+        let checksum = self.next_checksum(whole.checksum_input(&whole.payer, &whole.text));
+        parts.try_for_each(|part| self.push(part, checksum.clone(), true, true))
+    }
+
+    /// Counts a line that is pending or has no amount.
+    pub(super) fn skip(&mut self) -> Result<(), BadFile> {
+        self.check_line_limit()?;
+        self.statement.skipped += 1;
+        Ok(())
+    }
+
+    pub(super) fn finish(mut self) -> ParsedStatement {
+        for (at, input) in std::mem::take(&mut self.deferred) {
+            let checksum = self.next_checksum(input);
+            let entry = &mut self.statement.entries[at];
+            entry.former_checksum = Some(std::mem::replace(&mut entry.checksum, checksum));
+        }
+        self.statement
+    }
+
+    fn push(&mut self, line: Line, checksum: String, is_former: bool, is_batch_part: bool) -> Result<(), BadFile> {
+        if line.amount.amount == 0 {
+            return self.skip();
+        }
+        self.check_line_limit()?;
+        if is_former {
+            self.deferred.push((self.statement.entries.len(), line.checksum_input(&line.payer, &line.text)));
+        }
+        self.statement.entries.push(Entry {
+            kind: line.kind(),
+            day: line.day,
+            swapped_day: line.swapped_day,
+            amount: line.amount,
+            is_currency_assumed: line.is_currency_assumed,
+            payer: one_line(&line.payer, PAYER_LEN_MAX),
+            iban: payee::iban(&line.iban),
+            text: one_line(&line.text, TEXT_LEN_MAX),
+            orders: orders_in(&line.text),
+            checksum,
+            former_checksum: None,
+            is_batch_part,
+        });
+        Ok(())
+    }
+
+    fn next_checksum(&mut self, input: String) -> String {
+        let hash = Sha256::new_with_prefix(&input);
+        let before = self.occurrences.entry(input).or_default();
         let mut checksum = format!("{:x}", hash.chain_update(before.to_string()).finalize());
         checksum.truncate(32);
         *before += 1;
-        let (payer, text) = (one_line(payer, PAYER_LEN_MAX), one_line(text, TEXT_LEN_MAX));
-        self.statement.credits.push(Credit { day, amount, payer, text, orders, checksum });
-        Ok(())
-    }
-
-    /// Counts a line that is not a credit.
-    pub(super) fn count_other(&mut self) -> Result<(), BadFile> {
-        self.check_line_limit()?;
-        self.statement.others += 1;
-        Ok(())
+        checksum
     }
 
     fn check_line_limit(&self) -> Result<(), BadFile> {
-        if self.statement.credits.len() + self.statement.others < LINES_MAX { Ok(()) } else { Err(BadFile::TooLong) }
+        if self.statement.entries.len() + self.statement.skipped < LINES_MAX { Ok(()) } else { Err(BadFile::TooLong) }
     }
 }
 

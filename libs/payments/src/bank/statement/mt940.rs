@@ -1,7 +1,7 @@
 //! Parses SWIFT MT940 statements. Each entry is a `:61:` field, followed by an `:86:` field with the remittance text.
 
-use super::entries::{Entries, with_references};
-use super::{BadFile, Statement};
+use super::BadFile;
+use super::entries::{Entries, Line, with_references};
 use crate::amounts::from_decimal;
 use jiff::civil::Date;
 use vestibule_engine::{Currency, Money};
@@ -27,7 +27,7 @@ pub(super) fn is_mt940(text: &str) -> bool {
     head.any(|line| matches!(split_tag(line), Some(("20", _))))
 }
 
-pub(super) fn read(text: &str) -> Result<Statement, BadFile> {
+pub(super) fn read(text: &str) -> Result<Entries, BadFile> {
     let mut entries = Entries::default();
     // Set between a statement's opening and closing balance.
     let mut currency = None;
@@ -42,19 +42,18 @@ pub(super) fn read(text: &str) -> Result<Statement, BadFile> {
             }
             "62F" | "62M" => (currency, is_closed) = (None, true),
             "61" => {
-                let (day, amount, rest) = currency.and_then(|it| parse_entry(&field.value, it)).ok_or_else(bad)?;
+                let (line, rest) = currency.and_then(|it| parse_entry(&field.value, it)).ok_or_else(bad)?;
                 let mut details = Vec::new();
                 while let Some(next) = fields.next_if(|next| matches!(next.tag, "86" | "NS")) {
                     details.push(next.value);
                 }
-                let (payer, text) = payer_and_text(&details.join("\n"));
-                entries.add_booked(day, amount, &payer, &with_references(text, rest))?;
+                entries.add(with_details(line, &details.join("\n"), rest))?;
             }
             _ => {}
         }
     }
     // A truncated file may have lost part of its last remittance text, including the reference.
-    if is_closed { Ok(entries.statement) } else { Err(BadFile::Line(text.lines().count())) }
+    if is_closed { Ok(entries) } else { Err(BadFile::Line(text.lines().count())) }
 }
 
 fn fields(text: &str) -> impl Iterator<Item = Field<'_>> {
@@ -76,9 +75,8 @@ fn split_tag(line: &str) -> Option<(&str, &str)> {
     line.strip_prefix(':')?.split_once(':').filter(|(tag, _)| TAGS.contains(tag))
 }
 
-/// Parses a `:61:` field into date, amount and remainder. The amount is positive only for a credit that is not a
-/// reversal.
-fn parse_entry(value: &str, currency: Currency) -> Option<(Date, Money, &str)> {
+/// Parses a `:61:` field into a line without texts, and the remainder.
+fn parse_entry(value: &str, currency: Currency) -> Option<(Line, &str)> {
     let pair = |at: usize| value.get(at..at + 2)?.parse::<i8>().ok();
     let (mut year, mut month, mut day) = (2_000 + i16::from(pair(0)?), pair(2)?, pair(4)?);
     let mut rest = value.get(6..)?.trim_start();
@@ -94,41 +92,63 @@ fn parse_entry(value: &str, currency: Currency) -> Option<(Date, Money, &str)> {
     let rest = rest.strip_prefix(|it: char| it.is_ascii_alphabetic()).unwrap_or(rest);
     let (number, rest) = rest.split_at(rest.find(|it: char| it.is_ascii_alphabetic())?);
     let amount = from_decimal(&number.trim_end().replace(',', "."), currency)?.amount;
-    let amount = Money { amount: if mark == "C" { amount } else { -amount }, currency };
-    Some((Date::new(year, month, day).ok()?, amount, rest))
+    let amount = Money { amount: if matches!(mark, "C" | "RD") { amount } else { -amount }, currency };
+    let line = Line::new(Date::new(year, month, day).ok()?, amount, String::new(), String::new());
+    Some((Line { is_reversal: mark.starts_with('R'), ..line }, rest))
 }
 
-fn payer_and_text(details: &str) -> (String, String) {
+/// The parts of an `:86:` field.
+#[derive(Default)]
+struct Details {
+    payer: String,
+    text: String,
+    iban: String,
+}
+
+/// Completes a line from its `:86:` field and the `rest` of its `:61:` field.
+fn with_details(line: Line, field: &str, rest: &str) -> Line {
     // Lines wrap at a fixed length, even inside a marker.
-    let joined = details.replace('\n', "");
-    parse_german_details(&joined)
+    let joined = field.replace('\n', "");
+    let plain = parse_numbered_details(&joined, '?')
         .or_else(|| parse_dutch_details(&joined))
-        .unwrap_or_else(|| (String::new(), details.to_owned()))
+        .unwrap_or_else(|| Details { text: field.to_owned(), ..Details::default() });
+    let identity = Some((plain.payer.clone(), with_references(plain.text.clone(), rest)));
+    // The character after the three-digit code is the subfield separator.
+    let separator = joined.trim_start_matches(is_code).chars().next().filter(|it| !it.is_alphanumeric() && *it != '/');
+    let has_code = joined.trim_start().bytes().take_while(u8::is_ascii_digit).count() == 3;
+    let details = separator.filter(|_| has_code).and_then(|it| parse_numbered_details(&joined, it)).unwrap_or(plain);
+    let text = with_references(with_references(details.text, rest), &joined);
+    Line { payer: details.payer, text, iban: details.iban, identity, ..line }
 }
 
-/// Parses the German format: a three-digit code, then subfields that each start with `?` and two digits.
-fn parse_german_details(details: &str) -> Option<(String, String)> {
-    let subfields = details.trim_start_matches(|it: char| it.is_ascii_digit() || it == ' ').strip_prefix('?')?;
+fn is_code(letter: char) -> bool {
+    letter.is_ascii_digit() || letter == ' '
+}
+
+/// Parses a three-digit code, then subfields that each start with `separator` and two digits.
+fn parse_numbered_details(details: &str, separator: char) -> Option<Details> {
+    let subfields = details.trim_start_matches(is_code).strip_prefix(separator)?;
     let number = |piece: &str| piece.get(..2).filter(|it| !it.starts_with('+'))?.parse::<u8>().ok();
-    let (mut payer, mut text, mut current) = (String::new(), String::new(), number(subfields)?);
-    for piece in subfields.split('?') {
+    let (mut parsed, mut current, literal) = (Details::default(), number(subfields)?, separator.to_string());
+    for piece in subfields.split(separator) {
         let content = match number(piece) {
             Some(next) => {
                 current = next;
                 ["", &piece[2..]]
             }
-            None => ["?", piece],
+            None => [&*literal, piece],
         };
         match current {
-            20..=29 | 60..=63 => text.extend(content),
-            32 | 33 => payer.extend(content),
+            20..=29 | 60..=63 => parsed.text.extend(content),
+            31 | 38 => parsed.iban = content.concat(),
+            32 | 33 => parsed.payer.extend(content),
             _ => {}
         }
     }
-    Some((payer, text))
+    Some(parsed)
 }
 
-fn parse_dutch_details(details: &str) -> Option<(String, String)> {
+fn parse_dutch_details(details: &str) -> Option<Details> {
     let part = |mark: &str| {
         let rest = details.split_once(mark)?.1;
         Some(&rest[..DUTCH_MARKS.iter().filter_map(|next| rest.find(next)).min().unwrap_or(rest.len())])
@@ -138,5 +158,6 @@ fn parse_dutch_details(details: &str) -> Option<(String, String)> {
     let text = part("/REMI/").map(|it| it.trim_start_matches("USTD/").trim_start_matches("STRD/"));
     payer.or(text)?;
     let bare = |part: Option<&str>| part.unwrap_or_default().trim_matches('/').to_owned();
-    Some((bare(payer), with_references(bare(text), details)))
+    let iban = part("/IBAN/").or_else(|| part("/CNTP/")?.split('/').next());
+    Some(Details { payer: bare(payer), text: with_references(bare(text), details), iban: bare(iban) })
 }

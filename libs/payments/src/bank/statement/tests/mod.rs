@@ -1,3 +1,6 @@
+mod csv_layouts;
+mod reversals;
+
 use super::*;
 use crate::bank::reference;
 use vestibule_engine::GroupId;
@@ -9,6 +12,19 @@ const ORDER: OrderId = OrderId::new(GroupId(1), 42);
 fn filled(sample: &str) -> String {
     let reference = reference::of(ORDER);
     sample.replace("<1>", &reference[..9]).replace("<2>", &reference[9..])
+}
+
+fn parse_with(sample: &str, mapping: &Mapping) -> Result<Vec<Entry>, StatementError> {
+    Ok(parse(filled(sample).as_bytes(), mapping, EUR)?.entries)
+}
+
+fn entries(sample: &str) -> Vec<Entry> {
+    parse_with(sample, &Mapping::default()).unwrap_or_else(|error| panic!("{error} in {sample}"))
+}
+
+/// The kind, amount and number of references of each entry.
+fn kinds(sample: &str) -> Vec<String> {
+    entries(sample).iter().map(|it| format!("{:?} {} {}", it.kind, it.amount.amount, it.orders.len())).collect()
 }
 
 /// Each credit on a line, and then the number of other lines.
@@ -70,13 +86,110 @@ fn identical_lines_get_distinct_checksums_and_full_text_is_searched() {
     assert_eq!((&credits[0].text[..3], credits[0].text.len(), &*credits[0].orders), ("a b", 300, &[ORDER][..]));
 }
 
+/// A batch with an order's payment and another one.
+fn batch(first: &str, second: &str) -> String {
+    format!(
+        "<NtryDtls><TxDtls>{first}<RmtInf><Strd><CdtrRefInf><Ref><1><2></Ref></CdtrRefInf></Strd></RmtInf></TxDtls>\
+         <TxDtls><AmtDtls><TxAmt>{second}</TxAmt></AmtDtls></TxDtls></NtryDtls>"
+    )
+}
+
 #[test]
-fn a_batch_is_split_only_if_it_adds_up() {
-    let batch = "<NtryDtls><TxDtls><Amt Ccy='EUR'>1</Amt><RmtInf><Strd><CdtrRefInf><Ref><1><2></Ref></CdtrRefInf></Strd>\
-                 </RmtInf></TxDtls><TxDtls><AmtDtls><TxAmt><Amt Ccy='EUR'>2</Amt></TxAmt></AmtDtls></TxDtls></NtryDtls>";
-    let file =
-        camt(&[entry("3", "BOOK", batch), entry("4", "BOOK", batch), entry("5", "BOOK", "<RvslInd>true</RvslInd>")]);
-    assert_eq!(summarise(&file), ["2027-01-02 100 EUR  1", "2027-01-02 200 EUR  0", "2027-01-02 400 EUR  1", "1"]);
+fn transfers_of_a_batch_have_their_own_amounts() {
+    let details = batch("<Amt Ccy='EUR'>45</Amt>", "<Amt Ccy='EUR'>500</Amt>");
+    let charged = format!("<Chrgs><Rcrd><Amt Ccy='EUR'>30</Amt></Rcrd></Chrgs>{details}");
+    for (total, details) in [("545", &details), ("544.60", &details), ("600", &details), ("515", &charged)] {
+        assert_eq!(kinds(&camt(&[entry(total, "BOOK", details)])), ["Credit 4500 1", "Credit 50000 0"], "{total}");
+    }
+}
+
+#[test]
+fn total_of_a_batch_is_never_an_orders_payment() {
+    let counted =
+        "<NtryDtls><Btch><NbOfTxs>2</NbOfTxs></Btch><TxDtls><RmtInf><Ustrd><1><2></Ustrd></RmtInf></TxDtls></NtryDtls>";
+    for details in [&*batch("", ""), &batch("<Amt Ccy='EUR'>45</Amt>", "<Amt Ccy='EUR'>500</Amt>"), counted] {
+        let file = camt(&[entry("90", "BOOK", details)]);
+        assert_eq!(kinds(&file), ["BatchTotal 9000 1"]);
+        assert_eq!(summarise(&file), ["2027-01-02 9000 EUR  0", "0"]);
+    }
+}
+
+/// The checksum that releases compute from this input.
+fn released_checksum(amount: i64, about: &str) -> String {
+    use sha2::Digest;
+    format!("{:x}", sha2::Sha256::digest(format!("2027-01-02\n{amount}\nEUR\n{about}\n0")))[..32].to_owned()
+}
+
+#[test]
+fn released_checksums_are_kept() {
+    let by_order = released_checksum(4_500, &format!("orders {ORDER}"));
+    let file = "Date;Name;Text;End-to-end;Amount\n2.1.27;Ann;Tickets;<1><2>;45\n";
+    let (found, former) = (entries(file).remove(0), released_checksum(4_500, "text anntickets"));
+    assert_eq!((&found.checksum, found.former_checksum.as_ref()), (&by_order, Some(&former)));
+    assert_eq!(read(filled(file).as_bytes(), EUR).unwrap().credits[0].checksum, former);
+    assert_eq!(entries(&format!("{file}2.1.27;Ann;<1><2>;;45\n"))[1].checksum, by_order);
+    assert_eq!(
+        entries("Date;Beneficiary;Text;VWZ1;Amount\n2.1.27;Ann;a;b;45")[0].checksum,
+        released_checksum(4_500, "text a")
+    );
+
+    let less_charges = camt(&[entry("89.60", "BOOK", &batch("<Amt Ccy='EUR'>45</Amt>", "<Amt Ccy='EUR'>45</Amt>"))]);
+    let part = entries(&less_charges).remove(0);
+    assert_eq!(
+        (part.checksum, part.former_checksum),
+        (by_order, Some(released_checksum(8_960, &format!("orders {ORDER}"))))
+    );
+}
+
+fn mt940(details: &str) -> String {
+    format!(":20:1\n:60F:C270101EUR0,\n:61:270102C45,NTRF\n:86:{details}\n:62F:C270102EUR45,\n")
+}
+
+#[test]
+fn mt940_subfield_separator_comes_from_the_field() {
+    for separator in ["?", ">", "~", "^", "<", "@"] {
+        let file = mt940(
+            &"000|1000\n|20Tickets #1|21#2|32Ann".replace('|', separator).replace("#1", "<1>").replace("#2", "<2>"),
+        );
+        assert_eq!(summarise(&file), ["2027-01-02 4500 EUR Ann 1", "0"], "{file}");
+    }
+}
+
+#[test]
+fn payers_iban_is_read_in_every_format() {
+    const IBAN: &str = "DE02120300000000202051";
+    let party = format!(
+        "<NtryDtls><TxDtls><RltdPties><DbtrAcct><Id><IBAN>{IBAN}</IBAN></Id></DbtrAcct></RltdPties></TxDtls></NtryDtls>"
+    );
+    for file in [
+        camt(&[entry("45", "BOOK", &party)]),
+        mt940(&format!("166?20Tickets?31{IBAN}?32Ann")),
+        mt940(&format!("/CNTP/{IBAN}/BYLADEM1001/Ann//REMI/Tickets")),
+        format!("IBAN;Date;Name;Text;Counterparty IBAN;Amount\nDE89370400440532013000;2.1.27;Ann;a;{IBAN};45"),
+    ] {
+        assert_eq!(entries(&file)[0].iban.as_deref(), Some(IBAN), "{file}");
+    }
+    assert_eq!(entries(&format!("IBAN;Date;Text;Amount\n{IBAN};2.1.27;a;45"))[0].iban, None);
+}
+
+fn zip(files: &[&[u8]]) -> Vec<u8> {
+    use std::io::Write;
+    let mut archive = zip::ZipWriter::new(std::io::Cursor::new(Vec::new()));
+    for (at, file) in files.iter().enumerate() {
+        archive.start_file(at.to_string(), zip::write::SimpleFileOptions::default()).unwrap();
+        archive.write_all(file).unwrap();
+    }
+    archive.finish().unwrap().into_inner()
+}
+
+#[test]
+fn zip_archive_is_read_as_its_statements() {
+    let [first, second] = ["45", "46"].map(|amount| camt(&[entry(amount, "BOOK", "")]).into_bytes());
+    let credits = read(&zip(&[&first, b"%PDF-1.7", &second, &first]), EUR).unwrap().credits;
+    assert_eq!(credits.iter().map(|it| it.amount.amount).collect::<Vec<_>>(), [4_500, 4_600]);
+    assert_eq!(read(&zip(&[&first, &second[..second.len() - 9]]), EUR), Err(BadFile::Format));
+    assert_eq!(read(&zip(&[b"<workbook/>"]), EUR), Err(BadFile::Format));
+    assert_eq!(read(&zip(&[&vec![0; 33 << 20]]), EUR), Err(BadFile::TooLong));
 }
 
 #[test]
@@ -90,7 +203,10 @@ fn each_statement_of_a_file_has_its_currency() {
 fn debits_are_recognised_in_every_csv_notation() {
     for file in [
         "Datum,Naam / Omschrijving,Af Bij,Bedrag (EUR),Mededelingen\n20270102,Bob,Bij,\"7,00\",<1><2>\n20270102,X,Af,\"1,00\",",
-        "Date,Type,Name,Text,Amount\n2.1.27,Transfer,Bob,<1><2>,7\n2.1.27,Debit,X,,1",
+        "Date,Type,Name,Text,Amount\n2.1.27,Bank credit,Bob,<1><2>,7\n2.1.27,Debit,X,,1",
+        "Date,Name,Details,Amount,D/K\n2.1.27,Bob,<1><2>,7,K\n2.1.27,X,,1,D",
+        "Date,Way,Name,Details,Amount\n2.1.27,IN,Bob,<1><2>,7\n2.1.27,OUT,X,,1",
+        "Datum;Buchungstext;Name;Text;Betrag\n2.1.27;SEPA-Gutschrift;Bob;<1><2>;7\n2.1.27;Belastung;X;;1",
         "Date\tName\tDetails\tPaid out\tPaid in\n2/1/2027\tBob\t<1><2>\t\t7.00\n2/1/2027\tX\t\t1,000.00\t",
         "Buchungstag;Valuta;Name;Text;Umsatz; \n2.1.27;2.1.27;Bob;<1><2>;7;H\n2.1.27;;X;;1;S\n2.1.27;;;Endsaldo;6;H",
     ] {
@@ -109,7 +225,7 @@ fn a_bad_file_is_refused_with_the_reason() {
         (camt(&[entry("1,5", "BOOK", "")]), BadFile::Line(2)),
         (":20:1\n:60F:C270101EUR0,\n:61:270101C7,NTRF\n:86:RF".into(), BadFile::Line(4)),
         ("Date;Amount;Text\n2.1.27;12".into(), BadFile::Line(2)),
-        ("Date;Amount;Text\nJan 2 2027;12;a".into(), BadFile::Line(2)),
+        ("Date;Amount;Text\n46377;12;a".into(), BadFile::Line(2)),
         ("Date;Text\n".into(), BadFile::Column("amount")),
         ("Date;Amount;Text\r\n\r\n2.1.27;1.230;a".into(), BadFile::Line(3)),
         ("Date,Text,Amount\n2.1.27,a,12,50".into(), BadFile::Line(2)),

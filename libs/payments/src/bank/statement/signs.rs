@@ -1,0 +1,92 @@
+//! Decides whether a CSV row without a minus sign is a credit or a debit.
+
+use super::headings::{FALLBACK_TEXT, NEUTRAL_PARTS, SIGN};
+use crate::bank::table::{Record, Table, normalise};
+use std::collections::BTreeSet;
+
+#[rustfmt::skip]
+const DEBIT_WORDS: &[&str] = &[
+    "debit", "débit", "debet", "debito", "outgoing", "outbound", "outflow", "withdrawal", "sent", "expense", "belastung",
+    "lastschrift", "ausgang", "ausgabe", "abbuchung", "auszahlung", "zahlungsausgang", "afschrijving", "uitgaand",
+];
+#[rustfmt::skip]
+const CREDIT_WORDS: &[&str] = &[
+    "credit", "crédit", "kredit", "credito", "incoming", "inbound", "inflow", "deposit", "received", "income", "topup",
+    "gutschrift", "gutschr", "eingang", "einnahme", "einzahlung", "zahlungseingang", "überweisungsgutschrift",
+    "bijschrijving", "inkomend",
+];
+/// The starts of words with which banks label a reversal.
+const REVERSAL_WORDS: &[&str] =
+    &["storn", "revers", "rückbuchung", "rueckbuchung", "rücküberw", "rueckueberw", "retour", "recall", "terugboeking"];
+/// A column with more distinct values, or longer ones, is not taken for an unknown indicator.
+const INDICATOR_VALUES_MAX: usize = 6;
+const INDICATOR_LEN_MAX: usize = 30;
+
+/// Whether an abbreviation means debit or credit. `None` if it means neither.
+pub(super) fn is_debit_indicator(word: &str) -> Option<bool> {
+    match (word, normalise(word).as_str()) {
+        ("-", _) | (_, "s" | "soll" | "af" | "d" | "db" | "dr" | "dbit" | "debit" | "debet" | "out") => Some(true),
+        ("+", _) | (_, "h" | "haben" | "bij" | "c" | "k" | "cr" | "crdt" | "credit" | "in") => Some(false),
+        _ => None,
+    }
+}
+
+/// Whether a cell such as `D`, `Outgoing` or `SEPA-Gutschrift` means debit or credit. `None` if that is unclear.
+pub(super) fn is_debit(cell: &str) -> Option<bool> {
+    is_debit_indicator(cell).or_else(|| {
+        let words = words(cell);
+        let has = |list: &[&str]| words.iter().any(|word| list.contains(&word.as_str()));
+        let (debit, credit) = (has(DEBIT_WORDS) || has(&["out"]), has(CREDIT_WORDS));
+        (debit != credit && !has(&["card", "karte"]) && !mentions_reversal(cell)).then_some(debit)
+    })
+}
+
+pub(super) fn mentions_reversal(cell: &str) -> bool {
+    words(cell).iter().any(|word| REVERSAL_WORDS.iter().any(|start| word.starts_with(start)))
+}
+
+fn words(cell: &str) -> Vec<String> {
+    cell.split(|it: char| !it.is_alphabetic()).filter(|word| !word.is_empty()).map(str::to_lowercase).collect()
+}
+
+/// Finds the column that gives, or may give, the direction of `rows`. It can have any name, so every column is examined
+/// unless `is_used` for something else. A row whose cell in this column is not understood is an error.
+///
+/// If the amounts `are_signed`, only a column of plain indicators counts.
+pub(super) fn find_sign_column(
+    table: &Table,
+    rows: &[&Record],
+    are_signed: bool,
+    is_used: impl Fn(usize) -> bool,
+) -> Option<usize> {
+    let rank = |at: usize| {
+        let heading = &table.headings[at];
+        let values: BTreeSet<&str> = rows.iter().map(|row| row.cell(at)).collect();
+        // A dash alone is a placeholder for an empty cell.
+        if values.iter().all(|value| value.is_empty()) || values.iter().all(|value| *value == "-") {
+            return None;
+        }
+        let is_type = FALLBACK_TEXT.contains(&heading.name.as_str());
+        let is_short = values.iter().all(|value| value.chars().count() <= INDICATOR_LEN_MAX);
+        let is_free = !is_used(at) && is_short;
+        let has_debits = || values.iter().any(|value| is_debit(value) == Some(true));
+        let is_understood = || values.iter().all(|value| is_debit(value).is_some());
+        let is_few_words = || {
+            let is_flag = values.len() == 2 && values.iter().all(|value| ["0", "1", "-1"].contains(value));
+            let is_words = !values.iter().any(|value| value.contains(|it: char| it.is_ascii_digit()));
+            values.len() <= INDICATOR_VALUES_MAX && (is_flag || is_words)
+        };
+        match () {
+            () if is_free && values.iter().all(|value| is_debit_indicator(value).is_some()) => {
+                Some(if has_debits() { 0 } else { 3 })
+            }
+            () if are_signed => None,
+            () if (is_free || (is_type && is_short)) && has_debits() => Some(if is_understood() { 1 } else { 2 }),
+            () if is_free && is_understood() => Some(4),
+            () if is_free && !heading.mentions(NEUTRAL_PARTS) && is_few_words() => Some(5),
+            () => None,
+        }
+    };
+    let ranked = || (0..table.headings.len()).filter_map(|at| Some((rank(at)?, at))).min().map(|(_, at)| at);
+    table.column(SIGN).or_else(ranked)
+}
