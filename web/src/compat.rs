@@ -244,6 +244,7 @@ fn page_details(old: Details) -> PageDetails {
                 replaced_showtimes: old.earlier,
             },
             report: ReportDetails { revenue: old.books },
+            finance: Default::default(),
             statistics: StatisticsDetails {
                 showtime: old.office.figures,
                 dates: old.office.dates,

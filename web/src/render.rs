@@ -161,6 +161,7 @@ fn organiser_page(view: &View, details: &OrganiserDetails) -> Value {
         View::HouseOrder(_) => Serde(&details.order).into(),
         View::GuestList(_) => Serde(&details.guest_list).into(),
         View::SalesReport(_) => Serde(&details.report).into(),
+        View::Money(_) => Serde(&details.finance).into(),
         View::Evenings(_) => Serde(&details.statistics).into(),
         View::Planner(_) => Serde(&details.planner).into(),
         _ => Value::UNDEFINED,

@@ -111,6 +111,11 @@ pub struct SellerInput {
     account_holder: Option<String>,
     iban: Option<String>,
     bic: Option<String>,
+    /// The time zone of the ledger's days, such as `Europe/London`. Default: that of your first venue. Needs the scope
+    /// `money`.
+    time_zone: Option<String>,
+    /// The currency of your books, such as `GBP`. Default: that of your first showtime. Needs the scope `money`.
+    currency: Option<String>,
 }
 
 /// Builds a profile from the fields that are set.
@@ -153,6 +158,8 @@ impl SellerInput {
             ("accountHolder", &self.account_holder),
             ("iban", &self.iban),
             ("bic", &self.bic),
+            ("timeZone", &self.time_zone),
+            ("currency", &self.currency),
         ])
     }
 }

@@ -74,7 +74,7 @@ fn about() -> Vec<Call> {
             .takes::<VenuePatch>(json!({"address": "12 Market Street"}))
             .returns_empty(204, "Updated")
             .errors(&[Code::OutOfBounds, Code::UnknownTimeZone]),
-        call("changeSeller", "PATCH /seller", "Updates your organisation's contact details and terms.")
+        call("changeSeller", "PATCH /seller", "Updates your organisation's contact details, terms and settings.")
             .takes_idempotency_key()
             .takes::<SellerInput>(
                 json!({"email": "tickets@theatre.example", "termsUrl": "https://theatre.example/terms"}),

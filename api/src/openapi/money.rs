@@ -80,7 +80,7 @@ fn accounting() -> Vec<Call> {
             .about("Limited to 200,000 entries.")
             .query("from", text(), "The first day, such as `2027-01-01`. Default: the start of the month of `to`.")
             .query("to", text(), "The last day. Default: today.")
-            .query("timeZone", text(), "The time zone of the dates. Default: that of your first venue.")
+            .query("timeZone", text(), "The time zone of the dates. Default: that of your organisation.")
             .query("way", text(), "Only this payment method or account.")
             .query("format", one_of(&["json", "csv", "xlsx"]), "Default `json`.")
             .returns::<LedgerBody>(200, "The ledger")

@@ -165,6 +165,12 @@ pub struct SellerChange {
     /// The bank's BIC.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bic: Option<String>,
+    /// The time zone of the ledger's days, such as `Europe/London`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub time_zone: Option<String>,
+    /// The currency of the organisation's books, such as `GBP`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub currency: Option<String>,
 }
 
 /// Public information about an event.

@@ -12,7 +12,7 @@ pub struct LedgerFilter {
     pub from: Option<String>,
     /// The last day. Default: today.
     pub to: Option<String>,
-    /// The time zone of the dates. Default: that of the first venue.
+    /// The time zone of the dates. Default: that of the organisation.
     pub time_zone: Option<String>,
     /// Only this payment method or account.
     pub way: Option<String>,

@@ -160,6 +160,7 @@ table! {
     POST "/organiser/orders/{order}/cancel" Organisation(Money, "cancel-order") => organiser::finance::booking::cancel;
     GET "/organiser/money" Organisation(Money) => organiser::finance::ledger::show_ledger;
     POST "/organiser/money/bank" Organisation(Money, "bank") => organiser::finance::ledger::save_bank;
+    POST "/organiser/money/settings" Organisation(Money, "seller") => organiser::finance::ledger::save_settings;
     POST "/organiser/money/statement" Organisation(Money, "statement") => organiser::finance::statement::load;
     POST "/organiser/money/lines" Organisation(Money, "statement") => organiser::finance::statement::assign;
     POST "/organiser/money/payout" Organisation(Money) => organiser::finance::payout::compare;

@@ -42,8 +42,8 @@ pub(crate) use bank_transfers::bank_statements::StatementLineStatus;
 pub(crate) use bank_transfers::transfers::{BankTransferDetails, ManualTransaction, OrderPaymentStatus};
 pub(crate) use catalogue::events::EventChange;
 pub(crate) use catalogue::profiles::{
-    BANK_ACCOUNT_FIELDS, EVENT_PROFILE_FIELDS, PICTURE_FIELD, ProfileFieldKind, SELLER_PROFILE_FIELDS,
-    VENUE_PROFILE_FIELDS, VenueChange,
+    ACCOUNTING_FIELDS, BANK_ACCOUNT_FIELDS, EVENT_PROFILE_FIELDS, PICTURE_FIELD, ProfileFieldKind,
+    SELLER_PROFILE_FIELDS, VENUE_PROFILE_FIELDS, VenueChange,
 };
 pub(crate) use catalogue::venues::{NewVenue, VenueFile, decode_body_text, parse_venue_file};
 pub(crate) use checkout::holds::{

@@ -1,5 +1,6 @@
 //! An organisation's ledger, and payout reconciliation.
 
+use crate::support::browser::{ORIGIN, signed_in};
 use crate::support::eur;
 use crate::support::shop::{DAY, ORGANISATION, SERVICES, Shop, lines};
 use calamine::DataType;
@@ -117,4 +118,25 @@ async fn a_payout_list_is_compared_line_by_line_with_its_fees() {
         assert_eq!(lines(&compared["missing"], &["/kind", "/amount/amount"]), ["payment 5000"]);
         compare("Dear customer".to_owned()).await.expect_problem(422, "unreadable_file");
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn ledger_uses_the_time_zone_of_the_organisation() {
+    let ([shop, _], _) = two_days(Service::Stripe).await;
+    for (field, value) in [("timeZone", "Mars"), ("currency", "XYZ")] {
+        let refused = shop.staff("PATCH", "/seller", json!({field: value})).await;
+        assert_eq!(refused.expect_problem(422, "out_of_bounds")["field"], field);
+    }
+    let settings = json!({"timeZone": "pacific/honolulu", "currency": "USD"});
+    shop.staff("PATCH", "/seller", settings).await.expect(StatusCode::NO_CONTENT);
+    let ledger = shop.read("/ledger?to=2026-11-20").await;
+    assert_eq!((&ledger["timeZone"], &*sums(&ledger)[0]), (&json!("Pacific/Honolulu"), "null 20000 6000 5000 9000"));
+
+    let world = shop.world.another_gateway().with_public_url(ORIGIN);
+    let mut staff = signed_in(&world, ORGANISATION).await;
+    assert!(staff.open("/organiser/money").await.contains("<option selected>USD</option>"));
+    let form = "/organiser/money/settings#accounting";
+    assert_eq!(staff.submit(form, &[("timeZone", "Mars")]).await.status, 422);
+    assert!(staff.submit(form, &[("timeZone", "Europe/London")]).await.contains("The settings are saved"));
+    assert_eq!(shop.read("/ledger").await["timeZone"], "Europe/London");
 }

@@ -178,3 +178,20 @@ async fn cached_queue_can_be_joined_during_directory_outage() {
     let joined = buyer.submit(&format!("{page}/join"), &[]).await;
     assert_eq!(joined.status, 200, "{}", joined.kind());
 }
+
+#[tokio::test(start_paused = true)]
+async fn back_office_queries_only_the_groups_of_its_organisation() {
+    use crate::support::shop::{ORGANISATION, Shop};
+    let shop = Shop::open(World::new().another_gateway_with_sandbox(), ORGANISATION).await;
+    let opera = Shop::open(shop.world.another_gateway_with_sandbox(), "Opera").await;
+    assert_ne!(group_of(&shop.showtime), group_of(&opera.showtime));
+    let orders = [shop.order("A-1").await, shop.order("A-2").await];
+    shop.world.cluster.unreachable_groups.lock().insert(group_of(&opera.showtime));
+
+    let first = shop.read("/orders?q=ann&limit=1").await;
+    let second = shop.read(&format!("/orders?q=ann&limit=1&cursor={}", first["nextCursor"].as_str().unwrap())).await;
+    assert_eq!([&second["items"][0]["orderId"], &first["items"][0]["orderId"]], [&*orders[0].id, &*orders[1].id]);
+    shop.read("/ledger").await;
+    let incomplete = opera.staff("GET", "/ledger", serde_json::Value::Null).await;
+    assert_eq!(incomplete.status, StatusCode::SERVICE_UNAVAILABLE);
+}

@@ -408,7 +408,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         change_seller(token, &SellerChange::default(), key);
         change_seller(token, &with!(SellerChange::default(), email: Some(text()), phone: Some(text()),
             returns: Some(text()), terms_url: Some(text()), imprint_url: Some(text()), privacy_url: Some(text()),
-            accessibility_url: Some(text()), account_holder: Some(text()), iban: Some(text()), bic: Some(text())), key);
+            accessibility_url: Some(text()), account_holder: Some(text()), iban: Some(text()), bic: Some(text()), time_zone: Some(text()), currency: Some(text())), key);
         about(event);
         short_link(token, order);
         renew_short_link(token, order, key);

@@ -53,6 +53,7 @@ pub(super) fn parse_profile_form(
             ProfileFieldKind::Email => "email",
             ProfileFieldKind::Phone => "phone",
             ProfileFieldKind::Link => "link",
+            ProfileFieldKind::TimeZone | ProfileFieldKind::Currency => "choice",
         };
         match edited_value(form, name).map(|text| kind.validate(name, &text)) {
             Some(Ok(text)) => texts.extend([(name.to_owned(), text)]),

@@ -66,10 +66,7 @@ impl BackOfficeService {
         }
         let (organisation, groups) = match search.showtime {
             Some(id) => (self.ctx.get_own_showtime(caller, id).await?.1.info.organisation, vec![id.group()]),
-            None => {
-                let groups = 1..=self.ctx.cache.group_count().await?;
-                (caller.organiser()?.organisation()?, groups.map(GroupId).collect())
-            }
+            None => (caller.organiser()?.organisation()?, self.ctx.all_groups().await?.collect()),
         };
         let text = search.text.trim();
         if text.chars().count() > TEXT_LEN_MAX {
@@ -92,7 +89,14 @@ impl BackOfficeService {
             before: None,
             limit: search.limit,
         };
-        let group_cursors = parse_cursor(search.cursor.as_deref(), &groups)?;
+        let mut group_cursors = parse_cursor(search.cursor.as_deref(), &groups)?;
+        if search.showtime.is_none() && search.cursor.is_none() {
+            // The other groups start exhausted, so neither this page nor a later one queries them.
+            let own = self.ctx.organisation_groups(organisation).await?;
+            for group_cursor in group_cursors.iter_mut().filter(|it| !own.contains(&it.group())) {
+                *group_cursor = OrderId::new(group_cursor.group(), 0);
+            }
+        }
         let pages = stream::iter(group_cursors.clone())
             .map(|group_cursor| self.search_orders_in_group(&filter, group_cursor))
             .buffered(CONCURRENCY);

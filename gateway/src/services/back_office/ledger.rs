@@ -36,7 +36,7 @@ pub(crate) struct LedgerSelection {
     pub(crate) from: Option<Date>,
     /// The last day. Defaults to today.
     pub(crate) to: Option<Date>,
-    /// Defaults to the time zone of the organisation's first venue.
+    /// Defaults to the organisation's time zone.
     pub(crate) zone: Option<String>,
     /// Restricts the ledger to one payment method or account.
     pub(crate) method: Option<String>,
@@ -167,24 +167,6 @@ impl Ledger {
 }
 
 impl BackOfficeService {
-    /// The currency of an organisation's first showtime.
-    pub(crate) async fn organisation_currency(
-        &self,
-        organisation: OrganisationId,
-    ) -> Result<Option<Currency>, ServiceError> {
-        let Some(&event) = self.ctx.list_organisation_events(organisation, None, 1).await?.0.first() else {
-            return Ok(None);
-        };
-        Ok(self
-            .ctx
-            .cached_event(event)
-            .await?
-            .showtimes
-            .iter()
-            .find_map(|it| it.prices.first())
-            .map(|price| price.currency))
-    }
-
     pub(crate) async fn get_ledger(&self, caller: Caller, span: &LedgerSelection) -> Result<Ledger, ServiceError> {
         let organisation = caller.organiser()?.organisation()?;
         let name = match &span.zone {
@@ -217,7 +199,7 @@ impl BackOfficeService {
         Some((id, format!("{}, {}", cached_event.event.details.title, starts.strftime("%Y-%m-%d %H:%M"))))
     }
 
-    /// The ledger lines of all groups, oldest first. Fails if any group is unreachable, because an incomplete ledger
+    /// The ledger lines of the organisation's groups, oldest first. Fails if one is unreachable, because an incomplete ledger
     /// would mislead.
     async fn ledger_lines(
         &self,
@@ -228,7 +210,7 @@ impl BackOfficeService {
         let of_group = async |group| {
             let (mut filter, mut lines) = (LedgerFilter { organisation, from, until, before: None }, Vec::new());
             loop {
-                let (page, next) = self.ctx.cluster.ledger(GroupId(group), filter).await?;
+                let (page, next) = self.ctx.cluster.ledger(group, filter).await?;
                 lines.extend(page);
                 filter.before = next;
                 if next.is_none() || lines.len() > LINES_MAX {
@@ -236,7 +218,8 @@ impl BackOfficeService {
                 }
             }
         };
-        let mut groups = stream::iter(1..=self.ctx.cache.group_count().await?).map(of_group).buffered(CONCURRENCY);
+        let mut groups =
+            stream::iter(self.ctx.organisation_groups(organisation).await?).map(of_group).buffered(CONCURRENCY);
         let mut lines = Vec::new();
         while let Some(more) = groups.try_next().await? {
             lines.extend(more);
@@ -263,9 +246,9 @@ impl BackOfficeService {
         caller: Caller,
     ) -> Result<Vec<OutstandingRefund>, ServiceError> {
         let (organisation, mut all) = (caller.organiser()?.organisation()?, Vec::new());
-        let groups = stream::iter(1..=self.ctx.cache.group_count().await?);
+        let groups = stream::iter(self.ctx.organisation_groups(organisation).await?);
         let mut groups =
-            groups.map(|group| self.outstanding_refunds_in_group(GroupId(group), organisation)).buffered(CONCURRENCY);
+            groups.map(|group| self.outstanding_refunds_in_group(group, organisation)).buffered(CONCURRENCY);
         while let Some(more) = groups.next().await {
             all.extend(more?);
             if all.len() > LINES_MAX {

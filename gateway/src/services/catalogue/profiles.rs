@@ -36,6 +36,10 @@ pub(crate) enum ProfileFieldKind {
     Holder,
     Iban,
     Bic,
+    /// An IANA time zone name.
+    TimeZone,
+    /// An ISO 4217 currency code.
+    Currency,
 }
 
 /// The fields of each kind of profile, named as in the API and in forms.
@@ -62,6 +66,10 @@ pub(crate) const SELLER_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] = &[
 pub(crate) const BANK_ACCOUNT_FIELDS: &[(&str, ProfileFieldKind)] =
     &[("accountHolder", ProfileFieldKind::Holder), ("iban", ProfileFieldKind::Iban), ("bic", ProfileFieldKind::Bic)];
 
+/// The time zone and currency in which a seller keeps its books.
+pub(crate) const ACCOUNTING_FIELDS: &[(&str, ProfileFieldKind)] =
+    &[("timeZone", ProfileFieldKind::TimeZone), ("currency", ProfileFieldKind::Currency)];
+
 impl ProfileFieldKind {
     /// Validates and normalises a value for storage. An empty value clears the field.
     pub(crate) fn validate(self, name: &str, text: &str) -> Result<String, ServiceError> {
@@ -84,6 +92,9 @@ impl ProfileFieldKind {
                 return payee::iban(text).map_or_else(|| refuse("expected an IBAN with a valid checksum"), Ok);
             }
             Self::Bic => return payee::bic(text).map_or_else(|| refuse("expected a valid BIC"), Ok),
+            Self::TimeZone => return time_zone(text).or_else(|_| refuse("expected a time zone such as Europe/London")),
+            Self::Currency if vestibule_api::money::currencies().any(|code| code == text) => {}
+            Self::Currency => return refuse("expected an ISO 4217 code such as EUR"),
             Self::Phone if is_phone(text) => {}
             Self::Phone => return refuse("expected a telephone number with 3 to 20 digits"),
             Self::Link if is_link(text) => {}
@@ -129,7 +140,7 @@ impl CatalogueService {
         self.update_profile(event.by, key, ProfileOf::Event(event.id), validate(EVENT_PROFILE_FIELDS, texts)?).await
     }
 
-    /// Updates an organisation's contact details, terms and bank account.
+    /// Updates an organisation's contact details, terms, bank account, time zone and currency.
     pub(crate) async fn update_seller_profile(
         &self,
         caller: Caller,
@@ -139,7 +150,10 @@ impl CatalogueService {
     ) -> Result<WriteResult<()>, ServiceError> {
         let organiser = caller.organiser()?;
         organiser.require_owner(organisation)?;
-        let texts = validate(&[SELLER_PROFILE_FIELDS, BANK_ACCOUNT_FIELDS].concat(), texts)?;
+        let texts = validate(&[SELLER_PROFILE_FIELDS, BANK_ACCOUNT_FIELDS, ACCOUNTING_FIELDS].concat(), texts)?;
+        if ACCOUNTING_FIELDS.iter().any(|(name, _)| texts.contains_key(*name)) {
+            caller.require_scope(vestibule_api::rights::Scope::Money)?;
+        }
         // Bank details decide where buyers send money, so changing them needs extra authorisation.
         if BANK_ACCOUNT_FIELDS.iter().any(|(name, _)| texts.contains_key(*name)) {
             caller.require_scope(vestibule_api::rights::Scope::Money)?;

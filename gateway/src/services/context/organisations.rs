@@ -2,13 +2,64 @@
 
 use super::service::Context;
 use crate::common::error::ServiceError;
+use futures::stream::{self, StreamExt, TryStreamExt};
+use std::collections::BTreeSet;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId, MoneyView, OrganisationId, Refusal};
+use vestibule_engine::{
+    Currency, DirectoryAnswer, DirectoryQuery, EventFilter, EventId, GroupId, MoneyView, OrganisationId, ProfileOf,
+    Refusal, ShowtimeRecord,
+};
+
+/// The page size for reading an organisation's events.
+const EVENTS_PAGE_LEN: u32 = 1_000;
+/// How many events are queried concurrently.
+const CONCURRENCY: usize = 16;
 
 impl Context {
     /// All shard groups.
     pub(in crate::services) async fn all_groups(&self) -> Result<impl Iterator<Item = GroupId> + use<>, ServiceError> {
         Ok((1..=self.cache.group_count().await?).map(GroupId))
+    }
+
+    /// The groups in which an organisation has showtimes, in ascending order. No other group has its orders, so an
+    /// outage elsewhere does not affect it. While the directory is unavailable, this returns all groups.
+    pub(in crate::services) async fn organisation_groups(
+        &self,
+        organisation: OrganisationId,
+    ) -> Result<Vec<GroupId>, ServiceError> {
+        match self.read_organisation_groups(organisation).await {
+            Err(error) if error.is_server_error() => Ok(self.all_groups().await?.collect()),
+            groups => Ok(groups?.into_iter().collect()),
+        }
+    }
+
+    /// Bypasses the caches, because a missing group would silently hide orders.
+    async fn read_organisation_groups(&self, organisation: OrganisationId) -> Result<BTreeSet<GroupId>, ServiceError> {
+        let (mut groups, mut after) = (BTreeSet::new(), None);
+        loop {
+            let organisation = Some(organisation);
+            let filter = EventFilter { organisation, after, limit: EVENTS_PAGE_LEN, ..EventFilter::default() };
+            let answer = self.cluster.ask_directory(&DirectoryQuery::Events(filter), Consistency::Linearizable).await?;
+            let DirectoryAnswer::Events { events, next } = answer else {
+                return Err(ServiceError::internal("unexpected response to the events query"));
+            };
+            let events: Vec<EventId> = events.iter().map(|entry| entry.event).collect();
+            let mut lists = stream::iter(events).map(|event| self.read_showtimes(event)).buffer_unordered(CONCURRENCY);
+            while let Some(showtimes) = lists.try_next().await? {
+                groups.extend(showtimes.iter().map(|record| record.showtime.group()));
+            }
+            after = next;
+            if after.is_none() {
+                return Ok(groups);
+            }
+        }
+    }
+
+    async fn read_showtimes(&self, event: EventId) -> Result<Vec<ShowtimeRecord>, ServiceError> {
+        match self.cluster.ask_directory(&DirectoryQuery::Showtimes(event), Consistency::Linearizable).await? {
+            DirectoryAnswer::Showtimes(showtimes) => Ok(showtimes),
+            _ => Err(ServiceError::internal("unexpected response to the showtimes query")),
+        }
     }
 
     /// The group that stores an organisation's data that belongs to no showtime.
@@ -33,11 +84,38 @@ impl Context {
         Ok(self.cache.showtime(view.order.showtime).await?.info.organisation)
     }
 
-    /// The time zone of an organisation's first venue.
+    /// The time zone in which an organisation keeps its books. Defaults to that of its first venue.
     pub(crate) async fn organisation_time_zone(
         &self,
         organisation: OrganisationId,
     ) -> Result<Option<String>, ServiceError> {
+        if let Some(zone) = self.organisation_profile_field(organisation, "timeZone").await? {
+            return Ok(Some(zone));
+        }
         Ok(self.cluster.venues(organisation).await?.into_iter().find_map(|venue| venue.time_zone))
+    }
+
+    /// The currency in which an organisation keeps its books. Defaults to that of its first showtime.
+    pub(crate) async fn organisation_currency(
+        &self,
+        organisation: OrganisationId,
+    ) -> Result<Option<Currency>, ServiceError> {
+        if let Some(code) = self.organisation_profile_field(organisation, "currency").await? {
+            return Ok(Currency::new(&code));
+        }
+        let Some(&event) = self.list_organisation_events(organisation, None, 1).await?.0.first() else {
+            return Ok(None);
+        };
+        let showtimes = self.read_showtimes(event).await?;
+        Ok(showtimes.iter().find_map(|record| record.prices.first()).map(|price| price.currency))
+    }
+
+    async fn organisation_profile_field(
+        &self,
+        organisation: OrganisationId,
+        name: &str,
+    ) -> Result<Option<String>, ServiceError> {
+        let profiles = self.cluster.profiles(vec![ProfileOf::Organisation(organisation)], Consistency::Linearizable);
+        Ok(profiles.await?.into_values().find_map(|mut profile| profile.remove(name)))
     }
 }

@@ -26,6 +26,8 @@ pub struct OrganiserDetails {
     pub guest_list: GuestListDetails,
     /// For the sales report.
     pub report: ReportDetails,
+    /// For the finance page.
+    pub finance: FinanceDetails,
     /// For the statistics pages.
     pub statistics: StatisticsDetails,
     /// For the new sale wizard.
@@ -131,6 +133,16 @@ pub struct GuestListDetails {
 pub struct ReportDetails {
     /// Revenue and refunds.
     pub revenue: Option<RevenueTables>,
+}
+
+/// Optional data for the finance page.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct FinanceDetails {
+    /// The time zones that the organisation can choose from.
+    pub time_zones: Vec<String>,
+    /// The currencies that the organisation can choose from.
+    pub currencies: Vec<&'static str>,
 }
 
 /// Optional data for the statistics pages.

@@ -7,11 +7,12 @@ use crate::pages::form::Form;
 use crate::pages::organiser::about::parse_profile_form;
 use crate::pages::organiser::edited_fields::{RejectedForm, form_state};
 use crate::pages::organiser::order_transactions::order_id_and_number;
+use crate::pages::organiser::planner::local_time::ZONES;
 use crate::pages::view_models::{moment, money};
 use crate::pages::visit::{FrameSettings, Visit, with_retry};
 use crate::services::{
-    BANK_ACCOUNT_FIELDS, Ledger, LedgerSelection, NextRefundStatus, ledger_line_kind, ledger_line_method,
-    ledger_line_reference,
+    ACCOUNTING_FIELDS, BANK_ACCOUNT_FIELDS, Ledger, LedgerSelection, NextRefundStatus, ledger_line_kind,
+    ledger_line_method, ledger_line_reference,
 };
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -65,6 +66,18 @@ pub(crate) async fn save_bank(caller: Caller, visit: Visit, form: Form) -> Resul
     }
 }
 
+/// `POST /organiser/money/settings`
+pub(crate) async fn save_settings(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
+    let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
+    let (texts, errors) = parse_profile_form(&form, ACCOUNTING_FIELDS, &[]);
+    if !errors.is_empty() {
+        let refused = Some(RejectedForm { form: &form, errors });
+        return render_ledger(caller, visit, Extras { refused, ..Extras::default() }).await;
+    }
+    with_retry(|| app.catalogue.update_seller_profile(caller, organisation, &form.key, &texts)).await?;
+    visit.redirect(&format!("{PATH}?done=accounting#accounting"), None, None)
+}
+
 /// Renders the page after a rejected upload. `of` names the form that submitted the file.
 pub(super) async fn render_upload_error(
     caller: Caller,
@@ -99,15 +112,17 @@ pub(super) async fn render_finance_page(
 
 async fn render_ledger(
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     Extras { query, refused, unreadable }: Extras<'_>,
 ) -> Result<Response, Problem> {
     let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
     let asked = |name| query.and_then(|query| query.text(name)).filter(|text| !text.is_empty());
     let profile =
         with_retry(|| app.bank_transfers.get_organisation_profile(organisation, Consistency::Linearizable)).await?;
-    let saved =
-        BANK_ACCOUNT_FIELDS.iter().map(|&(name, _)| (name.to_owned(), profile.get(name).cloned().unwrap_or_default()));
+    let saved = BANK_ACCOUNT_FIELDS
+        .iter()
+        .chain(ACCOUNTING_FIELDS)
+        .map(|&(name, _)| (name.to_owned(), profile.get(name).cloned().unwrap_or_default()));
     let mut forms = form_state(saved.collect(), refused, asked("done"));
     let [from, to] = ["from", "to"].map(|name| {
         forms.values.insert(name.to_owned(), asked(name).unwrap_or_default().to_owned());
@@ -143,6 +158,9 @@ async fn render_ledger(
         OwingRow { order: order_id_and_number(it.order), email: it.email, amount: money(it.amount), state }
     });
     let account = app.payments.payment_account_name(organisation);
+    let finance = &mut visit.details.organiser.finance;
+    finance.time_zones.clone_from(&ZONES);
+    finance.currencies = vestibule_api::money::currencies().collect();
     let is_right = forms.wrong.is_empty() && unreadable.is_none();
     let view = MoneyPage {
         forms,

@@ -59,7 +59,7 @@ pub(crate) async fn load(caller: Caller, visit: Visit, request: Request) -> Resu
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
     let (_, file) = Form::with_file(request, &app).await?;
-    let usual = with_retry(|| app.back_office.organisation_currency(organisation)).await?.unwrap_or(Currency(*b"EUR"));
+    let usual = with_retry(|| app.ctx.organisation_currency(organisation)).await?.unwrap_or(Currency(*b"EUR"));
     let mut loaded = match app.bank_transfers.import_bank_statement(caller, file, usual).await {
         Ok(loaded) => loaded,
         Err(error) => return render_upload_error(caller, visit, "statement", error).await,
