@@ -583,6 +583,73 @@ pub enum Event {
         /// The sink.
         sink: String,
     },
+    /// `orders.transfer.deadline.changed`: an order that awaits a bank transfer has a new deadline.
+    TransferDeadlineChanged {
+        /// The order.
+        order: OrderId,
+        /// The order's hold, which has the same deadline.
+        hold: HoldId,
+        /// The new deadline.
+        pay_by: Timestamp,
+    },
+    /// `orders.transfer.reminder.due`: the deadline of an unpaid bank transfer is near.
+    TransferReminderDue {
+        /// The order.
+        order: OrderId,
+        /// The deadline.
+        pay_by: Timestamp,
+    },
+    /// `payments.reversed`: a counter-entry cancelled a bank transfer or a manual refund.
+    EntryReversed {
+        /// The order.
+        order: OrderId,
+        /// The reversed entry.
+        id: PaymentId,
+        /// `Payment` or `Refund`.
+        kind: crate::TransactionKind,
+        /// The entry's amount.
+        amount: Money,
+    },
+    /// `orders.reopened`: a completed order's payment was reversed. Its places are held again, and its tickets are
+    /// invalid until it is paid.
+    OrderReopened {
+        /// The order.
+        order: OrderId,
+        /// The order's original hold, which is live again.
+        hold: HoldId,
+        /// The places.
+        places: Places,
+        /// The payment deadline.
+        pay_by: Timestamp,
+    },
+    /// `payments.withdrawal.changed`: a dispute or a refund made in the provider's dashboard is new or has a new state.
+    WithdrawalNoted {
+        /// The order.
+        order: OrderId,
+        /// The withdrawal.
+        id: PaymentId,
+        /// `Dispute` or `OutsideRefund`.
+        kind: crate::TransactionKind,
+        /// `Pending`, `Done` or `Ended`.
+        state: crate::TransactionState,
+        /// The amount.
+        amount: Money,
+    },
+    /// `payments.refund.needs_attention`: a refund bounced, was cancelled or was refused too often, and is left to
+    /// staff. The memo of its transaction has the provider's reason.
+    RefundNeedsAttention {
+        /// The order.
+        order: OrderId,
+        /// The refund.
+        refund: PaymentId,
+        /// The amount.
+        amount: Money,
+    },
+    /// `orders.tickets.withdrawn`: tickets became invalid without a refund.
+    TicketsWithdrawn {
+        /// The order.
+        order: OrderId,
+    },
 }
 
 impl Event {
@@ -664,6 +731,13 @@ impl Event {
             Self::TicketsRequested { .. } => "orders.tickets.requested",
             Self::ErrandAsked { .. } => "errands.asked",
             Self::LanesMended { .. } => "sinks.mended",
+            Self::TransferDeadlineChanged { .. } => "orders.transfer.deadline.changed",
+            Self::TransferReminderDue { .. } => "orders.transfer.reminder.due",
+            Self::EntryReversed { .. } => "payments.reversed",
+            Self::OrderReopened { .. } => "orders.reopened",
+            Self::WithdrawalNoted { .. } => "payments.withdrawal.changed",
+            Self::RefundNeedsAttention { .. } => "payments.refund.needs_attention",
+            Self::TicketsWithdrawn { .. } => "orders.tickets.withdrawn",
         }
     }
 }

@@ -230,6 +230,17 @@ pub enum ShardQuery {
     /// An identity query: [`ShardAnswer::People`].
     #[doc(alias = "identity")]
     People(crate::PeopleQuery),
+    /// The queues in which a poll is due at this time: [`ShardAnswer::PollQueues`].
+    PollQueues(Timestamp),
+    /// The orders of a queue whose poll is due: [`ShardAnswer::PollsDue`].
+    PollsDue {
+        /// The queue.
+        queue: PollQueue,
+        /// The current time.
+        now: Timestamp,
+        /// The pagination cursor.
+        after: Option<PollCursor>,
+    },
 }
 
 /// A filter for orders. All conditions must hold.
@@ -358,6 +369,7 @@ pub enum ShardAnswer {
     /// The answer to [`ShardQuery::MoneyDue`].
     MoneyDue(MoneyPage),
     /// The answer to [`ShardQuery::Referenced`]: for each reference in turn, the first transaction that has it.
+    /// A reversed entry is returned only if there is no other.
     Referenced(Vec<Option<(OrderId, PaymentId)>>),
     /// The answer to [`ShardQuery::Ledger`].
     Ledger {
@@ -386,6 +398,10 @@ pub enum ShardAnswer {
     /// The answer to [`ShardQuery::People`].
     #[doc(alias = "identity")]
     People(crate::PeopleAnswer),
+    /// The answer to [`ShardQuery::PollQueues`].
+    PollQueues(PollQueues),
+    /// The answer to [`ShardQuery::PollsDue`].
+    PollsDue(PollPage),
 }
 
 /// A showtime's sales, grouped by order date.

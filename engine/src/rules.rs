@@ -111,6 +111,14 @@ pub struct Rules {
     /// The last eighth of the groups is left free for high-demand sales. Other showtimes go there only if all other
     /// groups are full.
     pub leaves_groups_free: bool,
+    /// A refund that waits for staff or for a dispute is polled again only after its order's money has changed.
+    pub parks_refunds: bool,
+    /// Events report disputes, external refunds, refunds that need staff, and tickets withdrawn without a refund.
+    pub reports_payment_problems: bool,
+    /// An event reminds a buyer of an unpaid bank transfer before its deadline.
+    pub reminds_of_transfers: bool,
+    /// Erasure also removes the memos of bank transfers and manual refunds, and the reasons for refunds.
+    pub erases_memos: bool,
 }
 
 impl Rules {
@@ -118,6 +126,7 @@ impl Rules {
     pub const fn at(level: Level) -> Self {
         let is_second = level >= 2;
         let is_third = level >= 3;
+        let is_fourth = level >= 4;
         Self {
             may_rejoin: is_second,
             keeps_refunded: is_second,
@@ -151,6 +160,10 @@ impl Rules {
             signs_cookies_with_ed25519: is_third,
             ends_are_final: is_third,
             leaves_groups_free: is_third,
+            parks_refunds: is_fourth,
+            reports_payment_problems: is_fourth,
+            reminds_of_transfers: is_fourth,
+            erases_memos: is_fourth,
         }
     }
 

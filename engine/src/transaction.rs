@@ -27,6 +27,8 @@ pub const URL_LEN_MAX: usize = 2_000;
 pub const MEMO_LEN_MAX: usize = 200;
 /// The maximum number of days that an order waits for a bank transfer.
 pub const TRANSFER_DAYS_MAX: u32 = 90;
+/// How often a provider may refuse a refund before it is left to staff. The attempts span about a day.
+pub const REFUND_ATTEMPTS_MAX: u32 = 8;
 
 /// A payment, refund or dispute. Text fields are empty if unknown.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -48,7 +50,8 @@ pub struct Transaction {
     pub begun_at: Timestamp,
     /// When the money moved.
     pub moved_at: Option<Timestamp>,
-    /// When the money returned to the organisation, because a refund bounced or a dispute was won.
+    /// When the money returned to the organisation, because a refund bounced or a dispute was won, or when the
+    /// entry was reversed.
     pub returned_at: Option<Timestamp>,
     /// The provider's id for the transaction. For a bank transfer, the checksum of its line in the bank statement.
     pub reference: String,
@@ -56,7 +59,7 @@ pub struct Transaction {
     pub charge: String,
     /// The URL of the payment page, while the payment is pending.
     pub url: String,
-    /// A note entered by staff, or the sandbox provider's state.
+    /// A note entered by staff, the provider's reason for a failed refund, or the sandbox provider's state.
     pub memo: String,
 }
 
@@ -71,6 +74,22 @@ impl Transaction {
     /// Whether the transaction is still awaiting its outcome.
     pub fn is_under_way(&self) -> bool {
         matches!(self.state, TransactionState::Open | TransactionState::Pending)
+    }
+
+    /// Whether this is a bank transfer, or a refund that no provider knows.
+    pub fn is_manual(&self) -> bool {
+        match self.kind {
+            TransactionKind::Payment => self.way == BY_TRANSFER,
+            TransactionKind::Refund => self.of.is_none() && self.reference.is_empty(),
+            TransactionKind::Dispute | TransactionKind::OutsideRefund => false,
+        }
+    }
+
+    /// Whether this is a bank transfer or manual refund that a [counter-entry](crate::ReverseEntry) has cancelled.
+    pub fn is_reversed(&self) -> bool {
+        matches!(self.kind, TransactionKind::Payment | TransactionKind::Refund)
+            && self.state == TransactionState::Ended
+            && self.returned_at.is_some()
     }
 }
 
@@ -98,7 +117,7 @@ pub enum TransactionState {
     Done,
     /// The transaction was declined or has bounced.
     Failed,
-    /// Abandoned, cancelled or expired. For a dispute, this means that it was won.
+    /// Abandoned, cancelled, expired or reversed. For a dispute, this means that it was won.
     Ended,
 }
 

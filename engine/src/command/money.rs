@@ -133,6 +133,7 @@ pub struct AwaitTransfer {
 /// [`RecordPayment`](crate::RecordPayment).
 ///
 /// A statement line whose amount staff have already confirmed manually is matched to that payment and not booked again.
+/// A line whose entry was [reversed](ReverseEntry) can be booked again under a new payment id.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecordTransfer {
     /// The order.
@@ -166,4 +167,53 @@ pub struct RecordOwnRefund {
     pub at: Timestamp,
     /// The organisation's own reference.
     pub memo: String,
+}
+
+/// Like [`AwaitTransfer`], but the caller sets the deadline, so that it can be the end of a working day. The last date
+/// of the sale's terms still applies.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AwaitTransferUntil {
+    /// The order.
+    pub order: OrderId,
+    /// The order's owner.
+    pub user: UserId,
+    /// The deadline.
+    pub pay_by: Timestamp,
+}
+
+/// Moves the deadline of an order that awaits a bank transfer. A time in the past expires the order. Returns
+/// [`Outcome::Ordered`](crate::Outcome::Ordered).
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SetTransferDeadline {
+    /// The order.
+    pub order: OrderId,
+    /// The new deadline.
+    pub pay_by: Timestamp,
+}
+
+/// Cancels a bank transfer or a manual refund with a counter-entry. An order that is no longer paid in full loses its
+/// tickets and awaits its transfer again. Refused with [`MoreThanDue`](crate::Refusal::MoreThanDue) if the transfer has
+/// been paid back. Returns [`Outcome::Ordered`](crate::Outcome::Ordered), or
+/// [`Outcome::PaymentKnown`](crate::Outcome::PaymentKnown) if the entry is already reversed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReverseEntry {
+    /// The order.
+    pub order: OrderId,
+    /// The transfer or refund.
+    pub id: PaymentId,
+    /// The entry's new memo, which should give the reason.
+    pub memo: String,
+    /// The deadline if the order awaits its transfer again. A time in the past expires the order.
+    pub pay_by: Timestamp,
+}
+
+/// Stops the polling of an order's planned refund, because it waits for staff or for a dispute. Any change to the
+/// order's money resumes the polling. Refused with [`InUse`](crate::Refusal::InUse) if the order has changed since it
+/// was read, or has no planned refund.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ParkRefund {
+    /// The order.
+    pub order: OrderId,
+    /// The [fingerprint](crate::MoneyView::fingerprint) of the order as it was read.
+    pub seen: u64,
 }

@@ -1,13 +1,13 @@
 //! The commands of a shard.
 
 use crate::{
-    AcknowledgeEvents, AcknowledgeLeased, AreaId, AskErrand, AwaitTransfer, BeginPayment, CancelOrder, CancelShowtime,
-    GiveUpPayment, Growth, HoldId, LeaseSink, MendLanes, Money, Needs, NoteMailBounce, NoteTransaction, NoteWithdrawal,
-    OfferId, OfferTransfer, OpenPayment, OpenRefund, OrganisationId, ParkDeliveries, PlaceNamedOrder, PlaceOrder,
-    PutContact, PutPicture, RaiseLevel, ReaddressOrder, RecordOwnRefund, RecordPayment, RecordRefund, RecordTransfer,
-    Redeliver, RefundOrder, RefundPart, RegisterSink, RemoveSink, RenameOrder, RenewLink, ResendTickets, Sale,
-    SalePatch, SeatId, SeatMap, SetLanguage, SetLimits, SetPrices, SetStart, ShowtimeId, SwapMemo, TakeLook,
-    TicketNumber, UserId, WriteToHolders,
+    AcknowledgeEvents, AcknowledgeLeased, AreaId, AskErrand, AwaitTransfer, AwaitTransferUntil, BeginPayment,
+    CancelOrder, CancelShowtime, GiveUpPayment, Growth, HoldId, LeaseSink, MendLanes, Money, Needs, NoteMailBounce,
+    NoteTransaction, NoteWithdrawal, OfferId, OfferTransfer, OpenPayment, OpenRefund, OrganisationId, ParkDeliveries,
+    ParkRefund, PlaceNamedOrder, PlaceOrder, PutContact, PutPicture, RaiseLevel, ReaddressOrder, RecordOwnRefund,
+    RecordPayment, RecordRefund, RecordTransfer, Redeliver, RefundOrder, RefundPart, RegisterSink, RemoveSink,
+    RenameOrder, RenewLink, ResendTickets, ReverseEntry, Sale, SalePatch, SeatId, SeatMap, SetLanguage, SetLimits,
+    SetPrices, SetStart, SetTransferDeadline, ShowtimeId, SwapMemo, TakeLook, TicketNumber, UserId, WriteToHolders,
 };
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -163,6 +163,14 @@ pub enum ShardCommand {
     /// See [`PeopleCommand`](crate::PeopleCommand).
     #[doc(alias = "identity")]
     People(Box<crate::PeopleCommand>),
+    /// See [`AwaitTransferUntil`].
+    AwaitTransferUntil(AwaitTransferUntil),
+    /// See [`SetTransferDeadline`].
+    SetTransferDeadline(SetTransferDeadline),
+    /// See [`ReverseEntry`].
+    ReverseEntry(ReverseEntry),
+    /// See [`ParkRefund`].
+    ParkRefund(ParkRefund),
 }
 
 impl ShardCommand {
@@ -238,7 +246,11 @@ impl ShardCommand {
             | Self::NoteMailBounce(_)
             | Self::AskErrand(_)
             | Self::People(_)
-            | Self::CloseUnused(_) => false,
+            | Self::CloseUnused(_)
+            | Self::AwaitTransferUntil(_)
+            | Self::SetTransferDeadline(_)
+            | Self::ReverseEntry(_)
+            | Self::ParkRefund(_) => false,
         }
     }
 
@@ -299,6 +311,10 @@ impl ShardCommand {
             | Self::AskErrand(_)
             | Self::People(_)
             | Self::CloseUnused(_) => Needs::level(3),
+            Self::AwaitTransferUntil(_)
+            | Self::SetTransferDeadline(_)
+            | Self::ReverseEntry(_)
+            | Self::ParkRefund(_) => Needs::level(4),
             _ => Needs::level(1),
         }
     }

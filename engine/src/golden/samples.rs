@@ -279,5 +279,18 @@ pub(super) fn events() -> Vec<Event> {
         Event::TicketsRequested { order },
         Event::ErrandAsked { organisation, errand: Box::new(RelayJob::EndpointOff(300)) },
         Event::LanesMended { sink: text() },
+        Event::TransferDeadlineChanged { order, hold, pay_by: expires_at },
+        Event::TransferReminderDue { order, pay_by: expires_at },
+        Event::EntryReversed { order, id: payment, kind: crate::TransactionKind::Payment, amount },
+        Event::OrderReopened { order, hold, places: self::places(), pay_by: expires_at },
+        Event::WithdrawalNoted {
+            order,
+            id: payment,
+            kind: crate::TransactionKind::Dispute,
+            state: crate::TransactionState::Done,
+            amount,
+        },
+        Event::RefundNeedsAttention { order, refund: payment, amount },
+        Event::TicketsWithdrawn { order },
     ]
 }

@@ -5,6 +5,7 @@ use crate::{
     TransactionKind,
 };
 use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
 
 /// The maximum number of references in one query.
 pub const REFERENCES_MAX: usize = 1_000;
@@ -21,6 +22,50 @@ pub struct MoneyView {
     pub payment: Option<(PaymentId, Timestamp)>,
     /// The next refund.
     pub refund: Option<DueRefund>,
+}
+
+impl MoneyView {
+    /// A hash of the order's money, for [`ParkRefund`](crate::ParkRefund).
+    pub fn fingerprint(&self) -> u64 {
+        let money = (&self.order.payments, self.order.refund_due, &self.dealings, self.refund);
+        Sha256::digest(crate::codec::encode(&money)).iter().take(8).fold(0, |hash, &byte| hash << 8 | u64::from(byte))
+    }
+}
+
+/// The pending payments or the planned refunds of one showtime, ordered by the time of their next poll.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct PollQueue {
+    /// The showtime.
+    pub showtime: ShowtimeId,
+    /// Whether the queue holds refunds.
+    pub is_refund: bool,
+}
+
+/// A group's queues in which a poll is due.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct PollQueues {
+    /// The queues.
+    pub due: Vec<PollQueue>,
+    /// The number of orders in the group with a refund due, including parked refunds.
+    pub owing: u64,
+}
+
+/// A position in a [`PollQueue`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct PollCursor {
+    pub(crate) due_at: Timestamp,
+    pub(crate) order: OrderId,
+}
+
+/// The orders of a [`PollQueue`] whose poll is due, longest overdue first.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct PollPage {
+    /// The orders, at most 50.
+    pub orders: Vec<MoneyView>,
+    /// The cursor for the next page, if this one is full.
+    pub next: Option<PollCursor>,
 }
 
 /// A filter for orders with a payment or refund in progress.
@@ -70,7 +115,7 @@ pub struct LedgerLine {
     /// The id of the transaction.
     pub id: PaymentId,
     /// The kind of transaction. A refund with a positive amount has bounced, and a dispute with a positive amount was
-    /// won.
+    /// won. A counter-entry has the kind and id of the entry that it reverses, and the opposite sign.
     pub kind: TransactionKind,
     /// The amount, positive if the organisation received it.
     pub amount: Money,

@@ -202,7 +202,8 @@ impl Shard {
                 return Err(format!("{id} is {}, which does not fit what it owes", order.state));
             }
         }
-        self.older_payments.audit(&self.orders, self.state.bounds.payments_listed_max)?;
+        let is_reversed = |order, id| self.transactions.get(order, id).is_some_and(|it| it.is_reversed());
+        self.older_payments.audit(&self.orders, self.state.bounds.payments_listed_max, is_reversed)?;
         for (&id, showtime) in self.showtimes.iter() {
             for seat in (0..showtime.seats.len() as u32).map(SeatId) {
                 let state = showtime.seats.state(seat);
@@ -255,6 +256,9 @@ impl Shard {
         if !owners.is_empty() || !areas.is_empty() {
             return Err("a hold or an order has seats that do not exist".into());
         }
+        if self.poll_index != self.compute_poll_index() {
+            return Err("the poll queues do not match the payments and refunds".into());
+        }
         if self.deadlines != self.compute_deadlines() {
             return Err("the deadlines do not match the state".into());
         }
@@ -279,8 +283,8 @@ impl Shard {
         } else {
             let older = self.older_payments.of(order.order);
             let mut transactions = self.transactions.of(order.order).into_iter().flat_map(|it| &it.transactions);
-            let has_added_up =
-                order.captured.amount >= order.total.amount && transactions.any(|it| it.way == BY_TRANSFER);
+            let is_covered = order.captured.amount >= order.total.amount;
+            let has_added_up = transactions.any(|it| it.way == BY_TRANSFER && (is_covered || it.is_reversed()));
             order.total.amount >= price.amount && (has_added_up || older.chain(&order.payments).any(paid))
         };
         if fits { Ok(()) } else { Err(format!("its total is not what it cost, {:?}", order.total)) }
@@ -298,7 +302,7 @@ fn audit_payments<'a>(
     let has_succeeded = |payment: &&PaymentView| payment.outcome == PaymentOutcome::Succeeded;
     let named = order.payments.iter().filter(has_succeeded);
     for payment in older.chain(named) {
-        // A refund that bounced counts too.
+        // A bounced refund or reversed entry counts too.
         successes[usize::from(payment.refund)] += 1;
         if payment.outcome == PaymentOutcome::Failed {
             continue;

@@ -35,6 +35,8 @@ pub(crate) enum Due {
     RefundBatch(ShowtimeId),
     /// The next notification batch runs, which notifies ticket holders or erases expired contact details.
     Notifications(ShowtimeId),
+    /// A buyer is reminded of an unpaid bank transfer.
+    TransferReminder(OrderId),
 }
 
 /// The ordered set of deadlines. Derived from the rest of the state, and rebuilt at load.

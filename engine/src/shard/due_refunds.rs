@@ -45,6 +45,7 @@ impl Shard {
         if !self.state.rules().plans_refunds {
             return;
         }
+        self.unpark_refund(id);
         let order = self.orders.get(id.counter()).expect("the caller found the order");
         let mut failures = 0;
         if let Some(planned) = self.due_refunds.get(id.counter()) {
@@ -61,12 +62,13 @@ impl Shard {
             let from = self.state.now + crate::Millis(retry_backoff(failures));
             let refund = refund_id(id, self.state.journal.last_sequence(), amount, failures);
             self.due_refunds.insert(id.counter(), DueRefund { refund, amount, from, failures });
+            self.index_poll(id, true);
         }
     }
 
     pub(super) fn drop_planned_refund(&mut self, id: OrderId) {
         self.due_refunds.remove(id.counter());
-        self.transactions.set_next_poll(id, TransactionKind::Refund, None);
+        self.schedule_poll(id, TransactionKind::Refund, None);
     }
 
     /// Plans refunds for amounts that became due before the group's level supported planned refunds.

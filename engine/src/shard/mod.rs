@@ -34,6 +34,7 @@ mod outage;
 pub(crate) mod payment_history;
 mod payment_queries;
 mod pictures;
+mod poll_queues;
 mod prices;
 mod queries;
 mod queue;
@@ -101,6 +102,7 @@ pub struct Shard {
     /// The next refund of each order that owes money, by order counter.
     due_refunds: Table<DueRefund>,
     transactions: transactions::Transactions,
+    poll_index: poll_queues::PollIndex,
     relays: relays::Relays,
     notifications: notifications::Notifications,
     identity: identity::IdentityState,
@@ -158,6 +160,7 @@ impl Shard {
             pending_payments: Table::default(),
             due_refunds: Table::default(),
             transactions: transactions::Transactions::default(),
+            poll_index: poll_queues::PollIndex::default(),
             relays: relays::Relays::default(),
             notifications: notifications::Notifications::default(),
             identity: identity::IdentityState::default(),
@@ -268,6 +271,7 @@ impl Shard {
                 Due::Offers(showtime) => self.resume_offers(showtime),
                 Due::Unfreeze(showtime) => self.end_freeze(showtime),
                 Due::RefundBatch(showtime) => self.refund_next_batch(showtime, &mut events),
+                Due::TransferReminder(order) => self.remind_of_transfer(order, &mut events),
                 Due::Notifications(showtime) => self.process_notifications(showtime, &mut events),
             }
             self.make_offers(&mut events);

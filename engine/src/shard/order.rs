@@ -6,7 +6,8 @@
 //!   same id counts, but a failure after a success does not.
 //! - *Seats free* means that the seats are available to the public or the order's channel, they fit the buyer's limit,
 //!   and the sale has not closed. An order never regains refunded seats.
-//! - A refund *bounces* if the buyer's bank returns it after it succeeded. It is retried under a new id.
+//! - A refund *bounces* if the buyer's bank returns it after it succeeded. The amount is due again, and is
+//!   left to staff.
 //! - Money in another currency is never converted, and is owed in full.
 //!
 //! Ids are compared within one order. An id that is reused with another amount, or for both a payment and a refund, is

@@ -79,7 +79,7 @@ impl Shard {
             Due::Order(order) => self.order(order).ok().map(|order| order.showtime),
             Due::Hold(hold) => self.live_hold(hold).map(|hold| hold.showtime),
             Due::Session(showtime, _) | Due::Claims(showtime, _) | Due::RecallClaim(showtime, _) => Some(showtime),
-            Due::Prequeue(_) | Due::Lottery(_) | Due::Opening(_) | Due::Closing(_) => None,
+            Due::Prequeue(_) | Due::Lottery(_) | Due::Opening(_) | Due::Closing(_) | Due::TransferReminder(_) => None,
             Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => None,
         }
     }
@@ -99,7 +99,7 @@ impl Shard {
             Due::RecallClaim(showtime, ticket) => {
                 return self.showtime_mut(showtime).queue.move_recall_deadline(ticket, at);
             }
-            Due::Prequeue(_) | Due::Lottery(_) | Due::Opening(_) | Due::Closing(_) => return,
+            Due::Prequeue(_) | Due::Lottery(_) | Due::Opening(_) | Due::Closing(_) | Due::TransferReminder(_) => return,
             Due::Admission(_) | Due::Offers(_) | Due::Unfreeze(_) | Due::RefundBatch(_) | Due::Notifications(_) => {
                 return;
             }

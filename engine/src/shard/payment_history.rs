@@ -6,7 +6,7 @@
 //!
 //! A refund stored here as failed has bounced: it succeeded, and then the bank returned the money. A bounce is final,
 //! whereas a refund that only its order lists as failed may still succeed. The order also lists a bounced refund if it
-//! has room.
+//! has room. A reversed entry is stored like a bounced refund.
 
 use super::Shard;
 use crate::row::{CorruptRow, Row, RowWriter};
@@ -113,14 +113,19 @@ impl OlderPayments {
 
     /// Verifies that entries are numbered without gaps, are indexed, and are successes or bounced refunds. Each entry's
     /// order must exist and must have replaced the entry with `listed_max` newer successes.
-    pub(super) fn audit(&self, orders: &Table<OrderView>, listed_max: usize) -> Result<(), String> {
+    pub(super) fn audit(
+        &self,
+        orders: &Table<OrderView>,
+        listed_max: usize,
+        is_reversed: impl Fn(OrderId, PaymentId) -> bool,
+    ) -> Result<(), String> {
         for ((number, older), wanted) in self.table.iter().zip(1..) {
             let OlderPayment { order, payment } = older;
             if number != wanted || self.number(*order, payment.payment) != Some(number) {
                 return Err(format!("older payment {wanted} is not where it should be"));
             }
             let has_bounced = payment.outcome == PaymentOutcome::Failed;
-            if has_bounced && !payment.refund {
+            if has_bounced && !payment.refund && !is_reversed(*order, payment.payment) {
                 return Err(format!("older payment {number} is a failure"));
             }
             let named = orders.get(order.counter()).filter(|found| found.order == *order).map(|order| &order.payments);
@@ -182,14 +187,14 @@ impl Shard {
         }
     }
 
-    /// Whether a refund succeeded and then failed, which is final.
+    /// Whether a refund succeeded and then failed, or an entry was reversed. Both are final.
     pub(super) fn has_bounced(&self, order: OrderId, refund: PaymentId) -> bool {
         self.older_payments.has_bounced(order, refund)
     }
 
-    /// Records that a successful refund has bounced. It is archived permanently, and stays in the order's list unless
-    /// the failure limit is reached.
-    pub(super) fn record_refund_bounce(&mut self, id: OrderId, known: Option<usize>, refund: PaymentView) {
+    /// Records that a successful refund has bounced, or that an entry was reversed. It is archived permanently, and
+    /// stays in the order's list unless the failure limit is reached.
+    pub(super) fn record_bounce(&mut self, id: OrderId, known: Option<usize>, refund: PaymentView) {
         let Some(index) = known else { return self.older_payments.bounce(id, &refund) };
         let order = self.order_mut(id);
         if failures(&order.payments) >= FAILURES_MAX {

@@ -45,6 +45,8 @@ impl Shard {
             ShardQuery::OrderNotes(id) => ShardAnswer::OrderNotes(self.order_notes(*id)),
             ShardQuery::Money(id) => ShardAnswer::Money(self.order(*id).ok().map(|it| Box::new(self.money_view(it)))),
             ShardQuery::MoneyDue(filter) => ShardAnswer::MoneyDue(self.money_due(filter)),
+            ShardQuery::PollQueues(now) => ShardAnswer::PollQueues(self.due_poll_queues(*now)),
+            &ShardQuery::PollsDue { queue, now, after } => ShardAnswer::PollsDue(self.due_polls(queue, now, after)),
             ShardQuery::Referenced(references) => ShardAnswer::Referenced(self.resolve_references(references)),
             ShardQuery::Ledger(filter) => return self.ledger(*filter),
             ShardQuery::Sinks(only) => ShardAnswer::Sinks(self.sinks_view(only.as_deref())),

@@ -5,7 +5,7 @@ use super::deadlines::Deadlines;
 use super::hold::count;
 use super::pictures::TABLE_PICTURES;
 use super::showtime::rows::{ShowtimeLoader, TABLE_SEAT_MAP, TABLE_SETTINGS, parse_key};
-use super::transactions::{TABLE_PAYMENT_HISTORY, TABLE_POLLS};
+use super::transactions::{TABLE_PAYMENT_HISTORY, TABLE_POLLS, TABLE_REMINDERS};
 use super::{Counters, Due, Shard, identity, notifications, relays};
 use crate::bounds::Bounds;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
@@ -198,7 +198,7 @@ impl Shard {
                 self.links.load_page(page, row)?;
             }
             TABLE_PICTURES => self.pictures.load(row)?,
-            TABLE_PAYMENT_HISTORY | TABLE_POLLS => self.transactions.load(table, row)?,
+            TABLE_PAYMENT_HISTORY | TABLE_POLLS | TABLE_REMINDERS => self.transactions.load(table, row)?,
             _ if relays::TABLES.contains(&table) => self.relays.load(table, row)?,
             _ if notifications::TABLES.contains(&table) => self.notifications.load(table, row)?,
             _ if identity::TABLES.contains(&table) => self.identity.load(table, row)?,
@@ -275,6 +275,7 @@ impl Shard {
         }
         self.older_payments.finish_load();
         self.transactions.finish_load();
+        self.poll_index = self.compute_poll_index();
         self.relays.finish_load();
         self.audit_relays().and_then(|()| self.audit_notifications()).map_err(corrupt_state)?;
         for (_, showtime) in self.showtimes.iter_mut_for_load() {
@@ -290,6 +291,9 @@ impl Shard {
     /// Computes all deadlines from the state.
     pub(super) fn compute_deadlines(&self) -> Deadlines {
         let mut deadlines = Deadlines::from_all(self.notifications.deadlines().collect());
+        for (counter, &at) in self.transactions.reminders.iter() {
+            deadlines.insert(at, Due::TransferReminder(OrderId::new(self.state.group, counter)));
+        }
         for (counter, hold) in self.holds.iter() {
             deadlines.insert(hold.expires_at, hold.order.map_or(Due::Hold(self.hold_id(counter)), Due::Order));
         }

@@ -15,6 +15,8 @@ use std::collections::BTreeSet;
 pub(super) const TABLE_PAYMENT_HISTORY: u8 = 0x40;
 /// Pages of the times at which gateways next poll a provider.
 pub(super) const TABLE_POLLS: u8 = 0x41;
+/// Pages of the times at which buyers are reminded of a bank transfer.
+pub(super) const TABLE_REMINDERS: u8 = 0x60;
 
 /// All transaction data, by order counter.
 #[derive(Debug, Default)]
@@ -22,6 +24,8 @@ pub(super) struct Transactions {
     histories: Table<PaymentHistory>,
     /// The next poll times, with two keys per order: see [`poll_key`].
     polls: Table<Timestamp>,
+    /// When each buyer is reminded of a bank transfer, unless the order has ended by then.
+    pub(super) reminders: Table<Timestamp>,
     /// The hash of each reference and charge, with the counter of its order. Derived.
     references: BTreeSet<(u64, u64)>,
 }
@@ -80,13 +84,14 @@ impl Transactions {
         self.histories.insert(counter, history);
     }
 
-    /// The first transaction with this reference or charge, and the counter of its order.
+    /// The first transaction with this reference or charge, and the counter of its order. Reversed entries come last.
     pub(super) fn referenced(&self, reference: &str) -> Option<(u64, PaymentId)> {
         let hash = hash(reference);
-        self.references.range((hash, 0)..=(hash, u64::MAX)).find_map(|&(_, counter)| {
-            let mut all = self.histories.get(counter)?.transactions.iter();
-            Some((counter, all.find(|it| it.reference == reference || it.charge == reference)?.id))
-        })
+        let all = self.references.range((hash, 0)..=(hash, u64::MAX)).flat_map(|&(_, counter)| {
+            let all = self.histories.get(counter).into_iter().flat_map(|history| &history.transactions);
+            all.filter(|it| it.reference == reference || it.charge == reference).map(move |it| (counter, it))
+        });
+        all.clone().find(|(_, it)| !it.is_reversed()).or_else(|| { all }.next()).map(|(counter, it)| (counter, it.id))
     }
 
     /// When a gateway next polls the order's payment or refund, if a poll is scheduled.
@@ -94,6 +99,7 @@ impl Transactions {
         self.polls.get(poll_key(counter, kind)).copied()
     }
 
+    /// Only [`Shard::schedule_poll`] calls this, because it also updates the index.
     pub(super) fn set_next_poll(&mut self, order: OrderId, kind: TransactionKind, at: Option<Timestamp>) {
         let number = poll_key(order.counter(), kind);
         self.polls.remove(number);
@@ -110,16 +116,22 @@ impl Transactions {
     pub(super) fn write_all(&self, rows: &mut RowWriter) {
         self.histories.write_all(TABLE_PAYMENT_HISTORY, &[], rows);
         self.polls.write_all(TABLE_POLLS, &[], rows);
+        self.reminders.write_all(TABLE_REMINDERS, &[], rows);
     }
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
         self.histories.write_dirty(TABLE_PAYMENT_HISTORY, &[], rows);
         self.polls.write_dirty(TABLE_POLLS, &[], rows);
+        self.reminders.write_dirty(TABLE_REMINDERS, &[], rows);
     }
 
     pub(super) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
         let [page] = row.key_parts()?;
-        if table == TABLE_POLLS { self.polls.load_page(page, row) } else { self.histories.load_page(page, row) }
+        match table {
+            TABLE_POLLS => self.polls.load_page(page, row),
+            TABLE_REMINDERS => self.reminders.load_page(page, row),
+            _ => self.histories.load_page(page, row),
+        }
     }
 
     /// Rebuilds the index.
@@ -215,6 +227,9 @@ impl Shard {
             } {
                 return Err(format!("order {counter} has a scheduled poll but no pending payment or refund"));
             }
+        }
+        if let Some((counter, _)) = self.transactions.reminders.iter().find(|it| self.orders.get(it.0).is_none()) {
+            return Err(format!("order {counter} has a reminder and is missing"));
         }
         if self.transactions.references != self.transactions.index() {
             return Err("the index of references does not match the transactions".into());

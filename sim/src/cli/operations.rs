@@ -12,6 +12,11 @@ const READS: [&str; 4] = ["LookUpAnywhere", "LookUpLinearizable", "ReadAnywhere"
 const BY_OTHERS: &[&str] = &[
     // Sent by gateways to report active buyers.
     "ReportPresence",
+    // Sent by gateways for transfer deadlines, counter-entries and refunds that wait for staff.
+    "AwaitTransferUntil",
+    "SetTransferDeadline",
+    "ReverseEntry",
+    "ParkRefund",
     // Sent by nodes as time passes.
     "Tick",
     // Sent by gateways at start-up.

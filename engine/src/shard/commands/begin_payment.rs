@@ -49,6 +49,7 @@ impl Shard {
         // A repeated command means a new request to the provider, so reset the start time.
         self.pending_payments.remove(order.counter());
         self.pending_payments.insert(order.counter(), PaymentUnderWay { payment, begun_at: self.state.now });
+        self.index_poll(order, false);
     }
 
     pub(crate) fn give_up_payment(&mut self, args: &GiveUpPayment) -> Result<Outcome, Refusal> {
@@ -68,7 +69,7 @@ impl Shard {
     pub(crate) fn end_payment(&mut self, order: OrderId, payment: PaymentId) {
         if self.pending_payments.get(order.counter()).is_some_and(|begun| begun.payment == payment) {
             self.pending_payments.remove(order.counter());
-            self.transactions.set_next_poll(order, TransactionKind::Payment, None);
+            self.schedule_poll(order, TransactionKind::Payment, None);
         }
     }
 }

@@ -30,9 +30,11 @@ mod release_hold;
 mod rename_order;
 mod renew_link;
 mod report_presence;
+mod reverse_entry;
 mod set_prices;
 mod set_queue_message;
 mod size_area;
+mod transfer_deadlines;
 pub(crate) mod transfers;
 mod unblock_seats;
 mod update_sale;
@@ -97,7 +99,7 @@ impl Shard {
             ShardCommand::OpenRefund(args) => self.open_refund(args),
             ShardCommand::NoteTransaction(args) => self.note_transaction(args),
             ShardCommand::SwapMemo(args) => self.swap_memo(args),
-            ShardCommand::NoteWithdrawal(args) => self.note_withdrawal(args),
+            ShardCommand::NoteWithdrawal(args) => self.note_withdrawal(args, events),
             ShardCommand::TakeLook(args) => self.take_look(args),
             ShardCommand::OfferTransfer(args) => self.offer_transfer(args, events),
             ShardCommand::AwaitTransfer(args) => self.await_transfer(args, events),
@@ -117,6 +119,10 @@ impl Shard {
             ShardCommand::AskErrand(args) => self.enqueue_relay_job(args, events),
             ShardCommand::CloseUnused(args) => self.close_unused(args, events),
             ShardCommand::People(args) => self.execute_identity_command(args, events),
+            ShardCommand::AwaitTransferUntil(args) => self.await_transfer_until(args, events),
+            ShardCommand::SetTransferDeadline(args) => self.set_transfer_deadline(args, events),
+            ShardCommand::ReverseEntry(args) => self.reverse_entry(args, events),
+            ShardCommand::ParkRefund(args) => self.park_refund(args),
         }
     }
 }

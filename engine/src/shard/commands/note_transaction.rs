@@ -1,13 +1,14 @@
-//! `NoteTransaction`, `SwapMemo`, `NoteWithdrawal`, `TakeLook`: record provider data other than outcomes, and
-//! coordinate status polling. None of them changes an order.
+//! `NoteTransaction`, `SwapMemo`, `NoteWithdrawal`, `TakeLook`, `ParkRefund`: record provider data other than outcomes,
+//! and coordinate status polling. None of them changes an order.
 
 use super::record_payment::check_amount;
-use crate::group_state::check_text;
+use crate::group_state::{Events, check_text};
 use crate::shard::Shard;
+use crate::shard::poll_queues::PARKED;
 use crate::shard::transactions::{check_memo, transacted};
 use crate::{
-    NoteTransaction, NoteWithdrawal, OrderId, Outcome, PaymentId, REFERENCE_LEN_MAX, Refusal, SwapMemo, TakeLook,
-    Transaction, TransactionKind as Kind, TransactionState as State, URL_LEN_MAX,
+    Event, NoteTransaction, NoteWithdrawal, OrderId, Outcome, ParkRefund, PaymentId, REFERENCE_LEN_MAX, Refusal,
+    SwapMemo, TakeLook, Transaction, TransactionKind as Kind, TransactionState as State, URL_LEN_MAX,
 };
 
 impl Shard {
@@ -32,7 +33,7 @@ impl Shard {
         }
         if is_live {
             if args.look_at.is_some() {
-                self.transactions.set_next_poll(args.order, noted.kind, args.look_at);
+                self.schedule_poll(args.order, noted.kind, args.look_at);
             }
             let may_end = noted.kind == Kind::Payment || noted.reference.is_empty();
             noted.state = args.state.filter(|&state| state != State::Ended || may_end).unwrap_or(noted.state);
@@ -52,7 +53,7 @@ impl Shard {
         Ok(transacted(self.put_transaction(args.order, Transaction { memo: args.to.clone(), ..known })))
     }
 
-    pub(crate) fn note_withdrawal(&mut self, args: &NoteWithdrawal) -> Result<Outcome, Refusal> {
+    pub(crate) fn note_withdrawal(&mut self, args: &NoteWithdrawal, events: &mut Events) -> Result<Outcome, Refusal> {
         check_text("reference", &args.reference, 1, REFERENCE_LEN_MAX)?;
         check_amount(args.amount, 1)?;
         if matches!(args.kind, Kind::Payment | Kind::Refund) || matches!(args.state, State::Open | State::Failed) {
@@ -71,9 +72,16 @@ impl Shard {
         };
         self.check_transaction_limit(args.order, args.id)?;
 
-        if noted.is_under_way() || noted.state == State::Done && args.state == State::Ended {
+        let advances = noted.is_under_way() || noted.state == State::Done && args.state == State::Ended;
+        if advances && noted.state != args.state {
             noted.state = args.state;
             noted.returned_at = (args.state == State::Ended).then_some(now);
+            self.unpark_refund(args.order);
+            if self.state.rules().reports_payment_problems {
+                let (order, Transaction { id, kind, state, amount, .. }) = (args.order, &noted);
+                let event = Event::WithdrawalNoted { order, id: *id, kind: *kind, state: *state, amount: *amount };
+                events.push(self.order(order)?.showtime, event);
+            }
         }
         Ok(transacted(self.put_transaction(args.order, noted)))
     }
@@ -85,7 +93,17 @@ impl Shard {
             return Err(Refusal::InUse);
         }
 
-        self.transactions.set_next_poll(args.order, kind, Some(args.until));
+        self.schedule_poll(args.order, kind, Some(args.until));
+        Ok(Outcome::Done)
+    }
+
+    pub(crate) fn park_refund(&mut self, args: &ParkRefund) -> Result<Outcome, Refusal> {
+        let view = self.money_view(self.order(args.order)?);
+        if view.refund.is_none() || view.fingerprint() != args.seen {
+            return Err(Refusal::InUse);
+        }
+
+        self.schedule_poll(args.order, Kind::Refund, Some(PARKED));
         Ok(Outcome::Done)
     }
 

@@ -56,7 +56,9 @@ impl Shard {
             known = index;
             // A duplicate report, or a failure reported after the success, changes nothing. A success reported after a
             // failure is new: the provider retried under the same id.
-            let is_new = payment.outcome == PaymentOutcome::Failed && args.outcome == PaymentOutcome::Succeeded;
+            let is_new = payment.outcome == PaymentOutcome::Failed
+                && args.outcome == PaymentOutcome::Succeeded
+                && !self.has_bounced(args.order, args.payment);
             let is_same = payment.amount == args.amount;
             if payment.refund || !is_same && payment.outcome == args.outcome {
                 return Err(Refusal::PaymentIdReused);
@@ -105,6 +107,7 @@ impl Shard {
         let payment =
             PaymentView { payment: args.payment, outcome: args.outcome, amount: args.amount, at: now, refund: false };
         self.append_payment(args.order, known, payment);
+        self.unpark_refund(args.order);
         let order = self.order_mut(args.order);
         let (showtime, id, amount) = (order.showtime, args.order, args.amount);
         match args.outcome {

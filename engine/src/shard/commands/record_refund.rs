@@ -6,7 +6,8 @@ use crate::shard::Shard;
 use crate::shard::order::{closed_state, due_in, has_refund_due};
 use crate::shard::payment_history::is_at_failure_limit;
 use crate::{
-    Event, OrderState, Outcome, PaymentOutcome, PaymentView, RecordRefund, Refusal, TransactionKind, TransactionState,
+    Event, Money, OrderId, OrderState, Outcome, PaymentId, PaymentOutcome, PaymentView, REFUND_ATTEMPTS_MAX,
+    RecordRefund, Refusal, TransactionKind, TransactionState,
 };
 
 /// The effect of a refund report, with the refund's index in the order's payment list if it is listed.
@@ -23,7 +24,8 @@ impl Shard {
     pub(crate) fn record_refund(&mut self, args: &RecordRefund, events: &mut Events) -> Result<Outcome, Refusal> {
         let effect = self.refund_effect(args)?;
 
-        if !matches!(effect, RefundEffect::None(Outcome::PaymentKnown { .. })) {
+        let is_new = !matches!(effect, RefundEffect::None(Outcome::PaymentKnown { .. }));
+        if is_new {
             self.close_transaction(args.order, (args.refund, TransactionKind::Refund), args.outcome, args.amount);
         }
         let outcome = match effect {
@@ -32,6 +34,11 @@ impl Shard {
             RefundEffect::Bounced(known) => self.bounce_refund(args, known, events),
         };
         self.plan_refund(args.order, Some((args.refund, args.outcome)));
+        let RecordRefund { order, refund, amount, .. } = *args;
+        let has_failed = is_new && args.outcome == PaymentOutcome::Failed;
+        if has_failed && self.state.rules().reports_payment_problems && self.needs_attention(order, refund) {
+            events.push(self.order(order)?.showtime, Event::RefundNeedsAttention { order, refund, amount });
+        }
         Ok(outcome)
     }
 
@@ -115,12 +122,17 @@ impl Shard {
     /// Records that the buyer's bank returned a refund, possibly days after the provider sent it. The amount becomes
     /// due again.
     fn bounce_refund(&mut self, args: &RecordRefund, known: Option<usize>, events: &mut Events) -> Outcome {
-        let (id, refund, amount, at) = (args.order, args.refund, args.amount, self.state.now);
-        self.record_refund_bounce(
-            id,
-            known,
-            PaymentView { payment: refund, outcome: args.outcome, amount, at, refund: true },
-        );
+        let (id, refund, amount) = (args.order, args.refund, args.amount);
+        self.undo_refund(id, known, refund, amount);
+        let order = self.order_mut(id);
+        events.push(order.showtime, Event::RefundFailed { order: id, refund, amount });
+        Outcome::Ordered { order: Box::new(order.clone()) }
+    }
+
+    /// Makes the amount of a successful refund due again. `known` is its index in the order's payment list.
+    pub(super) fn undo_refund(&mut self, id: OrderId, known: Option<usize>, refund: PaymentId, amount: Money) {
+        let (outcome, at) = (PaymentOutcome::Failed, self.state.now);
+        self.record_bounce(id, known, PaymentView { payment: refund, outcome, amount, at, refund: true });
         let order = self.order_mut(id);
         if amount.currency == order.total.currency {
             order.refunded.amount -= amount.amount;
@@ -133,7 +145,13 @@ impl Shard {
         if !matches!(order.state, OrderState::PendingPayment | OrderState::Completed) {
             order.state = closed_state(order, order.state);
         }
-        events.push(order.showtime, Event::RefundFailed { order: id, refund, amount });
-        Outcome::Ordered { order: Box::new(order.clone()) }
+    }
+
+    /// Whether a refund that has just failed is left to staff: the provider had accepted it, or has refused too often.
+    fn needs_attention(&self, order: OrderId, refund: PaymentId) -> bool {
+        let failures = self.due_refunds.get(order.counter()).map(|planned| planned.failures);
+        self.transactions.get(order, refund).is_some_and(|it| {
+            it.kind == TransactionKind::Refund && (!it.reference.is_empty() || failures == Some(REFUND_ATTEMPTS_MAX))
+        })
     }
 }

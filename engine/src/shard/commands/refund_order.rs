@@ -74,6 +74,10 @@ impl Shard {
         if amount.amount > 0 {
             events.push(showtime, Event::RefundDue { order: args.order, amount, reason: args.reason.clone() });
             self.plan_refund(args.order, None);
+        } else if self.state.rules().reports_payment_problems
+            && self.showtime(showtime)?.require_not_cancelled().is_ok()
+        {
+            events.push(showtime, Event::TicketsWithdrawn { order: args.order });
         }
         Ok(Outcome::Ordered { order })
     }
@@ -101,7 +105,7 @@ impl Shard {
     }
 
     /// Puts places of an order on sale again.
-    fn take_back(&mut self, args: &RefundPart, back: Places, events: &mut Events) {
+    pub(super) fn take_back(&mut self, args: &RefundPart, back: Places, events: &mut Events) {
         let order = self.order_mut(args.order);
         let (showtime_id, user) = (order.showtime, order.user);
         order.places = apply_place_changes(&order.places, &Places::default(), &back);

@@ -1,5 +1,5 @@
 //! Bank transfers and manual refunds, which involve no payment provider: `OfferTransfer`, `AwaitTransfer`,
-//! `RecordTransfer`, `RecordOwnRefund`.
+//! `AwaitTransferUntil`, `RecordTransfer`, `RecordOwnRefund`.
 //!
 //! A sale's transfer terms allow up to 90 days, and may set a last date. Choosing a transfer moves the order's deadline
 //! accordingly and frees the buyer's slot in the queue.
@@ -17,12 +17,11 @@ use super::begin_payment::PaymentUnderWay;
 use super::record_payment::check_amount;
 use crate::group_state::{Events, check_text};
 use crate::shard::Shard;
-use crate::shard::deadlines::Due;
 use crate::shard::transactions::{check_memo, check_payment_method};
 use crate::{
-    AwaitTransfer, BY_TRANSFER, Event, Millis, OfferTransfer, OrderState, Outcome, PaymentOutcome, REFERENCE_LEN_MAX,
-    RecordOwnRefund, RecordPayment, RecordRefund, RecordTransfer, Refusal, TRANSFER_DAYS_MAX, Transaction,
-    TransactionKind, TransactionState, TransferTerms,
+    AwaitTransfer, AwaitTransferUntil, BY_TRANSFER, Event, Millis, OfferTransfer, OrderId, OrderState, Outcome,
+    PaymentOutcome, REFERENCE_LEN_MAX, RecordOwnRefund, RecordPayment, RecordRefund, RecordTransfer, Refusal,
+    TRANSFER_DAYS_MAX, Timestamp, Transaction, TransactionKind, TransactionState, TransferTerms, UserId,
 };
 
 /// How long a refund request without a provider response blocks a manual refund by the organisation.
@@ -46,14 +45,32 @@ impl Shard {
     }
 
     pub(crate) fn await_transfer(&mut self, args: &AwaitTransfer, events: &mut Events) -> Result<Outcome, Refusal> {
-        let (id, now) = (args.order, self.state.now);
-        let order = self.order_of(id, args.user)?;
+        let now = self.state.now;
+        self.begin_transfer(args.order, args.user, |terms| terms.deadline(now).min(args.latest), events)
+    }
+
+    pub(crate) fn await_transfer_until(
+        &mut self,
+        args: &AwaitTransferUntil,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
+        self.begin_transfer(args.order, args.user, |terms| terms.until.min(args.pay_by), events)
+    }
+
+    fn begin_transfer(
+        &mut self,
+        id: OrderId,
+        user: UserId,
+        deadline_under: impl FnOnce(TransferTerms) -> Timestamp,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
+        let (order, now) = (self.order_of(id, user)?, self.state.now);
         let is_pending = order.state == OrderState::PendingPayment;
         if is_pending && self.transactions.of(id).is_some_and(|history| history.awaits_transfer) {
             return Ok(Outcome::Ordered { order: Box::new(order.clone()) });
         }
         let terms = self.showtime(order.showtime)?.transfer.get();
-        let deadline = terms.map(|terms| terms.deadline(now).min(args.latest)).filter(|&deadline| deadline > now);
+        let deadline = terms.map(deadline_under).filter(|&deadline| deadline > now);
         let deadline = deadline.ok_or_else(|| Refusal::out_of_bounds("method", "this sale takes no transfers now"))?;
         if !is_pending {
             return Err(Refusal::WrongOrderState { state: order.state });
@@ -64,14 +81,13 @@ impl Shard {
 
         let (showtime, hold, ticket, before) = (order.showtime, order.hold, order.ticket, order.pay_by);
         let pay_by = deadline.max(before);
-        self.deadlines.replace(Some(before), Some(pay_by), Due::Order(id));
-        self.set_expiry(Due::Order(id), pay_by, Millis(0));
+        self.move_transfer_deadline(id, pay_by);
         self.transactions.change(id, |history| history.awaits_transfer = true);
         events.push(showtime, Event::TransferAwaited { order: id, hold, pay_by });
         if let Some(ticket) = ticket {
             let is_choice =
                 |hold| self.live_hold(hold).is_some_and(|it| it.ticket == Some(ticket) && it.order.is_none());
-            let is_choosing = self.showtimes[&showtime].buyers[&args.user].holds.iter().any(is_choice);
+            let is_choosing = self.showtimes[&showtime].buyers[&user].holds.iter().any(is_choice);
             if !is_choosing {
                 self.finish_admission(showtime, ticket, events);
             }
@@ -88,8 +104,9 @@ impl Shard {
         let all = self.transactions.of(id).map_or(&[][..], |history| &history.transactions);
         let mut transfers = all.iter().filter(|it| it.kind == TransactionKind::Payment && it.way == BY_TRANSFER);
         let has_line = !args.line.is_empty();
-        if let Some(booked) =
-            transfers.clone().find(|it| it.id == args.payment || has_line && it.reference == args.line)
+        if let Some(booked) = transfers
+            .clone()
+            .find(|it| it.id == args.payment || has_line && it.reference == args.line && !it.is_reversed())
         {
             return known(booked.id);
         }

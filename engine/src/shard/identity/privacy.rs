@@ -104,9 +104,19 @@ impl Shard {
     fn anonymise_order(&mut self, id: OrderId) {
         self.move_address(id, ERASED_ADDRESS);
         self.names.remove(id.counter());
-        if let Some(mut notes) = self.notes.remove(id.counter()) {
-            notes.retain(|note| matches!(note.change, OrderChanged::Refunded { .. }));
-            notes.into_iter().for_each(|note| self.append_order_note(id, note));
+        let erases_memos = self.state.rules().erases_memos;
+        for mut note in self.notes.remove(id.counter()).unwrap_or_default() {
+            if let OrderChanged::Refunded { reason, .. } = &mut note.change {
+                if erases_memos {
+                    reason.clear();
+                }
+                self.append_order_note(id, note);
+            }
+        }
+        if erases_memos && self.transactions.of(id).is_some() {
+            self.transactions.change(id, |history| {
+                history.transactions.iter_mut().filter(|it| it.is_manual()).for_each(|it| it.memo.clear());
+            });
         }
         let &mut OrderView { showtime, user, .. } = self.order_mut(id);
         // This is refused only if the buyer never joined the queue.

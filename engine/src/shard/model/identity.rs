@@ -217,6 +217,8 @@ impl Model {
         let OrderView { order, showtime, user, .. } = self.orders[index];
         self.orders[index].email = ERASED_ADDRESS.into();
         self.names.remove(&order);
+        let transactions = self.payment_history.get_mut(&order).into_iter().flat_map(|it| &mut it.transactions);
+        transactions.filter(|it| self.level >= 4 && it.is_manual()).for_each(|it| it.memo.clear());
         self.show_mut(showtime).notifications.contacts.remove(&user);
     }
 

@@ -2,8 +2,8 @@
 //! counts or sorted timers. After every command, the state machine's replies, events and state must equal the model's.
 //!
 //! [`show`] models one showtime, and [`layout`] models its seats. The commands are grouped by topic into [`group`],
-//! [`sale`], [`queue`], [`holds`], [`money`], [`transactions`], [`amend`], [`waitlist`], [`notifications`], [`relays`],
-//! [`presence`], [`buyer_limits`] and [`identity`]. [`views`] answers queries.
+//! [`sale`], [`queue`], [`holds`], [`money`], [`transactions`], [`reversals`], [`amend`], [`waitlist`],
+//! [`notifications`], [`relays`], [`presence`], [`buyer_limits`] and [`identity`]. [`views`] answers queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
 #![cfg_attr(not(test), allow(dead_code, reason = "tests look at the rest of it"))]
@@ -19,6 +19,7 @@ mod notifications;
 mod presence;
 mod queue;
 mod relays;
+mod reversals;
 mod sale;
 mod show;
 mod transactions;
@@ -94,6 +95,8 @@ pub struct Model {
     pub(crate) payment_history: BTreeMap<OrderId, PaymentHistory>,
     /// The next polling time of each payment in progress or planned refund. The flag is `true` for a refund.
     next_polls: BTreeMap<(OrderId, bool), Timestamp>,
+    /// When buyers are reminded of their bank transfers.
+    reminders: BTreeMap<OrderId, Timestamp>,
     /// The terms of sales that accept bank transfers.
     pub(crate) transfers: BTreeMap<ShowtimeId, TransferTerms>,
     /// How many events there were before the current command.
@@ -146,6 +149,7 @@ enum ModelTimer {
     Resumption(ShowtimeId),
     Repayment(ShowtimeId),
     Post(ShowtimeId),
+    TransferReminder(OrderId),
 }
 
 /// Counts seats and standing places.
@@ -201,6 +205,7 @@ impl Model {
             due_refunds: BTreeMap::new(),
             payment_history: BTreeMap::new(),
             next_polls: BTreeMap::new(),
+            reminders: BTreeMap::new(),
             transfers: BTreeMap::new(),
             events_before_command: 0,
             entries: Vec::new(),
@@ -313,6 +318,7 @@ impl Model {
         for (&id, hold) in &self.holds {
             dues.push((hold.expires_at, hold.order.map_or(ModelTimer::Hold(id), ModelTimer::Order)));
         }
+        dues.extend(self.reminders.iter().map(|(&order, &at)| (at, ModelTimer::TransferReminder(order))));
         dues
     }
 
@@ -353,6 +359,7 @@ impl Model {
                 ModelTimer::Offers(id) => self.show_mut(id).offers_due = None,
                 ModelTimer::Repayment(id) => self.refund_batch(id),
                 ModelTimer::Post(id) => self.notify_batch(id),
+                ModelTimer::TransferReminder(id) => self.remind_of_transfer(id),
                 ModelTimer::Resumption(id) => {
                     let now = self.now;
                     self.show_mut(id).deadlines_paused_at = None;

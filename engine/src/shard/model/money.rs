@@ -53,7 +53,7 @@ fn payment_slot(
 }
 
 /// The sentinel index of a refund that its order no longer lists.
-const OLDER: usize = usize::MAX;
+pub(super) const OLDER: usize = usize::MAX;
 
 /// Whether this is a new failure beyond the order's limit. Only failures are limited.
 fn is_ignored(order: &OrderView, slot: usize, outcome: PaymentOutcome) -> bool {
@@ -63,7 +63,7 @@ fn is_ignored(order: &OrderView, slot: usize, outcome: PaymentOutcome) -> bool {
 }
 
 /// Records a bounced refund: permanently among the older payments, and in the order if there is room.
-fn store_bounced_refund(
+pub(super) fn store_bounced_refund(
     order: &mut OrderView,
     older: &mut Vec<(OrderId, PaymentView)>,
     slot: usize,
@@ -124,6 +124,16 @@ impl Model {
             ShardCommand::RecordRefund(args) => {
                 let outcome = self.record_refund(args)?;
                 self.plan_refund(args.order, Some(args));
+                let RecordRefund { order, refund, amount, .. } = *args;
+                let is_last = self.due_refunds.get(&order).is_some_and(|due| due.failures == 8);
+                let sent = self.find(order, refund).filter(|it| it.kind == TransactionKind::Refund);
+                let is_final = sent.is_some_and(|it| is_last || !it.reference.is_empty());
+                if let (Outcome::Ordered { order: view }, PaymentOutcome::Failed) = (&outcome, args.outcome)
+                    && is_final
+                    && self.level >= 4
+                {
+                    self.emit_for(view.showtime, Event::RefundNeedsAttention { order, refund, amount });
+                }
                 Ok(outcome)
             }
             ShardCommand::BeginPayment(args) => self.begin_payment(args),
@@ -318,6 +328,7 @@ impl Model {
             .successes(&order)
             .into_iter()
             .filter(|known| !known.refund && known.amount.currency == args.amount.currency)
+            .filter(|known| known.outcome == PaymentOutcome::Succeeded)
             .map(|known| i128::from(known.amount.amount))
             .sum();
         let is_too_much = taken + i128::from(args.amount.amount) > 10_i128.pow(17);
@@ -356,6 +367,7 @@ impl Model {
         let (payment, outcome, amount) = (args.payment, args.outcome, args.amount);
         self.end_payment(args.order, payment);
         self.apply_outcome(args.order, (payment, false), outcome, amount);
+        self.unpark_refund(args.order);
         let stored = &mut self.orders[index];
         let reported = PaymentView { payment, outcome, amount, at: self.now, refund: false };
         store_payment(stored, &mut self.older_payments, slot, reported, self.bounds.payments_listed_max);
@@ -549,25 +561,31 @@ impl Model {
         }
         let order = order.clone();
         if !keeps_places {
-            if self.level >= 2 {
-                let refunded = self.refunded.entry(id).or_default();
-                refunded.seats.extend(back.seats.clone());
-                refunded.seats.sort();
-                for &(area, count) in &back.areas {
-                    match refunded.areas.iter_mut().find(|of| of.0 == area) {
-                        Some(of) => of.1 += count,
-                        None => refunded.areas.push((area, count)),
-                    }
-                }
-                refunded.areas.sort();
-            }
+            self.note_refunded_places(id, &back);
             self.emit_for(showtime, Event::SeatsReleased { places: back, reason: reason.into() });
         }
         if amount.amount > 0 {
             self.emit_for(showtime, Event::RefundDue { order: id, amount, reason: reason.into() });
             self.plan_refund(id, None);
+        } else if self.level >= 4 && self.require_not_cancelled(showtime).is_ok() {
+            self.emit_for(showtime, Event::TicketsWithdrawn { order: id });
         }
         Ok(Outcome::Ordered { order: Box::new(order) })
+    }
+
+    pub(super) fn note_refunded_places(&mut self, id: OrderId, back: &Places) {
+        if self.level >= 2 {
+            let refunded = self.refunded.entry(id).or_default();
+            refunded.seats.extend(back.seats.clone());
+            refunded.seats.sort();
+            for &(area, count) in &back.areas {
+                match refunded.areas.iter_mut().find(|of| of.0 == area) {
+                    Some(of) => of.1 += count,
+                    None => refunded.areas.push((area, count)),
+                }
+            }
+            refunded.areas.sort();
+        }
     }
 
     /// Plans the next refund of an order that owes money.
@@ -575,6 +593,7 @@ impl Model {
         if self.level < 2 {
             return;
         }
+        self.unpark_refund(id);
         let order = &self.orders[self.order_index(id).unwrap()];
         let mut due = vec![order.refund_due];
         due.extend(

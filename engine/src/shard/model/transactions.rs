@@ -21,7 +21,13 @@ impl Model {
             ShardCommand::NoteWithdrawal(args) => after.note_withdrawal(args),
             ShardCommand::TakeLook(args) => after.take_look(args),
             ShardCommand::OfferTransfer(args) => after.offer_transfer(args),
-            ShardCommand::AwaitTransfer(args) => after.await_transfer(args),
+            ShardCommand::AwaitTransfer(args) => after.await_transfer(args, true),
+            &ShardCommand::AwaitTransferUntil(AwaitTransferUntil { order, user, pay_by }) => {
+                after.await_transfer(&AwaitTransfer { order, user, latest: pay_by }, false)
+            }
+            ShardCommand::SetTransferDeadline(args) => after.set_transfer_deadline(args),
+            ShardCommand::ReverseEntry(args) => after.reverse_entry(args),
+            ShardCommand::ParkRefund(args) => after.park_refund(args),
             ShardCommand::RecordTransfer(args) => after.record_transfer(args),
             ShardCommand::RecordOwnRefund(args) => after.record_own_refund(args),
             _ => return Ok(None),
@@ -38,7 +44,7 @@ impl Model {
         self.transactions(order).into_iter().find(|transaction| transaction.id == id)
     }
 
-    fn require_transaction(&self, order: OrderId, id: PaymentId) -> Result<Transaction, Refusal> {
+    pub(super) fn require_transaction(&self, order: OrderId, id: PaymentId) -> Result<Transaction, Refusal> {
         self.order_index(order)?;
         self.find(order, id).ok_or_else(|| bounds("id", "the order has no such transaction"))
     }
@@ -48,7 +54,7 @@ impl Model {
         self.orders[self.order_index(order).unwrap()].payments.iter().chain(older).any(|known| known.payment == id)
     }
 
-    fn store(&mut self, order: OrderId, mut transaction: Transaction) -> Result<Outcome, Refusal> {
+    pub(super) fn store(&mut self, order: OrderId, mut transaction: Transaction) -> Result<Outcome, Refusal> {
         if ![Open, Pending].contains(&transaction.state) {
             transaction.url.clear();
         }
@@ -198,6 +204,12 @@ impl Model {
         }
         if rank(args.state) > rank(known.state) {
             (known.state, known.returned_at) = (args.state, Some(self.now).filter(|_| args.state == Ended));
+            self.unpark_refund(args.order);
+            if self.level >= 4 {
+                let NoteWithdrawal { order, id, kind, state, .. } = *args;
+                let showtime = self.orders[self.order_index(order)?].showtime;
+                self.emit_for(showtime, Event::WithdrawalNoted { order, id, kind, state, amount: known.amount });
+            }
         }
         self.store(args.order, known)
     }
@@ -207,6 +219,50 @@ impl Model {
         let is_refund = self.needs_polling(args.order, args.id).ok_or(Refusal::InUse)?;
         let before = self.next_polls.insert((args.order, is_refund), args.until);
         if before > Some(self.now) { Err(Refusal::InUse) } else { Ok(Outcome::Done) }
+    }
+
+    fn park_refund(&mut self, args: &ParkRefund) -> Result<Outcome, Refusal> {
+        let view = self.money_view(&self.orders[self.order_index(args.order)?]);
+        self.next_polls.insert((args.order, true), Timestamp(u64::MAX));
+        if view.refund.is_some() && view.fingerprint() == args.seen { Ok(Outcome::Done) } else { Err(Refusal::InUse) }
+    }
+
+    pub(super) fn unpark_refund(&mut self, order: OrderId) {
+        let is_parked = self.next_polls.get(&(order, true)) == Some(&Timestamp(u64::MAX));
+        if self.level >= 4 && (is_parked || self.submitted_refund(order).is_none()) {
+            self.next_polls.remove(&(order, true));
+        }
+    }
+
+    fn set_transfer_deadline(&mut self, args: &SetTransferDeadline) -> Result<Outcome, Refusal> {
+        let (index, pay_by) = (self.order_index(args.order)?, args.pay_by.max(self.now));
+        let OrderView { order, showtime, state, hold, pay_by: before, .. } = self.orders[index];
+        if state != OrderState::PendingPayment || !self.payment_history.entry(order).or_default().awaits_transfer {
+            return Err(Refusal::WrongOrderState { state });
+        }
+        if pay_by != before {
+            self.move_transfer_deadline(index, pay_by);
+            self.emit_for(showtime, Event::TransferDeadlineChanged { order, hold, pay_by });
+        }
+        Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) })
+    }
+
+    pub(super) fn move_transfer_deadline(&mut self, index: usize, pay_by: Timestamp) {
+        let OrderView { order, hold, .. } = self.orders[index];
+        (self.orders[index].pay_by, self.holds.get_mut(&hold).unwrap().expires_at) = (pay_by, pay_by);
+        self.reminders.remove(&order);
+        let left = pay_by.0 - self.now.0;
+        if self.level >= 4 && left >= DAY {
+            self.reminders.insert(order, Timestamp(pay_by.0 - left.min(4 * DAY) / 2));
+        }
+    }
+
+    pub(super) fn remind_of_transfer(&mut self, id: OrderId) {
+        self.reminders.remove(&id);
+        let OrderView { showtime, state, pay_by, .. } = self.orders[self.order_index(id).unwrap()];
+        if state == OrderState::PendingPayment && self.now < pay_by {
+            self.emit_for(showtime, Event::TransferReminderDue { order: id, pay_by });
+        }
     }
 
     fn offer_transfer(&mut self, args: &OfferTransfer) -> Result<Outcome, Refusal> {
@@ -221,7 +277,7 @@ impl Model {
         Ok(Outcome::Done)
     }
 
-    fn await_transfer(&mut self, args: &AwaitTransfer) -> Result<Outcome, Refusal> {
+    fn await_transfer(&mut self, args: &AwaitTransfer, counts_days: bool) -> Result<Outcome, Refusal> {
         let index = self.order_index(args.order)?;
         let OrderView { user, showtime, state, hold, ticket, pay_by, .. } = self.orders[index];
         if user != args.user {
@@ -229,7 +285,8 @@ impl Model {
         }
         let waits = std::mem::replace(&mut self.payment_history.entry(args.order).or_default().awaits_transfer, true);
         if !waits || state != OrderState::PendingPayment {
-            let end = |terms: &TransferTerms| (self.now.0 + u64::from(terms.days) * DAY).min(terms.until.0);
+            let last_day = |days: u32| if counts_days { self.now.0 + u64::from(days) * DAY } else { u64::MAX };
+            let end = |terms: &TransferTerms| last_day(terms.days).min(terms.until.0);
             let end = Timestamp(self.transfers.get(&showtime).map_or(0, end)).min(args.latest);
             if end <= self.now {
                 return Err(bounds("method", "this sale takes no transfers now"));
@@ -241,7 +298,7 @@ impl Model {
                 return Err(Refusal::PaymentInProgress { payment, begun_at });
             }
             let pay_by = pay_by.max(end);
-            (self.orders[index].pay_by, self.holds.get_mut(&hold).unwrap().expires_at) = (pay_by, pay_by);
+            self.move_transfer_deadline(index, pay_by);
             self.emit_for(showtime, Event::TransferAwaited { order: args.order, hold, pay_by });
             let chooses = self.holds.values().any(|it| (it.showtime, it.ticket, it.order) == (showtime, ticket, None));
             if let Some(number) = ticket.filter(|_| !chooses) {
@@ -256,7 +313,7 @@ impl Model {
     }
 
     /// The planned refund, if it was submitted to a provider.
-    fn submitted_refund(&self, order: OrderId) -> Option<Transaction> {
+    pub(super) fn submitted_refund(&self, order: OrderId) -> Option<Transaction> {
         self.find(order, self.due_refunds.get(&order)?.refund).filter(Transaction::is_under_way)
     }
 
@@ -269,7 +326,8 @@ impl Model {
         let mut transfers = self.transactions(order);
         transfers.retain(|it| it.kind == Payment && it.way == "transfer");
         let by_hand = args.line.is_empty();
-        if let Some(it) = transfers.iter().find(|it| it.id == payment || !by_hand && it.reference == args.line) {
+        let has_line = |it: &Transaction| !by_hand && it.reference == args.line && !it.is_reversed();
+        if let Some(it) = transfers.iter().find(|it| it.id == payment || has_line(it)) {
             return Ok(Outcome::PaymentKnown { payment: it.id, order: before });
         }
         if by_hand && before.state == OrderState::Completed {

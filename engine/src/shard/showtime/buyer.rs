@@ -24,12 +24,11 @@ pub(crate) struct BuyerHolds {
 }
 
 impl BuyerHolds {
-    /// Adds a hold, which must be newer than all others.
     pub(crate) fn push(&mut self, hold: HoldId) {
-        match self.first {
-            None => self.first = Some(hold),
-            Some(_) => drop(self.rest.insert(hold)),
+        if let Some(first) = self.first {
+            self.rest.insert(first.max(hold));
         }
+        self.first = Some(self.first.map_or(hold, |first| first.min(hold)));
     }
 
     pub(crate) fn remove(&mut self, hold: HoldId) {

@@ -10,7 +10,8 @@ use crate::precedence::name_of;
 use crate::transcript::{MARK, lines, matches_refusal, refusals};
 use std::collections::BTreeSet;
 
-const TRANSCRIPTS: [&str; 18] = [
+const TRANSCRIPTS: [&str; 19] = [
+    include_str!("corrections.rs"),
     include_str!("amend.rs"),
     include_str!("admission.rs"),
     include_str!("best.rs"),

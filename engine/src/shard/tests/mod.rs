@@ -12,6 +12,7 @@ mod best_oracle;
 mod bounds;
 mod commands;
 mod compression;
+mod corrections;
 mod coverage;
 mod determinism;
 mod drawing;
@@ -388,6 +389,7 @@ impl World {
                 }
                 found.into_iter().map(view).collect::<Vec<_>>().join("; ")
             }
+            "fingerprint" | "memos" | "problems" => self.show_corrections(what),
             "ledger" | "asked" => self.show_money(what),
             "sink" | "lanes" | "tries" => self.show_relays(what),
             "news" | "contacts" | "mails" => self.show_notifications(what),

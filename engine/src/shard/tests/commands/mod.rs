@@ -22,6 +22,7 @@ macro_rules! row {
 
 mod amend;
 pub(super) mod any;
+mod corrections;
 mod group;
 mod holds;
 pub(super) mod identity;
@@ -97,6 +98,7 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         money::entries(),
         amend::entries(),
         transactions::entries(),
+        corrections::entries(),
         notifications::entries(),
         relays::entries(),
         identity::entries(),

@@ -4,7 +4,7 @@ use super::money::{has_order, parse_order};
 use super::*;
 use TransactionState::{Done, Ended, Open, Pending};
 
-const NO_ORDER: OrderId = OrderId::new(GROUP, 9);
+pub(super) const NO_ORDER: OrderId = OrderId::new(GROUP, 9);
 const TERMS: TransferTerms = TransferTerms { days: 7, until: Timestamp(1 << 40) };
 
 pub(super) fn entries() -> Vec<Entry> {
@@ -23,7 +23,7 @@ pub(super) fn entries() -> Vec<Entry> {
 }
 
 /// Parses `p1`, or the full id of a planned refund.
-fn parse_payment_id(word: &str) -> PaymentId {
+pub(super) fn parse_payment_id(word: &str) -> PaymentId {
     PaymentId(word[1..].parse().unwrap())
 }
 
@@ -111,7 +111,7 @@ fn add_due_refund(world: &mut World) {
     world.shard.due_refunds.get_mut(1).unwrap().refund = PaymentId(7);
 }
 
-fn raise_level_and_add_due_refund(world: &mut World) {
+pub(super) fn raise_level_and_add_due_refund(world: &mut World) {
     script(world, "5s org raise 3");
     add_due_refund(world);
 }

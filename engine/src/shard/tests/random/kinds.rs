@@ -48,7 +48,8 @@ kinds! {
     WaitlistJoined WaitlistOffered WaitlistAccepted WaitlistExpired WaitlistLeft LimitsChanged SinkLapsed HoldChanged
     EntrantsFixed QueueReturned QueueRecalled DeadlinesMoved AdmissionExtended QueueScheduled
     CallsUndone AreaSized ShowtimeCanceled PricesChanged TransferOffered TransferAwaited StartChanged ReminderDue
-    BuyerInformed TicketsRequested ErrandAsked LanesMended;
+    BuyerInformed TicketsRequested ErrandAsked LanesMended TransferDeadlineChanged TransferReminderDue EntryReversed
+    OrderReopened WithdrawalNoted RefundNeedsAttention TicketsWithdrawn;
     elsewhere: GroupsChanged OrganisationCreated VenueCreated EventCreated EventUpdated EventDeleted ShowtimeScheduled
     ShowtimeActivated TokenKeysInstalled OrganisationUpdated VenueUpdated UserCreated UserUpdated NodeChanged
     PlacementChanged ShowtimeArchived ShowtimeMoved

@@ -273,6 +273,17 @@ impl MachineAndModel {
         let (model, filter) = (&self.model, MoneyFilter { due_at: Some(self.model.now), ..MoneyFilter::default() });
         let ShardAnswer::MoneyDue(page) = self.shard.query(&ShardQuery::MoneyDue(filter)) else { panic!() };
         require_equal("due", &page.orders, &model.money_due().into_iter().take(50).collect())?;
+        let ShardAnswer::PollQueues(queues) = self.shard.query(&ShardQuery::PollQueues(model.now)) else { panic!() };
+        let mut queued = BTreeSet::new();
+        for queue in queues.due {
+            let query = ShardQuery::PollsDue { queue, now: model.now, after: None };
+            let ShardAnswer::PollsDue(page) = self.shard.query(&query) else { panic!() };
+            queued.extend(page.orders.iter().map(|view| (view.order.order, queue.is_refund)));
+        }
+        let kinds = |view: MoneyView| {
+            [view.payment.map(|_| (view.order.order, false)), view.refund.map(|_| (view.order.order, true))]
+        };
+        require_equal("queued", &queued, &model.money_due().into_iter().flat_map(kinds).flatten().collect())?;
         let mut kept: BTreeMap<OrderId, i64> = BTreeMap::new();
         let mut filter =
             LedgerFilter { organisation: OrganisationId(1), until: Timestamp(u64::MAX), ..Default::default() };

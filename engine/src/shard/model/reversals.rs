@@ -1,0 +1,102 @@
+//! Model of counter-entries.
+
+use super::holds::ModelHold;
+use super::money::{OLDER, has_refund_due, store_bounced_refund};
+use super::{Model, bounds, check_text_len};
+use crate::*;
+
+impl Model {
+    pub(super) fn reverse_entry(&mut self, args: &ReverseEntry) -> Result<Outcome, Refusal> {
+        check_text_len(self.level, "memo", &args.memo, 0, 200)?;
+        let (entry, index) = (self.require_transaction(args.order, args.id)?, self.order_index(args.order)?);
+        let (before, Transaction { id, kind, amount, .. }) = (self.orders[index].clone(), entry.clone());
+        if entry.is_reversed() {
+            return Ok(Outcome::PaymentKnown { payment: id, order: Box::new(before) });
+        }
+        let is_refund = kind == TransactionKind::Refund;
+        let older = self.older_payments.iter().filter(|(of, _)| *of == args.order).map(|(_, payment)| payment);
+        let recorded = before.payments.iter().chain(older).find(|it| it.payment == id);
+        let fits =
+            |it: &PaymentView| (it.outcome, it.refund, it.amount) == (PaymentOutcome::Succeeded, is_refund, amount);
+        if !entry.is_manual() || entry.state != TransactionState::Done || !recorded.is_some_and(fits) {
+            return Err(bounds("id", "only a bank transfer or a manual refund can be reversed"));
+        }
+        self.emit_for(before.showtime, Event::EntryReversed { order: args.order, id, kind, amount });
+        let foreign = before.foreign.iter().position(|it| it.captured.currency == amount.currency);
+        if !is_refund {
+            if let Some(open) = self.submitted_refund(args.order) {
+                return Err(Refusal::PaymentInProgress { payment: open.id, begun_at: open.begun_at });
+            }
+            let own = ForeignMoney { captured: before.captured, refunded: before.refunded };
+            let money = foreign.map_or(&own, |foreign| &before.foreign[foreign]);
+            let held = money.captured.amount - money.refunded.amount;
+            if held < amount.amount {
+                return Err(Refusal::MoreThanDue { due: held });
+            }
+            if foreign.is_none() && before.refund_due.amount < amount.amount {
+                self.withdraw_purchase(index, args.pay_by.max(self.now));
+            }
+        }
+
+        let was_canceled = self.payment_history[&args.order].was_canceled;
+        let order = &mut self.orders[index];
+        match (foreign, is_refund) {
+            (Some(foreign), true) => order.foreign[foreign].refunded.amount -= amount.amount,
+            (Some(foreign), false) => order.foreign[foreign].captured.amount -= amount.amount,
+            (None, true) => order.refunded.amount -= amount.amount,
+            (None, false) => order.captured.amount -= amount.amount,
+        }
+        if foreign.is_none() {
+            order.refund_due.amount += if is_refund { amount.amount } else { -amount.amount };
+        }
+        order.foreign.retain(|foreign| foreign.captured.amount != 0);
+        let slot = order.payments.iter().position(|it| it.payment == id).unwrap_or(OLDER);
+        let failed =
+            PaymentView { payment: id, outcome: PaymentOutcome::Failed, amount, at: self.now, refund: is_refund };
+        store_bounced_refund(order, &mut self.older_payments, slot, failed);
+        order.state = match order.state {
+            OrderState::PendingPayment | OrderState::Completed => order.state,
+            _ if has_refund_due(order) => OrderState::RefundDue,
+            _ if order.refunded.amount > 0 || order.places == Places::default() => OrderState::Refunded,
+            _ if was_canceled => OrderState::Canceled,
+            _ => OrderState::Expired,
+        };
+        let (state, returned_at, memo) = (TransactionState::Ended, Some(self.now), args.memo.clone());
+        self.store(args.order, Transaction { state, returned_at, memo, ..entry })?;
+        self.plan_refund(args.order, None);
+        Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) })
+    }
+
+    fn withdraw_purchase(&mut self, index: usize, pay_by: Timestamp) {
+        let before = self.orders[index].clone();
+        let (OrderView { order, hold, showtime, user, total, .. }, places) = (before.clone(), before.places.clone());
+        let held = before.captured.amount - before.refunded.amount;
+        self.orders[index].refund_due.amount = held;
+        let price = self.shows[&showtime].price(&places, &self.hold_prices[&hold]);
+        if price == total && held - before.refund_due.amount == total.amount {
+            (self.orders[index].state, self.orders[index].ticket) = (OrderState::PendingPayment, None);
+            let (channel, held_at, order) = (before.channel, self.now, Some(order));
+            let again = ModelHold {
+                showtime,
+                user,
+                ticket: None,
+                places: places.clone(),
+                channel,
+                held_at,
+                expires_at: pay_by,
+                order,
+            };
+            self.holds.insert(hold, again);
+            self.past_holders.remove(&hold);
+            self.payment_history.entry(before.order).or_default().awaits_transfer = true;
+            self.move_transfer_deadline(index, pay_by);
+            self.emit_for(showtime, Event::OrderReopened { order: before.order, hold, places, pay_by });
+        } else {
+            (self.orders[index].state, self.orders[index].places) = (OrderState::RefundDue, Places::default());
+            self.kept_after_refund.remove(&order);
+            self.note_refunded_places(order, &places);
+            self.emit_for(showtime, Event::SeatsReleased { places, reason: "the payment was reversed".into() });
+            self.emit_for(showtime, Event::TicketsWithdrawn { order });
+        }
+    }
+}
