@@ -243,12 +243,13 @@ fn page_details(old: Details) -> PageDetails {
                 blocks: old.office.held,
                 replaced_showtimes: old.earlier,
             },
-            report: ReportDetails { revenue: old.books },
+            report: ReportDetails { revenue: old.books, ..ReportDetails::default() },
             finance: Default::default(),
             statistics: StatisticsDetails {
                 showtime: old.office.figures,
                 dates: old.office.dates,
                 comparison: old.office.comparison,
+                ..StatisticsDetails::default()
             },
             planner: PlannerDetails {
                 standing_capacity: old.standing,

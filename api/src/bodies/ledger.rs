@@ -24,8 +24,9 @@ pub struct LedgerBody {
 #[serde(rename_all = "camelCase")]
 pub struct LedgerLineBody {
     pub at: Time,
-    /// `payment`, `refund`, `bounce` (a refund was returned), `dispute`, `disputeWon`, `outsideRefund` or `offset`
-    /// (balances a refund that moves no money, because a dispute or an external refund already returned it).
+    /// `payment`, `refund`, `bounce` (a refund was returned), `dispute`, `disputeWon`, `outsideRefund`, `reversal` (a
+    /// counter-entry for a transfer or a manual refund) or `offset` (balances a refund that moves no money, because a
+    /// dispute or an external refund already returned it).
     pub kind: &'static str,
     pub way: String,
     /// The amount, which is positive if the organisation received the money.
@@ -51,6 +52,51 @@ pub struct LedgerSums {
     /// The amount lost to disputes and to refunds issued in the provider's dashboard. Not included in reports.
     pub withdrawn: MoneyBody,
     pub net: MoneyBody,
+}
+
+/// The response to `GET /ledger/balance`.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct BalanceBody {
+    /// The organisation's time zone.
+    pub time_zone: String,
+    /// The organisation's currency. `null` if none is set and there is no showtime yet.
+    pub currency: Option<String>,
+    /// One item for each order and currency.
+    pub debts: Vec<DebtBody>,
+    /// The sums of the refunds due, for each currency.
+    pub refund_due: Vec<MoneyBody>,
+    /// The sums of the part payments, for each currency.
+    pub unallocated: Vec<MoneyBody>,
+}
+
+impl BalanceBody {
+    /// Creates a balance without debts.
+    pub fn new(time_zone: String, currency: Option<String>) -> Self {
+        Self { time_zone, currency, debts: Vec::new(), refund_due: Vec::new(), unallocated: Vec::new() }
+    }
+}
+
+/// What one order is owed in one currency.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct DebtBody {
+    pub order_id: String,
+    /// The number on the order's tickets, such as `4-0267`.
+    pub order_number: String,
+    pub amount: MoneyBody,
+    /// `manual` (you must pay it), `automatic` (the provider sends it), `disputed` (do not pay it) or `unallocated`
+    /// (a part payment of an order that awaits the rest).
+    pub status: &'static str,
+}
+
+impl DebtBody {
+    /// Creates a debt.
+    pub fn new(order_id: String, order_number: String, amount: MoneyBody, status: &'static str) -> Self {
+        Self { order_id, order_number, amount, status }
+    }
 }
 
 /// The response to `POST /statements`.

@@ -7,7 +7,7 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use utoipa::ToSchema;
 
-/// The response to `GET /showtimes/{id}/report`.
+/// A [`ShowtimeReport`] without its totals.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SaleReport<'a> {
@@ -27,6 +27,61 @@ pub struct SaleReport<'a> {
     /// Admissions over time. `null` until the first buyer is called.
     pub let_in: Option<LetInReport>,
     pub queue: LineReport,
+}
+
+/// The response to `GET /showtimes/{id}/report`.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(as = SaleReport)]
+#[non_exhaustive]
+pub struct ShowtimeReport<'a> {
+    pub showtime_id: String,
+    pub categories: Vec<CategoryReport<'a>>,
+    /// How many orders are in each state.
+    #[schema(value_type = BTreeMap<OrderStates, u64>)]
+    pub orders: BTreeMap<&'a str, u64>,
+    /// The amount captured, before refunds.
+    pub captured: MoneyBody,
+    /// The amount still to be refunded, plus part payments. `totals` tells the two apart.
+    pub refund_due: MoneyBody,
+    /// The amount refunded.
+    pub refunded: MoneyBody,
+    pub totals: TotalsBody,
+    /// How many holds there are now.
+    pub holds: u64,
+    /// Admissions over time. `null` until the first buyer is called.
+    pub let_in: Option<LetInReport>,
+    pub queue: LineReport,
+}
+
+impl<'a> ShowtimeReport<'a> {
+    /// Adds the totals to a report.
+    pub fn new(report: SaleReport<'a>, totals: TotalsBody) -> Self {
+        let SaleReport { showtime_id, categories, orders, captured, refund_due, refunded, holds, let_in, queue } =
+            report;
+        Self { showtime_id, categories, orders, captured, refund_due, refunded, totals, holds, let_in, queue }
+    }
+}
+
+/// A showtime's money, as the dashboard, the sales report and the exports show it.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct TotalsBody {
+    /// All money received. It is the sum of the other four amounts.
+    pub gross: MoneyBody,
+    pub refunded: MoneyBody,
+    /// Refunds that are not paid yet.
+    pub refund_due: MoneyBody,
+    /// Part payments of orders that await the rest.
+    pub unallocated: MoneyBody,
+    pub net: MoneyBody,
+}
+
+impl From<[MoneyBody; 5]> for TotalsBody {
+    fn from([gross, refunded, refund_due, unallocated, net]: [MoneyBody; 5]) -> Self {
+        Self { gross, refunded, refund_due, unallocated, net }
+    }
 }
 
 /// The inventory and revenue of one price category.
@@ -89,6 +144,7 @@ pub struct MoneyOfDay {
     pub day: String,
     pub gross: MoneyBody,
     pub returned: MoneyBody,
+    /// `gross` less `returned` and less the part payments of unpaid orders.
     pub net: MoneyBody,
 }
 
@@ -172,6 +228,7 @@ pub struct FiguresBody {
     pub gross: MoneyBody,
     /// Completed and pending refunds.
     pub returned: MoneyBody,
+    /// `gross` less `returned` and less the part payments of unpaid orders.
     pub net: MoneyBody,
 }
 

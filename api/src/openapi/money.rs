@@ -1,7 +1,7 @@
 //! OpenAPI operations for bank transfers, the ledger and provider webhooks.
 
 use super::call::{Call, Group, call, file, one_of, text};
-use crate::bodies::ledger::{LedgerBody, PayoutBody, StatementBody};
+use crate::bodies::ledger::{BalanceBody, LedgerBody, PayoutBody, StatementBody};
 use crate::bodies::money::{
     ArrivedInput, OwnRefundInput, SandboxBody, SandboxInput, TransactionList, TransferTermsBody, TransferTermsInput,
 };
@@ -87,6 +87,9 @@ fn accounting() -> Vec<Call> {
             .returns_as(200, "text/csv", Some(file), "The ledger")
             .returns_as(200, XLSX, Some(file), "The ledger")
             .errors(&[Code::OutOfBounds, Code::UnknownTimeZone]),
+        call("getBalance", "GET /ledger/balance", "Lists your refunds due and part payments, in all currencies.")
+            .about("Also returns your time zone and currency, which `changeSeller` sets.")
+            .returns::<BalanceBody>(200, "The balance"),
         call("comparePayout", "POST /payouts", "Compares a provider's payout list with the ledger, line by line.")
             .about("Send the file as the raw body: CSV from Stripe or Mollie. Nothing is changed.")
             .takes_as("application/octet-stream", file, Value::Null)

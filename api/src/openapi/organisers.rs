@@ -11,7 +11,7 @@ use crate::bodies::draw::BeaconInput;
 use crate::bodies::orders::{OrderBody, OrderChange, OrderList, RefundInput, RefundedBody};
 use crate::bodies::preview::Preview;
 use crate::bodies::queue::{LinkBody, MessageInput, StatusBody};
-use crate::bodies::reports::{FiguresBody, FiguresList, GuestList, SaleReport, SalesBody};
+use crate::bodies::reports::{FiguresBody, FiguresList, GuestList, SalesBody, ShowtimeReport};
 use crate::bodies::sale::{SaleBody, SaleInput};
 use crate::bodies::showtimes::{MadeShowtime, OwnGroupBody, OwnGroupInput, ShowtimeBody, ShowtimeInput};
 use crate::bodies::venues::{MadeVenue, VenueInput, VenueList};
@@ -321,7 +321,7 @@ fn reports() -> Vec<Call> {
             "GET /showtimes/{showtime}/report",
             "Returns a sale's inventory, revenue and queue statistics.",
         )
-        .returns::<SaleReport<'_>>(200, "The report"),
+        .returns::<ShowtimeReport<'_>>(200, "The report"),
         table(
             call(
                 "getFigures",

@@ -2,7 +2,7 @@
 
 use super::reports::file_call;
 use crate::client::{Call, Connector};
-use crate::{Client, Error, FileFormat, Ledger, LedgerFilter, Payout, Token};
+use crate::{Balance, Client, Error, FileFormat, Ledger, LedgerFilter, Payout, Token};
 use bytes::Bytes;
 
 /// Accounting. These calls require an organiser's token.
@@ -15,6 +15,11 @@ impl<C: Connector> Client<C> {
     /// Exports [`ledger`](Self::ledger) as a spreadsheet file.
     pub async fn ledger_file(&self, token: &Token, filter: &LedgerFilter, format: FileFormat) -> Result<Bytes, Error> {
         Ok(self.send(filtered(file_call("/ledger".to_owned(), format), filter).token(token)).await?.body)
+    }
+
+    /// The organisation's refunds due and part payments, with its time zone and currency.
+    pub async fn balance(&self, token: &Token) -> Result<Balance, Error> {
+        self.fetch_json(Call::get("/ledger/balance").token(token)).await
     }
 
     /// Compares a Stripe or Mollie payout list (CSV) with the ledger, without changing anything. Other files fail with

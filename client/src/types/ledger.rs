@@ -43,7 +43,8 @@ pub struct LedgerLine {
     /// When the money moved.
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
-    /// `payment`, `refund`, `bounce` (a refund was returned), `dispute`, `disputeWon`, `outsideRefund` or `offset`.
+    /// `payment`, `refund`, `bounce` (a refund was returned), `dispute`, `disputeWon`, `outsideRefund`, `reversal` (a
+    /// counter-entry) or `offset`.
     pub kind: String,
     /// The payment method: a provider account's name, `transfer` or `cash`.
     pub way: String,
@@ -57,6 +58,38 @@ pub struct LedgerLine {
     pub payment_id: PaymentId,
     /// The provider's reference, or one entered by staff. May be empty.
     pub reference: String,
+}
+
+/// The money that an organisation holds for its buyers.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Balance {
+    /// The organisation's time zone.
+    pub time_zone: String,
+    /// The organisation's currency. `None` if none is set and there is no showtime yet.
+    pub currency: Option<String>,
+    /// One item for each order and currency.
+    pub debts: Vec<Debt>,
+    /// The sums of the refunds due, for each currency.
+    pub refund_due: Vec<Money>,
+    /// The sums of the part payments, for each currency.
+    pub unallocated: Vec<Money>,
+}
+
+/// What one order is owed in one currency.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Debt {
+    /// The order.
+    pub order_id: OrderId,
+    /// The number on the order's tickets.
+    pub order_number: String,
+    /// The amount.
+    pub amount: Money,
+    /// `manual`, `automatic`, `disputed` or `unallocated`.
+    pub status: String,
 }
 
 /// Totals for one currency.

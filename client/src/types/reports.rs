@@ -18,16 +18,35 @@ pub struct Report {
     pub orders: BTreeMap<String, u64>,
     /// The amount captured, before refunds.
     pub captured: Money,
-    /// Money that still has to be refunded.
+    /// Money that still has to be refunded, plus part payments. `totals` tells the two apart.
     pub refund_due: Money,
     /// Money that was refunded.
     pub refunded: Money,
+    /// The sums that the dashboard and the exports show. `None` from an older server.
+    pub totals: Option<Totals>,
     /// How many holds there are now.
     pub holds: u64,
     /// Admissions over time. `None` until the first buyer is called.
     pub let_in: Option<LetInReport>,
     /// Queue statistics.
     pub queue: QueueReport,
+}
+
+/// A showtime's money.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Totals {
+    /// All money received. It is the sum of the other four amounts.
+    pub gross: Money,
+    /// Money that was refunded.
+    pub refunded: Money,
+    /// Refunds that are not paid yet.
+    pub refund_due: Money,
+    /// Part payments of orders that await the rest.
+    pub unallocated: Money,
+    /// Money that the organisation keeps.
+    pub net: Money,
 }
 
 /// The seats and places of one price category.

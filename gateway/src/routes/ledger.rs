@@ -2,13 +2,14 @@
 
 use super::reports::{export_response, parse_format, slug};
 use crate::common::spreadsheet::export_text;
+use crate::common::validation::order_number;
 use crate::http::extract::{Query, read_body};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
 use crate::http::responses::json;
 use crate::services::{
-    AppState, Ledger, LedgerSelection, PayoutMatch, PayoutReconciliation, ledger_line_kind, ledger_line_method,
-    ledger_line_reference,
+    AppState, Ledger, LedgerSelection, NextRefundStatus, PayoutMatch, PayoutReconciliation, debt_totals,
+    ledger_line_kind, ledger_line_method, ledger_line_reference,
 };
 use crate::tokens::Caller;
 use axum::extract::{Request, State};
@@ -16,7 +17,8 @@ use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::ledger::{
-    LedgerBody, LedgerLineBody, LedgerSums, PayoutBody, PayoutLineBody, PayoutSums, StatementBody, StatementLineBody,
+    BalanceBody, DebtBody, LedgerBody, LedgerLineBody, LedgerSums, PayoutBody, PayoutLineBody, PayoutSums,
+    StatementBody, StatementLineBody,
 };
 use vestibule_api::money::MoneyBody;
 use vestibule_api::time::Time;
@@ -40,9 +42,34 @@ pub(super) async fn show(
     export_response(&app, move || ledger.table(language), kind, &name).await
 }
 
+/// `GET /ledger/balance`
+pub(super) async fn balance(State(app): State<Arc<AppState>>, caller: Caller) -> Result<Response, Problem> {
+    let organisation = caller.organiser()?.organisation()?;
+    let zone = app.ctx.organisation_time_zone(organisation).await?.unwrap_or_else(|| "UTC".to_owned());
+    let currency = app.ctx.organisation_currency(organisation).await?.map(|currency| currency.to_string());
+    let (debts, mut body) = (app.back_office.list_debts(caller).await?, BalanceBody::new(zone, currency));
+    let render = move || {
+        for sums in debt_totals(&debts) {
+            body.refund_due.extend((sums.refund_due.amount > 0).then(|| MoneyBody::from(sums.refund_due)));
+            body.unallocated.extend((sums.unallocated.amount > 0).then(|| MoneyBody::from(sums.unallocated)));
+        }
+        body.debts.extend(debts.iter().map(|debt| {
+            let status = match debt.status {
+                _ if debt.is_unallocated => "unallocated",
+                NextRefundStatus::Manual(_) => "manual",
+                NextRefundStatus::Disputed => "disputed",
+                _ => "automatic",
+            };
+            DebtBody::new(debt.order.to_string(), order_number(debt.order), debt.amount.into(), status)
+        }));
+        json(StatusCode::OK, &body)
+    };
+    app.ctx.file_pool.run(render).await?
+}
+
 fn body(ledger: &Ledger) -> LedgerBody {
-    let sums = ledger.sums().into_iter().map(|((currency, way), sums)| {
-        let [paid, refunded, withdrawn, net] = sums.money(currency).map(MoneyBody::from);
+    let sums = ledger.sums().into_iter().map(|((_, way), sums)| {
+        let [paid, refunded, withdrawn, net] = sums.map(MoneyBody::from);
         LedgerSums { way: way.map(str::to_owned), paid, refunded, withdrawn, net }
     });
     LedgerBody {
@@ -63,7 +90,7 @@ fn line_body(line: &LedgerLine) -> LedgerLineBody {
         order_id: line.order.to_string(),
         showtime_id: line.showtime.to_string(),
         payment_id: line.id.to_string(),
-        reference: ledger_line_reference(line).to_owned(),
+        reference: ledger_line_reference(line),
     }
 }
 

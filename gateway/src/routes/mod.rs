@@ -186,6 +186,7 @@ table! {
     POST "/webhooks/payments/{provider}" Anybody => payments::receive_webhook;
     POST "/sandbox/payments/{reference}" Anybody => payments::simulate_payment;
     GET "/ledger" Organisation(Money) => ledger::show;
+    GET "/ledger/balance" Organisation(Money) => ledger::balance;
     POST "/statements" Organisation(Money, "statement") => ledger::import_statement;
     POST "/payouts" Organisation(Money) => ledger::compare_payout;
     GET "/orders/{order}/passes.pdf" OwnerOrOrganisation(Orders) => emails::pdf;

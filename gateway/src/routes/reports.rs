@@ -7,7 +7,7 @@ use crate::http::extract::{Id, Query};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
 use crate::http::responses::json;
-use crate::services::{AppState, COMPARED_MAX, DemandReport, ShowtimeGuestList};
+use crate::services::{Amounts, AppState, COMPARED_MAX, DemandReport, ShowtimeGuestList};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -15,7 +15,7 @@ use http::{HeaderValue, StatusCode, header};
 use std::sync::Arc;
 use vestibule_api::bodies::reports::{
     CategoryReport, FiguresBody, FiguresList, FiguresStep, GuestList, GuestOfShow, LetInReport, LineReport, MoneyOfDay,
-    PlacesInArea, ReturnedBody, SaleReport, SalesBody, SoldAfter, SoldBody, SoldWithin,
+    PlacesInArea, ReturnedBody, SaleReport, SalesBody, ShowtimeReport, SoldAfter, SoldBody, SoldWithin,
 };
 use vestibule_api::money::MoneyBody;
 use vestibule_api::time::Time;
@@ -31,8 +31,10 @@ pub(super) async fn sale_report(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let (report, calls) =
-        futures::try_join!(app.sales.get_showtime_report(caller, id), app.back_office.get_queue_call_history(id))?;
+    let ((report, amounts), calls) = futures::try_join!(
+        app.back_office.get_showtime_totals(caller, id),
+        app.back_office.get_queue_call_history(id)
+    )?;
     let now = app.ctx.clock.now();
     let let_in = calls.map(|calls| LetInReport {
         last_minute: calls.in_last_minute(now),
@@ -61,7 +63,8 @@ pub(super) async fn sale_report(
         let_in,
         queue: LineReport { joined, called, claimed, done, left, missed, expired },
     };
-    json(StatusCode::OK, &body)
+    let totals = [amounts.gross, amounts.refunded, amounts.refund_due, amounts.unallocated, amounts.net];
+    json(StatusCode::OK, &ShowtimeReport::new(body, totals.map(MoneyBody::from).into()))
 }
 
 /// `GET /showtimes/{id}/figures`
@@ -112,6 +115,10 @@ pub(super) async fn compare(
     export_response(&app, move || DemandReport::table(&found, language), kind, &name).await
 }
 
+fn gross_returned_net(amounts: Amounts) -> [MoneyBody; 3] {
+    [amounts.gross, amounts.returned(), amounts.net].map(MoneyBody::from)
+}
+
 fn stats_body(found: &DemandReport) -> FiguresBody {
     let demand = &found.demand;
     let steps = found.steps().into_iter().map(|step| FiguresStep {
@@ -122,7 +129,7 @@ fn stats_body(found: &DemandReport) -> FiguresBody {
     });
     let within = Demand::SPANS.into_iter().zip(demand.sold_within);
     let after = Demand::PERCENTS.into_iter().zip(found.sold_after_secs());
-    let [gross, returned, net] = found.money().map(MoneyBody::from);
+    let [gross, returned, net] = gross_returned_net(found.amounts);
     FiguresBody {
         showtime_id: found.showtime.id().to_string(),
         title: found.cached_event.event.details.title.clone(),
@@ -155,7 +162,7 @@ pub(super) async fn sales(
         return export_response(&app, move || movements.table(language), kind, &name).await;
     }
     let days = movements.totals_by(|movement| movement.day).into_iter().map(|(day, sums)| {
-        let [gross, returned, net] = movements.money(sums).map(MoneyBody::from);
+        let [gross, returned, net] = gross_returned_net(movements.amounts(sums));
         MoneyOfDay { day: day.to_string(), gross, returned, net }
     });
     let days = days.collect();

@@ -30,6 +30,7 @@ pub(crate) use accounts::AccountService;
 pub(crate) use accounts::privacy::{format_tombstone, parse_tombstones};
 pub(crate) use accounts::second_factors::{Assertion, Attestation, SecondFactorId};
 pub(crate) use back_office::box_office::{OrderSearch, parse_order_id};
+pub(crate) use back_office::debts::debt_totals;
 pub(crate) use back_office::demand_report::{COMPARED_MAX, DemandReport};
 pub(crate) use back_office::last_names::last_name;
 pub(crate) use back_office::ledger::{
@@ -38,6 +39,7 @@ pub(crate) use back_office::ledger::{
 };
 pub(crate) use back_office::revenue_report::{RevenueReport, RevenueTotals};
 pub(crate) use back_office::sales_report::{ShowtimeGuestList, quantity, wheelchair_spaces};
+pub(crate) use back_office::totals::Amounts;
 pub(crate) use bank_transfers::bank_statements::StatementLineStatus;
 pub(crate) use bank_transfers::transfers::{BankTransferDetails, ManualTransaction, OrderPaymentStatus};
 pub(crate) use catalogue::events::EventChange;

@@ -66,7 +66,7 @@ impl AppState {
         let payments = PaymentService::new(&ctx);
         let bank_transfers = BankTransferService::new(&ctx, &payments);
         let checkout = CheckoutService::new(&ctx, &notifications, &sessions, &queue, &sales, &inventory, &payments);
-        let back_office = BackOfficeService::new(&ctx, &payments);
+        let back_office = BackOfficeService::new(&ctx, &sales, &payments);
         Self {
             pages: PageCache::new(ctx.ids.draw()),
             streams: Streams::new(&ctx.config, ctx.metrics.clone()),

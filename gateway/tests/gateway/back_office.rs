@@ -79,7 +79,7 @@ async fn guests_are_listed_by_last_name_and_wheelchairs_are_marked() {
     let file = world.get(&format!("/showtimes/{showtime}/guests?format=csv")).token(&token);
     let file = file.header("accept-language", "de").send().await;
     assert_eq!(file.header("content-disposition"), "attachment; filename=\"gasteliste-hamlet-2026-12-24-1830.csv\"");
-    assert!(String::from_utf8_lossy(&file.body).lines().nth(1).unwrap().ends_with(";\"Abel\";1"));
+    assert!(String::from_utf8_lossy(&file.body).lines().nth(1).unwrap().contains(";\"Abel\";1;"));
 }
 
 #[tokio::test(start_paused = true)]

@@ -164,7 +164,7 @@ async fn shows_are_compared_by_how_fast_they_sold() {
 
     let file = world.get(&format!("{both}&format=csv")).token(&token).send().await;
     let text = String::from_utf8(file.body.to_vec()).unwrap();
-    let line = r#","","","","",3,3,"","","","",0,0,0,15,9,4,9,9,1,30,"","",325.00,25.00,300.00,"EUR""#;
+    let line = r#","","","","",3,3,"","","","",0,0,0,15,9,4,9,9,1,30,"","",325.00,0.00,300.00,"EUR",25.00,0.00"#;
     assert!(text.lines().nth(1).unwrap().ends_with(line) && text.lines().count() == 3, "{text}");
 
     let mut office = signed_in(&world, "Theatre Royal").await;

@@ -25,6 +25,7 @@ mod drafts;
 mod draws;
 mod emails;
 mod entry;
+mod figures;
 mod identity_pages;
 mod keys;
 mod ledger;

@@ -3,8 +3,8 @@
 use super::{DAY, HOUR, OPENING, Sample, basic_console, euros, moment, sale_stats, show};
 use vestibule_web::View;
 use vestibule_web::views::{
-    AreaPlaces, DedicatedGroupView, Lots, MovedDraw, PageDetails, RevenueRow, RevenueTables, SaleState, SavedField,
-    SeatQuestion, SeatsUndo, ShowtimeListRow, SoldBy,
+    AreaPlaces, DedicatedGroupView, Lots, MovedDraw, Outstanding, PageDetails, RevenueRow, RevenueTables, SaleState,
+    SavedField, SeatQuestion, SeatsUndo, ShowtimeListRow, SoldBy,
 };
 
 /// Adds a copy of the sample named `base`.
@@ -112,7 +112,11 @@ fn add_organiser_pages(samples: &mut Vec<Sample>) {
     };
     let (price, day) = (|name: &str| SoldBy::Category { name: name.to_owned() }, |at| SoldBy::Day { day: moment(at) });
     let total = line(SoldBy::Channel { name: None }, 3, 40, 13);
-    add_variant(samples, "office-report", "books").organiser.report.revenue = Some(RevenueTables {
+    let report = &mut add_variant(samples, "office-report", "books").organiser.report;
+    for (table, rows) in [("categories", 2), ("days", 2), ("channels", 1), ("total", 1)] {
+        report.outstanding.insert(table, vec![Outstanding::new(euros(12), euros(5)); rows]);
+    }
+    report.revenue = Some(RevenueTables {
         categories: vec![line(price("Stalls"), 4, 40, 0), line(price(""), -1, 0, 13)],
         days: vec![line(day(OPENING), 4, 40, 0), line(day(OPENING + DAY), -1, 0, 13)],
         channels: vec![total.clone()],

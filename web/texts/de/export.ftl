@@ -13,7 +13,12 @@ export-sales-refunded = Erstattet
 export-sales-currency = Währung
 export-sales-net = Saldo
 export-sales-order = Bestellung
+export-sales-kind = Art
+export-sales-refund-due = Noch zu erstatten
+export-sales-unallocated = Nicht zugeordnet
+export-sales-order-number = Bestellnummer
 export-sales-general-sale = Freier Verkauf
+export-sales-kind-sale = Verkauf
 export-sales-kind-payment = Zahlung ohne Karten
 export-sales-kind-refund = Erstattung
 export-sales-kind-refund-pending = Erstattung läuft
@@ -28,6 +33,7 @@ export-guests-people = Personen
 export-guests-order = Bestellung
 export-guests-last-name = Nachname
 export-guests-wheelchair-spaces = Rollstuhlplätze
+export-guests-order-number = Bestellnummer
 
 ## Figures
 
@@ -61,6 +67,8 @@ export-figures-gross = Einnahmen
 export-figures-refunded = Erstattet
 export-figures-net = Saldo
 export-figures-currency = Währung
+export-figures-refund-due = Noch zu erstatten
+export-figures-unallocated = Nicht zugeordnet
 
 ## Ledger
 
@@ -79,6 +87,7 @@ export-ledger-show = Vorstellung
 export-ledger-reference = Referenz
 export-ledger-id = Kennung
 export-ledger-kind-payment = Zahlung
+export-ledger-kind-reversal = Stornobuchung
 export-ledger-kind-refund = Erstattung
 export-ledger-kind-bounce = Erstattung kam zurück
 export-ledger-kind-outsideRefund = Erstattung beim Zahlungsdienst

@@ -27,6 +27,7 @@ finance-what = Vorgang
 finance-amount = Betrag
 finance-state = Stand
 finance-kind-payment = Zahlung
+finance-kind-reversal = Stornobuchung
 finance-kind-refund = Erstattung
 finance-kind-bounce = Erstattung kam zurück
 finance-kind-outsideRefund = Erstattung beim Zahlungsdienst
@@ -45,6 +46,8 @@ finance-more = { $count ->
    *[other] { $count } weitere Zeilen werden nicht angezeigt.
 }
 finance-owing = Offene Erstattungen und Teilzahlungen
+finance-total-refund_due = Noch zu erstatten, insgesamt:
+finance-total-unallocated = Nicht zugeordnete Teilzahlungen, insgesamt:
 finance-owes-by_hand = Von Ihnen zu erstatten
 finance-owes-failed = Erstattung fehlgeschlagen
 finance-owes-pending = Erstattung beim Zahlungsdienst unterwegs

@@ -20,7 +20,6 @@ org-show = Vorstellung
 org-sale = Verkauf
 org-sold = Verkauft
 org-of = Plätze
-org-paid = Bezahlt
 org-silent = Die Zahlen sind gerade nicht verfügbar. Wir versuchen es weiter.
 org-soon = Noch nicht im Verkauf
 org-opens = Verkauf ab { $when }

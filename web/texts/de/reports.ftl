@@ -12,7 +12,9 @@ org-part-guests = Gästeliste
 
 report = Abrechnung
 report-returned = Erstattet
-report-due = dazu { $amount } in Bearbeitung
+report-refund_due = Noch zu erstatten
+report-unallocated = Nicht zugeordnet
+report-unallocated-hint = Teilzahlungen offener Bestellungen
 report-categories = Nach Preisgruppe
 report-categories-one = Preisgruppe
 report-days = Nach Tag

@@ -13,7 +13,12 @@ export-sales-refunded = Refunded
 export-sales-currency = Currency
 export-sales-net = Net sales
 export-sales-order = Order
+export-sales-kind = Type
+export-sales-refund-due = Refund due
+export-sales-unallocated = Unallocated
+export-sales-order-number = Order number
 export-sales-general-sale = General sale
+export-sales-kind-sale = Sale
 export-sales-kind-payment = Payment without tickets
 export-sales-kind-refund = Refund
 export-sales-kind-refund-pending = Refund pending
@@ -28,6 +33,7 @@ export-guests-people = People
 export-guests-order = Order
 export-guests-last-name = Last name
 export-guests-wheelchair-spaces = Wheelchair spaces
+export-guests-order-number = Order number
 
 ## Figures
 
@@ -61,6 +67,8 @@ export-figures-gross = Gross sales
 export-figures-refunded = Refunded
 export-figures-net = Net sales
 export-figures-currency = Currency
+export-figures-refund-due = Refund due
+export-figures-unallocated = Unallocated
 
 ## Ledger
 
@@ -79,6 +87,7 @@ export-ledger-show = Show
 export-ledger-reference = Reference
 export-ledger-id = Id
 export-ledger-kind-payment = Payment
+export-ledger-kind-reversal = Counter-entry
 export-ledger-kind-refund = Refund
 export-ledger-kind-bounce = Refund came back
 export-ledger-kind-outsideRefund = Refund at the provider

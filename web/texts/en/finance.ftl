@@ -27,6 +27,7 @@ finance-what = What
 finance-amount = Amount
 finance-state = Status
 finance-kind-payment = Payment
+finance-kind-reversal = Counter-entry
 finance-kind-refund = Refund
 finance-kind-bounce = Refund came back
 finance-kind-outsideRefund = Refund at the provider
@@ -45,6 +46,8 @@ finance-more = { $count ->
    *[other] { $count } more lines are not shown.
 }
 finance-owing = Open refunds and part payments
+finance-total-refund_due = Refunds due in total:
+finance-total-unallocated = Unallocated part payments in total:
 finance-owes-by_hand = Yours to pay back
 finance-owes-failed = Refund failed
 finance-owes-pending = Refund pending at the provider

@@ -20,7 +20,6 @@ org-show = Show
 org-sale = Sale
 org-sold = Sold
 org-of = Capacity
-org-paid = Paid
 org-silent = Figures are unavailable right now. We keep trying.
 org-soon = Not on sale yet
 org-opens = On sale from { $when }

@@ -12,7 +12,9 @@ org-part-guests = Guest list
 
 report = Sales report
 report-returned = Refunded
-report-due = plus { $amount } pending
+report-refund_due = Refunds due
+report-unallocated = Unallocated
+report-unallocated-hint = Part payments of unpaid orders
 report-categories = By price band
 report-categories-one = Price band
 report-days = By day

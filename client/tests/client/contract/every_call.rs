@@ -339,6 +339,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         book_own_refund(token, order, &own_refund, key);
         ledger(token, &LedgerFilter::default());
         ledger(token, &span);
+        balance(token);
         ledger_file(token, &span, FileFormat::Xlsx);
         compare_payout(token, Bytes::from_static(b"file"));
     }

@@ -58,6 +58,8 @@ pub(crate) async fn compare(caller: Caller, mut visit: Visit, RawQuery(query): R
     let is_incomplete = found.iter().any(|found| matches!(found, Err(true)));
     let (mut shows, found): (Vec<ShowtimeStatsView>, Vec<_>) = found.into_iter().flatten().unzip();
     found.iter().for_each(|found| visit.add_schedule_change(&found.showtime, Some(&found.cached_event)));
+    let held = found.iter().map(|found| (found.showtime.id().to_string(), super::stats::outstanding(&found.amounts)));
+    visit.details.organiser.statistics.outstanding = held.collect();
     shows.sort_by_key(|figures| figures.show.starts_at.millis);
     choices.sort_by_key(|(_, choice)| choice.starts_at.millis);
     let choices = choices.into_iter().map(|(id, choice)| ShowChoice { is_chosen: ids.contains(&id), ..choice });
@@ -106,7 +108,7 @@ async fn demand_stats(found: &DemandReport) -> ShowtimeStatsView {
     });
     let is_closed = showtime.status().await.is_ok_and(|status| status.view.state == QueueState::Closed);
     let at = |at: Timestamp| moment(at, found.cached_event.zone(showtime.info.venue));
-    let [gross, returned, net] = found.money().map(money);
+    let [gross, returned, net] = [found.amounts.gross, found.amounts.refunded, found.amounts.net].map(money);
     ShowtimeStatsView {
         show: show(showtime, Some(&found.cached_event)),
         steps: steps.collect(),

@@ -2,6 +2,7 @@
 
 use super::seat_plan;
 use super::seats::area_places;
+use super::stats::outstanding;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::view_models::{moment, money, show};
@@ -13,11 +14,12 @@ use crate::services::{
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
+use std::collections::BTreeMap;
 use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_engine::{BlockView, PLAN_BLOCK_REASON, ShowtimeId, Timestamp};
 use vestibule_web::View;
 use vestibule_web::views::{
-    Guest, GuestList, GuestMarks, HeldSeats, Moment, RevenueRow, RevenueTables, SalesReport, SoldBy,
+    Guest, GuestList, GuestMarks, HeldSeats, Moment, ReportDetails, RevenueRow, RevenueTables, SalesReport, SoldBy,
 };
 
 /// Maximum number of orders on a printed guest list. The spreadsheet export holds more.
@@ -34,16 +36,18 @@ pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit
     let cached_event = app.ctx.cached_event(showtime.info.event).await.ok();
     let show = show(&showtime, cached_event.as_deref());
     visit.add_schedule_change(&showtime, cached_event.as_deref());
-    visit.details.organiser.report.revenue = Some(app.ctx.file_pool.run(move || sales_breakdown(&movements)).await?);
+    let work = move || (sales_breakdown(&movements), movements.amounts(movements.total()));
+    let amounts;
+    (visit.details.organiser.report, amounts) = app.ctx.file_pool.run(work).await?;
     let view = SalesReport {
         // Superseded by `details.books`.
         categories: Vec::new(),
         days: Vec::new(),
         channels: Vec::new(),
         quantity: report.categories.iter().map(|counts| u64::from(counts.sold)).sum(),
-        taken: money(report.captured),
-        returned: money(report.refunded),
-        due: money(report.refund_due),
+        taken: money(amounts.gross),
+        returned: money(amounts.refunded),
+        due: money(amounts.refund_due),
         show,
     };
     let settings = FrameSettings {
@@ -53,27 +57,33 @@ pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit
     visit.render(StatusCode::OK, &View::SalesReport(view), settings).await
 }
 
-fn sales_breakdown(movements: &RevenueReport) -> RevenueTables {
-    let line = |by, sums: RevenueTotals| {
-        let [revenue, returned, net] = movements.money(sums).map(money);
-        RevenueRow { by, quantity: sums.seats, revenue, returned, net }
-    };
+fn sales_breakdown(movements: &RevenueReport) -> ReportDetails {
     let noon = |day: jiff::civil::Date| {
         let noon = day.at(12, 0, 0, 0).to_zoned_datetime(jiff::tz::TimeZone::UTC);
         // A day without a time is the same in every time zone.
         Moment { millis: noon.map_or(0, |noon| noon.timestamp().as_millisecond()), zone: Some("UTC".to_owned()) }
     };
-    let categories = movements.by_category.clone();
+    let mut held = BTreeMap::<_, Vec<_>>::new();
+    let mut row = |table, by, sums: RevenueTotals| {
+        let amounts = movements.amounts(sums);
+        held.entry(table).or_default().push(outstanding(&amounts));
+        let [revenue, returned, net] = [amounts.gross, amounts.refunded, amounts.net].map(money);
+        RevenueRow { by, quantity: sums.seats, revenue, returned, net }
+    };
+    // Amounts without a category come last.
+    let categories = movements.totals_by(|it| (it.category.is_none(), it.category)).into_iter();
     let (days, channels) = (movements.totals_by(|it| it.day), movements.totals_by(|it| it.channel.clone()));
-    RevenueTables {
+    let tables = RevenueTables {
         categories: categories
-            .into_iter()
-            .map(|(at, sums)| line(SoldBy::Category { name: movements.category(at) }, sums))
+            .map(|((_, at), sums)| row("categories", SoldBy::Category { name: movements.category(at) }, sums))
             .collect(),
-        days: days.into_iter().map(|(day, sums)| line(SoldBy::Day { day: noon(day) }, sums)).collect(),
-        channels: channels.into_iter().map(|(name, sums)| line(SoldBy::Channel { name }, sums)).collect(),
-        total: line(SoldBy::Channel { name: None }, movements.total()),
-    }
+        days: days.into_iter().map(|(day, sums)| row("days", SoldBy::Day { day: noon(day) }, sums)).collect(),
+        channels: channels.into_iter().map(|(name, sums)| row("channels", SoldBy::Channel { name }, sums)).collect(),
+        total: row("total", SoldBy::Channel { name: None }, movements.total()),
+    };
+    let mut details = ReportDetails::default();
+    (details.revenue, details.outstanding) = (Some(tables), held);
+    details
 }
 
 /// `GET /organiser/showtimes/{id}/guests`: the plan of the venue and the guest list.

@@ -3,11 +3,15 @@
 use crate::cache::{CachedEvent, Showtime, Status};
 use crate::http::problem::Problem;
 use crate::pages::view_models::{moment, money};
-use crate::services::AppState;
+use crate::services::{Amounts, AppState};
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_engine::{Method, OrderState, QueueState};
-use vestibule_web::views::{QueueStatsView, SaleState, SaleStatsView};
+use vestibule_web::views::{Outstanding, QueueStatsView, SaleState, SaleStatsView};
+
+pub(super) fn outstanding(amounts: &Amounts) -> Outstanding {
+    Outstanding::new(money(amounts.refund_due), money(amounts.unallocated))
+}
 
 /// Builds a sale's statistics from its status and report.
 pub(super) async fn sale_stats(
@@ -17,7 +21,7 @@ pub(super) async fn sale_stats(
     cached_event: Option<&CachedEvent>,
     status: &Status,
 ) -> Result<SaleStatsView, Problem> {
-    let report = app.sales.get_showtime_report(caller, showtime.id()).await?;
+    let (report, amounts) = app.back_office.get_showtime_totals(caller, showtime.id()).await?;
     let view = &status.view;
     let sum = |of: fn(&vestibule_engine::CategoryCounts) -> u32| -> u64 {
         report.categories.iter().map(|category| u64::from(of(category))).sum()
@@ -40,8 +44,6 @@ pub(super) async fn sale_stats(
         inside: view.active,
         inside_max: admission.active_max,
     });
-    let mut paid = report.captured;
-    paid.amount -= report.refunded.amount;
     Ok(SaleStatsView {
         state,
         opens_at: view
@@ -52,7 +54,7 @@ pub(super) async fn sale_stats(
         held,
         blocked,
         seats: available + held + sold + blocked,
-        paid: money(paid),
+        paid: money(amounts.net),
         orders: report.orders.get(&OrderState::Completed).copied().unwrap_or_default(),
         line,
     })

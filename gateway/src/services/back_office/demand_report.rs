@@ -1,6 +1,7 @@
 //! Demand reports: the conversion funnel, drop-off and sales speed of one or several showtimes.
 
 use super::service::BackOfficeService;
+use super::totals::Amounts;
 use crate::cache::{CachedEvent, Showtime};
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::spreadsheet::{Cell, Table, headers};
@@ -8,7 +9,7 @@ use crate::common::time_zones;
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::sync::Arc;
-use vestibule_engine::{Demand, FunnelStage, Money, ShowtimeId, Timestamp};
+use vestibule_engine::{Demand, FunnelStage, ShowtimeId, Timestamp};
 use vestibule_web::Language;
 
 /// The maximum number of showtimes in a comparison.
@@ -21,6 +22,7 @@ pub(crate) struct DemandReport {
     pub(crate) showtime: Arc<Showtime>,
     pub(crate) cached_event: Arc<CachedEvent>,
     pub(crate) demand: Box<Demand>,
+    pub(crate) amounts: Amounts,
 }
 
 /// A step of the conversion funnel. `reached` is the sum of `stage` and the next step's `reached`.
@@ -43,7 +45,8 @@ impl BackOfficeService {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         let cached_event = self.ctx.cached_event(showtime.info.event).await?;
         let demand = self.ctx.cluster.demand(id).await?.ok_or_else(no_such_showtime)?;
-        Ok(DemandReport { showtime, cached_event, demand })
+        let (_, amounts) = self.get_showtime_totals(caller, id).await?;
+        Ok(DemandReport { showtime, cached_event, demand, amounts })
     }
 
     /// The demand reports for several showtimes, in the order given.
@@ -95,19 +98,12 @@ impl DemandReport {
         self.demand.reached_at.map(after)
     }
 
-    /// The gross, refunded and net amounts.
-    pub(crate) fn money(&self) -> [Money; 3] {
-        let currency = self.showtime.info.currency;
-        let (gross, returned) = (self.demand.gross, self.demand.returned);
-        [gross, returned, gross.saturating_sub(returned)].map(|amount| Money { amount, currency })
-    }
-
     /// Builds an export table with one row per showtime. Untracked or unreached values are empty cells.
     pub(crate) fn table(shows: &[Self], language: Language) -> Table {
         let columns = "show day time queued called entered chose ordered paid lost-queued lost-called lost-entered \
                        lost-chose lost-ordered in-progress paid-without-queue seats-on-sale seats-sold \
                        sold-within-0 sold-within-1 sold-within-2 minutes-until-25 minutes-until-50 minutes-until-90 \
-                       minutes-until-100 gross refunded net currency";
+                       minutes-until-100 gross refunded net currency refund-due unallocated";
         Table { heads: headers("figures", columns, language), rows: shows.iter().map(Self::row).collect(), language }
     }
 
@@ -133,9 +129,10 @@ impl DemandReport {
             [still, self.paid_without_queue(), demand.for_sale, demand.sold].into_iter().chain(demand.sold_within);
         row.extend(counts.map(|count| number(Some(count))));
         row.extend(self.sold_after_secs().map(|secs| number(secs.map(|secs| secs.div_ceil(60)))));
-        let money = self.money();
-        row.extend(money.map(Cell::Money));
-        row.push(Cell::Text(money[0].currency.to_string()));
+        let Amounts { gross, refunded, refund_due, unallocated, net, .. } = self.amounts;
+        row.extend([gross, refunded, net].map(Cell::Money));
+        row.push(Cell::Text(gross.currency.to_string()));
+        row.extend([refund_due, unallocated].map(Cell::Money));
         row
     }
 }

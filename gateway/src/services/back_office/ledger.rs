@@ -1,26 +1,27 @@
-//! An organisation's ledger: transactions in a date range, outstanding refunds, and reconciliation of provider payouts.
+//! An organisation's ledger: transactions in a date range, and reconciliation of provider payouts.
 
 use super::service::BackOfficeService;
+use super::totals::{Amounts, Totals};
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::spreadsheet::{Cell, Table, export_text, headers};
 use crate::common::time_zones;
 use crate::common::validation::order_number;
 use crate::services::catalogue::venues::time_zone;
-use crate::services::payments::refund_processing::{NextRefundStatus, OFFSET_METHOD};
+use crate::services::payments::refund_processing::OFFSET_METHOD;
 use crate::tokens::Caller;
 use bytes::Bytes;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use jiff::civil::Date;
 use std::collections::{BTreeMap, BTreeSet};
-use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Currency, GroupId, LedgerFilter, LedgerLine, Millis, Money, MoneyFilter, OrderId, OrderState, OrganisationId,
-    ShowtimeId, Timestamp, TransactionKind,
+    BY_TRANSFER, Currency, LedgerFilter, LedgerLine, Millis, Money, OrganisationId, ShowtimeId, Timestamp,
+    TransactionKind,
 };
 use vestibule_payments::bank::payout::{self, Comparison, Row, Verdict};
+use vestibule_payments::bank::reference;
 use vestibule_web::Language;
 
-/// The maximum number of ledger lines, and of outstanding refunds.
+/// The maximum number of ledger lines.
 const LINES_MAX: usize = 200_000;
 /// How many groups or showtimes are queried concurrently.
 const CONCURRENCY: usize = 8;
@@ -42,16 +43,6 @@ pub(crate) struct LedgerSelection {
     pub(crate) method: Option<String>,
 }
 
-/// Totals for one payment method and currency, in minor units.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct PaymentMethodTotals {
-    pub(crate) paid: i64,
-    /// Net of bounced refunds.
-    pub(crate) refunded: i64,
-    /// Disputes and external refunds. Showtime reports do not include these.
-    pub(crate) withdrawn: i64,
-}
-
 pub(crate) struct Ledger {
     pub(crate) from: Date,
     pub(crate) to: Date,
@@ -59,16 +50,6 @@ pub(crate) struct Ledger {
     /// The oldest first.
     pub(crate) lines: Vec<LedgerLine>,
     pub(crate) titles: BTreeMap<ShowtimeId, String>,
-}
-
-/// An order with a refund due.
-pub(crate) struct OutstandingRefund {
-    pub(crate) order: OrderId,
-    pub(crate) email: String,
-    pub(crate) amount: Money,
-    pub(crate) repayment: NextRefundStatus,
-    /// Whether the amount is a partial payment on an order that awaits the balance.
-    pub(crate) is_partial_payment: bool,
 }
 
 /// A provider's payout report compared with the ledger.
@@ -86,7 +67,9 @@ pub(crate) fn ledger_line_method(line: &LedgerLine) -> &str {
 /// A line's kind, as named in the API and in translation keys.
 pub(crate) fn ledger_line_kind(line: &LedgerLine) -> &'static str {
     match (line.kind, line.amount.amount > 0) {
-        (TransactionKind::Payment, _) => "payment",
+        (TransactionKind::Payment, true) => "payment",
+        (TransactionKind::Payment, false) => "reversal",
+        (TransactionKind::Refund, true) if is_manual(line) => "reversal",
         (TransactionKind::Refund, false) => "refund",
         (TransactionKind::OutsideRefund, true) if line.way == OFFSET_METHOD => "offset",
         (TransactionKind::Refund | TransactionKind::OutsideRefund, true) => "bounce",
@@ -96,44 +79,52 @@ pub(crate) fn ledger_line_kind(line: &LedgerLine) -> &'static str {
     }
 }
 
-/// The organisation's or provider's reference for a line.
-pub(crate) fn ledger_line_reference(line: &LedgerLine) -> &str {
-    match &*line.way {
-        vestibule_engine::BY_TRANSFER | "cash" => &line.memo,
-        _ if line.charge.is_empty() => &line.reference,
-        _ => &line.charge,
+fn is_manual(line: &LedgerLine) -> bool {
+    [BY_TRANSFER, "cash"].contains(&&*line.way)
+}
+
+/// The organisation's or provider's reference for a line. An imported transfer, or one without a note, has the payment
+/// reference of its order.
+pub(crate) fn ledger_line_reference(line: &LedgerLine) -> String {
+    let is_transfer = line.kind == TransactionKind::Payment && line.way == BY_TRANSFER;
+    if is_transfer && (line.memo.is_empty() || !line.reference.is_empty()) {
+        format!("{} {}", reference::of(line.order), line.memo).trim_end().to_owned()
+    } else if is_manual(line) {
+        line.memo.clone()
+    } else if line.charge.is_empty() {
+        line.reference.clone()
+    } else {
+        line.charge.clone()
     }
 }
 
-impl PaymentMethodTotals {
-    fn add(&mut self, line: &LedgerLine) {
-        let amount = line.amount.amount;
-        match line.kind {
-            TransactionKind::Payment => self.paid = self.paid.saturating_add(amount),
-            TransactionKind::Refund => self.refunded = self.refunded.saturating_sub(amount),
-            TransactionKind::Dispute | TransactionKind::OutsideRefund => {
-                self.withdrawn = self.withdrawn.saturating_sub(amount)
-            }
-        }
+/// A bounce or a counter-entry has the opposite sign, so it reduces the sum that its first line increased.
+fn line_totals(line: &LedgerLine) -> Totals {
+    let (amount, zero) = (line.amount.amount, Totals::default());
+    match line.kind {
+        TransactionKind::Payment => Totals { gross: amount, ..zero },
+        TransactionKind::Refund => Totals { refunded: -amount, ..zero },
+        TransactionKind::Dispute | TransactionKind::OutsideRefund => Totals { withdrawn: -amount, ..zero },
     }
+}
 
-    /// The paid, refunded, withdrawn and net amounts.
-    pub(crate) fn money(self, currency: Currency) -> [Money; 4] {
-        let net = self.paid.saturating_sub(self.refunded).saturating_sub(self.withdrawn);
-        [self.paid, self.refunded, self.withdrawn, net].map(|amount| Money { amount, currency })
-    }
+/// The paid, refunded, withdrawn and net amounts.
+fn ledger_columns(totals: Totals, currency: Currency) -> [Money; 4] {
+    let Amounts { gross, refunded, withdrawn, net, .. } = totals.amounts(currency);
+    [gross, refunded, withdrawn, net]
 }
 
 impl Ledger {
-    /// Totals by currency and payment method. The method `None` is the total across all methods.
-    pub(crate) fn sums(&self) -> BTreeMap<(Currency, Option<&str>), PaymentMethodTotals> {
-        let mut sums = BTreeMap::<_, PaymentMethodTotals>::new();
+    /// The paid, refunded, withdrawn and net amounts by currency and payment method. The method `None` is the total
+    /// across all methods.
+    pub(crate) fn sums(&self) -> BTreeMap<(Currency, Option<&str>), [Money; 4]> {
+        let mut sums = BTreeMap::<_, Totals>::new();
         for line in &self.lines {
             for method in [None, Some(ledger_line_method(line))] {
-                sums.entry((line.amount.currency, method)).or_default().add(line);
+                *sums.entry((line.amount.currency, method)).or_default() += line_totals(line);
             }
         }
-        sums
+        sums.into_iter().map(|(key, totals)| (key, ledger_columns(totals, key.0))).collect()
     }
 
     /// Builds an export table with the same labels as the page.
@@ -141,8 +132,7 @@ impl Ledger {
         let (zone, mut words) = (time_zones::named(Some(&self.zone)), BTreeMap::new());
         let rows = self.lines.iter().map(|line| {
             let (local, kind) = (time_zones::local(line.at, &zone).unwrap_or_default(), ledger_line_kind(line));
-            let mut sums = PaymentMethodTotals::default();
-            sums.add(line);
+            let sums = ledger_columns(line_totals(line), line.amount.currency);
             let title = self.titles.get(&line.showtime).cloned().unwrap_or_else(|| line.showtime.to_string());
             let texts = [
                 local.strftime("%H:%M:%S").to_string(),
@@ -153,11 +143,11 @@ impl Ledger {
                 line.amount.currency.to_string(),
                 order_number(line.order),
                 title,
-                ledger_line_reference(line).to_owned(),
+                ledger_line_reference(line),
                 line.id.to_string(),
             ];
             let cells = std::iter::once(Cell::Day(local.date())).chain(texts.map(Cell::Text));
-            cells.chain(sums.money(line.amount.currency).map(Cell::Money)).chain(ids.map(Cell::Text)).collect()
+            cells.chain(sums.map(Cell::Money)).chain(ids.map(Cell::Text)).collect()
         });
         let columns = "day time method kind paid refunded withdrawn net currency order show reference id";
         let mut heads = headers("ledger", columns, language);
@@ -238,61 +228,6 @@ impl BackOfficeService {
         lines.extend(lines.iter().filter(|line| line.way == OFFSET_METHOD).map(counterpart).collect::<Vec<_>>());
         lines.sort_by_key(|line| (line.at, line.order));
         Ok(lines)
-    }
-
-    /// The orders of the caller's organisation that have a refund due.
-    pub(crate) async fn list_outstanding_refunds(
-        &self,
-        caller: Caller,
-    ) -> Result<Vec<OutstandingRefund>, ServiceError> {
-        let (organisation, mut all) = (caller.organiser()?.organisation()?, Vec::new());
-        let groups = stream::iter(self.ctx.organisation_groups(organisation).await?);
-        let mut groups =
-            groups.map(|group| self.outstanding_refunds_in_group(group, organisation)).buffered(CONCURRENCY);
-        while let Some(more) = groups.next().await {
-            all.extend(more?);
-            if all.len() > LINES_MAX {
-                return Err(ServiceError::TooManyOrders);
-            }
-        }
-        Ok(all)
-    }
-
-    async fn outstanding_refunds_in_group(
-        &self,
-        group: GroupId,
-        organisation: OrganisationId,
-    ) -> Result<Vec<OutstandingRefund>, ServiceError> {
-        let mut all = Vec::new();
-        let mut filter = MoneyFilter { owed_by: Some(organisation), ..MoneyFilter::default() };
-        loop {
-            let page = self.ctx.cluster.money_due(group, filter, Consistency::Linearizable).await?;
-            for view in page.orders {
-                // Older nodes ignore the filter and return the orders of all organisations.
-                let (Some(due), true) = (view.refund, self.ctx.order_organisation(&view).await? == organisation) else {
-                    continue;
-                };
-                let Some(repayment) = self.payments.next_refund_status(organisation, &view) else { continue };
-                let is_own = due.amount.currency == view.order.total.currency;
-                let is_part = is_own && view.dealings.awaits_transfer && view.order.state == OrderState::PendingPayment;
-                let amount = if is_own { view.order.refund_due } else { due.amount };
-                all.push(OutstandingRefund {
-                    order: view.order.order,
-                    email: view.order.email,
-                    amount,
-                    repayment,
-                    is_partial_payment: is_part,
-                });
-            }
-            if all.len() > LINES_MAX {
-                return Err(ServiceError::TooManyOrders);
-            }
-            filter.after = page.next;
-            if page.next.is_none() {
-                break;
-            }
-        }
-        Ok(all)
     }
 
     /// Compares a provider's payout list with the ledger. Changes nothing.

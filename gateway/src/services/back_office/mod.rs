@@ -1,11 +1,14 @@
 //! Order search, reports and the ledger.
 
 pub(super) mod box_office;
+pub(super) mod debts;
 pub(super) mod demand_report;
 pub(super) mod last_names;
 pub(super) mod ledger;
+mod order_entries;
 pub(super) mod revenue_report;
 pub(super) mod sales_report;
 mod service;
+pub(super) mod totals;
 
 pub(crate) use service::BackOfficeService;

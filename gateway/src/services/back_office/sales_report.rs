@@ -2,9 +2,11 @@
 
 use super::last_names::last_name;
 use super::service::BackOfficeService;
+use super::totals::Totals;
 use crate::cache::{CachedEvent, Layout, Showtime};
 use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::spreadsheet::{Cell, Table, headers};
+use crate::common::validation::order_number;
 use crate::services::inventory::seat_notation::format_places;
 use crate::tokens::Caller;
 use jiff::civil::Date;
@@ -94,7 +96,18 @@ impl BackOfficeService {
             let (day, category) = (days.get(sold.day as usize)?.0, usize::from(sold.category.0));
             Some(DailySales { day, channel: sold.channel, category, quantity: sold.quantity, revenue })
         });
-        let returned = found.returned.into_iter().filter_map(|back| {
+        // The shard counts part payments as due for refund, under the day and channel of their orders.
+        let mut refunds = found.returned;
+        if !refunds.is_empty() {
+            for order in self.ctx.list_pending_orders(&showtime).await? {
+                let day = days.partition_point(|(_, begins)| *begins <= order.placed_at).saturating_sub(1);
+                if let Some(back) = refunds.iter_mut().find(|it| it.day as usize == day && it.channel == order.channel)
+                {
+                    back.amount.amount -= Totals::of_order(&order).unallocated;
+                }
+            }
+        }
+        let returned = refunds.into_iter().filter(|back| back.amount.amount > 0).filter_map(|back| {
             Some(DailyRefunds { day: days.get(back.day as usize)?.0, channel: back.channel, amount: back.amount })
         });
         Ok(DailySalesReport { sold: sold.collect(), returned: returned.collect(), showtime })
@@ -216,9 +229,11 @@ impl ShowtimeGuestList {
                     guest.name.as_deref().and_then(|name| name.get(last_name(name))).unwrap_or_default().to_owned(),
                 ),
                 Cell::Number(wheelchairs(&guest.places).into()),
+                Cell::Text(order_number(guest.order)),
             ]
         });
-        let heads = headers("guests", "name email seats people order last-name wheelchair-spaces", language);
+        let heads =
+            headers("guests", "name email seats people order last-name wheelchair-spaces order-number", language);
         Table { heads, rows: rows.collect(), language }
     }
 }

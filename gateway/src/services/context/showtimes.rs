@@ -8,7 +8,8 @@ use futures::future::BoxFuture;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, OrganisationId, SEARCH_LEN_MAX, ShowtimeId,
+    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, OrderFilter, OrderState, OrderView,
+    OrganisationId, SEARCH_LEN_MAX, ShowtimeId,
 };
 
 /// The maximum number of replaced sales that are updated along with a showtime.
@@ -16,6 +17,8 @@ const REPLACED_SALES_MAX: usize = 100;
 
 /// The maximum page size.
 const LIMIT_MAX: u32 = 1_000;
+/// The maximum number of queries for one list of orders.
+const ORDER_PAGES_MAX: usize = 1_000;
 
 impl Context {
     /// A showtime of the caller's organisation.
@@ -56,6 +59,30 @@ impl Context {
         }
         found.reverse();
         Ok(found)
+    }
+
+    /// A showtime's orders that await their payment, newest first.
+    pub(in crate::services) async fn list_pending_orders(
+        &self,
+        showtime: &Showtime,
+    ) -> Result<Vec<OrderView>, ServiceError> {
+        let mut filter = OrderFilter {
+            organisation: showtime.info.organisation,
+            showtime: Some(showtime.id()),
+            state: Some(OrderState::PendingPayment),
+            limit: LIMIT_MAX,
+            ..OrderFilter::default()
+        };
+        let mut pending = Vec::new();
+        for _ in 0..ORDER_PAGES_MAX {
+            let (orders, next) = self.cluster.orders(showtime.group(), filter.clone()).await?;
+            pending.extend(orders.into_iter().map(|bought| bought.order));
+            if next.is_none() {
+                return Ok(pending);
+            }
+            filter.before = next;
+        }
+        Err(ServiceError::TooManyOrders)
     }
 
     /// An event, whether or not it is public.

@@ -1,8 +1,8 @@
 //! Optional data for the organiser pages, with one struct per page.
 
 use super::{
-    Comparison, DedicatedGroupView, GuestMarks, HeldSeats, OrderNoteView, OrderSelection, RevenueTables, SeatQuestion,
-    SeatsUndo, ShowtimeStatsView,
+    Comparison, DedicatedGroupView, GuestMarks, HeldSeats, OrderNoteView, OrderSelection, Outstanding, RevenueTables,
+    SeatQuestion, SeatsUndo, ShowtimeStatsView,
 };
 use crate::views::{AuditEntryRow, Forms, Moment, OrderFinances, ShowtimeListRow};
 use serde::Serialize;
@@ -133,12 +133,16 @@ pub struct GuestListDetails {
 pub struct ReportDetails {
     /// Revenue and refunds.
     pub revenue: Option<RevenueTables>,
+    /// The outstanding amounts of each row in `revenue`, keyed by the name of its field there.
+    pub outstanding: BTreeMap<&'static str, Vec<Outstanding>>,
 }
 
 /// Optional data for the finance page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct FinanceDetails {
+    /// The sums of all debts, for each currency.
+    pub outstanding: Vec<Outstanding>,
     /// The time zones that the organisation can choose from.
     pub time_zones: Vec<String>,
     /// The currencies that the organisation can choose from.
@@ -155,6 +159,8 @@ pub struct StatisticsDetails {
     pub dates: Vec<String>,
     /// The statistics of several showtimes, shown instead of the showtime list.
     pub comparison: Option<Comparison>,
+    /// The outstanding amounts of the compared showtimes, by id.
+    pub outstanding: BTreeMap<String, Outstanding>,
 }
 
 /// Optional data for the new sale wizard.

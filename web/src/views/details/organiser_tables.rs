@@ -40,9 +40,9 @@ pub struct ShowtimeStatsView {
     pub sold_after: Vec<(u64, Option<u64>)>,
     /// Gross revenue.
     pub gross: Money,
-    /// Completed and pending refunds.
+    /// Completed refunds.
     pub returned: Money,
-    /// Revenue after refunds.
+    /// Revenue after refunds and [`Outstanding`] amounts.
     pub net: Money,
 }
 
@@ -198,6 +198,23 @@ pub struct RevenueTables {
     pub total: RevenueRow,
 }
 
+/// Money of one currency that an organisation has received but cannot count as its own.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Outstanding {
+    /// Refunds that are not paid yet.
+    pub refund_due: Money,
+    /// Part payments of orders that await the rest.
+    pub unallocated: Money,
+}
+
+impl Outstanding {
+    /// Creates the pair of amounts.
+    pub fn new(refund_due: Money, unallocated: Money) -> Self {
+        Self { refund_due, unallocated }
+    }
+}
+
 /// A row of a revenue table.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct RevenueRow {
@@ -207,8 +224,8 @@ pub struct RevenueRow {
     pub quantity: i64,
     /// Gross revenue.
     pub revenue: Money,
-    /// Completed and pending refunds.
+    /// Completed refunds.
     pub returned: Money,
-    /// Revenue after refunds.
+    /// Revenue after refunds and [`Outstanding`] amounts.
     pub net: Money,
 }

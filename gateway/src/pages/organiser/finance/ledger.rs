@@ -8,10 +8,11 @@ use crate::pages::organiser::about::parse_profile_form;
 use crate::pages::organiser::edited_fields::{RejectedForm, form_state};
 use crate::pages::organiser::order_transactions::order_id_and_number;
 use crate::pages::organiser::planner::local_time::ZONES;
+use crate::pages::organiser::stats::outstanding;
 use crate::pages::view_models::{moment, money};
 use crate::pages::visit::{FrameSettings, Visit, with_retry};
 use crate::services::{
-    ACCOUNTING_FIELDS, BANK_ACCOUNT_FIELDS, Ledger, LedgerSelection, NextRefundStatus, ledger_line_kind,
+    ACCOUNTING_FIELDS, BANK_ACCOUNT_FIELDS, Ledger, LedgerSelection, NextRefundStatus, debt_totals, ledger_line_kind,
     ledger_line_method, ledger_line_reference,
 };
 use crate::tokens::Caller;
@@ -26,7 +27,7 @@ use vestibule_web::View;
 use vestibule_web::views::{LedgerPart, MoneyPage, MoneyRow, OwingRow, Unreadable};
 
 pub(super) const PATH: &str = "/organiser/money";
-/// Maximum number of ledger entries shown, and of orders with an outstanding refund.
+/// Maximum number of ledger entries shown, and of debts.
 const ROWS_MAX: usize = 100;
 
 /// The filters and form errors to show on the page.
@@ -141,20 +142,18 @@ async fn render_ledger(
     forms.values.extend(days.map(|(name, day)| (name.to_owned(), day.to_string())));
     forms.values.insert("way".to_owned(), span.method.clone().unwrap_or_default());
 
-    let mut owing = with_retry(|| app.back_office.list_outstanding_refunds(caller)).await?;
+    let mut owing = with_retry(|| app.back_office.list_debts(caller)).await?;
+    visit.details.organiser.finance.outstanding = debt_totals(&owing).iter().map(outstanding).collect();
     // List refunds that need staff action first.
     owing.sort_by_key(|it| {
         (
-            it.is_partial_payment,
-            !matches!(
-                it.repayment,
-                NextRefundStatus::Manual(_) | NextRefundStatus::Failed | NextRefundStatus::Unanswered
-            ),
+            it.is_part_payment(),
+            !matches!(it.status, NextRefundStatus::Manual(_) | NextRefundStatus::Failed | NextRefundStatus::Unanswered),
         )
     });
     let owing_more = owing.len().saturating_sub(ROWS_MAX) as u64;
     let owing = owing.into_iter().take(ROWS_MAX).map(|it| {
-        let state = if it.is_partial_payment { "part" } else { it.repayment.as_str() };
+        let state = if it.is_part_payment() { "part" } else { it.status.as_str() };
         OwingRow { order: order_id_and_number(it.order), email: it.email, amount: money(it.amount), state }
     });
     let account = app.payments.payment_account_name(organisation);
@@ -195,10 +194,9 @@ fn ledger_view(ledger: &Ledger, way: Option<&str>, account: Option<&str>) -> Led
         way: ledger_line_method(line).to_owned(),
         amount: money(line.amount),
         order: order_id_and_number(line.order),
-        reference: ledger_line_reference(line).to_owned(),
+        reference: ledger_line_reference(line),
     };
-    let sums =
-        sums.into_iter().map(|((currency, way), sums)| (way.map(str::to_owned), sums.money(currency).map(money)));
+    let sums = sums.into_iter().map(|((_, way), sums)| (way.map(str::to_owned), sums.map(money)));
     LedgerPart {
         zone: ledger.zone.clone(),
         query: query.finish(),

@@ -1,0 +1,104 @@
+//! The sums that the dashboard, the reports, the ledger and the exports share.
+
+use super::service::BackOfficeService;
+use crate::common::error::ServiceError;
+use crate::tokens::Caller;
+use std::ops::{Add, AddAssign};
+use vestibule_engine::{Currency, Money, OrderState, OrderView, Report, ShowtimeId};
+
+/// Amounts of one currency, in minor units. Everything else is a part of `gross`, and the parts do not overlap.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) struct Totals {
+    /// All money received, less reversed transfers.
+    pub(crate) gross: i64,
+    /// Paid back, less refunds that bounced or were reversed.
+    pub(crate) refunded: i64,
+    /// Owed to buyers, and not paid back yet.
+    pub(crate) refund_due: i64,
+    /// Part payments of orders that still await the rest.
+    pub(crate) unallocated: i64,
+    /// Lost to disputes and external refunds. Only the ledger knows these.
+    pub(crate) withdrawn: i64,
+}
+
+/// [`Totals`] in their currency, with the amount that the organisation keeps.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Amounts {
+    pub(crate) gross: Money,
+    pub(crate) refunded: Money,
+    pub(crate) refund_due: Money,
+    pub(crate) unallocated: Money,
+    pub(crate) withdrawn: Money,
+    pub(crate) net: Money,
+}
+
+impl Totals {
+    /// An order's money in its own currency. The engine counts a part payment as due for refund, but nobody is owed
+    /// that money until the order ends unpaid.
+    pub(super) fn of_order(order: &OrderView) -> Self {
+        let owed = order.refund_due.amount;
+        let unallocated = if order.state == OrderState::PendingPayment { owed } else { 0 };
+        let (gross, refunded) = (order.captured.amount, order.refunded.amount);
+        Self { gross, refunded, refund_due: owed - unallocated, unallocated, withdrawn: 0 }
+    }
+
+    pub(crate) fn amounts(self, currency: Currency) -> Amounts {
+        let Self { gross, refunded, refund_due, unallocated, withdrawn } = self;
+        let net = [refunded, refund_due, unallocated, withdrawn].into_iter().fold(gross, i64::saturating_sub);
+        let [gross, refunded, refund_due, unallocated, withdrawn, net] =
+            [gross, refunded, refund_due, unallocated, withdrawn, net].map(|amount| Money { amount, currency });
+        Amounts { gross, refunded, refund_due, unallocated, withdrawn, net }
+    }
+}
+
+impl Amounts {
+    /// Refunds that are paid or due.
+    pub(crate) fn returned(&self) -> Money {
+        Money { amount: self.refunded.amount.saturating_add(self.refund_due.amount), ..self.refunded }
+    }
+}
+
+impl Add for Totals {
+    type Output = Self;
+
+    fn add(self, more: Self) -> Self {
+        Self {
+            gross: self.gross.saturating_add(more.gross),
+            refunded: self.refunded.saturating_add(more.refunded),
+            refund_due: self.refund_due.saturating_add(more.refund_due),
+            unallocated: self.unallocated.saturating_add(more.unallocated),
+            withdrawn: self.withdrawn.saturating_add(more.withdrawn),
+        }
+    }
+}
+
+impl AddAssign for Totals {
+    fn add_assign(&mut self, more: Self) {
+        *self = *self + more;
+    }
+}
+
+impl BackOfficeService {
+    /// A showtime's seat and order counts, and the sum of [`Totals::of_order`] over its orders. The shard adds up the
+    /// orders, so that a live dashboard does not read them all.
+    pub(crate) async fn get_showtime_totals(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<(Box<Report>, Amounts), ServiceError> {
+        let report = self.sales.get_showtime_report(caller, id).await?;
+        let (owed, mut unallocated) = (report.refund_due.amount, 0_i64);
+        if owed > 0 && report.orders.get(&OrderState::PendingPayment).is_some_and(|count| *count > 0) {
+            let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
+            for order in self.ctx.list_pending_orders(&showtime).await? {
+                unallocated = unallocated.saturating_add(Totals::of_order(&order).unallocated);
+            }
+        }
+        // A part payment may have arrived between the two reads.
+        let unallocated = unallocated.min(owed);
+        let (gross, refunded) = (report.captured.amount, report.refunded.amount);
+        let totals = Totals { gross, refunded, refund_due: owed - unallocated, unallocated, withdrawn: 0 };
+        let amounts = totals.amounts(report.captured.currency);
+        Ok((report, amounts))
+    }
+}
