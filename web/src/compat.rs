@@ -231,6 +231,7 @@ fn page_details(old: Details) -> PageDetails {
             },
             order_list: OrderListDetails { selection: old.office.ticks },
             order: OrderDetails {
+                corrections: Default::default(),
                 audit_entries: old.deeds,
                 notes: old.office.notes,
                 bounce: old.office.bounce,

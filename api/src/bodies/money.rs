@@ -86,7 +86,7 @@ pub enum Kind {
     OutsideRefund,
 }
 
-/// The state of a transaction. `ended` means abandoned, expired or, for a dispute, won.
+/// The state of a transaction. `ended` means abandoned, expired, reversed or, for a dispute, won.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = TransactionState)]
@@ -167,6 +167,17 @@ pub struct OwnRefundInput {
     pub reference: Option<String>,
 }
 
+/// The body of `POST /orders/{id}/reversals`.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ReversalInput {
+    /// The bank transfer or manual refund, as listed in the order's transactions.
+    pub payment_id: String,
+    #[schema(max_length = 100)]
+    pub reason: Option<String>,
+}
+
 /// The payment method of a manual refund.
 #[derive(Debug, Clone, Copy, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
@@ -183,7 +194,8 @@ pub struct SandboxInput {
     pub action: String,
     /// How provider webhooks are sent: `atOnce` (default), `late`, `twice`, `outOfOrder` or `never`.
     pub notices: Option<String>,
-    /// The outcome of the payment's first refund: `arrive` (default), `hang`, `fail` or `bounce`.
+    /// The outcome of the payment's first refund: `arrive` (default), `hang`, `fail` or `bounce`. After the last two,
+    /// the refund is left to staff.
     pub refunds: Option<String>,
 }
 

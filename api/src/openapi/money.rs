@@ -3,7 +3,8 @@
 use super::call::{Call, Group, call, file, one_of, text};
 use crate::bodies::ledger::{BalanceBody, LedgerBody, PayoutBody, StatementBody};
 use crate::bodies::money::{
-    ArrivedInput, OwnRefundInput, SandboxBody, SandboxInput, TransactionList, TransferTermsBody, TransferTermsInput,
+    ArrivedInput, OwnRefundInput, ReversalInput, SandboxBody, SandboxInput, TransactionList, TransferTermsBody,
+    TransferTermsInput,
 };
 use crate::bodies::orders::OrderBody;
 use crate::code::Code;
@@ -53,7 +54,10 @@ fn transfers() -> Vec<Call> {
             .returns::<StatementBody>(200, "The result for each line")
             .errors(&[Code::UnreadableFile]),
         call("bookOwnRefund", "POST /orders/{order}/own-refunds", "Records a refund that was paid manually.")
-            .about("Refused while a provider is processing a refund for the order, to avoid paying twice.")
+            .about(
+                "First reads the order's refunds and disputes from its provider. Refused if the provider has returned \
+             the money or is about to, to avoid paying twice.",
+            )
             .requires_idempotency_key()
             .takes::<OwnRefundInput>(json!({"amount": {"amount": 4500, "currency": "EUR"}, "way": "cash"}))
             .returns::<OrderBody>(200, "The order")
@@ -61,6 +65,7 @@ fn transfers() -> Vec<Call> {
                 Code::OutOfBounds,
                 Code::PaymentInProgress,
                 Code::MoreThanDue,
+                Code::ProviderUnavailable,
                 Code::PaymentIdReused,
                 Code::AtCapacity,
             ]),
@@ -76,6 +81,22 @@ fn accounting() -> Vec<Call> {
         )
         .about("Unlike the order's `payments`, this includes transactions in progress.")
         .returns::<TransactionList>(200, "The transactions"),
+        call(
+            "syncOrder",
+            "POST /orders/{order}/sync",
+            "Reads an order's payments, refunds and disputes from its provider.",
+        )
+        .about("Use it if a webhook was lost, such as when a payout report shows an unknown dispute.")
+        .returns::<TransactionList>(200, "The transactions")
+        .errors(&[Code::ProviderUnavailable]),
+        call("reverseEntry", "POST /orders/{order}/reversals", "Reverses a bank transfer or a manual refund.")
+            .about(
+                "The ledger keeps the entry and gains a counter-entry. An order that is no longer paid keeps its seats \
+                 until its deadline, but its tickets are invalid. Repeating the request changes nothing.",
+            )
+            .takes::<ReversalInput>(json!({"paymentId": "pay_0000000000007", "reason": "Booked to the wrong order"}))
+            .returns::<OrderBody>(200, "The order")
+            .errors(&[Code::OutOfBounds, Code::MoreThanDue, Code::PaymentInProgress]),
         call("getLedger", "GET /ledger", "Returns your organisation's ledger for a date range.")
             .about("Limited to 200,000 entries.")
             .query("from", text(), "The first day, such as `2027-01-01`. Default: the start of the month of `to`.")

@@ -13,6 +13,7 @@ mod http;
 mod idle;
 mod large_queue;
 mod load;
+mod mass_refund;
 mod opening;
 mod peers;
 mod processes;
@@ -72,6 +73,8 @@ enum Benchmark {
     Scale(scale::Sizes),
     /// Overhead of a relay on a sale, with unreliable receivers.
     Relay(relay::Sizes),
+    /// Time until a payment is noticed, during a mass refund and while another provider account hangs.
+    MassRefund(mass_refund::Sizes),
     /// Runs the bare axum server that `peers` uses.
     #[command(hide = true)]
     Bare { address: SocketAddr },
@@ -116,6 +119,7 @@ async fn main() {
             Benchmark::Growth(sizes) => growth::run(&sizes).await,
             Benchmark::Scale(sizes) => scale::run(&sizes).await,
             Benchmark::Relay(sizes) => relay::run(&sizes).await,
+            Benchmark::MassRefund(sizes) => mass_refund::run(&sizes).await,
             Benchmark::Bare { address } => peers::bare::serve(address).await,
         }
     }

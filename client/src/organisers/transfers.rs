@@ -59,6 +59,23 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post("/statements").query("currency", currency).token(token).file(file)).await
     }
 
+    /// Reads an order's payments, refunds and disputes from its provider, and records what has changed.
+    pub async fn sync_order(&self, token: &Token, order: &OrderId) -> Result<crate::Transactions, Error> {
+        self.fetch_json(Call::post(segments!["orders", order, "sync"]).token(token)).await
+    }
+
+    /// Reverses a bank transfer or a manual refund with a counter-entry. Idempotent.
+    pub async fn reverse_entry(
+        &self,
+        token: &Token,
+        order: &OrderId,
+        entry: &crate::PaymentId,
+        reason: &str,
+    ) -> Result<OrderDetails, Error> {
+        let body = serde_json::json!({"paymentId": entry, "reason": reason});
+        self.fetch_json(Call::post(segments!["orders", order, "reversals"]).token(token).json(&body)).await
+    }
+
     /// Records a refund that the organisation paid manually.
     pub async fn book_own_refund(
         &self,

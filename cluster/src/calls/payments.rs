@@ -5,7 +5,7 @@ use super::sender::ClusterCalls;
 use crate::Consistency;
 use vestibule_engine::{
     GroupId, LedgerFilter, LedgerLine, MoneyFilter, MoneyPage, MoneyUnderWay, MoneyView, OrderId, PaymentHistory,
-    PaymentId, Shard, ShardAnswer, ShardQuery,
+    PaymentId, PollCursor, PollPage, PollQueue, PollQueues, Shard, ShardAnswer, ShardQuery, Timestamp,
 };
 
 /// The maximum number of orders per page from an older node.
@@ -46,6 +46,33 @@ impl ClusterCalls {
             refund,
         };
         Ok(MoneyPage { orders: found.into_iter().map(view).collect(), next, owing })
+    }
+
+    /// A group's queues in which a poll is due at `now`, or `None` if the node is too old to have queues.
+    pub async fn poll_queues(
+        &self,
+        group: GroupId,
+        now: Timestamp,
+        consistency: Consistency,
+    ) -> Result<Option<PollQueues>, CallError> {
+        match self.query_if_supported::<Shard>(group, &ShardQuery::PollQueues(now), consistency).await? {
+            Some(ShardAnswer::PollQueues(queues)) => Ok(Some(queues)),
+            _ => Ok(None),
+        }
+    }
+
+    /// A page of the orders in a queue whose poll is due at `now` (linearizable read).
+    pub async fn polls_due(
+        &self,
+        queue: PollQueue,
+        now: Timestamp,
+        after: Option<PollCursor>,
+    ) -> Result<PollPage, CallError> {
+        let query = ShardQuery::PollsDue { queue, now, after };
+        match self.query_if_supported::<Shard>(queue.showtime.group(), &query, Consistency::Linearizable).await? {
+            Some(ShardAnswer::PollsDue(page)) => Ok(page),
+            _ => Err(CallError::Upgrading),
+        }
     }
 
     /// Looks up a group's transaction for each reference (linearizable read).

@@ -156,6 +156,8 @@ table! {
     POST "/organiser/orders/{order}/address" Organisation(Orders, "readdress") => organiser::order::change_buyer;
     POST "/organiser/orders/{order}/link" Organisation(Orders, "link") => organiser::order::link;
     POST "/organiser/orders/{order}/transfer" Organisation(Money, "transfer") => organiser::finance::booking::confirm_transfer;
+    POST "/organiser/orders/{order}/sync" Organisation(Money, "sync") => organiser::finance::corrections::sync_order;
+    POST "/organiser/orders/{order}/reverse" Organisation(Money, "reversal") => organiser::finance::corrections::reverse_entry;
     POST "/organiser/orders/{order}/own-refund" Organisation(Money, "refund") => organiser::finance::booking::record_manual_refund;
     POST "/organiser/orders/{order}/cancel" Organisation(Money, "cancel-order") => organiser::finance::booking::cancel;
     GET "/organiser/money" Organisation(Money) => organiser::finance::ledger::show_ledger;

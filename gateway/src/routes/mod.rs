@@ -178,6 +178,8 @@ table! {
     POST "/orders/{order}/payments" Owner => payments::pay;
     POST "/orders/{order}/refunds" Organisation(Money, "refund") => orders::refund;
     GET "/orders/{order}/transactions" OwnerOrOrganisation(Orders) => payments::transactions;
+    POST "/orders/{order}/sync" Organisation(Money, "sync") => payments::sync_order;
+    POST "/orders/{order}/reversals" Organisation(Money, "reversal") => payments::reverse_entry;
     POST "/orders/{order}/transfers" Organisation(Money, "transfer") => payments::confirm_transfer;
     POST "/orders/{order}/own-refunds" Organisation(Money, "refund") => payments::record_manual_refund;
     GET "/showtimes/{showtime}/transfer" Organisation(Sales) => payments::transfer_terms;

@@ -15,8 +15,8 @@ use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::money::{
-    ArrivedInput, OwnRefundInput, OwnWay, PaymentProgress, PaymentUnderWayBody, SandboxBody, SandboxInput,
-    TransactionBody, TransactionList, TransferBody, TransferTermsBody, TransferTermsInput,
+    ArrivedInput, OwnRefundInput, OwnWay, PaymentProgress, PaymentUnderWayBody, ReversalInput, SandboxBody,
+    SandboxInput, TransactionBody, TransactionList, TransferBody, TransferTermsBody, TransferTermsInput,
 };
 use vestibule_api::bodies::orders::{PaidBody, PaymentInput, PaymentMethod};
 use vestibule_api::time::Time;
@@ -118,6 +118,31 @@ pub(super) async fn transactions(
     json(StatusCode::OK, &TransactionList { items, transfer: money.transfer.and_then(transfer_body) })
 }
 
+/// `POST /orders/{id}/sync`
+pub(super) async fn sync_order(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<OrderId>,
+    caller: Caller,
+    _: NoBody,
+) -> Result<Response, Problem> {
+    Box::pin(app.payments.sync_order(caller, id)).await?;
+    transactions(State(app), Id(id), caller).await
+}
+
+/// `POST /orders/{id}/reversals`
+pub(super) async fn reverse_entry(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<OrderId>,
+    caller: Caller,
+    Body(input): Body<ReversalInput>,
+) -> Result<Response, Problem> {
+    let entry = input.payment_id.parse();
+    let entry =
+        entry.map_err(|_| Problem::malformed("paymentId: not a payment id".to_owned()).with("field", "paymentId"))?;
+    let written = app.payments.reverse_entry(caller, id, entry, &input.reason.unwrap_or_default()).await?;
+    order_response(StatusCode::OK, &written.value, written.replayed)
+}
+
 /// `POST /orders/{id}/transfers`
 pub(super) async fn confirm_transfer(
     State(app): State<Arc<AppState>>,
@@ -196,10 +221,11 @@ pub(super) async fn receive_webhook(
     request: Request,
 ) -> Result<Response, Problem> {
     let headers = request.headers().clone();
+    let order = request.uri().query().and_then(|query| query.strip_prefix("order=")?.parse().ok());
     let body = read_body(request, &app, WEBHOOK_LEN_MAX.min(app.ctx.config.body_len_max)).await?;
     let headers: Vec<_> =
         headers.iter().filter_map(|(name, value)| Some((name.as_str(), value.to_str().ok()?))).collect();
-    app.payments.handle_provider_webhook(&name, &headers, &body).await?;
+    app.payments.handle_provider_webhook(&name, order, &headers, &body).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 

@@ -157,6 +157,7 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str) -> Value {
         ("PATCH", "/orders/{order}") => json!({"email": "ann@example.org"}),
         ("POST", "/orders/{order}/refunds") => json!({"reason": "ill"}),
         ("POST", "/orders/{order}/transfers") => json!({"amount": support::eur(100)}),
+        ("POST", "/orders/{order}/reversals") => json!({"paymentId": "pay_0000000000007"}),
         ("POST", "/orders/{order}/own-refunds") => json!({"amount": support::eur(100), "way": "cash"}),
         ("POST", "/showtimes/{showtime}/group") => json!({"own": false}),
         ("POST", "/showtimes/{showtime}/transfer") => json!({"days": 7, "until": "2026-12-20T00:00:00Z"}),

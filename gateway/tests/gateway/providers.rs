@@ -23,7 +23,9 @@ async fn a_buyer_pays_on_the_page_of_the_provider() {
         let page = fake.page(&reference).unwrap();
         assert_eq!(page.return_url, format!("{SITE}/paid/{}/{}", order.id, text(&away["paymentId"])));
         assert!(page.title.starts_with("Hamlet") && page.price == "50.00 EUR", "{page:?}");
-        assert!(page.notice_url.is_none_or(|url| url == format!("{SITE}/api/v1/webhooks/payments/main")));
+        assert!(
+            page.notice_url.is_none_or(|url| url == format!("{SITE}/api/v1/webhooks/payments/main?order={}", order.id))
+        );
         assert_eq!((&*shop.transaction_summary(&order).await, &*shop.seat("A-1")), ("payment open 5000", "held"));
 
         assert!(fake.pay(&reference));

@@ -95,27 +95,25 @@ async fn pending_refund_is_shown_and_polled_rarely() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn failed_or_bounced_refund_is_retried() {
-    for service in SERVICES {
+async fn failed_or_bounced_refund_is_left_to_staff() {
+    for (service, bounces) in SERVICES.into_iter().flat_map(|service| [(service, true), (service, false)]) {
         let (shop, fake, order) = sold(service).await;
         fake.next_refunds(RefundFate::Hangs);
         shop.refund(&order, json!({})).await;
         shop.until_transactions(&order, "payment done 5000, refund pending 5000").await;
-        fake.end_refunds(false);
+        fake.end_refunds(bounces);
         fake.next_refunds(RefundFate::Arrives);
         shop.deliver_webhooks(&fake).await;
-        shop.until_transactions(&order, "payment done 5000, refund failed 5000, refund done 5000").await;
-
-        shop.run(3 * DAY, DAY).await;
         fake.bounce_refunds();
         shop.deliver_webhooks(&fake).await;
-        shop.until_transactions(&order, "payment done 5000, refund failed 5000, refund failed 5000, refund done 5000")
-            .await;
-        shop.deliver_webhooks(&fake).await;
-        let view = shop.get_order(&order).await;
-        assert_eq!((&view["state"], &view["refunded"], fake.kept()), (&json!("refunded"), &eur(5_000), 0));
+        shop.run(3 * DAY, DAY).await;
+        assert_eq!(shop.transaction_summary(&order).await, "payment done 5000, refund failed 5000");
+        assert_eq!((fake.kept(), fake.refund_count()), (5_000, 1));
+        let cash = json!({"amount": eur(5_000), "way": "cash"});
+        assert_eq!(shop.book(&order, "own-refunds", cash).await.expect(StatusCode::OK)["state"], "refunded");
         let ledger = lines(&shop.read("/ledger").await["items"], &["/kind", "/amount/amount"]);
-        assert_eq!(ledger, ["payment 5000", "refund -5000", "bounce 5000", "refund -5000"]);
+        let bounced = if bounces { &["refund -5000", "bounce 5000"][..] } else { &[] };
+        assert_eq!(ledger, [&["payment 5000"], bounced, &["refund -5000"]].concat());
     }
 }
 
@@ -124,8 +122,11 @@ async fn refund_retry_after_a_day_checks_status_first() {
     for service in SERVICES {
         let (shop, fake, order) = sold(service).await;
         fake.trouble_of_refunds(Trouble::LosesAnswer, 1);
-        fake.trouble(Trouble::Down, u32::MAX);
         shop.refund(&order, json!({"amount": eur(1_000)})).await;
+        for _ in (0..100).take_while(|_| fake.refund_count() == 0) {
+            shop.world.advance(SECOND / 10).await;
+        }
+        fake.trouble(Trouble::Down, u32::MAX);
         shop.run(25 * HOUR, HOUR).await;
         assert_eq!(
             (&*shop.transaction_summary(&order).await, fake.kept()),
@@ -219,7 +220,7 @@ async fn refund_from_provider_dashboard_is_not_duplicated() {
         shop.until(&order, "state", "refunded").await;
         assert_eq!(
             shop.transaction_summary(&order).await,
-            "payment done 5000, outsideRefund done 2000, refund done 3000, refund done 2000"
+            "payment done 5000, outsideRefund done 2000, refund done 2000, refund done 3000"
         );
         shop.run(MINUTE, 5 * SECOND).await;
         assert_eq!((fake.kept(), fake.refund_count()), (0, 2));

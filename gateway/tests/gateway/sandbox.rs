@@ -94,19 +94,19 @@ async fn a_page_that_was_left_open_ends_with_its_order() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_refund_hangs_fails_or_bounces_and_arrives_in_the_end() {
+async fn a_refund_arrives_hangs_fails_or_bounces() {
     for (refunds, at_first, at_last) in [
         ("arrive", "done", "refund done 5000"),
         ("hang", "pending", "refund done 5000"),
-        ("fail", "failed", "refund failed 5000, refund done 5000"),
-        ("bounce", "done", "refund failed 5000, refund done 5000"),
+        ("fail", "failed", "refund failed 5000"),
+        ("bounce", "done", "refund failed 5000"),
     ] {
         let (one, other, order) = pay_with_choice(json!({"action": "pay", "refunds": refunds})).await;
         one.until(&order, "state", "completed").await;
         other.refund(&order, json!({})).await;
         one.until_transactions(&order, &format!("payment done 5000, refund {at_first} 5000")).await;
         one.until_transactions(&order, &format!("payment done 5000, {at_last}")).await;
-        assert_eq!(one.get_order(&order).await["state"], "refunded", "{refunds}");
+        assert_eq!(one.get_order(&order).await["state"] == "refunded", at_last.contains("done"), "{refunds}");
     }
 }
 

@@ -58,8 +58,8 @@ pub enum OutboundError {
     /// The request exceeded [`REQUEST_TIMEOUT`].
     #[error("it did not answer in time")]
     TimedOut,
-    /// The body is longer than [`ANSWER_LEN_MAX`].
-    #[error("it answered {status}, with more than {ANSWER_LEN_MAX} bytes")]
+    /// The body is longer than the limit, which is [`ANSWER_LEN_MAX`] by default.
+    #[error("it answered {status}, with a body that is too large")]
     TooLong {
         /// The HTTP status.
         status: u16,
@@ -106,13 +106,25 @@ impl Outbound {
         headers: HeaderMap,
         body: Bytes,
     ) -> Result<Answer, OutboundError> {
+        self.send_with_limit(method, address, headers, body, ANSWER_LEN_MAX).await
+    }
+
+    /// Like [`send`](Self::send), but accepts a response body of up to `answer_len_max` bytes.
+    pub async fn send_with_limit(
+        &self,
+        method: Method,
+        address: &Address,
+        headers: HeaderMap,
+        body: Bytes,
+        answer_len_max: usize,
+    ) -> Result<Answer, OutboundError> {
         let mut request = Request::new(Full::new(body));
         (*request.method_mut(), *request.uri_mut(), *request.headers_mut()) = (method, address.uri.clone(), headers);
         let pool = if address.is_trusted { &self.trusted } else { &self.public };
         let call = async {
             let (head, body) = pool.request(request).await.map_err(|error| from_root_cause(&error))?.into_parts();
             let status = head.status.as_u16();
-            match Limited::new(body, ANSWER_LEN_MAX).collect().await {
+            match Limited::new(body, answer_len_max).collect().await {
                 Ok(body) => Ok(Answer { status, headers: head.headers, body: body.to_bytes() }),
                 Err(error) if error.is::<LengthLimitError>() => Err(OutboundError::TooLong { status }),
                 Err(error) => Err(from_root_cause(&*error)),

@@ -13,6 +13,9 @@ use vestibule_outbound::{Address, Outbound};
 /// The backoff between attempts.
 const RETRY_DELAYS: [Duration; 3] = [Duration::from_millis(500), Duration::from_secs(1), Duration::from_secs(2)];
 
+/// The maximum size of a response, in bytes. Stripe's lists of disputes include their evidence.
+const RESPONSE_LEN_MAX: usize = 4 << 20;
+
 /// The HTTP transport for provider requests. [`Outbound`] is the network implementation.
 pub trait Transport: Send + Sync + 'static {
     /// Sends a request. An error explains why there is no response; the provider may still have received the request.
@@ -46,7 +49,8 @@ impl Transport for Outbound {
     ) -> BoxFuture<'_, Result<Reply, String>> {
         Box::pin(async move {
             let address = Address::of_operator(&url).map_err(|error| error.to_string())?;
-            let answer = Self::send(self, method, &address, headers, body).await.map_err(|error| error.to_string())?;
+            let answer = self.send_with_limit(method, &address, headers, body, RESPONSE_LEN_MAX).await;
+            let answer = answer.map_err(|error| error.to_string())?;
             Ok(Reply { status: answer.status, headers: answer.headers, body: answer.body })
         })
     }
@@ -81,7 +85,7 @@ pub(crate) struct ApiClient {
     pub(crate) headers: HeaderMap,
     pub(crate) limiter: RateLimiter,
     /// Extracts the message from an error response body.
-    pub(crate) reason: fn(&serde_json::Value) -> Option<&str>,
+    pub(crate) reason: fn(&serde_json::Value) -> String,
 }
 
 impl ApiClient {
@@ -90,7 +94,7 @@ impl ApiClient {
         let reply = self.send_with_retries(&call).await?;
         let reason = || {
             let body = serde_json::from_slice(&reply.body).unwrap_or_default();
-            let reason: String = (self.reason)(&body).unwrap_or_default().chars().take(300).collect();
+            let reason: String = without_keys(&(self.reason)(&body)).chars().take(300).collect();
             format!("{} {reason}", reply.status)
         };
         match reply.status {
@@ -98,7 +102,9 @@ impl ApiClient {
                 .map(Some)
                 .map_err(|error| ProviderError::NoAnswer(format!("cannot parse the response: {error}"))),
             // Omit the error message, which may quote the API key.
-            401 | 403 => Err(ProviderError::BadKey(reply.status.to_string())),
+            401 => Err(ProviderError::BadKey(reply.status.to_string())),
+            // The message names the permission that a restricted key lacks.
+            403 => Err(ProviderError::BadKey(reason())),
             404 => Ok(None),
             _ if is_duplicate_refund(&reply) => Err(ProviderError::TooSoon),
             429 => Err(ProviderError::Busy),
@@ -130,6 +136,17 @@ impl ApiClient {
             }
         }
     }
+}
+
+/// Replaces every word of a provider's message that could be an API key.
+fn without_keys(message: &str) -> String {
+    let is_key = |word: &str| ["live_", "test_", "access_"].iter().any(|mark| word.contains(mark));
+    message.split_whitespace().map(|word| if is_key(word) { "[key]" } else { word }).collect::<Vec<_>>().join(" ")
+}
+
+/// Logs a status that this version does not know. The caller treats it as pending.
+pub(crate) fn log_unknown_status(reference: &str, status: &str) {
+    tracing::warn!(reference, status, "unknown status at the payment provider");
 }
 
 /// Whether a retry may get a different response.

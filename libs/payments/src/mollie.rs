@@ -11,12 +11,12 @@ use crate::{
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::sync::Arc;
-use vestibule_engine::{Currency, Money, Timestamp};
+use vestibule_engine::{Currency, Money, PaymentId, Timestamp};
 
 /// The base URL of Mollie's API.
 pub(crate) const URL: &str = "https://api.mollie.com";
 
-/// The page size for list requests, chosen to keep responses within 64 KiB.
+/// The page size for list requests.
 const PAGE_LEN: u32 = 25;
 const PAGES_MAX: usize = 8;
 
@@ -68,12 +68,21 @@ impl Resource {
         money.ok_or_else(|| ProviderError::NoAnswer(format!("invalid amount: {value} {currency}")))
     }
 
+    /// The id under which Vestibule requested this refund.
+    fn own_id(&self) -> Option<PaymentId> {
+        self.metadata["refund"].as_str()?.parse().ok()
+    }
+
     fn into_refund(self) -> Result<Return, ProviderError> {
-        let ours = self.metadata["refund"].as_str().and_then(|id| id.parse().ok());
+        let ours = self.own_id();
         let state = match &*self.status {
             "refunded" => ReturnState::Done,
             "failed" | "canceled" => ReturnState::Failed,
-            _ => ReturnState::Pending,
+            "queued" | "pending" | "processing" => ReturnState::Pending,
+            unknown => {
+                api_client::log_unknown_status(&self.id, unknown);
+                ReturnState::Pending
+            }
         };
         Ok(Return {
             amount: self.money()?,
@@ -103,7 +112,7 @@ impl Mollie {
             base,
             headers,
             limiter: RateLimiter::new(limits),
-            reason: |body| body["detail"].as_str(),
+            reason: |body| body["detail"].as_str().unwrap_or_default().to_owned(),
         };
         Ok(Self { api: wire, methods, is_test: key.starts_with("test_") })
     }
@@ -165,7 +174,11 @@ impl Provider for Mollie {
                 "paid" => Status::Paid { amount: found.money()?, charge: String::new() },
                 "failed" => Status::Failed,
                 "expired" | "canceled" => Status::Expired,
-                _ => Status::Pending,
+                "pending" | "authorized" => Status::Pending,
+                unknown => {
+                    api_client::log_unknown_status(&found.id, unknown);
+                    Status::Pending
+                }
             })
         })
     }
@@ -210,6 +223,14 @@ impl Provider for Mollie {
                 .map(Resource::into_refund)
                 .chain(chargebacks.into_iter().map(Resource::into_chargeback))
                 .collect()
+        })
+    }
+
+    /// Mollie gives no reason beyond `failed` or `canceled`.
+    fn refund_failure_reason<'a>(&'a self, payment: &'a Payment, refund: PaymentId) -> ProviderFuture<'a, String> {
+        Box::pin(async move {
+            let all = self.list("refunds", &payment.reference).await?;
+            Ok(all.into_iter().find(|it| it.own_id() == Some(refund)).map(|it| it.status).unwrap_or_default())
         })
     }
 

@@ -35,6 +35,19 @@ pub trait Provider: Send + Sync + 'static {
         body: &[u8],
         now: Timestamp,
     ) -> Result<Option<WebhookEvent>, InvalidWebhook>;
+
+    /// What the body of a webhook says besides its payment. Call it only after [`notice`](Self::notice) has accepted
+    /// the webhook.
+    fn webhook_details(&self, body: &[u8]) -> WebhookDetails {
+        let _ = body;
+        WebhookDetails::default()
+    }
+
+    /// Why the refund with this id failed, bounced or was cancelled, for staff to read. Empty if unknown.
+    fn refund_failure_reason<'a>(&'a self, payment: &'a Payment, refund: PaymentId) -> ProviderFuture<'a, String> {
+        let _ = (payment, refund);
+        Box::pin(async { Ok(String::new()) })
+    }
 }
 
 /// The features that a provider supports.
@@ -182,7 +195,7 @@ pub enum ReturnState {
     Pending,
     /// The buyer has received the money.
     Done,
-    /// The organisation keeps the money: the refund failed or bounced, or the dispute was won.
+    /// The organisation keeps the money: the refund failed, bounced or was cancelled, or the dispute was won.
     Failed,
 }
 
@@ -193,6 +206,16 @@ pub struct WebhookEvent {
     pub reference: String,
     /// Whether the payment's [refunds and disputes](Provider::returns) may have changed, in addition to its status.
     pub of_returns: bool,
+}
+
+/// Optional facts from a signed webhook. They only save queries, and are never recorded.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct WebhookDetails {
+    /// The order that the payment belongs to.
+    pub order: Option<OrderId>,
+    /// The id and state of the refund, if the webhook is about one that Vestibule requested.
+    pub refund: Option<(PaymentId, ReturnState)>,
 }
 
 /// Why a provider webhook is rejected.

@@ -115,6 +115,8 @@ impl Choice {
     }
 }
 
+const FAILURE_REASON: &str = "simulated failure";
+
 /// The memo of a payment or a refund.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 struct Memo<T> {
@@ -207,7 +209,9 @@ impl Sandbox {
     }
 
     fn return_of(&self, order: OrderId, (id, amount): (PaymentId, Money), memo: &str) -> Option<Return> {
-        let (memo, now) = (Memo::<Refunds>::of(memo)?, self.store.now());
+        // The gateway replaces the memo of a failed refund with its reason.
+        let failed = (memo == FAILURE_REASON).then_some(Memo { what: Refunds::Fail, at: 0 });
+        let (memo, now) = (Memo::<Refunds>::of(memo).or(failed)?, self.store.now());
         let state = match memo.what {
             Refunds::Hang if !memo.is_older(REFUND_PENDING_DURATION, now) => ReturnState::Pending,
             Refunds::Bounce if memo.is_older(BOUNCES_AFTER, now) => ReturnState::Failed,
@@ -272,6 +276,10 @@ impl Provider for Sandbox {
             let refunds = all.iter().filter(|it| it.of == Some(payment.id));
             Ok(refunds.filter_map(|it| self.return_of(payment.order, (it.id, it.amount), &it.memo)).collect())
         })
+    }
+
+    fn refund_failure_reason<'a>(&'a self, _: &'a Payment, _: PaymentId) -> ProviderFuture<'a, String> {
+        Box::pin(async { Ok(FAILURE_REASON.to_owned()) })
     }
 
     /// Sandbox webhooks arrive through the store, never over HTTP.

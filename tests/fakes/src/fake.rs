@@ -243,6 +243,12 @@ impl Fake {
         self.books().payments.iter().map(Payment::remaining).sum()
     }
 
+    /// Like [`kept`](Self::kept), for one payment.
+    pub fn kept_of(&self, reference: &str) -> i64 {
+        let (books, index) = self.lock_payment(reference);
+        books.payments[index].remaining()
+    }
+
     /// The number of refunds from any source, including failed ones.
     pub fn refund_count(&self) -> usize {
         self.books().payments.iter().map(|payment| payment.refunds.len()).sum()

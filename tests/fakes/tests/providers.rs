@@ -9,7 +9,7 @@ use vestibule_fakes::{Fake, RefundFate, Sent, Service, Trouble};
 use vestibule_payments::bank::payout;
 use vestibule_payments::{
     BeginOutcome, BeginRequest, Cancel, Cause, InvalidWebhook, Payment, Provider, ProviderError, ProviderRefundRequest,
-    ReturnState, Status, Transport, WebhookEvent, settings,
+    Reply, ReturnState, Status, Transport, WebhookEvent, settings,
 };
 
 const START_MILLIS: u64 = 1_798_000_000_000;
@@ -440,4 +440,73 @@ async fn load_on_all_endpoints_stays_within_the_rate_limit() {
         );
         assert_eq!(rig.fake.limited(), 0, "{:?}", rig.service);
     }
+}
+
+/// Answers every request for disputes with this status and body, and lists no refunds.
+struct Disputes(u16, String);
+
+impl Transport for Disputes {
+    fn send(
+        &self,
+        _: http::Method,
+        url: String,
+        _: http::HeaderMap,
+        _: bytes::Bytes,
+    ) -> futures::future::BoxFuture<'_, Result<Reply, String>> {
+        let none = r#"{"data": [], "has_more": false}"#;
+        let (status, body) = if url.contains("/disputes") { (self.0, self.1.clone()) } else { (200, none.to_owned()) };
+        Box::pin(async move { Ok(Reply { status, body: body.into(), ..Reply::default() }) })
+    }
+}
+
+async fn stripe_returns(transport: Arc<dyn Transport>, url: &str) -> Result<Vec<ReturnState>, ProviderError> {
+    let text = Fake::new(Service::Stripe, url, || START_MILLIS).settings("main");
+    let accounts = settings::read(&text, &transport).expect("the settings are valid");
+    let (reference, charge) = ("cs_1".to_owned(), "pi_1".to_owned());
+    let payment = Payment { order: OrderId(1), id: PaymentId(1), amount: euros(4_500), reference, charge };
+    let all = accounts.named("main").expect("the account exists").provider.returns(&payment).await?;
+    Ok(all.into_iter().map(|it| it.state).collect())
+}
+
+fn dispute_list(status: &str, balance: &[i64], evidence: &str) -> String {
+    let balance: Vec<_> = balance.iter().map(|amount| serde_json::json!({"amount": amount})).collect();
+    let dispute = serde_json::json!({"id": "du_1", "amount": 4_500, "currency": "eur", "status": status, "balance_transactions": balance, "evidence": evidence});
+    serde_json::json!({"data": [dispute], "has_more": false}).to_string()
+}
+
+#[tokio::test(start_paused = true)]
+async fn balance_decides_a_prevented_dispute_or_an_unknown_status() {
+    for (status, balance, wanted) in [
+        ("prevented", &[-4_500][..], &[ReturnState::Done][..]),
+        ("prevented", &[], &[]),
+        ("warning_closed", &[], &[]),
+        ("new_status", &[-4_500], &[ReturnState::Pending]),
+        ("new_status", &[-4_500, 4_500], &[ReturnState::Failed]),
+    ] {
+        let transport = Arc::new(Disputes(200, dispute_list(status, balance, "")));
+        assert_eq!(stripe_returns(transport, "https://pay.example").await.as_deref(), Ok(wanted), "{status}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn missing_permission_is_named_without_the_key() {
+    let body = r#"{"error": {"message": "The key 'rk_live_***123' lacks the 'rak_dispute_read' permission."}}"#;
+    let error = stripe_returns(Arc::new(Disputes(403, body.to_owned())), "https://pay.example").await;
+    assert_eq!(
+        error,
+        Err(ProviderError::BadKey("403 The key [key] lacks the 'rak_dispute_read' permission.".to_owned()))
+    );
+}
+
+#[tokio::test]
+async fn dispute_with_long_evidence_is_read() {
+    let answer = async |uri: http::Uri| match uri.path() {
+        "/v1/disputes" => dispute_list("won", &[], &"é".repeat(150_000)),
+        _ => r#"{"data": [], "has_more": false}"#.to_owned(),
+    };
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
+    let url = format!("http://{}", listener.local_addr().expect("the listener is bound"));
+    tokio::spawn(axum::serve(listener, axum::Router::new().fallback(answer)).into_future());
+    let states = stripe_returns(Arc::new(vestibule_outbound::Outbound::new()), &url).await;
+    assert_eq!(states, Ok(vec![ReturnState::Failed]));
 }

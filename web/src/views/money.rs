@@ -134,7 +134,7 @@ pub struct MoneyRow {
     pub at: Moment,
     /// The suffix of the Fluent key `money-kind-`.
     pub kind: &'static str,
-    /// `open`, `pending`, `done`, `failed` or `ended`.
+    /// `open`, `pending`, `done`, `failed`, `ended` or `reversed`.
     pub state: &'static str,
     /// The payment method: a provider account's name, `transfer` or `cash`.
     pub way: String,

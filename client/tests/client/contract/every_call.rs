@@ -337,6 +337,8 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         load_statement(token, Bytes::from_static(b"file"), Some("CHF"));
         book_own_refund(token, order, &OwnRefund::new(money(), OwnWay::Transfer), key);
         book_own_refund(token, order, &own_refund, key);
+        sync_order(token, order);
+        reverse_entry(token, order, &"pay_0000000000007".into(), "mistake");
         ledger(token, &LedgerFilter::default());
         ledger(token, &span);
         balance(token);

@@ -2,7 +2,7 @@
 
 use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
 use super::edited_fields::RejectedForm;
-use super::order_transactions::transactions_view;
+use super::order_transactions::{corrections_view, transactions_view};
 use super::orders::order_status_view;
 use super::refund_confirmation::{refund_row, render_refund_confirmation};
 use crate::http::extract::{Id, Query};
@@ -70,7 +70,7 @@ pub(crate) async fn show_one(
     visit.details.ticket.renewed = query.text("renewed").is_some();
     visit.details.organiser.order.is_resent = query.text("resent").is_some();
     let written = query.text("did").and_then(|did| OrderDone::ALL.into_iter().find(|written| written.as_str() == did));
-    let booked = query.text("booked").filter(|what| ["transfer", "own", "cancel"].contains(what));
+    let booked = query.text("booked").filter(|what| ["transfer", "own", "cancel", "sync", "reverse"].contains(what));
     render_order(id, caller, visit, Extras { done: written, booked, ..Extras::default() }).await
 }
 
@@ -234,6 +234,7 @@ pub(super) fn render_order(
         // A partial payment counts as a refund due until the rest arrives, so hide that entry.
         history.retain(|happened| found.transfer.is_none() || !matches!(happened.what, OrderHistoryEvent::Due { .. }));
         let is_unbooked = extras.rejected_booking.is_some();
+        visit.details.organiser.order.corrections = corrections_view(&found);
         visit.details.organiser.order.finances =
             Some(transactions_view(&found, zone.as_deref(), extras.rejected_booking, extras.booked));
         if let Some(place) = app.back_office.buyer_queue_position(&order).await {

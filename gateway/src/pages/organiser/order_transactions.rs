@@ -3,12 +3,14 @@
 use super::edited_fields::{RejectedForm, form_state};
 use super::planner::prices::format_amount;
 use crate::pages::view_models::{moment, money, order_number};
-use crate::services::{NextRefundStatus, OrderPaymentStatus};
+use crate::services::{NextRefundStatus, OrderPaymentStatus, is_staff_entry};
 use std::collections::BTreeMap;
-use vestibule_engine::{BY_TRANSFER, Money, OrderId, OrderState, Transaction, TransactionKind, TransactionState};
+use vestibule_engine::{
+    BY_TRANSFER, ForeignMoney, Money, OrderId, OrderState, Transaction, TransactionKind, TransactionState,
+};
 use vestibule_payments::bank::reference;
 use vestibule_web::minor_digits;
-use vestibule_web::views::{MoneyRow, OrderFinances};
+use vestibule_web::views::{MoneyRow, OrderCorrections, OrderFinances};
 
 /// The id and the number of an order.
 pub(super) fn order_id_and_number(order: OrderId) -> (String, String) {
@@ -18,7 +20,9 @@ pub(super) fn order_id_and_number(order: OrderId) -> (String, String) {
 /// A fingerprint of the amounts booked so far. Forms submit it, so that two users cannot book the same payment twice.
 pub(super) fn booking_fingerprint(found: &OrderPaymentStatus) -> String {
     let order = &found.view.order;
-    format!("{}-{}-{}", order.captured.amount, order.refunded.amount, order.foreign.len())
+    let foreign = |amount: fn(&ForeignMoney) -> i64| order.foreign.iter().map(amount).fold(0, i64::wrapping_add);
+    let (captured, refunded) = (foreign(|it| it.captured.amount), foreign(|it| it.refunded.amount));
+    format!("{}-{}-{captured}-{refunded}", order.captured.amount, order.refunded.amount)
 }
 
 /// The amount that staff can record as refunded manually.
@@ -52,6 +56,23 @@ pub(super) fn transactions_view(
     OrderFinances { rows, transfer, owes: outstanding_refund(found).map(money).zip(state), forms }
 }
 
+pub(super) fn corrections_view(found: &OrderPaymentStatus) -> OrderCorrections {
+    let (order, all) = (&found.view.order, &found.view.dealings.transactions);
+    let foreign =
+        order.foreign.iter().map(|it| Money { amount: it.captured.amount - it.refunded.amount, ..it.captured });
+    let next = outstanding_refund(found).map(|owed| owed.currency);
+    let debts =
+        std::iter::once(order.refund_due).chain(foreign).filter(|it| it.amount > 0 && Some(it.currency) != next);
+    let is_reversible = |it: &&Transaction| is_staff_entry(it) && it.state == TransactionState::Done;
+    let last_refund = all.iter().rfind(|it| it.kind == TransactionKind::Refund && !is_staff_entry(it));
+    let mut view = OrderCorrections::default();
+    view.other_debts = debts.map(money).collect();
+    view.reversible = all.iter().map(|it| Some(it).filter(is_reversible).map(|it| it.id.to_string())).collect();
+    view.failure = last_refund.filter(|it| it.state == TransactionState::Failed).map(|it| it.memo.clone());
+    view.has_provider = all.iter().any(|it| !it.is_manual() && !it.reference.is_empty());
+    view
+}
+
 fn row(order: OrderId, it: &Transaction, zone: Option<&str>) -> MoneyRow {
     let is_own = [BY_TRANSFER, "cash"].contains(&&*it.way);
     let at_provider = if it.charge.is_empty() { &it.reference } else { &it.charge };
@@ -70,6 +91,7 @@ fn row(order: OrderId, it: &Transaction, zone: Option<&str>) -> MoneyRow {
             TransactionState::Pending => "pending",
             TransactionState::Done => "done",
             TransactionState::Failed => "failed",
+            TransactionState::Ended if it.is_reversed() => "reversed",
             TransactionState::Ended => "ended",
         },
         way: it.way.clone(),

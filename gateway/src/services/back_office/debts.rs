@@ -3,7 +3,7 @@
 use super::service::BackOfficeService;
 use super::totals::{Amounts, Totals};
 use crate::common::error::ServiceError;
-use crate::services::payments::refund_processing::NextRefundStatus;
+use crate::services::payments::refund_routing::NextRefundStatus;
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::collections::BTreeMap;

@@ -7,7 +7,7 @@ use crate::common::spreadsheet::{Cell, Table, export_text, headers};
 use crate::common::time_zones;
 use crate::common::validation::order_number;
 use crate::services::catalogue::venues::time_zone;
-use crate::services::payments::refund_processing::OFFSET_METHOD;
+use crate::services::payments::refund_routing::OFFSET_METHOD;
 use crate::tokens::Caller;
 use bytes::Bytes;
 use futures::stream::{self, StreamExt, TryStreamExt};

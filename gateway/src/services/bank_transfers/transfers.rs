@@ -8,7 +8,7 @@ use crate::common::validation::check_line;
 use crate::services::context::orders::{OrderWithShowtime, extract_order};
 use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::payments::card_payments::{extract_recorded_order, payment_id};
-use crate::services::payments::refund_processing::NextRefundStatus;
+use crate::services::payments::refund_routing::NextRefundStatus;
 use crate::services::payments::transfer_terms::payee_from_profile;
 use crate::tokens::Caller;
 use jiff::civil::Date;
@@ -222,6 +222,7 @@ impl BankTransferService {
         let (loaded, _) = self.ctx.get_organisation_order(caller, id).await?;
         let at = self.manual_transaction_time(loaded.showtime.info.organisation, transaction.day).await?;
         let refund = payment_id(id, key.step("own refund").required()?);
+        Box::pin(self.payments.check_manual_refund(id, refund, transaction.amount)).await?;
         let record = RecordOwnRefund {
             order: id,
             refund,

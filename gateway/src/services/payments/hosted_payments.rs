@@ -129,6 +129,7 @@ impl PaymentService {
             .await
         {
             Ok(BeginOutcome::Away { reference, url }) => {
+                self.providers.remember_references(order, [&reference]);
                 let now = self.ctx.clock.now();
                 let look_at = Some(poll_schedule::next_payment_poll(&loaded.order, Some(open), open.begun_at, now));
                 let note = NoteTransaction { order, id, reference, url, look_at, ..NoteTransaction::default() };
@@ -166,7 +167,7 @@ impl PaymentService {
             title: format!("{title} ({})", order_number(order.order)),
             email: order.email.clone(),
             return_url: site.url(&return_path(order.order, open.id)),
-            notice_url: site.url(&format!("{PROVIDER_WEBHOOK_PATH}{}", account.name)),
+            notice_url: site.url(&format!("{PROVIDER_WEBHOOK_PATH}{}?order={}", account.name, order.order)),
         }
     }
 

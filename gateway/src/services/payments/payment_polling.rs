@@ -69,6 +69,7 @@ impl PaymentService {
         };
         let state = match status {
             Ok(Status::Paid { amount, charge }) => {
+                self.providers.remember_references(order, [&charge]);
                 // Store the charge id first, because a recorded payment is never polled again.
                 if known.is_some() && charge != payment.charge {
                     self.update_transaction(NoteTransaction { charge, ..note }).await?;

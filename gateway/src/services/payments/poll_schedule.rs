@@ -6,7 +6,9 @@ use vestibule_engine::{Millis, OrderState, OrderView, Timestamp, Transaction, Tr
 const SECOND: u64 = 1_000;
 const MINUTE: u64 = 60 * SECOND;
 const HOUR: u64 = 60 * MINUTE;
-/// Shorter than the reconciler's round interval.
+/// How long a payment or refund is polled at most. The slowest payment methods and disputes end within this time.
+pub(super) const POLL_AGE_MAX: Millis = Millis(120 * 24 * HOUR);
+/// The reconciler's shortest round interval.
 const NEXT_ROUND: u64 = 3 * SECOND;
 /// How long before an order's deadline its payment is cancelled: a few reconciler rounds.
 const MARGIN: u64 = 15 * SECOND;
@@ -44,7 +46,7 @@ pub(super) fn next_payment_poll(
     }
 }
 
-/// When to retry or poll a refund that became due at `since`. `is_pending` means that the provider has accepted it.
+/// When to retry or poll a refund that became due at `since`. `is_pending` means that it waits for a provider.
 pub(super) fn next_refund_poll(since: Timestamp, is_pending: bool, now: Timestamp) -> Timestamp {
     let age = (now - since).0;
     if is_pending {

@@ -1,7 +1,9 @@
-//! The gateway's payment provider accounts, and the rate limit on polling them.
+//! The gateway's payment provider accounts, the limits on calling them, and the orders of recent payments.
 
+use super::account_limits::AccountLimits;
 use lru::LruCache;
 use parking_lot::{Mutex, RwLock};
+use std::collections::BTreeMap;
 use std::num::NonZeroUsize;
 use std::sync::Arc;
 use std::time::Duration;
@@ -14,6 +16,7 @@ use vestibule_payments::sandbox::Sandbox;
 /// providers rate-limit each account.
 const POLL_INTERVAL_MIN: Duration = Duration::from_secs(1);
 const TRACKED_POLLS_MAX: NonZeroUsize = NonZeroUsize::new(16_384).expect("the constant is not zero");
+const REFERENCES_MAX: NonZeroUsize = NonZeroUsize::new(65_536).expect("the constant is not zero");
 /// The minimum interval between logged provider warnings.
 const WARNING_INTERVAL_MIN: Duration = Duration::from_secs(10);
 
@@ -21,7 +24,11 @@ const WARNING_INTERVAL_MIN: Duration = Duration::from_secs(10);
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum PollTrigger {
     Buyer,
-    Webhook { payment: PaymentId, of_returns: bool },
+    /// `reference` is a hash of the provider's reference.
+    Webhook {
+        reference: PaymentId,
+        of_returns: bool,
+    },
 }
 
 pub(super) struct PaymentProviderState {
@@ -30,12 +37,24 @@ pub(super) struct PaymentProviderState {
     /// When the latest poll for each order and trigger started, or is scheduled to start.
     polls: Mutex<LruCache<(OrderId, PollTrigger), Instant>>,
     warned_at: Mutex<Option<Instant>>,
+    /// By account name. Names come from the configuration, so their number is bounded.
+    limits: Mutex<BTreeMap<String, Arc<AccountLimits>>>,
+    /// The orders of recently used provider references, for webhooks that name no order.
+    references: Mutex<LruCache<String, OrderId>>,
 }
 
 impl Default for PaymentProviderState {
     fn default() -> Self {
-        let (accounts, sandbox, warned_at) = Default::default();
-        Self { accounts, sandbox, polls: Mutex::new(LruCache::sparse(TRACKED_POLLS_MAX)), warned_at }
+        let (accounts, sandbox, warned_at, limits) = Default::default();
+        let references = Mutex::new(LruCache::sparse(REFERENCES_MAX));
+        Self {
+            accounts,
+            sandbox,
+            polls: Mutex::new(LruCache::sparse(TRACKED_POLLS_MAX)),
+            warned_at,
+            limits,
+            references,
+        }
     }
 }
 
@@ -56,6 +75,19 @@ impl PaymentProviderState {
         };
         tokio::time::sleep_until(slot).await;
         true
+    }
+
+    pub(super) fn limits(&self, account: &str) -> Arc<AccountLimits> {
+        Arc::clone(self.limits.lock().entry(account.to_owned()).or_default())
+    }
+
+    pub(super) fn remember_references<const N: usize>(&self, order: OrderId, references: [&String; N]) {
+        let mut known = self.references.lock();
+        references.into_iter().filter(|it| !it.is_empty()).for_each(|it| _ = known.put(it.clone(), order));
+    }
+
+    pub(super) fn order_of_reference(&self, reference: &str) -> Option<OrderId> {
+        self.references.lock().get(reference).copied()
     }
 
     pub(super) fn may_warn(&self) -> bool {

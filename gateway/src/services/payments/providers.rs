@@ -65,7 +65,9 @@ impl PaymentService {
         call: ProviderFuture<'_, T>,
     ) -> Result<T, ProviderError> {
         let late = || ProviderError::NoAnswer(format!("timed out after {timeout:?}"));
-        let error = match tokio::time::timeout(timeout, call).await.unwrap_or_else(|_| Err(late())) {
+        let result = tokio::time::timeout(timeout, call).await.unwrap_or_else(|_| Err(late()));
+        self.update_breaker(account, result.as_ref().err());
+        let error = match result {
             Ok(answer) => return Ok(answer),
             Err(error) => error,
         };
@@ -81,6 +83,16 @@ impl PaymentService {
             tracing::warn!(account = account.name, %error, "payment provider call failed");
         }
         Err(error)
+    }
+
+    fn update_breaker(&self, account: &Account, error: Option<&ProviderError>) {
+        match self.providers.limits(&account.name).record_call(error) {
+            Some(true) => {
+                tracing::warn!(account = account.name, "circuit breaker opened: the provider does not answer")
+            }
+            Some(false) => tracing::info!(account = account.name, "circuit breaker closed"),
+            None => {}
+        }
     }
 
     /// An order with its transactions, from a linearizable read.

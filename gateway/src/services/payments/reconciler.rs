@@ -1,4 +1,4 @@
-//! Background payment reconciliation and refund retries.
+//! Schedules background payment reconciliation and refunds.
 //!
 //! Every gateway continuously issues due refunds and resolves payments whose outcome was not recorded because a gateway
 //! crashed, the buyer left or a webhook was lost. Retries are safe: the engine fixes the id of each payment and refund,
@@ -6,87 +6,123 @@
 //! provider calls.
 //!
 //! ```text
-//!   group ──MoneyDue──▶ TakeLook ──▶ payment? ──cancel, status──▶ RecordPayment, or it has ended
-//!                                └─▶ refund?  ──returns, refund─▶ RecordRefund, or it is pending
+//!   scan a group ──PollQueues──▶ read each due queue ──PollsDue──▶ wait for the account's turn ──▶ job
 //! ```
+//!
+//! Scans, readers and jobs all run concurrently. A reader waits only for [its account](super::account_limits), never
+//! for a job's result, so a slow account or a long queue delays nobody else.
 
-use super::payment_polling::PollAction;
-use super::poll_schedule;
-use super::refund_processing::RefundRoute;
 use super::service::PaymentService;
-use crate::common::config::PROVIDER_CALL_MAX;
 use crate::common::error::ServiceError;
-use crate::common::metrics::ReconcileOutcome;
-use futures::stream::{self, FuturesUnordered, StreamExt};
+use futures::stream::{FuturesUnordered, StreamExt};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
+use tokio::sync::{OwnedSemaphorePermit, mpsc};
 use tokio::time::Instant;
 use vestibule_cluster::{CallError, Consistency};
-use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, DueRefund, GroupId, Millis, MoneyFilter, MoneyView, OrderId, PaymentId, RequestId,
-    ShardCommand, TakeLook, Timestamp, TransactionState,
-};
+use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId, MoneyFilter, MoneyView, PollQueue};
 
 /// The interval between rounds over all groups. Random jitter is subtracted so that gateways that started together do
 /// not poll together.
-const ROUND_INTERVAL: Duration = Duration::from_secs(5);
+const ROUND_INTERVAL: Duration = Duration::from_secs(4);
 const ROUND_JITTER_MS: u128 = 1_000;
-/// The minimum delay between two sweeps of a group, even if work remains.
-const PAUSE_MIN: Duration = Duration::from_millis(100);
-/// How many groups are reconciled concurrently, and how many orders within each.
-const GROUP_CONCURRENCY: usize = 4;
-const ORDER_CONCURRENCY: usize = 8;
-/// The grace period in which the gateway that began a payment can record its outcome or reference.
-const POLL_AFTER: Millis = Millis(10_000);
+/// The delay before a scan outside the rounds, so that a burst of refunds causes one scan.
+const SCAN_DELAY: Duration = Duration::from_millis(100);
+/// How many groups are scanned concurrently.
+const SCAN_CONCURRENCY: usize = 16;
 
-/// The result of reconciling one page of a group's orders.
-struct SweepResult {
-    /// The cursor of the next page, if any.
-    next: Option<OrderId>,
-    /// The number of orders in the group with a refund due.
-    owing: u64,
+/// A source of due payments or refunds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Source {
+    Queue(PollQueue),
+    /// A whole group whose node is too old to have queues.
+    Group(GroupId),
 }
 
+/// The payment or refund of one order, with its account's permit.
+struct Job {
+    view: MoneyView,
+    is_refund: bool,
+    _permit: OwnedSemaphorePermit,
+}
+
+/// The number of queued jobs is bounded by the accounts' permits.
+type JobSender = mpsc::UnboundedSender<Job>;
+
 impl PaymentService {
-    /// Reconciles payments and refunds forever. A slow group does not block the others.
+    /// Reconciles payments and refunds forever.
     pub(crate) async fn run_reconciler(&self) {
-        // The groups awaiting a sweep, each with its cursor and whether work is known to be due.
-        let mut waiting = BTreeMap::<GroupId, (Option<OrderId>, bool)>::new();
-        let (mut sweeping, mut busy, mut owing) = (FuturesUnordered::new(), BTreeSet::new(), BTreeMap::new());
+        let (sender, mut receiver) = mpsc::unbounded_channel::<Job>();
+        let (mut rounds, mut scans) = (FuturesUnordered::new(), FuturesUnordered::new());
+        let (mut readers, mut jobs) = (FuturesUnordered::new(), FuturesUnordered::new());
+        // The groups awaiting a scan, each with whether work is known to be due.
+        let mut waiting = BTreeMap::<GroupId, bool>::new();
+        // The sources being read, each with whether more became due meanwhile.
+        let mut reading = BTreeMap::<Source, bool>::new();
+        let (mut scanning, mut running, mut owing) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
         let (mut next_round, mut last) = (Instant::now(), GroupId::DIRECTORY);
+        let read = |source| {
+            let sender = &sender;
+            Box::pin(async move { (source, self.read_source(source, sender).await) })
+        };
         loop {
-            while busy.len() < GROUP_CONCURRENCY {
+            while scanning.len() < SCAN_CONCURRENCY {
                 // Round robin, so that busy groups cannot starve the others.
-                let mut in_turn = waiting.range(last..).chain(&waiting).filter(|(group, _)| !busy.contains(*group));
-                let Some((&group, &(after, has_due_work))) = in_turn.next() else { break };
+                let mut in_turn = waiting.range(last..).chain(&waiting).filter(|(group, _)| !scanning.contains(*group));
+                let Some((&group, &has_due_work)) = in_turn.next() else { break };
                 last = GroupId(group.0 + 1);
                 waiting.remove(&group);
-                busy.insert(group);
-                sweeping.push(async move { (group, self.reconcile_group(group, after, has_due_work).await) });
+                scanning.insert(group);
+                scans.push(Box::pin(async move { (group, has_due_work, self.scan_group(group, has_due_work).await) }));
             }
             tokio::select! {
                 biased;
-                Some((group, swept)) = sweeping.next() => {
-                    busy.remove(&group);
-                    match swept {
-                        Ok(SweepResult { next, owing: count }) => {
-                            waiting.extend(next.map(|next| (group, (Some(next), true))));
-                            owing.insert(group, count);
-                            self.ctx.metrics.refunds_due(owing.values().sum());
-                        }
-                        Err(ServiceError::Cluster(CallError::Upgrading)) => {}
-                        Err(error) => tracing::debug!(%group, code = %error.code(), "payments could not be reconciled"),
-                    }
-                }
-                () = tokio::time::sleep_until(next_round) => {
-                    for group in self.shard_groups().await {
-                        waiting.entry(group).or_default();
-                    }
+                () = tokio::time::sleep_until(next_round), if rounds.is_empty() => {
+                    rounds.push(Box::pin(self.shard_groups()));
                     let earlier = Duration::from_millis((self.ctx.ids.draw() % ROUND_JITTER_MS) as u64);
                     next_round = Instant::now() + ROUND_INTERVAL - earlier;
                 }
+                Some(groups) = rounds.next() => {
+                    groups.into_iter().for_each(|group| _ = waiting.entry(group).or_default());
+                }
                 () = self.ctx.due_groups.added.notified() => {
-                    self.ctx.due_groups.take().into_iter().for_each(|group| waiting.entry(group).or_default().1 = true);
+                    waiting.extend(self.ctx.due_groups.take().into_iter().map(|group| (group, true)));
+                }
+                Some((group, has_due_work, scanned)) = scans.next() => {
+                    scanning.remove(&group);
+                    if let Some((sources, count)) = log_failure(scanned) {
+                        for source in sources {
+                            if let Some(has_more) = reading.get_mut(&source) {
+                                *has_more |= has_due_work;
+                            } else {
+                                reading.insert(source, false);
+                                readers.push(read(source));
+                            }
+                        }
+                        owing.insert(group, count);
+                        self.ctx.metrics.refunds_due(owing.values().sum());
+                    }
+                }
+                Some((source, result)) = readers.next() => {
+                    log_failure(result);
+                    if reading.remove(&source) == Some(true) {
+                        reading.insert(source, false);
+                        readers.push(read(source));
+                    }
+                }
+                Some(job) = receiver.recv() => {
+                    let key = (job.view.order.order, job.is_refund);
+                    // A call can outlast its lease, after which the queue lists the order again.
+                    if running.insert(key) {
+                        jobs.push(Box::pin(async move {
+                            let job = job;
+                            self.reconcile(&job.view, job.is_refund).await;
+                            key
+                        }));
+                    }
+                }
+                Some(key) = jobs.next() => {
+                    running.remove(&key);
                 }
             }
         }
@@ -99,119 +135,71 @@ impl PaymentService {
         }
     }
 
-    /// Reconciles a page of orders.
-    async fn reconcile_group(
-        &self,
-        group: GroupId,
-        after: Option<OrderId>,
-        has_due_work: bool,
-    ) -> Result<SweepResult, ServiceError> {
+    /// Returns a group's sources with due work, and the number of its orders with a refund due.
+    async fn scan_group(&self, group: GroupId, has_due_work: bool) -> Result<(Vec<Source>, u64), ServiceError> {
+        // Usually nothing is due, which a stale read can confirm.
+        let mut consistency = Consistency::AppliedMin(0);
         if has_due_work {
-            tokio::time::sleep(PAUSE_MIN).await;
+            tokio::time::sleep(SCAN_DELAY).await;
+            consistency = Consistency::Linearizable;
         }
-        let filter = MoneyFilter { due_at: Some(self.ctx.clock.now()), owed_by: None, after };
-        // Usually nothing is due, which a stale read can confirm. Acting on an order needs a linearizable read.
-        if !has_due_work {
-            let page = self.ctx.cluster.money_due(group, filter, Consistency::AppliedMin(0)).await?;
-            if page.orders.is_empty() {
-                return Ok(SweepResult { next: page.next, owing: page.owing });
-            }
+        let now = self.ctx.clock.now();
+        if let Some(queues) = self.ctx.cluster.poll_queues(group, now, consistency).await? {
+            return Ok((queues.due.into_iter().map(Source::Queue).collect(), queues.owing));
         }
-        let page = self.ctx.cluster.money_due(group, filter, Consistency::Linearizable).await?;
-        let reconcile = async |view: MoneyView| {
-            if let Some((payment, begun_at)) = view.payment {
-                self.record_reconciliation(&view, payment, self.reconcile_payment(&view, payment, begun_at).await);
-            }
-            if let Some(due) = view.refund.filter(|due| due.from <= self.ctx.clock.now()) {
-                self.record_reconciliation(&view, due.refund, self.reconcile_refund(&view, due).await);
-            }
-        };
-        stream::iter(page.orders).for_each_concurrent(ORDER_CONCURRENCY, reconcile).await;
-        Ok(SweepResult { next: page.next, owing: page.owing })
+        let filter = MoneyFilter { due_at: Some(now), ..MoneyFilter::default() };
+        let page = self.ctx.cluster.money_due(group, filter, consistency).await?;
+        let has_work = !page.orders.is_empty() || page.next.is_some();
+        Ok((has_work.then_some(Source::Group(group)).into_iter().collect(), page.owing))
     }
 
-    async fn reconcile_payment(
-        &self,
-        view: &MoneyView,
-        id: PaymentId,
-        begun_at: Timestamp,
-    ) -> Result<Option<ReconcileOutcome>, ServiceError> {
-        let (now, known) = (self.ctx.clock.now(), view.dealings.get(id));
-        let page = known.filter(|known| !known.reference.is_empty());
-        if page.is_none() && now < begun_at + POLL_AFTER {
-            return Ok(None);
-        }
-        // During a configuration rollout, only other gateways may have the payment account.
-        let is_ours = known.is_none_or(|known| self.payment_account_by_name(&known.way).is_some());
-        let until =
-            poll_schedule::next_payment_poll(&view.order, page, page.map_or(begun_at, |page| page.begun_at), now);
-        if is_ours && !self.acquire_poll_lease(view, id, until).await? {
-            return Ok(None);
-        }
-        let is_over = page.is_some_and(|page| poll_schedule::should_cancel(&view.order, page, now));
-        self.poll_payment(view, id, if is_over { PollAction::Cancel } else { PollAction::Check }, PROVIDER_CALL_MAX)
-            .await
-    }
-
-    async fn reconcile_refund(
-        &self,
-        view: &MoneyView,
-        due: DueRefund,
-    ) -> Result<Option<ReconcileOutcome>, ServiceError> {
-        if let RefundRoute::Manual(_) | RefundRoute::Disputed =
-            self.refund_route(self.ctx.order_organisation(view).await?, view, &due)
-        {
-            return Ok(None);
-        }
-        let is_pending = view.dealings.get(due.refund).is_some_and(|it| it.state == TransactionState::Pending);
-        if !self
-            .acquire_poll_lease(
-                view,
-                due.refund,
-                poll_schedule::next_refund_poll(due.from, is_pending, self.ctx.clock.now()),
-            )
-            .await?
-        {
-            return Ok(None);
-        }
-        self.issue_refund(view, due).await
-    }
-
-    /// Tries to lease the next provider poll. Returns whether this gateway should make the call.
-    async fn acquire_poll_lease(
-        &self,
-        view: &MoneyView,
-        id: PaymentId,
-        until: Timestamp,
-    ) -> Result<bool, ServiceError> {
-        let order = view.order.order;
-        let take = ShardCommand::TakeLook(TakeLook { order, id, until });
-        match self.ctx.cluster.shard(order.group(), RequestId(self.ctx.ids.draw()), take).await {
-            Err(CallError::Upgrading) => Ok(true),
-            applied => Ok(applied?.result.is_ok()),
+    /// Starts a job for everything that is due in a source. Acting on an order needs a linearizable read.
+    async fn read_source(&self, source: Source, jobs: &JobSender) -> Result<(), ServiceError> {
+        match source {
+            Source::Queue(queue) => {
+                let mut after = None;
+                loop {
+                    let page = self.ctx.cluster.polls_due(queue, self.ctx.clock.now(), after).await?;
+                    for view in page.orders {
+                        // The next round returns to this queue.
+                        if !self.start_job(view, queue.is_refund, jobs).await? {
+                            return Ok(());
+                        }
+                    }
+                    let Some(next) = page.next else { return Ok(()) };
+                    after = Some(next);
+                }
+            }
+            Source::Group(group) => {
+                let mut filter = MoneyFilter { due_at: Some(self.ctx.clock.now()), ..MoneyFilter::default() };
+                loop {
+                    let page = self.ctx.cluster.money_due(group, filter, Consistency::Linearizable).await?;
+                    for is_refund in [false, true] {
+                        let is_due =
+                            |it: &&MoneyView| if is_refund { it.refund.is_some() } else { it.payment.is_some() };
+                        for view in page.orders.iter().filter(is_due) {
+                            self.start_job(view.clone(), is_refund, jobs).await?;
+                        }
+                    }
+                    let Some(next) = page.next else { return Ok(()) };
+                    filter.after = Some(next);
+                }
+            }
         }
     }
 
-    fn record_reconciliation(
-        &self,
-        view: &MoneyView,
-        payment: PaymentId,
-        reconciled: Result<Option<ReconcileOutcome>, ServiceError>,
-    ) {
-        let order = view.order.order;
-        let reconciled = match reconciled {
-            Ok(None) => return,
-            Ok(Some(reconciled)) => {
-                tracing::debug!(%order, %payment, reconciled = reconciled.as_str(), "in-flight payment reconciled");
-                reconciled
-            }
-            Err(error) if error.is_server_error() => ReconcileOutcome::Unanswered,
-            Err(error) => {
-                // The provider has moved money, but the engine refuses to record it.
-                tracing::error!(%order, %payment, code = %error.code(), "failed to record a provider transaction: {error}");
-                ReconcileOutcome::Unanswered
-            }
-        };
-        self.ctx.metrics.reconciled(reconciled);
+    /// Waits for the account's turn and starts the job. Returns `false` if the account's breaker is open.
+    async fn start_job(&self, view: MoneyView, is_refund: bool, jobs: &JobSender) -> Result<bool, ServiceError> {
+        let limits = self.providers.limits(&self.account_to_call(&view, is_refund).await?);
+        let Some(permit) = limits.acquire(is_refund).await.filter(|_| limits.allows_call()) else { return Ok(false) };
+        Ok(jobs.send(Job { view, is_refund, _permit: permit }).is_ok())
     }
+}
+
+fn log_failure<T>(result: Result<T, ServiceError>) -> Option<T> {
+    match &result {
+        Ok(_) | Err(ServiceError::Cluster(CallError::Upgrading)) => {}
+        Err(error) => tracing::debug!(code = %error.code(), "payments could not be reconciled"),
+    }
+    result.ok()
 }

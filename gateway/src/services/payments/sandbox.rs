@@ -64,7 +64,7 @@ impl SandboxStore for ClusterSandboxStore {
             tokio::time::sleep(after).await;
             service.ctx.metrics.record_provider_webhook(NAME, true);
             // A failure is treated like a lost webhook.
-            let _ = service.poll_after_webhook(&account, notice).await;
+            let _ = service.poll_after_webhook(&account, notice, Default::default()).await;
         });
     }
 }

@@ -72,7 +72,9 @@ impl Shop {
     pub async fn open(world: World, organisation: &'static str) -> Self {
         let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "paymentSeconds": TIME_TO_PAY.as_secs()});
         let prices = json!({"Stalls": eur(5_000), "Circle": eur(2_500)});
-        let showtime = world.showtime_of(organisation, venue(), sale, prices).await;
+        let mut venue = venue();
+        venue["areas"][0]["capacity"] = 50.into();
+        let showtime = world.showtime_of(organisation, venue, sale, prices).await;
         Self::new(world, organisation, showtime)
     }
 

@@ -10,11 +10,11 @@ use crate::api_client::{self, ApiClient, Call, Transport};
 use crate::rate_limit::{Limits, RateLimiter};
 use crate::{
     BeginOutcome, BeginRequest, Cancel, Capabilities, Cause, InvalidWebhook, Payment, Provider, ProviderError,
-    ProviderFuture, ProviderRefundRequest, Return, ReturnState, Status, WebhookEvent,
+    ProviderFuture, ProviderRefundRequest, Return, ReturnState, Status, WebhookDetails, WebhookEvent,
 };
 use serde::Deserialize;
 use std::sync::Arc;
-use vestibule_engine::Timestamp;
+use vestibule_engine::{PaymentId, Timestamp};
 
 /// The version of Stripe's API that this code was written for.
 pub const VERSION: &str = "2026-06-24.dahlia";
@@ -24,7 +24,7 @@ pub(crate) const URL: &str = "https://api.stripe.com";
 /// A session's lifetime, in seconds. Stripe requires at least 30 minutes from the time of the request, which may be a
 /// retry.
 const SESSION_SECS: u64 = 60 * 60;
-/// The page size for list requests. Responses are limited to 64 KiB, and disputes include their evidence.
+/// The page size for list requests. Each dispute includes up to 150,000 characters of evidence.
 const PAGE_LEN: u32 = 10;
 const PAGES_MAX: usize = 20;
 
@@ -56,6 +56,10 @@ struct RefundOrDispute {
     status: String,
     #[serde(default)]
     metadata: serde_json::Value,
+    failure_reason: Option<String>,
+    /// The withdrawals and reinstatements of a dispute.
+    #[serde(default)]
+    balance_transactions: Vec<serde_json::Value>,
 }
 
 #[derive(Deserialize)]
@@ -81,6 +85,11 @@ fn is_accepted_email(email: &str) -> bool {
     has_ending && name.len() <= 64 && is_made_of(name, b"-_+") && is_made_of(host, b"-")
 }
 
+fn error_reason(body: &serde_json::Value) -> String {
+    let (message, code) = (body["error"]["message"].as_str().unwrap_or_default(), body["error"]["code"].as_str());
+    code.map_or_else(|| message.to_owned(), |code| format!("{code}: {message}"))
+}
+
 /// Whether this is a test-mode key. Test mode has a quarter of the live rate limit.
 pub(crate) fn is_test_key(key: &str) -> bool {
     key.contains("_test_")
@@ -96,7 +105,7 @@ impl Stripe {
     ) -> Result<Self, http::Error> {
         let others = [("stripe-version", version), ("content-type", "application/x-www-form-urlencoded")];
         let (headers, base, limiter) = (api_client::headers(key, &others)?, base.to_owned(), RateLimiter::new(limits));
-        let wire = ApiClient { transport, base, headers, limiter, reason: |body| body["error"]["message"].as_str() };
+        let wire = ApiClient { transport, base, headers, limiter, reason: error_reason };
         Ok(Self { api: wire, secrets, is_test: is_test_key(key) })
     }
 
@@ -129,19 +138,35 @@ impl Session {
             // When a bank declines later, the session stays complete and unpaid. Only the payment intent shows the
             // failure.
             _ if matches!(intent["status"].as_str(), Some("requires_payment_method" | "canceled")) => Status::Failed,
-            _ => Status::Pending,
+            ("complete", "unpaid") => Status::Pending,
+            (status, payment_status) => {
+                api_client::log_unknown_status(&self.id, &format!("{status}, {payment_status}"));
+                Status::Pending
+            }
         })
     }
 }
 
 impl RefundOrDispute {
-    fn into_refund(self) -> Result<Return, ProviderError> {
-        let ours = self.metadata["refund"].as_str().and_then(|id| id.parse().ok());
-        let state = match &*self.status {
+    /// The id under which Vestibule requested this refund.
+    fn own_id(&self) -> Option<PaymentId> {
+        self.metadata["refund"].as_str()?.parse().ok()
+    }
+
+    fn refund_state(&self) -> ReturnState {
+        match &*self.status {
             "succeeded" => ReturnState::Done,
             "failed" | "canceled" => ReturnState::Failed,
-            _ => ReturnState::Pending,
-        };
+            "pending" | "requires_action" => ReturnState::Pending,
+            unknown => {
+                api_client::log_unknown_status(&self.id, unknown);
+                ReturnState::Pending
+            }
+        }
+    }
+
+    fn into_refund(self) -> Result<Return, ProviderError> {
+        let (ours, state) = (self.own_id(), self.refund_state());
         let amount = amounts::from_stripe(self.amount, &self.currency)?;
         Ok(Return { reference: self.id, cause: ours.map_or(Cause::Outside, Cause::Refund), amount, state })
     }
@@ -152,7 +177,20 @@ impl RefundOrDispute {
             "needs_response" | "under_review" => ReturnState::Pending,
             "lost" => ReturnState::Done,
             "won" => ReturnState::Failed,
-            _ => return Ok(None),
+            other => {
+                let is_known = other == "prevented" || other.starts_with("warning_");
+                if !is_known {
+                    api_client::log_unknown_status(&self.id, other);
+                }
+                // A card network can settle a case by paying the cardholder, which only the balance shows.
+                let amounts = self.balance_transactions.iter().filter_map(|it| it["amount"].as_i64());
+                match amounts.map(i128::from).reduce(|sum, amount| sum + amount) {
+                    None => return Ok(None),
+                    Some(0..) => ReturnState::Failed,
+                    Some(_) if is_known => ReturnState::Done,
+                    Some(_) => ReturnState::Pending,
+                }
+            }
         };
         let amount = amounts::from_stripe(self.amount, &self.currency)?;
         Ok(Some(Return { reference: self.id, cause: Cause::Dispute, amount, state }))
@@ -264,5 +302,23 @@ impl Provider for Stripe {
         let signature = headers.iter().find(|(name, _)| *name == "stripe-signature").ok_or(InvalidWebhook::Forged)?.1;
         webhooks::verify_signature(signature, body, &self.secrets, now)?;
         webhooks::parse_event(body)
+    }
+
+    fn webhook_details(&self, body: &[u8]) -> WebhookDetails {
+        let event: serde_json::Value = serde_json::from_slice(body).unwrap_or_default();
+        let object = &event["data"]["object"];
+        let order = object["client_reference_id"].as_str().or(object["metadata"]["order"].as_str());
+        let refund = RefundOrDispute::deserialize(object).ok().filter(|_| object["object"] == "refund");
+        WebhookDetails {
+            order: order.and_then(|order| order.parse().ok()),
+            refund: refund.and_then(|refund| Some((refund.own_id()?, refund.refund_state()))),
+        }
+    }
+
+    fn refund_failure_reason<'a>(&'a self, payment: &'a Payment, refund: PaymentId) -> ProviderFuture<'a, String> {
+        Box::pin(async move {
+            let found = self.list("refunds", &payment.charge).await?.into_iter().find(|it| it.own_id() == Some(refund));
+            Ok(found.map(|it| it.failure_reason.unwrap_or(it.status)).unwrap_or_default())
+        })
     }
 }

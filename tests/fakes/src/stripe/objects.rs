@@ -39,7 +39,9 @@ pub(crate) fn refund(of: &Payment, refund: &Outflow) -> Value {
         OutflowState::Gone => "succeeded",
         OutflowState::Undone => "failed",
     };
-    outflow("refund", status, of, refund)
+    let mut object = outflow("refund", status, of, refund);
+    object["failure_reason"] = (refund.flow == OutflowState::Undone).then_some("expired_or_canceled_card").into();
+    object
 }
 
 pub(crate) fn dispute(of: &Payment, dispute: &Outflow) -> Value {

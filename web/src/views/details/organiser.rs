@@ -113,6 +113,22 @@ pub struct OrderDetails {
     pub is_refunded_before: bool,
     /// The order's transactions and balances.
     pub finances: Option<OrderFinances>,
+    /// The order's further debts, and the actions that correct its transactions.
+    pub corrections: OrderCorrections,
+}
+
+/// What staff need to correct an order's transactions.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct OrderCorrections {
+    /// The amounts owed in other currencies than that of [`OrderFinances::owes`].
+    pub other_debts: Vec<crate::views::Money>,
+    /// For each of [`OrderFinances::rows`], its id if staff can reverse it.
+    pub reversible: Vec<Option<String>>,
+    /// If the provider's last refund failed: its reason, which may be empty.
+    pub failure: Option<String>,
+    /// Whether a provider knows any of the transactions.
+    pub has_provider: bool,
 }
 
 /// Optional data for the guest list.

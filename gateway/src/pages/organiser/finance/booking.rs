@@ -68,8 +68,8 @@ async fn book(id: OrderId, caller: Caller, visit: Visit, form: &Form, kind: Book
     let (app, [amount, day, note]) = (visit.app.clone(), kind.fields());
     let (here, _) = with_retry(|| app.ctx.get_organisation_order(caller, id)).await?;
     let found = with_retry(|| app.bank_transfers.get_order_payment_status(&here, false)).await?;
-    let currency =
-        outstanding_refund(&found).filter(|_| kind == BookingKind::Refund).unwrap_or(here.order.total).currency;
+    let chosen = Currency::new(form.text("currency")).or(outstanding_refund(&found).map(|owed| owed.currency));
+    let currency = chosen.filter(|_| kind == BookingKind::Refund).unwrap_or(here.order.total.currency);
     let (mut wrong, mut reported, mut refused) = (FieldErrors::new(), None, None);
     match parse_booking(form, kind, currency) {
         _ if form.text("booked") != booking_fingerprint(&found) => reported = Some("outdated"),

@@ -2,6 +2,7 @@
 //! orders.
 
 pub(crate) mod booking;
+pub(crate) mod corrections;
 pub(crate) mod ledger;
 pub(crate) mod payout;
 pub(crate) mod statement;

@@ -1,0 +1,58 @@
+//! Corrections on an order: staff re-sync it with its provider, or reverse an entry.
+
+use crate::http::extract::Id;
+use crate::http::problem::Problem;
+use crate::pages::form::Form;
+use crate::pages::organiser::edited_fields::{FieldErrors, RejectedForm};
+use crate::pages::organiser::order::{Extras, path_of, render_order};
+use crate::pages::visit::{Visit, with_retry};
+use crate::tokens::Caller;
+use axum::response::Response;
+use vestibule_api::Code;
+use vestibule_engine::OrderId;
+
+/// `POST /organiser/orders/{order}/sync`
+pub(crate) async fn sync_order(
+    Id(id): Id<OrderId>,
+    caller: Caller,
+    visit: Visit,
+    form: Form,
+) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    match Box::pin(app.payments.sync_order(caller, id)).await {
+        Ok(()) => visit.redirect(&format!("{}?booked=sync", path_of(id)), None, None),
+        Err(error) => render_refusal(id, caller, visit, &form, error.into()).await,
+    }
+}
+
+/// `POST /organiser/orders/{order}/reverse`
+pub(crate) async fn reverse_entry(
+    Id(id): Id<OrderId>,
+    caller: Caller,
+    visit: Visit,
+    form: Form,
+) -> Result<Response, Problem> {
+    let (app, entry) = (visit.app.clone(), form.text("entry").parse().unwrap_or_default());
+    match with_retry(|| app.payments.reverse_entry(caller, id, entry, form.text("reversalReason"))).await {
+        Ok(written) => {
+            visit.redirect(&format!("{}?booked=reverse", path_of(id)), Some((id.group(), written.index)), None)
+        }
+        Err(problem) => render_refusal(id, caller, visit, &form, problem).await,
+    }
+}
+
+async fn render_refusal(
+    id: OrderId,
+    caller: Caller,
+    visit: Visit,
+    form: &Form,
+    problem: Problem,
+) -> Result<Response, Problem> {
+    let (reported, refused) = match problem.code() {
+        Code::MoreThanDue => (Some("paid_back"), None),
+        Code::PaymentInProgress => (Some("busy"), None),
+        _ => (None, Some(problem)),
+    };
+    let sent = RejectedForm { form, errors: FieldErrors::new() };
+    render_order(id, caller, visit, Extras::of_booking(sent, reported, refused)).await
+}

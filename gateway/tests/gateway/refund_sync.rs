@@ -1,0 +1,160 @@
+//! The provider is the source of truth: refunds after lost webhooks and restores, re-syncs and counter-entries.
+
+use crate::support::browser::signed_in;
+use crate::support::eur;
+use crate::support::shop::{DAY, HOUR, MINUTE, ORGANISATION, Order, SECOND, SERVICES, Shop};
+use http::StatusCode;
+use serde_json::{Value, json};
+use vestibule_fakes::{Fake, RefundFate, Service, Trouble};
+
+/// A shop with one paid order of two seats at 50 euros.
+async fn sold(service: Service) -> (Shop, Fake, Order) {
+    let (shop, fake) = Shop::at(service).await;
+    let order = shop.order_of(json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
+    shop.buy(&fake, &order).await;
+    (shop, fake, order)
+}
+
+fn cash(amount: i64) -> Value {
+    json!({"amount": eur(amount), "way": "cash"})
+}
+
+async fn order_page(shop: &Shop, order: &Order) -> String {
+    let mut staff = signed_in(&shop.world, ORGANISATION).await;
+    staff.open(&format!("/organiser/orders/{}", order.id)).await.html.clone()
+}
+
+#[tokio::test(start_paused = true)]
+async fn refund_repeated_after_a_restore_is_paid_once() {
+    for service in SERVICES {
+        let (shop, fake, order) = sold(service).await;
+        let backup = shop.world.cluster.back_up();
+        shop.refund(&order, json!({"seats": ["Stalls-A-2"]})).await;
+        shop.until(&order, "refunded", eur(5_000)).await;
+        // The provider has forgotten the idempotency key.
+        shop.run(2 * DAY, DAY).await;
+        shop.world.cluster.restore(backup, 77);
+        shop.refund(&order, json!({"seats": ["Stalls-A-2"]})).await;
+        shop.until(&order, "refunded", eur(5_000)).await;
+        assert_eq!((fake.kept(), fake.refund_count()), (5_000, 1));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn dispute_with_a_lost_webhook_counts_as_the_refund() {
+    for service in SERVICES {
+        let (shop, fake, order) = sold(service).await;
+        fake.dispute(&fake.last_payment());
+        shop.refund(&order, json!({})).await;
+        shop.run(MINUTE, SECOND).await;
+        let wanted = if service == Service::Stripe { (409, "payment_in_progress") } else { (422, "more_than_due") };
+        shop.book(&order, "own-refunds", cash(10_000)).await.expect_problem(wanted.0, wanted.1);
+        fake.end_dispute(&fake.last_payment(), false);
+        shop.run(HOUR, MINUTE).await;
+        assert_eq!((&shop.get_order(&order).await["state"], fake.refund_count()), (&json!("refunded"), 0));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn manual_refund_is_refused_if_the_provider_has_paid_or_cannot_be_asked() {
+    for service in SERVICES {
+        let (shop, fake, order) = sold(service).await;
+        shop.stop_reconciling();
+        shop.refund(&order, json!({})).await;
+        fake.refund_outside(&fake.last_payment(), 6_000);
+        fake.trouble(Trouble::Down, u32::MAX);
+        assert_eq!(shop.book(&order, "own-refunds", cash(10_000)).await.code(), "provider_unavailable");
+        fake.recover();
+        shop.book(&order, "own-refunds", cash(10_000)).await.expect_problem(422, "more_than_due");
+        assert_eq!(shop.book(&order, "own-refunds", cash(4_000)).await.expect(StatusCode::OK)["state"], "refunded");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn refund_that_failed_without_a_webhook_can_be_paid_manually_at_once() {
+    let (shop, fake, order) = sold(Service::Mollie).await;
+    fake.next_refunds(RefundFate::Hangs);
+    shop.refund(&order, json!({})).await;
+    shop.until_transactions(&order, "payment done 10000, refund pending 10000").await;
+    fake.end_refunds(false);
+    shop.book(&order, "own-refunds", cash(10_000)).await.expect(StatusCode::OK);
+    shop.run(DAY, HOUR).await;
+    assert_eq!(fake.refund_count(), 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn re_sync_finds_a_bounce_and_the_page_gives_the_reason() {
+    let (shop, fake, order) = sold(Service::Stripe).await;
+    shop.refund(&order, json!({})).await;
+    shop.until(&order, "state", "refunded").await;
+    fake.bounce_refunds();
+    let synced = shop.book(&order, "sync", Value::Null).await.expect(StatusCode::OK);
+    assert_eq!(synced["items"][1]["state"], "failed");
+    let page = order_page(&shop, &order).await;
+    assert!(page.contains("Yours to pay back") && page.contains("expired_or_canceled_card"), "{page}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn refused_refund_shows_the_reason_and_goes_to_staff_after_a_day() {
+    let (shop, fake, order) = sold(Service::Stripe).await;
+    fake.trouble_of_refunds(Trouble::Status(400), u32::MAX);
+    shop.refund(&order, json!({})).await;
+    shop.until_transactions(&order, "payment done 10000, refund failed 10000").await;
+    assert!(order_page(&shop, &order).await.contains("<bdi>400 "));
+    shop.run(2 * DAY, HOUR).await;
+    let calls = fake.calls();
+    shop.run(9 * DAY, 6 * HOUR).await;
+    assert_eq!((fake.calls(), shop.transaction_summary(&order).await.matches("failed").count()), (calls, 8));
+    assert!(order_page(&shop, &order).await.contains("Yours to pay back"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn offset_is_reversed_when_the_chargeback_is() {
+    let (shop, fake, order) = sold(Service::Mollie).await;
+    fake.dispute(&fake.last_payment());
+    shop.refund(&order, json!({})).await;
+    shop.until(&order, "state", "refunded").await;
+    fake.end_dispute(&fake.last_payment(), true);
+    shop.deliver_webhooks(&fake).await;
+    shop.until_transactions(&order, "payment done 10000, dispute ended 10000, refund ended 10000, refund done 10000")
+        .await;
+    assert_eq!((fake.kept(), &shop.read("/ledger").await["sums"][0]["net"]), (0, &eur(0)));
+}
+
+#[tokio::test(start_paused = true)]
+async fn staff_reverse_a_transfer_and_confirm_the_right_amount() {
+    let (shop, fake, paid_by_card) = sold(Service::Stripe).await;
+    shop.offer_transfers(7).await;
+    let order = shop.order("B-1").await;
+    shop.choose_transfer(&order).await;
+    shop.book(&order, "transfers", json!({"amount": eur(50_000)})).await.expect(StatusCode::OK);
+    let entry_of = async |order: &Order| {
+        shop.read(&format!("/orders/{}/transactions", order.id)).await["items"][0]["paymentId"].clone()
+    };
+    let (mut staff, path) = (signed_in(&shop.world, ORGANISATION).await, format!("/organiser/orders/{}", order.id));
+    staff.open(&path).await;
+    let entry = entry_of(&order).await;
+    let typed = [("entry", entry.as_str().unwrap()), ("reversalReason", "Typo")];
+    assert!(staff.submit(&format!("{path}/reverse"), &typed).await.contains("The entry is reversed"));
+    let again = shop.book(&order, "reversals", json!({"paymentId": entry})).await.expect(StatusCode::OK);
+    assert_eq!((&again["state"], &again["captured"], &*shop.seat("B-1")), (&json!("pendingPayment"), &eur(0), "held"));
+    shop.book(&order, "transfers", json!({"amount": eur(5_000)})).await.expect(StatusCode::OK);
+    assert_eq!(shop.read("/ledger").await["sums"][0]["net"], eur(fake.kept() + 5_000));
+    let card = json!({"paymentId": entry_of(&paid_by_card).await});
+    shop.book(&paid_by_card, "reversals", card).await.expect_problem(422, "out_of_bounds");
+}
+
+#[tokio::test(start_paused = true)]
+async fn order_page_lists_every_debt_and_records_each_currency() {
+    let (shop, _) = Shop::at(Service::Stripe).await;
+    shop.offer_transfers(7).await;
+    let order = shop.order("B-1").await;
+    for amount in [json!({"amount": 1_200, "currency": "GBP"}), eur(6_000)] {
+        shop.book(&order, "transfers", json!({"amount": amount})).await.expect(StatusCode::OK);
+    }
+    let (mut staff, path) = (signed_in(&shop.world, ORGANISATION).await, format!("/organiser/orders/{}", order.id));
+    let page = staff.open(&path).await;
+    assert!(page.contains("Yours to pay back: £12") && page.contains("Also owed: €10"), "{}", page.html);
+    let page = staff.submit(&format!("{path}/own-refund"), &[("returned", "10"), ("currency", "EUR")]).await;
+    assert!(page.contains("Yours to pay back: £12") && !page.contains("Also owed"), "{}", page.html);
+}
