@@ -18,7 +18,8 @@ fn corrections() -> Vec<Call> {
     vec![
         call("moveShowtime", "POST /showtimes/{showtime}/move", "Reschedules a showtime.")
             .about(
-                "Tickets stay valid. The closing time of a running sale shifts by the same amount. \
+                "Tickets stay valid. The closing time of a running sale and its last date for transfers shift by the \
+                 same amount, and the deadlines of unpaid transfers follow. \
                  Any showtimes replaced by this one are also rescheduled.",
             )
             .takes_idempotency_key()

@@ -25,7 +25,7 @@ fn transfers() -> Vec<Call> {
         call("offerTransfer", "POST /showtimes/{showtime}/transfer", "Lets buyers pay by bank transfer.")
             .about(
                 "The seller needs `accountHolder` and `iban` (`changeSeller`). \
-             The payment deadline is never later than the showtime's start.",
+             The payment deadline is the end of a working day at the venue, and never later than the showtime's start.",
             )
             .takes_idempotency_key()
             .takes::<TransferTermsInput>(json!({"days": 7, "until": "2027-04-05T22:00:00Z"}))

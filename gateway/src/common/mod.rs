@@ -18,3 +18,4 @@ pub(crate) mod streams;
 pub(crate) mod time_zones;
 pub(crate) mod ttl_cache;
 pub(crate) mod validation;
+pub(crate) mod working_days;

@@ -136,7 +136,7 @@ async fn order_documents_require_buyer_staff_or_link() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn refund_sends_email_but_partial_transfer_does_not() {
+async fn refund_is_announced_only_once_it_is_owed() {
     let fixture = RelayFixture::open().await;
     let order = fixture.sold("A-1").await;
     let [_] = fixture.expect_emails().await;
@@ -161,7 +161,8 @@ async fn refund_sends_email_but_partial_transfer_does_not() {
     assert_contains_all(&details.text.replace(' ', ""), &[&reference]);
     assert!(details.attachment_names().is_empty());
     fixture.book(&slow, "transfers", json!({"amount": eur(2_000)})).await.expect(StatusCode::OK);
-    let [] = fixture.expect_emails().await;
+    let [short] = fixture.expect_emails().await;
+    assert!(!short.text.contains("back"), "{}", short.text);
     fixture.book(&slow, "transfers", json!({"amount": eur(3_000)})).await.expect(StatusCode::OK);
     let [tickets] = fixture.expect_emails().await;
     assert_contains_all(&tickets.subject, &["Your tickets"]);
@@ -170,9 +171,11 @@ async fn refund_sends_email_but_partial_transfer_does_not() {
     fixture.choose_transfer(&lost).await;
     fixture.book(&lost, "transfers", json!({"amount": eur(1_000)})).await.expect(StatusCode::OK);
     fixture.order("B-3").await;
-    let [_] = fixture.expect_emails().await;
+    let [_, _] = fixture.expect_emails().await;
     fixture.run(3 * MINUTE, 4 * SECOND).await;
-    fixture.world.advance(7 * DAY - 3 * MINUTE - 30 * SECOND).await;
+    fixture.world.advance(6 * DAY).await;
+    let [_reminder] = fixture.expect_emails().await;
+    fixture.world.advance(2 * DAY).await;
     let [back] = fixture.expect_emails().await;
     assert_contains_all(&back.text, &["You get €10 back"]);
 }
@@ -191,7 +194,9 @@ async fn pending_transfer_is_notified_of_reschedule_expiry_and_cancellation() {
     assert_contains_all(&moved.text, &["not paid yet", "Please transfer €50", "DE89 3704"]);
 
     fixture.run(3 * MINUTE, 4 * SECOND).await;
-    fixture.world.advance(7 * DAY - 3 * MINUTE - 30 * SECOND).await;
+    fixture.world.advance(6 * DAY).await;
+    let [_reminder] = fixture.expect_emails().await;
+    fixture.world.advance(2 * DAY).await;
     let [lapsed] = fixture.expect_emails().await;
     assert_contains_all(&lapsed.subject, &["Your reservation has ended"]);
     assert_contains_all(&lapsed.text, &["don’t pay"]);

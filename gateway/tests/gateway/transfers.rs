@@ -1,6 +1,6 @@
 //! Bank transfers: deadlines, manual confirmation and statement imports.
 
-use crate::support::shop::{DAY, ORGANISATION, SECOND, Shop, lines, text};
+use crate::support::shop::{DAY, HOUR, MINUTE, ORGANISATION, Shop, lines, text};
 use crate::support::{World, eur};
 use http::StatusCode;
 use serde_json::{Value, json};
@@ -68,7 +68,7 @@ async fn a_sale_takes_transfers_on_its_terms() {
     shop.choose_transfer(&order).await;
     shop.staff("DELETE", &path, Value::Null).await.expect(StatusCode::NO_CONTENT);
     shop.choose_transfer(&order).await;
-    assert!(text(&shop.get_order(&order).await["payBy"]).starts_with("2026-12-24T18:30:00"));
+    assert!(text(&shop.get_order(&order).await["payBy"]).starts_with("2026-12-23T23:59:00"));
     let other = shop.order("B-1").await;
     is_refused(&other).await;
 }
@@ -104,7 +104,8 @@ async fn a_transfer_after_the_deadline_buys_free_seats_or_is_owed() {
     let shop = shop().await;
     let (lucky, late) = (shop.order("A-1").await, shop.order("B-1").await);
     let references = [shop.choose_transfer(&lucky).await, shop.choose_transfer(&late).await];
-    shop.world.advance(14 * DAY - SECOND).await;
+    // The deadline is at 23:59 on the last day.
+    shop.world.advance(14 * DAY + 15 * HOUR - 2 * MINUTE).await;
     assert_eq!(shop.get_order(&late).await["state"], "pendingPayment");
     shop.until(&late, "state", "expired").await;
     shop.order("B-1").await;

@@ -4,18 +4,17 @@
 //! one is not sent at all.
 
 use crate::booking_details::{self, BookingDetails, Show, format_money};
-use crate::email::{Email, EmailReason, PendingTransfer};
+use crate::email::{Email, EmailReason};
 use crate::email_template::{EmailKind, EmailTemplate};
 use crate::error::ComposeError;
 use crate::links::order_number;
-use crate::organisation::bank_details;
 use crate::reader::CachedReader;
 use crate::webhook_endpoint::{DisabledReason, endpoint_name};
 use std::sync::Arc;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    AddressKey, BoughtView, Contact, Event, EventRecord, LanguageCode, Money, News, OrderId, OrderState, OrderView,
-    OrganisationId, PaymentOutcome, RelayJob, RequestId, TicketId, Timestamp,
+    BoughtView, Contact, Event, EventRecord, LanguageCode, OrderId, OrderState, OrganisationId, RelayJob, RequestId,
+    TicketId, Timestamp,
 };
 use vestibule_web::Language;
 
@@ -42,12 +41,6 @@ pub struct TurnNotification {
 
 pub(crate) fn language_of(code: LanguageCode) -> Language {
     Language::choose(Some(code.as_str()), None)
-}
-
-/// The sum of an order's due and completed refunds, in the currency of `like`.
-fn refund_total(order: &OrderView, like: Money) -> Money {
-    let foreign = order.foreign.iter().find(|foreign| foreign.captured.currency == like.currency);
-    Money { amount: foreign.map_or(order.refund_due.amount + order.refunded.amount, |it| it.captured.amount), ..like }
 }
 
 impl Composer {
@@ -125,110 +118,6 @@ impl Composer {
         })
     }
 
-    /// Composes the email for an order event, if one is needed.
-    pub async fn about_order(&self, id: OrderId, record: &EventRecord) -> Result<Option<Email>, ComposeError> {
-        let Some(found) = self.cluster().addressee(id).await? else { return Ok(None) };
-        let order = &found.bought.order;
-        // Most orders that end unpaid need no email, so return before loading more data.
-        let has_paid = order.payments.iter().any(|it| it.outcome == PaymentOutcome::Succeeded && it.at <= record.at);
-        match record.event {
-            Event::OrderCanceled { .. } if !has_paid => return Ok(None),
-            Event::OrderExpired { .. } if !has_paid && !self.is_by_transfer(id).await? => return Ok(None),
-            Event::BuyerInformed { news, .. } if self.has_opted_out(news, &order.email).await => return Ok(None),
-            _ => {}
-        }
-        let booking = self.facts(&found.bought, found.link, language_of(found.language)).await?;
-        let Some(occasion) = self.email_reason(record, order, &booking).await? else { return Ok(None) };
-        let mut email = Email::compose(booking, &occasion, None, order.email.clone())?;
-        email.order = Some((id, self.reader.keys().await?.1.tag(id)));
-        Ok(Some(email))
-    }
-
-    /// Whether the account with this address has opted out of such emails. If the account's shard is unavailable, the
-    /// email is sent: a failed shard must affect only its own showtimes.
-    async fn has_opted_out(&self, news: News, email: &str) -> bool {
-        let (cluster, key) = (self.cluster(), AddressKey::of_mail(email));
-        let owner = async { cluster.owner(key, &cluster.address(key).await.ok()?).await.ok()? };
-        match news {
-            News::Reminder => owner.await.is_some_and(|(_, account)| !account.wishes.reminders),
-            News::Message(_) => owner.await.is_some_and(|(_, account)| !account.wishes.messages),
-            News::Moved | News::CalledOff => false,
-        }
-    }
-
-    async fn is_by_transfer(&self, id: OrderId) -> Result<bool, ComposeError> {
-        Ok(self.cluster().money(id).await?.is_some_and(|view| view.dealings.awaits_transfer))
-    }
-
-    async fn email_reason(
-        &self,
-        record: &EventRecord,
-        order: &OrderView,
-        booking: &BookingDetails,
-    ) -> Result<Option<EmailReason>, ComposeError> {
-        let (show, is_unpaid) = (&booking.show, order.state == OrderState::PendingPayment);
-        let back = |like| Some(refund_total(order, like)).filter(|it| it.amount > 0);
-        let written = |amount| format_money(amount, booking.language);
-        let owed = || {
-            let amount =
-                written(Money { amount: (order.total.amount - order.refund_due.amount).max(0), ..order.total });
-            let account = bank_details(&booking.organisation, order.order);
-            (is_unpaid && !account.is_empty()).then_some(PendingTransfer { amount, pay_by: order.pay_by, account })
-        };
-        Ok(match &record.event {
-            Event::OrderCompleted { .. } | Event::TicketsRequested { .. } => {
-                booking.has_tickets().then_some(EmailReason::Tickets)
-            }
-            Event::TransferAwaited { .. } => owed().map(EmailReason::Transfer),
-            // The cancellation email already mentions this refund.
-            Event::RefundDue { reason, .. } if show.is_canceled && *reason == show.reason => None,
-            Event::OrderCanceled { .. } if show.is_canceled => None,
-            // A partial transfer counts as due for refund until the rest arrives. It is refunded only if the order ends
-            // unpaid.
-            Event::RefundDue { amount, .. } => back(*amount)
-                .filter(|all| !is_unpaid && all.amount >= amount.amount)
-                .map(|_| EmailReason::Refund { amount: written(*amount) }),
-            Event::OrderCanceled { .. } | Event::OrderExpired { .. } => match back(order.total) {
-                Some(all) => Some(EmailReason::Refund { amount: written(all) }),
-                // A late payment may have completed the order after all.
-                None => (order.state == OrderState::Expired).then_some(EmailReason::Lapsed),
-            },
-            Event::BuyerInformed { news: News::CalledOff, .. } => {
-                // Refunds made before the cancellation had their own emails.
-                let earlier = order
-                    .payments
-                    .iter()
-                    .filter(|it| it.refund && it.outcome == PaymentOutcome::Succeeded && it.at < record.at);
-                let earlier: i64 =
-                    earlier.filter(|it| it.amount.currency == order.total.currency).map(|it| it.amount.amount).sum();
-                let left = back(order.total).map(|all| Money { amount: all.amount - earlier, ..all });
-                Some(EmailReason::Canceled { back: left.filter(|left| left.amount > 0).map(written) })
-            }
-            Event::BuyerInformed { news: News::Message(index), .. } if show.is_canceled || booking.has_tickets() => {
-                let message = self.reader.message(order.showtime, *index).await?;
-                Some(EmailReason::Message(EmailTemplate::clone(&message)))
-            }
-            // A buyer who ordered after the rescheduling never saw the old start time.
-            Event::BuyerInformed { news: News::Moved, .. }
-                if show.moved.is_some_and(|(_, at)| at < order.placed_at) =>
-            {
-                None
-            }
-            Event::BuyerInformed { news: News::Moved, .. } if is_unpaid && !show.is_canceled => {
-                self.is_by_transfer(order.order).await?.then(|| EmailReason::Moved(owed()))
-            }
-            Event::BuyerInformed { .. } if !booking.has_tickets() => None,
-            Event::BuyerInformed { news: News::Moved, .. } => Some(EmailReason::Moved(None)),
-            Event::BuyerInformed { news: News::Reminder, .. } => {
-                // The show may have begun, or moved to a later day.
-                (1..=25 * 60 * 60_000)
-                    .contains(&show.starts_at.0.saturating_sub(booking.now.0))
-                    .then_some(EmailReason::Reminder)
-            }
-            _ => None,
-        })
-    }
-
     /// Composes the "your turn" notification, if the buyer is currently called and asked to be notified.
     pub async fn turn(&self, id: TicketId) -> Result<Option<TurnNotification>, ComposeError> {
         let Some((ticket, contact)) = self.cluster().contact(id, Consistency::Linearizable).await?.map(|it| *it) else {
@@ -301,7 +190,7 @@ impl Composer {
                         // Show only the host: the rest of the URL may contain a secret.
                         let host = endpoint.url.split(['/', '?']).nth(2).unwrap_or_default();
                         let link = self.url(&format!("/organiser/webhooks/{}", endpoint_name(*id)));
-                        Email::organiser_alert(&organisation, "email-off", &[("host", host)], link, self.now())
+                        self.alert_staff(&organisation, "email-off", &[("host", host)], link).await
                     }
                     None => Ok(None),
                 }

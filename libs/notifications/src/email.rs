@@ -4,6 +4,7 @@ use crate::attachments::{File, qr_image_name};
 use crate::booking_details::BookingDetails;
 use crate::email_template::{EmailKind, EmailTemplate, fill};
 use crate::error::ComposeError;
+use crate::notice::{Notice, PendingTransfer, Repayment, RepaymentRoute};
 use crate::organisation::{bank_details, colour_text};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -15,14 +16,6 @@ use vestibule_web::views::{EmailTicketView, EmailView};
 const INLINE_CODES_MAX: usize = 10;
 /// With more tickets than this, the PDF is linked instead of attached, which keeps an email below 1 MB.
 const ATTACHED_TICKETS_MAX: usize = 50;
-
-/// A bank transfer that the buyer has yet to make.
-#[derive(Debug, Clone)]
-pub(crate) struct PendingTransfer {
-    pub(crate) amount: String,
-    pub(crate) pay_by: Timestamp,
-    pub(crate) account: Vec<(&'static str, String)>,
-}
 
 /// The reason for an email, with the data specific to it. Amounts are already localised.
 #[derive(Debug, Clone)]
@@ -36,11 +29,10 @@ pub(crate) enum EmailReason {
     Reminder,
     Moved(Option<PendingTransfer>),
     Canceled {
-        back: Option<String>,
+        back: Option<Repayment>,
     },
-    Refund {
-        amount: String,
-    },
+    Refund(Repayment),
+    Notice(Notice),
     /// A message written by the organiser.
     Message(EmailTemplate),
 }
@@ -86,14 +78,15 @@ impl EmailReason {
             Self::Reminder => EmailKind::Reminder,
             Self::Moved(_) => EmailKind::Moved,
             Self::Canceled { .. } => EmailKind::Canceled,
-            Self::Refund { .. } => EmailKind::Refund,
-            Self::Message(_) => return None,
+            Self::Refund(_) => EmailKind::Refund,
+            Self::Notice(_) | Self::Message(_) => return None,
         })
     }
 
     fn pending_transfer(&self) -> Option<&PendingTransfer> {
         match self {
             Self::Transfer(owed) | Self::Moved(Some(owed)) => Some(owed),
+            Self::Notice(notice) => notice.transfer.as_ref(),
             _ => None,
         }
     }
@@ -104,9 +97,7 @@ impl EmailReason {
         let date = |at| words.date(&booking.local_time(at));
         let reason = (!show.reason.is_empty()).then(|| words.say("email-reason", &[("reason", &show.reason)]));
         let tickets = booking.has_tickets().then_some("email-open-tickets");
-        let transfer = self.pending_transfer().map(|PendingTransfer { amount, pay_by, .. }| {
-            words.say("email-transfer-by", &[("amount", amount), ("when", &date((*pay_by).min(show.starts_at)))])
-        });
+        let transfer = self.pending_transfer().map(|transfer| transfer.sentence(booking));
         let do_not_pay = booking.paid.is_none().then(|| words.word("email-do-not-pay"));
         let (lines, button) = match self {
             Self::Tickets | Self::Reminder | Self::Message(_) => (vec![], tickets),
@@ -121,13 +112,15 @@ impl EmailReason {
                 let unpaid = transfer.map(|transfer| format!("{} {transfer}", words.word("email-still-unpaid")));
                 (vec![before, reason, unpaid], tickets)
             }
-            Self::Canceled { back: Some(amount) } => {
-                (vec![reason, Some(words.say("email-back", &[("amount", amount)]))], None)
-            }
+            Self::Canceled { back: Some(back) } => (vec![reason, Some(back.sentence(booking))], None),
             Self::Canceled { back: None } => (vec![reason, do_not_pay], None),
-            Self::Refund { amount } => {
+            Self::Notice(notice) => {
+                let lines = notice.lines.iter().cloned().map(Some).chain([transfer]);
+                (lines.collect(), tickets.filter(|_| notice.shows_tickets))
+            }
+            Self::Refund(back) => {
                 let left = words.word(if booking.has_tickets() { "email-tickets-left" } else { "email-no-tickets" });
-                (vec![Some(words.say("email-back", &[("amount", amount)])), Some(left)], tickets)
+                (vec![Some(back.sentence(booking)), Some(left)], tickets)
             }
         };
         (lines.into_iter().flatten().collect(), button)
@@ -159,10 +152,15 @@ impl Email {
         let (words, organisation, show, date) = (booking.words(), &booking.organisation, &booking.show, booking.date());
         let (template, head) = match (occasion, occasion.kind()) {
             (EmailReason::Message(own), _) => (own.clone(), None),
+            (EmailReason::Notice(Notice { name, .. }), _) => {
+                (EmailTemplate::built_in(name, booking.language), Some(words.word(&format!("email-{name}-head"))))
+            }
             (_, kind) => {
                 let kind = kind.unwrap_or(EmailKind::Tickets);
                 let day = words.day(&booking.local_time(show.starts_at));
-                let head = words.say(&format!("email-{}-head", kind.name()), &[("day", &day)]);
+                let is_unsent = matches!(occasion, EmailReason::Refund(back) if back.route != RepaymentRoute::Provider);
+                let name = if is_unsent { "refund-due" } else { kind.name() };
+                let head = words.say(&format!("email-{name}-head"), &[("day", &day)]);
                 (template.cloned().unwrap_or_else(|| organisation.wording(kind, booking.language)), Some(head))
             }
         };
@@ -180,7 +178,11 @@ impl Email {
         let (said, button) = occasion.fixed_text(&booking);
         let shows_tickets = matches!(
             occasion,
-            EmailReason::Tickets | EmailReason::Reminder | EmailReason::Moved(_) | EmailReason::Refund { .. }
+            EmailReason::Tickets
+                | EmailReason::Reminder
+                | EmailReason::Moved(_)
+                | EmailReason::Refund(_)
+                | EmailReason::Notice(Notice { shows_tickets: true, .. })
         );
         let count = if shows_tickets { booking.tickets.len() } else { 0 };
         let pictures = if count <= INLINE_CODES_MAX { count } else { 0 };
@@ -237,12 +239,12 @@ impl Email {
     /// unknown.
     pub(crate) fn organiser_alert(
         organisation: &crate::OrganisationSettings,
+        to: String,
         id: &str,
         values: &[(&str, &str)],
         link: String,
         now: Timestamp,
-    ) -> Result<Option<Self>, ComposeError> {
-        let Some(to) = organisation.text("email") else { return Ok(None) };
+    ) -> Result<Self, ComposeError> {
         let say = |language, part| vestibule_web::Words::of(language).say(&format!("{id}-{part}"), values);
         let (language, subject) = (Language::default(), say(Language::default(), "subject"));
         let view = EmailView {
@@ -251,7 +253,7 @@ impl Email {
             button: Some((say(language, "button"), link)),
             ..blank_view(organisation, language, subject)
         };
-        Self::from_view(&view, organisation, to.to_owned(), now).map(Some)
+        Self::from_view(&view, organisation, to, now)
     }
 
     pub(crate) fn from_view(
@@ -287,6 +289,7 @@ impl Email {
     ) -> Result<Self, ComposeError> {
         let (words, soon) = (booking.words(), |millis| Timestamp(booking.now.0 + millis));
         let amount = booking.paid.clone().unwrap_or_default();
+        let back = Repayment { amount: amount.clone(), route: RepaymentRoute::Provider, is_total: false };
         let occasion = match kind {
             EmailKind::Tickets => EmailReason::Tickets,
             EmailKind::Transfer => {
@@ -297,8 +300,8 @@ impl Email {
             EmailKind::Turn => EmailReason::Turn { claim_by: soon(120_000) },
             EmailKind::Reminder => EmailReason::Reminder,
             EmailKind::Moved => EmailReason::Moved(None),
-            EmailKind::Canceled => EmailReason::Canceled { back: Some(amount) },
-            EmailKind::Refund => EmailReason::Refund { amount },
+            EmailKind::Canceled => EmailReason::Canceled { back: Some(back) },
+            EmailKind::Refund => EmailReason::Refund(back),
         };
         match kind {
             EmailKind::Moved => {

@@ -78,9 +78,14 @@ pub struct EmailTemplate {
 impl EmailTemplate {
     /// The default template.
     pub fn usual(kind: EmailKind, language: Language) -> Self {
+        Self::built_in(kind.name(), language)
+    }
+
+    /// The template with the Fluent keys `email-{name}-subject` and `email-{name}-text`.
+    pub(crate) fn built_in(name: &str, language: Language) -> Self {
         let names = PLACEHOLDERS.map(|name| format!("{{{name}}}"));
         let values: Vec<_> = PLACEHOLDERS.into_iter().zip(names.iter().map(String::as_str)).collect();
-        let say = |part| Words::of(language).say(&format!("email-{}-{part}", kind.name()), &values);
+        let say = |part| Words::of(language).say(&format!("email-{name}-{part}"), &values);
         Self { subject: say("subject"), text: say("text") }
     }
 }

@@ -12,7 +12,8 @@
 //! - `organisation`, `email_template`, `webhook_endpoint`: an organisation's settings.
 //! - `reader`, `cache`: cached data that many emails share.
 //! - `booking_details`: the data for one email, which `email` and `attachments` render.
-//! - `composer`: maps events to emails. `accounts`: account and invitation emails.
+//! - `composer`: loads that data. `order_emails`, `notice` and `staff_alerts` map events to emails. `accounts`: account
+//!   and invitation emails.
 //! - `mailbox`: the demo's in-memory mailbox.
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
@@ -28,11 +29,14 @@ mod email_template;
 mod error;
 pub mod links;
 mod mailbox;
+mod notice;
+mod order_emails;
 mod organisation;
 pub mod passes;
 mod reader;
 pub mod seats;
 mod setting;
+mod staff_alerts;
 mod webhook_endpoint;
 
 pub use attachments::File;

@@ -79,7 +79,14 @@ impl MailDeliverer {
                 Event::OrderCompleted { order, .. }
                 | Event::TicketsRequested { order }
                 | Event::TransferAwaited { order, .. }
+                | Event::TransferDeadlineChanged { order, .. }
+                | Event::TransferReminderDue { order, .. }
+                | Event::EntryReversed { order, .. }
+                | Event::TicketsWithdrawn { order }
                 | Event::RefundDue { order, .. }
+                | Event::PaymentRefunded { order, .. }
+                | Event::RefundNeedsAttention { order, .. }
+                | Event::WithdrawalNoted { order, .. }
                 | Event::OrderCanceled { order, .. }
                 | Event::OrderExpired { order, .. },
             ) => Some(order.counter()),

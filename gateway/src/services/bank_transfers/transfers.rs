@@ -15,8 +15,9 @@ use jiff::civil::Date;
 use vestibule_api::time::time_text;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    AwaitTransfer, BoughtView, Money, MoneyView, OfferTransfer, OrderId, OrderState, OrganisationId, PaymentHistory,
-    Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RequestId, ShardCommand, ShowtimeId, Timestamp, TransferTerms,
+    AwaitTransfer, AwaitTransferUntil, BoughtView, Money, MoneyView, OfferTransfer, OrderId, OrderState,
+    OrganisationId, PaymentHistory, Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RequestId, ShardCommand,
+    ShowtimeId, Timestamp, TransferTerms,
 };
 use vestibule_payments::bank::payee::Payee;
 use vestibule_payments::bank::reference;
@@ -111,20 +112,22 @@ impl BankTransferService {
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         let BoughtView { order, name, .. } = *self.ctx.get_own_order(caller, id).await?;
         let loaded = self.ctx.with_showtime(Box::new(order), name).await?;
-        if self.payments.bank_transfer_deadline(&loaded.showtime).await?.is_none()
-            && !self.payments.get_order_transactions(id).await?.dealings.awaits_transfer
-        {
+        let deadline = self.payments.bank_transfer_deadline(&loaded.showtime).await?;
+        if deadline.is_none() && !self.payments.get_order_transactions(id).await?.dealings.awaits_transfer {
             return Err(out_of_bounds("method", "this sale takes no transfers now"));
         }
-        let request = AwaitTransfer { order: id, user: loaded.order.user, latest: loaded.showtime.starts_at() };
+        let (user, pay_by) = (loaded.order.user, deadline.unwrap_or(loaded.order.pay_by));
         // The command is idempotent, so it needs no idempotency key.
+        let submit = |command| self.ctx.cluster.shard(id.group(), RequestId(self.ctx.ids.draw()), command);
         let send = async || {
-            let command = ShardCommand::AwaitTransfer(request.clone());
-            self.ctx
-                .cluster
-                .shard(id.group(), RequestId(self.ctx.ids.draw()), command)
-                .await?
-                .into_write_result(None, extract_order)
+            let applied =
+                match submit(ShardCommand::AwaitTransferUntil(AwaitTransferUntil { order: id, user, pay_by })).await {
+                    Err(CallError::Upgrading) => {
+                        submit(ShardCommand::AwaitTransfer(AwaitTransfer { order: id, user, latest: pay_by })).await
+                    }
+                    applied => applied,
+                };
+            applied?.into_write_result(None, extract_order)
         };
         let written = match send().await {
             Err(error) if self.payments.clear_blocking_payment(&loaded.order, &error).await? => send().await,

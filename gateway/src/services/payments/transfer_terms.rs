@@ -3,11 +3,9 @@
 use super::service::PaymentService;
 use crate::cache::Showtime;
 use crate::common::error::ServiceError;
-use vestibule_engine::{Millis, ProfileOf, Timestamp};
+use crate::services::sales::transfer_deadlines::{LEAD_TIME_MIN, transfer_deadline};
+use vestibule_engine::{ProfileOf, Timestamp};
 use vestibule_payments::bank::payee::Payee;
-
-/// Bank transfer is offered only while the money has at least this long to arrive.
-const LEAD_TIME_MIN: Millis = Millis(24 * 60 * 60 * 1_000);
 
 pub(in crate::services) fn payee_from_profile(text: impl Fn(&str) -> Option<String>) -> Option<Payee> {
     Some(Payee { holder: text("accountHolder")?, iban: text("iban")?, bic: text("bic").unwrap_or_default() })
@@ -18,7 +16,7 @@ impl PaymentService {
     pub(crate) async fn bank_transfer_deadline(&self, showtime: &Showtime) -> Result<Option<Timestamp>, ServiceError> {
         showtime.refresh_terms_if_stale().await?;
         let (now, terms) = (self.ctx.clock.now(), showtime.terms().transfer);
-        let deadline = terms.map(|terms| terms.deadline(now).min(showtime.starts_at()));
+        let deadline = terms.and_then(|terms| transfer_deadline(terms, now, showtime));
         let Some(deadline) = deadline.filter(|deadline| *deadline >= now + LEAD_TIME_MIN) else { return Ok(None) };
         Ok(self.showtime_payee(showtime).await?.map(|_| deadline))
     }

@@ -12,5 +12,6 @@ pub(super) mod queue_control;
 pub(super) mod sale_settings;
 mod service;
 pub(super) mod showtime_changes;
+pub(super) mod transfer_deadlines;
 
 pub(crate) use service::SalesService;

@@ -124,7 +124,7 @@ impl SalesService {
         .await
     }
 
-    async fn update_showtime_terms(
+    pub(super) async fn update_showtime_terms(
         &self,
         showtime: &Showtime,
         by: UserId,
@@ -139,8 +139,8 @@ impl SalesService {
         Ok(written)
     }
 
-    /// Reschedules a showtime and the sales it replaced. Tickets stay valid, and the sale's closing time shifts by the
-    /// same amount. This takes several commands; a retry with the same idempotency key completes any that remain.
+    /// Reschedules a showtime and the sales it replaced. Tickets stay valid, and the sale's closing time and transfer
+    /// deadlines follow. This takes several commands; a retry with the same idempotency key completes any that remain.
     pub(crate) async fn move_showtime(
         &self,
         caller: Caller,
@@ -190,6 +190,7 @@ impl SalesService {
             let index = moved.into_write_result(None, |_| Ok(()))?.index;
             self.ctx.event_cache.evict(old.info.event);
             old.read_schedule(Consistency::AppliedMin(index)).await?;
+            self.move_transfer_deadlines(&old).await?;
         }
 
         let (billing, sale) = (showtime.schedule(), &status.view.sale);
@@ -205,6 +206,10 @@ impl SalesService {
                 Err(error) => return Err(error),
             }
         }
+        if let Some(before) = before {
+            self.shift_transfer_cutoff(&showtime, before, organiser.user, &key.step("transfers")).await?;
+        }
+        self.move_transfer_deadlines(&showtime).await?;
         Ok(written)
     }
 }

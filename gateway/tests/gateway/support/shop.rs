@@ -188,6 +188,13 @@ impl Shop {
         self.book(order, "refunds", part).await.expect(StatusCode::ACCEPTED)
     }
 
+    pub async fn set_venue_time_zone(&self, zone: &str) {
+        let venue = text(&self.read(&format!("/showtimes/{}", self.showtime)).await["venueId"]);
+        self.staff("PATCH", &format!("/venues/{venue}"), json!({"timeZone": zone}))
+            .await
+            .expect(StatusCode::NO_CONTENT);
+    }
+
     /// Enables bank transfers with a deadline of `days`.
     pub async fn offer_transfers(&self, days: u32) {
         let account = json!({"accountHolder": "Theatre Royal Ltd", "iban": "de89 3704 0044 0532 0130 00"});

@@ -1,0 +1,103 @@
+//! The deadlines of bank transfers, and how they follow a rescheduled showtime.
+
+use super::service::SalesService;
+use crate::cache::Showtime;
+use crate::common::error::ServiceError;
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::{time_zones, working_days};
+use futures::stream::{self, StreamExt, TryStreamExt};
+use jiff::tz::TimeZone;
+use vestibule_cluster::{CallError, Consistency};
+use vestibule_engine::{
+    Millis, OfferTransfer, OrderView, Refusal, RequestId, SetTransferDeadline, ShardCommand, Timestamp, TransferTerms,
+    UserId,
+};
+
+/// A transfer needs at least this long to arrive.
+pub(in crate::services) const LEAD_TIME_MIN: Millis = Millis(24 * 60 * 60 * 1_000);
+/// How many deadlines are changed concurrently.
+const CONCURRENCY: usize = 32;
+
+/// The deadline of a transfer chosen at `chosen_at`: the end of a working day at the venue. The payment period is
+/// rounded up. The sale's last date and the start of the show are rounded down.
+pub(in crate::services) fn transfer_deadline(
+    terms: TransferTerms,
+    chosen_at: Timestamp,
+    showtime: &Showtime,
+) -> Option<Timestamp> {
+    let zone = venue_zone(showtime);
+    let latest = working_days::end_until(terms.until.min(showtime.starts_at()), &zone)?;
+    Some(working_days::end_from(terms.deadline(chosen_at), &zone)?.min(latest))
+}
+
+fn venue_zone(showtime: &Showtime) -> TimeZone {
+    time_zones::named(showtime.schedule().venue.time_zone.as_deref())
+}
+
+/// An order's deadline after its showtime has moved. A postponement never shortens it. An earlier date leaves the buyer
+/// time for a transfer, unless the show starts before that.
+fn moved_deadline(order: &OrderView, showtime: &Showtime, is_postponed: bool, now: Timestamp) -> Timestamp {
+    let (zone, starts_at) = (venue_zone(showtime), showtime.starts_at());
+    let by_terms = showtime.terms().transfer.and_then(|terms| transfer_deadline(terms, order.placed_at, showtime));
+    let by_terms = by_terms.unwrap_or(order.pay_by);
+    let wanted = if is_postponed {
+        by_terms.max(order.pay_by)
+    } else {
+        let earliest = working_days::end_from(now + LEAD_TIME_MIN, &zone).unwrap_or(order.pay_by);
+        by_terms.max(earliest).min(order.pay_by)
+    };
+    if wanted <= starts_at {
+        return wanted;
+    }
+    working_days::end_until(starts_at, &zone).filter(|end| *end > now).unwrap_or(starts_at)
+}
+
+impl SalesService {
+    /// Shifts the last date for transfers by as much as the showtime has moved from `before`.
+    pub(super) async fn shift_transfer_cutoff(
+        &self,
+        showtime: &Showtime,
+        before: Timestamp,
+        by: UserId,
+        key: &IdempotencyKey,
+    ) -> Result<(), ServiceError> {
+        showtime.read_terms(Consistency::Linearizable).await?;
+        let Some(terms) = showtime.terms().transfer else { return Ok(()) };
+        // Shifting the local time keeps the cut-off's time of day across a change of clocks.
+        let zone = venue_zone(showtime);
+        let local = |at| time_zones::local(at, &zone);
+        let shifted = || {
+            let shift = local(showtime.starts_at())?.duration_since(local(before)?);
+            time_zones::instant(local(terms.until)?.checked_add(shift).ok()?, &zone)
+        };
+        let terms = Some(TransferTerms { until: shifted().unwrap_or(terms.until), ..terms });
+        let command = ShardCommand::OfferTransfer(OfferTransfer { showtime: showtime.id(), terms });
+        match self.update_showtime_terms(showtime, by, key, command).await {
+            // A reused request id means that the first attempt already shifted the date.
+            Ok(_) | Err(ServiceError::Refused { refusal: Refusal::RequestIdReused, .. }) => Ok(()),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Moves the deadlines of a rescheduled showtime's orders that await a transfer. Repeating this changes nothing.
+    pub(super) async fn move_transfer_deadlines(&self, showtime: &Showtime) -> Result<(), ServiceError> {
+        let Some(before) = showtime.schedule().moved.as_ref().map(|moved| moved.before) else { return Ok(()) };
+        showtime.read_terms(Consistency::Linearizable).await?;
+        let (is_postponed, now) = (before < showtime.starts_at(), self.ctx.clock.now());
+        let changes = self.ctx.list_pending_orders(showtime).await?.into_iter().filter_map(|order| {
+            let pay_by = moved_deadline(&order, showtime, is_postponed, now);
+            (pay_by != order.pay_by).then_some(SetTransferDeadline { order: order.order, pay_by })
+        });
+        let changes: Vec<_> = changes.collect();
+        stream::iter(changes).map(|it| self.set_transfer_deadline(it)).buffer_unordered(CONCURRENCY).try_collect().await
+    }
+
+    async fn set_transfer_deadline(&self, change: SetTransferDeadline) -> Result<(), ServiceError> {
+        let (group, request) = (change.order.group(), RequestId(self.ctx.ids.draw()));
+        match self.ctx.cluster.shard(group, request, ShardCommand::SetTransferDeadline(change)).await {
+            // The engine refuses orders that await another kind of payment, or that were paid in the meantime.
+            Ok(_) | Err(CallError::Upgrading) => Ok(()),
+            Err(error) => Err(error.into()),
+        }
+    }
+}

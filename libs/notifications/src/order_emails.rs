@@ -1,0 +1,258 @@
+//! Decides which email an order's event needs, from the order's current state.
+
+use crate::booking_details::{BookingDetails, format_money};
+use crate::composer::{Composer, language_of};
+use crate::email::{Email, EmailReason};
+use crate::email_template::EmailTemplate;
+use crate::error::ComposeError;
+use crate::notice::{Notice, PendingTransfer, Repayment, RepaymentRoute};
+use crate::organisation::bank_details;
+use vestibule_engine::{
+    AddressKey, BY_TRANSFER, Event, EventRecord, Money, News, OrderChanged, OrderId, OrderState, OrderView,
+    PaymentHistory, PaymentId, PaymentOutcome, PaymentView, Timestamp, Transaction, TransactionKind, TransactionState,
+};
+
+/// The engine's reason for a refund that is due because a payment does not settle its order.
+const WRONG_AMOUNT: &str = "the amount is not that of the order";
+
+impl Composer {
+    /// Composes the email for an order event, if one is needed.
+    pub async fn about_order(&self, id: OrderId, record: &EventRecord) -> Result<Option<Email>, ComposeError> {
+        if matches!(record.event, Event::WithdrawalNoted { .. } | Event::RefundNeedsAttention { .. }) {
+            return self.about_payment_problem(id, &record.event).await;
+        }
+        let Some(found) = self.cluster().addressee(id).await? else { return Ok(None) };
+        let order = &found.bought.order;
+        let history = match record.event {
+            // These are the most frequent emails, and they say nothing about payments.
+            Event::OrderCompleted { .. }
+            | Event::TicketsRequested { .. }
+            | Event::BuyerInformed { news: News::Reminder | News::Message(_), .. } => PaymentHistory::default(),
+            _ => self.cluster().money(id).await?.map(|view| view.dealings).unwrap_or_default(),
+        };
+        // Most unpaid orders and card refunds need no email, so return before loading more data.
+        let has_paid = order.payments.iter().any(|it| it.outcome == PaymentOutcome::Succeeded && it.at <= record.at);
+        match record.event {
+            Event::OrderCanceled { .. } | Event::OrderExpired { .. } if !has_paid && !history.awaits_transfer => {
+                return Ok(None);
+            }
+            Event::PaymentRefunded { refund, .. } if manual_refund(&history, refund).is_none() => return Ok(None),
+            Event::BuyerInformed { news, .. } if self.has_opted_out(news, &order.email).await => return Ok(None),
+            _ => {}
+        }
+        let booking = self.facts(&found.bought, found.link, language_of(found.language)).await?;
+        let facts = OrderFacts { order, history: &history, booking: &booking, at: record.at };
+        let occasion = match record.event {
+            Event::BuyerInformed { news, .. } => self.news_reason(news, &facts).await?,
+            ref event => facts.reason(event),
+        };
+        let Some(occasion) = occasion else { return Ok(None) };
+        let mut email = Email::compose(booking, &occasion, None, order.email.clone())?;
+        email.order = Some((id, self.reader().keys().await?.1.tag(id)));
+        Ok(Some(email))
+    }
+
+    /// Whether the account with this address has opted out of such emails. If the account's shard is unavailable, the
+    /// email is sent: a failed shard must affect only its own showtimes.
+    async fn has_opted_out(&self, news: News, email: &str) -> bool {
+        let (cluster, key) = (self.cluster(), AddressKey::of_mail(email));
+        let owner = async { cluster.owner(key, &cluster.address(key).await.ok()?).await.ok()? };
+        match news {
+            News::Reminder => owner.await.is_some_and(|(_, account)| !account.wishes.reminders),
+            News::Message(_) => owner.await.is_some_and(|(_, account)| !account.wishes.messages),
+            News::Moved | News::CalledOff => false,
+        }
+    }
+
+    async fn news_reason(&self, news: News, facts: &OrderFacts<'_>) -> Result<Option<EmailReason>, ComposeError> {
+        let OrderFacts { order, booking, .. } = *facts;
+        let show = &booking.show;
+        Ok(match news {
+            News::CalledOff => {
+                // Only the refund that the cancellation issued: earlier ones had their own emails, paid or not.
+                let mut notes = self.cluster().order_notes(order.order).await?.into_iter().rev();
+                let issued = notes.find_map(|note| match note.change {
+                    OrderChanged::Refunded { amount, .. } if note.at == facts.at => Some(amount),
+                    _ => None,
+                });
+                Some(EmailReason::Canceled { back: facts.repayment(issued.unwrap_or_else(|| facts.money_held())) })
+            }
+            News::Message(index) if show.is_canceled || booking.has_tickets() => {
+                let message = self.reader().message(order.showtime, index).await?;
+                Some(EmailReason::Message(EmailTemplate::clone(&message)))
+            }
+            // A buyer who ordered after the rescheduling never saw the old start time.
+            News::Moved if show.moved.is_some_and(|(_, at)| at < order.placed_at) => None,
+            News::Moved if facts.is_unpaid() && !show.is_canceled => {
+                facts.history.awaits_transfer.then(|| EmailReason::Moved(facts.pending_transfer()))
+            }
+            News::Moved if booking.has_tickets() => Some(EmailReason::Moved(None)),
+            // The show may have begun, or moved to a later day.
+            News::Reminder if booking.has_tickets() => (1..=25 * 60 * 60_000)
+                .contains(&show.starts_at.0.saturating_sub(booking.now.0))
+                .then_some(EmailReason::Reminder),
+            _ => None,
+        })
+    }
+}
+
+/// A refund that staff have paid themselves, unless they have reversed the entry since.
+fn manual_refund(history: &PaymentHistory, id: PaymentId) -> Option<&Transaction> {
+    history.get(id).filter(|it| it.state == TransactionState::Done && [BY_TRANSFER, "cash"].contains(&&*it.way))
+}
+
+/// An order as it is now, and the time of the event that the email is about.
+#[derive(Clone, Copy)]
+struct OrderFacts<'a> {
+    order: &'a OrderView,
+    history: &'a PaymentHistory,
+    booking: &'a BookingDetails,
+    at: Timestamp,
+}
+
+impl OrderFacts<'_> {
+    fn reason(&self, event: &Event) -> Option<EmailReason> {
+        let (order, show, words) = (self.order, &self.booking.show, self.booking.words());
+        match *event {
+            Event::OrderCompleted { .. } | Event::TicketsRequested { .. } => {
+                self.booking.has_tickets().then_some(EmailReason::Tickets)
+            }
+            Event::TransferAwaited { .. } => self.pending_transfer().map(EmailReason::Transfer),
+            // A later change of the deadline has its own email.
+            Event::TransferReminderDue { pay_by, .. } | Event::TransferDeadlineChanged { pay_by, .. }
+                if pay_by != order.pay_by || self.pending_transfer().is_none() =>
+            {
+                None
+            }
+            Event::TransferReminderDue { .. } => self.notice("transfer-reminder", Vec::new()),
+            Event::TransferDeadlineChanged { .. } => self.notice("transfer-deadline", Vec::new()),
+            // The cancellation email covers these.
+            Event::RefundDue { ref reason, .. } if show.is_canceled && *reason == show.reason => None,
+            Event::OrderCanceled { .. } if show.is_canceled => None,
+            Event::RefundDue { amount, ref reason, .. } if reason == WRONG_AMOUNT => self.wrong_amount(amount),
+            Event::RefundDue { amount, .. } => self.refund_due(amount),
+            // A late payment may have completed the order after all.
+            Event::OrderCanceled { .. } | Event::OrderExpired { .. } if order.state == OrderState::Completed => None,
+            Event::OrderCanceled { .. } | Event::OrderExpired { .. } => match self.repayment(self.money_held()) {
+                Some(back) => Some(EmailReason::Refund(back)),
+                None if !self.history.awaits_transfer || self.is_unpaid() => None,
+                None if matches!(event, Event::OrderExpired { .. }) => Some(EmailReason::Lapsed),
+                None => self.notice("order-canceled", vec![words.word("email-do-not-pay")]),
+            },
+            Event::PaymentRefunded { refund, amount, .. } => {
+                let is_cash = manual_refund(self.history, refund)?.way != BY_TRANSFER;
+                self.notice(
+                    "refund-sent",
+                    vec![self.say(if is_cash { "email-sent-cash" } else { "email-sent" }, amount)],
+                )
+            }
+            Event::TicketsWithdrawn { .. } => {
+                let left = if self.booking.has_tickets() { "email-tickets-left" } else { "email-no-tickets" };
+                let lines = vec![words.word(left)];
+                Some(EmailReason::Notice(Notice { name: "withdrawn", lines, transfer: None, shows_tickets: true }))
+            }
+            Event::EntryReversed { kind: TransactionKind::Payment, amount, .. } => {
+                let effect = match order.state {
+                    OrderState::PendingPayment => "email-void-until-paid",
+                    OrderState::Completed => "email-tickets-unaffected",
+                    _ => "email-no-tickets",
+                };
+                self.notice("reversed", vec![self.say("email-reversed-amount", amount), words.word(effect)])
+            }
+            _ => None,
+        }
+    }
+
+    /// A payment that did not settle the order. The engine counts it as due for refund, but a part payment goes back
+    /// only if the order ends unpaid.
+    fn wrong_amount(&self, amount: Money) -> Option<EmailReason> {
+        let (order, is_own) = (self.order, amount.currency == self.order.total.currency);
+        if self.is_unpaid() {
+            let is_transfer = self.history.awaits_transfer && self.repayment_route(amount) == RepaymentRoute::Manual;
+            let foreign = self.repayment(amount).filter(|_| !is_own).map(|back| back.sentence(self.booking));
+            let lines = std::iter::once(self.say("email-received", amount)).chain(foreign).collect();
+            return self.notice("short-payment", lines).filter(|_| is_transfer);
+        }
+        if !is_own {
+            return self.refund_due(amount);
+        }
+        // The order was settled or has ended before this email could be sent. Another email may cover this money.
+        if self.booking.paid.is_some() {
+            let earlier = self.net_payments(|it| !it.refund && it.at <= self.at) - amount.amount;
+            return self.refund_due(amount).filter(|_| earlier >= order.total.amount);
+        }
+        if self.at < order.pay_by && !self.history.was_canceled {
+            return None;
+        }
+        let total = Money { amount: order.refund_due.amount + order.refunded.amount, ..amount };
+        self.repayment(total).map(|back| EmailReason::Refund(Repayment { is_total: true, ..back }))
+    }
+
+    /// Announces a refund, unless the money has since paid for the order or was reversed.
+    fn refund_due(&self, amount: Money) -> Option<EmailReason> {
+        let order = self.order;
+        let foreign = order.foreign.iter().find(|foreign| foreign.captured.currency == amount.currency);
+        let all = match foreign {
+            Some(foreign) => foreign.captured.amount,
+            None if amount.currency == order.total.currency => order.refund_due.amount + order.refunded.amount,
+            None => 0,
+        };
+        self.repayment(amount).filter(|_| !self.is_unpaid() && all >= amount.amount).map(EmailReason::Refund)
+    }
+
+    fn is_unpaid(&self) -> bool {
+        self.order.state == OrderState::PendingPayment
+    }
+
+    /// The sum of the chosen payments less the chosen refunds, in the order's currency.
+    fn net_payments(&self, is_chosen: impl Fn(&PaymentView) -> bool) -> i64 {
+        let moved = self.order.payments.iter().filter(|it| {
+            it.outcome == PaymentOutcome::Succeeded && it.amount.currency == self.order.total.currency && is_chosen(it)
+        });
+        moved.map(|it| if it.refund { -it.amount.amount } else { it.amount.amount }).sum()
+    }
+
+    /// The buyer's money that the organisation held at the time of the event.
+    fn money_held(&self) -> Money {
+        let amount = self.net_payments(|it| if it.refund { it.at < self.at } else { it.at <= self.at });
+        Money { amount, ..self.order.total }
+    }
+
+    fn repayment(&self, amount: Money) -> Option<Repayment> {
+        let route = self.repayment_route(amount);
+        (amount.amount > 0).then(|| Repayment { amount: self.written(amount), route, is_total: false })
+    }
+
+    fn repayment_route(&self, like: Money) -> RepaymentRoute {
+        let all = self.history.transactions.iter().filter(|it| it.amount.currency == like.currency);
+        let mut live = all.filter(|it| !matches!(it.state, TransactionState::Failed | TransactionState::Ended));
+        if live.clone().any(|it| matches!(it.kind, TransactionKind::Dispute | TransactionKind::OutsideRefund)) {
+            RepaymentRoute::Withdrawn
+        } else if live.any(|it| it.kind == TransactionKind::Payment && it.way == BY_TRANSFER) {
+            RepaymentRoute::Manual
+        } else {
+            RepaymentRoute::Provider
+        }
+    }
+
+    fn pending_transfer(&self) -> Option<PendingTransfer> {
+        let order = self.order;
+        let amount =
+            self.written(Money { amount: (order.total.amount - order.refund_due.amount).max(0), ..order.total });
+        let account = bank_details(&self.booking.organisation, order.order);
+        (self.is_unpaid() && !account.is_empty()).then_some(PendingTransfer { amount, pay_by: order.pay_by, account })
+    }
+
+    /// A notice that asks for the balance, if the order is unpaid.
+    fn notice(&self, name: &'static str, lines: Vec<String>) -> Option<EmailReason> {
+        Some(EmailReason::Notice(Notice { name, lines, transfer: self.pending_transfer(), shows_tickets: false }))
+    }
+
+    fn written(&self, amount: Money) -> String {
+        format_money(amount, self.booking.language)
+    }
+
+    fn say(&self, key: &str, amount: Money) -> String {
+        self.booking.words().say(key, &[("amount", &self.written(amount))])
+    }
+}

@@ -1,0 +1,57 @@
+//! Emails to an organisation about things that its staff must act on.
+
+use crate::booking_details::format_money;
+use crate::composer::Composer;
+use crate::email::Email;
+use crate::error::ComposeError;
+use crate::links::order_number;
+use crate::organisation::OrganisationSettings;
+use vestibule_engine::{Event, MemberRole, OrderId, TransactionKind, TransactionState};
+use vestibule_web::Language;
+
+impl Composer {
+    /// Composes the email about a dispute, or about a refund that staff must now pay.
+    pub(crate) async fn about_payment_problem(
+        &self,
+        id: OrderId,
+        event: &Event,
+    ) -> Result<Option<Email>, ComposeError> {
+        let Some(view) = self.cluster().money(id).await? else { return Ok(None) };
+        let (text, amount, reason) = match *event {
+            Event::WithdrawalNoted { kind: TransactionKind::Dispute, state, amount, .. } => match state {
+                TransactionState::Ended => ("email-dispute-won", amount, ""),
+                TransactionState::Done => ("email-dispute-lost", amount, ""),
+                _ => ("email-dispute-open", amount, ""),
+            },
+            // Without a planned refund, staff have already paid it.
+            Event::RefundNeedsAttention { refund, amount, .. } if view.refund.is_some() => {
+                let reason = view.dealings.get(refund).map(|it| it.memo.as_str()).filter(|memo| !memo.is_empty());
+                ("email-refund-failed", amount, reason.unwrap_or("–"))
+            }
+            _ => return Ok(None),
+        };
+        let organisation =
+            self.reader().organisation(self.reader().organisation_of(view.order.showtime).await?).await?;
+        let (number, amount) = (order_number(id), format_money(amount, Language::default()));
+        let values = [("order", &*number), ("amount", &amount), ("reason", reason)];
+        self.alert_staff(&organisation, text, &values, self.url(&format!("/organiser/orders/{id}"))).await
+    }
+
+    /// Composes an alert to the organisation's contact address or, if it has none, to its first admin.
+    pub(crate) async fn alert_staff(
+        &self,
+        organisation: &OrganisationSettings,
+        text: &str,
+        values: &[(&str, &str)],
+        link: String,
+    ) -> Result<Option<Email>, ComposeError> {
+        let to = match organisation.text("email") {
+            Some(address) => Some(address.to_owned()),
+            None => {
+                let members = self.cluster().team(organisation.id).await?.members.into_values();
+                members.filter(|it| it.rank == MemberRole::Admin).min_by_key(|it| it.since).map(|it| it.email)
+            }
+        };
+        to.map(|to| Email::organiser_alert(organisation, to, text, values, link, self.now())).transpose()
+    }
+}
