@@ -58,15 +58,15 @@ async fn manual_refunds_are_promised_once_and_confirmed_when_sent() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn delayed_email_does_not_promise_a_part_payment_that_was_used() {
+async fn unused_part_payment_is_promised_once_even_if_emails_are_delayed() {
     let (mut fixture, order) = reserved().await;
     fixture.kill_relay().await;
     receive(&fixture, &order, 1_000).await;
     fixture.world.advance(SECOND).await;
     receive(&fixture, &order, 10_000).await;
     fixture.start_relay("").await;
-    let [_, surplus] = fixture.expect_emails().await;
-    assert_contains_all(&surplus.text, &["You get €10 back"]);
+    let [tickets] = fixture.expect_emails().await;
+    assert_contains_all(&tickets.text, &["Stalls, row", "You get €10 back"]);
 }
 
 #[tokio::test(start_paused = true)]

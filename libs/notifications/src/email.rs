@@ -20,7 +20,8 @@ const ATTACHED_TICKETS_MAX: usize = 50;
 /// The reason for an email, with the data specific to it. Amounts are already localised.
 #[derive(Debug, Clone)]
 pub(crate) enum EmailReason {
-    Tickets,
+    /// With the overpayment, if an earlier part payment was not needed.
+    Tickets(Option<Repayment>),
     Transfer(PendingTransfer),
     Lapsed,
     Turn {
@@ -71,7 +72,7 @@ pub struct Email {
 impl EmailReason {
     fn kind(&self) -> Option<EmailKind> {
         Some(match self {
-            Self::Tickets => EmailKind::Tickets,
+            Self::Tickets(_) => EmailKind::Tickets,
             Self::Transfer(_) => EmailKind::Transfer,
             Self::Lapsed => EmailKind::Lapsed,
             Self::Turn { .. } => EmailKind::Turn,
@@ -100,7 +101,8 @@ impl EmailReason {
         let transfer = self.pending_transfer().map(|transfer| transfer.sentence(booking));
         let do_not_pay = booking.paid.is_none().then(|| words.word("email-do-not-pay"));
         let (lines, button) = match self {
-            Self::Tickets | Self::Reminder | Self::Message(_) => (vec![], tickets),
+            Self::Tickets(back) => (vec![back.as_ref().map(|back| back.sentence(booking))], tickets),
+            Self::Reminder | Self::Message(_) => (vec![], tickets),
             Self::Transfer(_) => (vec![transfer], None),
             Self::Lapsed => (vec![do_not_pay], None),
             Self::Turn { claim_by } => {
@@ -178,7 +180,7 @@ impl Email {
         let (said, button) = occasion.fixed_text(&booking);
         let shows_tickets = matches!(
             occasion,
-            EmailReason::Tickets
+            EmailReason::Tickets(_)
                 | EmailReason::Reminder
                 | EmailReason::Moved(_)
                 | EmailReason::Refund(_)
@@ -188,7 +190,7 @@ impl Email {
         let pictures = if count <= INLINE_CODES_MAX { count } else { 0 };
         let has_pdf = (1..=ATTACHED_TICKETS_MAX).contains(&count) && !matches!(occasion, EmailReason::Reminder);
         let has_calendar = booking.paid.is_some()
-            && matches!(occasion, EmailReason::Tickets | EmailReason::Moved(_) | EmailReason::Canceled { .. });
+            && matches!(occasion, EmailReason::Tickets(_) | EmailReason::Moved(_) | EmailReason::Canceled { .. });
         let ticket = |(index, ticket): (usize, &crate::booking_details::Ticket)| EmailTicketView {
             place: ticket.place.clone(),
             mark: ticket.accessibility_label.clone(),
@@ -196,7 +198,7 @@ impl Email {
                 .then(|| (qr_image_name(index), words.say("email-code", &[("seat", &ticket.place)]))),
         };
         let is_at_door = booking.has_tickets() || occasion.pending_transfer().is_some();
-        let order = match booking.paid.as_ref().filter(|_| matches!(occasion, EmailReason::Tickets)) {
+        let order = match booking.paid.as_ref().filter(|_| matches!(occasion, EmailReason::Tickets(_))) {
             Some(paid) => Some(words.say("email-paid", &[("number", number), ("amount", paid)])),
             None => booking.number.as_ref().map(|number| format!("{} {number}.", words.word("order"))),
         };
@@ -291,7 +293,7 @@ impl Email {
         let amount = booking.paid.clone().unwrap_or_default();
         let back = Repayment { amount: amount.clone(), route: RepaymentRoute::Provider, is_total: false };
         let occasion = match kind {
-            EmailKind::Tickets => EmailReason::Tickets,
+            EmailKind::Tickets => EmailReason::Tickets(None),
             EmailKind::Transfer => {
                 let account = bank_details(&booking.organisation, OrderId::new(vestibule_engine::GroupId(1), 1));
                 EmailReason::Transfer(PendingTransfer { amount, pay_by: soon(7 * 24 * 3_600_000), account })

@@ -25,9 +25,10 @@ impl Composer {
         let order = &found.bought.order;
         let history = match record.event {
             // These are the most frequent emails, and they say nothing about payments.
-            Event::OrderCompleted { .. }
-            | Event::TicketsRequested { .. }
-            | Event::BuyerInformed { news: News::Reminder | News::Message(_), .. } => PaymentHistory::default(),
+            Event::OrderCompleted { .. } if order.captured == order.total => PaymentHistory::default(),
+            Event::TicketsRequested { .. } | Event::BuyerInformed { news: News::Reminder | News::Message(_), .. } => {
+                PaymentHistory::default()
+            }
             _ => self.cluster().money(id).await?.map(|view| view.dealings).unwrap_or_default(),
         };
         // Most unpaid orders and card refunds need no email, so return before loading more data.
@@ -114,9 +115,10 @@ impl OrderFacts<'_> {
     fn reason(&self, event: &Event) -> Option<EmailReason> {
         let (order, show, words) = (self.order, &self.booking.show, self.booking.words());
         match *event {
-            Event::OrderCompleted { .. } | Event::TicketsRequested { .. } => {
-                self.booking.has_tickets().then_some(EmailReason::Tickets)
+            Event::OrderCompleted { .. } => {
+                self.booking.has_tickets().then(|| EmailReason::Tickets(self.unused_part_payment()))
             }
+            Event::TicketsRequested { .. } => self.booking.has_tickets().then_some(EmailReason::Tickets(None)),
             Event::TransferAwaited { .. } => self.pending_transfer().map(EmailReason::Transfer),
             // A later change of the deadline has its own email.
             Event::TransferReminderDue { pay_by, .. } | Event::TransferDeadlineChanged { pay_by, .. }
@@ -186,6 +188,15 @@ impl OrderFacts<'_> {
         }
         let total = Money { amount: order.refund_due.amount + order.refunded.amount, ..amount };
         self.repayment(total).map(|back| EmailReason::Refund(Repayment { is_total: true, ..back }))
+    }
+
+    /// The overpayment of an order that several payments completed. The engine emits no event for the part of it that
+    /// had arrived earlier.
+    fn unused_part_payment(&self) -> Option<Repayment> {
+        let is_paid = |it: &&PaymentView| !it.refund && it.outcome == PaymentOutcome::Succeeded && it.at <= self.at;
+        let (held, last) = (self.money_held(), self.order.payments.iter().rfind(is_paid)?.amount);
+        let back = self.repayment(Money { amount: held.amount - self.order.total.amount, ..held })?;
+        (held.amount > last.amount).then_some(Repayment { is_total: true, ..back })
     }
 
     /// Announces a refund, unless the money has since paid for the order or was reversed.
