@@ -62,7 +62,7 @@ async fn transfer_after_an_earlier_start_buys_no_tickets() {
     let shop = shop(14).await;
     let order = reserve(&shop, "A-1").await;
     move_to(&shop, "2026-11-20T10:00:00Z").await;
-    assert_eq!(deadline(&shop, &order).await, "2026-11-20T10:00");
+    assert_eq!(deadline(&shop, &order).await, "2026-11-20T09:59");
     shop.run(DAY, HOUR).await;
     let late = shop.book(&order, "transfers", json!({"amount": eur(5_000)})).await.expect(StatusCode::OK);
     assert_eq!(late["state"], "refundDue");

@@ -49,7 +49,9 @@ fn moved_deadline(order: &OrderView, showtime: &Showtime, is_postponed: bool, no
     if wanted <= starts_at {
         return wanted;
     }
-    working_days::end_until(starts_at, &zone).filter(|end| *end > now).unwrap_or(starts_at)
+    // If no working day ends in time, the order expires just before the show starts.
+    let last_second = Timestamp(starts_at.0.saturating_sub(1_000));
+    working_days::end_until(starts_at, &zone).filter(|end| *end > now).unwrap_or(last_second)
 }
 
 impl SalesService {
