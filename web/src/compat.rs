@@ -342,7 +342,9 @@ mod tests {
 
     #[test]
     fn released_details_render_the_same_html() {
-        for samples::Sample { name, view, frame, details } in samples::all(Language::English) {
+        for samples::Sample { name, view, frame, mut details } in samples::all(Language::English) {
+            // The released struct has no fields for these.
+            (details.organiser.report.outstanding, details.organiser.finance) = Default::default();
             let old = released_details(details.clone());
             assert_eq!(page_details(old.clone()), details, "{name}");
             let page = render_page(&view, &frame, &details).expect("a page");

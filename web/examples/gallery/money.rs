@@ -5,8 +5,8 @@ use super::{DAY, HOUR, OPENING, Sample, euros, moment};
 use vestibule_web::View;
 use vestibule_web::views::{
     Awaited, Forms, Invoice, LedgerPart, MoneyPage, MoneyRow, Notice, OrderFinances, OrderState, OrderStatusView,
-    OwingRow, PaidElsewhere, PaymentOptions, PayoutPage, PayoutRow, SandboxPage, StatementPage, StatementRow,
-    Unreadable,
+    Outstanding, OwingRow, PaidElsewhere, PaymentOptions, PayoutPage, PayoutRow, SandboxPage, StatementPage,
+    StatementRow, Unreadable,
 };
 
 const REFERENCE: &str = "RF18 5390 0754 7034";
@@ -176,6 +176,14 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
     }
     for (name, view) in all {
         page(samples, "office-report", &format!("money-{name}"), "/organiser/money", View::Money(view));
+    }
+    let sample = copy_sample(samples, "money-books", "settings");
+    let finance = &mut sample.details.organiser.finance;
+    finance.outstanding = vec![Outstanding::new(euros(432), euros(72))];
+    (finance.time_zones, finance.currencies) = (vec!["Europe/Vienna".to_owned()], vec!["EUR", "GBP"]);
+    if let View::Money(view) = &mut sample.view {
+        view.forms = forms(&[("currency", "GBP")], &[("timeZone", "choice")], Some("accounting"));
+        view.ledger.iter_mut().flat_map(|ledger| ledger.rows.first_mut()).for_each(|row| row.kind = "reversal");
     }
 
     let values = [("booked", "1"), ("arrived", "90.00"), ("returned", "72.00")];
