@@ -59,7 +59,9 @@ async fn hanging_account_does_not_delay_another() {
     hangs.store(true, Ordering::SeqCst);
     theatre.run(65 * SECOND, SECOND).await;
     theatre.refund(&order, json!({})).await;
-    theatre.run(2 * SECOND, SECOND).await;
+    for _ in 0..10 {
+        theatre.world.advance(SECOND / 10).await;
+    }
     assert_eq!(healthy.kept(), 0);
 
     // After the first 16 calls, the open breaker allows only probes, and the expired orders wait.
