@@ -4,6 +4,34 @@ pub(crate) mod bodies {
     pub use crate::bodies::{blocked as kept_back, queue as line};
 }
 
+pub(crate) mod bodies_ledger {
+    #![allow(missing_docs)]
+
+    use crate::money::MoneyBody;
+    use serde::Serialize;
+    use utoipa::ToSchema;
+
+    /// Superseded by `StatementImportBody`.
+    #[derive(Debug, Serialize, ToSchema)]
+    pub struct StatementBody {
+        pub items: Vec<StatementLineBody>,
+        pub others: u64,
+    }
+
+    /// Superseded by `StatementCreditBody`.
+    #[derive(Debug, Serialize, ToSchema)]
+    #[serde(rename_all = "camelCase")]
+    pub struct StatementLineBody {
+        pub line_id: String,
+        pub day: String,
+        pub amount: MoneyBody,
+        pub payer: String,
+        pub text: String,
+        pub result: &'static str,
+        pub order_id: Option<String>,
+    }
+}
+
 pub(crate) mod bodies_teams {
     pub use crate::bodies::teams::{AuditEntryBody as DeedBody, AuditEntryList as DeedList};
 }

@@ -58,11 +58,15 @@ fn redirect_and_transfer_payments_appear_in_the_ledger() {
     buyer.screenshot("transfer-phone");
     let reference = buyer.run("return document.getElementById('reference').value");
     let file = tempfile::NamedTempFile::new().expect("a file");
-    let line = format!("01.01.2026;Ann Byrne;{};999,00", reference.as_str().expect("text"));
+    let today = jiff::Timestamp::now().strftime("%Y-%m-%d");
+    let line = format!("{today};Ann Byrne;{};999,00", reference.as_str().expect("text"));
     std::fs::write(&file, format!("Date;Name;Reference;Amount\n{line}\n")).expect("the file can be written");
     office.click("a[href='/organiser/money']");
     office.attach("#statement", file.path());
     office.click("form[action$='/statement'] button");
+    assert!(office.wait_for("form[action$='/statement'] .lines").contains("Paid too much"));
+    axe::check(&office, "statement preview");
+    office.click("button[value='book']");
     assert!(office.wait_for("form[action$='/lines'] tbody").contains("Paid too much"));
     axe::check(&office, "statement");
     buyer.open(&buyer.url());

@@ -238,6 +238,7 @@ fn page_details(old: Details) -> PageDetails {
                 is_resent: old.office.is_resent,
                 is_refunded_before: old.office.is_refunded_before,
                 finances: old.office.books,
+                payer_ibans: Vec::new(),
             },
             guest_list: GuestListDetails {
                 marks: old.office.guests,
@@ -246,6 +247,7 @@ fn page_details(old: Details) -> PageDetails {
             },
             report: ReportDetails { revenue: old.books, ..ReportDetails::default() },
             finance: Default::default(),
+            statement: Default::default(),
             statistics: StatisticsDetails {
                 showtime: old.office.figures,
                 dates: old.office.dates,

@@ -159,6 +159,7 @@ fn organiser_page(view: &View, details: &OrganiserDetails) -> Value {
         View::KeptSeats(_) => Serde(&details.blocked_seats).into(),
         View::FoundOrders(_) => Serde(&details.order_list).into(),
         View::HouseOrder(_) => Serde(&details.order).into(),
+        View::Statement(_) => Serde(&details.statement).into(),
         View::GuestList(_) => Serde(&details.guest_list).into(),
         View::SalesReport(_) => Serde(&details.report).into(),
         View::Money(_) => Serde(&details.finance).into(),

@@ -362,6 +362,13 @@ fn details_with_texts(mut details: crate::views::PageDetails, text: &str) -> cra
         .iter_mut()
         .flat_map(|books| &mut books.rows)
         .for_each(|row| row.reference = other());
+    let statement = &mut details.organiser.statement;
+    statement.debits.iter_mut().for_each(|row| (row.payer, row.text) = (other(), other()));
+    if let Some(preview) = &mut statement.preview {
+        let cells = preview.headings.iter_mut().chain(preview.rows.iter_mut().flatten());
+        let cells = cells.chain(preview.question.iter_mut().map(|it| &mut it.cell)).chain(preview.mapping.values_mut());
+        cells.for_each(|cell| *cell = other());
+    }
     details.areas.iter_mut().for_each(|area| area.name = other());
     for block in details.organiser.blocked_seats.undo.iter_mut().chain(&mut details.organiser.blocked_seats.overlaps) {
         (block.words, block.reason, block.channel) = (other(), other(), Some(other()));

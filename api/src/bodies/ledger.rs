@@ -1,9 +1,12 @@
-//! The ledger, bank statements and payout lists.
+//! The ledger and payout lists.
 
 use crate::money::MoneyBody;
 use crate::time::Time;
 use serde::Serialize;
 use utoipa::ToSchema;
+
+#[doc(hidden)]
+pub use crate::compat::bodies_ledger::*;
 
 /// The response to `GET /ledger`.
 #[derive(Debug, Serialize, ToSchema)]
@@ -97,31 +100,6 @@ impl DebtBody {
     pub fn new(order_id: String, order_number: String, amount: MoneyBody, status: &'static str) -> Self {
         Self { order_id, order_number, amount, status }
     }
-}
-
-/// The response to `POST /statements`.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct StatementBody {
-    /// Incoming payments, in file order.
-    pub items: Vec<StatementLineBody>,
-    /// The number of other lines: outgoing or pending transactions.
-    pub others: u64,
-}
-
-/// A line of a statement.
-#[derive(Debug, Serialize, ToSchema)]
-#[serde(rename_all = "camelCase")]
-pub struct StatementLineBody {
-    pub line_id: String,
-    pub day: String,
-    pub amount: MoneyBody,
-    pub payer: String,
-    pub text: String,
-    /// The import result. The line was booked if this is `paid`, `overpaid`, `part`, `toReturn` (the order was already
-    /// paid or has ended) or `bookedBefore`. It was not booked if this is `unknown` or `doubtful` (possibly a duplicate
-    /// of a transfer recorded for the order).
-    pub result: &'static str,
-    pub order_id: Option<String>,
 }
 
 /// The response to `POST /payouts`.

@@ -29,6 +29,7 @@ pub mod seat_map;
 pub mod seating;
 pub mod seats;
 pub mod showtimes;
+pub mod statements;
 pub mod teams;
 pub mod venues;
 pub mod webhooks;

@@ -150,7 +150,8 @@ pub struct ArrivedInput {
     pub day: Option<String>,
     #[schema(max_length = 200)]
     pub note: Option<String>,
-    /// The id of the matching bank statement line. Prevents that line from being booked again.
+    /// The id of the matching bank statement line. Prevents that line from being booked again. To book only a part
+    /// of the line, send its `splitId`.
     pub line_id: Option<String>,
 }
 

@@ -1,12 +1,13 @@
 //! OpenAPI operations for bank transfers, the ledger and provider webhooks.
 
-use super::call::{Call, Group, call, file, one_of, text};
-use crate::bodies::ledger::{BalanceBody, LedgerBody, PayoutBody, StatementBody};
+use super::call::{Call, Group, call, file, flag, number, one_of, text};
+use crate::bodies::ledger::{BalanceBody, LedgerBody, PayoutBody};
 use crate::bodies::money::{
     ArrivedInput, OwnRefundInput, ReversalInput, SandboxBody, SandboxInput, TransactionList, TransferTermsBody,
     TransferTermsInput,
 };
 use crate::bodies::orders::OrderBody;
+use crate::bodies::statements::StatementImportBody;
 use crate::code::Code;
 use serde_json::{Value, json};
 
@@ -46,13 +47,27 @@ fn transfers() -> Vec<Call> {
             .errors(&[Code::OutOfBounds, Code::WrongOrderState, Code::PaymentIdReused, Code::AtCapacity]),
         call("loadStatement", "POST /statements", "Imports a bank statement, booking each transfer once.")
             .about(
-                "Send the file as the raw body: CAMT.053, MT940 or CSV, at most 16 MiB and 20,000 lines. \
-             Importing it again is safe.",
+                "Send the file as the raw body: CAMT.053, MT940, a ZIP of these, or CSV, at most 16 MiB and 20,000 \
+                 lines. Importing it again is safe. Ambiguous lines are returned but not booked. For a CSV file, the \
+                 parameters override what is detected. Without any, the mapping saved on the statement page applies. \
+                 Columns are counted from 1, and 0 means that there is none.",
             )
+            .query("dryRun", flag(), "Returns the expected results and books nothing.")
             .query("currency", text(), "The currency to assume if the file has none. Default `EUR`.")
+            .query("dateColumn", number(0, 256), "The booking date.")
+            .query("amountColumn", number(0, 256), "The amount or, with `debitColumn`, the amount received.")
+            .query("debitColumn", number(0, 256), "The amount paid out.")
+            .query("signColumn", number(0, 256), "The debit or credit indicator. With 0, only a minus marks a debit.")
+            .query("creditValues", text(), "The sign column's values for a credit, separated by commas.")
+            .query("currencyColumn", number(0, 256), "The currency code.")
+            .query("textColumn", number(0, 256), "The remittance text. References are found in any column.")
+            .query("payerColumn", number(0, 256), "The payer's name.")
+            .query("ibanColumn", number(0, 256), "The payer's IBAN.")
+            .query("dateFormat", one_of(&["dmy", "mdy", "ymd"]), "The order of day, month and year.")
+            .query("decimalSeparator", one_of(&["point", "comma"]), "The decimal separator of the amounts.")
             .takes_as("application/octet-stream", file, Value::Null)
-            .returns::<StatementBody>(200, "The result for each line")
-            .errors(&[Code::UnreadableFile]),
+            .returns::<StatementImportBody>(200, "The result for each line")
+            .errors(&[Code::UnreadableFile, Code::OutOfBounds]),
         call("bookOwnRefund", "POST /orders/{order}/own-refunds", "Records a refund that was paid manually.")
             .about(
                 "First reads the order's refunds and disputes from its provider. Refused if the provider has returned \
@@ -112,7 +127,7 @@ fn accounting() -> Vec<Call> {
             .about("Also returns your time zone and currency, which `changeSeller` sets.")
             .returns::<BalanceBody>(200, "The balance"),
         call("comparePayout", "POST /payouts", "Compares a provider's payout list with the ledger, line by line.")
-            .about("Send the file as the raw body: CSV from Stripe or Mollie. Nothing is changed.")
+            .about("Send the file as the raw body: a payout CSV from Stripe or Mollie. Nothing is changed.")
             .takes_as("application/octet-stream", file, Value::Null)
             .returns::<PayoutBody>(200, "The comparison")
             .errors(&[Code::UnreadableFile, Code::OutOfBounds]),

@@ -3,8 +3,8 @@
 use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{
-    ArrivedTransfer, Client, Error, IdempotencyKey, OrderDetails, OrderId, OwnRefund, ShowtimeId, Statement, Token,
-    TransferOffer, TransferTerms,
+    ArrivedTransfer, Client, Error, IdempotencyKey, OrderDetails, OrderId, OwnRefund, ShowtimeId, Statement,
+    StatementOptions, Token, TransferOffer, TransferTerms,
 };
 use bytes::Bytes;
 use http::Method;
@@ -57,6 +57,35 @@ impl<C: Connector> Client<C> {
     /// names none, and defaults to EUR. Other formats fail with `unreadable_file`.
     pub async fn load_statement(&self, token: &Token, file: Bytes, currency: Option<&str>) -> Result<Statement, Error> {
         self.fetch_json(Call::post("/statements").query("currency", currency).token(token).file(file)).await
+    }
+
+    /// Like [`load_statement`](Self::load_statement), with a dry run and a column mapping.
+    pub async fn import_statement(
+        &self,
+        token: &Token,
+        file: Bytes,
+        options: &StatementOptions,
+    ) -> Result<Statement, Error> {
+        let columns = [
+            ("dateColumn", options.date_column),
+            ("amountColumn", options.amount_column),
+            ("debitColumn", options.debit_column),
+            ("signColumn", options.sign_column),
+            ("currencyColumn", options.currency_column),
+            ("textColumn", options.text_column),
+            ("payerColumn", options.payer_column),
+            ("ibanColumn", options.iban_column),
+        ];
+        let call = Call::post("/statements")
+            .query("dryRun", options.dry_run.then_some("true"))
+            .query("currency", options.currency.as_deref())
+            .query("creditValues", options.credit_values.as_deref())
+            .query("dateFormat", options.date_format.as_deref())
+            .query("decimalSeparator", options.decimal_separator.as_deref());
+        let call = columns
+            .into_iter()
+            .fold(call, |call, (name, number)| call.query(name, number.map(|it| it.to_string()).as_deref()));
+        self.fetch_json(call.token(token).file(file)).await
     }
 
     /// Reads an order's payments, refunds and disputes from its provider, and records what has changed.

@@ -1,6 +1,6 @@
-//! Payments without a provider: bank transfers, bank statements and manual refunds.
+//! Payments without a provider: bank transfers and manual refunds.
 
-use super::{Money, OrderId};
+use super::Money;
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
@@ -109,37 +109,4 @@ pub enum OwnWay {
     Transfer,
     /// In cash.
     Cash,
-}
-
-/// The result of a bank statement import.
-#[derive(Debug, Clone, Deserialize)]
-#[non_exhaustive]
-pub struct Statement {
-    /// Incoming payments, in file order.
-    pub items: Vec<StatementLine>,
-    /// The number of other lines: outgoing or pending transactions.
-    pub others: u64,
-}
-
-/// A line of a bank statement.
-#[derive(Debug, Clone, Deserialize)]
-#[serde(rename_all = "camelCase")]
-#[non_exhaustive]
-pub struct StatementLine {
-    /// Its id, for [`ArrivedTransfer::line_id`].
-    pub line_id: String,
-    /// The bank's booking date.
-    pub day: String,
-    /// The amount.
-    pub amount: Money,
-    /// The payer's name.
-    pub payer: String,
-    /// The remittance text.
-    pub text: String,
-    /// The import result. The line was booked if this is `paid`, `overpaid`, `part`, `toReturn` (the order was already
-    /// paid or has ended) or `bookedBefore`. It was not booked if this is `unknown` or `doubtful` (possibly a duplicate
-    /// of a transfer recorded for the order).
-    pub result: String,
-    /// The matched order.
-    pub order_id: Option<OrderId>,
 }

@@ -98,6 +98,8 @@ pub(crate) enum ServiceError {
     InvalidWebhook(vestibule_payments::InvalidWebhook),
     #[error("the file cannot be used: {0}")]
     BadFile(vestibule_payments::bank::statement::BadFile),
+    #[error("the file cannot be used: {0}")]
+    BadStatement(vestibule_payments::bank::statement::StatementError),
     #[error("invalid image: {0}")]
     InvalidImage(vestibule_picture::ImageError),
 
@@ -263,7 +265,7 @@ impl ServiceError {
             Self::PaymentRefused => Code::PaymentRefused,
             Self::NoSuchAccount => Code::NotFound,
             Self::InvalidWebhook(_) => Code::InvalidNotice,
-            Self::BadFile(_) => Code::UnreadableFile,
+            Self::BadFile(_) | Self::BadStatement(_) => Code::UnreadableFile,
             Self::ProviderUnavailable => Code::ProviderUnavailable,
             Self::NoReceipt => Code::NoReceipt,
             Self::OnlyAccessible { .. } => Code::NoSeatsFit,

@@ -164,7 +164,8 @@ table! {
     POST "/organiser/money/bank" Organisation(Money, "bank") => organiser::finance::ledger::save_bank;
     POST "/organiser/money/settings" Organisation(Money, "seller") => organiser::finance::ledger::save_settings;
     POST "/organiser/money/statement" Organisation(Money, "statement") => organiser::finance::statement::load;
-    POST "/organiser/money/lines" Organisation(Money, "statement") => organiser::finance::statement::assign;
+    POST "/organiser/money/lines" Organisation(Money, "statement") => organiser::finance::statement_lines::assign;
+    POST "/organiser/money/undo" Organisation(Money, "statement-undo") => organiser::finance::statement_lines::undo;
     POST "/organiser/money/payout" Organisation(Money) => organiser::finance::payout::compare;
     GET "/organiser/figures" Organisation(Reports) => organiser::demand::compare;
     GET "/organiser/showtimes/{showtime}/figures" Organisation(Reports) => organiser::demand::show_one;

@@ -1,4 +1,4 @@
-//! API handlers for the ledger, bank statement imports and payout reconciliation.
+//! API handlers for the ledger and payout reconciliation.
 
 use super::reports::{export_response, parse_format, slug};
 use crate::common::spreadsheet::export_text;
@@ -18,11 +18,10 @@ use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::ledger::{
     BalanceBody, DebtBody, LedgerBody, LedgerLineBody, LedgerSums, PayoutBody, PayoutLineBody, PayoutSums,
-    StatementBody, StatementLineBody,
 };
 use vestibule_api::money::MoneyBody;
 use vestibule_api::time::Time;
-use vestibule_engine::{Currency, LedgerLine};
+use vestibule_engine::LedgerLine;
 
 /// `GET /ledger`
 pub(super) async fn show(
@@ -92,30 +91,6 @@ fn line_body(line: &LedgerLine) -> LedgerLineBody {
         payment_id: line.id.to_string(),
         reference: ledger_line_reference(line),
     }
-}
-
-/// `POST /statements`: the file is the body.
-pub(super) async fn import_statement(
-    State(app): State<Arc<AppState>>,
-    caller: Caller,
-    query: Query,
-    request: Request,
-) -> Result<Response, Problem> {
-    let default_currency = Currency::new(query.text("currency").unwrap_or("EUR"));
-    let default_currency = default_currency
-        .ok_or_else(|| Problem::malformed("currency must be an ISO 4217 code such as EUR").with("field", "currency"))?;
-    let file = read_body(request, &app, app.ctx.config.plan_len_max).await?;
-    let loaded = app.bank_transfers.import_bank_statement(caller, file, default_currency).await?;
-    let items = loaded.lines.into_iter().map(|line| StatementLineBody {
-        line_id: line.id,
-        day: line.credit.day.to_string(),
-        amount: line.credit.amount.into(),
-        payer: line.credit.payer,
-        text: line.credit.text,
-        result: line.status.as_str(),
-        order_id: line.order.map(|order| order.to_string()),
-    });
-    json(StatusCode::OK, &StatementBody { items: items.collect(), others: loaded.others as u64 })
 }
 
 /// `POST /payouts`: the file is the body.

@@ -28,6 +28,7 @@ mod seats;
 mod sessions;
 mod short_links;
 mod showtimes;
+mod statements;
 mod teams;
 mod venues;
 mod webhooks;
@@ -189,7 +190,7 @@ table! {
     POST "/sandbox/payments/{reference}" Anybody => payments::simulate_payment;
     GET "/ledger" Organisation(Money) => ledger::show;
     GET "/ledger/balance" Organisation(Money) => ledger::balance;
-    POST "/statements" Organisation(Money, "statement") => ledger::import_statement;
+    POST "/statements" Organisation(Money, "statement") => statements::import;
     POST "/payouts" Organisation(Money) => ledger::compare_payout;
     GET "/orders/{order}/passes.pdf" OwnerOrOrganisation(Orders) => emails::pdf;
     GET "/orders/{order}/calendar.ics" OwnerOrOrganisation(Orders) => emails::calendar;

@@ -40,7 +40,13 @@ pub(crate) use back_office::ledger::{
 pub(crate) use back_office::revenue_report::{RevenueReport, RevenueTotals};
 pub(crate) use back_office::sales_report::{ShowtimeGuestList, quantity, wheelchair_spaces};
 pub(crate) use back_office::totals::Amounts;
-pub(crate) use bank_transfers::bank_statements::StatementLineStatus;
+pub(crate) use bank_transfers::bank_statements::{MatchedStatement, StatementFile};
+pub(crate) use bank_transfers::line_bookings::{SHARES_MAX, split_id};
+pub(crate) use bank_transfers::payer_memo::{payer_ibans, payer_memo};
+pub(crate) use bank_transfers::statement_mapping::{mapping_parameters, parse_mapping};
+pub(crate) use bank_transfers::statement_matching::{
+    DebitStatus, StatementDebit, StatementLine, StatementLineStatus, outstanding_amount,
+};
 pub(crate) use bank_transfers::transfers::{BankTransferDetails, ManualTransaction, OrderPaymentStatus};
 pub(crate) use catalogue::events::EventChange;
 pub(crate) use catalogue::profiles::{

@@ -54,6 +54,7 @@ mod sandbox;
 mod seat_selection;
 mod serve;
 mod sso;
+mod statements;
 mod teams;
 mod throughput;
 mod tokens;

@@ -30,7 +30,7 @@ async fn reload<'a>(browser: &'a mut Browser<'_>) -> &'a Page {
 }
 
 /// Uploads a file through the form on the finance page.
-async fn upload(shop: &Shop, what: &str, file: &str) -> Page {
+pub(crate) async fn upload(shop: &Shop, what: &str, file: &str) -> Page {
     let part = |head: &str, text: &str| format!("--x\r\nContent-Disposition: form-data; {head}\r\n\r\n{text}\r\n");
     let body = part("name=\"key\"", "1") + &part("name=\"file\"; filename=\"a.csv\"", file) + "--x--";
     let call = shop.world.plain("POST", &format!("/organiser/money/{what}")).token(&shop.world.organizer().await);
@@ -220,13 +220,14 @@ async fn unreferenced_statement_line_is_booked_by_order_number() {
     let mut staff = signed_in(&shop.world, ORGANISATION).await;
     staff.page = upload(&shop, "statement", file).await;
     assert_text(&staff.page, "Ann &lt;b&gt;Byrne");
+    staff.submit("/organiser/money/statement", &[("action", "book")]).await;
     assert_eq!(staff.submit("/organiser/money/lines", &[("order-0", "1-9999")]).await.status, 422);
     assert_text(staff.submit("/organiser/money/lines", &[("order-0", &order)]).await, "Nothing is booked yet");
     assert_text(reload(&mut ann).await, "Please transfer €50");
     assert_text(staff.submit("/organiser/money/lines", &[("order-0", &order)]).await, "on good\">Paid<");
     reload(&mut ann).await.expect(200, "paid");
     assert_text(&upload(&shop, "statement", file).await, "Booked earlier");
-    let refused = upload(&shop, "statement", "Date;Name;Reference\n20.11.2026;Ann;none\n").await;
+    let refused = upload(&shop, "statement", "%PDF-1.7").await;
     assert!(refused.status == 422 && refused.contains("Nothing was booked"), "{}", refused.html);
 }
 

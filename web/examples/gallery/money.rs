@@ -6,7 +6,7 @@ use vestibule_web::View;
 use vestibule_web::views::{
     Awaited, Forms, Invoice, LedgerPart, MoneyPage, MoneyRow, Notice, OrderFinances, OrderState, OrderStatusView,
     Outstanding, OwingRow, PaidElsewhere, PaymentOptions, PayoutPage, PayoutRow, SandboxPage, StatementPage,
-    StatementRow, Unreadable,
+    StatementPreview, StatementQuestion, StatementRow, StatementRowNote, Unreadable,
 };
 
 const REFERENCE: &str = "RF18 5390 0754 7034";
@@ -194,6 +194,7 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
         let transfer =
             ["asked", "part"].contains(&state).then(|| (REFERENCE.to_owned(), euros(90), moment(OPENING + 7 * DAY)));
         let sample = copy_sample(samples, "office-order", state);
+        sample.details.organiser.order.payer_ibans = vec!["DE02 1203 0000 0000 2020 51".to_owned()];
         sample.details.organiser.order.finances = Some(OrderFinances {
             rows: rows(),
             transfer,
@@ -229,6 +230,7 @@ fn add_import_pages(samples: &mut Vec<Sample>) {
     {
         page(samples, "office-report", name, "/organiser/money", View::Statement(view));
     }
+    add_statement_steps(samples);
     let rows = ["differs", "unknown", "missing", "same", "account"].map(|result| PayoutRow {
         label: "charge pi_3QxT7bLkdIwHu7ix0Zr8Kq2M".to_owned(),
         result,
@@ -239,6 +241,49 @@ fn add_import_pages(samples: &mut Vec<Sample>) {
     let view =
         PayoutPage { sums: vec![[48_210, 930, 47_280].map(euros)], differences: 3, rows: rows.into(), more: 312 };
     page(samples, "office-report", "payout", "/organiser/money", View::Payout(view));
+}
+
+/// The preview with its questions, the result with its debits, and the undo.
+fn add_statement_steps(samples: &mut Vec<Sample>) {
+    let row = |result, carried: &str| StatementRow {
+        day: moment(OPENING),
+        amount: euros(190),
+        payer: "Ann Byrne".to_owned(),
+        text: REFERENCE.to_owned(),
+        result,
+        order: Some(order()),
+        carried: carried.to_owned(),
+        refused: None,
+        buyer: None,
+    };
+    let mut preview = StatementPreview::default();
+    preview.headings = ["Date", "Text", "Amount", "Smer"].map(str::to_owned).into();
+    preview.rows = vec![["12/01/2027", REFERENCE, "190.00", "Prijem"].map(str::to_owned).into()];
+    let fields = "dateColumn amountColumn debitColumn textColumn payerColumn ibanColumn currencyColumn signColumn \
+                  creditValues dateFormat decimalSeparator currency";
+    preview.mapping = fields.split(' ').map(|name| (name.to_owned(), String::new())).collect();
+    for about in ["columns", "line", "date", "amount", "sign", "currency"] {
+        let mut question = StatementQuestion::default();
+        (question.about, question.line, question.column, question.cell) = (about, 2, 4, "Prijem".to_owned());
+        let details = &mut copy_sample(samples, "statement-empty", about).details.organiser.statement;
+        details.preview.insert(preview.clone()).question = Some(question);
+    }
+    let notes = ["currency", "date", "split", "batch", "duplicate", "reversed", "undone"].map(|reason| {
+        let mut note = StatementRowNote::default();
+        note.reason = Some(reason);
+        note
+    });
+    for (name, preview) in [("preview", Some(preview)), ("booked", None)] {
+        let sample = copy_sample(samples, "statement-empty", name);
+        let rows = vec![row("doubtful", ""); notes.len()];
+        sample.view =
+            View::Statement(StatementPage { counts: vec![("doubtful", 7)], rows, ..StatementPage::default() });
+        let details = &mut sample.details.organiser.statement;
+        (details.preview, details.notes, details.booked) = (preview, notes.to_vec(), vec!["transfer".to_owned()]);
+        details.debits = vec![row("reversible", "transfer"), row("refund", ""), row("unmatched", "")];
+    }
+    let details = &mut copy_sample(samples, "statement-empty", "undone").details.organiser.statement;
+    (details.reversed, details.not_reversed) = (Some(12), vec![order()]);
 }
 
 fn add_sale_pages(samples: &mut Vec<Sample>) {

@@ -89,24 +89,84 @@ finance-file-long = Die Datei hat mehr als { $line } Zeilen. Bitte exportieren S
 
 statement = Kontoauszug
 statement-load = Kontoauszug einlesen
-statement-hint = CAMT.053, MT940 oder CSV von Ihrer Bank. Jede Überweisung wird nur einmal gebucht. Sie können dieselben Tage also erneut einlesen.
-statement-button = Überweisungen buchen
+statement-hint = CAMT.053, MT940, ein ZIP davon oder CSV. Sie sehen zuerst eine Vorschau. Jede Überweisung wird nur einmal gebucht. Sie können dieselben Tage also erneut einlesen.
+statement-button = Vorschau anzeigen
 statement-payer = Von
 statement-unknown = Keine Bestellung gefunden
-statement-doubtful = Vielleicht schon gebucht
+statement-doubtful = Zu klären
 statement-check = Zu prüfen
 statement-part = Teilzahlung
 statement-toReturn = Zu erstatten
 statement-overpaid = Zu viel bezahlt
 statement-paid = Bezahlt
 statement-bookedBefore = Schon gebucht
-statement-assign = Zeilen ohne Bestellung wurden nicht gebucht. Gehört eine zu einem Kartenkauf, tragen Sie daneben die Bestellnummer ein. Lassen Sie die anderen leer.
-statement-doubtful-why = Die Bestellung hat eine von Hand bestätigte Überweisung mit anderem Betrag oder eine gleiche aus einer anderen Datei. Deshalb wurde die Zeile nicht gebucht. Tragen Sie die Nummer nur ein, wenn es weiteres Geld ist.
-statement-sure = Noch ist nichts gebucht. Bitte prüfen Sie, ob das die richtigen Bestellungen sind: Eine Buchung lässt sich nicht rückgängig machen.
+statement-assign = Zeilen ohne Bestellung und ungeklärte Zeilen wurden nicht gebucht. Um eine zu buchen, tragen Sie daneben die Bestellnummer ein. Mit mehreren Nummern teilen Sie sie auf.
+statement-sure = Noch ist nichts gebucht. Bitte prüfen Sie die Bestellungen und Beträge.
 statement-next = Diese Bestellungen anzeigen
 statement-number = Bestellnr.
-statement-refused = Für diese Nummer lässt sie sich nicht buchen.
+statement-refused = Für diese Bestellung lässt sie sich nicht buchen. Prüfen Sie Nummer, Betrag und Währung.
 statement-assign-button = Diese Zeilen buchen
+statement-preview = Dies ist eine Vorschau. Gebucht wird erst, wenn Sie bestätigen.
+statement-book = { $count ->
+    [0] Ohne Buchung fortfahren
+    [one] { $count } Überweisung buchen
+   *[other] { $count } Überweisungen buchen
+}
+statement-booked = { $count ->
+    [one] { $count } Überweisung wurde gebucht.
+   *[other] { $count } Überweisungen wurden gebucht.
+}
+statement-mapping = Spalten und Formate
+statement-sample = Die ersten Zeilen der Datei
+statement-cell = Zeile { $line }, Spalte { $column }:
+statement-ask-columns = Wir erkennen nicht, in welchen Spalten Datum, Betrag und Verwendungszweck stehen. Bitte wählen Sie sie unten aus.
+statement-ask-line = Zeile { $line } hat zu viele oder zu wenige Zellen oder zugleich Eingang und Ausgang. Bitte prüfen Sie die Datei und unten die Spalten.
+statement-ask-date = Wir erwarten ein Datum wie 31.12.2026. Bitte wählen Sie unten Spalte und Format des Datums. Tageszahlen aus einer Tabellenkalkulation müssen als Datum gespeichert werden.
+statement-ask-amount = Wir erwarten einen Betrag wie 1.234,50 in der Währung der Zeile. Bitte wählen Sie unten Spalte und Format des Betrags.
+statement-ask-sign = Wir erkennen nicht, ob das ein Eingang oder ein Ausgang ist. Bitte wählen Sie unten die Soll/Haben-Spalte und tragen Sie ihre Werte für Eingänge ein. Hat die Datei keine solche Spalte, wählen Sie „Keine“.
+statement-ask-currency = Wir erkennen die Währung des Betrags nicht. Bitte wählen Sie unten die Währungsspalte. Enthält sie keine Codes wie EUR, wählen Sie „Keine“ und tragen Sie die Währung ein.
+statement-dateColumn = Datum
+statement-amountColumn = Betrag oder Eingang
+statement-debitColumn = Ausgang
+statement-textColumn = Verwendungszweck
+statement-payerColumn = Auftraggeber
+statement-ibanColumn = IBAN des Auftraggebers
+statement-currencyColumn = Währung
+statement-signColumn = Soll/Haben-Spalte
+statement-creditValues = Ihre Werte für Eingänge, mit Komma getrennt
+statement-dateFormat = Datumsformat
+statement-decimalSeparator = Betragsformat
+statement-currency = Währung, falls die Datei keine nennt
+statement-detect = Automatisch
+statement-no-column = Keine
+statement-no-sign = Keine: Ausgänge haben ein Minus
+statement-update = Vorschau aktualisieren
+statement-remembered = Beim Bestätigen speichern wir diese Auswahl für Dateien mit denselben Spalten.
+statement-why-currency = Die Datei nennt keine Währung, und die Bestellung hat eine andere. Tragen Sie die Währung der Datei in der Vorschau unter „Spalten und Formate“ ein.
+statement-why-date = Das Datum ist mehrdeutig, liegt vor der Bestellung oder in der Zukunft. Prüfen Sie das Datumsformat.
+statement-why-split = Der Betrag ist nicht die Summe, auf die diese Bestellungen warten.
+statement-why-batch = Das ist die Summe mehrerer Zahlungen, und die Datei nennt die Aufteilung nicht.
+statement-why-duplicate = Die Bestellung hat eine Überweisung, die dieselbe sein könnte. Buchen Sie die Zeile nur, wenn es weiteres Geld ist.
+statement-why-reversed = Eine Belastung in dieser Datei nimmt das Geld zurück.
+statement-why-undone = Eine frühere Buchung dieser Zeile wurde storniert.
+statement-debits = Belastungen und Rückbuchungen zu Bestellungen
+statement-debit-reversible = Mögliche Rückbuchung
+statement-debit-refund = Ihre Erstattung
+statement-debit-unmatched = Nichts zu stornieren
+statement-reverse = Stornieren
+statement-reverse-text = Beim Stornieren einer Überweisung entsteht eine Gegenbuchung. Ist die Bestellung danach unbezahlt, gelten ihre Karten nicht mehr.
+statement-reverse-button = Gewählte Überweisungen stornieren
+statement-undo = Diesen Import rückgängig machen
+statement-undo-button = { $count ->
+    [one] { $count } Überweisung stornieren
+   *[other] { $count } Überweisungen stornieren
+}
+statement-reversed = { $count ->
+    [one] { $count } Überweisung wurde storniert.
+   *[other] { $count } Überweisungen wurden storniert.
+}
+statement-not-reversed = Die Überweisungen dieser Bestellungen ließen sich nicht stornieren, etwa weil das Geld schon erstattet wurde:
+statement-paid-from = Bezahlt vom Konto:
 statement-empty = Dieser Auszug enthält keine Eingänge.
 statement-others = { $count ->
     [one] { $count } Zeile wurde übersprungen: ein Ausgang oder ein vorgemerkter Umsatz.
@@ -117,7 +177,7 @@ statement-others = { $count ->
 
 payout = Auszahlungsliste
 payout-load = Auszahlungsliste prüfen
-payout-hint = Die CSV-Datei von Stripe oder Mollie. Wir vergleichen sie Zeile für Zeile mit dem Journal.
+payout-hint = Die CSV-Datei einer Auszahlung von Stripe oder Mollie, nicht der Export der Zahlungen. Wir vergleichen sie Zeile für Zeile mit Ihren Buchungen.
 payout-button = Vergleichen
 payout-differences = { $count ->
     [0] Die Liste stimmt mit dem Journal überein.

@@ -315,6 +315,7 @@ audit-sync = Bestellung mit dem Zahlungsanbieter abgeglichen
 audit-cancel-order = Bestellung storniert
 audit-bank = Bankverbindung geändert
 audit-statement = Kontoauszug geladen
+audit-statement-undo = Überweisungen aus einem Kontoauszug storniert
 audit-seller = Angaben zum Verkäufer geändert
 audit-mail = E-Mail geändert oder getestet
 audit-webhook = Webhook geändert oder getestet

@@ -89,24 +89,84 @@ finance-file-long = This file has more than { $line } lines. Please export fewer
 
 statement = Bank statement
 statement-load = Load a bank statement
-statement-hint = CAMT.053, MT940 or CSV from your bank. Each transfer is booked once, so you can load the same days again.
-statement-button = Book the transfers
+statement-hint = CAMT.053, MT940, a ZIP of these, or CSV. You see a preview first. Each transfer is booked once, so you can load the same days again.
+statement-button = Preview
 statement-payer = From
 statement-unknown = No order found
-statement-doubtful = May be booked already
+statement-doubtful = Needs review
 statement-check = To check
 statement-part = Part payment
 statement-toReturn = To pay back
 statement-overpaid = Paid too much
 statement-paid = Paid
 statement-bookedBefore = Booked earlier
-statement-assign = Lines without an order were not booked. If one is for tickets, type the number of its order beside it. Leave the others empty.
-statement-doubtful-why = The order has a transfer that was confirmed by hand with another amount, or an equal one from another file. So this line was not booked. Type the number only if it is further money.
-statement-sure = Nothing is booked yet. Please check that these are the right orders: a booking cannot be undone.
+statement-assign = Lines without an order or in need of review were not booked. To book one, type its order number beside it. Type several numbers to split it.
+statement-sure = Nothing is booked yet. Please check the orders and amounts.
 statement-next = Look up these orders
 statement-number = Order number
-statement-refused = It can’t be booked for this number.
+statement-refused = It can’t be booked for this order. Check the number, amount and currency.
 statement-assign-button = Book these lines
+statement-preview = This is a preview. Nothing is booked until you confirm.
+statement-book = { $count ->
+    [0] Continue without booking
+    [one] Book { $count } transfer
+   *[other] Book { $count } transfers
+}
+statement-booked = { $count ->
+    [one] { $count } transfer was booked.
+   *[other] { $count } transfers were booked.
+}
+statement-mapping = Columns and formats
+statement-sample = The first rows of the file
+statement-cell = Line { $line }, column { $column }:
+statement-ask-columns = We can’t tell which columns have the date, the amount and the reference. Please choose them below.
+statement-ask-line = Line { $line } has too many or too few cells, or both a credit and a debit. Please check the file and the columns below.
+statement-ask-date = We expected a date such as 31/12/2026. Please choose the date column and format below. Day numbers from a spreadsheet must be saved as dates.
+statement-ask-amount = We expected an amount such as 1,234.50, in the line’s currency. Please choose the amount column and format below.
+statement-ask-sign = We can’t tell whether this is money in or money out. Please choose the debit/credit column below, and enter its values for money in. If the file has no such column, say so.
+statement-ask-currency = We can’t tell the currency of the amount. Please choose the currency column below. If it has no codes such as EUR, choose “None” and enter the currency.
+statement-dateColumn = Date
+statement-amountColumn = Amount, or money in
+statement-debitColumn = Money out
+statement-textColumn = Reference
+statement-payerColumn = Payer
+statement-ibanColumn = Payer’s IBAN
+statement-currencyColumn = Currency
+statement-signColumn = Debit/credit column
+statement-creditValues = Its values for money in, separated by commas
+statement-dateFormat = Date format
+statement-decimalSeparator = Amount format
+statement-currency = Currency if the file has none
+statement-detect = Automatic
+statement-no-column = None
+statement-no-sign = None: debits have a minus
+statement-update = Update preview
+statement-remembered = When you confirm, we save these choices for files with the same columns.
+statement-why-currency = The file names no currency, and the order is in another one. Enter the file’s currency under “Columns and formats” in the preview.
+statement-why-date = The date has two readings, is before the order, or is in the future. Check the date format.
+statement-why-split = The amount is not the sum that these orders are waiting for.
+statement-why-batch = This is the total of several payments, and the file does not say how it divides.
+statement-why-duplicate = The order has a transfer that may be the same one. Book this line only if it is further money.
+statement-why-reversed = A debit in this file takes this money back.
+statement-why-undone = An earlier booking of this line was reversed.
+statement-debits = Debits and reversals that name an order
+statement-debit-reversible = May cancel a transfer
+statement-debit-refund = Your refund
+statement-debit-unmatched = Nothing to reverse
+statement-reverse = Reverse
+statement-reverse-text = Reversing a transfer adds a counter-entry to the ledger. If the order is then unpaid, its tickets are no longer valid.
+statement-reverse-button = Reverse the selected transfers
+statement-undo = Undo this import
+statement-undo-button = { $count ->
+    [one] Reverse { $count } transfer
+   *[other] Reverse { $count } transfers
+}
+statement-reversed = { $count ->
+    [one] { $count } transfer was reversed.
+   *[other] { $count } transfers were reversed.
+}
+statement-not-reversed = The transfers of these orders could not be reversed, for example because the money was already refunded:
+statement-paid-from = Paid from:
 statement-empty = This statement has no incoming money.
 statement-others = { $count ->
     [one] { $count } line was skipped: money that left, or that the bank has not booked yet.
@@ -117,7 +177,7 @@ statement-others = { $count ->
 
 payout = Payout list
 payout-load = Check a payout list
-payout-hint = The CSV file from Stripe or Mollie. We compare it with the ledger, line by line.
+payout-hint = The payout or settlement CSV from Stripe or Mollie, not the export of payments. We compare it with the ledger, line by line.
 payout-button = Compare
 payout-differences = { $count ->
     [0] The list agrees with the ledger.

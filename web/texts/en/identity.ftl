@@ -315,6 +315,7 @@ audit-sync = Re-synced an order with its payment provider
 audit-cancel-order = Cancelled an order
 audit-bank = Changed the bank account
 audit-statement = Loaded a bank statement
+audit-statement-undo = Reversed transfers from a bank statement
 audit-seller = Changed the seller’s details
 audit-mail = Changed or tested an email
 audit-webhook = Changed or tested a webhook

@@ -314,6 +314,22 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         refunds: Some(SandboxRefunds::Bounce),
     );
     let arrived = with!(ArrivedTransfer::new(money()), day: Some(text()), note: Some(text()), line_id: Some(text()));
+    let mapped = with!(
+        StatementOptions::default(),
+        dry_run: true,
+        currency: Some(text()),
+        date_column: Some(1),
+        amount_column: Some(1),
+        debit_column: Some(1),
+        sign_column: Some(1),
+        currency_column: Some(1),
+        text_column: Some(1),
+        payer_column: Some(1),
+        iban_column: Some(1),
+        credit_values: Some(text()),
+        date_format: Some("mdy".to_owned()),
+        decimal_separator: Some("comma".to_owned()),
+    );
     let own_refund = with!(OwnRefund::new(money(), OwnWay::Cash), day: Some(text()), reference: Some(text()));
     let span = with!(
         LedgerFilter::default(),
@@ -335,6 +351,7 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         confirm_transfer(token, order, &arrived, key);
         load_statement(token, Bytes::from_static(b"file"), None);
         load_statement(token, Bytes::from_static(b"file"), Some("CHF"));
+        import_statement(token, Bytes::from_static(b"file"), &mapped);
         book_own_refund(token, order, &OwnRefund::new(money(), OwnWay::Transfer), key);
         book_own_refund(token, order, &own_refund, key);
         sync_order(token, order);

@@ -2,7 +2,7 @@
 
 use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
 use super::edited_fields::RejectedForm;
-use super::order_transactions::{corrections_view, transactions_view};
+use super::order_transactions::{corrections_view, payer_accounts, transactions_view};
 use super::orders::order_status_view;
 use super::refund_confirmation::{refund_row, render_refund_confirmation};
 use crate::http::extract::{Id, Query};
@@ -235,6 +235,7 @@ pub(super) fn render_order(
         history.retain(|happened| found.transfer.is_none() || !matches!(happened.what, OrderHistoryEvent::Due { .. }));
         let is_unbooked = extras.rejected_booking.is_some();
         visit.details.organiser.order.corrections = corrections_view(&found);
+        visit.details.organiser.order.payer_ibans = payer_accounts(&found);
         visit.details.organiser.order.finances =
             Some(transactions_view(&found, zone.as_deref(), extras.rejected_booking, extras.booked));
         if let Some(place) = app.back_office.buyer_queue_position(&order).await {

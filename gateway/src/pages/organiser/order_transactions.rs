@@ -3,7 +3,7 @@
 use super::edited_fields::{RejectedForm, form_state};
 use super::planner::prices::format_amount;
 use crate::pages::view_models::{moment, money, order_number};
-use crate::services::{NextRefundStatus, OrderPaymentStatus, is_staff_entry};
+use crate::services::{NextRefundStatus, OrderPaymentStatus, is_staff_entry, payer_ibans};
 use std::collections::BTreeMap;
 use vestibule_engine::{
     BY_TRANSFER, ForeignMoney, Money, OrderId, OrderState, Transaction, TransactionKind, TransactionState,
@@ -31,6 +31,11 @@ pub(super) fn outstanding_refund(found: &OrderPaymentStatus) -> Option<Money> {
         NextRefundStatus::Manual(amount) => Some(amount),
         _ => found.view.refund.map(|due| due.amount),
     }
+}
+
+/// The IBANs that the order's transfers came from, formatted for reading.
+pub(super) fn payer_accounts(found: &OrderPaymentStatus) -> Vec<String> {
+    payer_ibans(&found.view.dealings).iter().map(|iban| reference::in_blocks(iban)).collect()
 }
 
 pub(super) fn transactions_view(

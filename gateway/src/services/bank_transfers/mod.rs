@@ -1,7 +1,11 @@
 //! Bank transfers, manual transactions and bank statements.
 
 pub(super) mod bank_statements;
+pub(super) mod line_bookings;
+pub(super) mod payer_memo;
 mod service;
+pub(super) mod statement_mapping;
+pub(super) mod statement_matching;
 pub(super) mod transfers;
 
 pub(crate) use service::BankTransferService;

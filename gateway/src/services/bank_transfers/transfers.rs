@@ -197,17 +197,12 @@ impl BankTransferService {
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         check_line("note", &transaction.note)?;
         let (loaded, _) = self.ctx.get_organisation_order(caller, id).await?;
-        if let Some(line) = line {
-            self.check_statement_line_unused(line, id).await?;
-        }
-        let (at, line) = (
-            self.manual_transaction_time(loaded.showtime.info.organisation, transaction.day).await?,
-            line.unwrap_or_default().to_owned(),
-        );
-        let payment = payment_id(
-            id,
-            if line.is_empty() { key.step("transfer").required()?.to_owned() } else { line.clone() }.as_str(),
-        );
+        let organisation = loaded.showtime.info.organisation;
+        let (line, payment) = match line {
+            Some(line) => self.claim_statement_line(organisation, line, id, transaction.amount).await?,
+            None => (String::new(), payment_id(id, key.step("transfer").required()?)),
+        };
+        let at = self.manual_transaction_time(organisation, transaction.day).await?;
         let record =
             RecordTransfer { order: id, payment, amount: transaction.amount, at, line, memo: transaction.note };
         self.record_manual_transaction(caller, loaded, key, ShardCommand::RecordTransfer(record)).await

@@ -8,6 +8,7 @@ mod page;
 mod pay;
 mod queue;
 mod seats;
+mod statement;
 
 pub use about::*;
 pub use cluster::*;
@@ -17,3 +18,4 @@ pub use page::*;
 pub use pay::*;
 pub use queue::*;
 pub use seats::*;
+pub use statement::*;

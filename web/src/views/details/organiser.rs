@@ -2,7 +2,7 @@
 
 use super::{
     Comparison, DedicatedGroupView, GuestMarks, HeldSeats, OrderNoteView, OrderSelection, Outstanding, RevenueTables,
-    SeatQuestion, SeatsUndo, ShowtimeStatsView,
+    SeatQuestion, SeatsUndo, ShowtimeStatsView, StatementDetails,
 };
 use crate::views::{AuditEntryRow, Forms, Moment, OrderFinances, ShowtimeListRow};
 use serde::Serialize;
@@ -22,6 +22,8 @@ pub struct OrganiserDetails {
     pub order_list: OrderListDetails,
     /// For the organiser's view of one order.
     pub order: OrderDetails,
+    /// For the bank statement page.
+    pub statement: StatementDetails,
     /// For the guest list.
     pub guest_list: GuestListDetails,
     /// For the sales report.
@@ -113,6 +115,8 @@ pub struct OrderDetails {
     pub is_refunded_before: bool,
     /// The order's transactions and balances.
     pub finances: Option<OrderFinances>,
+    /// The IBANs that the order's transfers came from.
+    pub payer_ibans: Vec<String>,
     /// The order's further debts, and the actions that correct its transactions.
     pub corrections: OrderCorrections,
 }

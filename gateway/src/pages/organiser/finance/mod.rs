@@ -6,3 +6,4 @@ pub(crate) mod corrections;
 pub(crate) mod ledger;
 pub(crate) mod payout;
 pub(crate) mod statement;
+pub(crate) mod statement_lines;

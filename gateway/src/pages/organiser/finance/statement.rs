@@ -1,137 +1,148 @@
-//! Imports a bank statement, and lets staff assign unmatched lines to orders.
+//! Previews a bank statement, and books it once staff confirm.
 
 use super::ledger::{render_finance_page, render_upload_error};
-use crate::common::error::no_such_order;
-use crate::common::time_zones;
+use super::statement_lines::{Line, ROWS_MAX, Results, entry_id};
+use crate::common::error::ServiceError;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::order_transactions::order_id_and_number;
-use crate::pages::organiser::orders::order_status_view;
-use crate::pages::view_models::{moment, money};
 use crate::pages::visit::{Visit, with_retry};
-use crate::services::{AppState, ManualTransaction, StatementLineStatus, parse_order_id};
+use crate::services::{DebitStatus, MatchedStatement, StatementFile, mapping_parameters, parse_mapping};
 use crate::tokens::Caller;
 use axum::extract::Request;
 use axum::response::Response;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use bytes::Bytes;
+use flate2::Compression;
+use flate2::read::{ZlibDecoder, ZlibEncoder};
 use http::StatusCode;
-use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
-use vestibule_engine::{Currency, Money, OrderId};
+use std::io::Read;
+use vestibule_engine::Currency;
+use vestibule_payments::bank::statement::{BadFile, Expected, StatementError};
 use vestibule_web::View;
-use vestibule_web::views::{StatementPage, StatementRow};
+use vestibule_web::views::{StatementPage, StatementPreview, StatementQuestion, StatementRow};
 
-/// Limits on the number of lines shown and the length of their texts, chosen so that all lines fit into one form.
-const ROWS_MAX: usize = 300;
-const PAYER_LEN_MAX: usize = 50;
-const TEXT_LEN_MAX: usize = 100;
-
-/// A statement line, serialised into a form field. It needs no signature, because staff may book any amount on their
-/// orders anyway.
-#[derive(Serialize, Deserialize)]
-struct Line(String, String, Money, String, String);
-
-impl Line {
-    fn row(&self, result: &'static str, order: Option<OrderId>) -> StatementRow {
-        let Self(_, day, amount, payer, text) = self;
-        let noon = day
-            .parse()
-            .ok()
-            .and_then(|day: jiff::civil::Date| time_zones::instant(day.at(12, 0, 0, 0), &time_zones::named(None)));
-        StatementRow {
-            day: moment(noon.unwrap_or_default(), None),
-            amount: money(*amount),
-            payer: payer.clone(),
-            text: text.clone(),
-            result,
-            order: order.map(order_id_and_number),
-            carried: serde_json::to_string(self)
-                .ok()
-                .filter(|_| ["unknown", "doubtful", "check"].contains(&result))
-                .unwrap_or_default(),
-            refused: None,
-            buyer: None,
-        }
-    }
-}
-
-/// `POST /organiser/money/statement`
-pub(crate) async fn load(caller: Caller, visit: Visit, request: Request) -> Result<Response, Problem> {
+/// `POST /organiser/money/statement`: an upload, a changed mapping, or the confirmation.
+///
+/// Gateways store nothing, so the preview's form carries the file.
+pub(crate) async fn load(caller: Caller, mut visit: Visit, request: Request) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
-    let (_, file) = Form::with_file(request, &app).await?;
+    let (form, upload) = Form::with_file(request, &app).await?;
+    let typed = form.has("packed").then(|| parse_mapping(|name| form.text(name))).transpose()?;
+    let (packed, len_max) = (form.text("packed").to_owned(), app.ctx.config.plan_len_max);
+    let convert = move || match &*packed {
+        "" => Some((pack(&upload)?, upload)),
+        _ => unpack(&packed, len_max).map(|file| (packed, file)),
+    };
+    let (packed, file) = app.ctx.file_pool.run(convert).await?.ok_or_else(|| {
+        Problem::malformed("the form field `packed` is not a valid bank statement").with("field", "packed")
+    })?;
     let usual = with_retry(|| app.ctx.organisation_currency(organisation)).await?.unwrap_or(Currency(*b"EUR"));
-    let mut loaded = match app.bank_transfers.import_bank_statement(caller, file, usual).await {
-        Ok(loaded) => loaded,
-        Err(error) => return render_upload_error(caller, visit, "statement", error).await,
+    let StatementFile { sample, mapping, parsed } =
+        app.bank_transfers.read_statement(caller, file, usual, |saved| typed.unwrap_or(saved)).await?;
+
+    let mut preview = StatementPreview::default();
+    preview.mapping = mapping_parameters(&mapping);
+    preview.fingerprint = preview.mapping.values().cloned().collect::<Vec<_>>().join(";");
+    (preview.file, preview.currency) = (packed, usual.to_string());
+    if let Some(sample) = &sample {
+        (preview.headings, preview.rows) = (sample.headings.clone(), sample.rows.clone());
+    }
+    let parsed = match parsed {
+        Ok(parsed) => parsed,
+        Err(error) => {
+            let Some(question) = question(&error).filter(|_| sample.is_some()) else {
+                return render_upload_error(caller, visit, "statement", ServiceError::BadFile(error.into())).await;
+            };
+            preview.question = Some(question);
+            visit.details.organiser.statement.preview = Some(preview);
+            let view = View::Statement(StatementPage::default());
+            return render_finance_page(caller, visit, StatusCode::UNPROCESSABLE_ENTITY, &view).await;
+        }
     };
-    loaded.lines.sort_by_key(|line| line.status);
-    let mut counts = BTreeMap::<StatementLineStatus, u64>::new();
-    loaded.lines.iter().for_each(|line| *counts.entry(line.status).or_default() += 1);
-    let cut = |text: &str, max| text.chars().take(max).collect::<String>();
-    let rows = loaded.lines.iter().take(ROWS_MAX).map(|line| {
-        let (credit, id) = (&line.credit, line.id.clone());
-        let (payer, text) = (cut(&credit.payer, PAYER_LEN_MAX), cut(&credit.text, TEXT_LEN_MAX));
-        Line(id, credit.day.to_string(), credit.amount, payer, text).row(line.status.as_str(), line.order)
-    });
-    let view = StatementPage {
-        counts: counts.into_iter().map(|(booking, count)| (booking.as_str(), count)).collect(),
-        rows: rows.collect(),
-        more: loaded.lines.len().saturating_sub(ROWS_MAX) as u64,
-        others: loaded.others as u64,
-    };
-    render_finance_page(caller, visit, StatusCode::OK, &View::Statement(view)).await
+    let matched = app.bank_transfers.match_statement(caller, parsed).await?;
+    // A mapping that was changed after the preview gets a preview of its own.
+    if form.text("action") != "book" || form.text("previewed") != preview.fingerprint {
+        preview.transfers = matched.lines.iter().map(|line| line.shares.len() as u64).sum();
+        return render(caller, visit, matched, Some(preview)).await;
+    }
+    if let Some(sample) = &sample {
+        app.bank_transfers.remember_mapping(organisation, sample, &mapping).await;
+    }
+    let booked = app.bank_transfers.book_statement(caller, matched).await?;
+    render(caller, visit, booked, None).await
 }
 
-/// `POST /organiser/money/lines`: assigns lines to orders, and shows the result for each line.
-pub(crate) async fn assign(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, mut rows, mut counts) = (visit.app.clone(), Vec::new(), BTreeMap::new());
-    caller.organiser()?;
-    for (at, carried) in form.fields_with_prefix("line-").take(ROWS_MAX) {
-        let line: Line = serde_json::from_str(carried)
-            .map_err(|_| Problem::malformed("a `line-*` field is not a valid bank statement line"))?;
-        let typed = form.text(&format!("order-{at}"));
-        let row = match book(&app, caller, &form, &line, (typed, form.text(&format!("sure-{at}")))).await {
-            Err(problem) if problem.status().is_client_error() => {
-                StatementRow { refused: (!typed.is_empty()).then(|| typed.to_owned()), ..line.row("unknown", None) }
+fn pack(file: &[u8]) -> Option<String> {
+    let mut packed = Vec::new();
+    ZlibEncoder::new(file, Compression::fast()).read_to_end(&mut packed).ok()?;
+    Some(URL_SAFE_NO_PAD.encode(packed))
+}
+
+fn unpack(text: &str, len_max: usize) -> Option<Bytes> {
+    let (packed, mut file) = (URL_SAFE_NO_PAD.decode(text).ok()?, Vec::new());
+    ZlibDecoder::new(&packed[..]).take(len_max as u64 + 1).read_to_end(&mut file).ok()?;
+    (file.len() <= len_max).then(|| file.into())
+}
+
+/// The error as a question, if a mapping can answer it.
+fn question(error: &StatementError) -> Option<StatementQuestion> {
+    let mut question = StatementQuestion::default();
+    question.about = match error {
+        StatementError::File(BadFile::Column(_)) => "columns",
+        StatementError::File(BadFile::Line(line)) => {
+            question.line = *line as u64;
+            "line"
+        }
+        StatementError::Cell { line, column, cell, expected, .. } => {
+            (question.line, question.column, question.cell) = (*line as u64, *column as u64, cell.clone());
+            match expected {
+                Expected::Date => "date",
+                Expected::Sign => "sign",
+                Expected::Currency => "currency",
+                _ => "amount",
             }
-            row => row?,
-        };
-        *counts.entry(row.result).or_default() += 1;
-        rows.push(row);
-    }
-    let is_refused = rows.iter().any(|row| row.refused.is_some());
-    let status = if is_refused { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
-    let view = StatementPage { counts: counts.into_iter().collect(), rows, ..StatementPage::default() };
-    render_finance_page(caller, visit, status, &View::Statement(view)).await
+        }
+        _ => return None,
+    };
+    Some(question)
 }
 
-/// Books a line on the order whose number was entered, but only if the page has already `shown` that order. Otherwise
-/// shows the order for confirmation: most mistyped numbers match another order, and a booking cannot be undone.
-async fn book(
-    app: &AppState,
+async fn render(
     caller: Caller,
-    form: &Form,
-    line: &Line,
-    (typed, shown): (&str, &str),
-) -> Result<StatementRow, Problem> {
-    let (Line(id, day, amount, payer, _), order) = (line, parse_order_id(typed).ok_or_else(no_such_order)?);
-    let (here, _) = with_retry(|| app.ctx.get_organisation_order(caller, order)).await?;
-    if shown != order.to_string() {
-        let name = here.name.unwrap_or_else(|| here.order.email.clone());
-        let buyer = Some((name, money(here.order.total), order_status_view(&here.order)));
-        return Ok(StatementRow { buyer, ..line.row("check", Some(order)) });
+    mut visit: Visit,
+    mut statement: MatchedStatement,
+    preview: Option<StatementPreview>,
+) -> Result<Response, Problem> {
+    statement.lines.sort_by_key(|line| line.status);
+    let mut results = Results::default();
+    for line in &statement.lines {
+        let reason = line.status.reason();
+        let result = if reason.is_some() { "doubtful" } else { line.status.as_str() };
+        let mut row = Line::new(&line.id, &line.entry).row(result, None);
+        // A wrong currency is corrected in the mapping, not by naming an order.
+        if preview.is_some() || reason == Some("currency") {
+            row.carried.clear();
+        }
+        if let Some(note) = results.add(row) {
+            (note.reason, note.orders) = (reason, line.orders.iter().copied().map(order_id_and_number).collect());
+        }
+        if preview.is_none() {
+            results.booked.extend(line.shares.iter().map(|share| entry_id(share.order, share.payment)));
+        }
     }
-    let (moved, key) =
-        (ManualTransaction { amount: *amount, day: day.parse().ok(), note: payer.clone() }, form.key.step(id));
-    let after = with_retry(|| app.bank_transfers.confirm_transfer(caller, order, (moved.clone(), Some(id)), &key))
-        .await?
-        .value
-        .order;
-    let is_new = (after.captured, &after.foreign) != (here.order.captured, &here.order.foreign);
-    let booking = if is_new {
-        StatementLineStatus::of(*amount, here.order.state, &after)
-    } else {
-        StatementLineStatus::AlreadyRecorded
-    };
-    Ok(line.row(booking.as_str(), Some(order)))
+    statement.debits.sort_by_key(|debit| !matches!(debit.status, DebitStatus::Reversible(_)));
+    let debits = statement.debits.iter().take(ROWS_MAX).map(|debit| {
+        let row = Line::new("", &debit.entry).row(debit.status.as_str(), Some(debit.order));
+        match debit.status {
+            DebitStatus::Reversible(payment) => StatementRow { carried: entry_id(debit.order, payment), ..row },
+            _ => row,
+        }
+    });
+    let details = &mut visit.details.organiser.statement;
+    (details.preview, details.debits) = (preview, debits.collect());
+    let others = statement.others.saturating_sub(details.debits.len());
+    results.render(caller, visit, others).await
 }

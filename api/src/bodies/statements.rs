@@ -1,0 +1,95 @@
+//! Bank statement imports.
+
+use crate::money::MoneyBody;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+/// The response to `POST /statements`.
+#[derive(Debug, Default, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(as = StatementBody)]
+#[non_exhaustive]
+pub struct StatementImportBody {
+    /// Incoming payments, in file order.
+    pub items: Vec<StatementCreditBody>,
+    /// Debits and reversals that reference one of your orders. They are never booked.
+    pub debits: Vec<StatementDebitBody>,
+    /// The number of other lines: outgoing or pending transactions.
+    pub others: u64,
+    /// Whether the results are only predicted.
+    pub dry_run: bool,
+}
+
+/// An incoming payment of a statement.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(as = StatementLineBody)]
+#[non_exhaustive]
+pub struct StatementCreditBody {
+    pub line_id: String,
+    /// A `lineId` with which `confirmTransfer` books parts of the line for several orders, up to its amount.
+    pub split_id: String,
+    pub day: String,
+    pub amount: MoneyBody,
+    pub payer: String,
+    pub payer_iban: Option<String>,
+    pub text: String,
+    /// The import result. The line was booked if this is `paid`, `overpaid`, `part`, `toReturn` (the order was already
+    /// paid or has ended) or `bookedBefore`. It was not booked if this is `unknown` or `doubtful`.
+    pub result: &'static str,
+    /// Why a line needs review: `currency` (the assumed one is not the order's), `date`
+    /// (ambiguous or impossible), `split` (not the sum that its orders await), `batch` (a total of several payments),
+    /// `duplicate` (possibly recorded already), `reversed` (a later line takes it back) or `undone` (you reversed it).
+    pub reason: Option<&'static str>,
+    /// The first of `orderIds`, unless the result is `unknown`.
+    pub order_id: Option<String>,
+    /// The orders that the line references or was booked for.
+    pub order_ids: Vec<String>,
+    /// The transfers that this import recorded. Reverse them to undo it.
+    pub transfers: Vec<StatementTransferBody>,
+}
+
+/// A transfer recorded from a statement line.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct StatementTransferBody {
+    pub order_id: String,
+    pub payment_id: String,
+    pub amount: MoneyBody,
+}
+
+/// A debit or reversal of a statement, beside an order that it references.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct StatementDebitBody {
+    pub day: String,
+    /// Negative, unless the line reverses a debit.
+    pub amount: MoneyBody,
+    pub text: String,
+    pub order_id: String,
+    /// `reversible` (it may take back a recorded transfer), `refund` (it equals a refund of the order) or `unmatched`.
+    pub result: &'static str,
+    /// The transfer to reverse, if the result is `reversible`.
+    pub payment_id: Option<String>,
+}
+
+impl StatementCreditBody {
+    /// Creates a line whose other fields are empty.
+    pub fn new(day: String, amount: MoneyBody, result: &'static str) -> Self {
+        let (line_id, split_id, payer, payer_iban, text, reason, order_id, order_ids, transfers) = Default::default();
+        Self { line_id, split_id, day, amount, payer, payer_iban, text, result, reason, order_id, order_ids, transfers }
+    }
+
+    pub fn add_transfer(&mut self, order_id: String, payment_id: String, amount: MoneyBody) {
+        self.transfers.push(StatementTransferBody { order_id, payment_id, amount });
+    }
+}
+
+impl StatementDebitBody {
+    /// Creates a line whose other fields are empty.
+    pub fn new(day: String, amount: MoneyBody, result: &'static str) -> Self {
+        Self { day, amount, text: String::new(), order_id: String::new(), result, payment_id: None }
+    }
+}

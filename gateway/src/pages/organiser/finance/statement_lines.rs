@@ -1,0 +1,240 @@
+//! The results of a statement import, in which staff assign lines to orders and reverse bookings.
+
+use super::ledger::render_finance_page;
+use crate::common::error::no_such_order;
+use crate::common::time_zones;
+use crate::http::problem::Problem;
+use crate::pages::form::Form;
+use crate::pages::organiser::order_transactions::order_id_and_number;
+use crate::pages::organiser::orders::order_status_view;
+use crate::pages::organiser::planner::prices::{format_amount, parse_amount};
+use crate::pages::view_models::{moment, money};
+use crate::pages::visit::{Visit, with_retry};
+use crate::services::{
+    AppState, ManualTransaction, SHARES_MAX, StatementLineStatus, outstanding_amount, parse_order_id, payer_memo,
+    split_id,
+};
+use crate::tokens::Caller;
+use axum::extract::Request;
+use axum::response::Response;
+use futures::stream::{self, StreamExt};
+use http::StatusCode;
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use vestibule_engine::{Money, OrderId, PaymentId};
+use vestibule_payments::bank::statement::{Entry, LINES_MAX};
+use vestibule_web::views::{StatementPage, StatementRow, StatementRowNote};
+use vestibule_web::{View, minor_digits};
+
+/// Limits on the number of lines shown and the length of their texts, chosen so that all lines fit into one form.
+pub(super) const ROWS_MAX: usize = 300;
+const PAYER_LEN_MAX: usize = 50;
+const TEXT_LEN_MAX: usize = 100;
+/// How many bookings are reversed concurrently.
+const CONCURRENCY: usize = 16;
+
+/// A statement line, serialised into a form field. It needs no signature, because staff may book any amount on their
+/// orders anyway.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Line {
+    id: String,
+    day: String,
+    amount: Money,
+    /// Whether the file named no currency.
+    assumed: bool,
+    payer: String,
+    iban: Option<String>,
+    text: String,
+}
+
+/// The rows of a result page.
+#[derive(Default)]
+pub(super) struct Results {
+    page: StatementPage,
+    notes: Vec<StatementRowNote>,
+    counts: BTreeMap<&'static str, u64>,
+    /// The [`entry_id`] of each new transfer.
+    pub(super) booked: Vec<String>,
+}
+
+/// Identifies a transfer in the form that reverses it.
+pub(super) fn entry_id(order: OrderId, payment: PaymentId) -> String {
+    format!("{order}:{payment}")
+}
+
+impl Line {
+    pub(super) fn new(id: &str, entry: &Entry) -> Self {
+        let cut = |text: &str, max| text.chars().take(max).collect::<String>();
+        Self {
+            id: id.to_owned(),
+            day: entry.day.to_string(),
+            amount: entry.amount,
+            assumed: entry.is_currency_assumed,
+            payer: cut(&entry.payer, PAYER_LEN_MAX),
+            iban: entry.iban.clone(),
+            text: cut(&entry.text, TEXT_LEN_MAX),
+        }
+    }
+
+    pub(super) fn row(&self, result: &'static str, order: Option<OrderId>) -> StatementRow {
+        let noon = |day: Date| time_zones::instant(day.at(12, 0, 0, 0), &time_zones::named(None));
+        let is_open = ["unknown", "doubtful", "check"].contains(&result);
+        StatementRow {
+            day: moment(self.day.parse().ok().and_then(noon).unwrap_or_default(), None),
+            amount: money(self.amount),
+            payer: self.payer.clone(),
+            text: self.text.clone(),
+            result,
+            order: order.map(order_id_and_number),
+            carried: serde_json::to_string(self).ok().filter(|_| is_open).unwrap_or_default(),
+            refused: None,
+            buyer: None,
+        }
+    }
+}
+
+impl Results {
+    /// Counts a row. Returns its note, unless the page is full.
+    pub(super) fn add(&mut self, row: StatementRow) -> Option<&mut StatementRowNote> {
+        *self.counts.entry(row.result).or_default() += 1;
+        if self.page.rows.len() == ROWS_MAX {
+            self.page.more += 1;
+            return None;
+        }
+        self.page.rows.push(row);
+        self.notes.push(StatementRowNote::default());
+        self.notes.last_mut()
+    }
+
+    pub(super) async fn render(self, caller: Caller, mut visit: Visit, others: usize) -> Result<Response, Problem> {
+        let is_refused = self.page.rows.iter().any(|row| row.refused.is_some());
+        let status = if is_refused { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
+        let details = &mut visit.details.organiser.statement;
+        (details.notes, details.booked) = (self.notes, self.booked);
+        let view = StatementPage { counts: self.counts.into_iter().collect(), others: others as u64, ..self.page };
+        render_finance_page(caller, visit, status, &View::Statement(view)).await
+    }
+}
+
+/// `POST /organiser/money/lines`: assigns lines to orders, and shows the result for each line.
+///
+/// A line is booked only once the page has shown its order, because most mistyped numbers match another order.
+pub(crate) async fn assign(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
+    let (app, mut results) = (visit.app.clone(), Results::default());
+    caller.organiser()?;
+    for (at, carried) in form.fields_with_prefix("line-").take(ROWS_MAX) {
+        let line: Line = serde_json::from_str(carried)
+            .map_err(|_| Problem::malformed("a `line-*` field is not a valid bank statement line"))?;
+        let [typed, shown, share] = ["order", "sure", "share"].map(|name| form.text(&format!("{name}-{at}")));
+        let done = match parse_order_id(typed).filter(|order| order.to_string() == shown) {
+            Some(order) => book(&app, caller, &form, (&line, order, share), &mut results).await,
+            None => look_up(&app, caller, &line, typed, &mut results).await,
+        };
+        match done {
+            Err(problem) if problem.status().is_client_error() => {
+                let refused = (!typed.is_empty()).then(|| typed.to_owned());
+                results.add(StatementRow { refused, ..line.row("unknown", None) });
+            }
+            done => done?,
+        }
+    }
+    results.render(caller, visit, 0).await
+}
+
+/// Adds a row to confirm for each `typed` order number. Each order's share is what it awaits, and the last one gets the
+/// rest.
+async fn look_up(
+    app: &AppState,
+    caller: Caller,
+    line: &Line,
+    typed: &str,
+    results: &mut Results,
+) -> Result<(), Problem> {
+    let numbers = typed.split([' ', ',', ';', '+']).filter(|number| !number.is_empty());
+    let orders: Option<Vec<_>> = numbers.map(parse_order_id).collect();
+    let mut orders = orders.filter(|all| (1..=SHARES_MAX).contains(&all.len())).ok_or_else(no_such_order)?;
+    orders.dedup();
+    let (mut rows, mut rest) = (Vec::new(), line.amount.amount);
+    for (at, &order) in orders.iter().enumerate() {
+        let (here, _) = with_retry(|| app.ctx.get_organisation_order(caller, order)).await?;
+        if line.assumed && here.order.total.currency != line.amount.currency {
+            return Err(no_such_order().into());
+        }
+        let share = if at + 1 == orders.len() { rest } else { outstanding_amount(&here.order).min(rest) };
+        rest -= share;
+        let name = here.name.unwrap_or_else(|| here.order.email.clone());
+        let buyer = Some((name, money(here.order.total), order_status_view(&here.order)));
+        rows.push((StatementRow { buyer, ..line.row("check", Some(order)) }, share));
+    }
+    for (row, share) in rows {
+        if let Some(note) = results.add(row) {
+            note.share = format_amount(share, minor_digits(&line.amount.currency.to_string()));
+        }
+    }
+    Ok(())
+}
+
+/// Books the typed `share` of a line, or else all of it, for an order.
+async fn book(
+    app: &AppState,
+    caller: Caller,
+    form: &Form,
+    (line, order, share): (&Line, OrderId, &str),
+    results: &mut Results,
+) -> Result<(), Problem> {
+    let amount = match share {
+        "" => line.amount.amount,
+        typed => parse_amount(typed, &line.amount.currency.to_string()).map_err(|_| no_such_order())?,
+    };
+    let amount = Money { amount, ..line.amount };
+    let (before, _) = with_retry(|| app.ctx.get_organisation_order(caller, order)).await?;
+    // A date in the future is booked as today.
+    let today = time_zones::day(app.ctx.clock.now(), &time_zones::named(None));
+    let day = line.day.parse().ok().filter(|day| *day < today);
+    let transfer = ManualTransaction { amount, day, note: payer_memo(&line.payer, line.iban.as_deref()) };
+    let (id, key) = (split_id(&line.id, line.amount), form.key.step(&format!("{} {order}", line.id)));
+    let written =
+        with_retry(|| app.bank_transfers.confirm_transfer(caller, order, (transfer.clone(), Some(&id)), &key));
+    let after = written.await?.value.order;
+    let mut status = StatementLineStatus::AlreadyRecorded;
+    if (after.captured, &after.foreign) != (before.order.captured, &before.order.foreign) {
+        status = StatementLineStatus::of(amount, before.order.state, &after);
+        let is_new = |id: &PaymentId| before.order.payments.iter().all(|it| it.payment != *id);
+        let new =
+            after.payments.iter().filter(|it| it.amount == amount && !it.refund).map(|it| it.payment).rfind(is_new);
+        results.booked.extend(new.map(|payment| entry_id(order, payment)));
+    }
+    results.add(StatementRow { amount: money(amount), ..line.row(status.as_str(), Some(order)) });
+    Ok(())
+}
+
+/// `POST /organiser/money/undo`: reverses the transfers of an import, or those that the bank has taken back.
+pub(crate) async fn undo(caller: Caller, mut visit: Visit, request: Request) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    caller.organiser()?;
+    // The transfers of a long statement exceed the size of an ordinary form.
+    let (form, _) = Form::with_file(request, &app).await?;
+    let parse = |id: &str| id.split_once(':').and_then(|(order, id)| Some((order.parse().ok()?, id.parse().ok()?)));
+    let fields = form.all("entries");
+    let entries: Option<Vec<(OrderId, PaymentId)>> =
+        fields.iter().flat_map(|field| field.split(' ')).take(LINES_MAX * SHARES_MAX).map(parse).collect();
+    let entries = entries.ok_or_else(|| Problem::malformed("the form field `entries` is not a list of transfers"))?;
+    let memo = if form.has("byBank") { "Reversed by the bank" } else { "Statement import undone" };
+    let reverse = |(order, payment): (OrderId, PaymentId)| {
+        let payments = &app.payments;
+        async move { (order, with_retry(|| payments.reverse_entry(caller, order, payment, memo)).await) }
+    };
+    let (mut reversed, mut refused) = (0, Vec::new());
+    let mut results = stream::iter(entries).map(reverse).buffered(CONCURRENCY);
+    while let Some((order, result)) = results.next().await {
+        match result {
+            Ok(_) => reversed += 1,
+            Err(problem) if problem.status().is_client_error() => refused.push(order_id_and_number(order)),
+            Err(problem) => return Err(problem),
+        }
+    }
+    let details = &mut visit.details.organiser.statement;
+    (details.reversed, details.not_reversed) = (Some(reversed), refused);
+    Results::default().render(caller, visit, 0).await
+}

@@ -1,0 +1,168 @@
+//! Finds the transfers that were booked from a statement line.
+//!
+//! A transfer's reference is the id of its line. If a line pays several orders, the further transfers have the
+//! references `{id}.2`, `{id}.3` and so on, because a group returns only one transaction per reference.
+
+use super::service::BankTransferService;
+use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::idempotency::digest;
+use crate::services::payments::card_payments::payment_id;
+use futures::stream::{self, StreamExt, TryStreamExt};
+use std::collections::{BTreeMap, BTreeSet};
+use vestibule_api::hex::hex;
+use vestibule_engine::{GroupId, Money, MoneyView, OrderId, OrganisationId, PaymentHistory, PaymentId, REFERENCES_MAX};
+
+/// How many groups or orders are read, or lines booked, concurrently.
+pub(super) const CONCURRENCY: usize = 16;
+/// The maximum number of orders that one line can pay.
+pub(crate) const SHARES_MAX: usize = 20;
+const LINE_PREFIX: &str = "line_";
+
+/// A transfer that was booked from a line.
+#[derive(Debug, Clone)]
+pub(super) struct Booking {
+    pub(super) order: OrderId,
+    pub(super) reference: String,
+    pub(super) amount: Money,
+    pub(super) is_reversed: bool,
+}
+
+/// The organisation's orders that were looked up. Other ids map to `None`.
+pub(super) type Orders = BTreeMap<OrderId, Option<MoneyView>>;
+
+pub(super) fn line_id(organisation: OrganisationId, checksum: &str) -> String {
+    format!("{LINE_PREFIX}{}", hex(&digest(&[&organisation.0.to_be_bytes(), checksum.as_bytes()])[..16]))
+}
+
+/// A line id that also carries the line's amount, up to which it may be booked for several orders.
+pub(crate) fn split_id(line: &str, amount: Money) -> String {
+    format!("{line}_{}", amount.amount)
+}
+
+/// Splits a line id or a [`split_id`] into the line id and the amount.
+fn parse_line_id(text: &str) -> Option<(&str, Option<i64>)> {
+    let (id, rest) = text.split_at_checked(LINE_PREFIX.len() + 32)?;
+    let total = if rest.is_empty() { None } else { Some(rest.strip_prefix('_')?.parse().ok()?) };
+    id.strip_prefix(LINE_PREFIX)?.bytes().all(|byte| byte.is_ascii_hexdigit()).then_some((id, total))
+}
+
+fn share_reference(line: &str, number: usize) -> String {
+    if number == 1 { line.to_owned() } else { format!("{line}.{number}") }
+}
+
+/// The references of a line that no transfer uses, or only a reversed one.
+pub(super) fn free_references<'a>(line: &'a str, bookings: &'a [Booking]) -> impl Iterator<Item = String> + 'a {
+    let all = (1..=SHARES_MAX).map(|number| share_reference(line, number));
+    all.filter(|reference| !bookings.iter().any(|it| !it.is_reversed && it.reference == *reference))
+}
+
+/// The sum of the transfers that were not reversed.
+pub(super) fn booked_amount(bookings: &[Booking]) -> i64 {
+    bookings.iter().filter(|it| !it.is_reversed).fold(0, |sum, it| sum.saturating_add(it.amount.amount))
+}
+
+/// The id under which a reference is booked for an order. It changes with each reversal, and is stable otherwise.
+pub(super) fn line_payment_id(order: OrderId, reference: &str, history: &PaymentHistory) -> PaymentId {
+    match history.transactions.iter().filter(|it| it.reference == reference && it.is_reversed()).count() {
+        0 => payment_id(order, reference),
+        reversals => payment_id(order, &format!("{reference} {reversals}")),
+    }
+}
+
+impl BankTransferService {
+    /// Reads those of `ids` that are not in `orders` yet.
+    pub(super) async fn load_orders(
+        &self,
+        organisation: OrganisationId,
+        mut ids: BTreeSet<OrderId>,
+        orders: &mut Orders,
+    ) -> Result<(), ServiceError> {
+        ids.retain(|id| !orders.contains_key(id));
+        let mut views = stream::iter(ids).map(|id| self.load_order(organisation, id)).buffer_unordered(CONCURRENCY);
+        while let Some((id, view)) = views.try_next().await? {
+            orders.insert(id, view);
+        }
+        Ok(())
+    }
+
+    async fn load_order(
+        &self,
+        organisation: OrganisationId,
+        id: OrderId,
+    ) -> Result<(OrderId, Option<MoneyView>), ServiceError> {
+        match self.payments.get_order_transactions(id).await {
+            Ok(view) if self.ctx.order_organisation(&view).await? == organisation => Ok((id, Some(view))),
+            Err(error) if error.is_server_error() => Err(error),
+            _ => Ok((id, None)),
+        }
+    }
+
+    /// The transfers of each line that has any. Their orders are added to `orders`.
+    pub(super) async fn find_bookings(
+        &self,
+        (organisation, groups): (OrganisationId, &[GroupId]),
+        mut lines: Vec<String>,
+        orders: &mut Orders,
+    ) -> Result<BTreeMap<String, Vec<Booking>>, ServiceError> {
+        let mut bookings = BTreeMap::<String, Vec<Booking>>::new();
+        // References are used in ascending order, so a line's search ends at the first one that is not found.
+        for number in 1..=SHARES_MAX {
+            let mut found = Vec::new();
+            for chunk in lines.chunks(REFERENCES_MAX) {
+                let references: Vec<_> = chunk.iter().map(|line| share_reference(line, number)).collect();
+                let answers =
+                    stream::iter(groups.to_vec()).map(|group| self.ctx.cluster.referenced(group, references.clone()));
+                for answer in answers.buffered(CONCURRENCY).try_collect::<Vec<_>>().await? {
+                    found.extend(chunk.iter().zip(answer).filter_map(|(line, it)| Some((line.clone(), it?))));
+                }
+            }
+            self.load_orders(organisation, found.iter().map(|(_, (order, _))| *order).collect(), orders).await?;
+            for (line, (order, payment)) in &found {
+                let transfer = orders.get(order).and_then(|view| view.as_ref()?.dealings.get(*payment));
+                bookings.entry(line.clone()).or_default().extend(transfer.map(|it| Booking {
+                    order: *order,
+                    reference: it.reference.clone(),
+                    amount: it.amount,
+                    is_reversed: it.is_reversed(),
+                }));
+            }
+            lines = found.into_iter().map(|(line, _)| line).collect::<BTreeSet<_>>().into_iter().collect();
+        }
+        Ok(bookings)
+    }
+
+    /// The reference and payment id under which staff book `amount` of a line for an order. Rejects a line whose money
+    /// was booked for other orders.
+    pub(super) async fn claim_statement_line(
+        &self,
+        organisation: OrganisationId,
+        line: &str,
+        order: OrderId,
+        amount: Money,
+    ) -> Result<(String, PaymentId), ServiceError> {
+        let refused = |reason: &str| out_of_bounds("lineId", reason);
+        let (line, total) = parse_line_id(line).ok_or_else(|| refused("expected the id of a bank statement line"))?;
+        let groups = self.ctx.organisation_groups(organisation).await?;
+        let found = self.find_bookings((organisation, &groups), vec![line.to_owned()], &mut Orders::new()).await?;
+        let bookings = found.into_values().next().unwrap_or_default();
+        let booked = booked_amount(&bookings);
+        let reference = match (bookings.iter().find(|it| it.order == order && !it.is_reversed), total) {
+            (Some(repeated), _) => repeated.reference.clone(),
+            (None, None) if booked > 0 => {
+                return Err(refused("this line was booked for another order: send its splitId to split it"));
+            }
+            (None, Some(total)) if amount.amount > total.saturating_sub(booked) => {
+                return Err(refused(&format!(
+                    "only {} of this line is not booked",
+                    total.saturating_sub(booked).max(0)
+                )));
+            }
+            (None, _) => free_references(line, &bookings)
+                .next()
+                .ok_or_else(|| refused(&format!("a line can pay at most {SHARES_MAX} orders")))?,
+        };
+        let history = self.payments.get_order_transactions(order).await?.dealings;
+        let payment = line_payment_id(order, &reference, &history);
+        Ok((reference, payment))
+    }
+}

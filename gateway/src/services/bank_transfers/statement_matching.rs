@@ -1,0 +1,330 @@
+//! Decides what each line of a statement would book. This changes nothing, so a preview and an import share it.
+
+use super::line_bookings::{Booking, Orders, booked_amount, free_references, line_payment_id};
+use crate::common::time_zones;
+use jiff::ToSpan;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+use std::collections::{BTreeMap, BTreeSet};
+use vestibule_engine::{
+    BY_TRANSFER, Money, MoneyView, OrderId, OrderState, OrderView, PaymentId, Timestamp, Transaction, TransactionKind,
+    TransactionState,
+};
+use vestibule_payments::bank::statement::{Entry, EntryKind};
+
+/// How many days a transfer's date may differ between two exports, since one may use the booking date and the other the
+/// value date.
+const DUPLICATE_DAYS: i32 = 5;
+/// How many days before its order a line may be dated if the date has only one reading, since banks can backdate a
+/// credit.
+const BACKDATED_DAYS_MAX: i32 = 30;
+
+/// The result of importing a statement line.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum StatementLineStatus {
+    /// The line was not booked, and staff must decide.
+    NeedsReview(ReviewReason),
+    /// The line references no order of the organisation.
+    Unmatched,
+    /// The order still awaits the balance.
+    PartiallyPaid,
+    /// The order was already paid or has ended, so the transfer must be refunded.
+    RefundDue,
+    /// The order is paid, and the excess must be refunded.
+    Overpaid,
+    Paid,
+    /// The line was recorded earlier.
+    AlreadyRecorded,
+}
+
+/// Why a line is not booked automatically.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum ReviewReason {
+    /// The file names no currency, and the assumed one is not the order's.
+    Currency,
+    /// The date is ambiguous, or cannot belong to the order.
+    Date,
+    /// The line references several orders, and is not the sum that they await.
+    Split,
+    /// The line is the total of a batch.
+    Batch,
+    /// The order already has a transfer that may be the same one.
+    Duplicate,
+    /// A later line of the file takes the money back.
+    Reversed,
+    /// Staff have reversed an earlier booking of this line.
+    Undone,
+}
+
+/// An incoming payment of a statement.
+pub(crate) struct StatementLine {
+    pub(crate) id: String,
+    pub(crate) entry: Entry,
+    pub(crate) status: StatementLineStatus,
+    /// The organisation's orders that the line references or was booked for.
+    pub(crate) orders: Vec<OrderId>,
+    /// The transfers to record. After an import, those that it added.
+    pub(crate) shares: Vec<Share>,
+}
+
+/// The part of a line that pays one order.
+pub(crate) struct Share {
+    pub(crate) order: OrderId,
+    pub(crate) payment: PaymentId,
+    pub(crate) amount: Money,
+    pub(super) reference: String,
+    /// The order's state after the earlier lines.
+    pub(super) state_before: OrderState,
+}
+
+/// A debit or reversal that references an order.
+pub(crate) struct StatementDebit {
+    pub(crate) entry: Entry,
+    pub(crate) order: OrderId,
+    pub(crate) status: DebitStatus,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum DebitStatus {
+    /// The debit may take back this transfer.
+    Reversible(PaymentId),
+    /// The order has a manual refund of this amount, recorded or due.
+    Refund,
+    /// No booked transfer corresponds to the debit.
+    Unmatched,
+}
+
+impl StatementLineStatus {
+    /// Classifies a transfer from the order's state before and after it.
+    pub(crate) fn of(amount: Money, before: OrderState, order: &OrderView) -> Self {
+        match order.state {
+            OrderState::Completed if before == OrderState::Completed => Self::RefundDue,
+            OrderState::Completed if order.refund_due.amount > 0 => Self::Overpaid,
+            OrderState::Completed => Self::Paid,
+            OrderState::PendingPayment if amount.currency == order.total.currency => Self::PartiallyPaid,
+            _ => Self::RefundDue,
+        }
+    }
+
+    /// The `result` in the API, which has only its released values.
+    pub(crate) const fn as_str(self) -> &'static str {
+        match self {
+            Self::Unmatched | Self::NeedsReview(ReviewReason::Split | ReviewReason::Batch) => "unknown",
+            Self::NeedsReview(_) => "doubtful",
+            Self::PartiallyPaid => "part",
+            Self::RefundDue => "toReturn",
+            Self::Overpaid => "overpaid",
+            Self::Paid => "paid",
+            Self::AlreadyRecorded => "bookedBefore",
+        }
+    }
+
+    pub(crate) const fn reason(self) -> Option<&'static str> {
+        let Self::NeedsReview(reason) = self else { return None };
+        Some(match reason {
+            ReviewReason::Currency => "currency",
+            ReviewReason::Date => "date",
+            ReviewReason::Split => "split",
+            ReviewReason::Batch => "batch",
+            ReviewReason::Duplicate => "duplicate",
+            ReviewReason::Reversed => "reversed",
+            ReviewReason::Undone => "undone",
+        })
+    }
+}
+
+impl DebitStatus {
+    pub(crate) const fn as_str(self) -> &'static str {
+        match self {
+            Self::Reversible(_) => "reversible",
+            Self::Refund => "refund",
+            Self::Unmatched => "unmatched",
+        }
+    }
+}
+
+/// The amount that an order lacks. Partial payments count as due for refund until they add up.
+pub(crate) fn outstanding_amount(order: &OrderView) -> i64 {
+    let is_open = matches!(order.state, OrderState::PendingPayment | OrderState::Expired);
+    if is_open { (order.total.amount - order.refund_due.amount).max(0) } else { 0 }
+}
+
+fn transfers(view: &MoneyView) -> impl Iterator<Item = &Transaction> {
+    let all = view.dealings.transactions.iter();
+    all.filter(|it| it.kind == TransactionKind::Payment && it.way == BY_TRANSFER && it.state == TransactionState::Done)
+}
+
+/// Matches lines to a copy of their orders, which it updates as the engine would.
+pub(super) struct Matcher {
+    pub(super) orders: Orders,
+    /// The earlier transfers of each line, by line id.
+    pub(super) bookings: BTreeMap<String, Vec<Booking>>,
+    pub(super) zone: TimeZone,
+    pub(super) now: Timestamp,
+}
+
+impl Matcher {
+    /// Sets the status, orders and shares of every line.
+    pub(super) fn match_credits(&mut self, lines: &mut [StatementLine]) {
+        let file: BTreeSet<String> = self.bookings.values().flatten().map(|it| it.reference.clone()).collect();
+        // Two passes: a possible duplicate is cleared once another line matches the manually confirmed transfer.
+        for status in [StatementLineStatus::Unmatched, StatementLineStatus::NeedsReview(ReviewReason::Duplicate)] {
+            for line in lines.iter_mut().filter(|line| line.status == status) {
+                line.status = self.match_credit(line, &file).unwrap_or_else(StatementLineStatus::NeedsReview);
+            }
+        }
+    }
+
+    fn view(&self, order: OrderId) -> Option<&MoneyView> {
+        self.orders.get(&order)?.as_ref()
+    }
+
+    fn match_credit(
+        &mut self,
+        line: &mut StatementLine,
+        file: &BTreeSet<String>,
+    ) -> Result<StatementLineStatus, ReviewReason> {
+        let (entry, bookings) = (&line.entry, self.bookings.get(&line.id).cloned().unwrap_or_default());
+        let booked: Vec<_> = bookings.iter().filter(|it| !it.is_reversed).map(|it| it.order).collect();
+        let mut views: Vec<_> = entry.orders.iter().filter_map(|&order| self.view(order)).collect();
+        line.orders = views.iter().map(|view| view.order.order).collect();
+        views.retain(|view| !booked.contains(&view.order.order));
+        let rest = entry.amount.amount - booked_amount(&bookings);
+        if !booked.is_empty() && (rest <= 0 || views.is_empty() || entry.orders.len() == 1) {
+            line.orders = booked;
+            return Ok(StatementLineStatus::AlreadyRecorded);
+        }
+        let is_other_currency = views.iter().any(|view| view.order.total.currency != entry.amount.currency);
+        match entry.kind {
+            EntryKind::ReversedCredit => return Err(ReviewReason::Reversed),
+            _ if views.is_empty() => return Ok(StatementLineStatus::Unmatched),
+            _ if entry.is_currency_assumed && is_other_currency => return Err(ReviewReason::Currency),
+            _ if bookings.iter().any(|it| it.is_reversed) => return Err(ReviewReason::Undone),
+            EntryKind::Credit => {}
+            _ => return Err(ReviewReason::Batch),
+        }
+        if !views.iter().all(|view| self.is_date_certain(entry, &view.order)) {
+            return Err(ReviewReason::Date);
+        }
+        let amounts: Vec<i64> = match entry.orders.len() {
+            1 => vec![rest],
+            _ => views.iter().map(|view| outstanding_amount(&view.order)).collect(),
+        };
+        let references: Vec<_> = free_references(&line.id, &bookings).take(amounts.len()).collect();
+        let is_exact = amounts.iter().try_fold(0_i64, |sum, &it| sum.checked_add(it)) == Some(rest);
+        if entry.orders.len() > 1
+            && (is_other_currency || !is_exact || amounts.contains(&0) || references.len() < amounts.len())
+        {
+            return Err(ReviewReason::Split);
+        }
+        let share = |((view, amount), reference): ((&&MoneyView, i64), String)| Share {
+            order: view.order.order,
+            payment: line_payment_id(view.order.order, &reference, &view.dealings),
+            amount: Money { amount, ..entry.amount },
+            reference,
+            state_before: view.order.state,
+        };
+        let shares: Vec<_> = views.iter().zip(amounts).zip(references).map(share).collect();
+        if views
+            .iter()
+            .zip(&shares)
+            .any(|(view, share)| self.is_possible_duplicate(view, share.amount, entry.day, file))
+        {
+            return Err(ReviewReason::Duplicate);
+        }
+        let status = shares.iter().filter_map(|share| self.apply(share)).min();
+        line.shares = shares;
+        Ok(status.unwrap_or(StatementLineStatus::Unmatched))
+    }
+
+    /// Whether a line's date has exactly one reading between the order and today.
+    fn is_date_certain(&self, entry: &Entry, order: &OrderView) -> bool {
+        // The bank may be in another time zone than the organisation.
+        let days = |at: Timestamp| [&self.zone, &TimeZone::UTC].map(|zone| time_zones::day(at, zone));
+        let ([placed, placed_utc], [today, today_utc]) = (days(order.placed_at), days(self.now));
+        let (first, last) = (placed.min(placed_utc), today.max(today_utc));
+        match entry.swapped_day {
+            Some(swapped) => (first..=last).contains(&entry.day) && !(first..=last).contains(&swapped),
+            None => (first.saturating_sub(BACKDATED_DAYS_MAX.days())..=last).contains(&entry.day),
+        }
+    }
+
+    /// Whether a line may duplicate a transfer recorded manually or from another export. `file` has the references of
+    /// the transfers that were booked from this statement's lines.
+    fn is_possible_duplicate(&self, view: &MoneyView, amount: Money, day: Date, file: &BTreeSet<String>) -> bool {
+        let (by_hand, by_line): (Vec<_>, Vec<_>) = transfers(view).partition(|it| it.reference.is_empty());
+        // The engine itself matches a line to a manually confirmed transfer of exactly the same amount.
+        if !by_hand.is_empty() {
+            return by_hand.iter().all(|it| it.amount != amount);
+        }
+        let near = day.saturating_sub(DUPLICATE_DAYS.days())..=day.saturating_add(DUPLICATE_DAYS.days());
+        let is_near = |at: Timestamp| near.contains(&time_zones::day(at, &self.zone));
+        // The currency is not compared, because the other export may have been read in a wrong one.
+        let is_same = |it: &&Transaction| it.amount.amount == amount.amount && it.moved_at.is_some_and(is_near);
+        by_line.into_iter().filter(is_same).any(|it| !file.contains(&it.reference))
+    }
+
+    /// Predicts the result of a transfer. An expired order is assumed to get its seats back.
+    fn apply(&mut self, share: &Share) -> Option<StatementLineStatus> {
+        let MoneyView { order, dealings, .. } = self.orders.get_mut(&share.order)?.as_mut()?;
+        let is_confirmed = |it: &Transaction| {
+            (it.kind, it.state, &*it.way) == (TransactionKind::Payment, TransactionState::Done, BY_TRANSFER)
+                && (it.amount, &*it.reference) == (share.amount, "")
+        };
+        if let Some(at) = dealings.transactions.iter().position(is_confirmed) {
+            dealings.transactions.remove(at);
+            return Some(StatementLineStatus::AlreadyRecorded);
+        }
+        let outstanding = outstanding_amount(order);
+        if outstanding > 0 && share.amount.currency == order.total.currency {
+            if share.amount.amount >= outstanding {
+                (order.state, order.refund_due.amount) = (OrderState::Completed, share.amount.amount - outstanding);
+            } else {
+                order.refund_due.amount += share.amount.amount;
+            }
+        }
+        Some(StatementLineStatus::of(share.amount, share.state_before, order))
+    }
+
+    /// Lists each debit beside the orders that it references.
+    pub(super) fn match_debits(&self, debits: &[Entry], credits: &[StatementLine]) -> Vec<StatementDebit> {
+        let reversed = StatementLineStatus::NeedsReview(ReviewReason::Reversed);
+        // A debit whose credit was never booked has nothing to reverse.
+        let mut unbooked = BTreeMap::<OrderId, usize>::new();
+        for &order in credits.iter().filter(|line| line.status == reversed).flat_map(|line| &line.orders) {
+            *unbooked.entry(order).or_default() += 1;
+        }
+        let mut all = Vec::new();
+        for entry in debits {
+            for view in entry.orders.iter().filter_map(|&order| self.view(order)) {
+                let order = view.order.order;
+                let status = match unbooked.get_mut(&order) {
+                    Some(count @ 1..) => {
+                        *count -= 1;
+                        DebitStatus::Unmatched
+                    }
+                    _ => self.debit_status(entry, view),
+                };
+                all.push(StatementDebit { entry: entry.clone(), order, status });
+            }
+        }
+        all
+    }
+
+    fn debit_status(&self, entry: &Entry, view: &MoneyView) -> DebitStatus {
+        let amount = Money { amount: -entry.amount.amount, ..entry.amount };
+        let is_refund = |it: &Transaction| {
+            (it.kind, it.state, it.amount) == (TransactionKind::Refund, TransactionState::Done, amount)
+        };
+        let is_due = view.order.refund_due == amount && view.order.state != OrderState::PendingPayment;
+        if entry.kind == EntryKind::Debit && (is_due || view.dealings.transactions.iter().any(is_refund)) {
+            return DebitStatus::Refund;
+        }
+        let is_earlier = |it: &&Transaction| it.moved_at.is_some_and(|at| time_zones::day(at, &self.zone) <= entry.day);
+        // A reversal may include charges, and a line for several orders has their sum.
+        let is_loose = entry.kind == EntryKind::Reversal || entry.orders.len() > 1;
+        let candidates = transfers(view).filter(is_earlier).filter(|it| is_loose || it.amount == amount);
+        let transfer = candidates.max_by_key(|it| it.amount == amount).filter(|_| amount.amount > 0);
+        transfer.map_or(DebitStatus::Unmatched, |it| DebitStatus::Reversible(it.id))
+    }
+}
