@@ -45,7 +45,7 @@ pub(crate) use bank_transfers::line_bookings::{SHARES_MAX, split_id};
 pub(crate) use bank_transfers::payer_memo::{payer_ibans, payer_memo};
 pub(crate) use bank_transfers::statement_mapping::{mapping_parameters, parse_mapping};
 pub(crate) use bank_transfers::statement_matching::{
-    DebitStatus, StatementDebit, StatementLine, StatementLineStatus, outstanding_amount,
+    DebitStatus, ReviewReason, StatementDebit, StatementLine, StatementLineStatus, outstanding_amount,
 };
 pub(crate) use bank_transfers::transfers::{BankTransferDetails, ManualTransaction, OrderPaymentStatus};
 pub(crate) use catalogue::events::EventChange;

@@ -132,6 +132,15 @@ async fn page_splits_a_line_between_typed_orders() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn line_left_unassigned_keeps_its_warning() {
+    let (shop, [(_, reference), _]) = shop().await;
+    let mut staff =
+        preview(&shop, &format!("{HEAD}20.11.2026;Ann;{reference};50\n20.11.2026;Ann;{reference};-50\n")).await;
+    staff.submit(PAGE, &[("action", "book")]).await;
+    assert_text(staff.submit("/organiser/money/lines", &[]).await, "takes this money back");
+}
+
+#[tokio::test(start_paused = true)]
 async fn assumed_currency_must_be_the_orders() {
     let (shop, [(order, reference), _]) = shop().await;
     let file = format!("{HEAD}20.11.2026;Ann;{reference};50\n");

@@ -5,6 +5,7 @@ use crate::common::time_zones;
 use jiff::ToSpan;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
+use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
     BY_TRANSFER, Money, MoneyView, OrderId, OrderState, OrderView, PaymentId, Timestamp, Transaction, TransactionKind,
@@ -38,7 +39,7 @@ pub(crate) enum StatementLineStatus {
 }
 
 /// Why a line is not booked automatically.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) enum ReviewReason {
     /// The file names no currency, and the assumed one is not the order's.
     Currency,

@@ -7,7 +7,9 @@ use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::order_transactions::order_id_and_number;
 use crate::pages::visit::{Visit, with_retry};
-use crate::services::{DebitStatus, MatchedStatement, StatementFile, mapping_parameters, parse_mapping};
+use crate::services::{
+    DebitStatus, MatchedStatement, ReviewReason, StatementFile, StatementLineStatus, mapping_parameters, parse_mapping,
+};
 use crate::tokens::Caller;
 use axum::extract::Request;
 use axum::response::Response;
@@ -121,9 +123,10 @@ async fn render(
     for line in &statement.lines {
         let reason = line.status.reason();
         let result = if reason.is_some() { "doubtful" } else { line.status.as_str() };
-        let mut row = Line::new(&line.id, &line.entry).row(result, None);
+        let review = if let StatementLineStatus::NeedsReview(review) = line.status { Some(review) } else { None };
+        let mut row = Line::new(&line.id, &line.entry, review).row(result, None);
         // A wrong currency is corrected in the mapping, not by naming an order.
-        if preview.is_some() || reason == Some("currency") {
+        if preview.is_some() || review == Some(ReviewReason::Currency) {
             row.carried.clear();
         }
         if let Some(note) = results.add(row) {
@@ -135,7 +138,7 @@ async fn render(
     }
     statement.debits.sort_by_key(|debit| !matches!(debit.status, DebitStatus::Reversible(_)));
     let debits = statement.debits.iter().take(ROWS_MAX).map(|debit| {
-        let row = Line::new("", &debit.entry).row(debit.status.as_str(), Some(debit.order));
+        let row = Line::new("", &debit.entry, None).row(debit.status.as_str(), Some(debit.order));
         match debit.status {
             DebitStatus::Reversible(payment) => StatementRow { carried: entry_id(debit.order, payment), ..row },
             _ => row,

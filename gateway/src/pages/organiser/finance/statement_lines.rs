@@ -11,8 +11,8 @@ use crate::pages::organiser::planner::prices::{format_amount, parse_amount};
 use crate::pages::view_models::{moment, money};
 use crate::pages::visit::{Visit, with_retry};
 use crate::services::{
-    AppState, ManualTransaction, SHARES_MAX, StatementLineStatus, outstanding_amount, parse_order_id, payer_memo,
-    split_id,
+    AppState, ManualTransaction, ReviewReason, SHARES_MAX, StatementLineStatus, outstanding_amount, parse_order_id,
+    payer_memo, split_id,
 };
 use crate::tokens::Caller;
 use axum::extract::Request;
@@ -46,6 +46,7 @@ pub(super) struct Line {
     payer: String,
     iban: Option<String>,
     text: String,
+    review: Option<ReviewReason>,
 }
 
 /// The rows of a result page.
@@ -64,7 +65,7 @@ pub(super) fn entry_id(order: OrderId, payment: PaymentId) -> String {
 }
 
 impl Line {
-    pub(super) fn new(id: &str, entry: &Entry) -> Self {
+    pub(super) fn new(id: &str, entry: &Entry, review: Option<ReviewReason>) -> Self {
         let cut = |text: &str, max| text.chars().take(max).collect::<String>();
         Self {
             id: id.to_owned(),
@@ -74,6 +75,7 @@ impl Line {
             payer: cut(&entry.payer, PAYER_LEN_MAX),
             iban: entry.iban.clone(),
             text: cut(&entry.text, TEXT_LEN_MAX),
+            review,
         }
     }
 
@@ -134,7 +136,11 @@ pub(crate) async fn assign(caller: Caller, visit: Visit, form: Form) -> Result<R
         match done {
             Err(problem) if problem.status().is_client_error() => {
                 let refused = (!typed.is_empty()).then(|| typed.to_owned());
-                results.add(StatementRow { refused, ..line.row("unknown", None) });
+                let reason = line.review.and_then(|it| StatementLineStatus::NeedsReview(it).reason());
+                let row = line.row(if reason.is_some() { "doubtful" } else { "unknown" }, None);
+                if let Some(note) = results.add(StatementRow { refused, ..row }) {
+                    note.reason = reason;
+                }
             }
             done => done?,
         }
