@@ -347,6 +347,7 @@ mod tests {
         for samples::Sample { name, view, frame, mut details } in samples::all(Language::English) {
             // The released struct has no fields for these.
             (details.organiser.report.outstanding, details.organiser.finance) = Default::default();
+            (details.organiser.statement, details.organiser.order.payer_ibans) = Default::default();
             let old = released_details(details.clone());
             assert_eq!(page_details(old.clone()), details, "{name}");
             let page = render_page(&view, &frame, &details).expect("a page");
