@@ -10,7 +10,7 @@ use futures::stream::{self, StreamExt};
 use serde_json::json;
 use std::os::unix::fs::PermissionsExt;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 use vestibule_cluster::{Cluster, Consistency};
 use vestibule_engine::*;
@@ -46,9 +46,10 @@ pub(crate) async fn run(args: &Sizes) {
     let options = ["--payments", file.to_str().expect("a path"), "--public-url", "http://localhost"];
     let gateway = Gateway::with_options(&nodes, &options).await;
     let shop = Shop { cluster: nodes.client(), buyers: AtomicU64::new(1) };
-    let cancelled = OnSale::without_queue(&nodes, &gateway, args.refunds as usize * 21 / 20).await.showtime;
-    let other = OnSale::without_queue(&nodes, &gateway, 2_000).await.showtime;
-    let measured = OnSale::without_queue(&nodes, &gateway, 2_000).await.showtime;
+    let cancelled =
+        &shop.stock(OnSale::without_queue(&nodes, &gateway, args.refunds as usize * 21 / 20).await.showtime).await;
+    let other = &shop.stock(OnSale::without_queue(&nodes, &gateway, 2_000).await.showtime).await;
+    let measured = &shop.stock(OnSale::without_queue(&nodes, &gateway, 2_000).await.showtime).await;
 
     let buy = async |_| {
         let (order, amount) = shop.begin(cancelled, "main", false).await;
@@ -59,7 +60,8 @@ pub(crate) async fn run(args: &Sizes) {
     let quiet = shop.measure(&gateway, measured, args.samples).await;
 
     stream::iter(0..HANGING).for_each_concurrent(64, async |_| _ = shop.begin(other, "hung", true).await).await;
-    shop.send(ShardCommand::CancelShowtime(CancelShowtime { showtime: cancelled, reason: "Storm".into() })).await;
+    shop.send(ShardCommand::CancelShowtime(CancelShowtime { showtime: cancelled.showtime, reason: "Storm".into() }))
+        .await;
     let deadline = Instant::now() + TIMEOUT;
     while shop.owing().await + sent.load(Ordering::Relaxed) < u64::from(args.refunds) {
         assert!(Instant::now() < deadline, "the refunds did not become due");
@@ -101,6 +103,13 @@ fn reference(order: OrderId, amount: Money) -> String {
     format!("tr_{}_{}", order.counter(), amount.amount)
 }
 
+/// A showtime's ordinary seats, which are sold in order.
+struct Stock {
+    showtime: ShowtimeId,
+    seats: Vec<SeatId>,
+    sold: AtomicUsize,
+}
+
 /// Places orders directly in the only shard.
 struct Shop {
     cluster: Arc<dyn Cluster>,
@@ -118,23 +127,22 @@ impl Shop {
         self.cluster.query::<Shard>(GroupId(1), &query, Consistency::Linearizable, TIMEOUT).await.expect("an answer").0
     }
 
+    async fn stock(&self, showtime: ShowtimeId) -> Stock {
+        let ShardAnswer::SeatMap(Some(map)) = self.ask(ShardQuery::SeatMap(showtime)).await else { panic!("no seats") };
+        let plain = (0..).zip(map.seats()).filter(|(_, seat)| seat.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) == 0);
+        Stock { showtime, seats: plain.map(|(id, _)| SeatId(id)).collect(), sold: AtomicUsize::new(0) }
+    }
+
     async fn owing(&self) -> u64 {
         let ShardAnswer::PollQueues(queues) = self.ask(ShardQuery::PollQueues(Timestamp(0))).await else { panic!() };
         queues.owing
     }
 
     /// Orders a seat and opens its payment. Unless `is_due`, no gateway polls it.
-    async fn begin(&self, showtime: ShowtimeId, account: &str, is_due: bool) -> (OrderId, Money) {
+    async fn begin(&self, stock: &Stock, account: &str, is_due: bool) -> (OrderId, Money) {
         let (user, payment) = (UserId(self.buyers.fetch_add(1, Ordering::Relaxed).into()), PaymentId(1));
-        let (category, section) = (None, None);
-        let choice = SeatChoice::Best(BestSeats {
-            quantity: 1,
-            category,
-            section,
-            accessible: false,
-            companion: false,
-            together: true,
-        });
+        let seat = stock.seats[stock.sold.fetch_add(1, Ordering::Relaxed)];
+        let (showtime, choice) = (stock.showtime, SeatChoice::Named(vec![seat]));
         let hold = ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket: None, channel: None, choice });
         let Outcome::Held { hold } = self.send(hold).await else { panic!("no hold") };
         let place = PlaceOrder { hold: hold.hold, user, email: format!("{}@example.org", user.0) };
@@ -148,10 +156,10 @@ impl Shop {
     }
 
     /// The sorted times until a paid order completes: from its webhook, and from the moment that its poll is due.
-    async fn measure(&self, gateway: &Gateway, showtime: ShowtimeId, samples: u32) -> [Vec<Duration>; 2] {
+    async fn measure(&self, gateway: &Gateway, stock: &Stock, samples: u32) -> [Vec<Duration>; 2] {
         let mut times = [Vec::new(), Vec::new()];
         for is_polled in (0..samples).flat_map(|_| [false, true]) {
-            let (order, amount) = self.begin(showtime, "main", is_polled).await;
+            let (order, amount) = self.begin(stock, "main", is_polled).await;
             let begun = Instant::now();
             if !is_polled {
                 let path = format!("/api/v1/webhooks/payments/main?order={order}");

@@ -205,6 +205,17 @@ fn add_ledger_pages(samples: &mut Vec<Sample>) {
             (order.standing, order.left) = (OrderStatusView::ToPay, None);
         }
     }
+    for done in ["sync", "reverse", "paid_back"] {
+        let order = &mut copy_sample(samples, "office-order", done).details.organiser.order;
+        let mut rows = rows();
+        rows[1].state = "reversed";
+        order.corrections.reversible = rows.iter().map(|row| (row.way == "cash").then(|| "pay_1".to_owned())).collect();
+        order.corrections.other_debts = vec![euros(12)];
+        (order.corrections.failure, order.corrections.has_provider) =
+            (Some("expired_or_canceled_card".to_owned()), true);
+        let (owes, forms) = (Some((euros(72), "by_hand")), forms(&values, &[], Some(done)));
+        order.finances = Some(OrderFinances { rows, transfer: None, owes, forms });
+    }
 }
 
 fn add_import_pages(samples: &mut Vec<Sample>) {
