@@ -1,4 +1,4 @@
-//! How soon a payment is noticed while its shard refunds a cancelled showtime and another provider account hangs.
+//! How soon a payment is noticed while its shard refunds cancelled showtimes and another provider account hangs.
 
 use crate::buyers::next_request;
 use crate::gateway::{Gateway, OnSale};
@@ -17,6 +17,8 @@ use vestibule_engine::*;
 
 /// How long the provider takes to answer.
 const LATENCY: Duration = Duration::from_millis(100);
+/// The number of cancelled showtimes.
+const DATES: usize = 10;
 /// The number of payments at the hanging account.
 const HANGING: u32 = 200;
 
@@ -46,13 +48,16 @@ pub(crate) async fn run(args: &Sizes) {
     let options = ["--payments", file.to_str().expect("a path"), "--public-url", "http://localhost"];
     let gateway = Gateway::with_options(&nodes, &options).await;
     let shop = Shop { cluster: nodes.client(), buyers: AtomicU64::new(1) };
-    let cancelled =
-        &shop.stock(OnSale::without_queue(&nodes, &gateway, args.refunds as usize * 21 / 20).await.showtime).await;
+    let mut cancelled = Vec::new();
+    for _ in 0..DATES {
+        let sale = OnSale::without_queue(&nodes, &gateway, args.refunds as usize / DATES * 11 / 10).await;
+        cancelled.push(shop.stock(sale.showtime).await);
+    }
     let other = &shop.stock(OnSale::without_queue(&nodes, &gateway, 2_000).await.showtime).await;
     let measured = &shop.stock(OnSale::without_queue(&nodes, &gateway, 2_000).await.showtime).await;
 
-    let buy = async |_| {
-        let (order, amount) = shop.begin(cancelled, "main", false).await;
+    let buy = async |number| {
+        let (order, amount) = shop.begin(&cancelled[number as usize % DATES], "main", false).await;
         let outcome = PaymentOutcome::Succeeded;
         shop.send(ShardCommand::RecordPayment(RecordPayment { order, payment: PaymentId(1), outcome, amount })).await;
     };
@@ -60,8 +65,9 @@ pub(crate) async fn run(args: &Sizes) {
     let quiet = shop.measure(&gateway, measured, args.samples).await;
 
     stream::iter(0..HANGING).for_each_concurrent(64, async |_| _ = shop.begin(other, "hung", true).await).await;
-    shop.send(ShardCommand::CancelShowtime(CancelShowtime { showtime: cancelled.showtime, reason: "Storm".into() }))
-        .await;
+    for Stock { showtime, .. } in &cancelled {
+        shop.send(ShardCommand::CancelShowtime(CancelShowtime { showtime: *showtime, reason: "Storm".into() })).await;
+    }
     let deadline = Instant::now() + TIMEOUT;
     while shop.owing().await + sent.load(Ordering::Relaxed) < u64::from(args.refunds) {
         assert!(Instant::now() < deadline, "the refunds did not become due");

@@ -138,6 +138,8 @@ async fn staff_reverse_a_transfer_and_confirm_the_right_amount() {
     assert!(staff.submit(&format!("{path}/reverse"), &typed).await.contains("The entry is reversed"));
     let again = shop.book(&order, "reversals", json!({"paymentId": entry})).await.expect(StatusCode::OK);
     assert_eq!((&again["state"], &again["captured"], &*shop.seat("B-1")), (&json!("pendingPayment"), &eur(0), "held"));
+    shop.run(2 * SECOND, SECOND).await;
+    assert_eq!(shop.read(&format!("/showtimes/{}/seats", shop.showtime)).await["states"]["Stalls-B-1"], "held");
     shop.book(&order, "transfers", json!({"amount": eur(5_000)})).await.expect(StatusCode::OK);
     assert_eq!(shop.read("/ledger").await["sums"][0]["net"], eur(fake.kept() + 5_000));
     let card = json!({"paymentId": entry_of(&paid_by_card).await});

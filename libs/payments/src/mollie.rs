@@ -3,6 +3,7 @@
 
 use crate::amounts::{decimal, from_decimal};
 use crate::api_client::{self, ApiClient, Call, Transport};
+use crate::bank::payout::PAYPAL_CHARGE_PREFIX;
 use crate::rate_limit::{Limits, RateLimiter};
 use crate::{
     BeginOutcome, BeginRequest, Cancel, Capabilities, Cause, InvalidWebhook, Payment, Provider, ProviderError,
@@ -39,6 +40,8 @@ struct Resource {
     #[serde(default)]
     metadata: Value,
     reversed_at: Option<String>,
+    #[serde(default)]
+    method: Value,
     #[serde(default, rename = "_links")]
     links: Value,
 }
@@ -171,6 +174,9 @@ impl Provider for Mollie {
                 self.api.request(Call::get("status", format!("/v2/payments/{}", payment.reference))).await?;
             Ok(match &*found.status {
                 "open" => Status::Open,
+                "paid" if found.method == "paypal" => {
+                    Status::Paid { amount: found.money()?, charge: format!("{PAYPAL_CHARGE_PREFIX}{}", found.id) }
+                }
                 "paid" => Status::Paid { amount: found.money()?, charge: String::new() },
                 "failed" => Status::Failed,
                 "expired" | "canceled" => Status::Expired,

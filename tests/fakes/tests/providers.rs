@@ -442,10 +442,10 @@ async fn load_on_all_endpoints_stays_within_the_rate_limit() {
     }
 }
 
-/// Answers every request for disputes with this status and body, and lists no refunds.
-struct Disputes(u16, String);
+/// Lists no refunds, and answers every other request with this status and body.
+struct Canned(u16, String);
 
-impl Transport for Disputes {
+impl Transport for Canned {
     fn send(
         &self,
         _: http::Method,
@@ -454,7 +454,7 @@ impl Transport for Disputes {
         _: bytes::Bytes,
     ) -> futures::future::BoxFuture<'_, Result<Reply, String>> {
         let none = r#"{"data": [], "has_more": false}"#;
-        let (status, body) = if url.contains("/disputes") { (self.0, self.1.clone()) } else { (200, none.to_owned()) };
+        let (status, body) = if url.contains("/refunds") { (200, none.to_owned()) } else { (self.0, self.1.clone()) };
         Box::pin(async move { Ok(Reply { status, body: body.into(), ..Reply::default() }) })
     }
 }
@@ -483,7 +483,7 @@ async fn balance_decides_a_prevented_dispute_or_an_unknown_status() {
         ("new_status", &[-4_500], &[ReturnState::Pending]),
         ("new_status", &[-4_500, 4_500], &[ReturnState::Failed]),
     ] {
-        let transport = Arc::new(Disputes(200, dispute_list(status, balance, "")));
+        let transport = Arc::new(Canned(200, dispute_list(status, balance, "")));
         assert_eq!(stripe_returns(transport, "https://pay.example").await.as_deref(), Ok(wanted), "{status}");
     }
 }
@@ -491,7 +491,7 @@ async fn balance_decides_a_prevented_dispute_or_an_unknown_status() {
 #[tokio::test(start_paused = true)]
 async fn missing_permission_is_named_without_the_key() {
     let body = r#"{"error": {"message": "The key 'rk_live_***123' lacks the 'rak_dispute_read' permission."}}"#;
-    let error = stripe_returns(Arc::new(Disputes(403, body.to_owned())), "https://pay.example").await;
+    let error = stripe_returns(Arc::new(Canned(403, body.to_owned())), "https://pay.example").await;
     assert_eq!(
         error,
         Err(ProviderError::BadKey("403 The key [key] lacks the 'rak_dispute_read' permission.".to_owned()))
@@ -509,4 +509,17 @@ async fn dispute_with_long_evidence_is_read() {
     tokio::spawn(axum::serve(listener, axum::Router::new().fallback(answer)).into_future());
     let states = stripe_returns(Arc::new(vestibule_outbound::Outbound::new()), &url).await;
     assert_eq!(states, Ok(vec![ReturnState::Failed]));
+}
+
+#[tokio::test(start_paused = true)]
+async fn paypal_payment_at_mollie_is_marked_for_payout_matching() {
+    let body =
+        r#"{"id": "tr_1", "status": "paid", "method": "paypal", "amount": {"currency": "EUR", "value": "45.00"}}"#;
+    let transport: Arc<dyn Transport> = Arc::new(Canned(200, body.to_owned()));
+    let text = Fake::new(Service::Mollie, "https://pay.example", || START_MILLIS).settings("main");
+    let accounts = settings::read(&text, &transport).expect("the settings are valid");
+    let (reference, charge) = ("tr_1".to_owned(), String::new());
+    let payment = Payment { order: OrderId(1), id: PaymentId(1), amount: euros(4_500), reference, charge };
+    let status = accounts.named("main").expect("the account exists").provider.status(&payment).await;
+    assert_eq!(status, Ok(Status::Paid { amount: euros(4_500), charge: "paypal:tr_1".to_owned() }));
 }

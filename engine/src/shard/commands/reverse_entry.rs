@@ -19,6 +19,9 @@ use crate::{
     ReverseEntry, Timestamp, Transaction, TransactionKind, TransactionState,
 };
 
+/// The reason given for released seats.
+const REASON: &str = "the payment was reversed";
+
 impl Shard {
     pub(crate) fn reverse_entry(&mut self, args: &ReverseEntry, events: &mut Events) -> Result<Outcome, Refusal> {
         check_memo(self.state.rules(), &args.memo)?;
@@ -72,7 +75,7 @@ impl Shard {
         if is_whole {
             self.reopen_order(id, pay_by, events);
         } else {
-            let reason = "the payment was reversed".to_owned();
+            let reason = REASON.to_owned();
             let all = RefundPart { order: id, part: OrderPart::Whole, keeps_places: false, reason };
             self.take_back(&all, order.places.clone(), events);
             self.refunded_but_kept.remove(id.counter());
@@ -114,6 +117,9 @@ impl Shard {
         self.deadlines.insert(pay_by, Due::Order(id));
         self.transactions.change(id, |history| history.awaits_transfer = true);
         self.schedule_transfer_reminder(id, pay_by);
+        // Seat maps follow the inventory events.
+        events.push(showtime_id, Event::SeatsReleased { places: places.clone(), reason: REASON.to_owned() });
+        events.push(showtime_id, Event::SeatsHeld { hold: hold_id, user, places: places.clone(), expires_at: pay_by });
         events.push(showtime_id, Event::OrderReopened { order: id, hold: hold_id, places, pay_by });
     }
 

@@ -90,6 +90,9 @@ impl Model {
             self.past_holders.remove(&hold);
             self.payment_history.entry(before.order).or_default().awaits_transfer = true;
             self.move_transfer_deadline(index, pay_by);
+            let reason = "the payment was reversed".into();
+            self.emit_for(showtime, Event::SeatsReleased { places: places.clone(), reason });
+            self.emit_for(showtime, Event::SeatsHeld { hold, user, places: places.clone(), expires_at: pay_by });
             self.emit_for(showtime, Event::OrderReopened { order: before.order, hold, places, pay_by });
         } else {
             (self.orders[index].state, self.orders[index].places) = (OrderState::RefundDue, Places::default());
