@@ -53,7 +53,11 @@ fn transfers() -> Vec<Call> {
                  Columns are counted from 1, and 0 means that there is none.",
             )
             .query("dryRun", flag(), "Returns the expected results and books nothing.")
-            .query("currency", text(), "The currency to assume if the file has none. Default `EUR`.")
+            .query(
+                "currency",
+                text(),
+                "The currency to assume if the file has none. Default: that of your organisation.",
+            )
             .query("dateColumn", number(0, 256), "The booking date.")
             .query("amountColumn", number(0, 256), "The amount or, with `debitColumn`, the amount received.")
             .query("debitColumn", number(0, 256), "The amount paid out.")

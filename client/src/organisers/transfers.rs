@@ -54,7 +54,8 @@ impl<C: Connector> Client<C> {
     }
 
     /// Imports a bank statement (CAMT.053, MT940 or CSV), booking each transfer once. `currency` applies if the file
-    /// names none, and defaults to EUR. Other formats fail with `unreadable_file`.
+    /// names none, and defaults to that of the organisation. Other formats fail with
+    /// `unreadable_file`.
     pub async fn load_statement(&self, token: &Token, file: Bytes, currency: Option<&str>) -> Result<Statement, Error> {
         self.fetch_json(Call::post("/statements").query("currency", currency).token(token).file(file)).await
     }

@@ -159,8 +159,10 @@ pub(super) fn order_page<'a>(
                 OrderState::Refunded(RefundView { amount: money(order.refunded), done: true })
             }
         };
+        let is_reversed =
+            |id| found.as_ref().and_then(|it| it.view.dealings.get(id)).is_some_and(|it| it.is_reversed());
         let was_declined = order.state == State::PendingPayment
-            && order.payments.last().is_some_and(|payment| payment.outcome == PaymentOutcome::Failed);
+            && order.payments.last().is_some_and(|it| it.outcome == PaymentOutcome::Failed && !is_reversed(it.payment));
         let is_awaited = matches!(visit.details.pay.awaited, Some(Awaited::Checking { .. } | Awaited::Pending));
         let notice = match (refused, &state) {
             _ if is_awaited || is_leaving => None,

@@ -33,7 +33,8 @@ pub(super) async fn import(
         mapping
     };
     let file = read_body(request, &app, app.ctx.config.plan_len_max).await?;
-    let file = app.bank_transfers.read_statement(caller, file, Currency(*b"EUR"), choose_mapping).await?;
+    let usual = app.ctx.organisation_currency(caller.organiser()?.organisation()?).await?.unwrap_or(Currency(*b"EUR"));
+    let file = app.bank_transfers.read_statement(caller, file, usual, choose_mapping).await?;
     let parsed = file.parsed.map_err(ServiceError::BadStatement)?;
     let mut statement = app.bank_transfers.match_statement(caller, parsed).await?;
     if !is_dry_run {

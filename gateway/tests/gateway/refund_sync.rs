@@ -138,6 +138,7 @@ async fn staff_reverse_a_transfer_and_confirm_the_right_amount() {
     assert!(staff.submit(&format!("{path}/reverse"), &typed).await.contains("The entry is reversed"));
     let again = shop.book(&order, "reversals", json!({"paymentId": entry})).await.expect(StatusCode::OK);
     assert_eq!((&again["state"], &again["captured"], &*shop.seat("B-1")), (&json!("pendingPayment"), &eur(0), "held"));
+    assert_eq!(shop.read(&format!("/orders/{}/passes", order.id)).await["items"].as_array().unwrap().len(), 1);
     shop.run(2 * SECOND, SECOND).await;
     assert_eq!(shop.read(&format!("/showtimes/{}/seats", shop.showtime)).await["states"]["Stalls-B-1"], "held");
     shop.book(&order, "transfers", json!({"amount": eur(5_000)})).await.expect(StatusCode::OK);
@@ -159,4 +160,19 @@ async fn order_page_lists_every_debt_and_records_each_currency() {
     assert!(page.contains("Yours to pay back: £12") && page.contains("Also owed: €10"), "{}", page.html);
     let page = staff.submit(&format!("{path}/own-refund"), &[("returned", "10"), ("currency", "EUR")]).await;
     assert!(page.contains("Yours to pay back: £12") && !page.contains("Also owed"), "{}", page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn reversed_manual_refund_is_not_sent_to_the_provider() {
+    let (shop, fake, order) = sold(Service::Stripe).await;
+    fake.trouble_of_refunds(Trouble::Status(400), u32::MAX);
+    shop.refund(&order, json!({})).await;
+    shop.until_transactions(&order, "payment done 10000, refund failed 10000").await;
+    shop.book(&order, "own-refunds", cash(10_000)).await.expect(StatusCode::OK);
+    fake.recover();
+    let entry = shop.read(&format!("/orders/{}/transactions", order.id)).await["items"][2]["paymentId"].clone();
+    shop.book(&order, "reversals", json!({"paymentId": entry})).await.expect(StatusCode::OK);
+    shop.run(MINUTE, SECOND).await;
+    assert_eq!(fake.refund_count(), 0);
+    shop.book(&order, "own-refunds", cash(10_000)).await.expect(StatusCode::OK);
 }

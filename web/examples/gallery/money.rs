@@ -255,6 +255,7 @@ fn add_import_pages(samples: &mut Vec<Sample>) {
 }
 
 /// The preview with its questions, the result with its debits, and the undo.
+#[allow(clippy::field_reassign_with_default, reason = "as an example, this file cannot use struct literals")]
 fn add_statement_steps(samples: &mut Vec<Sample>) {
     let row = |result, carried: &str| StatementRow {
         day: moment(OPENING),

@@ -28,7 +28,7 @@ impl CheckoutService {
         caller: Caller,
         id: OrderId,
     ) -> Result<(OrderWithShowtime, Vec<Pass>), ServiceError> {
-        let bought = match self.ctx.get_own_order(caller, id).await {
+        let mut bought = match self.ctx.get_own_order(caller, id).await {
             Err(error) if error.is_not_found() && caller.organiser().is_ok() => {
                 let (OrderWithShowtime { order, name, .. }, refunded) =
                     self.ctx.get_organisation_order(caller, id).await?;
@@ -36,6 +36,20 @@ impl CheckoutService {
             }
             bought => bought?,
         };
+        // A reversed transfer is listed as a failed payment. Passes that were issued for it are void.
+        let has_failure = bought.order.payments.iter().any(|it| it.outcome == vestibule_engine::PaymentOutcome::Failed);
+        if has_failure
+            && bought.order.state != vestibule_engine::OrderState::Completed
+            && bought.refunded == Default::default()
+        {
+            let view = match self.ctx.cluster.money(id).await {
+                Err(vestibule_cluster::CallError::Upgrading) => None,
+                view => view?,
+            };
+            if view.is_some_and(|view| view.dealings.transactions.iter().any(|it| it.is_reversed())) {
+                bought.refunded = bought.order.places.clone();
+            }
+        }
         let passes = self.pass_keys().await?.of_order(&bought)?;
         let BoughtView { order, name, .. } = *bought;
         Ok((self.ctx.with_showtime(Box::new(order), name).await?, passes))

@@ -1,6 +1,7 @@
 //! Decides how an order's next refund is paid, from its transactions alone.
 
 use super::card_payments::payment_id;
+use super::reversals::is_staff_entry;
 use super::service::PaymentService;
 use vestibule_engine::TransactionState::{Done, Ended, Failed, Open, Pending};
 use vestibule_engine::{
@@ -174,7 +175,11 @@ impl PaymentService {
         if payable <= 0 {
             return RefundRoute::Disputed;
         }
-        if known.is_some() || due.failures >= REFUND_ATTEMPTS_MAX {
+        // Staff may reverse their refund only to correct it, so the buyer may still have that money.
+        let is_corrected =
+            |it: &Transaction| it.kind == TransactionKind::Refund && it.is_reversed() && is_staff_entry(it);
+        if known.is_some() || view.dealings.transactions.iter().any(is_corrected) || due.failures >= REFUND_ATTEMPTS_MAX
+        {
             return RefundRoute::Manual(money(payable));
         }
         let mut paid = successful_payments(view, due).filter(|it| !it.refund).map(|it| view.dealings.get(it.payment));

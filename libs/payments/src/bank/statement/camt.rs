@@ -62,7 +62,11 @@ fn add_entry(entries: &mut Entries, entry: Node<'_, '_>, bad: impl Fn() -> BadFi
     let details = find_all(entry, "NtryDtls/TxDtls");
     let text: Vec<_> = details.iter().map(|&it| remittance(it)).chain(texts(entry, "AddtlNtryInf")).collect();
     let whole = line(total, &details, text.join(" "));
+    let is_part = |&detail: &Node<'_, '_>| {
+        money(detail, "Amt").is_some_and(|it| it.currency == total.currency && it.amount < total.amount)
+    };
     let is_batch = details.len() > 1
+        || (!is_debit && details.iter().any(is_part))
         || texts(entry, "NtryDtls/Btch/NbOfTxs").iter().any(|count| count.parse().is_ok_and(|count: u64| count > 1));
     if !is_batch {
         return entries.add(whole);

@@ -19,6 +19,8 @@ pub(super) struct Columns {
     pub(super) amount: usize,
     pub(super) debit: Option<usize>,
     pub(super) sign: Option<usize>,
+    /// Whether nothing gives the direction, so that every row is taken for a credit.
+    pub(super) are_credits_assumed: bool,
     /// The transaction type. It may be "debit" in some rows and something else in others.
     pub(super) kind: Option<usize>,
     pub(super) currency: Option<usize>,
@@ -84,7 +86,9 @@ impl Columns {
             return Err(BadFile::Column("text").into());
         }
 
-        let statuses = table.columns(STATUS);
+        let is_status =
+            |at: &usize| STATUS.contains(&&*table.headings[*at].name) || table.headings[*at].mentions(&["status"]);
+        let statuses: Vec<usize> = all().filter(is_status).collect();
         let is_used = |at: usize| {
             [Some(date), Some(amount), debit, payer].contains(&Some(at))
                 || texts.contains(&at)
@@ -95,8 +99,8 @@ impl Columns {
             None => find_currency(table, &rows, is_used)?,
             number => mapped(table, number, || None),
         };
+        let are_signed = is_credit_only || debit.is_some() || rows.iter().any(|row| is_negative(row.cell(amount)));
         let sign = mapped(table, mapping.sign_column, || {
-            let are_signed = is_credit_only || debit.is_some() || rows.iter().any(|row| is_negative(row.cell(amount)));
             let has_codes = |at: usize| rows.iter().any(|row| table::currency(row.cell(at)).is_some());
             find_sign_column(table, &rows, are_signed, |at| is_used(at) || Some(at) == currency || has_codes(at))
         });
@@ -107,6 +111,7 @@ impl Columns {
             amount,
             debit,
             sign,
+            are_credits_assumed: !are_signed && sign.is_none() && mapping.sign_column.is_none(),
             kind,
             currency,
             payer,

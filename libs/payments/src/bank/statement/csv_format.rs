@@ -5,7 +5,7 @@ use super::dates::{month_first_reading, parse_date_as, parse_day_near};
 use super::entries::{Entries, Line};
 use super::headings::{BALANCE_PARTS, BALANCES, CURRENCY, NOT_BOOKED};
 use super::numbers::{Notation, currency_in};
-use super::signs::{is_debit, mentions_reversal};
+use super::signs::{is_certain_reversal, is_debit, mentions_reversal};
 use super::{BadFile, DateFormat, Expected, Mapping, StatementError};
 use crate::bank::reference::{self, orders_in};
 use crate::bank::table::{self, Record, Table, normalise};
@@ -20,7 +20,7 @@ struct Reader<'a> {
     notation: Notation,
     /// Whether the month may come first in every date, and the mapping does not say.
     is_date_ambiguous: bool,
-    /// The currency named above the header.
+    /// The currency named above the header, or that of the balances.
     file_currency: Option<Currency>,
     default_currency: Currency,
 }
@@ -43,10 +43,14 @@ pub(super) fn read(text: &str, mapping: &Mapping, default_currency: Currency) ->
         notation: notation(&table, &columns, &dated, mapping),
         is_date_ambiguous: mapping.date_format.is_none()
             && dated.iter().all(|record| month_first_reading(record.cell(columns.date)).is_some()),
-        file_currency: table.preamble.iter().find_map(labelled_currency),
+        file_currency: table.preamble.iter().find_map(labelled_currency).or_else(|| balance_currency(&table, &dated)),
         default_currency: mapping.currency.unwrap_or(default_currency),
         columns,
     };
+
+    if reader.columns.are_credits_assumed {
+        reader.check_all_credits(&dated)?;
+    }
 
     let mut entries = Entries::default();
     for record in &table.records {
@@ -86,10 +90,23 @@ fn notation(table: &Table, columns: &Columns, rows: &[&Record], mapping: &Mappin
         return Notation::with_separator(separator);
     }
     let amounts = rows.iter().flat_map(|row| [row.cell(columns.amount), row.cell(columns.debit)]);
-    let balance = table.headings.iter().position(|heading| heading.mentions(BALANCE_PARTS));
+    let balance = balance_column(table);
     let above = table.preamble.iter().flat_map(Record::cells).filter(|cell| currency_in(cell).is_some());
     let balances = rows.iter().map(|row| row.cell(balance)).chain(above);
     Notation::infer(amounts.chain(balances.filter(|cell| cell.contains(['.', ',']))))
+}
+
+fn balance_column(table: &Table) -> Option<usize> {
+    table.headings.iter().position(|heading| heading.mentions(BALANCE_PARTS))
+}
+
+/// The currency of the balance column, or of a balance above the header.
+fn balance_currency(table: &Table, rows: &[&Record]) -> Option<Currency> {
+    let is_balance = |record: &&Record| BALANCE_PARTS.iter().any(|part| normalise(record.cell(0)).contains(part));
+    let above = table.preamble.iter().filter(is_balance).flat_map(|record| record.cells().skip(1));
+    let column = balance_column(table);
+    let mut cells = rows.iter().map(|row| row.cell(column)).chain(above);
+    column.and_then(|at| table.headings[at].currency).or_else(|| cells.find_map(currency_in))
 }
 
 /// The currency in a row such as `Currency:;CHF`.
@@ -103,6 +120,24 @@ fn join(record: &Record, columns: &[usize]) -> String {
 }
 
 impl Reader<'_> {
+    /// Refuses a file without signs if a row is labelled as a reversal, or the balance falls by a row's amount.
+    fn check_all_credits(&self, rows: &[&Record]) -> Result<(), StatementError> {
+        let (amount, balance) = (self.columns.amount, balance_column(self.table));
+        let number = |cell: &str| self.notation.parse(cell, self.default_currency).map(|it| i128::from(it.amount));
+        // Rows may be listed oldest or newest first.
+        let has_debit = |pair: &[&Record]| {
+            let [first, second] = pair else { return None };
+            let step = number(second.cell(balance?))? - number(first.cell(balance?))?;
+            let [first, second] = [number(first.cell(amount))?, number(second.cell(amount))?];
+            Some((step == -second || step == first) && step != second && step != -first)
+        };
+        let falling = rows.windows(2).find(|pair| has_debit(pair) == Some(true)).and_then(<[_]>::last);
+        match falling.or_else(|| rows.iter().find(|row| row.cells().any(is_certain_reversal))) {
+            Some(row) => Err(self.table.cell_error(row, amount, Expected::Sign)),
+            None => Ok(()),
+        }
+    }
+
     fn is_not_booked(&self, record: &Record) -> bool {
         let mut cells = self.columns.statuses.iter().chain([&self.columns.date]).map(|&at| normalise(record.cell(at)));
         cells.any(|cell| NOT_BOOKED.iter().any(|word| cell.contains(word)))
@@ -151,7 +186,13 @@ impl Reader<'_> {
                 .ok_or_else(|| self.table.cell_error(record, at, Expected::Currency)),
             None => {
                 let beside = || currency_in(record.cell(amount)).or_else(|| currency_in(record.cell(debit)));
-                Ok(named.or_else(beside).or(self.file_currency))
+                let found = named.or_else(beside).or(self.file_currency);
+                // Several currencies share these symbols.
+                let label = self.table.headings[amount].label.to_lowercase();
+                if found.or(self.mapping.currency).is_none() && ["$", "(kr", "¥"].iter().any(|it| label.contains(it)) {
+                    return Err(self.table.cell_error(record, amount, Expected::Currency));
+                }
+                Ok(found)
             }
         }
     }

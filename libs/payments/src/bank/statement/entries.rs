@@ -2,6 +2,7 @@
 //!
 //! Checksums are stored. Changing their input would book old statements a second time.
 
+use super::signs::mentions_batch;
 use super::{BadFile, Entry, EntryKind, LINES_MAX, ParsedStatement};
 use crate::bank::payee;
 use crate::bank::reference::orders_in;
@@ -51,6 +52,7 @@ impl Line {
             Self { is_reversal: true, .. } => EntryKind::Reversal,
             _ if self.amount.amount < 0 => EntryKind::Debit,
             Self { is_batch_total: true, .. } => EntryKind::BatchTotal,
+            _ if mentions_batch(&self.text) && !orders_in(&self.text).is_empty() => EntryKind::BatchTotal,
             _ => EntryKind::Credit,
         }
     }

@@ -60,7 +60,8 @@ pub(super) const STATUS: &[&str] = &["status", "state", "info"];
 #[rustfmt::skip]
 pub(super) const NOT_BOOKED: &[&str] = &[
     "pending", "pdng", "notbooked", "reverted", "reversed", "declined", "failed", "cancelled", "vorgemerkt", "offen",
-    "ausstehend", "nichtgebucht", "storniert", "inbehandeling", "gereserveerd",
+    "ausstehend", "nichtgebucht", "storniert", "inbehandeling", "gereserveerd", "canceled", "rejected", "refused", "returned",
+    "abgelehnt", "zurückgewiesen", "geweigerd",
 ];
 #[rustfmt::skip]
 pub(super) const BALANCES: &[&str] = &[

@@ -42,8 +42,24 @@ pub(super) fn mark_reversed_credits(entries: &mut [Entry]) {
         let latest = same.and_then(|same| std::iter::from_fn(|| same.pop()).find(is_open));
         let keys = match (latest, entry.kind) {
             (None, EntryKind::Reversal) if !entry.orders.is_empty() => by_order.collect(),
-            (None, EntryKind::Reversal) if payer.is_empty() => vec![Key::Amount(amount)],
-            (None, EntryKind::Reversal) => [payer, String::new()].map(|it| Key::PayerAndAmount(it, amount)).into(),
+            (None, EntryKind::Reversal) => {
+                let by_payer = Key::PayerAndAmount(payer.clone(), amount);
+                // The bank may name itself as the other party.
+                if payer.is_empty() || !credits.contains_key(&by_payer) {
+                    vec![Key::Amount(amount)]
+                } else {
+                    vec![by_payer, Key::PayerAndAmount(String::new(), amount)]
+                }
+            }
+            // A returned payment plus the bank's fee exceeds its credit, which a refund never does.
+            (None, _) => {
+                let exceeds = |key: &Key| {
+                    let received =
+                        credits.get(key).into_iter().flatten().map(|&at| i128::from(entries[at].amount.amount));
+                    received.sum::<i128>() < i128::from(amount.amount)
+                };
+                by_order.filter(|_| entry.orders.len() == 1).filter(exceeds).collect()
+            }
             _ => Vec::new(),
         };
         for at in keys.iter().filter_map(|key| credits.remove(key)).flatten().chain(latest) {

@@ -16,8 +16,15 @@ const CREDIT_WORDS: &[&str] = &[
     "bijschrijving", "inkomend",
 ];
 /// The starts of words with which banks label a reversal.
-const REVERSAL_WORDS: &[&str] =
-    &["storn", "revers", "rückbuchung", "rueckbuchung", "rücküberw", "rueckueberw", "retour", "recall", "terugboeking"];
+#[rustfmt::skip]
+const REVERSAL_WORDS: &[&str] = &[
+    "storn", "revers", "rückbuchung", "rueckbuchung", "rücküberw", "rueckueberw", "retour", "recall", "terugboeking",
+    "returned", "rückgabe", "rueckgabe", "rückruf", "rueckruf", "chargeback",
+];
+/// Whole words that mean a reversal even in a payer's own text.
+const CERTAIN_REVERSAL_WORDS: &[&str] = &["storno", "stornierung", "reversal", "rückbuchung", "chargeback"];
+/// The starts of words with which banks label the total of several transfers.
+const BATCH_WORDS: &[&str] = &["sammelgut", "sammelüberw", "sammelueberw", "sammelbuch", "sammler", "batch", "bulk"];
 /// A column with more distinct values, or longer ones, is not taken for an unknown indicator.
 const INDICATOR_VALUES_MAX: usize = 6;
 const INDICATOR_LEN_MAX: usize = 30;
@@ -45,6 +52,14 @@ pub(super) fn mentions_reversal(cell: &str) -> bool {
     words(cell).iter().any(|word| REVERSAL_WORDS.iter().any(|start| word.starts_with(start)))
 }
 
+pub(super) fn is_certain_reversal(cell: &str) -> bool {
+    words(cell).iter().any(|word| CERTAIN_REVERSAL_WORDS.contains(&word.as_str()))
+}
+
+pub(super) fn mentions_batch(text: &str) -> bool {
+    words(text).iter().any(|word| BATCH_WORDS.iter().any(|start| word.starts_with(start)))
+}
+
 fn words(cell: &str) -> Vec<String> {
     cell.split(|it: char| !it.is_alphabetic()).filter(|word| !word.is_empty()).map(str::to_lowercase).collect()
 }
@@ -52,7 +67,7 @@ fn words(cell: &str) -> Vec<String> {
 /// Finds the column that gives, or may give, the direction of `rows`. It can have any name, so every column is examined
 /// unless `is_used` for something else. A row whose cell in this column is not understood is an error.
 ///
-/// If the amounts `are_signed`, only a column of plain indicators counts.
+/// If the amounts `are_signed`, only a column whose values are all understood counts.
 pub(super) fn find_sign_column(
     table: &Table,
     rows: &[&Record],
@@ -71,19 +86,22 @@ pub(super) fn find_sign_column(
         let is_free = !is_used(at) && is_short;
         let has_debits = || values.iter().any(|value| is_debit(value) == Some(true));
         let is_understood = || values.iter().all(|value| is_debit(value).is_some());
-        let is_few_words = || {
-            let is_flag = values.len() == 2 && values.iter().all(|value| ["0", "1", "-1"].contains(value));
-            let is_words = !values.iter().any(|value| value.contains(|it: char| it.is_ascii_digit()));
-            values.len() <= INDICATOR_VALUES_MAX && (is_flag || is_words)
+        let is_words = !values.iter().any(|value| value.contains(|it: char| it.is_ascii_digit()));
+        let names_types = heading.mentions(&["typ"]);
+        let is_unknown_indicator = || {
+            let is_flag = values.len() == 2 && values.iter().all(|value| value.len() <= 2);
+            let is_few = values.len() <= INDICATOR_VALUES_MAX && !heading.mentions(NEUTRAL_PARTS);
+            (is_flag || is_words) && (is_few || names_types)
         };
         match () {
             () if is_free && values.iter().all(|value| is_debit_indicator(value).is_some()) => {
                 Some(if has_debits() { 0 } else { 3 })
             }
+            () if is_short && is_words && is_understood() && has_debits() => Some(1),
             () if are_signed => None,
             () if (is_free || (is_type && is_short)) && has_debits() => Some(if is_understood() { 1 } else { 2 }),
             () if is_free && is_understood() => Some(4),
-            () if is_free && !heading.mentions(NEUTRAL_PARTS) && is_few_words() => Some(5),
+            () if is_free && is_unknown_indicator() => Some(5),
             () => None,
         }
     };
