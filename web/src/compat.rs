@@ -348,6 +348,7 @@ mod tests {
             // The released struct has no fields for these.
             (details.organiser.report.outstanding, details.organiser.finance) = Default::default();
             (details.organiser.statement, details.organiser.order.payer_ibans) = Default::default();
+            details.organiser.order.corrections = Default::default();
             let old = released_details(details.clone());
             assert_eq!(page_details(old.clone()), details, "{name}");
             let page = render_page(&view, &frame, &details).expect("a page");

@@ -424,7 +424,9 @@ async fn refund_is_reported_on_its_own_day() {
             .send()
             .await
             .expect(StatusCode::ACCEPTED);
-        world.advance(Duration::from_secs(10)).await;
+        for _ in 0..10 {
+            world.advance(Duration::from_secs(1)).await;
+        }
     }
     let sales = format!("/showtimes/{id}/sales");
     let days = json!([

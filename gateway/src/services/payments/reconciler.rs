@@ -14,6 +14,7 @@
 
 use super::service::PaymentService;
 use crate::common::error::ServiceError;
+use crate::services::context::Context;
 use futures::stream::{FuturesUnordered, StreamExt};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -49,9 +50,21 @@ struct Job {
 /// The number of queued jobs is bounded by the accounts' permits.
 type JobSender = mpsc::UnboundedSender<Job>;
 
+/// The background work of a [`PaymentService`].
+pub(super) struct Reconciler<'a> {
+    pub(super) ctx: &'a Context,
+    pub(super) payments: &'a PaymentService,
+}
+
 impl PaymentService {
     /// Reconciles payments and refunds forever.
     pub(crate) async fn run_reconciler(&self) {
+        Reconciler { ctx: &self.ctx, payments: self }.run().await;
+    }
+}
+
+impl Reconciler<'_> {
+    async fn run(&self) {
         let (sender, mut receiver) = mpsc::unbounded_channel::<Job>();
         let (mut rounds, mut scans) = (FuturesUnordered::new(), FuturesUnordered::new());
         let (mut readers, mut jobs) = (FuturesUnordered::new(), FuturesUnordered::new());
@@ -190,7 +203,7 @@ impl PaymentService {
 
     /// Waits for the account's turn and starts the job. Returns `false` if the account's breaker is open.
     async fn start_job(&self, view: MoneyView, is_refund: bool, jobs: &JobSender) -> Result<bool, ServiceError> {
-        let limits = self.providers.limits(&self.account_to_call(&view, is_refund).await?);
+        let limits = self.payments.providers.limits(&self.account_to_call(&view, is_refund).await?);
         let Some(permit) = limits.acquire(is_refund).await.filter(|_| limits.allows_call()) else { return Ok(false) };
         Ok(jobs.send(Job { view, is_refund, _permit: permit }).is_ok())
     }

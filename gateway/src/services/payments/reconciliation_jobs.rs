@@ -2,8 +2,8 @@
 
 use super::payment_polling::PollAction;
 use super::poll_schedule::{self, POLL_AGE_MAX};
+use super::reconciler::Reconciler;
 use super::refund_routing::RefundRoute;
-use super::service::PaymentService;
 use crate::common::config::PROVIDER_CALL_MAX;
 use crate::common::error::ServiceError;
 use crate::common::metrics::ReconcileOutcome;
@@ -18,19 +18,22 @@ const POLL_AFTER: Millis = Millis(10_000);
 /// How long a gateway that lacks an account leaves its work to other gateways, as during a configuration rollout.
 const ROLLOUT_MAX: Millis = Millis(10 * 60 * 1_000);
 
-impl PaymentService {
+impl Reconciler<'_> {
     /// The name of the account that a job will call. It is empty if the job calls none.
     pub(super) async fn account_to_call(&self, view: &MoneyView, is_refund: bool) -> Result<String, ServiceError> {
         let organisation = self.ctx.order_organisation(view).await?;
-        let account = match view.refund.filter(|_| is_refund).map(|due| self.refund_route(organisation, view, &due)) {
-            Some(RefundRoute::Provider { account, .. }) => Some(account),
-            Some(RefundRoute::Disputed | RefundRoute::Offset(..)) => self.provider_payments(view).pop().map(|it| it.0),
-            Some(RefundRoute::Manual(_) | RefundRoute::NoAccount(_)) => None,
-            None => {
-                let known = view.payment.and_then(|(id, _)| view.dealings.get(id));
-                self.payment_account_for_transaction(organisation, known)
-            }
-        };
+        let account =
+            match view.refund.filter(|_| is_refund).map(|due| self.payments.refund_route(organisation, view, &due)) {
+                Some(RefundRoute::Provider { account, .. }) => Some(account),
+                Some(RefundRoute::Disputed | RefundRoute::Offset(..)) => {
+                    self.payments.provider_payments(view).pop().map(|it| it.0)
+                }
+                Some(RefundRoute::Manual(_) | RefundRoute::NoAccount(_)) => None,
+                None => {
+                    let known = view.payment.and_then(|(id, _)| view.dealings.get(id));
+                    self.payments.payment_account_for_transaction(organisation, known)
+                }
+            };
         Ok(account.map(|account| account.name).unwrap_or_default())
     }
 
@@ -68,7 +71,7 @@ impl PaymentService {
         if page.is_none() && now < begun_at + POLL_AFTER {
             return Ok(None);
         }
-        let is_ours = known.is_none_or(|known| self.payment_account_by_name(&known.way).is_some());
+        let is_ours = known.is_none_or(|known| self.payments.payment_account_by_name(&known.way).is_some());
         let until =
             poll_schedule::next_payment_poll(&view.order, page, page.map_or(begun_at, |page| page.begun_at), now);
         if (is_ours || now >= view.order.pay_by + ROLLOUT_MAX) && !self.acquire_poll_lease(view, id, until).await? {
@@ -76,13 +79,15 @@ impl PaymentService {
         }
         let is_over = page.is_some_and(|page| poll_schedule::should_cancel(&view.order, page, now));
         let action = if is_over { PollAction::Cancel } else { PollAction::Check };
-        let polled = self.poll_payment(view, id, action, PROVIDER_CALL_MAX).await;
+        let polled = self.payments.poll_payment(view, id, action, PROVIDER_CALL_MAX).await;
         match page.filter(|page| now >= page.begun_at + POLL_AGE_MAX && !matches!(polled, Ok(Some(_)))) {
             // A webhook or a re-sync still records the payment if it succeeds after all.
             Some(page) => {
                 tracing::warn!(%order, payment = %id, "payment abandoned: the provider never reported an outcome");
                 let (reference, state) = (page.reference.clone(), Some(TransactionState::Ended));
-                self.update_transaction(NoteTransaction { order, id, reference, state, ..Default::default() }).await?;
+                self.payments
+                    .update_transaction(NoteTransaction { order, id, reference, state, ..Default::default() })
+                    .await?;
                 Ok(Some(ReconcileOutcome::GivenUp))
             }
             None => polled,
@@ -95,7 +100,7 @@ impl PaymentService {
         due: DueRefund,
     ) -> Result<Option<ReconcileOutcome>, ServiceError> {
         let (order, now) = (view.order.order, self.ctx.clock.now());
-        let route = self.refund_route(self.ctx.order_organisation(view).await?, view, &due);
+        let route = self.payments.refund_route(self.ctx.order_organisation(view).await?, view, &due);
         let is_slow = match route {
             _ if now < due.from => return Ok(None),
             RefundRoute::Manual(_) => return self.park_refund(view).await,
@@ -107,7 +112,7 @@ impl PaymentService {
         if !self.acquire_poll_lease(view, due.refund, until).await? {
             return Ok(None);
         }
-        let result = self.advance_refund(view, due).await;
+        let result = self.payments.advance_refund(view, due).await;
         if now >= due.from + POLL_AGE_MAX && !matches!(result, Ok(Some(ReconcileOutcome::Refunded))) {
             tracing::warn!(%order, refund = %due.refund, "refund left to staff: the provider never reported an outcome");
             self.park_refund(view).await?;
