@@ -118,7 +118,9 @@ fn with_details(line: Line, field: &str, rest: &str) -> Line {
     let has_code = joined.trim_start().bytes().take_while(u8::is_ascii_digit).count() == 3;
     let details = separator.filter(|_| has_code).and_then(|it| parse_numbered_details(&joined, it)).unwrap_or(plain);
     let text = with_references(with_references(details.text, rest), &joined);
-    Line { payer: details.payer, text, iban: details.iban, identity, ..line }
+    // The booking text, which labels a batch, is not part of `text`.
+    let is_batch_total = super::signs::mentions_batch(&joined) && !crate::bank::reference::orders_in(&text).is_empty();
+    Line { payer: details.payer, text, iban: details.iban, identity, is_batch_total, ..line }
 }
 
 fn is_code(letter: char) -> bool {

@@ -61,6 +61,7 @@ fn credit_in_doubt_is_never_returned_for_booking() {
         "Date;Name;Text;Amount\n2.1.27;Ann;<1><2>;45\n3.1.27;The bank;Storno Gutschrift;-45\n",
         "Date;Text;Amount\n2.1.27;<1><2>;45\n3.1.27;Storno <1><2>;45\n",
         "Date;Text;Amount\n2.1.27;SAMMELGUTSCHRIFT <1><2> Miete;545\n",
+        ":20:1\n:60F:C270101EUR0,\n:61:270102C545,NTRF\n:86:194?00SEPA-SAMMLER-HABEN?20<1><2>\n:62F:C270102EUR545,\n",
         "Date;Text;Amount ($)\n2.1.27;<1><2>;45\n",
         "Date;Text;Amount;Balance (GBP)\n2.1.27;<1><2>;45;100\n",
     ] {
