@@ -6,9 +6,12 @@ use crate::checkers::Look;
 use crate::visits::{Charged, Event};
 use std::collections::BTreeSet;
 use std::time::Duration;
-use vestibule_engine::{GroupId, MoneyUnderWay, OrderId, PaymentOutcome, ShardAnswer, ShardQuery};
+use vestibule_engine::{
+    GroupId, MoneyUnderWay, MoneyView, OrderId, PaymentOutcome, ShardAnswer, ShardQuery, TransactionKind,
+    TransactionState,
+};
 
-/// The allowed delay. A gateway may still wait 30 seconds for an earlier provider call, and reconciles every five
+/// The allowed delay. A gateway may still wait 30 seconds for an earlier provider call, and reconciles every four
 /// seconds.
 const LATE_MAX: Duration = Duration::from_secs(40);
 /// How long gateways wait before abandoning a payment that is unknown to the provider.
@@ -60,14 +63,28 @@ impl Refunds {
     }
 }
 
-/// The first page of pending payments and refunds from each shard's leader.
+/// Whether the provider accepted a refund that then failed or bounced, and no other refund is under way.
+fn is_left_to_staff(view: &MoneyView) -> bool {
+    let mut refunds = view.dealings.transactions.iter().filter(|it| it.kind == TransactionKind::Refund);
+    !refunds.clone().any(|it| it.is_under_way())
+        && refunds.any(|it| it.state == TransactionState::Failed && !it.reference.is_empty())
+}
+
+/// The first page of pending payments and refunds from each shard's leader, without the refunds left to staff.
 fn under_way(look: &Look) -> impl Iterator<Item = MoneyUnderWay> {
     let leads =
         |node, group| look.nodes.get(node).and_then(|seen| seen.groups.get(group)).is_some_and(|it| it.is_leader);
     let leaders =
         look.replicas.iter().filter(move |((node, group), _)| *group != GroupId::DIRECTORY && leads(node, group));
     leaders.flat_map(|(_, replica)| match replica.ask(&ShardQuery::PaymentsUnderWay { after: None, limit: 100 }) {
-        Ok(ShardAnswer::PaymentsUnderWay(page)) => page,
+        Ok(ShardAnswer::PaymentsUnderWay(mut page)) => {
+            for found in page.iter_mut().filter(|found| found.refund.is_some()) {
+                if let Ok(ShardAnswer::Money(Some(view))) = replica.ask(&ShardQuery::Money(found.order.order)) {
+                    found.refund = found.refund.filter(|_| !is_left_to_staff(&view));
+                }
+            }
+            page
+        }
         _ => Vec::new(),
     })
 }
