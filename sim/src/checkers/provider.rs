@@ -240,8 +240,16 @@ impl Checker for Provider {
                 };
                 let said =
                     |what: &str| Err(format!("node {node}: {id} {what}; the provider charged {taken}: {order:?}"));
+                // A refund that bounced stays due until staff pay it.
+                let for_staff = match replica.ask(&ShardQuery::Money(id)) {
+                    Ok(ShardAnswer::Money(Some(view))) if super::timely::is_left_to_staff(&view) => {
+                        let foreign = order.foreign.iter().find(|it| it.captured.currency == currency);
+                        foreign.map_or(order.refund_due.amount, |it| it.captured.amount - it.refunded.amount)
+                    }
+                    _ => 0,
+                };
                 if currency != order.total.currency {
-                    if kept != 0 {
+                    if kept != for_staff {
                         return said("has unrefunded charges in another currency");
                     }
                     continue;
@@ -249,10 +257,10 @@ impl Checker for Provider {
                 if (order.captured.amount, order.refunded.amount) != (taken, taken - kept) {
                     return said("disagrees with the provider on the captured or refunded amount");
                 }
-                if !(0..=order.total.amount).contains(&kept) {
+                if !(0..=order.total.amount).contains(&(kept - for_staff)) {
                     return said("has a net charge that is negative or more than its price");
                 }
-                if (order.state == OrderState::Completed) != (kept > 0) {
+                if (order.state == OrderState::Completed) != (kept > for_staff) {
                     return said("is completed but unpaid, or paid but not completed");
                 }
             }

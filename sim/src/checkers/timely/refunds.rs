@@ -64,7 +64,7 @@ impl Refunds {
 }
 
 /// Whether the provider accepted a refund that then failed or bounced, and no other refund is under way.
-fn is_left_to_staff(view: &MoneyView) -> bool {
+pub(crate) fn is_left_to_staff(view: &MoneyView) -> bool {
     let mut refunds = view.dealings.transactions.iter().filter(|it| it.kind == TransactionKind::Refund);
     !refunds.clone().any(|it| it.is_under_way())
         && refunds.any(|it| it.state == TransactionState::Failed && !it.reference.is_empty())
