@@ -236,7 +236,13 @@ impl Checker for MoneyAtRest {
                 if account.sold > 0 && self.called_off.contains(&order.showtime) {
                     return Err(format!("{id} still has sold seats, although its showtime was canceled"));
                 }
-                if account.due != 0 || account.captured - account.refunded != account.sold - account.spared {
+                // A refund that bounced stays due until staff pay it.
+                let is_left_to_staff = last.replicas.iter().any(|((_, group), replica)| {
+                    *group == id.group()
+                        && matches!(replica.ask(&ShardQuery::Money(*id)), Ok(ShardAnswer::Money(Some(view))) if super::timely::is_left_to_staff(&view))
+                });
+                let kept = account.captured - account.refunded - account.due;
+                if (account.due != 0 && !is_left_to_staff) || kept != account.sold - account.spared {
                     return Err(format!("{id} is unsettled at the end of the run: {account:?} in {currency:?}"));
                 }
             }

@@ -33,10 +33,11 @@ pub async fn close(client: Client, shop: Shop, mut dice: Dice) {
             }
             let Some(mut order) = order(&client, id).await else { break };
             if shop.web.was_charged(id) {
-                while !due(&order).is_empty() {
+                while !due(&order).is_empty() && !is_left_to_staff(&client, id).await {
                     pause().await;
                     order = self::order(&client, id).await.unwrap_or(order);
                 }
+                continue;
             }
             for amount in due(&order) {
                 let (refund, outcome) = (PaymentId(dice.number()), PaymentOutcome::Succeeded);
@@ -73,6 +74,12 @@ async fn is_under_way(client: &Client, id: OrderId, payment: PaymentId) -> bool 
     let query = ShardQuery::PaymentsUnderWay { after: Some(OrderId::new(id.group(), id.counter() - 1)), limit: 1 };
     let Some(ShardAnswer::PaymentsUnderWay(page)) = client.read(id.group(), query, true).await else { return true };
     page.iter().any(|money| money.payment.is_some_and(|(begun, _)| begun == payment))
+}
+
+/// Whether the order's refund has bounced. No gateway sends it again, so it stays due.
+async fn is_left_to_staff(client: &Client, id: OrderId) -> bool {
+    let answer = client.read(id.group(), ShardQuery::Money(id), true).await;
+    matches!(answer, Some(ShardAnswer::Money(Some(view))) if crate::checkers::timely::is_left_to_staff(&view))
 }
 
 async fn pause() {
