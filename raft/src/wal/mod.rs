@@ -253,7 +253,8 @@ impl Wal {
         spawner.spawn_blocking_task("wal-syncer", Box::pin(syncing)).map_err(OpenError::Io)?;
         let keeping = WriterGuard::begin(&shared).run(space::monitor_disk_space(shared.clone()));
         spawner.spawn_blocking_task("wal-room", Box::pin(keeping)).map_err(OpenError::Io)?;
-        let noting = WriterGuard::begin(&shared).run(peer_positions::run_writer(shared.clone(), generation));
+        let positions = shared.peer_positions.subscribe();
+        let noting = WriterGuard::begin(&shared).run(peer_positions::run_writer(shared.clone(), positions, generation));
         spawner.spawn_blocking_task("wal-seen", Box::pin(noting)).map_err(OpenError::Io)?;
         if is_cut {
             let marking = WriterGuard::begin(&shared).run(torn_tail::clear_marker_when_recovered(shared.clone()));

@@ -101,8 +101,13 @@ async fn write(shared: &Shared, generation: u64, positions: &PeerPositions) -> i
 }
 
 /// Persists changes until the log is closed, then writes the final state.
-pub(super) async fn run_writer(shared: Arc<Shared>, mut generation: u64) {
-    let (mut positions, mut stopping) = (shared.peer_positions.subscribe(), shared.stopping.subscribe());
+/// The caller subscribes to `positions`, so that a change made before this task first runs is not missed.
+pub(super) async fn run_writer(
+    shared: Arc<Shared>,
+    mut positions: watch::Receiver<PeerPositions>,
+    mut generation: u64,
+) {
+    let mut stopping = shared.stopping.subscribe();
     loop {
         let is_last = tokio::select! {
             changed = positions.changed() => changed.is_err(),
