@@ -7,7 +7,8 @@ use super::refund_routing::RefundRoute;
 use crate::common::config::PROVIDER_CALL_MAX;
 use crate::common::error::ServiceError;
 use crate::common::metrics::ReconcileOutcome;
-use vestibule_cluster::CallError;
+use std::time::Duration;
+use vestibule_cluster::{CallError, ProposeError};
 use vestibule_engine::{
     DueRefund, Millis, MoneyView, NoteTransaction, ParkRefund, PaymentId, RequestId, ShardCommand, TakeLook, Timestamp,
     TransactionState,
@@ -17,6 +18,8 @@ use vestibule_engine::{
 const POLL_AFTER: Millis = Millis(10_000);
 /// How long a gateway that lacks an account leaves its work to other gateways, as during a configuration rollout.
 const ROLLOUT_MAX: Millis = Millis(10 * 60 * 1_000);
+/// How often a job asks an overloaded group for its lease within one round.
+const LEASE_ATTEMPTS_MAX: u32 = 3;
 
 impl Reconciler<'_> {
     /// The name of the account that a job will call. It is empty if the job calls none.
@@ -139,9 +142,19 @@ impl Reconciler<'_> {
     ) -> Result<bool, ServiceError> {
         let order = view.order.order;
         let take = ShardCommand::TakeLook(TakeLook { order, id, until });
-        match self.ctx.cluster.shard(order.group(), RequestId(self.ctx.ids.draw()), take).await {
-            Err(CallError::Upgrading) => Ok(true),
-            applied => Ok(applied?.result.is_ok()),
+        let mut attempts = 1;
+        loop {
+            match self.ctx.cluster.shard(order.group(), RequestId(self.ctx.ids.draw()), take.clone()).await {
+                Err(CallError::Upgrading) => return Ok(true),
+                // A round starts its jobs at once and in a fixed order, so a full group would reject the same job in
+                // every round.
+                Err(CallError::Command(_, ProposeError::Overloaded(_))) if attempts < LEASE_ATTEMPTS_MAX => {
+                    attempts += 1;
+                    let jitter = u64::try_from(self.ctx.ids.draw() % 200).unwrap_or_default();
+                    tokio::time::sleep(Duration::from_millis(50 + jitter)).await;
+                }
+                applied => return Ok(applied?.result.is_ok()),
+            }
         }
     }
 }
