@@ -50,3 +50,11 @@ pub(super) fn taken_back(command: &ShardCommand) -> Option<(OrderId, Option<&[Se
         _ => None,
     }
 }
+
+/// Whether the provider accepted a refund that then failed or bounced, and no other refund is under way.
+pub(crate) fn is_left_to_staff(view: &vestibule_engine::MoneyView) -> bool {
+    use vestibule_engine::{TransactionKind, TransactionState};
+    let mut refunds = view.dealings.transactions.iter().filter(|it| it.kind == TransactionKind::Refund);
+    !refunds.clone().any(|it| it.is_under_way())
+        && refunds.any(|it| it.state == TransactionState::Failed && !it.reference.is_empty())
+}

@@ -55,6 +55,7 @@ mod stage;
 pub use crate::history::Sent;
 pub use crate::player::AppliedEntry;
 pub use checker::Checker;
+pub(crate) use checker::is_left_to_staff;
 use checker::{taken_back, undone};
 pub use look::{Look, NodeLook, StateDigest};
 pub use panel::{Panel, Violation, all, finish, observe};

@@ -239,7 +239,7 @@ impl Checker for MoneyAtRest {
                 // A refund that bounced stays due until staff pay it.
                 let is_left_to_staff = last.replicas.iter().any(|((_, group), replica)| {
                     *group == id.group()
-                        && matches!(replica.ask(&ShardQuery::Money(*id)), Ok(ShardAnswer::Money(Some(view))) if super::timely::is_left_to_staff(&view))
+                        && matches!(replica.ask(&ShardQuery::Money(*id)), Ok(ShardAnswer::Money(Some(view))) if super::is_left_to_staff(&view))
                 });
                 let kept = account.captured - account.refunded - account.due;
                 if (account.due != 0 && !is_left_to_staff) || kept != account.sold - account.spared {

@@ -242,7 +242,7 @@ impl Checker for Provider {
                     |what: &str| Err(format!("node {node}: {id} {what}; the provider charged {taken}: {order:?}"));
                 // A refund that bounced stays due until staff pay it.
                 let for_staff = match replica.ask(&ShardQuery::Money(id)) {
-                    Ok(ShardAnswer::Money(Some(view))) if super::timely::is_left_to_staff(&view) => {
+                    Ok(ShardAnswer::Money(Some(view))) if super::is_left_to_staff(&view) => {
                         let foreign = order.foreign.iter().find(|it| it.captured.currency == currency);
                         foreign.map_or(order.refund_due.amount, |it| it.captured.amount - it.refunded.amount)
                     }

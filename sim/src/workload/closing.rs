@@ -79,7 +79,7 @@ async fn is_under_way(client: &Client, id: OrderId, payment: PaymentId) -> bool 
 /// Whether the order's refund has bounced. No gateway sends it again, so it stays due.
 async fn is_left_to_staff(client: &Client, id: OrderId) -> bool {
     let answer = client.read(id.group(), ShardQuery::Money(id), true).await;
-    matches!(answer, Some(ShardAnswer::Money(Some(view))) if crate::checkers::timely::is_left_to_staff(&view))
+    matches!(answer, Some(ShardAnswer::Money(Some(view))) if crate::checkers::is_left_to_staff(&view))
 }
 
 async fn pause() {

@@ -4,8 +4,6 @@ mod deadlines;
 mod fresh;
 mod refunds;
 
-pub(crate) use refunds::is_left_to_staff;
-
 use super::{Look, Violation};
 use crate::clock::EPOCH;
 use crate::options::Options;

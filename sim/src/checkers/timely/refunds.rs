@@ -3,13 +3,11 @@
 
 use super::{Health, time_of};
 use crate::checkers::Look;
+use crate::checkers::checker::is_left_to_staff;
 use crate::visits::{Charged, Event};
 use std::collections::BTreeSet;
 use std::time::Duration;
-use vestibule_engine::{
-    GroupId, MoneyUnderWay, MoneyView, OrderId, PaymentOutcome, ShardAnswer, ShardQuery, TransactionKind,
-    TransactionState,
-};
+use vestibule_engine::{GroupId, MoneyUnderWay, OrderId, PaymentOutcome, ShardAnswer, ShardQuery};
 
 /// The allowed delay. A gateway may still wait 30 seconds for an earlier provider call, and reconciles every four
 /// seconds.
@@ -61,13 +59,6 @@ impl Refunds {
         }
         Ok(())
     }
-}
-
-/// Whether the provider accepted a refund that then failed or bounced, and no other refund is under way.
-pub(crate) fn is_left_to_staff(view: &MoneyView) -> bool {
-    let mut refunds = view.dealings.transactions.iter().filter(|it| it.kind == TransactionKind::Refund);
-    !refunds.clone().any(|it| it.is_under_way())
-        && refunds.any(|it| it.state == TransactionState::Failed && !it.reference.is_empty())
 }
 
 /// The first page of pending payments and refunds from each shard's leader, without the refunds left to staff.
