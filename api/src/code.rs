@@ -1,7 +1,7 @@
 //! Error codes: the name, HTTP status and description of each.
 
 use std::fmt;
-use vestibule_engine::{Denial, Refusal};
+use vestibule_engine::{Denial, PassRefusal, Refusal};
 
 macro_rules! codes {
     ($($status:literal $code:ident $name:literal $meaning:literal;)+) => {
@@ -76,6 +76,7 @@ codes! {
     404 NoSuchVenue "no_such_venue" "There is no such venue.";
     404 NoSuchEvent "no_such_event" "There is no such event.";
     404 NoSuchEntry "no_such_entry" "There is no such waitlist entry.";
+    404 NoSuchPass "no_such_pass" "The order has no such pass or transfer.";
     404 NoSuchUser "no_such_user" "There is no such user.";
     404 NoSuchKey "no_such_key" "There is no such API key.";
     404 NoSuchNode "no_such_node" "There is no such node.";
@@ -100,6 +101,18 @@ codes! {
     409 InUse "in_use" "The resource is still in use.";
     409 SaleRejects "sale_rejects" "The method of this sale is `reject`: nobody gets in.";
     409 NoWaitlist "no_waitlist" "This sale has no waitlist.";
+    409 WaitlistNotOpen "waitlist_not_open"
+        "People are waiting in the queue. The waitlist opens once the showtime has sold out.";
+    409 PassNotValid "pass_not_valid" "The pass is void or unpaid, or its showtime was cancelled.";
+    409 PassTransferred "pass_transferred" "The pass was transferred to somebody else.";
+    409 PassUsed "pass_used" "The pass has been scanned at the door.";
+    409 TransferPending "transfer_pending" "A transfer of the pass is pending. Take it back first.";
+    409 TransferAccepted "transfer_accepted" "The recipient has accepted the transfer.";
+    409 TransferCanceled "transfer_canceled" "The sender took the transfer back.";
+    409 TooManyTransfers "too_many_transfers" "A pass can be sent at most ten times.";
+    409 ReturnsNotAllowed "returns_not_allowed" "The organiser does not allow returns.";
+    409 ReturnsClosed "returns_closed" "The deadline for returns has passed.";
+    409 NobodyWaiting "nobody_waiting" "Returns need demand, and nobody on the waitlist wants this category.";
     409 BeaconMissing "beacon_missing" "The queue is waiting for the public randomness of its draw.";
     409 SeatsFit "seats_fit" "Matching seats are available: hold them instead of waiting.";
     409 NoLine "no_line" "This sale has no queue: hold seats directly.";
@@ -257,6 +270,21 @@ impl Code {
             Refusal::DrawAnnounced { .. } => Self::DrawAnnounced,
             Refusal::VenueTaken => Self::VenueTaken,
             Refusal::ShowtimeCanceled => Self::ShowtimeCanceled,
+            Refusal::WaitlistNotOpen => Self::WaitlistNotOpen,
+            Refusal::Pass(refusal) => match refusal {
+                PassRefusal::NotFound => Self::NoSuchPass,
+                PassRefusal::NotValid => Self::PassNotValid,
+                PassRefusal::NotHolder => Self::PassTransferred,
+                PassRefusal::TransferPending => Self::TransferPending,
+                PassRefusal::Used => Self::PassUsed,
+                PassRefusal::TooManyTransfers => Self::TooManyTransfers,
+                PassRefusal::TransferAccepted => Self::TransferAccepted,
+                PassRefusal::TransferCancelled => Self::TransferCanceled,
+                PassRefusal::ReturnsNotAllowed => Self::ReturnsNotAllowed,
+                PassRefusal::ReturnsClosed => Self::ReturnsClosed,
+                PassRefusal::NobodyWaiting => Self::NobodyWaiting,
+                _ => Self::Refused,
+            },
             Refusal::Denied(denial) => match denial {
                 Denial::Credentials => Self::WrongCredentials,
                 Denial::SessionOver => Self::SessionOver,

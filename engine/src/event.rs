@@ -650,6 +650,56 @@ pub enum Event {
         /// The order.
         order: OrderId,
     },
+    /// `passes.checked_in`, `passes.checked_out`, `passes.check_in.undone`: a scan was recorded.
+    /// `passes.check_in.conflict`: an offline door admitted a pass that would have been refused.
+    PassScanned {
+        /// The order.
+        order: OrderId,
+        /// The line.
+        spot: crate::SpotId,
+        /// What the scan recorded.
+        action: crate::ScanAction,
+        /// `Valid`, unless this is a conflict.
+        verdict: crate::ScanVerdict,
+        /// The door, time and nonce of the scan.
+        scan: Box<crate::CheckIn>,
+    },
+    /// `passes.transfer.sent`, `passes.transfer.accepted`, `passes.transfer.canceled`.
+    PassTransferChanged {
+        /// The order.
+        order: OrderId,
+        /// The line.
+        spot: crate::SpotId,
+        /// The transfer's number.
+        transfer: u32,
+        /// The new state.
+        state: crate::PassTransferState,
+    },
+    /// `passes.returned`: the buyer returned passes. It follows the refund's events.
+    PassesReturned {
+        /// The order.
+        order: OrderId,
+        /// The lines.
+        spots: Vec<crate::SpotId>,
+        /// The amount that became due, which may be zero.
+        amount: Money,
+    },
+    /// `passes.transfer.news`: the recipient of a pass must be told about its showtime.
+    RecipientInformed {
+        /// The order.
+        order: OrderId,
+        /// The transfer's number.
+        transfer: u32,
+        /// The news.
+        news: crate::News,
+    },
+    /// `passes.transfer.voided`: a transferred pass was refunded or withdrawn, and its recipient must be told.
+    TransferredPassVoided {
+        /// The order.
+        order: OrderId,
+        /// The transfer's number.
+        transfer: u32,
+    },
 }
 
 impl Event {
@@ -738,6 +788,20 @@ impl Event {
             Self::WithdrawalNoted { .. } => "payments.withdrawal.changed",
             Self::RefundNeedsAttention { .. } => "payments.refund.needs_attention",
             Self::TicketsWithdrawn { .. } => "orders.tickets.withdrawn",
+            Self::PassScanned { verdict: crate::ScanVerdict::Valid, action, .. } => match action {
+                crate::ScanAction::In => "passes.checked_in",
+                crate::ScanAction::Out => "passes.checked_out",
+                crate::ScanAction::Undo(_) => "passes.check_in.undone",
+            },
+            Self::PassScanned { .. } => "passes.check_in.conflict",
+            Self::PassTransferChanged { state, .. } => match state {
+                crate::PassTransferState::Pending => "passes.transfer.sent",
+                crate::PassTransferState::Accepted => "passes.transfer.accepted",
+                crate::PassTransferState::Cancelled => "passes.transfer.canceled",
+            },
+            Self::PassesReturned { .. } => "passes.returned",
+            Self::RecipientInformed { .. } => "passes.transfer.news",
+            Self::TransferredPassVoided { .. } => "passes.transfer.voided",
         }
     }
 }

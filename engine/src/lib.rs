@@ -18,6 +18,7 @@
 //! - [`machine`] and [`envelope`]: the state machine interface.
 //! - [`command`], [`outcome`], [`refusal`], [`event`], [`query`]: its inputs and outputs.
 //! - [`sale`] and [`status`]: sale settings and lifecycle states.
+//! - [`pass`]: order lines, check-in, transfers and returns. [`waitlist`]: waitlist entries and settings.
 //! - [`rules`]: versioned rules for rolling upgrades. `bounds`: capacity limits.
 //! - [`ids`], [`money`], [`time`]: basic types. [`seat_map`]: the layout of a venue, imported by [`plan`].
 //! - [`shard`] and [`directory`]: the state machines. [`identity`]: accounts, teams and keys, used by both.
@@ -92,6 +93,7 @@ pub mod model;
 pub mod money;
 mod neighbours;
 pub mod outcome;
+pub mod pass;
 pub mod plan;
 #[cfg(test)]
 mod precedence;
@@ -114,6 +116,7 @@ pub mod time;
 pub mod transaction;
 #[cfg(test)]
 mod transcript;
+pub mod waitlist;
 
 pub use calls::Calls;
 pub use command::*;
@@ -126,6 +129,7 @@ pub use incremental::{QueryContinuation, QueryStep};
 pub use machine::{Growth, Loader, ShareSeatMap, StateMachine};
 pub use money::*;
 pub use outcome::Outcome;
+pub use pass::*;
 pub use query::*;
 pub use refusal::Refusal;
 pub use row::*;
@@ -138,6 +142,7 @@ pub use status::*;
 pub use text_folding::plain;
 pub use time::*;
 pub use transaction::*;
+pub use waitlist::*;
 
 #[doc(hidden)]
 #[allow(deprecated, reason = "keeps the released path")]

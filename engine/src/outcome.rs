@@ -170,4 +170,14 @@ pub enum Outcome {
         /// Whether repeating the command would process more.
         has_more: bool,
     },
+    /// The scans are decided.
+    Scanned {
+        /// One result for each scan, in order.
+        results: Vec<crate::ScanResult>,
+    },
+    /// A pass transfer was sent, accepted or taken back.
+    PassTransfer {
+        /// The transfer in its current state.
+        transfer: Box<crate::PassTransfer>,
+    },
 }

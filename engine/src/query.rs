@@ -241,6 +241,34 @@ pub enum ShardQuery {
         /// The pagination cursor.
         after: Option<PollCursor>,
     },
+    /// An order's lines and transfers: [`ShardAnswer::OrderLines`].
+    OrderLines(OrderId),
+    /// One page of a showtime's passes: [`ShardAnswer::Passes`].
+    Passes {
+        /// The showtime.
+        showtime: ShowtimeId,
+        /// 0, or the previous page's `next`.
+        from: u64,
+    },
+    /// The arrivals at a showtime: [`ShardAnswer::Arrivals`].
+    Arrivals(ShowtimeId),
+    /// A showtime's return terms: [`ShardAnswer::ReturnTerms`].
+    ReturnTerms(ShowtimeId),
+    /// A waitlist's settings and demand: [`ShardAnswer::WaitlistStatus`].
+    WaitlistStatus(ShowtimeId),
+    /// A waitlist entry with its contact: [`ShardAnswer::WaitlistEntry`].
+    WaitlistEntry(OfferId),
+    /// A buyer's waitlist entry: [`ShardAnswer::WaitlistEntry`].
+    WaitlistEntryOf {
+        /// The showtime.
+        showtime: ShowtimeId,
+        /// The buyer.
+        user: UserId,
+    },
+    /// The group's standing waitlist offers after this entry: [`ShardAnswer::WaitlistOffers`].
+    WaitlistOffers(Option<OfferId>),
+    /// The waitlist entries and received transfers of an email address: [`ShardAnswer::AddressRecords`].
+    AddressRecords(crate::ExactAddress),
 }
 
 /// A filter for orders. All conditions must hold.
@@ -402,6 +430,22 @@ pub enum ShardAnswer {
     PollQueues(PollQueues),
     /// The answer to [`ShardQuery::PollsDue`].
     PollsDue(PollPage),
+    /// The answer to [`ShardQuery::OrderLines`].
+    OrderLines(Option<Box<crate::OrderLines>>),
+    /// The answer to [`ShardQuery::Passes`].
+    Passes(Option<crate::PassPage>),
+    /// The answer to [`ShardQuery::Arrivals`].
+    Arrivals(Option<Box<crate::Arrivals>>),
+    /// The answer to [`ShardQuery::ReturnTerms`].
+    ReturnTerms(Option<crate::ReturnTerms>),
+    /// The answer to [`ShardQuery::WaitlistStatus`].
+    WaitlistStatus(Option<crate::WaitlistStatus>),
+    /// The answer to [`ShardQuery::WaitlistEntry`].
+    WaitlistEntry(Option<Box<crate::WaitlistEntry>>),
+    /// The answer to [`ShardQuery::WaitlistOffers`].
+    WaitlistOffers(crate::WaitlistOffers),
+    /// The answer to [`ShardQuery::AddressRecords`].
+    AddressRecords(crate::AddressRecords),
 }
 
 /// A showtime's sales, grouped by order date.

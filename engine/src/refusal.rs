@@ -267,6 +267,20 @@ pub enum Refusal {
     /// Authentication or authorisation failed.
     #[error("{0}")]
     Denied(crate::Denial),
+
+    /// The pass cannot be transferred, returned or refunded.
+    #[error("{0}")]
+    Pass(crate::PassRefusal),
+
+    /// Buyers wait in the queue and the showtime has not sold out, so a waitlist entry would overtake them.
+    #[error("the waitlist opens once the showtime has sold out")]
+    WaitlistNotOpen,
+}
+
+impl From<crate::PassRefusal> for Refusal {
+    fn from(refusal: crate::PassRefusal) -> Self {
+        Self::Pass(refusal)
+    }
 }
 
 impl Refusal {
@@ -319,6 +333,7 @@ impl Refusal {
             Self::NoWaitlist => 3060,
             Self::WrongQueueState { .. } => 3070,
             Self::DrawAnnounced { .. } => 3075,
+            Self::WaitlistNotOpen => 3077,
             Self::BeaconMissing => 3080,
             Self::QueueFull => 3090,
             Self::Denied(_) => 3095,
@@ -341,6 +356,7 @@ impl Refusal {
             Self::HoldTotalReached => 6010,
             Self::SessionTotalReached => 6015,
             Self::WrongOrderState { .. } => 6020,
+            Self::Pass(_) => 6022,
             Self::PaymentInProgress { .. } => 6025,
             Self::PaymentIdReused => 6030,
             Self::MoreThanDue { .. } => 6040,

@@ -104,7 +104,9 @@ fn next_refusal(refusal: &Refusal) -> Option<Refusal> {
         Refusal::ShowtimeCanceled => Some(Refusal::NotLeased),
         Refusal::NotLeased => Some(Refusal::NoSuchDelivery),
         Refusal::NoSuchDelivery => Some(Refusal::Denied(crate::Denial::NotEligible)),
-        Refusal::Denied(_) => None,
+        Refusal::Denied(_) => Some(Refusal::Pass(crate::PassRefusal::Used)),
+        Refusal::Pass(_) => Some(Refusal::WaitlistNotOpen),
+        Refusal::WaitlistNotOpen => None,
     }
 }
 

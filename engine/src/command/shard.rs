@@ -1,13 +1,15 @@
 //! The commands of a shard.
 
 use crate::{
-    AcknowledgeEvents, AcknowledgeLeased, AreaId, AskErrand, AwaitTransfer, AwaitTransferUntil, BeginPayment,
-    CancelOrder, CancelShowtime, GiveUpPayment, Growth, HoldId, LeaseSink, MendLanes, Money, Needs, NoteMailBounce,
-    NoteTransaction, NoteWithdrawal, OfferId, OfferTransfer, OpenPayment, OpenRefund, OrganisationId, ParkDeliveries,
-    ParkRefund, PlaceNamedOrder, PlaceOrder, PutContact, PutPicture, RaiseLevel, ReaddressOrder, RecordOwnRefund,
-    RecordPayment, RecordRefund, RecordTransfer, Redeliver, RefundOrder, RefundPart, RegisterSink, RemoveSink,
-    RenameOrder, RenewLink, ResendTickets, ReverseEntry, Sale, SalePatch, SeatId, SeatMap, SetLanguage, SetLimits,
-    SetPrices, SetStart, SetTransferDeadline, ShowtimeId, SwapMemo, TakeLook, TicketNumber, UserId, WriteToHolders,
+    AcceptPassTransfer, AcknowledgeEvents, AcknowledgeLeased, AreaId, AskErrand, AwaitTransfer, AwaitTransferUntil,
+    BeginPayment, CancelOrder, CancelPassTransfer, CancelShowtime, EnterWaitlist, GiveUpPayment, Growth, HoldId,
+    LeaseSink, MendLanes, Money, Needs, NoteMailBounce, NoteTransaction, NoteWithdrawal, OfferId, OfferTransfer,
+    OpenPayment, OpenRefund, OrganisationId, ParkDeliveries, ParkRefund, PlaceNamedOrder, PlaceOrder, PutContact,
+    PutPicture, RaiseLevel, ReaddressOrder, RecordOwnRefund, RecordPayment, RecordRefund, RecordScans, RecordTransfer,
+    Redeliver, RefundOrder, RefundPart, RefundPasses, RegisterSink, RemoveSink, RenameOrder, RenewLink, ResendTickets,
+    ReturnPasses, ReverseEntry, Sale, SalePatch, SeatId, SeatMap, SetLanguage, SetLimits, SetPrices, SetReturnTerms,
+    SetStart, SetTransferDeadline, SetWaitlistTerms, ShowtimeId, SwapMemo, TakeLook, TicketNumber, TransferPass,
+    UserId, WriteToHolders,
 };
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -171,6 +173,24 @@ pub enum ShardCommand {
     ReverseEntry(ReverseEntry),
     /// See [`ParkRefund`].
     ParkRefund(ParkRefund),
+    /// See [`SetWaitlistTerms`].
+    SetWaitlistTerms(SetWaitlistTerms),
+    /// See [`EnterWaitlist`].
+    EnterWaitlist(Box<EnterWaitlist>),
+    /// See [`RecordScans`].
+    RecordScans(RecordScans),
+    /// See [`TransferPass`].
+    TransferPass(TransferPass),
+    /// See [`AcceptPassTransfer`].
+    AcceptPassTransfer(AcceptPassTransfer),
+    /// See [`CancelPassTransfer`].
+    CancelPassTransfer(CancelPassTransfer),
+    /// See [`SetReturnTerms`].
+    SetReturnTerms(SetReturnTerms),
+    /// See [`ReturnPasses`].
+    ReturnPasses(ReturnPasses),
+    /// See [`RefundPasses`].
+    RefundPasses(RefundPasses),
 }
 
 impl ShardCommand {
@@ -250,14 +270,25 @@ impl ShardCommand {
             | Self::AwaitTransferUntil(_)
             | Self::SetTransferDeadline(_)
             | Self::ReverseEntry(_)
-            | Self::ParkRefund(_) => false,
+            | Self::ParkRefund(_)
+            | Self::SetWaitlistTerms(_)
+            | Self::EnterWaitlist(_)
+            | Self::RecordScans(_)
+            | Self::TransferPass(_)
+            | Self::AcceptPassTransfer(_)
+            | Self::CancelPassTransfer(_)
+            | Self::SetReturnTerms(_)
+            | Self::ReturnPasses(_)
+            | Self::RefundPasses(_) => false,
         }
     }
 
     /// The permanent state that the command adds, unless it is a retry: a queue ticket, contact, account or picture.
     pub fn growth(&self) -> Option<Growth> {
         match self {
-            Self::JoinQueue(_) | Self::PutContact(PutContact { contact: Some(_), .. }) => Some(Growth::Line),
+            Self::JoinQueue(_) | Self::EnterWaitlist(_) | Self::PutContact(PutContact { contact: Some(_), .. }) => {
+                Some(Growth::Line)
+            }
             Self::PutPicture(PutPicture { picture: Some(_), .. }) => Some(Growth::Catalogue),
             Self::People(args) => args.growth(),
             _ => None,
@@ -314,7 +345,16 @@ impl ShardCommand {
             Self::AwaitTransferUntil(_)
             | Self::SetTransferDeadline(_)
             | Self::ReverseEntry(_)
-            | Self::ParkRefund(_) => Needs::level(4),
+            | Self::ParkRefund(_)
+            | Self::SetWaitlistTerms(_)
+            | Self::EnterWaitlist(_)
+            | Self::RecordScans(_)
+            | Self::TransferPass(_)
+            | Self::AcceptPassTransfer(_)
+            | Self::CancelPassTransfer(_)
+            | Self::SetReturnTerms(_)
+            | Self::ReturnPasses(_)
+            | Self::RefundPasses(_) => Needs::level(4),
             _ => Needs::level(1),
         }
     }

@@ -36,6 +36,8 @@ impl Shard {
     pub(super) fn audit_showtimes(&self) -> Result<(), String> {
         self.audit_holds()?;
         self.audit_waitlists()?;
+        self.audit_waitlist_records()?;
+        self.audit_passes()?;
         self.audit_relays()?;
         self.audit_notifications()?;
         self.showtimes.iter().try_for_each(|(id, showtime)| {

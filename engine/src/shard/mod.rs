@@ -3,7 +3,7 @@
 //! `commands` has one file per command. The commands work on [`showtime`] (settings and seat map), [`seating`] (seat
 //! states and best-seat caches), [`queue`] (cursor and queue tickets), [`hold`], [`order`] and [`deadlines`].
 //! [`notifications`] schedules messages to buyers, and [`relays`] tracks outbox delivery. [`identity`] has accounts and
-//! gates. [`compression`] compresses old data.
+//! gates. [`passes`] has order lines, check-in, transfers and returns. [`compression`] compresses old data.
 //!
 //! All due deadlines are processed in time order before and after each command. The result therefore depends only on
 //! the commands and their timestamps, not on how they were batched.
@@ -31,6 +31,7 @@ mod order;
 mod order_notes;
 mod orphans;
 mod outage;
+mod passes;
 pub(crate) mod payment_history;
 mod payment_queries;
 mod pictures;
@@ -46,6 +47,7 @@ mod showtime;
 mod showtimes;
 mod transactions;
 mod waitlist;
+mod waitlist_entry;
 mod waitlist_index;
 
 #[cfg(test)]
@@ -108,6 +110,8 @@ pub struct Shard {
     identity: identity::IdentityState,
     /// Live entries of waitlists by counter.
     entries: Table<Entry>,
+    waitlist_records: waitlist_entry::WaitlistRecords,
+    passes: passes::Passes,
     counters: Counters,
     counters_dirty: bool,
     /// The pending deadlines, derived from the rest of the state.
@@ -165,6 +169,8 @@ impl Shard {
             notifications: notifications::Notifications::default(),
             identity: identity::IdentityState::default(),
             entries: Table::default(),
+            waitlist_records: waitlist_entry::WaitlistRecords::default(),
+            passes: passes::Passes::default(),
             counters: Counters::default(),
             counters_dirty: false,
             deadlines: Deadlines::default(),

@@ -33,13 +33,17 @@ impl Showtime {
         total
     }
 
+    /// Whether no place is free or held.
+    pub(super) fn is_sold_out(&self) -> bool {
+        self.seats.counts.iter().all(|counts| counts.of(SeatState::Available) == 0 && counts.of(SeatState::Held) == 0)
+    }
+
     pub(super) fn terms(&self) -> ShowtimeTerms {
-        let mut counts = self.seats.counts.iter();
         ShowtimeTerms {
             prices: self.prices().to_vec(),
             earlier: self.earlier_prices().to_vec(),
             cancellation: self.cancellation.as_ref().map(|called_off| called_off.cancellation.clone()),
-            is_sold_out: counts.all(|counts| counts.of(SeatState::Available) == 0 && counts.of(SeatState::Held) == 0),
+            is_sold_out: self.is_sold_out(),
             lets_codes_pass: self.channel_codes_bypass_queue(),
             transfer: self.transfer.get(),
             updated_at: self.updated_at,

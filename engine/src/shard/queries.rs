@@ -99,6 +99,20 @@ impl Shard {
             ShardQuery::Receipt { showtime, number } => {
                 ShardAnswer::Receipt(of(showtime).and_then(|showtime| showtime.queue.receipt(*number)).map(Box::new))
             }
+            ShardQuery::OrderLines(id) => ShardAnswer::OrderLines(self.order_lines(*id).map(Box::new)),
+            &ShardQuery::Passes { showtime, from } => ShardAnswer::Passes(self.pass_page(showtime, from)),
+            ShardQuery::Arrivals(id) => ShardAnswer::Arrivals(self.arrivals(*id).map(Box::new)),
+            ShardQuery::ReturnTerms(id) => ShardAnswer::ReturnTerms(self.return_terms(*id)),
+            ShardQuery::WaitlistStatus(id) => ShardAnswer::WaitlistStatus(self.waitlist_status(*id)),
+            ShardQuery::WaitlistEntry(id) => ShardAnswer::WaitlistEntry(self.waitlist_entry(*id).map(Box::new)),
+            &ShardQuery::WaitlistEntryOf { showtime, user } => {
+                ShardAnswer::WaitlistEntry(self.waitlist_entry_of(showtime, user).map(Box::new))
+            }
+            ShardQuery::WaitlistOffers(after) => ShardAnswer::WaitlistOffers(self.waitlist_offers(*after)),
+            ShardQuery::AddressRecords(address) => ShardAnswer::AddressRecords(crate::AddressRecords {
+                entries: self.entries_of_address(*address).map(|(_, entry)| entry).take(ORDERS_MAX).collect(),
+                transfers: self.transfers_to(*address).take(ORDERS_MAX).collect(),
+            }),
             ShardQuery::Waitlist(id) => ShardAnswer::Waitlist(self.waitlist_view(*id)),
             ShardQuery::Buyer { showtime, user } => ShardAnswer::Buyer(of(showtime).map(|showtime| {
                 let buyer = showtime.buyers.get(user).cloned().unwrap_or_default();

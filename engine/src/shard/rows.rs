@@ -6,7 +6,7 @@ use super::hold::count;
 use super::pictures::TABLE_PICTURES;
 use super::showtime::rows::{ShowtimeLoader, TABLE_SEAT_MAP, TABLE_SETTINGS, parse_key};
 use super::transactions::{TABLE_PAYMENT_HISTORY, TABLE_POLLS, TABLE_REMINDERS};
-use super::{Counters, Due, Shard, identity, notifications, relays};
+use super::{Counters, Due, Shard, identity, notifications, passes, relays, waitlist_entry};
 use crate::bounds::Bounds;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
 use crate::{GroupId, HoldId, Loader, OrderId, OrderState, QueueState, ShowtimeId};
@@ -101,6 +101,8 @@ impl Shard {
         self.relays.write_all(rows);
         self.notifications.write_all(rows);
         self.identity.write_all(rows);
+        self.passes.write_all(rows);
+        self.waitlist_records.write_all(rows);
     }
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
@@ -126,6 +128,8 @@ impl Shard {
         self.relays.write_dirty(rows);
         self.notifications.write_dirty(rows);
         self.identity.write_dirty(rows);
+        self.passes.write_dirty(rows);
+        self.waitlist_records.write_dirty(rows);
     }
 
     fn finish_showtimes(&mut self, loading: &mut BTreeMap<ShowtimeId, ShowtimeLoader>) -> Result<(), CorruptRow> {
@@ -202,6 +206,8 @@ impl Shard {
             _ if relays::TABLES.contains(&table) => self.relays.load(table, row)?,
             _ if notifications::TABLES.contains(&table) => self.notifications.load(table, row)?,
             _ if identity::TABLES.contains(&table) => self.identity.load(table, row)?,
+            _ if passes::TABLES.contains(&table) => self.passes.load(table, row)?,
+            _ if waitlist_entry::TABLES.contains(&table) => self.waitlist_records.load(table, row)?,
             TABLE_NOTES => {
                 let [page] = row.key_parts()?;
                 self.notes.load_page(page, row)?;
@@ -277,6 +283,8 @@ impl Shard {
         self.transactions.finish_load();
         self.poll_index = self.compute_poll_index();
         self.relays.finish_load();
+        self.passes.finish_load();
+        self.waitlist_records.finish_load();
         self.audit_relays().and_then(|()| self.audit_notifications()).map_err(corrupt_state)?;
         for (_, showtime) in self.showtimes.iter_mut_for_load() {
             showtime.step_due = Self::compute_step_due(showtime);
@@ -285,6 +293,7 @@ impl Shard {
         self.load_addresses();
         self.deadlines = self.compute_deadlines();
         self.audit_holds().map_err(corrupt_state)?;
+        self.audit_passes().and_then(|()| self.audit_waitlist_records()).map_err(corrupt_state)?;
         self.audit_waitlists().map_err(corrupt_state)
     }
 

@@ -13,7 +13,7 @@
 //!
 //! An entry names a quantity, an optional category, and whether the seats must be adjacent. It gets seats or places in
 //! one area, never a mixture. It never gets wheelchair spaces, companion seats, blocked seats or more than the buyer's
-//! limit. An offer is a hold of the usual length. Closing the queue ends waiting entries permanently, but offers stand.
+//! limit. An offer is a hold. Closing the queue ends waiting entries permanently, but offers stand.
 
 use super::Shard;
 use super::deadlines::Due;
@@ -108,10 +108,16 @@ impl Showtime {
     }
 
     /// Whether freed seats go to the waitlist now.
-    fn is_waitlist_active(&self) -> bool {
+    pub(super) fn is_waitlist_active(&self) -> bool {
         self.sale().waitlist
             && self.sale().method != Method::Reject
             && matches!(self.queue.head.state, QueueState::Open | QueueState::Paused)
+    }
+
+    /// Whether a waiting entry would take a place of this category.
+    pub(super) fn is_wanted(&self, category: CategoryId) -> bool {
+        self.is_waitlist_active()
+            && self.waitlist.waiting.keys().any(|key| key.wish.category.is_none_or(|wanted| wanted == category.0))
     }
 
     /// Free seats and places of a category, or of all.
@@ -163,7 +169,13 @@ fn includes_category(categories: &BTreeSet<Option<u16>>, category: u16) -> bool 
 }
 
 impl Shard {
-    pub(super) fn join_waitlist(&mut self, args: &JoinWaitlist, events: &mut Events) -> Result<Outcome, Refusal> {
+    /// Adds an entry. Unless `is_open`, only an existing entry is confirmed.
+    pub(super) fn join_waitlist(
+        &mut self,
+        args: &JoinWaitlist,
+        is_open: bool,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
         check_text("category", args.category.as_deref().unwrap_or_default(), 0, 400)?;
         let showtime = self.showtime(args.showtime)?;
         let sale = showtime.sale();
@@ -187,6 +199,9 @@ impl Shard {
         }
         if !showtime.is_waitlist_active() {
             return Err(self.wrong_queue_state(args.showtime));
+        }
+        if !is_open {
+            return Err(Refusal::WaitlistNotOpen);
         }
         if !showtime.has_active_ticket(args.user) {
             self.check_gate(args.showtime, args.user)?;
@@ -237,6 +252,7 @@ impl Shard {
     fn remove_entry(&mut self, counter: u64) -> Entry {
         let entry = self.entries.remove(counter).expect("the caller found the entry");
         self.showtime_mut(entry.showtime).waitlist.remove(entry.user);
+        self.waitlist_records.remove_contact(counter);
         entry
     }
 
@@ -346,7 +362,7 @@ impl Shard {
                 let showtime = self.showtime_mut(id);
                 showtime.cache_best_runs(wish.quantity);
                 let places = showtime.satisfy(wish).expect("the entry was chosen because it fits");
-                let ttl = self.showtimes[&id].sale().hold_ttl;
+                let ttl = self.offer_ttl(id);
                 let hold = self.create_hold(id, user, None, places.clone(), ttl, events);
                 self.holds.get_mut(hold.counter()).expect("the entry was just inserted").offer = Some(offer);
                 self.entries.get_mut(counter).expect("the entry was just found").hold = Some(hold);

@@ -25,7 +25,7 @@ mod readdress_order;
 mod record_beacon;
 mod record_payment;
 mod record_refund;
-mod refund_order;
+pub(crate) mod refund_order;
 mod release_hold;
 mod rename_order;
 mod renew_link;
@@ -67,7 +67,7 @@ impl Shard {
             ShardCommand::RecordRefund(args) => self.record_refund(args, events),
             ShardCommand::BlockSeats(args) => self.block_seats(args, events),
             ShardCommand::UnblockSeats(args) => self.unblock_seats(args, events),
-            ShardCommand::JoinWaitlist(args) => self.join_waitlist(args, events),
+            ShardCommand::JoinWaitlist(args) => self.join_waitlist(args, true, events),
             ShardCommand::LeaveWaitlist(args) => self.leave_waitlist(args, events),
             ShardCommand::RecordBeacon(args) => self.record_beacon(args, events),
             ShardCommand::SetLimits(args) => self.state.set_limits(args, events),
@@ -123,6 +123,15 @@ impl Shard {
             ShardCommand::SetTransferDeadline(args) => self.set_transfer_deadline(args, events),
             ShardCommand::ReverseEntry(args) => self.reverse_entry(args, events),
             ShardCommand::ParkRefund(args) => self.park_refund(args),
+            ShardCommand::SetWaitlistTerms(args) => self.set_waitlist_terms(args),
+            ShardCommand::EnterWaitlist(args) => self.enter_waitlist(args, events),
+            ShardCommand::RecordScans(args) => self.record_scans(args, events),
+            ShardCommand::TransferPass(args) => self.transfer_pass(args, events),
+            ShardCommand::AcceptPassTransfer(args) => self.accept_pass_transfer(args, events),
+            ShardCommand::CancelPassTransfer(args) => self.cancel_pass_transfer(args, events),
+            ShardCommand::SetReturnTerms(args) => self.set_return_terms(args),
+            ShardCommand::ReturnPasses(args) => self.return_passes(args, events),
+            ShardCommand::RefundPasses(args) => self.refund_passes(args, events),
         }
     }
 }

@@ -5,7 +5,7 @@ use crate::shard::Shard;
 use crate::shard::hold::{apply_place_changes, count, sorted_union};
 use crate::shard::order::{closed_state, net_captured};
 use crate::{
-    Event, Money, OrderId, OrderPart, OrderState, OrderView, Outcome, Places, RefundOrder, RefundPart, Refusal,
+    Event, Money, OrderId, OrderPart, OrderState, OrderView, Outcome, Places, RefundOrder, RefundPart, Refusal, SpotId,
 };
 
 /// A validated refund.
@@ -55,31 +55,62 @@ impl Shard {
     }
 
     pub(crate) fn refund_part(&mut self, args: &RefundPart, events: &mut Events) -> Result<Outcome, Refusal> {
-        let Refund { part, charged, keeps_places, amount } = self.refund_of(args)?;
+        let refund = self.refund_of(args)?;
 
-        self.record_order_change(args.order, crate::OrderChanged::Refunded { amount, reason: args.reason.clone() });
+        let amount = refund.amount;
+        let outcome = self.apply_refund(args.order, refund, None, &args.reason, events);
+        self.report_withdrawal(args.order, amount, events);
+        Ok(outcome)
+    }
+
+    /// Prices the refund for places that a completed order gives up.
+    pub(crate) fn refund_of_places(&self, order: &OrderView, part: Places) -> Result<Refund, Refusal> {
+        let charged = self.unrefunded_places(order, &part);
+        let price = self.showtime(order.showtime)?.price_of(order.hold, &charged);
+        let amount = Money { amount: price.amount.min(net_captured(order)), ..price };
+        Ok(Refund { part, charged, keeps_places: false, amount })
+    }
+
+    /// Makes a refund due. `spots` names the lines, if the caller has chosen them.
+    pub(crate) fn apply_refund(
+        &mut self,
+        id: OrderId,
+        refund: Refund,
+        spots: Option<&[SpotId]>,
+        reason: &str,
+        events: &mut Events,
+    ) -> Outcome {
+        let Refund { part, charged, keeps_places, amount } = refund;
+        self.record_order_change(id, crate::OrderChanged::Refunded { amount, reason: reason.to_owned() });
         let free = apply_place_changes(&part, &Places::default(), &charged);
         if keeps_places {
-            self.update_refunded_but_kept(args.order, &charged, &Places::default());
+            self.update_refunded_but_kept(id, &charged, &Places::default());
         } else {
-            self.update_refunded_but_kept(args.order, &Places::default(), &free);
-            self.take_back(args, part, events);
+            self.update_refunded_but_kept(id, &Places::default(), &free);
+            self.take_back(id, part, spots, reason, events);
         }
-        let order = self.order_mut(args.order);
+        let order = self.order_mut(id);
         order.refund_due.amount += amount.amount;
         if order.places == Places::default() {
             order.state = closed_state(order, OrderState::Refunded);
         }
         let (showtime, order) = (order.showtime, Box::new(order.clone()));
         if amount.amount > 0 {
-            events.push(showtime, Event::RefundDue { order: args.order, amount, reason: args.reason.clone() });
-            self.plan_refund(args.order, None);
-        } else if self.state.rules().reports_payment_problems
-            && self.showtime(showtime)?.require_not_cancelled().is_ok()
-        {
-            events.push(showtime, Event::TicketsWithdrawn { order: args.order });
+            events.push(showtime, Event::RefundDue { order: id, amount, reason: reason.to_owned() });
+            self.plan_refund(id, None);
         }
-        Ok(Outcome::Ordered { order })
+        Outcome::Ordered { order }
+    }
+
+    /// Reports that an order lost tickets without a refund, unless its showtime is cancelled.
+    pub(crate) fn report_withdrawal(&self, id: OrderId, refunded: Money, events: &mut Events) {
+        let showtime = self.order(id).expect("the caller found the order").showtime;
+        if refunded.amount == 0
+            && self.state.rules().reports_payment_problems
+            && self.showtimes[&showtime].require_not_cancelled().is_ok()
+        {
+            events.push(showtime, Event::TicketsWithdrawn { order: id });
+        }
     }
 
     /// The places of this part whose price was not refunded yet.
@@ -105,21 +136,29 @@ impl Shard {
     }
 
     /// Puts places of an order on sale again.
-    pub(super) fn take_back(&mut self, args: &RefundPart, back: Places, events: &mut Events) {
-        let order = self.order_mut(args.order);
+    pub(super) fn take_back(
+        &mut self,
+        id: OrderId,
+        back: Places,
+        spots: Option<&[SpotId]>,
+        reason: &str,
+        events: &mut Events,
+    ) {
+        self.void_lines(id, &back, spots, events);
+        let order = self.order_mut(id);
         let (showtime_id, user) = (order.showtime, order.user);
         order.places = apply_place_changes(&order.places, &Places::default(), &back);
         let showtime = self.showtime_mut(showtime_id);
         showtime.take_back(&back);
         showtime.change_taken(user, |taken| taken - count(&back));
-        self.update_address_count(args.order, |taken| taken - count(&back));
+        self.update_address_count(id, |taken| taken - count(&back));
         self.freed.insert(showtime_id);
         if self.state.rules().keeps_refunded {
-            let number = args.order.counter();
+            let number = id.counter();
             let before = self.refunded.remove(number).unwrap_or_default();
             self.refunded.insert(number, apply_place_changes(&before, &back, &Places::default()));
         }
-        events.push(showtime_id, Event::SeatsReleased { places: back, reason: args.reason.clone() });
+        events.push(showtime_id, Event::SeatsReleased { places: back, reason: reason.to_owned() });
     }
 }
 

@@ -15,8 +15,8 @@ use crate::shard::hold::Hold;
 use crate::shard::order::{due_in, has_refund_due, net_captured};
 use crate::shard::transactions::check_memo;
 use crate::{
-    Event, Money, OrderId, OrderPart, OrderState, Outcome, PaymentOutcome, PaymentView, Places, RefundPart, Refusal,
-    ReverseEntry, Timestamp, Transaction, TransactionKind, TransactionState,
+    Event, Money, OrderId, OrderState, Outcome, PaymentOutcome, PaymentView, Places, Refusal, ReverseEntry, Timestamp,
+    Transaction, TransactionKind, TransactionState,
 };
 
 /// The reason given for released seats.
@@ -75,9 +75,7 @@ impl Shard {
         if is_whole {
             self.reopen_order(id, pay_by, events);
         } else {
-            let reason = REASON.to_owned();
-            let all = RefundPart { order: id, part: OrderPart::Whole, keeps_places: false, reason };
-            self.take_back(&all, order.places.clone(), events);
+            self.take_back(id, order.places.clone(), None, REASON, events);
             self.refunded_but_kept.remove(id.counter());
             let order = self.order_mut(id);
             order.state = OrderState::RefundDue;

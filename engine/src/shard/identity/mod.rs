@@ -104,7 +104,7 @@ impl Shard {
                 self.qualify(showtime, user, credentials, joins, events)
             }
             PeopleCommand::Adopt { former, heir, ref showtimes } => self.adopt(former, heir, showtimes, events),
-            PeopleCommand::Erase(organisation, address, until) => Ok(self.erase(organisation, address, until)),
+            PeopleCommand::Erase(organisation, address, until) => Ok(self.erase(organisation, address, until, events)),
             PeopleCommand::Forget(showtime, what, from) => self.forget(showtime, what, from),
             PeopleCommand::Register(_) | PeopleCommand::Change(..) | PeopleCommand::Address(..) => Ok(Outcome::Done),
         }

@@ -1,11 +1,12 @@
-//! Personal data erasure and retention: `Erase` and `Forget` remove names and email addresses from orders. Seats,
-//! amounts and payments are kept for accounting.
+//! Personal data erasure and retention: `Erase` and `Forget` remove names and email addresses from orders,
+//! pass transfers and waitlists. Seats, amounts and payments are kept for accounting.
 
 use super::IdentityState;
+use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::{
-    ERASED_ADDRESS, ErasureLevel, ExactAddress, OrderChanged, OrderId, OrderState, OrderView, OrganisationId, Outcome,
-    PutContact, Refusal, ShowtimeId, Timestamp,
+    ERASED_ADDRESS, ErasureLevel, ExactAddress, LeaveWaitlist, OrderChanged, OrderId, OrderState, OrderView,
+    OrganisationId, Outcome, PutContact, Refusal, ShowtimeId, Timestamp,
 };
 use std::collections::BTreeMap;
 
@@ -48,7 +49,13 @@ impl Shard {
         orders.filter(move |it| ExactAddress::of(&it.email) == address)
     }
 
-    pub(super) fn erase(&mut self, organisation: OrganisationId, address: ExactAddress, until: Timestamp) -> Outcome {
+    pub(super) fn erase(
+        &mut self,
+        organisation: OrganisationId,
+        address: ExactAddress,
+        until: Timestamp,
+        events: &mut Events,
+    ) -> Outcome {
         let entry = |counter| (address.0 as u32, organisation.0 as u32, counter);
         let orders = self.identity.by_address.range(entry(0)..=entry(u64::MAX)).filter_map(|it| self.orders.get(it.2));
         let (mut found, mut has_more) = (Vec::new(), false);
@@ -65,7 +72,31 @@ impl Shard {
             }
         }
         found.iter().for_each(|order| self.anonymise_order(*order));
-        Outcome::Mended { count: found.len() as u64, has_more }
+        let others = self.erase_beyond_orders(organisation, address, until, events);
+        Outcome::Mended { count: (found.len() + others) as u64, has_more: has_more || others == BATCH_LEN }
+    }
+
+    /// Ends a batch of the address's waitlist entries, and erases it from pass transfers. Returns their number.
+    fn erase_beyond_orders(
+        &mut self,
+        organisation: OrganisationId,
+        address: ExactAddress,
+        until: Timestamp,
+        events: &mut Events,
+    ) -> usize {
+        let is_meant = |showtime, at| at <= until && self.showtimes.is_of_organisation(showtime, organisation);
+        let entries = self.entries_of_address(address).filter(|(at, it)| is_meant(it.view.showtime, *at));
+        let entries: Vec<_> = entries.take(BATCH_LEN).map(|(_, it)| it.view).collect();
+        let transfers = self.transfers_to(address).filter(|it| is_meant(it.showtime, it.transfer.sent_at));
+        let transfers: Vec<_> = transfers.take(BATCH_LEN - entries.len()).collect();
+        for view in &entries {
+            let left = self.leave_waitlist(&LeaveWaitlist { entry: view.entry, user: view.user }, events);
+            left.expect("an entry with a contact exists");
+        }
+        for found in &transfers {
+            self.erase_recipients(found.order.counter(), |transfer| transfer.number == found.transfer.number);
+        }
+        entries.len() + transfers.len()
     }
 
     pub(super) fn forget(&mut self, id: ShowtimeId, what: ErasureLevel, from: u64) -> Result<Outcome, Refusal> {
@@ -89,7 +120,9 @@ impl Shard {
         let is_personal = |it: &&OrderView| it.email != ERASED_ADDRESS || self.names.get(it.order.counter()).is_some();
         let found: Vec<OrderId> =
             orders.filter(is_personal).filter(|it| should_anonymise(it, what)).map(|it| it.order).collect();
+        let with_recipients = if what == ErasureLevel::All { counters[from..to].to_vec() } else { Vec::new() };
         found.into_iter().for_each(|order| self.anonymise_order(order));
+        with_recipients.into_iter().for_each(|counter| self.erase_recipients(counter, |_| true));
         // If an order was skipped or may still be placed, leave the showtime unmarked so that it is revisited.
         let is_left =
             what == ErasureLevel::All && self.identity.orders_with_email.get(&id).is_some_and(|count| *count > 0);

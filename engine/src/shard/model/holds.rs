@@ -336,9 +336,19 @@ impl Model {
         ticket: Option<TicketNumber>,
         places: Places,
     ) -> HoldId {
+        self.create_hold_until(showtime, user, ticket, places, self.now + self.shows[&showtime].sale.hold_ttl)
+    }
+
+    pub(super) fn create_hold_until(
+        &mut self,
+        showtime: ShowtimeId,
+        user: UserId,
+        ticket: Option<TicketNumber>,
+        places: Places,
+        expires_at: Timestamp,
+    ) -> HoldId {
         self.holds_made += 1;
         let id = HoldId::new(self.group, self.holds_made);
-        let expires_at = self.now + self.shows[&showtime].sale.hold_ttl;
         self.emit_for(showtime, Event::SeatsHeld { hold: id, user, places: places.clone(), expires_at });
         let (channel, order) = (None, None);
         let hold = ModelHold { showtime, user, ticket, places, channel, held_at: self.now, expires_at, order };

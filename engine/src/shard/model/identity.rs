@@ -233,7 +233,14 @@ impl Model {
             all.clone().filter(|&it| is_meant(self, it) && !is_open(&self.orders[it])).take(BATCH_LEN_MAX),
         );
         found.iter().for_each(|index| self.anonymise_order(*index));
-        Outcome::Mended { count: found.len() as u64, has_more: all.into_iter().any(|index| is_meant(self, index)) }
+        let has_more = all.into_iter().any(|index| is_meant(self, index));
+        let theirs = self.shows.iter().filter(|it| it.1.created.organisation == organisation);
+        let theirs: Vec<ShowtimeId> = theirs.map(|it| *it.0).collect();
+        let recipients = self.erase_recipients(|order, it| {
+            theirs.contains(&order.showtime) && ExactAddress::of(&it.email) == address && it.sent_at <= until
+        });
+        let entries = self.erase_entries(organisation, address, until);
+        Outcome::Mended { count: found.len() as u64 + recipients + entries, has_more }
     }
 
     fn purge_showtime(&mut self, id: ShowtimeId, what: ErasureLevel, from: u64) -> Result<Outcome, Refusal> {
@@ -249,6 +256,8 @@ impl Model {
         let is_of_show = |index: &usize| self.orders[*index].showtime == id && what > ErasureLevel::Entries;
         let all: Vec<usize> = (0..self.orders.len()).filter(is_of_show).collect();
         for &index in all.iter().skip(from as usize).take(BATCH_LEN_MAX) {
+            let id = self.orders[index].order;
+            self.erase_recipients(|order, _| order.order == id && what == ErasureLevel::All);
             let order = &self.orders[index];
             let is_unpaid =
                 matches!(order.state, OrderState::Canceled | OrderState::Expired) && order.captured.amount == 0;

@@ -2,7 +2,7 @@
 //! counts or sorted timers. After every command, the state machine's replies, events and state must equal the model's.
 //!
 //! [`show`] models one showtime, and [`layout`] models its seats. The commands are grouped by topic into [`group`],
-//! [`sale`], [`queue`], [`holds`], [`money`], [`transactions`], [`reversals`], [`amend`], [`waitlist`],
+//! [`sale`], [`queue`], [`holds`], [`money`], [`transactions`], [`reversals`], [`amend`], [`waitlist`], [`passes`],
 //! [`notifications`], [`relays`], [`presence`], [`buyer_limits`] and [`identity`]. [`views`] answers queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
@@ -16,6 +16,7 @@ mod identity;
 mod layout;
 mod money;
 mod notifications;
+mod passes;
 mod presence;
 mod queue;
 mod relays;
@@ -103,6 +104,10 @@ pub struct Model {
     events_before_command: u64,
     entries: Vec<ModelEntry>,
     entries_made: u64,
+    waitlist_terms: BTreeMap<ShowtimeId, WaitlistTerms>,
+    /// The showtimes whose waitlist was entered while they were sold out.
+    sold_out_once: BTreeSet<ShowtimeId>,
+    pub(crate) passes: passes::ModelPasses,
     /// How many more offers the current step may make.
     offers_left: usize,
     /// Idempotency records, oldest first.
@@ -210,6 +215,9 @@ impl Model {
             events_before_command: 0,
             entries: Vec::new(),
             entries_made: 0,
+            waitlist_terms: BTreeMap::new(),
+            sold_out_once: BTreeSet::new(),
+            passes: passes::ModelPasses::default(),
             offers_left: 0,
             idempotency_records: Vec::new(),
             requests_max: 1_000_000,
@@ -379,6 +387,7 @@ impl Model {
             Self::execute_holds,
             Self::execute_money,
             Self::execute_waitlist,
+            Self::execute_passes,
             Self::execute_presence,
             Self::execute_buyer_limits,
             Self::execute_amend,

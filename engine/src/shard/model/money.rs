@@ -515,6 +515,29 @@ impl Model {
         if order.state != OrderState::Completed {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
+        let order = order.clone();
+        let (outcome, amount) = self.refund_places(id, (back, left), part, keeps_places, reason)?;
+        self.report_withdrawal(&order, amount);
+        Ok(outcome)
+    }
+
+    pub(super) fn report_withdrawal(&mut self, order: &OrderView, refunded: Money) {
+        if refunded.amount == 0 && self.level >= 4 && self.require_not_cancelled(order.showtime).is_ok() {
+            self.emit_for(order.showtime, Event::TicketsWithdrawn { order: order.order });
+        }
+    }
+
+    /// Refunds the places in `back`; `left` has the others. Returns the outcome and the amount.
+    pub(super) fn refund_places(
+        &mut self,
+        id: OrderId,
+        (back, left): (Places, Places),
+        part: &OrderPart,
+        keeps_places: bool,
+        reason: &str,
+    ) -> Result<(Outcome, Money), Refusal> {
+        let index = self.order_index(id)?;
+        let order = &self.orders[index];
         let showtime = order.showtime;
         let paid = order.captured.amount - order.refund_due.amount - order.refunded.amount;
         // Places are not refunded twice. In an area, the places not yet refunded are taken first.
@@ -567,10 +590,8 @@ impl Model {
         if amount.amount > 0 {
             self.emit_for(showtime, Event::RefundDue { order: id, amount, reason: reason.into() });
             self.plan_refund(id, None);
-        } else if self.level >= 4 && self.require_not_cancelled(showtime).is_ok() {
-            self.emit_for(showtime, Event::TicketsWithdrawn { order: id });
         }
-        Ok(Outcome::Ordered { order: Box::new(order) })
+        Ok((Outcome::Ordered { order: Box::new(order) }, amount))
     }
 
     pub(super) fn note_refunded_places(&mut self, id: OrderId, back: &Places) {
@@ -585,6 +606,7 @@ impl Model {
                 }
             }
             refunded.areas.sort();
+            self.void_lines(id, back);
         }
     }
 

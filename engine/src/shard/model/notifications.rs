@@ -42,19 +42,19 @@ impl ModelNotifications {
     }
 }
 
-fn check_language(language: LanguageCode) -> Result<(), Refusal> {
+pub(super) fn check_language(language: LanguageCode) -> Result<(), Refusal> {
     let [b'a'..=b'z', b'a'..=b'z'] = language.0 else { return Err(bounds("language", "it is not two small letters")) };
     Ok(())
 }
 
-fn check_email(email: &str) -> Result<(), Refusal> {
+pub(super) fn check_email(email: &str) -> Result<(), Refusal> {
     check_len("email", email, 3, 254)?;
     let is_plain = email.chars().all(|letter| !letter.is_control() && !letter.is_whitespace());
     let parts = email.split('@').filter(|part| !part.is_empty()).count();
     if is_plain && parts >= 2 { Ok(()) } else { Err(bounds("email", "it is no address")) }
 }
 
-fn check_contact(contact: &Contact) -> Result<(), Refusal> {
+pub(super) fn check_contact(contact: &Contact) -> Result<(), Refusal> {
     check_len("placeCode", &contact.place_code, 0, 200)?;
     check_language(contact.language)?;
     contact.email.iter().try_for_each(|email| check_email(email))?;
@@ -190,6 +190,7 @@ impl Model {
                 || (state, news) == (OrderState::PendingPayment, News::Moved)
             {
                 self.emit_for(id, Event::BuyerInformed { order, news });
+                self.inform_recipients(order, news);
             }
         }
         post.announcements.retain(|(_, left)| !left.is_empty());

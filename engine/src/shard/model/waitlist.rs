@@ -12,6 +12,8 @@ pub(super) struct ModelEntry {
     pub(super) wish: SeatRequest,
     /// The hold offered.
     pub(super) hold: Option<HoldId>,
+    /// The contact, and when it was stored.
+    contact: Option<(Timestamp, Contact)>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -25,7 +27,16 @@ impl Model {
     /// Executes the command if this module handles it.
     pub(super) fn execute_waitlist(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
-            ShardCommand::JoinWaitlist(args) => self.join_waitlist(args),
+            ShardCommand::JoinWaitlist(args) => self.join_waitlist(args, true),
+            ShardCommand::EnterWaitlist(args) => self.enter_waitlist(args),
+            &ShardCommand::SetWaitlistTerms(SetWaitlistTerms { showtime, terms }) => {
+                if terms.offer_ttl.0 > 7 * 86_400_000 {
+                    return Err(bounds("offerTtl", "it is longer than seven days"));
+                }
+                self.show(showtime)?;
+                self.waitlist_terms.insert(showtime, terms);
+                Ok(Outcome::Done)
+            }
             ShardCommand::LeaveWaitlist(args) => self.leave_waitlist(args),
             _ => return Ok(None),
         };
@@ -100,9 +111,11 @@ impl Model {
                 self.emit_for(showtime, Event::WaitlistExpired { entry: id, user });
                 continue;
             }
-            let hold = self.create_hold(showtime, user, None, places.clone());
+            let sale = &self.shows[&showtime].sale;
+            let wanted = self.now + self.waitlist_terms.get(&showtime).map_or(Millis(0), |terms| terms.offer_ttl);
+            let expires_at = wanted.min(sale.closes_at.unwrap_or(wanted)).max(self.now + sale.hold_ttl);
+            let hold = self.create_hold_until(showtime, user, None, places.clone(), expires_at);
             self.entries.iter_mut().find(|entry| entry.id == id).unwrap().hold = Some(hold);
-            let expires_at = self.now + self.shows[&showtime].sale.hold_ttl;
             self.emit_for(showtime, Event::WaitlistOffered { entry: id, user, hold, places, expires_at });
         }
     }
@@ -135,7 +148,7 @@ impl Model {
         self.entries.iter().filter(before).count() as u64
     }
 
-    pub(super) fn join_waitlist(&mut self, args: &JoinWaitlist) -> Result<Outcome, Refusal> {
+    pub(super) fn join_waitlist(&mut self, args: &JoinWaitlist, is_open: bool) -> Result<Outcome, Refusal> {
         let id = args.showtime;
         let show = self.show(id)?;
         let max = show.sale.seats_per_hold_max;
@@ -165,6 +178,9 @@ impl Model {
         if !self.is_offering(id) {
             return Err(show.wrong_state());
         }
+        if !is_open {
+            return Err(Refusal::WaitlistNotOpen);
+        }
         if !show.has_queue_position(args.user) && !self.is_eligible(id, args.user) {
             return Err(Denial::NotEligible.into());
         }
@@ -180,9 +196,49 @@ impl Model {
         }
         self.entries_made += 1;
         let entry = OfferId::new(self.group, self.entries_made);
-        self.entries.push(ModelEntry { id: entry, showtime: id, user: args.user, wish, hold: None });
+        self.entries.push(ModelEntry { id: entry, showtime: id, user: args.user, wish, hold: None, contact: None });
         self.emit_for(id, Event::WaitlistJoined { entry, user: args.user });
         Ok(Outcome::Waitlisted { entry, ahead: self.ahead(id, entry) })
+    }
+
+    fn enter_waitlist(&mut self, args: &EnterWaitlist) -> Result<Outcome, Refusal> {
+        super::notifications::check_contact(&args.contact)?;
+        let (id, user) = (args.request.showtime, args.request.user);
+        self.show(id)?;
+        let view = self.showtime_view(id);
+        let is_sold_out = view.availability.iter().all(|counts| counts.available + counts.held == 0);
+        let nobody_waits = self.shows[&id].waiting().is_empty() && self.shows[&id].requeued_tickets().is_empty();
+        let is_open = self.waitlist_terms.get(&id).is_some_and(|it| it.is_open) || self.sold_out_once.contains(&id);
+        let outcome = self.join_waitlist(&args.request, is_open || is_sold_out || nobody_waits)?;
+        self.sold_out_once.extend(is_sold_out.then_some(id));
+        let entry = self.entries.iter_mut().find(|entry| (entry.showtime, entry.user) == (id, user)).unwrap();
+        entry.contact = Some((self.now, args.contact.clone()));
+        Ok(outcome)
+    }
+
+    /// Whether a waiting entry would take a place of this category.
+    pub(super) fn is_wanted(&self, id: ShowtimeId, category: CategoryId) -> bool {
+        let mut waiting = self.entries.iter().filter(|entry| entry.showtime == id && entry.hold.is_none());
+        self.is_offering(id) && waiting.any(|entry| entry.wish.category.is_none_or(|it| it == category.0))
+    }
+
+    /// Ends the entries that gave this address, and returns their number.
+    pub(super) fn erase_entries(
+        &mut self,
+        organisation: OrganisationId,
+        address: ExactAddress,
+        until: Timestamp,
+    ) -> u64 {
+        let mut found = self.entries.clone();
+        found.retain(|entry| self.shows[&entry.showtime].created.organisation == organisation);
+        found.retain(|entry| {
+            let has_address = |contact: &Contact| contact.email.as_deref().map(ExactAddress::of) == Some(address);
+            entry.contact.as_ref().is_some_and(|(at, contact)| *at <= until && has_address(contact))
+        });
+        for entry in &found {
+            self.leave_waitlist(&LeaveWaitlist { entry: entry.id, user: entry.user }).unwrap();
+        }
+        found.len() as u64
     }
 
     pub(super) fn leave_waitlist(&mut self, args: &LeaveWaitlist) -> Result<Outcome, Refusal> {

@@ -51,6 +51,11 @@ impl Notifications {
         self.schedules.get(&[id.0]).cloned().unwrap_or_default()
     }
 
+    /// A showtime's start, if the shard has been told.
+    pub(crate) fn start_of(&self, id: ShowtimeId) -> Option<Timestamp> {
+        self.schedules.get(&[id.0])?.start.map(|(starts_at, _)| starts_at)
+    }
+
     /// The messages to the ticket holders of a showtime, the oldest first.
     pub(crate) fn messages_of(&self, id: ShowtimeId) -> impl Iterator<Item = &HolderMessage> {
         self.messages.with_prefix(&[id.0]).map(|(_, message)| message)
@@ -130,6 +135,7 @@ impl Shard {
             };
             if is_concerned {
                 events.push(id, Event::BuyerInformed { order: order.order, news });
+                self.inform_recipients(order, news, is_cancelled, events);
             }
         }
         if left > 0 {

@@ -16,7 +16,7 @@ fn key(showtime: ShowtimeId, user: UserId) -> [u64; 3] {
     [showtime.0, (user.0 >> 64) as u64, user.0 as u64]
 }
 
-fn check(contact: &Contact) -> Result<(), Refusal> {
+pub(crate) fn check_contact(contact: &Contact) -> Result<(), Refusal> {
     let Contact { language, email, phone, push, place_code } = contact;
     check_text("placeCode", place_code, 0, 200)?;
     check_language(*language)?;
@@ -31,7 +31,7 @@ fn check(contact: &Contact) -> Result<(), Refusal> {
 
 impl Shard {
     pub(crate) fn put_contact(&mut self, args: &PutContact) -> Result<Outcome, Refusal> {
-        args.contact.as_ref().map(check).transpose()?;
+        args.contact.as_ref().map(check_contact).transpose()?;
         self.showtime(args.showtime)?.queue.ticket_of(args.user).ok_or(Refusal::NoSuchTicket)?;
         let (key, contacts) = (key(args.showtime, args.user), &self.notifications.contacts);
         if args.contact.is_some() && !contacts.contains_key(&key) && contacts.len() >= self.state.bounds.contacts_max {

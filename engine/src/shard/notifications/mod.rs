@@ -13,6 +13,8 @@ use crate::stored_map::StoredMap;
 use crate::table::Table;
 use crate::{Contact, HolderMessage, LanguageCode, Millis, ShowtimeId, Timestamp};
 use announcements::NotificationSchedule;
+pub(super) use contacts::check_contact;
+pub(super) use orders::check_language;
 
 const TABLE_SCHEDULES: u8 = 0x46;
 const TABLE_MESSAGES: u8 = 0x47;

@@ -8,7 +8,7 @@ use crate::{
     RelayJob, ResendTickets, SetLanguage,
 };
 
-pub(super) fn check_language(language: LanguageCode) -> Result<(), Refusal> {
+pub(crate) fn check_language(language: LanguageCode) -> Result<(), Refusal> {
     if language.is_valid() { Ok(()) } else { Err(Refusal::out_of_bounds("language", "it is not two small letters")) }
 }
 

@@ -33,7 +33,7 @@ kinds! {
     NoSuchEntry NoSuchSink AlreadyExists SaleRejects NoLine NoWaitlist WrongQueueState BeaconMissing NotCalledYet TicketOver NotAdmitted TooManySeats
     BuyerLimit SeatsUnavailable LeavesOrphan NoSeatsFit AreaFull SeatsFit HoldHasOrder HoldTotalReached WrongOrderState
     PaymentIdReused MoreThanDue AtCapacity SinkLapsed QueueFull HoldIsOffer PaymentInProgress
-    SessionTotalReached AddressLimit DrawAnnounced ShowtimeCanceled InUse NotLeased NoSuchDelivery;
+    SessionTotalReached AddressLimit DrawAnnounced ShowtimeCanceled InUse NotLeased NoSuchDelivery Pass WaitlistNotOpen;
     elsewhere: NoSuchOrganisation NoSuchVenue NoSuchEvent NoSuchUser NoSuchNode NoSuchGroup VersionMismatch NoGroups
     TooFewNodes NoSuchSignIn VenueTaken Denied
 }
@@ -49,7 +49,8 @@ kinds! {
     EntrantsFixed QueueReturned QueueRecalled DeadlinesMoved AdmissionExtended QueueScheduled
     CallsUndone AreaSized ShowtimeCanceled PricesChanged TransferOffered TransferAwaited StartChanged ReminderDue
     BuyerInformed TicketsRequested ErrandAsked LanesMended TransferDeadlineChanged TransferReminderDue EntryReversed
-    OrderReopened WithdrawalNoted RefundNeedsAttention TicketsWithdrawn;
+    OrderReopened WithdrawalNoted RefundNeedsAttention TicketsWithdrawn PassScanned PassTransferChanged PassesReturned
+    RecipientInformed TransferredPassVoided;
     elsewhere: GroupsChanged OrganisationCreated VenueCreated EventCreated EventUpdated EventDeleted ShowtimeScheduled
     ShowtimeActivated TokenKeysInstalled OrganisationUpdated VenueUpdated UserCreated UserUpdated NodeChanged
     PlacementChanged ShowtimeArchived ShowtimeMoved

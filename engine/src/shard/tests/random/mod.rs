@@ -223,6 +223,10 @@ impl MachineAndModel {
             args(ShardQuery::Link(wanted.order), ShardAnswer::Link(Some(model.link_generation(wanted.order))))?;
             args(ShardQuery::Order(wanted.order), ShardAnswer::Order(Some(Box::new(wanted.clone()))))?;
             args(ShardQuery::Money(wanted.order), ShardAnswer::Money(Some(Box::new(model.money_view(wanted)))))?;
+            args(
+                ShardQuery::OrderLines(wanted.order),
+                ShardAnswer::OrderLines(Some(Box::new(model.order_lines(wanted)))),
+            )?;
             args(ShardQuery::Bought(wanted.order), ShardAnswer::Bought(Some(Box::new(model.bought_view(wanted)))))?;
         }
         let showtime = model.shows.keys().next().copied();

@@ -1,0 +1,439 @@
+//! Order lines and what happens to their passes after the sale: check-in, transfer and return. All commands need
+//! level 4. `docs/engine/passes.md` has the rules.
+
+use crate::{AreaId, CategoryId, LanguageCode, Money, OrderId, SeatId, ShowtimeId, Timestamp, UserId};
+use serde::{Deserialize, Serialize};
+
+/// The maximum number of scans in one [`RecordScans`].
+pub const SCANS_MAX: usize = 256;
+/// The maximum length of a door's name, in characters.
+pub const DOOR_LEN_MAX: usize = 60;
+/// The maximum number of doors of a showtime.
+pub const DOORS_MAX: usize = 200;
+/// How often one pass can be sent, including transfers that were taken back.
+pub const TRANSFERS_PER_PASS_MAX: usize = 10;
+
+/// Identifies a line within its order. It is the number in the entry code: a seat's id, or for a standing place the top
+/// bit, 15 bits for the area and 16 for the place's index in the order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct SpotId(pub u32);
+
+impl SpotId {
+    const STANDING: u32 = 1 << 31;
+
+    /// The line of a seat.
+    pub const fn seat(seat: SeatId) -> Self {
+        Self(seat.0)
+    }
+
+    /// The line of one of an order's standing places in an area, counted from 0.
+    pub const fn standing(area: AreaId, index: u16) -> Self {
+        Self(Self::STANDING | (area.0 as u32) << 16 | index as u32)
+    }
+
+    /// The seat, unless this is a standing place.
+    pub const fn as_seat(self) -> Option<SeatId> {
+        if self.0 & Self::STANDING == 0 { Some(SeatId(self.0)) } else { None }
+    }
+
+    /// The area and the index, unless this is a seat.
+    pub const fn as_standing(self) -> Option<(AreaId, u16)> {
+        if self.0 & Self::STANDING == 0 { None } else { Some((AreaId((self.0 >> 16) as u16 & 0x7fff), self.0 as u16)) }
+    }
+}
+
+/// Whether a line admits its holder.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum LineState {
+    /// The order is not paid, or its payment was reversed.
+    Unpaid,
+    /// The pass is valid.
+    Valid,
+    /// The pass is valid, although its price was refunded.
+    RefundedButKept,
+    /// The place was taken back.
+    Void,
+}
+
+impl LineState {
+    /// Whether the pass admits its holder.
+    pub const fn is_valid(self) -> bool {
+        matches!(self, Self::Valid | Self::RefundedButKept)
+    }
+}
+
+/// The person who has a pass.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PassHolder {
+    /// The order's buyer.
+    Buyer,
+    /// The recipient of the order's transfer with this number.
+    Recipient(u32),
+}
+
+/// The state of a [`PassTransfer`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PassTransferState {
+    /// The recipient has not accepted yet.
+    Pending,
+    /// The recipient has accepted, and may have passed it on since.
+    Accepted,
+    /// The sender took it back.
+    Cancelled,
+}
+
+/// The transfer of one pass to another person.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PassTransfer {
+    /// Its index among the order's transfers.
+    pub number: u32,
+    /// The line.
+    pub spot: SpotId,
+    /// The sender.
+    pub from: PassHolder,
+    /// The recipient's address, or [`ERASED_ADDRESS`](crate::ERASED_ADDRESS).
+    pub email: String,
+    /// The language of emails to the recipient.
+    pub language: LanguageCode,
+    /// The state.
+    pub state: PassTransferState,
+    /// When it was sent.
+    pub sent_at: Timestamp,
+}
+
+/// Where and when a pass was admitted.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CheckIn {
+    /// The door.
+    pub door: String,
+    /// The log time, or the device's time for an offline scan.
+    pub at: Timestamp,
+    /// The scan's nonce.
+    pub nonce: u64,
+}
+
+/// One seat or standing place of an order. Lines are never removed, and their ids are never reused.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct OrderLine {
+    /// The id within the order.
+    pub spot: SpotId,
+    /// The price category.
+    pub category: CategoryId,
+    /// The price at which it was sold.
+    pub price: Money,
+    /// Starts at 1 and grows with each transfer. Only a code of this generation is valid.
+    pub generation: u16,
+    /// The state.
+    pub state: LineState,
+    /// Who has the pass. While a transfer is pending, this is the sender.
+    pub holder: PassHolder,
+    /// The number of the pending transfer.
+    pub pending_transfer: Option<u32>,
+    /// Whether the pass has admitted somebody, who may have left since.
+    pub is_used: bool,
+    /// The check-in, while the holder is inside.
+    pub inside: Option<CheckIn>,
+    /// Why the buyer cannot return the pass; `None` if they can.
+    pub return_refusal: Option<PassRefusal>,
+}
+
+impl OrderLine {
+    /// Whether this person may see the entry code. Nobody may while a transfer is pending.
+    pub fn shows_code_to(&self, viewer: PassHolder) -> bool {
+        self.state.is_valid() && self.holder == viewer && self.pending_transfer.is_none()
+    }
+}
+
+/// The lines of an order.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct OrderLines {
+    /// The order.
+    pub order: OrderId,
+    /// Its showtime.
+    pub showtime: ShowtimeId,
+    /// All lines, ordered by id.
+    pub lines: Vec<OrderLine>,
+    /// All transfers, ordered by number.
+    pub transfers: Vec<PassTransfer>,
+    /// The showtime's return terms, if returns are allowed.
+    pub returns: Option<ReturnTerms>,
+}
+
+/// Why a pass cannot be transferred or returned.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum PassRefusal {
+    /// The order has no such line or transfer.
+    NotFound,
+    /// The pass is void or unpaid, or its showtime is cancelled.
+    NotValid,
+    /// Somebody else has the pass.
+    NotHolder,
+    /// A transfer of the pass is pending.
+    TransferPending,
+    /// The pass has admitted somebody.
+    Used,
+    /// The pass was sent [`TRANSFERS_PER_PASS_MAX`] times.
+    TooManyTransfers,
+    /// The recipient has accepted the transfer.
+    TransferAccepted,
+    /// The sender took the transfer back.
+    TransferCancelled,
+    /// The organiser does not allow returns.
+    ReturnsNotAllowed,
+    /// The deadline for returns has passed, or the showtime has begun.
+    ReturnsClosed,
+    /// Returns need demand on the waitlist, and there is none for this category.
+    NobodyWaiting,
+}
+
+impl std::fmt::Display for PassRefusal {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(match self {
+            Self::NotFound => "the order has no such ticket or transfer",
+            Self::NotValid => "the ticket is not valid",
+            Self::NotHolder => "the ticket was transferred to somebody else",
+            Self::TransferPending => "a transfer of the ticket is pending",
+            Self::Used => "the ticket has been scanned",
+            Self::TooManyTransfers => "the ticket has been sent too often",
+            Self::TransferAccepted => "the transfer has been accepted",
+            Self::TransferCancelled => "the transfer was taken back",
+            Self::ReturnsNotAllowed => "the organiser does not allow returns",
+            Self::ReturnsClosed => "the deadline for returns has passed",
+            Self::NobodyWaiting => "nobody on the waitlist wants this ticket",
+        })
+    }
+}
+
+/// What a scan records.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ScanAction {
+    /// The holder enters.
+    In,
+    /// The holder leaves, and may enter again.
+    Out,
+    /// Cancels the current check-in. If a nonce is given, only the check-in with that nonce is cancelled, so that a door
+    /// cannot undo another door's scan by accident.
+    Undo(Option<u64>),
+}
+
+/// One scan. The caller has verified the code's signature.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Scan {
+    /// The order in the code.
+    pub order: OrderId,
+    /// The line in the code.
+    pub spot: SpotId,
+    /// The generation in the code; `None` if staff found the pass by name.
+    pub generation: Option<u16>,
+    /// What to record.
+    pub action: ScanAction,
+    /// A random number that identifies the scan. Repeating a recorded scan returns its verdict and changes nothing.
+    pub nonce: u64,
+    /// The device's time, if the device was offline and has already let the holder pass. A refused offline check-in is
+    /// recorded as a [`ScanConflict`].
+    pub offline_at: Option<Timestamp>,
+}
+
+/// The decision on a scan.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum ScanVerdict {
+    /// The check-in, check-out or undo is recorded.
+    Valid,
+    /// The holder is already inside.
+    AlreadyUsed,
+    /// There is no check-in to end or to undo.
+    NotInside,
+    /// The pass was refunded, returned or withdrawn.
+    Void,
+    /// The order is not paid.
+    Unpaid,
+    /// The pass was transferred, and this is its old code.
+    Replaced,
+    /// The showtime is cancelled.
+    Cancelled,
+    /// The order belongs to another showtime.
+    WrongShowtime,
+    /// The order or the code's generation does not exist, as after restoring an older backup.
+    Unknown,
+}
+
+/// The result of one scan.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ScanResult {
+    /// The decision.
+    pub verdict: ScanVerdict,
+    /// For [`AlreadyUsed`](ScanVerdict::AlreadyUsed), the earlier check-in.
+    pub earlier: Option<CheckIn>,
+}
+
+/// An offline check-in that would have been refused online.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ScanConflict {
+    /// The order.
+    pub order: OrderId,
+    /// The line.
+    pub spot: SpotId,
+    /// The offline check-in.
+    pub scan: CheckIn,
+    /// Why it would have been refused.
+    pub result: ScanResult,
+    /// When it was synced.
+    pub synced_at: Timestamp,
+}
+
+/// The counts of one door.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct DoorCounts {
+    /// The door's name.
+    pub door: String,
+    /// Check-ins, including those after a check-out and excluding undone ones.
+    pub check_ins: u64,
+    /// Check-outs.
+    pub check_outs: u64,
+    /// Offline check-ins that would have been refused.
+    pub conflicts: u64,
+    /// When its last scan was recorded.
+    pub last_scan_at: Timestamp,
+}
+
+/// The arrivals at a showtime.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Arrivals {
+    /// Seats and standing places that are sold now.
+    pub sold: u64,
+    /// Passes that have admitted somebody.
+    pub arrived: u64,
+    /// Passes whose holder is inside.
+    pub inside: u64,
+    /// The doors, in the order of their first scan.
+    pub doors: Vec<DoorCounts>,
+    /// The latest 200 conflicts, newest first.
+    pub conflicts: Vec<ScanConflict>,
+}
+
+/// A pass in the list for offline scanners.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ListedPass {
+    /// The order.
+    pub order: OrderId,
+    /// The line.
+    pub spot: SpotId,
+    /// The current generation.
+    pub generation: u16,
+    /// The state.
+    pub state: LineState,
+    /// Whether the holder is inside.
+    pub is_inside: bool,
+}
+
+/// One page of a showtime's passes, ordered by order and line. Orders that never had passes are left out.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct PassPage {
+    /// The passes, including void ones.
+    pub passes: Vec<ListedPass>,
+    /// The `from` of the next page.
+    pub next: Option<u64>,
+    /// Whether the showtime is cancelled, so that no pass is valid.
+    pub is_cancelled: bool,
+}
+
+/// The conditions on which buyers may return passes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReturnTerms {
+    /// The deadline. Returns also end when the showtime begins.
+    pub until: Timestamp,
+    /// Whether somebody must be on the waitlist for the pass's category.
+    pub only_with_waitlist: bool,
+}
+
+/// Decides and records the scans of one door, in order. Returns [`Outcome::Scanned`](crate::Outcome::Scanned).
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RecordScans {
+    /// The showtime that the door admits to.
+    pub showtime: ShowtimeId,
+    /// The door's name, 1 to [`DOOR_LEN_MAX`] characters.
+    pub door: String,
+    /// 1 to [`SCANS_MAX`] scans.
+    pub scans: Vec<Scan>,
+}
+
+/// Sends a pass to another person, which voids its current code. The caller has authenticated the sender. Returns
+/// [`Outcome::PassTransfer`](crate::Outcome::PassTransfer).
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TransferPass {
+    /// The order.
+    pub order: OrderId,
+    /// The line.
+    pub spot: SpotId,
+    /// The sender, who must have the pass.
+    pub from: PassHolder,
+    /// The recipient's address.
+    pub email: String,
+    /// The language of emails to the recipient.
+    pub language: LanguageCode,
+}
+
+/// Accepts a pending transfer. The caller has authenticated the recipient. Idempotent. Returns
+/// [`Outcome::PassTransfer`](crate::Outcome::PassTransfer).
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AcceptPassTransfer {
+    /// The order.
+    pub order: OrderId,
+    /// The transfer's number.
+    pub transfer: u32,
+}
+
+/// Takes a pending transfer back. The sender gets a new code. Idempotent. Returns
+/// [`Outcome::PassTransfer`](crate::Outcome::PassTransfer).
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CancelPassTransfer {
+    /// The order.
+    pub order: OrderId,
+    /// The transfer's number.
+    pub transfer: u32,
+    /// The authenticated caller, who must be the sender.
+    pub by: PassHolder,
+}
+
+/// Allows or forbids returns.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SetReturnTerms {
+    /// The showtime.
+    pub showtime: ShowtimeId,
+    /// The terms; `None` forbids returns.
+    pub terms: Option<ReturnTerms>,
+}
+
+/// Returns passes for a refund, and puts their places on sale again. Returns
+/// [`Outcome::Ordered`](crate::Outcome::Ordered).
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReturnPasses {
+    /// The order.
+    pub order: OrderId,
+    /// The order's buyer.
+    pub user: UserId,
+    /// 1 to 1,000 lines.
+    pub spots: Vec<SpotId>,
+}
+
+/// Refunds particular passes on the organiser's behalf, even used or transferred ones, and puts their places on sale
+/// again. Returns [`Outcome::Ordered`](crate::Outcome::Ordered).
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RefundPasses {
+    /// The order.
+    pub order: OrderId,
+    /// 1 to 1,000 lines.
+    pub spots: Vec<SpotId>,
+    /// At most 200 characters.
+    pub reason: String,
+}

@@ -1,0 +1,364 @@
+//! Model of order lines, check-in, transfers and returns. The state of a pass is replayed from a list of all scans.
+
+use super::notifications::{check_email, check_language};
+use super::{Model, bounds, check_text_len};
+use crate::*;
+use std::collections::{BTreeMap, BTreeSet};
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct ModelPasses {
+    void: BTreeSet<(OrderId, SpotId)>,
+    /// Every recorded scan.
+    pub(crate) scans: Vec<(Scan, CheckIn)>,
+    conflicts: Vec<(ShowtimeId, ScanConflict)>,
+    pub(crate) transfers: BTreeMap<OrderId, Vec<PassTransfer>>,
+    pub(crate) return_terms: BTreeMap<ShowtimeId, ReturnTerms>,
+    /// The lines that the current command has named for a refund.
+    named: Option<BTreeSet<SpotId>>,
+}
+
+fn count_in(places: &Places, area: AreaId) -> u32 {
+    places.areas.iter().filter(|it| it.0 == area).map(|it| it.1).sum()
+}
+
+fn distinct(spots: &[SpotId]) -> Result<BTreeSet<SpotId>, Refusal> {
+    match spots.len() {
+        1..=1_000 => Ok(spots.iter().copied().collect()),
+        len => Err(bounds("spots", format!("{len} is not between 1 and 1000"))),
+    }
+}
+
+impl Model {
+    /// Executes the command if this module handles it.
+    pub(super) fn execute_passes(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
+        let result = match command {
+            ShardCommand::RecordScans(args) => self.record_scans(args),
+            ShardCommand::TransferPass(args) => self.transfer_pass(args),
+            &ShardCommand::AcceptPassTransfer(AcceptPassTransfer { order, transfer }) => {
+                self.end_transfer(order, transfer, None)
+            }
+            &ShardCommand::CancelPassTransfer(CancelPassTransfer { order, transfer, by }) => {
+                self.end_transfer(order, transfer, Some(by))
+            }
+            &ShardCommand::SetReturnTerms(SetReturnTerms { showtime, terms }) => {
+                self.show(showtime)?;
+                self.passes.return_terms.remove(&showtime);
+                self.passes.return_terms.extend(terms.map(|terms| (showtime, terms)));
+                Ok(Outcome::Done)
+            }
+            ShardCommand::ReturnPasses(args) => self.return_passes(args),
+            ShardCommand::RefundPasses(args) => self.refund_passes(args),
+            _ => return Ok(None),
+        };
+        result.map(Some)
+    }
+
+    /// The ids of all lines of an order.
+    pub(crate) fn spots(&self, order: &OrderView) -> BTreeSet<SpotId> {
+        let refunded = self.refunded.get(&order.order).cloned().unwrap_or_default();
+        let seats = order.places.seats.iter().chain(&refunded.seats).map(|seat| SpotId::seat(*seat));
+        let standing = order.places.areas.iter().chain(&refunded.areas).flat_map(|&(area, _)| {
+            let count = count_in(&order.places, area) + count_in(&refunded, area);
+            (0..count as u16).map(move |index| SpotId::standing(area, index))
+        });
+        seats.chain(standing).collect()
+    }
+
+    fn transfers_of(&self, order: OrderId, spot: SpotId) -> Vec<&PassTransfer> {
+        self.passes.transfers.get(&order).into_iter().flatten().filter(|it| it.spot == spot).collect()
+    }
+
+    fn last_transfer(&self, order: OrderId, spot: SpotId, state: PassTransferState) -> Option<u32> {
+        self.transfers_of(order, spot).iter().rfind(|it| it.state == state).map(|it| it.number)
+    }
+
+    fn recipients(&self, order: OrderId, spot: SpotId) -> Vec<u32> {
+        let states = [PassTransferState::Accepted, PassTransferState::Pending];
+        states.into_iter().filter_map(|state| self.last_transfer(order, spot, state)).collect()
+    }
+
+    fn scans_of(&self, order: OrderId, spot: SpotId) -> Vec<&(Scan, CheckIn)> {
+        self.passes.scans.iter().filter(|(scan, _)| (scan.order, scan.spot) == (order, spot)).collect()
+    }
+
+    fn is_used(&self, order: OrderId, spot: SpotId) -> bool {
+        let effect = |scan: &Scan| match scan.action {
+            ScanAction::In => 1,
+            ScanAction::Out => 0,
+            ScanAction::Undo(_) => -1,
+        };
+        self.scans_of(order, spot).iter().map(|it| effect(&it.0)).sum::<i32>() > 0
+    }
+
+    /// A line, if the order has it.
+    pub(crate) fn line(&self, order: &OrderView, spot: SpotId) -> Option<OrderLine> {
+        let (id, show, all) = (order.order, &self.shows[&order.showtime], self.spots(order));
+        all.get(&spot)?;
+        let is_void = |spot: &SpotId| self.passes.void.contains(&(id, *spot));
+        let kept = self.kept_after_refund.get(&id).cloned().unwrap_or_default();
+        let (category, is_refunded) = match spot.as_standing() {
+            Some((area, _)) => {
+                let there = all.iter().filter(|it| !is_void(it) && it.as_standing().is_some_and(|it| it.0 == area));
+                let mut refunded = there.take(kept.1.get(&area).copied().unwrap_or(0) as usize);
+                (show.created.seat_map.areas[usize::from(area.0)].category, refunded.any(|it| *it == spot))
+            }
+            None => {
+                let rows = show.created.seat_map.sections.iter().flat_map(|it| &it.rows);
+                (rows.flat_map(|it| &it.seats).nth(spot.0 as usize)?.category, kept.0.contains(&SeatId(spot.0)))
+            }
+        };
+        let last_scan = self.scans_of(id, spot).pop();
+        let mut line = OrderLine {
+            spot,
+            category,
+            price: self.hold_prices[&order.hold][usize::from(category.0)],
+            generation: 1 + self.transfers_of(id, spot).len() as u16,
+            state: match order.state {
+                _ if is_void(&spot) => LineState::Void,
+                OrderState::Completed if is_refunded => LineState::RefundedButKept,
+                OrderState::Completed => LineState::Valid,
+                _ => LineState::Unpaid,
+            },
+            holder: self
+                .last_transfer(id, spot, PassTransferState::Accepted)
+                .map_or(PassHolder::Buyer, PassHolder::Recipient),
+            pending_transfer: self.last_transfer(id, spot, PassTransferState::Pending),
+            is_used: self.is_used(id, spot),
+            inside: last_scan.filter(|it| it.0.action == ScanAction::In).map(|it| it.1.clone()),
+            return_refusal: None,
+        };
+        let terms = self.passes.return_terms.get(&order.showtime);
+        let has_begun = show.notifications.start.as_ref().is_some_and(|it| it.starts_at <= self.now);
+        line.return_refusal = self.why_not_given_away(order, &line, PassHolder::Buyer).or(match terms {
+            None => Some(PassRefusal::ReturnsNotAllowed),
+            Some(terms) if terms.until <= self.now || has_begun => Some(PassRefusal::ReturnsClosed),
+            Some(terms) if terms.only_with_waitlist && !self.is_wanted(order.showtime, category) => {
+                Some(PassRefusal::NobodyWaiting)
+            }
+            Some(_) => None,
+        });
+        Some(line)
+    }
+
+    fn why_not_given_away(&self, order: &OrderView, line: &OrderLine, by: PassHolder) -> Option<PassRefusal> {
+        let reasons = [
+            (!line.state.is_valid() || self.require_not_cancelled(order.showtime).is_err(), PassRefusal::NotValid),
+            (line.holder != by, PassRefusal::NotHolder),
+            (line.pending_transfer.is_some(), PassRefusal::TransferPending),
+            (line.is_used, PassRefusal::Used),
+        ];
+        reasons.into_iter().find(|it| it.0).map(|it| it.1)
+    }
+
+    pub(crate) fn order_lines(&self, order: &OrderView) -> OrderLines {
+        OrderLines {
+            order: order.order,
+            showtime: order.showtime,
+            lines: self.spots(order).into_iter().filter_map(|spot| self.line(order, spot)).collect(),
+            transfers: self.passes.transfers.get(&order.order).cloned().unwrap_or_default(),
+            returns: self.passes.return_terms.get(&order.showtime).copied(),
+        }
+    }
+
+    /// Voids the lines of the places that an order has just lost.
+    pub(super) fn void_lines(&mut self, id: OrderId, back: &Places) {
+        let order = self.orders[self.order_index(id).unwrap()].clone();
+        let mut spots: BTreeSet<SpotId> = back.seats.iter().map(|seat| SpotId::seat(*seat)).collect();
+        for &(area, count) in &back.areas {
+            let is_there = |it: &SpotId| it.as_standing().is_some_and(|it| it.0 == area);
+            let live = self.spots(&order).into_iter().rev().filter(|it| !self.passes.void.contains(&(id, *it)));
+            let mut there: Vec<SpotId> = live.filter(is_there).collect();
+            there.sort_by_key(|&spot| (self.is_used(id, spot), !self.recipients(id, spot).is_empty()));
+            spots.extend(there.into_iter().take(count as usize));
+        }
+        for spot in self.passes.named.take().unwrap_or(spots) {
+            self.passes.void.insert((id, spot));
+            for transfer in self.recipients(id, spot) {
+                let event = match self.require_not_cancelled(order.showtime) {
+                    Ok(()) => Event::TransferredPassVoided { order: id, transfer },
+                    Err(_) => Event::RecipientInformed { order: id, transfer, news: News::CalledOff },
+                };
+                self.emit_for(order.showtime, event);
+            }
+        }
+    }
+
+    pub(super) fn inform_recipients(&mut self, id: OrderId, news: News) {
+        let order = self.orders[self.order_index(id).unwrap()].clone();
+        for spot in self.spots(&order) {
+            if !self.passes.void.contains(&(id, spot)) || self.require_not_cancelled(order.showtime).is_err() {
+                for transfer in self.recipients(id, spot) {
+                    self.emit_for(order.showtime, Event::RecipientInformed { order: id, transfer, news });
+                }
+            }
+        }
+    }
+
+    /// Erases the address of every transfer that `is_meant` selects, and returns their number.
+    pub(super) fn erase_recipients(&mut self, is_meant: impl Fn(&OrderView, &PassTransfer) -> bool) -> u64 {
+        let mut count = 0;
+        for order in &self.orders {
+            for transfer in self.passes.transfers.get_mut(&order.order).into_iter().flatten() {
+                if transfer.email != ERASED_ADDRESS && is_meant(order, transfer) {
+                    (transfer.email, count) = (ERASED_ADDRESS.into(), count + 1);
+                }
+            }
+        }
+        count
+    }
+
+    fn record_scans(&mut self, args: &RecordScans) -> Result<Outcome, Refusal> {
+        check_text_len(self.level, "door", &args.door, 1, 60)?;
+        if !(1..=256).contains(&args.scans.len()) {
+            return Err(bounds("scans", format!("{} is not between 1 and 256", args.scans.len())));
+        }
+        self.show(args.showtime)?;
+        let results = args.scans.iter().map(|scan| self.scan(args.showtime, &args.door, *scan)).collect();
+        Ok(Outcome::Scanned { results })
+    }
+
+    fn scan(&mut self, showtime: ShowtimeId, door: &str, scan: Scan) -> ScanResult {
+        let Scan { order, spot, action, nonce, offline_at, .. } = scan;
+        let valid = ScanResult { verdict: ScanVerdict::Valid, earlier: None };
+        let conflict = |nonce| {
+            let is_it = |it: &ScanConflict| (it.order, it.spot, it.scan.nonce) == (order, spot, nonce);
+            self.passes.conflicts.iter().position(|(id, it)| *id == showtime && is_it(it))
+        };
+        if let (ScanAction::In, Some(index)) = (action, conflict(nonce)) {
+            return self.passes.conflicts[index].1.result.clone();
+        }
+        if let ScanAction::Undo(Some(undone)) = action
+            && let Some(index) = conflict(undone)
+        {
+            self.passes.conflicts.remove(index);
+            return valid;
+        }
+        let found = self.order_index(order).ok().map(|index| &self.orders[index]);
+        let is_here = found.is_some_and(|it| it.showtime == showtime);
+        let is_recent = |it: &&(Scan, CheckIn)| (it.0.nonce, it.0.action) == (nonce, action);
+        if is_here && self.scans_of(order, spot).iter().rev().take(8).any(is_recent) {
+            return valid;
+        }
+        let line = found.and_then(|found| self.line(found, spot));
+        let (is_in, inside) = (action == ScanAction::In, line.as_ref().and_then(|it| it.inside.clone()));
+        let verdict = match &line {
+            _ if found.is_none() && order.group() == self.group => ScanVerdict::Unknown,
+            _ if !is_here => ScanVerdict::WrongShowtime,
+            None => ScanVerdict::Void,
+            _ if is_in && self.require_not_cancelled(showtime).is_err() => ScanVerdict::Cancelled,
+            Some(line) if is_in && line.state == LineState::Void => ScanVerdict::Void,
+            Some(line) if is_in && line.state == LineState::Unpaid => ScanVerdict::Unpaid,
+            Some(line) if scan.generation > Some(line.generation) => ScanVerdict::Unknown,
+            Some(line) if scan.generation.unwrap_or(line.generation) < line.generation => ScanVerdict::Replaced,
+            Some(line) if line.pending_transfer.is_some() => ScanVerdict::Replaced,
+            _ => match (action, &inside) {
+                (ScanAction::In, Some(_)) => ScanVerdict::AlreadyUsed,
+                (ScanAction::Undo(Some(undone)), Some(it)) if it.nonce != undone => ScanVerdict::NotInside,
+                (ScanAction::In, None) | (_, Some(_)) => ScanVerdict::Valid,
+                (_, None) => ScanVerdict::NotInside,
+            },
+        };
+        let result = ScanResult { verdict, earlier: inside.filter(|_| verdict == ScanVerdict::AlreadyUsed) };
+        let check_in = CheckIn { door: door.into(), at: offline_at.unwrap_or(self.now).min(self.now), nonce };
+        if verdict == ScanVerdict::Valid {
+            self.passes.scans.push((scan, check_in.clone()));
+        } else if is_in && offline_at.is_some() {
+            let (scan, result) = (check_in.clone(), result.clone());
+            self.passes.conflicts.push((showtime, ScanConflict { order, spot, scan, result, synced_at: self.now }));
+        } else {
+            return result;
+        }
+        self.emit_for(showtime, Event::PassScanned { order, spot, action, verdict, scan: Box::new(check_in) });
+        result
+    }
+
+    fn transfer_pass(&mut self, args: &TransferPass) -> Result<Outcome, Refusal> {
+        check_email(&args.email)?;
+        check_language(args.language)?;
+        let order = &self.orders[self.order_index(args.order)?];
+        let line = self.line(order, args.spot).ok_or(PassRefusal::NotFound)?;
+        let too_many = (line.generation > 10).then_some(PassRefusal::TooManyTransfers);
+        if let Some(refusal) = self.why_not_given_away(order, &line, args.from).or(too_many) {
+            return Err(refusal.into());
+        }
+        let TransferPass { order: id, spot, from, email, language } = args.clone();
+        let all = self.passes.transfers.entry(id).or_default();
+        let (number, state) = (all.len() as u32, PassTransferState::Pending);
+        let transfer = PassTransfer { number, spot, from, email, language, state, sent_at: self.now };
+        all.push(transfer.clone());
+        self.emit_for(order.showtime, Event::PassTransferChanged { order: id, spot, transfer: number, state });
+        Ok(Outcome::PassTransfer { transfer: Box::new(transfer) })
+    }
+
+    /// Takes a transfer back for `sender`, or else accepts it.
+    fn end_transfer(&mut self, id: OrderId, number: u32, sender: Option<PassHolder>) -> Result<Outcome, Refusal> {
+        let order = self.orders[self.order_index(id)?].clone();
+        let found = self.passes.transfers.get(&id).and_then(|all| all.get(number as usize)).cloned();
+        let mut transfer = found.filter(|it| sender.is_none_or(|by| by == it.from)).ok_or(PassRefusal::NotFound)?;
+        let state = if sender.is_some() { PassTransferState::Cancelled } else { PassTransferState::Accepted };
+        let (spot, line) = (transfer.spot, self.line(&order, transfer.spot).unwrap());
+        let is_invalid = self.why_not_given_away(&order, &line, transfer.from) == Some(PassRefusal::NotValid);
+        match transfer.state {
+            before if before == state => return Ok(Outcome::PassTransfer { transfer: Box::new(transfer) }),
+            PassTransferState::Accepted => return Err(PassRefusal::TransferAccepted.into()),
+            PassTransferState::Cancelled => return Err(PassRefusal::TransferCancelled.into()),
+            PassTransferState::Pending if sender.is_none() && is_invalid => return Err(PassRefusal::NotValid.into()),
+            PassTransferState::Pending => transfer.state = state,
+        }
+        self.passes.transfers.get_mut(&id).unwrap()[number as usize].state = state;
+        self.emit_for(order.showtime, Event::PassTransferChanged { order: id, spot, transfer: number, state });
+        Ok(Outcome::PassTransfer { transfer: Box::new(transfer) })
+    }
+
+    fn return_passes(&mut self, args: &ReturnPasses) -> Result<Outcome, Refusal> {
+        let spots = distinct(&args.spots)?;
+        let order = self.orders[self.order_index(args.order)?].clone();
+        if order.user != args.user {
+            return Err(Refusal::NoSuchOrder);
+        }
+        for &spot in &spots {
+            self.line(&order, spot).ok_or(PassRefusal::NotFound)?.return_refusal.map_or(Ok(()), Err)?;
+        }
+        let (outcome, amount) = self.refund_lines(&order, &spots, "returned by the buyer")?;
+        let spots = spots.into_iter().collect();
+        self.emit_for(order.showtime, Event::PassesReturned { order: args.order, spots, amount });
+        Ok(outcome)
+    }
+
+    fn refund_passes(&mut self, args: &RefundPasses) -> Result<Outcome, Refusal> {
+        check_text_len(self.level, "reason", &args.reason, 0, 200)?;
+        let spots = distinct(&args.spots)?;
+        let order = self.orders[self.order_index(args.order)?].clone();
+        if order.state != OrderState::Completed {
+            return Err(Refusal::WrongOrderState { state: order.state });
+        }
+        for &spot in &spots {
+            if self.line(&order, spot).ok_or(PassRefusal::NotFound)?.state == LineState::Void {
+                return Err(PassRefusal::NotValid.into());
+            }
+        }
+        let (outcome, amount) = self.refund_lines(&order, &spots, &args.reason)?;
+        self.report_withdrawal(&order, amount);
+        Ok(outcome)
+    }
+
+    fn refund_lines(
+        &mut self,
+        order: &OrderView,
+        spots: &BTreeSet<SpotId>,
+        reason: &str,
+    ) -> Result<(Outcome, Money), Refusal> {
+        let (mut back, mut left) = (Places::default(), Places::default());
+        for spot in self.spots(order).into_iter().filter(|it| !self.passes.void.contains(&(order.order, *it))) {
+            let places = if spots.contains(&spot) { &mut back } else { &mut left };
+            places.seats.extend(spot.as_seat());
+            if let Some((area, _)) = spot.as_standing() {
+                let count = count_in(places, area) + 1;
+                places.areas.retain(|it| it.0 != area);
+                places.areas.push((area, count));
+            }
+        }
+        self.passes.named = Some(spots.clone());
+        self.refund_places(order.order, (back, left), &OrderPart::Whole, false, reason)
+    }
+}

@@ -1,0 +1,61 @@
+//! The invariants of order lines.
+
+use super::{StoredLine, StoredLines, places_of};
+use crate::shard::Shard;
+use crate::{OrderView, PassHolder, PassTransferState, ShowtimeId, TRANSFERS_PER_PASS_MAX};
+use std::collections::BTreeMap;
+
+impl Shard {
+    pub(crate) fn audit_passes(&self) -> Result<(), String> {
+        let mut counts: BTreeMap<u64, (u64, u64)> = BTreeMap::new();
+        for (counter, all) in self.passes.lines.iter() {
+            let order = self.orders.get(counter).ok_or_else(|| format!("order {counter} has lines and is missing"))?;
+            self.audit_lines(order, all).map_err(|reason| format!("the lines of {} {reason}", order.order))?;
+            let (arrived, inside) = counts.entry(order.showtime.0).or_default();
+            *arrived += all.lines.iter().filter(|line| line.check_ins > 0).count() as u64;
+            *inside += all.lines.iter().filter(|line| line.inside.is_some()).count() as u64;
+        }
+        let passes = &self.passes;
+        let ids = passes.attendance.keys().chain(passes.return_terms.keys()).map(|key| key[0]);
+        for id in ids.chain(passes.conflicts.keys().map(|key| key[0])).chain(counts.keys().copied()) {
+            self.showtime(ShowtimeId(id)).map_err(|_| format!("{} has passes and is missing", ShowtimeId(id)))?;
+            let stored = passes.attendance.get(&[id]).map(|it| (it.arrived, it.inside)).unwrap_or_default();
+            if stored != counts.get(&id).copied().unwrap_or_default() {
+                return Err(format!("the arrivals at {} do not match its passes", ShowtimeId(id)));
+            }
+        }
+        if passes.recipients != passes.index_recipients() {
+            return Err("the index of recipients does not match the transfers".into());
+        }
+        Ok(())
+    }
+
+    fn audit_lines(&self, order: &OrderView, all: &StoredLines) -> Result<(), &'static str> {
+        let places = |is_void| places_of(all.lines.iter().filter(|it| it.is_void == is_void).map(|it| it.spot));
+        let refunded = self.refunded.get(order.order.counter()).cloned().unwrap_or_default();
+        if !all.lines.is_sorted_by(|a, b| a.spot < b.spot) || places(false) != order.places || places(true) != refunded
+        {
+            return Err("do not match its places");
+        }
+        if all.lines.iter().any(|line| line.inside.is_some() && line.check_ins == 0) {
+            return Err("have a holder who is inside without a check-in");
+        }
+        if all.transfers.iter().zip(0..).any(|(it, number)| it.number != number || all.line(it.spot).is_none()) {
+            return Err("do not match its transfers");
+        }
+        for &StoredLine { spot, .. } in &all.lines {
+            let (mut holder, mut is_pending) = (PassHolder::Buyer, false);
+            for (index, transfer) in all.transfers_of(spot).enumerate() {
+                if transfer.from != holder || is_pending || index >= TRANSFERS_PER_PASS_MAX {
+                    return Err("have a transfer that its sender could not make");
+                }
+                match transfer.state {
+                    PassTransferState::Pending => is_pending = true,
+                    PassTransferState::Accepted => holder = PassHolder::Recipient(transfer.number),
+                    PassTransferState::Cancelled => {}
+                }
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,196 @@
+//! `RecordScans`: check-in at the doors. The order of the log decides who was first.
+
+use super::{StoredLine, StoredLines};
+use crate::group_state::{Events, check_user_text};
+use crate::shard::Shard;
+use crate::{
+    Arrivals, CheckIn, DOOR_LEN_MAX, DOORS_MAX, DoorCounts, Event, LineState, OrderView, Outcome, PassTransferState,
+    RecordScans, Refusal, SCANS_MAX, Scan, ScanAction, ScanConflict, ScanResult, ScanVerdict, SeatState, ShowtimeId,
+};
+use serde::{Deserialize, Serialize};
+use std::cmp::Reverse;
+
+/// How many recorded scans of each pass are recognised when they are repeated.
+const REMEMBERED_SCANS: usize = 8;
+/// How many conflicts of a showtime are stored. Further ones are only counted.
+const CONFLICTS_MAX: u64 = 5_000;
+/// How many conflicts an answer lists.
+const LISTED_CONFLICTS_MAX: usize = 200;
+
+/// The counts of a showtime.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+pub(super) struct Attendance {
+    pub(super) arrived: u64,
+    pub(super) inside: u64,
+    doors: Vec<DoorCounts>,
+}
+
+impl Attendance {
+    fn door_mut(&mut self, name: &str) -> &mut DoorCounts {
+        let index = self.doors.iter().position(|it| it.door == name).unwrap_or_else(|| {
+            self.doors.push(DoorCounts { door: name.to_owned(), ..DoorCounts::default() });
+            self.doors.len() - 1
+        });
+        &mut self.doors[index]
+    }
+}
+
+const fn result(verdict: ScanVerdict) -> ScanResult {
+    ScanResult { verdict, earlier: None }
+}
+
+/// What a scan does.
+enum Decision {
+    Record,
+    /// The scan was recorded before.
+    Repeated,
+    Refuse(ScanResult),
+}
+
+impl Shard {
+    pub(crate) fn record_scans(&mut self, args: &RecordScans, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_user_text(self.state.rules(), "door", &args.door, 1, DOOR_LEN_MAX)?;
+        if !(1..=SCANS_MAX).contains(&args.scans.len()) {
+            let reason = format!("{} is not between 1 and {SCANS_MAX}", args.scans.len());
+            return Err(Refusal::out_of_bounds("scans", reason));
+        }
+        self.showtime(args.showtime)?;
+        let doors = self.passes.attendance.get(&[args.showtime.0]).map_or(&[][..], |it| &it.doors);
+        if doors.len() >= DOORS_MAX && doors.iter().all(|it| it.door != args.door) {
+            return Err(Refusal::AtCapacity { what: "doors".into() });
+        }
+
+        let results = args.scans.iter().map(|scan| self.record_scan(args.showtime, &args.door, scan, events));
+        Ok(Outcome::Scanned { results: results.collect() })
+    }
+
+    fn record_scan(&mut self, id: ShowtimeId, door: &str, scan: &Scan, events: &mut Events) -> ScanResult {
+        let key = |nonce| [id.0, scan.order.0, u64::from(scan.spot.0), nonce];
+        if let (ScanAction::In, Some(conflict)) = (scan.action, self.passes.conflicts.get(&key(scan.nonce))) {
+            return conflict.result.clone();
+        }
+        if let ScanAction::Undo(Some(nonce)) = scan.action
+            && let Some(conflict) = self.passes.conflicts.remove(key(nonce))
+        {
+            let counts = self.attendance_mut(id).door_mut(&conflict.scan.door);
+            counts.conflicts = counts.conflicts.saturating_sub(1);
+            return result(ScanVerdict::Valid);
+        }
+        let now = self.state.now;
+        let check_in =
+            CheckIn { door: door.to_owned(), at: scan.offline_at.map_or(now, |at| at.min(now)), nonce: scan.nonce };
+        let decided = match self.decide_scan(id, scan) {
+            Decision::Record => {
+                self.apply_scan(id, scan, &check_in);
+                result(ScanVerdict::Valid)
+            }
+            Decision::Repeated => return result(ScanVerdict::Valid),
+            Decision::Refuse(result) if scan.action == ScanAction::In && scan.offline_at.is_some() => {
+                let attendance = self.attendance_mut(id);
+                attendance.door_mut(door).conflicts += 1;
+                if attendance.doors.iter().map(|it| it.conflicts).sum::<u64>() <= CONFLICTS_MAX {
+                    let (Scan { order, spot, .. }, result) = (*scan, result.clone());
+                    let conflict = ScanConflict { order, spot, scan: check_in.clone(), result, synced_at: now };
+                    self.passes.conflicts.insert(key(scan.nonce), conflict);
+                }
+                result
+            }
+            Decision::Refuse(result) => return result,
+        };
+        self.attendance_mut(id).door_mut(door).last_scan_at = now;
+        let (Scan { order, spot, action, .. }, verdict) = (*scan, decided.verdict);
+        events.push(id, Event::PassScanned { order, spot, action, verdict, scan: Box::new(check_in) });
+        decided
+    }
+
+    fn decide_scan(&self, id: ShowtimeId, scan: &Scan) -> Decision {
+        let refuse = |verdict| Decision::Refuse(result(verdict));
+        let order = match self.order(scan.order) {
+            Ok(order) if order.showtime == id => order,
+            Err(_) if scan.order.group() == id.group() => return refuse(ScanVerdict::Unknown),
+            _ => return refuse(ScanVerdict::WrongShowtime),
+        };
+        let all = self.lines_of(order);
+        // Level 1 did not record refunded places, so a signed code may name a line that is gone.
+        let Some(line) = all.line(scan.spot) else { return refuse(ScanVerdict::Void) };
+        let is_inside_by = |nonce| line.inside.as_ref().is_some_and(|it| it.nonce == nonce);
+        if line.scans.contains(&(scan.nonce, scan.action)) || scan.action == ScanAction::In && is_inside_by(scan.nonce)
+        {
+            return Decision::Repeated;
+        }
+        if let Some(verdict) = self.invalid_because(order, &all, line, scan) {
+            return refuse(verdict);
+        }
+        match (scan.action, &line.inside) {
+            (ScanAction::In, None) | (ScanAction::Out | ScanAction::Undo(None), Some(_)) => Decision::Record,
+            (ScanAction::Undo(Some(nonce)), _) if is_inside_by(nonce) => Decision::Record,
+            (ScanAction::In, earlier) => {
+                Decision::Refuse(ScanResult { verdict: ScanVerdict::AlreadyUsed, earlier: earlier.clone() })
+            }
+            _ => refuse(ScanVerdict::NotInside),
+        }
+    }
+
+    /// Why the scanned code is not valid. The holder of a pass that became void inside the venue can still leave.
+    fn invalid_because(
+        &self,
+        order: &OrderView,
+        all: &StoredLines,
+        line: &StoredLine,
+        scan: &Scan,
+    ) -> Option<ScanVerdict> {
+        let (current, is_entering) = (all.generation(line.spot), scan.action == ScanAction::In);
+        match self.line_state(order, all, line) {
+            _ if is_entering && self.showtimes[&order.showtime].require_not_cancelled().is_err() => {
+                Some(ScanVerdict::Cancelled)
+            }
+            LineState::Void if is_entering => Some(ScanVerdict::Void),
+            LineState::Unpaid if is_entering => Some(ScanVerdict::Unpaid),
+            _ if scan.generation.is_some_and(|it| it > current) => Some(ScanVerdict::Unknown),
+            _ if scan.generation.is_some_and(|it| it < current) => Some(ScanVerdict::Replaced),
+            _ => all.latest(line.spot, PassTransferState::Pending).map(|_| ScanVerdict::Replaced),
+        }
+    }
+
+    fn apply_scan(&mut self, id: ShowtimeId, scan: &Scan, check_in: &CheckIn) {
+        let line = self.lines_mut(scan.order).line_mut(scan.spot);
+        line.scans.push((scan.nonce, scan.action));
+        line.scans.drain(..line.scans.len().saturating_sub(REMEMBERED_SCANS));
+        let (was_used, before) = (line.check_ins > 0, line.inside.take());
+        match scan.action {
+            ScanAction::In => {
+                (line.check_ins, line.inside) = (line.check_ins.saturating_add(1), Some(check_in.clone()))
+            }
+            ScanAction::Undo(_) => line.check_ins -= 1,
+            ScanAction::Out => {}
+        }
+        let (is_used, is_inside) = (line.check_ins > 0, line.inside.is_some());
+        let attendance = self.attendance_mut(id);
+        attendance.arrived = attendance.arrived + u64::from(is_used) - u64::from(was_used);
+        attendance.inside = attendance.inside + u64::from(is_inside) - u64::from(before.is_some());
+        match (scan.action, before) {
+            (ScanAction::Undo(_), Some(undone)) => {
+                let counts = attendance.door_mut(&undone.door);
+                counts.check_ins = counts.check_ins.saturating_sub(1);
+            }
+            (ScanAction::In, _) => attendance.door_mut(&check_in.door).check_ins += 1,
+            _ => attendance.door_mut(&check_in.door).check_outs += 1,
+        }
+    }
+
+    fn attendance_mut(&mut self, id: ShowtimeId) -> &mut Attendance {
+        if !self.passes.attendance.contains_key(&[id.0]) {
+            self.passes.attendance.insert([id.0], Attendance::default());
+        }
+        self.passes.attendance.get_mut([id.0]).expect("the row was just inserted")
+    }
+
+    pub(crate) fn arrivals(&self, id: ShowtimeId) -> Option<Arrivals> {
+        let sold = self.showtimes.get(&id)?.seats.counts.iter().map(|it| u64::from(it.of(SeatState::Sold))).sum();
+        let Attendance { arrived, inside, doors } = self.passes.attendance.get(&[id.0]).cloned().unwrap_or_default();
+        let mut conflicts: Vec<_> = self.passes.conflicts.with_prefix(&[id.0]).map(|(_, conflict)| conflict).collect();
+        conflicts.sort_by_key(|it| Reverse((it.synced_at, it.scan.at)));
+        let conflicts = conflicts.into_iter().take(LISTED_CONFLICTS_MAX).cloned().collect();
+        Some(Arrivals { sold, arrived, inside, doors, conflicts })
+    }
+}

@@ -1,0 +1,279 @@
+//! Order lines, and the commands on their passes: `check_in`, `transfers` and `returns`.
+//!
+//! An order's lines are stored once one of them is scanned, transferred or refunded by id. Until then they are derived
+//! from its places: the standing places that it still has are numbered from 0, and the refunded ones follow.
+
+mod audit;
+mod check_in;
+mod returns;
+mod transfers;
+
+use super::Shard;
+use crate::group_state::Events;
+use crate::incremental::{QueryBudget, cost};
+use crate::row::{CorruptRow, Row, RowWriter};
+use crate::stored_map::StoredMap;
+use crate::table::Table;
+use crate::{
+    AreaId, CheckIn, Event, LineState, ListedPass, News, OrderId, OrderLine, OrderLines, OrderState, OrderView,
+    PassHolder, PassPage, PassTransfer, PassTransferState, Places, ReturnTerms, ScanAction, ScanConflict, ShowtimeId,
+    SpotId,
+};
+use check_in::Attendance;
+use serde::{Deserialize, Serialize};
+use std::borrow::Cow;
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+const TABLE_LINES: u8 = 0x61;
+const TABLE_ATTENDANCE: u8 = 0x62;
+const TABLE_CONFLICTS: u8 = 0x63;
+const TABLE_RETURN_TERMS: u8 = 0x64;
+pub(super) const TABLES: std::ops::RangeInclusive<u8> = TABLE_LINES..=TABLE_RETURN_TERMS;
+
+#[derive(Debug, Default)]
+pub(super) struct Passes {
+    /// The stored lines, by order counter.
+    pub(super) lines: Table<StoredLines>,
+    /// The counts of each showtime that has had a scan.
+    attendance: StoredMap<1, Attendance>,
+    /// Conflicts by showtime, order, line and nonce.
+    conflicts: StoredMap<4, ScanConflict>,
+    return_terms: StoredMap<1, ReturnTerms>,
+    /// The hash of each recipient's address, with the order counter. Derived from the lines.
+    recipients: BTreeSet<(u128, u64)>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(super) struct StoredLines {
+    /// Ordered by id.
+    lines: Vec<StoredLine>,
+    transfers: Vec<PassTransfer>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+struct StoredLine {
+    spot: SpotId,
+    is_void: bool,
+    /// The number of check-ins that were not undone.
+    check_ins: u32,
+    inside: Option<CheckIn>,
+    /// The nonces and actions of the latest recorded scans, oldest first.
+    scans: Vec<(u64, ScanAction)>,
+}
+
+impl StoredLines {
+    fn line(&self, spot: SpotId) -> Option<&StoredLine> {
+        self.lines.binary_search_by_key(&spot, |line| line.spot).ok().map(|index| &self.lines[index])
+    }
+
+    fn line_mut(&mut self, spot: SpotId) -> &mut StoredLine {
+        let index = self.lines.binary_search_by_key(&spot, |line| line.spot).expect("the caller found the line");
+        &mut self.lines[index]
+    }
+
+    fn transfers_of(&self, spot: SpotId) -> impl DoubleEndedIterator<Item = &PassTransfer> {
+        self.transfers.iter().filter(move |transfer| transfer.spot == spot)
+    }
+
+    fn generation(&self, spot: SpotId) -> u16 {
+        1 + self.transfers_of(spot).count() as u16
+    }
+
+    fn latest(&self, spot: SpotId, state: PassTransferState) -> Option<&PassTransfer> {
+        self.transfers_of(spot).rfind(|transfer| transfer.state == state)
+    }
+
+    fn holder(&self, spot: SpotId) -> PassHolder {
+        self.latest(spot, PassTransferState::Accepted).map_or(PassHolder::Buyer, |it| PassHolder::Recipient(it.number))
+    }
+
+    /// The transfers whose recipients have this pass or can still accept it.
+    fn live_transfers(&self, spot: SpotId) -> impl Iterator<Item = &PassTransfer> {
+        let states = [PassTransferState::Accepted, PassTransferState::Pending];
+        states.into_iter().filter_map(move |state| self.latest(spot, state))
+    }
+}
+
+impl Passes {
+    pub(super) fn write_all(&self, rows: &mut RowWriter) {
+        self.lines.write_all(TABLE_LINES, &[], rows);
+        self.attendance.write_all(TABLE_ATTENDANCE, rows);
+        self.conflicts.write_all(TABLE_CONFLICTS, rows);
+        self.return_terms.write_all(TABLE_RETURN_TERMS, rows);
+    }
+
+    pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
+        self.lines.write_dirty(TABLE_LINES, &[], rows);
+        self.attendance.write_dirty(TABLE_ATTENDANCE, rows);
+        self.conflicts.write_dirty(TABLE_CONFLICTS, rows);
+        self.return_terms.write_dirty(TABLE_RETURN_TERMS, rows);
+    }
+
+    pub(super) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
+        match table {
+            TABLE_LINES => row.key_parts().and_then(|[page]| self.lines.load_page(page, row)),
+            TABLE_ATTENDANCE => self.attendance.load(row),
+            TABLE_CONFLICTS => self.conflicts.load(row),
+            _ => self.return_terms.load(row),
+        }
+    }
+
+    pub(super) fn finish_load(&mut self) {
+        self.recipients = self.index_recipients();
+    }
+}
+
+/// The places of these lines.
+fn places_of(spots: impl IntoIterator<Item = SpotId>) -> Places {
+    let mut places = Places::default();
+    for spot in spots.into_iter().collect::<BTreeSet<_>>() {
+        match (spot.as_standing(), places.areas.last_mut()) {
+            (Some((area, _)), Some((last, count))) if area == *last => *count += 1,
+            (Some((area, _)), _) => places.areas.push((area, 1)),
+            (None, _) => places.seats.extend(spot.as_seat()),
+        }
+    }
+    places
+}
+
+fn count_in(places: &Places, area: AreaId) -> u32 {
+    places.areas.iter().find(|it| it.0 == area).map_or(0, |it| it.1)
+}
+
+impl Shard {
+    /// An order's stored lines, or else the lines derived from its places.
+    fn lines_of(&self, order: &OrderView) -> Cow<'_, StoredLines> {
+        let counter = order.order.counter();
+        if let Some(stored) = self.passes.lines.get(counter) {
+            return Cow::Borrowed(stored);
+        }
+        let mut lines = Vec::new();
+        for (places, is_void) in [(Some(&order.places), false), (self.refunded.get(counter), true)] {
+            let Some(places) = places else { continue };
+            let standing = places.areas.iter().flat_map(|&(area, count)| {
+                let first = if is_void { count_in(&order.places, area) } else { 0 };
+                (first..first.saturating_add(count)).map(move |index| SpotId::standing(area, index as u16))
+            });
+            let spots = places.seats.iter().map(|&seat| SpotId::seat(seat)).chain(standing);
+            lines.extend(spots.map(|spot| StoredLine { spot, is_void, check_ins: 0, inside: None, scans: Vec::new() }));
+        }
+        lines.sort_by_key(|line| line.spot);
+        Cow::Owned(StoredLines { lines, transfers: Vec::new() })
+    }
+
+    /// Returns an order's lines for modification, and stores them first if necessary. The order must exist.
+    fn lines_mut(&mut self, id: OrderId) -> &mut StoredLines {
+        if let Cow::Owned(derived) = self.lines_of(self.order(id).expect("the caller found the order")) {
+            self.passes.lines.insert(id.counter(), derived);
+        }
+        self.passes.lines.get_mut(id.counter()).expect("the lines were just stored")
+    }
+
+    fn line_state(&self, order: &OrderView, all: &StoredLines, line: &StoredLine) -> LineState {
+        let is_refunded = |refunded: &Places| match line.spot.as_standing() {
+            // Only their number is stored, so the first places of the area count as the refunded ones.
+            Some((area, _)) => {
+                let before = all.lines.iter().filter(|it| (SpotId::standing(area, 0)..line.spot).contains(&it.spot));
+                (before.filter(|it| !it.is_void).count() as u32) < count_in(refunded, area)
+            }
+            None => refunded.seats.iter().any(|&seat| SpotId::seat(seat) == line.spot),
+        };
+        match () {
+            () if line.is_void => LineState::Void,
+            () if order.state != OrderState::Completed => LineState::Unpaid,
+            () if self.refunded_but_kept.get(order.order.counter()).is_some_and(is_refunded) => {
+                LineState::RefundedButKept
+            }
+            () => LineState::Valid,
+        }
+    }
+
+    pub(super) fn order_lines(&self, id: OrderId) -> Option<OrderLines> {
+        let order = self.order(id).ok()?;
+        let (showtime, all) = (self.showtimes.get(&order.showtime)?, self.lines_of(order));
+        let view = |line: &StoredLine| {
+            let (category, _) = showtime.categories_of(&places_of([line.spot])).next()?;
+            Some(OrderLine {
+                spot: line.spot,
+                category,
+                price: *showtime.prices_of(order.hold).get(usize::from(category.0))?,
+                generation: all.generation(line.spot),
+                state: self.line_state(order, &all, line),
+                holder: all.holder(line.spot),
+                pending_transfer: all.latest(line.spot, PassTransferState::Pending).map(|it| it.number),
+                is_used: line.check_ins > 0,
+                inside: line.inside.clone(),
+                return_refusal: self.check_return(order, &all, line.spot).err(),
+            })
+        };
+        Some(OrderLines {
+            order: id,
+            showtime: order.showtime,
+            lines: all.lines.iter().filter_map(view).collect(),
+            transfers: all.transfers.clone(),
+            returns: self.return_terms(order.showtime),
+        })
+    }
+
+    /// One page of a showtime's passes. `from` counts the showtime's orders.
+    pub(super) fn pass_page(&self, id: ShowtimeId, from: u64) -> Option<PassPage> {
+        let (showtime, mut budget) = (self.showtimes.get(&id)?, QueryBudget::new(&self.state.bounds));
+        let mut page = PassPage { is_cancelled: showtime.require_not_cancelled().is_err(), ..PassPage::default() };
+        for (&counter, next) in showtime.orders.get(usize::try_from(from).ok()?..)?.iter().zip(from + 1..) {
+            let order = self.orders.get(counter)?;
+            let all = self.lines_of(order);
+            let was_reversed = || {
+                self.transactions.of(order.order).is_some_and(|it| it.transactions.iter().any(|it| it.is_reversed()))
+            };
+            if order.state == OrderState::Completed || all.lines.iter().any(|line| line.is_void) || was_reversed() {
+                page.passes.extend(all.lines.iter().map(|line| ListedPass {
+                    order: order.order,
+                    spot: line.spot,
+                    generation: all.generation(line.spot),
+                    state: self.line_state(order, &all, line),
+                    is_inside: line.inside.is_some(),
+                }));
+            }
+            budget.spend(3 * self.orders.read_cost(counter) + cost::COPY * all.lines.len());
+            if budget.is_spent() {
+                page.next = Some(next).filter(|next| *next < showtime.orders.len() as u64);
+                break;
+            }
+        }
+        Some(page)
+    }
+
+    /// Voids the lines of places that an order is about to lose. `exact` names the lines. Without it, an area loses its
+    /// highest numbers, but used and transferred passes last.
+    pub(super) fn void_lines(&mut self, id: OrderId, places: &Places, exact: Option<&[SpotId]>, events: &mut Events) {
+        if exact.is_none() && self.passes.lines.get(id.counter()).is_none() {
+            return;
+        }
+        let showtime = self.order(id).expect("the caller found the order").showtime;
+        let is_cancelled = self.showtimes[&showtime].require_not_cancelled().is_err();
+        let all = self.lines_mut(id);
+        let choose = |&(area, count): &(AreaId, u32)| {
+            let is_there = |line: &&StoredLine| !line.is_void && line.spot.as_standing().is_some_and(|it| it.0 == area);
+            let mut lines: Vec<_> = all.lines.iter().filter(is_there).collect();
+            lines.sort_by_key(|it| (it.check_ins > 0, all.live_transfers(it.spot).next().is_some(), Reverse(it.spot)));
+            lines.into_iter().take(count as usize).map(|line| line.spot)
+        };
+        let spots: BTreeSet<SpotId> = match exact {
+            Some(spots) => spots.iter().copied().collect(),
+            None => {
+                places.seats.iter().map(|&it| SpotId::seat(it)).chain(places.areas.iter().flat_map(choose)).collect()
+            }
+        };
+        for spot in spots {
+            all.line_mut(spot).is_void = true;
+            for &PassTransfer { number: transfer, .. } in all.live_transfers(spot) {
+                let event = match is_cancelled {
+                    true => Event::RecipientInformed { order: id, transfer, news: News::CalledOff },
+                    false => Event::TransferredPassVoided { order: id, transfer },
+                };
+                events.push(showtime, event);
+            }
+        }
+    }
+}

@@ -1,0 +1,155 @@
+//! `TransferPass`, `AcceptPassTransfer` and `CancelPassTransfer`. The order, its money and its purchase limit stay with
+//! the buyer.
+
+use super::{Passes, StoredLines};
+use crate::group_state::{Events, check_email};
+use crate::shard::Shard;
+use crate::shard::notifications::check_language;
+use crate::{
+    AcceptPassTransfer, CancelPassTransfer, ERASED_ADDRESS, Event, ExactAddress, News, OrderId, OrderState, OrderView,
+    Outcome, PassHolder, PassRefusal, PassTransfer, PassTransferState, ReceivedTransfer, Refusal, SpotId,
+    TRANSFERS_PER_PASS_MAX, TransferPass,
+};
+use std::collections::BTreeSet;
+
+impl Passes {
+    pub(super) fn index_recipients(&self) -> BTreeSet<(u128, u64)> {
+        let transfers = self.lines.iter().flat_map(|(counter, all)| all.transfers.iter().map(move |it| (it, counter)));
+        let named = transfers.filter(|(transfer, _)| transfer.email != ERASED_ADDRESS);
+        named.map(|(transfer, counter)| (ExactAddress::of(&transfer.email).0, counter)).collect()
+    }
+}
+
+impl Shard {
+    /// Checks that a pass is valid.
+    fn check_valid(&self, order: &OrderView, all: &StoredLines, spot: SpotId) -> Result<(), PassRefusal> {
+        let line = all.line(spot).ok_or(PassRefusal::NotFound)?;
+        let is_cancelled = self.showtimes[&order.showtime].require_not_cancelled().is_err();
+        if line.is_void || order.state != OrderState::Completed || is_cancelled {
+            return Err(PassRefusal::NotValid);
+        }
+        Ok(())
+    }
+
+    /// Checks that this person may give a pass away.
+    pub(super) fn check_disposable(
+        &self,
+        order: &OrderView,
+        all: &StoredLines,
+        spot: SpotId,
+        by: PassHolder,
+    ) -> Result<(), PassRefusal> {
+        self.check_valid(order, all, spot)?;
+        match () {
+            () if all.holder(spot) != by => Err(PassRefusal::NotHolder),
+            () if all.latest(spot, PassTransferState::Pending).is_some() => Err(PassRefusal::TransferPending),
+            () if all.line(spot).is_some_and(|line| line.check_ins > 0) => Err(PassRefusal::Used),
+            () => Ok(()),
+        }
+    }
+
+    pub(crate) fn transfer_pass(&mut self, args: &TransferPass, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_email(&args.email)?;
+        check_language(args.language)?;
+        let order = self.order(args.order)?;
+        let all = self.lines_of(order);
+        self.check_disposable(order, &all, args.spot, args.from)?;
+        if all.transfers_of(args.spot).count() >= TRANSFERS_PER_PASS_MAX {
+            return Err(PassRefusal::TooManyTransfers.into());
+        }
+
+        let (number, state, sent_at) = (all.transfers.len() as u32, PassTransferState::Pending, self.state.now);
+        let TransferPass { spot, from, language, .. } = *args;
+        let transfer = PassTransfer { number, spot, from, email: args.email.clone(), language, state, sent_at };
+        self.lines_mut(args.order).transfers.push(transfer);
+        if args.email != ERASED_ADDRESS {
+            self.passes.recipients.insert((ExactAddress::of(&args.email).0, args.order.counter()));
+        }
+        Ok(self.set_transfer_state(args.order, number, state, events))
+    }
+
+    pub(crate) fn accept_pass_transfer(
+        &mut self,
+        args: &AcceptPassTransfer,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
+        let order = self.order(args.order)?;
+        let all = self.lines_of(order);
+        let transfer = all.transfers.get(args.transfer as usize).ok_or(PassRefusal::NotFound)?;
+        match transfer.state {
+            PassTransferState::Accepted => return Ok(Outcome::PassTransfer { transfer: Box::new(transfer.clone()) }),
+            PassTransferState::Cancelled => return Err(PassRefusal::TransferCancelled.into()),
+            PassTransferState::Pending => self.check_valid(order, &all, transfer.spot)?,
+        }
+
+        Ok(self.set_transfer_state(args.order, args.transfer, PassTransferState::Accepted, events))
+    }
+
+    pub(crate) fn cancel_pass_transfer(
+        &mut self,
+        args: &CancelPassTransfer,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
+        let all = self.lines_of(self.order(args.order)?);
+        let transfer = all.transfers.get(args.transfer as usize).filter(|transfer| transfer.from == args.by);
+        let transfer = transfer.ok_or(PassRefusal::NotFound)?;
+        match transfer.state {
+            PassTransferState::Cancelled => Ok(Outcome::PassTransfer { transfer: Box::new(transfer.clone()) }),
+            PassTransferState::Accepted => Err(PassRefusal::TransferAccepted.into()),
+            PassTransferState::Pending => {
+                Ok(self.set_transfer_state(args.order, args.transfer, PassTransferState::Cancelled, events))
+            }
+        }
+    }
+
+    fn set_transfer_state(
+        &mut self,
+        id: OrderId,
+        number: u32,
+        state: PassTransferState,
+        events: &mut Events,
+    ) -> Outcome {
+        let showtime = self.order(id).expect("the caller found the order").showtime;
+        let transfer = &mut self.lines_mut(id).transfers[number as usize];
+        transfer.state = state;
+        events.push(showtime, Event::PassTransferChanged { order: id, spot: transfer.spot, transfer: number, state });
+        Outcome::PassTransfer { transfer: Box::new(transfer.clone()) }
+    }
+
+    /// Passes an announcement on to the recipients of an order's passes. Void passes count only for a cancelled showtime.
+    pub(crate) fn inform_recipients(&self, order: &OrderView, news: News, is_cancelled: bool, events: &mut Events) {
+        let Some(all) = self.passes.lines.get(order.order.counter()) else { return };
+        for line in all.lines.iter().filter(|line| is_cancelled || !line.is_void) {
+            for &PassTransfer { number: transfer, .. } in all.live_transfers(line.spot) {
+                events.push(order.showtime, Event::RecipientInformed { order: order.order, transfer, news });
+            }
+        }
+    }
+
+    /// The transfers to an address, by ascending order number.
+    pub(crate) fn transfers_to(&self, address: ExactAddress) -> impl Iterator<Item = ReceivedTransfer> {
+        let counters = self.passes.recipients.range((address.0, 0)..=(address.0, u64::MAX)).map(|it| it.1);
+        let found = counters.filter_map(|counter| self.orders.get(counter).zip(self.passes.lines.get(counter)));
+        found.flat_map(move |(&OrderView { order, showtime, .. }, all)| {
+            let theirs = all.transfers.iter().filter(move |transfer| ExactAddress::of(&transfer.email) == address);
+            theirs.map(move |transfer| ReceivedTransfer { showtime, order, transfer: transfer.clone() })
+        })
+    }
+
+    /// Erases the addresses of those recipients of an order for which `is_meant` holds. Their links keep working.
+    pub(crate) fn erase_recipients(&mut self, counter: u64, is_meant: impl Fn(&PassTransfer) -> bool) {
+        let is_erased = |transfer: &PassTransfer| transfer.email != ERASED_ADDRESS && is_meant(transfer);
+        let Passes { lines, recipients, .. } = &mut self.passes;
+        if !lines.get(counter).is_some_and(|all| all.transfers.iter().any(is_erased)) {
+            return;
+        }
+        let transfers = &mut lines.get_mut(counter).expect("the lines were just found").transfers;
+        for transfer in transfers.iter_mut().filter(|transfer| is_erased(transfer)) {
+            recipients.remove(&(ExactAddress::of(&transfer.email).0, counter));
+            ERASED_ADDRESS.clone_into(&mut transfer.email);
+        }
+        // A later transfer to the same address may remain.
+        let named = transfers.iter().filter(|transfer| transfer.email != ERASED_ADDRESS);
+        recipients.extend(named.map(|transfer| (ExactAddress::of(&transfer.email).0, counter)));
+    }
+}

@@ -1,0 +1,113 @@
+//! The waitlist's level 4 commands and views. The sale's `waitlist` setting switches the waitlist on.
+
+use crate::{CategoryId, Contact, JoinWaitlist, Millis, OfferId, PassTransfer, ShowtimeId, Timestamp, WaitlistView};
+use serde::{Deserialize, Serialize};
+
+/// The longest time for which an offer can stand.
+pub const OFFER_TTL_MAX: Millis = Millis::from_secs(7 * 24 * 60 * 60);
+
+/// The organiser's settings of a waitlist.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WaitlistTerms {
+    /// How long an offer stands, at most [`OFFER_TTL_MAX`]. An offer ends when the sale closes, but always lasts as long
+    /// as an ordinary hold.
+    pub offer_ttl: Millis,
+    /// Whether buyers may enter before the showtime has sold out, although others wait in the queue.
+    pub is_open: bool,
+}
+
+/// Changes a waitlist's settings. Offers that stand keep their deadlines.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SetWaitlistTerms {
+    /// The showtime.
+    pub showtime: ShowtimeId,
+    /// The settings.
+    pub terms: WaitlistTerms,
+}
+
+/// Joins a waitlist and stores where to send the offer. The contact is removed when the entry ends. Repeating the same
+/// request replaces the contact. Returns [`Outcome::Waitlisted`](crate::Outcome::Waitlisted).
+///
+/// While buyers wait in the queue, it is refused with [`WaitlistNotOpen`](crate::Refusal::WaitlistNotOpen) until the
+/// showtime has sold out, because offers take precedence over the queue.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EnterWaitlist {
+    /// The buyer and the seats wanted.
+    pub request: JoinWaitlist,
+    /// Where to send the offer. `place_code` is not used.
+    pub contact: Contact,
+}
+
+/// A waitlist entry that waits or has an offer.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct WaitlistEntry {
+    /// The request, and the position or the offered hold.
+    pub view: WaitlistView,
+    /// Where to send the offer; `None` for an entry made by [`JoinWaitlist`].
+    pub contact: Option<Contact>,
+    /// When the offer ends.
+    pub offer_expires_at: Option<Timestamp>,
+}
+
+/// The waiting entries that have the same request.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct WaitlistDemand {
+    /// The category; `None` for any.
+    pub category: Option<CategoryId>,
+    /// The seats that each entry wants.
+    pub quantity: u32,
+    /// Whether the seats must be adjacent.
+    pub together: bool,
+    /// The number of entries.
+    pub entries: u64,
+}
+
+/// A waitlist's settings and demand.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct WaitlistStatus {
+    /// The settings; `None` if the organiser has set none.
+    pub terms: Option<WaitlistTerms>,
+    /// Whether the waitlist takes entries now. A request that free seats satisfy is still refused.
+    pub is_accepting: bool,
+    /// Entries that wait.
+    pub waiting: u64,
+    /// Entries that have an offer.
+    pub offered: u64,
+    /// The waiting entries by request.
+    pub demand: Vec<WaitlistDemand>,
+}
+
+/// One page of a group's standing offers.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct WaitlistOffers {
+    /// The entries that have an offer. A page may be empty although more follow.
+    pub entries: Vec<WaitlistEntry>,
+    /// The `after` of the next page.
+    pub next: Option<OfferId>,
+}
+
+/// What a group stores about an email address apart from its orders. Each list has at most 200 items.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct AddressRecords {
+    /// Waitlist entries.
+    pub entries: Vec<WaitlistEntry>,
+    /// Transfers to the address.
+    pub transfers: Vec<ReceivedTransfer>,
+}
+
+/// A transfer with its order.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ReceivedTransfer {
+    /// The showtime.
+    pub showtime: ShowtimeId,
+    /// The order.
+    pub order: crate::OrderId,
+    /// The transfer.
+    pub transfer: PassTransfer,
+}
