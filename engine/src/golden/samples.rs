@@ -177,7 +177,23 @@ pub(super) fn outcomes() -> Vec<Outcome> {
         Outcome::Busy { until: AT },
         Outcome::Parked { parked: vec![true, false] },
         Outcome::Mended { count: 300, has_more: true },
+        Outcome::Scanned { results: vec![ScanResult { verdict: ScanVerdict::AlreadyUsed, earlier: Some(check_in()) }] },
+        Outcome::PassTransfer {
+            transfer: Box::new(PassTransfer {
+                number: 3,
+                spot: SpotId(9),
+                from: PassHolder::Recipient(2),
+                email: text(),
+                language: LanguageCode::USUAL,
+                state: PassTransferState::Cancelled,
+                sent_at: AT,
+            }),
+        },
     ]
+}
+
+fn check_in() -> CheckIn {
+    CheckIn { door: text(), at: AT, nonce: 7 }
 }
 
 pub(super) fn events() -> Vec<Event> {
@@ -292,5 +308,16 @@ pub(super) fn events() -> Vec<Event> {
         },
         Event::RefundNeedsAttention { order, refund: payment, amount },
         Event::TicketsWithdrawn { order },
+        Event::PassScanned {
+            order,
+            spot: SpotId(9),
+            action: ScanAction::Undo(Some(6)),
+            verdict: ScanVerdict::Unknown,
+            scan: Box::new(check_in()),
+        },
+        Event::PassTransferChanged { order, spot: SpotId(9), transfer: 3, state: PassTransferState::Accepted },
+        Event::PassesReturned { order, spots: vec![SpotId::standing(AreaId(1), 2)], amount },
+        Event::RecipientInformed { order, transfer: 3, news: News::Moved },
+        Event::TransferredPassVoided { order, transfer: 3 },
     ]
 }

@@ -10,7 +10,8 @@ use crate::precedence::name_of;
 use crate::transcript::{MARK, lines, matches_refusal, refusals};
 use std::collections::BTreeSet;
 
-const TRANSCRIPTS: [&str; 19] = [
+const TRANSCRIPTS: [&str; 20] = [
+    include_str!("passes.rs"),
     include_str!("corrections.rs"),
     include_str!("amend.rs"),
     include_str!("admission.rs"),

@@ -355,6 +355,22 @@ fn identity_encoding_matches_level_3() {
 }
 
 #[test]
+fn pass_and_waitlist_encoding_matches_level_4() {
+    let mut world = World::new();
+    commands::script(
+        &mut world,
+        "0s org raise 4; 0s org sale passthrough waitlist=yes; 1s ann hold A1 A2; 1s ann order h1; \
+         1s ann pay o1 p1 ok 10000; 2s ann give o1 A1 a@b.example; 2s north scan o1 A2 n1; \
+         3s south scan o1 A2 n2 offline=2s; 3s org returns 60s; 3s org offers 600s open; \
+         3s org block A3 A4 A5 A6 A7 A8; 3s bob enter 1 category=front",
+    );
+    let rows: Vec<Row> = world.shard.rows().into_iter().filter(|row| (0x61..=0x66).contains(&row.key[0])).collect();
+    assert_eq!(rows.len(), 6, "every table needs a row");
+    let fixture = include_str!("../../../tests/fixtures/shard-passes-v4.txt");
+    golden::check("shard-passes-v4.txt", fixture, &rows.iter().map(row_line).collect::<Vec<_>>());
+}
+
+#[test]
 fn command_encoding_matches_version_1() {
     let lines: Vec<String> = samples().into_iter().map(command_line).collect();
     golden::check_complete::<ShardCommand>("shard-commands-v1.txt", &lines);

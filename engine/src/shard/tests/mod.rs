@@ -27,6 +27,7 @@ mod money;
 mod notifications;
 mod on_sale;
 mod outage;
+mod passes;
 mod payments;
 mod precedence;
 mod presence;
@@ -390,6 +391,7 @@ impl World {
                 found.into_iter().map(view).collect::<Vec<_>>().join("; ")
             }
             "fingerprint" | "memos" | "problems" => self.show_corrections(what),
+            "lines" | "passlist" | "arrivals" | "demand" | "passevents" => self.show_passes(what),
             "ledger" | "asked" => self.show_money(what),
             "sink" | "lanes" | "tries" => self.show_relays(what),
             "news" | "contacts" | "mails" => self.show_notifications(what),
@@ -644,6 +646,8 @@ fn outcome_text(outcome: &Outcome) -> String {
         Outcome::Mended { count, has_more } => {
             format!("{count} changed{}", if *has_more { ", more to do" } else { "" })
         }
+        Outcome::Scanned { results } => list(results.iter().map(passes::result_text), ", "),
+        Outcome::PassTransfer { transfer } => format!("t{} {:?}", transfer.number, transfer.state),
         other => format!("{other:?}"),
     }
 }

@@ -28,6 +28,7 @@ mod holds;
 pub(super) mod identity;
 mod money;
 mod notifications;
+mod passes;
 mod queue;
 mod relays;
 mod sale;
@@ -99,6 +100,7 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         amend::entries(),
         transactions::entries(),
         corrections::entries(),
+        passes::entries(),
         notifications::entries(),
         relays::entries(),
         identity::entries(),
@@ -131,6 +133,10 @@ pub(super) fn random(dice: &mut SeededRng, model: &Model) -> ShardCommand {
     loop {
         let showtime = if known.is_empty() || dice.one_in(100) { unknown } else { dice.pick(&known) };
         let (name, entry) = any_entry(dice);
+        // Nodes refuse these below level 4. Stored lines rely on the record of refunded places, which level 1 lacks.
+        if model.level < 2 && ["RecordScans", "TransferPass", "ReturnPasses", "RefundPasses"].contains(name) {
+            continue;
+        }
         if model.shows.get(&showtime).is_some_and(|show| (entry.may_have_effect)(model, show)) || dice.one_in(12) {
             let of = Targets::pick(dice, model, name, showtime);
             return (entry.generate)(dice, model, &of);

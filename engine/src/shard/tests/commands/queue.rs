@@ -312,6 +312,6 @@ fn leave_waitlist() -> Entry {
 }
 
 /// Sells out the back category, and puts Gus on its waitlist.
-fn sell_out(world: &mut World) {
+pub(super) fn sell_out(world: &mut World) {
     script(world, "5s org block B1 B2 B3 B4 B5 B6 B7 B8; 5s gus waitlist 1 category=back");
 }

@@ -1,0 +1,378 @@
+//! The commands on passes, and the waitlist's commands of level 4. A transcript names a seat as `A1`, and a standing
+//! place as `floor0`.
+
+use super::money::{has_order, parse_order};
+use super::queue::sell_out;
+use super::transactions::NO_ORDER;
+use super::*;
+
+const SPOT: SpotId = SpotId::seat(SeatId(2));
+const TERMS: ReturnTerms = ReturnTerms { until: Timestamp(1 << 40), only_with_waitlist: false };
+
+pub(super) fn entries() -> Vec<Entry> {
+    vec![
+        set_waitlist_terms(),
+        enter_waitlist(),
+        record_scans(),
+        transfer_pass(),
+        accept_pass_transfer(),
+        cancel_pass_transfer(),
+        set_return_terms(),
+        return_passes(),
+        refund_passes(),
+    ]
+}
+
+fn parse_spot(word: &str) -> SpotId {
+    match word.strip_prefix("floor") {
+        Some(index) => SpotId::standing(AreaId(0), index.parse().unwrap()),
+        None => SpotId::seat(seat_id(word)),
+    }
+}
+
+/// The holder in `as=t0`, or else the buyer.
+fn parse_holder(words: &[&str]) -> PassHolder {
+    value_of(words, "as").map_or(PassHolder::Buyer, |it| PassHolder::Recipient(it[1..].parse().unwrap()))
+}
+
+fn pay(world: &mut World) {
+    script(world, "5s org raise 4; 5s eve pay o1 p1 ok 10000; 5s org returns 900s");
+}
+
+fn pay_and_send(world: &mut World) {
+    pay(world);
+    script(world, "5s eve give o1 A3 bob@b.example");
+}
+
+fn has_passes(model: &Model, _: &ModelShowtime) -> bool {
+    has_order(model, OrderState::Completed)
+}
+
+/// A line with its order, usually a paid one.
+fn some_line(dice: &mut SeededRng, model: &Model, of: &Targets) -> ((OrderId, UserId), ShowtimeId, Option<OrderLine>) {
+    let paid: Vec<_> = model.orders.iter().filter(|it| it.state == OrderState::Completed).collect();
+    let order = match paid.is_empty() || dice.one_in(6) {
+        true => model.orders.iter().find(|it| it.order == of.order.0),
+        false => Some(dice.pick(&paid)),
+    };
+    let Some(order) = order else { return (of.order, of.showtime, None) };
+    let lines = model.order_lines(order).lines;
+    let line = (!lines.is_empty() && !dice.one_in(15)).then(|| lines[dice.below(lines.len() as u64) as usize].clone());
+    ((order.order, order.user), order.showtime, line)
+}
+
+fn some_spots(dice: &mut SeededRng, line: Option<OrderLine>) -> Vec<SpotId> {
+    let others = [SpotId(1), SpotId::standing(AreaId(0), 0), SpotId::standing(AreaId(0), 1)];
+    line.map(|it| it.spot).into_iter().chain(dice.one_in(6).then(|| dice.pick(&others))).collect()
+}
+
+/// The latest transfer of some order.
+fn some_transfer(dice: &mut SeededRng, model: &Model, of: &Targets) -> (OrderId, u32, PassHolder) {
+    let last =
+        model.passes.transfers.iter().filter_map(|(&order, all)| all.last().map(|it| (order, it.number, it.from)));
+    let last: Vec<_> = last.collect();
+    if last.is_empty() || dice.one_in(8) { (of.order.0, 0, PassHolder::Recipient(0)) } else { dice.pick(&last) }
+}
+
+fn waitlist_terms(showtime: ShowtimeId, offer_ttl: u64, is_open: bool) -> ShardCommand {
+    let terms = WaitlistTerms { offer_ttl: Millis(offer_ttl), is_open };
+    ShardCommand::SetWaitlistTerms(SetWaitlistTerms { showtime, terms })
+}
+
+fn set_waitlist_terms() -> Entry {
+    Entry {
+        verb: "offers",
+        read: |Line { words, showtime, .. }| waitlist_terms(showtime, parse_time(words[0]), words.contains(&"open")),
+        samples: vec![(9_940, waitlist_terms(SHOWTIME, 70_000, true))],
+        valid_cases: vec![(waitlist_terms(SHOWTIME, OFFER_TTL_MAX.0, false), no_setup)],
+        refusal_cases: |_| {
+            vec![
+                row!(SetWaitlistTerms, "OutOfBounds", |args| args.terms.offer_ttl.0 += 1),
+                row!(SetWaitlistTerms, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
+            ]
+        },
+        weight: 4,
+        may_have_effect: |_, show| show.sale.waitlist,
+        generate: |dice, _, of| waitlist_terms(of.showtime, dice.pick(&[0, 20_000, 600_000, 1 << 40]), dice.one_in(3)),
+    }
+}
+
+fn enter(request: JoinWaitlist, email: &str) -> ShardCommand {
+    let (language, email) = (LanguageCode::USUAL, Some(email.to_owned()));
+    let contact = Contact { language, email, phone: None, push: None, place_code: String::new() };
+    ShardCommand::EnterWaitlist(Box::new(EnterWaitlist { request, contact }))
+}
+
+fn change_sale(world: &mut World, change: fn(&mut Sale)) {
+    let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
+    let mut sale = showtime.sale().clone();
+    change(&mut sale);
+    showtime.set_sale(sale);
+}
+
+fn enter_waitlist() -> Entry {
+    let request =
+        |user| JoinWaitlist { showtime: SHOWTIME, user, quantity: 2, category: Some("back".into()), together: false };
+    Entry {
+        verb: "enter",
+        read: |Line { words, who, user, showtime, .. }| {
+            let (quantity, category) = (words[0].parse().unwrap(), value_of(words, "category").map(str::to_owned));
+            enter(JoinWaitlist { showtime, user, quantity, category, together: false }, &format!("{who}@b.example"))
+        },
+        samples: vec![(9_941, enter(request(USER), "a@b.example"))],
+        valid_cases: vec![(enter(request(user_id("fay")), "a@b.example"), |world| {
+            sell_out(world);
+            script(world, "5s org offers 0s open");
+        })],
+        refusal_cases: |_| {
+            vec![
+                row!(EnterWaitlist, "OutOfBounds", |args| args.contact.email = None),
+                row!(EnterWaitlist, "NoSuchShowtime", |args| args.request.showtime = unknown_showtime()),
+                row!(EnterWaitlist, "AlreadyExists", |args| args.request.user = user_id("gus")),
+                with_setup(row!(EnterWaitlist, "SaleRejects", |_ask| {}), |world| set_method(world, Method::Reject)),
+                with_setup(row!(EnterWaitlist, "NoWaitlist", |_ask| {}), |world| {
+                    change_sale(world, |sale| sale.waitlist = false)
+                }),
+                exclusive_with(row!(EnterWaitlist, "WrongQueueState", "5s org close", |_ask| {}), &["AlreadyExists"]),
+                row!(EnterWaitlist, "WaitlistNotOpen", "5s org offers 0s", |_ask| {}),
+                with_setup(row!(EnterWaitlist, "BuyerLimit", |_ask| {}), |world| {
+                    let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
+                    showtime.buyers.entry(user_id("fay")).or_default().taken = 6;
+                }),
+                with_setup(row!(EnterWaitlist, "SeatsFit", |_ask| {}), |world| {
+                    let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
+                    ["B1", "B2"].into_iter().for_each(|seat| _ = showtime.unblock(seat_id(seat)));
+                }),
+                with_setup(row!(EnterWaitlist, "AtCapacity", |_ask| {}), |world| {
+                    world.shard.state.bounds.waitlist_len_max = 1
+                }),
+            ]
+        },
+        weight: 25,
+        may_have_effect: |_, show| show.sale.waitlist && !is_before_opening(show),
+        generate: |dice, _, &Targets { showtime, user, .. }| {
+            let (quantity, category, together) = (1 + dice.below(4) as u32, any::category(dice), dice.one_in(2));
+            enter(JoinWaitlist { showtime, user, quantity, category, together }, some_address(dice))
+        },
+    }
+}
+
+fn some_address(dice: &mut SeededRng) -> &'static str {
+    if dice.one_in(20) { "nobody" } else { dice.pick(&["a@b.example", "c@d.example"]) }
+}
+
+fn scans(showtime: ShowtimeId, door: &str, scans: Vec<Scan>) -> ShardCommand {
+    ShardCommand::RecordScans(RecordScans { showtime, door: door.into(), scans })
+}
+
+fn record_scans() -> Entry {
+    let scan =
+        |action, offline_at| Scan { order: ORDER, spot: SPOT, generation: Some(1), action, nonce: 7, offline_at };
+    let all = [ScanAction::In, ScanAction::Out, ScanAction::Undo(Some(7))].map(|it| scan(it, Some(Timestamp(3))));
+    Entry {
+        verb: "scan",
+        // `north scan o1 A1 n7 out gen=2 offline=5s`: the actor is the door, and `n7` is the nonce.
+        read: |Line { words, who, showtime, .. }| {
+            let action = match words.get(3) {
+                Some(&"out") => ScanAction::Out,
+                Some(&"undo") => ScanAction::Undo(value_of(words, "of").map(|it| it[1..].parse().unwrap())),
+                _ => ScanAction::In,
+            };
+            let scan = Scan {
+                order: parse_order(words),
+                spot: parse_spot(words[1]),
+                generation: value_of(words, "gen").map_or(Some(1), |it| it.parse().ok()),
+                action,
+                nonce: words[2][1..].parse().unwrap(),
+                offline_at: value_of(words, "offline").map(|at| Timestamp(parse_time(at))),
+            };
+            scans(showtime, who, vec![scan])
+        },
+        samples: vec![(9_942, scans(SHOWTIME, "North", all.into()))],
+        valid_cases: vec![(scans(SHOWTIME, "North", vec![scan(ScanAction::In, None); SCANS_MAX]), pay)],
+        refusal_cases: |_| {
+            vec![
+                row!(RecordScans, "OutOfBounds", |args| args.door = text_of_len(DOOR_LEN_MAX + 1)),
+                row!(RecordScans, "OutOfBounds", |args| args.scans.push(args.scans[0])),
+                row!(RecordScans, "NoSuchShowtime", |args| args.showtime = unknown_showtime()),
+                row!(RecordScans, "AtCapacity", "5s repeat 200 door{} scan o9 A1 n{} offline=1s", |_ask| {}),
+            ]
+        },
+        weight: 14,
+        may_have_effect: has_passes,
+        generate: |dice, model, of| {
+            let ((order, _), showtime, line) = some_line(dice, model, of);
+            let (spot, generation) = line.map_or((SpotId(1), 1), |it| (it.spot, it.generation));
+            let (showtime, count) = (if dice.one_in(10) { of.showtime } else { showtime }, dice.below(4));
+            let scan = |_| {
+                let (undo, enter) = (ScanAction::Undo(dice.one_in(2).then(|| dice.below(6))), ScanAction::In);
+                Scan {
+                    order,
+                    spot,
+                    generation: dice.pick(&[Some(generation), Some(generation), None, Some(1), Some(2)]),
+                    action: dice.pick(&[enter, enter, ScanAction::Out, undo]),
+                    nonce: dice.below(6),
+                    offline_at: dice.one_in(3).then(|| Timestamp(dice.below(60_000))),
+                }
+            };
+            let all = (0..count).map(scan).collect();
+            scans(showtime, dice.pick(&["North", "South"]), all)
+        },
+    }
+}
+
+fn give(order: OrderId, spot: SpotId, from: PassHolder, email: &str) -> ShardCommand {
+    ShardCommand::TransferPass(TransferPass { order, spot, from, email: email.into(), language: LanguageCode::USUAL })
+}
+
+fn transfer_pass() -> Entry {
+    Entry {
+        verb: "give",
+        read: |Line { words, .. }| give(parse_order(words), parse_spot(words[1]), parse_holder(words), words[2]),
+        samples: vec![(9_943, give(ORDER, SPOT, PassHolder::Recipient(3), "a@b.example"))],
+        valid_cases: vec![(give(ORDER, SPOT, PassHolder::Buyer, "a@b.example"), pay)],
+        refusal_cases: |_| {
+            vec![
+                row!(TransferPass, "OutOfBounds", |args| args.email = "nobody".into()),
+                row!(TransferPass, "NoSuchOrder", |args| args.order = NO_ORDER),
+                row!(TransferPass, "Pass", "5s north scan o1 A3 n1", |_ask| {}),
+            ]
+        },
+        weight: 40,
+        may_have_effect: has_passes,
+        generate: |dice, model, of| {
+            let ((order, _), _, line) = some_line(dice, model, of);
+            let (spot, holder) = line.map_or((SpotId(1), PassHolder::Buyer), |it| (it.spot, it.holder));
+            give(order, spot, if dice.one_in(6) { PassHolder::Buyer } else { holder }, some_address(dice))
+        },
+    }
+}
+
+fn accept(order: OrderId, transfer: u32) -> ShardCommand {
+    ShardCommand::AcceptPassTransfer(AcceptPassTransfer { order, transfer })
+}
+
+fn accept_pass_transfer() -> Entry {
+    Entry {
+        verb: "accept",
+        read: |Line { words, .. }| accept(parse_order(words), words[1][1..].parse().unwrap()),
+        samples: vec![(9_944, accept(ORDER, 3))],
+        valid_cases: vec![(accept(ORDER, 0), pay_and_send)],
+        refusal_cases: |_| {
+            vec![
+                row!(AcceptPassTransfer, "NoSuchOrder", |args| args.order = NO_ORDER),
+                row!(AcceptPassTransfer, "Pass", "5s eve takeback o1 t0", |_ask| {}),
+            ]
+        },
+        weight: 20,
+        may_have_effect: |model, _| !model.passes.transfers.is_empty(),
+        generate: |dice, model, of| {
+            let (order, transfer, _) = some_transfer(dice, model, of);
+            accept(order, transfer)
+        },
+    }
+}
+
+fn take_back((order, transfer, by): (OrderId, u32, PassHolder)) -> ShardCommand {
+    ShardCommand::CancelPassTransfer(CancelPassTransfer { order, transfer, by })
+}
+
+fn cancel_pass_transfer() -> Entry {
+    Entry {
+        verb: "takeback",
+        read: |Line { words, .. }| take_back((parse_order(words), words[1][1..].parse().unwrap(), parse_holder(words))),
+        samples: vec![(9_945, take_back((ORDER, 3, PassHolder::Buyer)))],
+        valid_cases: vec![(take_back((ORDER, 0, PassHolder::Buyer)), pay_and_send)],
+        refusal_cases: |_| {
+            vec![
+                row!(CancelPassTransfer, "NoSuchOrder", |args| args.order = NO_ORDER),
+                row!(CancelPassTransfer, "Pass", "5s bob accept o1 t0", |_ask| {}),
+            ]
+        },
+        weight: 14,
+        may_have_effect: |model, _| !model.passes.transfers.is_empty(),
+        generate: |dice, model, of| take_back(some_transfer(dice, model, of)),
+    }
+}
+
+fn return_terms(showtime: ShowtimeId, terms: Option<ReturnTerms>) -> ShardCommand {
+    ShardCommand::SetReturnTerms(SetReturnTerms { showtime, terms })
+}
+
+fn set_return_terms() -> Entry {
+    Entry {
+        verb: "returns",
+        read: |Line { words, showtime, .. }| {
+            let only_with_waitlist = words.contains(&"waitlist");
+            let terms = words.first().map(|at| ReturnTerms { until: Timestamp(parse_time(at)), only_with_waitlist });
+            return_terms(showtime, terms)
+        },
+        samples: vec![(9_946, return_terms(SHOWTIME, Some(TERMS)))],
+        valid_cases: vec![(return_terms(SHOWTIME, None), no_setup)],
+        refusal_cases: |_| vec![row!(SetReturnTerms, "NoSuchShowtime", |args| args.showtime = unknown_showtime())],
+        weight: 12,
+        may_have_effect: |model, _| !model.orders.is_empty(),
+        generate: |dice, model, of| {
+            let until = model.now + Millis(dice.pick(&[0, 5_000, 1 << 30, 1 << 30]));
+            let terms = ReturnTerms { until, only_with_waitlist: dice.one_in(4) };
+            return_terms(of.showtime, (!dice.one_in(8)).then_some(terms))
+        },
+    }
+}
+
+fn give_back((order, user): (OrderId, UserId), spots: Vec<SpotId>) -> ShardCommand {
+    ShardCommand::ReturnPasses(ReturnPasses { order, user, spots })
+}
+
+fn parse_spots(words: &[&str]) -> Vec<SpotId> {
+    words[1..].iter().map(|word| parse_spot(word)).collect()
+}
+
+fn return_passes() -> Entry {
+    Entry {
+        verb: "giveback",
+        read: |Line { words, user, .. }| give_back((parse_order(words), user), parse_spots(words)),
+        samples: vec![(9_947, give_back((ORDER, USER), vec![SPOT, SpotId::standing(AreaId(1), 2)]))],
+        valid_cases: vec![(give_back((ORDER, user_id("eve")), vec![SPOT]), pay)],
+        refusal_cases: |_| {
+            vec![
+                row!(ReturnPasses, "OutOfBounds", |args| args.spots.clear()),
+                row!(ReturnPasses, "NoSuchOrder", |args| args.user = user_id("bob")),
+                row!(ReturnPasses, "Pass", "5s org returns", |_ask| {}),
+            ]
+        },
+        weight: 30,
+        may_have_effect: |model, show| has_passes(model, show) && !model.passes.return_terms.is_empty(),
+        generate: |dice, model, of| {
+            let (order, _, line) = some_line(dice, model, of);
+            give_back(order, some_spots(dice, line))
+        },
+    }
+}
+
+fn refund(order: OrderId, spots: Vec<SpotId>) -> ShardCommand {
+    ShardCommand::RefundPasses(RefundPasses { order, spots, reason: text() })
+}
+
+fn refund_passes() -> Entry {
+    Entry {
+        verb: "void",
+        read: |Line { words, .. }| refund(parse_order(words), parse_spots(words)),
+        samples: vec![(9_948, refund(ORDER, vec![SPOT]))],
+        valid_cases: vec![(refund(ORDER, vec![SPOT]), pay)],
+        refusal_cases: |_| {
+            vec![
+                row!(RefundPasses, "OutOfBounds", |args| args.reason = text_of_len(201)),
+                row!(RefundPasses, "NoSuchOrder", |args| args.order = NO_ORDER),
+                row!(RefundPasses, "WrongOrderState", "5s org refund o1", |_ask| {}),
+                row!(RefundPasses, "Pass", |args| args.spots.push(SpotId(0))),
+            ]
+        },
+        weight: 10,
+        may_have_effect: has_passes,
+        generate: |dice, model, of| {
+            let ((order, _), _, line) = some_line(dice, model, of);
+            refund(order, some_spots(dice, line))
+        },
+    }
+}
