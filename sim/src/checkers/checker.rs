@@ -3,7 +3,10 @@
 use super::look::Look;
 use crate::history::Ask;
 use crate::moment::Moment;
-use vestibule_engine::{Event, HoldId, OrderId, OrderPart, SeatId, ShardCommand};
+use vestibule_engine::{
+    Event, HoldId, JoinWaitlist, MoneyView, OrderId, OrderPart, RefundPasses, ReturnPasses, SeatId, ShardCommand,
+    TransactionKind, TransactionState,
+};
 
 /// Checks one invariant.
 pub trait Checker {
@@ -38,22 +41,34 @@ pub(super) fn undone(look: &Look) -> impl Iterator<Item = HoldId> {
 }
 
 /// The order whose seats a command takes back, and the seats if the command lists them.
-pub(super) fn taken_back(command: &ShardCommand) -> Option<(OrderId, Option<&[SeatId]>)> {
+pub(super) fn taken_back(command: &ShardCommand) -> Option<(OrderId, Option<Vec<SeatId>>)> {
     match command {
-        ShardCommand::RefundOrder(request) => Some((request.order, request.seats.as_deref())),
+        ShardCommand::RefundOrder(request) => Some((request.order, request.seats.clone())),
         ShardCommand::RefundPart(request) if !request.keeps_places => match &request.part {
             OrderPart::Whole => Some((request.order, None)),
-            OrderPart::Seats(seats) => Some((request.order, Some(seats))),
-            OrderPart::Area { .. } => Some((request.order, Some(&[]))),
+            OrderPart::Seats(seats) => Some((request.order, Some(seats.clone()))),
+            OrderPart::Area { .. } => Some((request.order, Some(Vec::new()))),
             OrderPart::Amount(_) => None,
         },
+        ShardCommand::ReturnPasses(ReturnPasses { order, spots, .. })
+        | ShardCommand::RefundPasses(RefundPasses { order, spots, .. }) => {
+            Some((*order, Some(spots.iter().filter_map(|spot| spot.as_seat()).collect())))
+        }
+        _ => None,
+    }
+}
+
+/// The request of a command that joins a waitlist.
+pub(super) fn joined_waitlist(command: &ShardCommand) -> Option<&JoinWaitlist> {
+    match command {
+        ShardCommand::JoinWaitlist(request) => Some(request),
+        ShardCommand::EnterWaitlist(args) => Some(&args.request),
         _ => None,
     }
 }
 
 /// Whether the provider accepted a refund that then failed or bounced, and no other refund is under way.
-pub(crate) fn is_left_to_staff(view: &vestibule_engine::MoneyView) -> bool {
-    use vestibule_engine::{TransactionKind, TransactionState};
+pub(crate) fn is_left_to_staff(view: &MoneyView) -> bool {
     let mut refunds = view.dealings.transactions.iter().filter(|it| it.kind == TransactionKind::Refund);
     !refunds.clone().any(|it| it.is_under_way())
         && refunds.any(|it| it.state == TransactionState::Failed && !it.reference.is_empty())

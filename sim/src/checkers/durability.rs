@@ -3,7 +3,7 @@
 //! and directory records. A call with an unknown outcome guarantees nothing, and data that it may have overwritten is
 //! not checked.
 
-use super::{Checker, Look, taken_back};
+use super::{Checker, Look, joined_waitlist, taken_back};
 use crate::history::{Answer, Ask, Call, Happening};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
@@ -86,7 +86,7 @@ impl Durability {
             }
             Outcome::Waitlisted { entry, .. } => {
                 if let Ask::Shard(command) = &call.ask
-                    && let ShardCommand::JoinWaitlist(request) = &**command
+                    && let Some(request) = joined_waitlist(command)
                 {
                     self.waiting.insert(*entry, request.user);
                 }

@@ -15,7 +15,7 @@
 //! waitlist offer. Each stranger may take a seat once, which can explain a refusal. A search that reaches its state
 //! limit counts as a failure.
 
-use super::{Checker, Look, taken_back};
+use super::{Checker, Look, joined_waitlist, taken_back};
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};
 use crate::history::{Answer, Ask, Call, Happening};
 use std::collections::{BTreeMap, BTreeSet, HashSet};
@@ -319,11 +319,9 @@ impl Linearizable {
                 (ShardCommand::ChangeHold(ChangeHold { hold, add: Some(SeatChoice::Best(_)), .. }), None) => {
                     holds.get(hold).map(|hold| (hold.showtime, None, *called))
                 }
-                (ShardCommand::JoinWaitlist(request), None) => Some((request.showtime, None, *called)),
-                (ShardCommand::JoinWaitlist(request), Some(Ok(Outcome::Waitlisted { entry, .. })))
-                    if !known.contains(entry) =>
-                {
-                    Some((request.showtime, None, *called))
+                (command, None) => joined_waitlist(command).map(|request| (request.showtime, None, *called)),
+                (command, Some(Ok(Outcome::Waitlisted { entry, .. }))) if !known.contains(entry) => {
+                    joined_waitlist(command).map(|request| (request.showtime, None, *called))
                 }
                 _ => None,
             }
@@ -433,7 +431,13 @@ impl Linearizable {
                         put(hold.showtime, &mut hold.seats.iter().copied(), maybe(Effect::Sell(id)));
                     }
                 }
-                (ShardCommand::RefundOrder(_) | ShardCommand::RefundPart(_), _) if is_done => {
+                (
+                    ShardCommand::RefundOrder(_)
+                    | ShardCommand::RefundPart(_)
+                    | ShardCommand::ReturnPasses(_)
+                    | ShardCommand::RefundPasses(_),
+                    _,
+                ) if is_done => {
                     if let Some((order, seats)) = taken_back(command)
                         && let Some((id, hold)) = orders.get(&order).and_then(|id| Some((*id, holds.get(id)?)))
                     {

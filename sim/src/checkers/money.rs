@@ -155,7 +155,7 @@ impl MoneyAtRest {
             }
             Event::RefundDue { order, amount, .. } => {
                 let by_organiser = matches!(reported.map(|reported| &reported.ask), Some(Ask::Shard(command))
-                    if matches!(**command, ShardCommand::RefundOrder(_) | ShardCommand::RefundPart(_)));
+                    if matches!(**command, ShardCommand::RefundPart(_)) || taken_back(command).is_some());
                 let is_called_off = self.called_off.contains(&showtime);
                 let account = self.account(*order, amount.currency)?;
                 // The previous event released the order's seats.

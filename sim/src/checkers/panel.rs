@@ -5,7 +5,7 @@ use super::look::Look;
 use super::{
     acknowledged, admitted, agreement, audits, chains, contract, delivered, draw, durability, elections, families,
     formed, inventory, kept, line, linearizable, log_time, logs, money, monotony, one_answer, one_holder, outcomes,
-    owners, paid_once, provider, reads, replay, seats, served, sessions, tickets, views, waitlist,
+    owners, paid_once, passes, provider, reads, replay, seats, served, sessions, tickets, views, waitlist,
 };
 use crate::moment::Moment;
 use crate::player::Player;
@@ -69,6 +69,7 @@ pub fn all() -> Panel {
         Box::new(line::Lines::default()),
         Box::new(draw::Draw::default()),
         Box::new(waitlist::Waitlist::default()),
+        Box::new(passes::Passes::default()),
         Box::new(linearizable::Linearizable::default()),
         Box::new(durability::Durability::default()),
         Box::new(contract::Contract),

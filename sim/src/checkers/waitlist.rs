@@ -1,7 +1,7 @@
 //! Waitlist invariants, recomputed from the log's events. Among equivalent entries, the oldest gets the first offer. An
 //! offer matches its request, and no entry is lost.
 
-use super::{Checker, Look, taken_back};
+use super::{Checker, Look, joined_waitlist, taken_back};
 use crate::history::Ask;
 use crate::player::{Played, Told};
 use std::collections::BTreeMap;
@@ -161,8 +161,8 @@ impl Waitlist {
                 let Some(Ask::Shard(command)) = reported.map(|reported| &reported.ask) else {
                     return Err("the entry was created without a shard command".into());
                 };
-                let ShardCommand::JoinWaitlist(request) = &**command else {
-                    return Err("a command other than JoinWaitlist created the entry".into());
+                let Some(request) = joined_waitlist(command) else {
+                    return Err("a command that joins no waitlist created the entry".into());
                 };
                 if request.user != *user || Some(request.showtime) != record.showtime {
                     return Err(format!("the entry's user or showtime differs from the request by {}", request.user));

@@ -208,6 +208,9 @@ impl Buyer {
             let request = RenameOrder { order: order.order, name: "Anna Byrne".to_owned() };
             self.client.shard(group, ShardCommand::RenameOrder(request)).await;
         }
+        if order.state == OrderState::Completed && self.dice.percent(40) {
+            self.use_pass(&order).await;
+        }
         if order.state == OrderState::Completed && self.dice.percent(50) {
             self.think().await;
             let small = Money { amount: 100, ..order.total };

@@ -6,8 +6,9 @@ use super::buyers::Buyer;
 use crate::options::Options;
 use std::time::Duration;
 use vestibule_engine::{
-    ClaimAdmission, ExtendSession, GroupId, HoldAnswer, JoinQueue, JoinWaitlist, LeaveQueue, LeaveWaitlist, OfferId,
-    Outcome, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketNumber, TicketState, UserId,
+    ClaimAdmission, Contact, EnterWaitlist, ExtendSession, GroupId, HoldAnswer, JoinQueue, JoinWaitlist, LanguageCode,
+    LeaveQueue, LeaveWaitlist, Millis, OfferId, Outcome, SetWaitlistTerms, ShardAnswer, ShardCommand, ShardQuery,
+    ShowtimeId, TicketNumber, TicketState, UserId, WaitlistTerms,
 };
 
 /// How many times a buyer checks whether it is their turn.
@@ -108,8 +109,21 @@ impl Buyer {
         }
     }
 
-    async fn join_waitlist(&self, request: JoinWaitlist) -> Option<OfferId> {
-        match self.client.shard(request.showtime.group(), ShardCommand::JoinWaitlist(request)).await {
+    async fn join_waitlist(&mut self, request: JoinWaitlist) -> Option<OfferId> {
+        let (showtime, group) = (request.showtime, request.showtime.group());
+        if self.dice.percent(10) {
+            let terms =
+                WaitlistTerms { offer_ttl: Millis(self.dice.within(0..=6_000)), is_open: self.dice.percent(70) };
+            self.client.shard(group, ShardCommand::SetWaitlistTerms(SetWaitlistTerms { showtime, terms })).await;
+        }
+        let command = if self.dice.percent(50) {
+            let (language, email) = (LanguageCode::USUAL, Some("ann@example.org".to_owned()));
+            let contact = Contact { language, email, phone: None, push: None, place_code: String::new() };
+            ShardCommand::EnterWaitlist(Box::new(EnterWaitlist { request, contact }))
+        } else {
+            ShardCommand::JoinWaitlist(request)
+        };
+        match self.client.shard(group, command).await {
             Some(Ok(Outcome::Waitlisted { entry, .. })) => Some(entry),
             _ => None,
         }

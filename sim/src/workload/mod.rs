@@ -15,6 +15,7 @@ mod closing;
 mod crowd;
 mod emails;
 mod organiser;
+mod passes;
 mod retention;
 mod setup;
 mod shop;

@@ -1,0 +1,207 @@
+//! Pass invariants, recomputed from the log. A pass admits one person at a time, and only by its newest code. A
+//! refunded pass admits nobody. A pass that has admitted somebody is neither returned nor transferred, and its buyer
+//! cannot return a pass that was given away.
+
+use super::{Checker, Look, taken_back};
+use crate::history::Ask;
+use crate::player::Told;
+use std::collections::{BTreeMap, BTreeSet};
+use vestibule_engine::{
+    Event, OrderId, Outcome, PassTransferState, RefundPasses, ReturnPasses, Scan, ScanAction, ScanVerdict, ShardAnswer,
+    ShardCommand, ShardQuery, SpotId,
+};
+
+#[derive(Debug, Default)]
+struct Pass {
+    transfers: u16,
+    is_pending: bool,
+    is_given_away: bool,
+    is_void: bool,
+    is_inside: bool,
+    /// Check-ins that were not undone.
+    check_ins: u32,
+    /// The nonces of all recorded check-ins.
+    nonces: BTreeSet<u64>,
+}
+
+impl Pass {
+    fn record(&mut self, scan: &Scan) -> Result<(), &'static str> {
+        if scan.generation.is_some_and(|generation| generation != self.transfers + 1) || self.is_pending {
+            return Err("a code that is not the newest was accepted");
+        }
+        match scan.action {
+            ScanAction::In if self.is_void => return Err("a refunded pass was admitted"),
+            ScanAction::In if self.is_inside => return Err("a second person was admitted"),
+            ScanAction::In if !self.nonces.insert(scan.nonce) => return Err("a repeated scan was recorded again"),
+            ScanAction::In => self.check_ins += 1,
+            _ if !self.is_inside => return Err("a check-in that does not exist was ended"),
+            ScanAction::Undo(_) => self.check_ins -= 1,
+            ScanAction::Out => {}
+        }
+        self.is_inside = scan.action == ScanAction::In;
+        Ok(())
+    }
+}
+
+/// Checks that a pass admits one person, by its newest code, and is not both used and returned.
+#[derive(Default)]
+pub struct Passes {
+    passes: BTreeMap<(OrderId, SpotId), Pass>,
+}
+
+impl Passes {
+    fn command(&mut self, reported: &Told) -> Result<(), String> {
+        let (Ask::Shard(command), Ok(outcome)) = (&reported.ask, &reported.reply.result) else { return Ok(()) };
+        if reported.reply.replayed {
+            return Ok(());
+        }
+        let scans = if let ShardCommand::RecordScans(request) = &**command { &request.scans[..] } else { &[] };
+        for record in &reported.events {
+            self.event(&record.event, scans).map_err(|what| format!("event {}: {what}", record.sequence))?;
+        }
+        match (&**command, outcome) {
+            (_, Outcome::Scanned { results }) => {
+                for (scan, result) in scans.iter().zip(results).filter(|(scan, _)| scan.action == ScanAction::In) {
+                    let pass = self.passes.entry((scan.order, scan.spot)).or_default();
+                    if (result.verdict == ScanVerdict::Valid) != pass.nonces.contains(&scan.nonce) {
+                        return Err(format!("the verdict {:?} on {scan:?} contradicts the log", result.verdict));
+                    }
+                }
+            }
+            (ShardCommand::ReturnPasses(ReturnPasses { order, spots, .. }), _)
+            | (ShardCommand::RefundPasses(RefundPasses { order, spots, .. }), _) => self.void(*order, spots.clone()),
+            (command, _) => {
+                if let Some((order, Some(seats))) = taken_back(command) {
+                    self.void(order, seats.into_iter().map(SpotId::seat).collect());
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn void(&mut self, order: OrderId, spots: Vec<SpotId>) {
+        spots.into_iter().for_each(|spot| self.passes.entry((order, spot)).or_default().is_void = true);
+    }
+
+    fn event(&mut self, event: &Event, scans: &[Scan]) -> Result<(), &'static str> {
+        match event {
+            Event::PassScanned { order, spot, verdict: ScanVerdict::Valid, scan, .. } => {
+                let scan = scans.iter().find(|it| it.nonce == scan.nonce).ok_or("no door sent this scan")?;
+                self.passes.entry((*order, *spot)).or_default().record(scan)?;
+            }
+            &Event::PassTransferChanged { order, spot, state, .. } => {
+                let (pass, is_sent) =
+                    (self.passes.entry((order, spot)).or_default(), state == PassTransferState::Pending);
+                if is_sent == pass.is_pending {
+                    return Err("a pass was sent twice at once, or its transfer ended twice");
+                }
+                if is_sent && (pass.check_ins > 0 || pass.is_void) {
+                    return Err("a used or refunded pass was transferred");
+                }
+                (pass.is_pending, pass.transfers) = (is_sent, pass.transfers + u16::from(is_sent));
+                pass.is_given_away |= state == PassTransferState::Accepted;
+            }
+            Event::PassesReturned { order, spots, .. } => {
+                for pass in spots.iter().filter_map(|spot| self.passes.get(&(*order, *spot))) {
+                    if pass.check_ins > 0 || pass.is_pending || pass.is_given_away || pass.is_void {
+                        return Err("a used, transferred or refunded pass was returned");
+                    }
+                }
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+}
+
+impl Checker for Passes {
+    fn name(&self) -> &'static str {
+        "passes"
+    }
+
+    fn observe(&mut self, look: &Look) -> Result<(), String> {
+        look.played.iter().flat_map(|played| &played.commands).try_for_each(|reported| self.command(reported))
+    }
+
+    fn finish(&mut self, last: &Look) -> Result<(), String> {
+        for ((node, group), replica) in &last.replicas {
+            for (&(order, spot), pass) in self.passes.iter().filter(|((order, _), _)| order.group() == *group) {
+                let ShardAnswer::OrderLines(Some(all)) = replica.ask(&ShardQuery::OrderLines(order))? else {
+                    return Err(format!("node {node}: {order} has no lines"));
+                };
+                let stored = all.lines.iter().find(|line| line.spot == spot);
+                if stored.is_some_and(|it| (it.generation, it.inside.is_some()) != (pass.transfers + 1, pass.is_inside))
+                {
+                    return Err(format!("node {node}: {stored:?} of {order} differs from the log: {pass:?}"));
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::stage::{PRICE, Stage, joined};
+    use super::*;
+    use vestibule_engine::{
+        AcceptPassTransfer, LEVEL_MAX, LanguageCode, PassHolder, RaiseLevel, RecordScans, ReturnTerms, SeatId,
+        SetReturnTerms, Timestamp, TransferPass, UserId,
+    };
+
+    const SPOT: SpotId = SpotId::seat(SeatId(0));
+
+    /// What the checker sees when these commands follow the sale of one seat.
+    fn after_sale(commands: impl Fn(&Stage, OrderId) -> Vec<ShardCommand>) -> Look {
+        let mut stage = Stage::without_queue();
+        stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
+        stage.open();
+        stage.hold(UserId(7), &[SeatId(0)]);
+        stage.place(UserId(7), 1);
+        stage.pay(1, 1, PRICE.amount);
+        let terms = Some(ReturnTerms { until: Timestamp(u64::MAX), only_with_waitlist: false });
+        stage.run(ShardCommand::SetReturnTerms(SetReturnTerms { showtime: stage.showtime(), terms }));
+        let commands = commands(&stage, OrderId::new(stage.group(), 1));
+        joined(commands.into_iter().map(|command| stage.run(command)))
+    }
+
+    fn scan(stage: &Stage, order: OrderId, nonce: u64) -> ShardCommand {
+        let scan = Scan { order, spot: SPOT, generation: Some(1), action: ScanAction::In, nonce, offline_at: None };
+        ShardCommand::RecordScans(RecordScans { showtime: stage.showtime(), door: "North".into(), scans: vec![scan] })
+    }
+
+    /// Each history is valid alone. Joined, they show an engine that overlooked the first.
+    #[test]
+    fn overlooked_transfers_scans_and_returns_are_noticed() {
+        let transferred = after_sale(|_, order| {
+            let (email, language) = ("bob@example.org".into(), LanguageCode::USUAL);
+            vec![
+                ShardCommand::TransferPass(TransferPass {
+                    order,
+                    spot: SPOT,
+                    from: PassHolder::Buyer,
+                    email,
+                    language,
+                }),
+                ShardCommand::AcceptPassTransfer(AcceptPassTransfer { order, transfer: 0 }),
+            ]
+        });
+        let scanned = |nonce| after_sale(|stage, order| vec![scan(stage, order, nonce), scan(stage, order, nonce)]);
+        let returned = after_sale(|_, order| {
+            vec![ShardCommand::ReturnPasses(ReturnPasses { order, user: UserId(7), spots: vec![SPOT] })]
+        });
+        for (first, second, wanted) in [
+            (&transferred, &scanned(1), "not the newest"),
+            (&scanned(1), &returned, "was returned"),
+            (&transferred, &returned, "was returned"),
+            (&returned, &scanned(1), "a refunded pass was admitted"),
+            (&scanned(1), &scanned(2), "a second person"),
+            (&scanned(1), &transferred, "was transferred"),
+        ] {
+            let mut checker = Passes::default();
+            checker.observe(first).expect("one history is valid");
+            let violation = checker.observe(second).expect_err(wanted);
+            assert!(violation.contains(wanted), "{violation}");
+        }
+    }
+}

@@ -1,0 +1,71 @@
+//! What buyers and doors do with paid passes: scan, transfer, take back and return them, often at the same time.
+
+use super::buyers::Buyer;
+use vestibule_engine::{
+    AcceptPassTransfer, CancelPassTransfer, LanguageCode, OrderLine, OrderView, Outcome, PassHolder, RecordScans,
+    RefundPasses, ReturnPasses, ReturnTerms, Scan, ScanAction, SetReturnTerms, ShardAnswer, ShardCommand, ShardQuery,
+    Timestamp, TransferPass,
+};
+
+impl Buyer {
+    /// Uses one pass of a completed order. Refunds that become due are paid when the run closes.
+    pub(super) async fn use_pass(&mut self, order: &OrderView) {
+        let (id, group) = (order.order, order.order.group());
+        let Some(ShardAnswer::OrderLines(Some(all))) = self.client.read(group, ShardQuery::OrderLines(id), true).await
+        else {
+            return;
+        };
+        let line = self.dice.pick(&all.lines).clone();
+        if all.returns.is_none() {
+            let terms = Some(ReturnTerms { until: Timestamp(u64::MAX), only_with_waitlist: false });
+            let request = SetReturnTerms { showtime: order.showtime, terms };
+            self.client.shard(group, ShardCommand::SetReturnTerms(request)).await;
+        }
+        let spots = vec![line.spot];
+        let give_back = ShardCommand::ReturnPasses(ReturnPasses { order: id, user: order.user, spots: spots.clone() });
+        let refund = ShardCommand::RefundPasses(RefundPasses { order: id, spots, reason: "ill".to_owned() });
+        let scan = self.scan(order, &line, ScanAction::In);
+        let rival = match self.dice.within(0..=9) {
+            0..=3 => return self.transfer_pass(order, &line).await,
+            4..=6 => give_back,
+            7 => refund,
+            _ => self.scan(order, &line, ScanAction::In),
+        };
+        self.race(order, scan.clone(), rival).await;
+        let action = *self.dice.pick(&[ScanAction::In, ScanAction::Out, ScanAction::Undo(None)]);
+        // A door that missed the verdict repeats its scan under a new request id.
+        let last = if self.dice.percent(30) { scan } else { self.scan(order, &line, action) };
+        self.client.shard(group, last).await;
+    }
+
+    /// Sends a pass, takes it back while the recipient accepts, and scans the old and the new code.
+    async fn transfer_pass(&mut self, order: &OrderView, line: &OrderLine) {
+        let (id, group, from) = (order.order, order.order.group(), PassHolder::Buyer);
+        let (email, language) = ("friend@example.org".to_owned(), LanguageCode::USUAL);
+        let request = ShardCommand::TransferPass(TransferPass { order: id, spot: line.spot, from, email, language });
+        let Some(Ok(Outcome::PassTransfer { transfer })) = self.client.shard(group, request).await else { return };
+        let transfer = transfer.number;
+        let accept = ShardCommand::AcceptPassTransfer(AcceptPassTransfer { order: id, transfer });
+        let cancel = ShardCommand::CancelPassTransfer(CancelPassTransfer { order: id, transfer, by: from });
+        self.race(order, accept, cancel).await;
+        let mut renewed = line.clone();
+        renewed.generation += 1;
+        let (old, new) = (self.scan(order, line, ScanAction::In), self.scan(order, &renewed, ScanAction::In));
+        self.race(order, old, new).await;
+    }
+
+    /// Sends two commands at once, in random order.
+    async fn race(&mut self, order: &OrderView, one: ShardCommand, other: ShardCommand) {
+        let (first, second) = if self.dice.percent(50) { (one, other) } else { (other, one) };
+        let group = order.order.group();
+        futures::join!(self.client.shard(group, first), self.client.shard(group, second));
+    }
+
+    fn scan(&mut self, order: &OrderView, line: &OrderLine, action: ScanAction) -> ShardCommand {
+        let (generation, nonce) = (Some(line.generation), self.dice.number());
+        let offline_at = self.dice.percent(25).then_some(order.placed_at);
+        let scans = vec![Scan { order: order.order, spot: line.spot, generation, action, nonce, offline_at }];
+        let door = (*self.dice.pick(&["North", "South", "East"])).to_owned();
+        ShardCommand::RecordScans(RecordScans { showtime: order.showtime, door, scans })
+    }
+}
