@@ -9,10 +9,11 @@ use crate::since::Since;
 use crate::time::Time;
 use serde::Serialize;
 use vestibule_engine::{
-    Event, EventRecord, HoldId, Money, OrderId, PaymentId, Places, SeatId, SeatIndex, SeatMap, Sequence, UserId,
+    Event, EventRecord, HoldId, Money, OrderId, PaymentId, Places, ScanVerdict, SeatId, SeatIndex, SeatMap, Sequence,
+    SpotId, UserId,
 };
 
-/// The event types that an organisation can receive.
+/// The event types up to rules level 3. [`published_event_types`] lists all.
 pub const EVENT_TYPES: [&str; 27] = [
     "inventory.hold.created",
     "inventory.hold.changed",
@@ -42,6 +43,25 @@ pub const EVENT_TYPES: [&str; 27] = [
     "waitlist.accepted",
     "waitlist.expired",
 ];
+
+/// The event types from rules level 4 on. They are listed apart because the length of [`EVENT_TYPES`] is released.
+const LATER_EVENT_TYPES: &[&str] = &[
+    "waitlist.left",
+    "passes.checked_in",
+    "passes.checked_out",
+    "passes.check_in.undone",
+    "passes.check_in.conflict",
+    "passes.transfer.sent",
+    "passes.transfer.accepted",
+    "passes.transfer.canceled",
+    "passes.returned",
+    "payments.reversed",
+];
+
+/// The event types that an organisation can receive.
+pub fn published_event_types() -> impl Iterator<Item = &'static str> + Clone {
+    EVENT_TYPES.into_iter().chain(LATER_EVENT_TYPES.iter().copied())
+}
 
 /// The event type used to test a webhook endpoint.
 pub const TRIAL_TYPE: &str = "webhooks.test";
@@ -123,6 +143,15 @@ struct PrivateData {
     entry_id: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     user_id: Option<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pass_ids: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    door: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    scanned_at: Option<Time>,
+    /// Why an offline check-in would have been refused.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    result: Option<&'static str>,
     /// The order total, in minor units.
     #[serde(skip_serializing_if = "Option::is_none")]
     total: Option<i64>,
@@ -267,7 +296,8 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
         }
         Event::PaymentSucceeded { order, payment, amount }
         | Event::PaymentFailed { order, payment, amount }
-        | Event::PaymentRefunded { order, refund: payment, amount } => {
+        | Event::PaymentRefunded { order, refund: payment, amount }
+        | Event::EntryReversed { order, id: payment, amount, .. } => {
             about(PrivateData::payment(*order, *payment, *amount), None)
         }
         Event::ShowtimeCanceled { reason } => about(because(reason), None),
@@ -290,15 +320,48 @@ fn event_payload<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> O
         }
         Event::WaitlistJoined { entry, user }
         | Event::WaitlistAccepted { entry, user }
+        | Event::WaitlistLeft { entry, user }
         | Event::WaitlistExpired { entry, user } => about(waiting(entry.to_string(), user), None),
-        Event::WaitlistOffered { entry, user, places, .. } => {
-            about(waiting(entry.to_string(), user), Some(named(places)))
+        Event::WaitlistOffered { entry, user, places, expires_at, .. } => {
+            Data { expires_at: Some(Time(*expires_at)), ..about(waiting(entry.to_string(), user), Some(named(places))) }
+        }
+        Event::PassScanned { order, spot, verdict, scan, .. } => {
+            let (door, scanned_at) = (Some(scan.door.clone()), Some(Time(scan.at)));
+            let result = conflict_name(*verdict);
+            about(PrivateData { door, scanned_at, result, ..PrivateData::passes(*order, &[*spot]) }, None)
+        }
+        Event::PassTransferChanged { order, spot, .. } => about(PrivateData::passes(*order, &[*spot]), None),
+        Event::PassesReturned { order, spots, amount } => {
+            let (amount, currency) = (Some(amount.amount), Some(amount.currency.to_string()));
+            about(PrivateData { amount, currency, ..PrivateData::passes(*order, spots) }, None)
         }
         _ => return None,
     })
 }
 
+/// The API's name of a verdict that makes an offline check-in a conflict.
+const fn conflict_name(verdict: ScanVerdict) -> Option<&'static str> {
+    match verdict {
+        ScanVerdict::Valid => None,
+        ScanVerdict::AlreadyUsed => Some("alreadyUsed"),
+        ScanVerdict::Void => Some("void"),
+        ScanVerdict::Unpaid => Some("unpaid"),
+        ScanVerdict::Replaced => Some("replaced"),
+        ScanVerdict::Cancelled => Some("cancelled"),
+        ScanVerdict::WrongShowtime => Some("wrongShowtime"),
+        _ => Some("unknown"),
+    }
+}
+
 impl PrivateData {
+    fn passes(order: OrderId, spots: &[SpotId]) -> Self {
+        let digits = order.to_string().replacen("order_", "", 1);
+        Self {
+            pass_ids: spots.iter().map(|spot| format!("pass_{digits}{:08x}", spot.0)).collect(),
+            ..Self::order(order)
+        }
+    }
+
     fn hold(hold: HoldId) -> Self {
         Self { hold_id: Some(hold.to_string()), ..Self::default() }
     }

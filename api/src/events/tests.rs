@@ -89,7 +89,7 @@ fn organisation_events_include_private_fields() {
         "inventory.seats.purchased" {"orderId":"order_0008000000005","seatIds":["Stalls-A-2"],"showtimeId":"showtime_0008000000001"}
         "inventory.seats.blocked" {"reason":"Press","seatIds":["Stalls-A-1"],"showtimeId":"showtime_0008000000001"}
         "inventory.seats.released" {"reason":"Ill","seatIds":["Stalls-A-2"],"showtimeId":"showtime_0008000000001"}
-        "waitlist.offered" {"entryId":"offer_0008000000006","seatIds":["Stalls-A-2"],"showtimeId":"showtime_0008000000001","userId":"user_00000000000000000000000007"}
+        "waitlist.offered" {"entryId":"offer_0008000000006","expiresAt":"2026-11-20T09:05:00Z","seatIds":["Stalls-A-2"],"showtimeId":"showtime_0008000000001","userId":"user_00000000000000000000000007"}
     "#]].assert_eq(&lines(Audience::House));
 }
 

@@ -3,7 +3,7 @@
 use crate::deliverer::{Deliverer, Delivery, DeliveryOptions, Failure, Sent};
 use futures::future::BoxFuture;
 use std::sync::Arc;
-use vestibule_api::events::{Audience, EVENT_TYPES, EventEnvelope};
+use vestibule_api::events::{Audience, EventEnvelope, published_event_types};
 use vestibule_brokers::{Broker, Message, Unpublished};
 use vestibule_cluster::CallError;
 use vestibule_engine::{EventRecord, GroupId, Lane};
@@ -53,7 +53,7 @@ impl Deliverer for BrokerDeliverer {
     }
 
     fn route<'a>(&'a self, record: &'a EventRecord) -> BoxFuture<'a, Result<Vec<(Lane, u64)>, CallError>> {
-        let is_published = record.showtime.is_some() && EVENT_TYPES.contains(&record.event.kind());
+        let is_published = record.showtime.is_some() && published_event_types().any(|it| it == record.event.kind());
         let lanes = is_published.then_some((Lane { receiver: 0, showtime: record.showtime, key: 0 }, 0));
         Box::pin(async move { Ok(lanes.into_iter().collect()) })
     }

@@ -8,7 +8,7 @@ use futures::future::BoxFuture;
 use http::{HeaderMap, HeaderName, HeaderValue, Method};
 use std::sync::Arc;
 use std::time::Duration;
-use vestibule_api::events::{Audience, EVENT_TYPES, EventEnvelope, TRIAL_TYPE};
+use vestibule_api::events::{Audience, EventEnvelope, TRIAL_TYPE, published_event_types};
 use vestibule_api::time::time_text;
 use vestibule_cluster::CallError;
 use vestibule_engine::{AskErrand, Event, EventRecord, GroupId, Lane, OrganisationId, RelayJob, ShardCommand};
@@ -142,7 +142,7 @@ impl Deliverer for WebhookDeliverer {
         Box::pin(async move {
             let (reader, kind) = (self.composer.reader(), record.event.kind());
             let lane = |receiver| (Lane { receiver, showtime: record.showtime, key: 0 }, 0);
-            let Some(showtime) = record.showtime.filter(|_| EVENT_TYPES.contains(&kind)) else {
+            let Some(showtime) = record.showtime.filter(|_| published_event_types().any(|it| it == kind)) else {
                 return Ok(test_webhook_target(&record.event)
                     .map(|(_, endpoint)| lane(endpoint))
                     .into_iter()

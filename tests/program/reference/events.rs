@@ -2,10 +2,11 @@
 
 use super::{Page, code_list};
 use std::collections::BTreeSet;
-use vestibule_api::events::{Audience, EVENT_TYPES, EventEnvelope, TRIAL_TYPE};
+use vestibule_api::events::{Audience, EventEnvelope, TRIAL_TYPE, published_event_types};
 use vestibule_engine::{
-    Currency, DrawBundle, Event, EventRecord, GroupId, HoldId, Money, OfferId, OrderId, OrganisationId, PaymentId,
-    Places, SeatId, SeatIndex, ShowtimeId, Timestamp, UserId, plan,
+    CheckIn, Currency, DrawBundle, Event, EventRecord, GroupId, HoldId, Money, OfferId, OrderId, OrganisationId,
+    PassTransferState, PaymentId, Places, ScanAction, ScanVerdict, SeatId, SeatIndex, ShowtimeId, SpotId, Timestamp,
+    TransactionKind, UserId, plan,
 };
 
 const GROUP: GroupId = GroupId(1);
@@ -36,7 +37,7 @@ fn page_is_current() {
         "`data` always includes `showtimeId`. Standing places appear next to `seatIds` as `areas`, a list of `area` \
          and `quantity`. `total` and `amount` are in minor units.",
     );
-    let rows = EVENT_TYPES.map(|kind| {
+    let rows = published_event_types().map(|kind| {
         let (event, meaning) = example(kind);
         let json = serde_json::to_value(envelope(event)).expect("JSON");
         let data = json["data"].as_object().expect("an object");
@@ -44,7 +45,6 @@ fn page_is_current() {
         [format!("`{kind}`"), meaning.to_owned(), code_list(fields)]
     });
     page.table(["Type", "Meaning", "Fields of `data`"], rows);
-    page.text("The gateway does not expose the waitlist yet.");
     page.text(&format!(
         "Testing an endpoint sends `{TRIAL_TYPE}`, with only `id`, `type`, `at` and `data.endpointId`."
     ));
@@ -81,6 +81,12 @@ fn example(kind: &str) -> (Event, &'static str) {
         seed: [4; 32],
         rounds: 90,
     };
+    let spot = SpotId::seat(SeatId(0));
+    let scanned = |action, verdict| {
+        let scan = Box::new(CheckIn { door: "North".into(), at: NOW, nonce: 1 });
+        Event::PassScanned { order, spot, action, verdict, scan }
+    };
+    let transfer = |state| Event::PassTransferChanged { order, spot, transfer: 0, state };
     let examples = [
         (Event::SeatsHeld { hold, user, places: seat(), expires_at: NOW }, "Seats were held for a buyer."),
         (
@@ -112,6 +118,19 @@ fn example(kind: &str) -> (Event, &'static str) {
         (Event::WaitlistOffered { entry, user, hold, places: seat(), expires_at: NOW }, "A buyer was offered seats."),
         (Event::WaitlistAccepted { entry, user }, "A buyer accepted an offer."),
         (Event::WaitlistExpired { entry, user }, "An offer expired, or the sale closed before one was made."),
+        (Event::WaitlistLeft { entry, user }, "A buyer left the waitlist or declined an offer."),
+        (scanned(ScanAction::In, ScanVerdict::Valid), "A pass was admitted."),
+        (scanned(ScanAction::Out, ScanVerdict::Valid), "A pass's holder left."),
+        (scanned(ScanAction::Undo(None), ScanVerdict::Valid), "A check-in was undone."),
+        (scanned(ScanAction::In, ScanVerdict::AlreadyUsed), "An offline door admitted a pass that `result` refuses."),
+        (transfer(PassTransferState::Pending), "A pass was sent to somebody. Its old code is void."),
+        (transfer(PassTransferState::Accepted), "The recipient accepted a pass."),
+        (transfer(PassTransferState::Cancelled), "The sender took a pass back, and has a new code."),
+        (Event::PassesReturned { order, spots: vec![spot], amount: total }, "A buyer returned passes for `amount`."),
+        (
+            Event::EntryReversed { order, id: payment, kind: TransactionKind::Payment, amount: total },
+            "Staff reversed the bank transfer or manual refund `paymentId`.",
+        ),
     ];
     examples.into_iter().find(|(event, _)| event.kind() == kind).unwrap_or_else(|| panic!("add an example of {kind}"))
 }

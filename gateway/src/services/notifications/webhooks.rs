@@ -9,7 +9,7 @@ use futures::future::try_join_all;
 use std::cmp::Reverse;
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
-use vestibule_api::events::{EVENT_TYPES, TRIAL_TYPE};
+use vestibule_api::events::{TRIAL_TYPE, published_event_types};
 use vestibule_api::since::Since;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
@@ -49,7 +49,7 @@ pub(crate) struct WebhookLogEntry {
 
 fn validate_event_types(mut events: Vec<String>) -> Result<Vec<String>, ServiceError> {
     if let Some(unknown) =
-        events.iter().find(|pattern| !EVENT_TYPES.iter().any(|kind| matches_event_type(kind, pattern)))
+        events.iter().find(|pattern| !published_event_types().any(|kind| matches_event_type(kind, pattern)))
     {
         return Err(out_of_bounds("events", format!("unknown event type {unknown:.100?}")));
     }

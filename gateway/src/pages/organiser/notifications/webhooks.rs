@@ -13,15 +13,15 @@ use crate::services::{EndpointChange, WebhookLogEntry};
 use crate::tokens::Caller;
 use axum::extract::Path;
 use axum::response::Response;
-use vestibule_api::events::EVENT_TYPES;
+use vestibule_api::events::published_event_types;
 use vestibule_engine::DeadLetterAction;
 use vestibule_notifications::{DisabledReason, ENDPOINTS_MAX, Endpoint, endpoint_name};
 use vestibule_web::views::{DeliveryAttemptRow, EndpointRow, NotificationsPage};
 
 const PATH: &str = "/organiser/webhooks";
 /// Wildcard patterns, listed before the individual event types.
-const WILDCARD_PATTERNS: [&str; 7] =
-    ["orders.*", "payments.*", "showtimes.*", "inventory.*", "queue.*", "waitlist.*", "*"];
+const WILDCARD_PATTERNS: [&str; 8] =
+    ["orders.*", "payments.*", "showtimes.*", "inventory.*", "queue.*", "waitlist.*", "passes.*", "*"];
 const DONE: [&str; 6] = ["saved", "tested", "failed", "pending", "sending", "dropped"];
 
 /// The result of the last form submission, shown alongside the endpoint.
@@ -40,7 +40,7 @@ fn row(endpoint: &Endpoint) -> EndpointRow {
 /// Lists the event type checkboxes and their states. A pattern that only the API can set selects all types that it
 /// matches.
 fn event_type_options(ticked: &[String]) -> Vec<(String, bool)> {
-    let offered: Vec<&str> = WILDCARD_PATTERNS.into_iter().chain(EVENT_TYPES).collect();
+    let offered: Vec<&str> = WILDCARD_PATTERNS.into_iter().chain(published_event_types()).collect();
     let is_ticked = |name: &str| {
         ticked.iter().any(|pattern| match pattern.strip_suffix('*').filter(|_| !offered.contains(&pattern.as_str())) {
             Some(start) => name.starts_with(start),
