@@ -23,6 +23,7 @@ named! {
     ShowtimeId: "showtime", NoSuchShowtime;
     TicketId: "ticket", NoSuchTicket;
     HoldId: "hold", NoSuchHold;
+    OfferId: "entry", NoSuchEntry;
     OrderId: "order", NoSuchOrder;
     VenueId: "venue", NoSuchVenue;
     EventId: "event", NoSuchEvent;

@@ -6,6 +6,7 @@
 
 pub mod about;
 pub mod accounts;
+pub mod address_records;
 pub mod amend;
 pub mod auth;
 pub mod blocked;
@@ -32,6 +33,7 @@ pub mod showtimes;
 pub mod statements;
 pub mod teams;
 pub mod venues;
+pub mod waitlist;
 pub mod webhooks;
 
 #[doc(hidden)]

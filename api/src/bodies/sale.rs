@@ -134,7 +134,7 @@ pub struct SaleInput {
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false)]
     pub prevent_orphans: Option<bool>,
-    /// Must be `false`: waitlists are not supported yet. Released seats go to the front of the queue.
+    /// Offers released seats to a waitlist before the queue. Default `false`.
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false)]
     pub waitlist: Option<bool>,

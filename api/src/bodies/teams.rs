@@ -166,6 +166,7 @@ pub struct RetentionBody {
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ErasedBody {
+    /// The number of orders, waitlist entries and ticket transfers from which the address was erased.
     pub orders: u64,
     /// Whether the erasure has finished. If not, the remaining orders are erased automatically once their transactions
     /// complete or their Raft group is reachable.

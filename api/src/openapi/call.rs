@@ -313,6 +313,7 @@ fn path_param(name: &str, path: &str) -> PathParam {
         ShowtimeId::PARAM => id("The showtime.", "showtime_0008000000001", ShowtimeId::ABSENT),
         TicketId::PARAM => id("The queue ticket.", "ticket_00080000000010000000000001", TicketId::ABSENT),
         HoldId::PARAM => id("The hold.", "hold_0008000000003", HoldId::ABSENT),
+        "entry" => id("The waitlist entry.", "offer_0008000000006", Code::NoSuchEntry),
         OrderId::PARAM => id("The order.", "order_0008000000005", OrderId::ABSENT),
         VenueId::PARAM => id("The venue.", "venue_0000000000001", VenueId::ABSENT),
         EventId::PARAM => id("The event.", "event_0000000000002", EventId::ABSENT),

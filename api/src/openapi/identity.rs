@@ -3,6 +3,7 @@
 use super::call::{Call, Group, call, number, text};
 use super::schemas::Schemas;
 use crate::bodies::accounts::*;
+use crate::bodies::address_records::{AccountExportBody, AddressRecordsBody};
 use crate::bodies::teams::*;
 use crate::code::Code;
 use serde_json::json;
@@ -140,7 +141,7 @@ fn accounts() -> Vec<Call> {
         call("listOwnOrders", "GET /account/orders", "Lists orders placed with your account or confirmed email.")
             .returns::<OwnOrderList>(200, "The orders"),
         call("exportAccount", "GET /account/export", "Exports all your personal data.")
-            .returns::<ExportBody>(200, "The export, as a download"),
+            .returns::<AccountExportBody>(200, "The export, as a download"),
         call("listSessions", "GET /account/sessions", "Lists your sessions.")
             .returns::<SessionList>(200, "The active sessions"),
         call("endSession", "DELETE /account/sessions/{session}", "Ends a session.")
@@ -220,7 +221,13 @@ fn teams() -> Vec<Call> {
             .takes::<RetentionInput>(json!({"months": 24}))
             .returns::<RetentionBody>(200, "The setting")
             .errors(&[Code::OutOfBounds]),
+        call("getAddressRecords", "GET /address-records", "Finds a person's waitlist entries and received tickets.")
+            .about("Use `GET /orders` to find the person's orders.")
+            .query("email", text(), "The person's email address. Required.")
+            .returns::<AddressRecordsBody>(200, "The records in your showtimes")
+            .errors(&[Code::OutOfBounds]),
         call("erase", "POST /erasures", "Immediately erases a buyer's name and email address from your orders.")
+            .about("Also ends the address's waitlist entries, and removes the address from ticket transfers.")
             .takes::<AddressInput>(json!({"email": EMAIL}))
             .returns::<ErasedBody>(200, "The result")
             .errors(&[Code::OutOfBounds]),

@@ -3,7 +3,7 @@
 //! Permissions are defined only in the gateway's route tables, so [`document`] takes them as input. The gateway's tests
 //! validate its routes and every response against this document.
 //!
-//! `buyers`, `organisers`, `amend`, `money`, `notifications`, `identity` and `operators` list the operations. `call` is
+//! `buyers`, `waitlist`, `organisers`, `amend`, `money`, `notifications`, `identity` and `operators` list the operations. `call` is
 //! their builder, `problems` builds error responses, and `schemas` collects the component schemas.
 
 mod amend;
@@ -18,6 +18,7 @@ mod problems;
 mod schemas;
 #[cfg(test)]
 mod tests;
+mod waitlist;
 
 use crate::rights::Right;
 use call::{Call, Group};
@@ -67,6 +68,7 @@ pub const RULES: &[(&str, &str)] = &[
 
 const GROUPS: &[&[Group]] = &[
     buyers::GROUPS,
+    waitlist::GROUPS,
     organisers::GROUPS,
     amend::GROUPS,
     money::GROUPS,

@@ -3,8 +3,8 @@
 use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{
-    Admission, Client, Contact, Draw, EntryId, Error, Guest, IdempotencyKey, Link, QueueDetails, QueueStatus, Receipt,
-    ShowtimeId, Ticket, TicketDetails, TicketId, Token, WaitlistRequest,
+    Admission, Client, Contact, Draw, EntryId, Error, Guest, IdempotencyKey, Link, NewWaitlistEntry, QueueDetails,
+    QueueStatus, Receipt, ShowtimeId, Ticket, TicketDetails, TicketId, Token, WaitlistEntry, WaitlistRequest,
 };
 use http::Method;
 use serde_json::Value;
@@ -132,7 +132,8 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "queue", "draw"])).await
     }
 
-    /// Joins the waitlist, for seats that become free.
+    /// Joins the waitlist without contact details, so the buyer must poll the entry. See
+    /// [`enter_waitlist`](Self::enter_waitlist).
     pub async fn join_waitlist(
         &self,
         access: &Token,
@@ -144,12 +145,34 @@ impl<C: Connector> Client<C> {
             .await
     }
 
+    /// Joins the waitlist, and asks to be notified of an offer.
+    pub async fn enter_waitlist(
+        &self,
+        access: &Token,
+        showtime: &ShowtimeId,
+        entry: &NewWaitlistEntry,
+        key: &IdempotencyKey,
+    ) -> Result<WaitlistEntry, Error> {
+        self.fetch_json(Call::post(segments!["showtimes", showtime, "waitlist"]).token(access).key(key).json(entry))
+            .await
+    }
+
     /// Fetches a waitlist entry.
     pub async fn waitlist_entry(&self, access: &Token, showtime: &ShowtimeId, entry: &EntryId) -> Result<Value, Error> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "waitlist", entry]).token(access)).await
     }
 
-    /// Leaves the waitlist.
+    /// Like [`waitlist_entry`](Self::waitlist_entry), with a fully typed response.
+    pub async fn waitlist_entry_details(
+        &self,
+        access: &Token,
+        showtime: &ShowtimeId,
+        entry: &EntryId,
+    ) -> Result<WaitlistEntry, Error> {
+        self.fetch_json(Call::get(segments!["showtimes", showtime, "waitlist", entry]).token(access)).await
+    }
+
+    /// Leaves the waitlist, and declines any offer.
     pub async fn leave_waitlist(&self, access: &Token, showtime: &ShowtimeId, entry: &EntryId) -> Result<(), Error> {
         self.send_no_content(
             Call::new(Method::DELETE, segments!["showtimes", showtime, "waitlist", entry]).token(access),

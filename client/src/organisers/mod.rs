@@ -11,4 +11,5 @@ mod reports;
 mod showtimes;
 mod transfers;
 mod venues;
+mod waitlist;
 mod webhooks;

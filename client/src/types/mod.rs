@@ -36,6 +36,7 @@ pub(crate) mod times;
 mod tokens;
 mod transfers;
 mod venues;
+mod waitlist;
 mod webhooks;
 
 pub use amend::*;
@@ -63,6 +64,7 @@ pub use statements::*;
 pub use tokens::*;
 pub use transfers::*;
 pub use venues::*;
+pub use waitlist::*;
 pub use webhooks::*;
 
 #[doc(hidden)]

@@ -130,7 +130,7 @@ pub struct SaleChange {
     /// Whether to reject a selection that would leave a single isolated seat.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub prevent_orphans: Option<bool>,
-    /// Only `false` is accepted: nobody can join a waitlist yet.
+    /// Whether released seats are offered to a waitlist.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub waitlist: Option<bool>,
     /// Public randomness for a draw. It needs `opens_at`.

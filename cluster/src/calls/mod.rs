@@ -15,6 +15,7 @@ mod payments;
 mod sender;
 mod shard;
 mod showtime_changes;
+mod waitlist;
 
 pub use error::{CallError, Unanswered};
 pub use sender::{Applied, CallCounter, ClusterCalls};

@@ -63,6 +63,9 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
     }
 
     let entry = &EntryId::from("entry_1");
+    let contact = with!(Contact::default(), email: Some(text()), phone: Some(text()), push: Some(text()));
+    let new_entry = &with!(NewWaitlistEntry::new(1), category: Some(text()), together: true, contact: contact);
+    let waitlist_change = &with!(WaitlistChange::default(), offer_seconds: Some(60), open_early: Some(true));
     calls! {
         guest();
         renew_guest(token);
@@ -82,6 +85,12 @@ pub(super) async fn run_all(comparison: &mut Comparison<'_>) {
         join_waitlist(token, showtime, &WaitlistRequest { quantity: 1, category: Some(text()), together: true }, key);
         waitlist_entry(token, showtime, entry);
         leave_waitlist(token, showtime, entry);
+        enter_waitlist(token, showtime, &NewWaitlistEntry::new(1), key);
+        enter_waitlist(token, showtime, new_entry, key);
+        waitlist_entry_details(token, showtime, entry);
+        waitlist(token, showtime);
+        change_waitlist(token, showtime, &WaitlistChange::default(), key);
+        change_waitlist(token, showtime, waitlist_change, key);
     }
 
     let named = &HoldRequest::Seats { seats: seats.to_vec() };

@@ -25,10 +25,6 @@ const EXCEPTIONS: &[(&str, &[&str])] = &[
     ),
     ("The client keeps no cache.", &["getDescription never gets If-None-Match", "getSeatMap never gets If-None-Match"]),
     (
-        "The waitlist has no routes yet.",
-        &["join_waitlist is not described", "leave_waitlist is not described", "waitlist_entry is not described"],
-    ),
-    (
         "These calls take no key, and their signatures are fixed. Giving something up twice does no harm.",
         &[
             "leaveLine never gets Idempotency-Key",
