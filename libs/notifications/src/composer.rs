@@ -24,7 +24,7 @@ pub struct Composer {
     origin: String,
 }
 
-/// A "your turn" notification for a buyer in the queue, with content for each channel.
+/// A "your turn" notification or a waitlist offer, with content for each channel.
 #[derive(Debug)]
 pub struct TurnNotification {
     /// How the buyer asked to be notified.

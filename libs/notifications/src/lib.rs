@@ -14,6 +14,7 @@
 //! - `booking_details`: the data for one email, which `email` and `attachments` render.
 //! - `composer`: loads that data. `order_emails`, `notice` and `staff_alerts` map events to emails. `accounts`: account
 //!   and invitation emails.
+//! - `waitlist_offer`: the notification of a waitlist offer, and its link.
 //! - `mailbox`: the demo's in-memory mailbox.
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
@@ -37,6 +38,7 @@ mod reader;
 pub mod seats;
 mod setting;
 mod staff_alerts;
+mod waitlist_offer;
 mod webhook_endpoint;
 
 pub use attachments::File;
@@ -48,6 +50,7 @@ pub use error::ComposeError;
 pub use mailbox::{MAILBOX_LEN_MAX, Mailbox};
 pub use organisation::{DEFAULT_COLOUR, OrganisationSettings, colour_text, parse_colour};
 pub use reader::{AGE_MAX, CachedReader, ShowtimeSeats};
+pub use waitlist_offer::OfferLink;
 pub use webhook_endpoint::{
     DisabledReason, ENDPOINTS_MAX, Endpoint, PrivateHostAllowlist, SECRET_OVERLAP, endpoint_name, matches_event_type,
     parse_endpoint_name,
@@ -62,13 +65,13 @@ pub mod sinks {
     pub const MAIL: &str = "mail";
     /// Emails about rescheduling and cancellation, reminders, and organiser messages.
     pub const MAIL_NEWS: &str = "mail:news";
-    /// "Your turn" queue notifications by email.
+    /// "Your turn" queue notifications and waitlist offers by email.
     pub const MAIL_TURNS: &str = "mail:turns";
     /// Account emails and team invitations.
     pub const MAIL_ACCOUNTS: &str = "mail:accounts";
-    /// "Your turn" queue notifications by SMS.
+    /// "Your turn" queue notifications and waitlist offers by SMS.
     pub const SMS: &str = "sms";
-    /// "Your turn" queue notifications by push.
+    /// "Your turn" queue notifications and waitlist offers by push.
     pub const PUSH: &str = "push";
     /// Webhooks to the endpoints of all organisations.
     pub const WEBHOOKS: &str = "webhooks";

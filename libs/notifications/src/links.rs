@@ -51,6 +51,11 @@ impl LinkKey {
         code
     }
 
+    /// Signs the payload of a waitlist offer's link.
+    pub(crate) fn sign_offer(&self, payload: &[u8]) -> hmac::Tag {
+        hmac::sign(&self.0, &[b"waitlist offer", payload].concat())
+    }
+
     /// Returns the tag that identifies an order in a bounced email. The tag grants no access.
     pub fn tag(&self, order: OrderId) -> String {
         let seal = hmac::sign(&self.0, &[b"bounce", &order.0.to_be_bytes()[..]].concat());

@@ -2,20 +2,27 @@
 //!
 //! Each such order yields events that describe its current state. They use the sequence of the first missed event and a
 //! unique part number, so every relay generates the same ids. They are not part of the hash chain.
+//!
+//! Every standing waitlist offer yields an event too. A group does not store when an offer was made, so a buyer may be
+//! notified twice.
 
 use super::GroupSink;
 use super::routing::{ReadBatch, route};
 use tokio::sync::mpsc::Sender;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    Cancellation, Event, EventRecord, Gap, News, OrderFilter, OrderState, OrderView, OutboxMessage, PaymentOutcome,
-    ShardAnswer, ShardQuery, Timestamp,
+    Cancellation, Event, EventRecord, Gap, HoldAnswer, News, OrderFilter, OrderState, OrderView, OutboxMessage,
+    PaymentOutcome, ShardAnswer, ShardQuery, Timestamp,
 };
 
 /// The maximum number of synthetic events per order.
 const PARTS: u64 = 4;
+/// The first part number of waitlist offers, which is above those of all orders.
+const OFFER_PARTS: u64 = 1 << 52;
 
 pub(super) async fn catch_up(target: &GroupSink, gap: Gap, out: &Sender<ReadBatch>) -> Result<(), CallError> {
+    // Offers come first, because they expire.
+    catch_up_on_offers(target, gap, out).await?;
     let (cluster, group) = (&target.context.cluster, target.group);
     let request =
         async |query| Ok::<_, CallError>(cluster.ask_shard(group, &query, Consistency::Linearizable).await?.0);
@@ -56,6 +63,28 @@ pub(super) async fn catch_up(target: &GroupSink, gap: Gap, out: &Sender<ReadBatc
         }
     }
     Ok(())
+}
+
+async fn catch_up_on_offers(target: &GroupSink, gap: Gap, out: &Sender<ReadBatch>) -> Result<(), CallError> {
+    let (cluster, group) = (&target.context.cluster, target.group);
+    let mut after = None;
+    loop {
+        let page = cluster.waitlist_offers(group, after).await?;
+        let mut read = ReadBatch::default();
+        for (entry, hold) in page.entries.iter().filter_map(|entry| Some((entry.view.entry, entry.view.hold?))) {
+            let (answer, _) = cluster.ask_shard(group, &ShardQuery::Hold(hold), Consistency::Linearizable).await?;
+            let ShardAnswer::Hold(HoldAnswer::Live(held)) = answer else { continue };
+            let (showtime, user, expires_at) = (Some(held.showtime), held.user, held.expires_at);
+            let event = Event::WaitlistOffered { entry, user, hold, places: held.places, expires_at };
+            let record = EventRecord { sequence: gap.sequence, at: gap.to, showtime, event, chain: [0; 32] };
+            let (lanes, part) = (route(target, &record).await.into_iter(), OFFER_PARTS + entry.counter());
+            read.messages.extend(lanes.map(|(lane, _)| (lane, OutboxMessage { record: record.clone(), part })));
+        }
+        after = page.next;
+        if out.send(read).await.is_err() || after.is_none() {
+            return Ok(());
+        }
+    }
 }
 
 /// Synthesises an order's events: final state, refund due, refund paid and showtime cancelled. Timestamps are

@@ -104,10 +104,16 @@ impl MailDeliverer {
     /// Composes the email from the current state. Returns `None` if it is no longer needed.
     async fn compose(&self, group: GroupId, lane: Lane, delivery: &Delivery) -> Result<Option<Email>, Failure> {
         let (record, id) = (&delivery.parcel.record, &delivery.id);
-        Ok(match (&record.event, turns::ticket_of(lane).filter(|_| self.stream == Stream::Turns)) {
-            (_, Some(ticket)) => {
-                let email = self.composer.turn(ticket).await?.and_then(|turn| turn.letter);
-                email.filter(|email| self.quota.allows(&email.to, id))
+        Ok(match (&record.event, self.stream) {
+            (event, Stream::Turns) => {
+                match turns::compose(&self.composer, lane, delivery).await?.and_then(|turn| turn.letter) {
+                    Some(email) if self.quota.allows(&email.to, id) => Some(email),
+                    // Unlike a turn in the queue, an offer usually outlasts the quota's hour.
+                    Some(_) if matches!(event, Event::WaitlistOffered { .. }) => {
+                        return Err(Failure::Later("the address has reached its hourly limit".to_owned()));
+                    }
+                    _ => None,
+                }
             }
             (Event::ErrandAsked { organisation, errand: job }, _) => {
                 self.compose_for_job(*organisation, job, id).await?

@@ -2,13 +2,13 @@
 //!
 //! | Module | Sinks | One lane per |
 //! |---|---|---|
-//! | `mail`, with `bounces` | `mail`, `mail:news`, `mail:turns` | order or queue ticket |
+//! | `mail`, with `bounces` | `mail`, `mail:news`, `mail:turns` | order, queue ticket or waitlist entry |
 //! | `mail` | `mail:accounts` | account or invitation |
-//! | `sms_push` | `sms`, `push` | queue ticket |
+//! | `sms_push` | `sms`, `push` | queue ticket or waitlist entry |
 //! | `webhooks` | `webhooks` | endpoint and showtime |
 //! | `brokers` | `broker:NAME` | showtime |
 //!
-//! `turns` routes "your turn" notifications, and `quota` rate-limits messages per recipient.
+//! `turns` routes "your turn" notifications and waitlist offers, and `quota` rate-limits messages per recipient.
 
 mod bounces;
 mod brokers;

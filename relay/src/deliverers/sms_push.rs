@@ -120,8 +120,7 @@ impl TextDeliverer {
     }
 
     async fn deliver(&self, lane: Lane, delivery: &Delivery) -> Result<Sent, Failure> {
-        let Some(ticket) = turns::ticket_of(lane) else { return Ok(Sent::Moot) };
-        let Some(turn) = self.composer.turn(ticket).await? else { return Ok(Sent::Moot) };
+        let Some(turn) = turns::compose(&self.composer, lane, delivery).await? else { return Ok(Sent::Moot) };
         let to = if self.channel == TextChannel::Sms { &turn.contact.phone } else { &turn.contact.push };
         let Some(to) = to.as_deref() else { return Ok(Sent::Moot) };
         if self.settings.countries.as_ref().is_some_and(|all| !all.iter().any(|prefix| to.starts_with(prefix))) {

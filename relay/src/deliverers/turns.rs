@@ -1,13 +1,22 @@
-//! Routes "your turn" notifications to called buyers who asked to be notified.
+//! Routes the notifications that give a buyer a deadline: "your turn" in the queue, and waitlist offers.
 
+use crate::deliverer::Delivery;
 use vestibule_cluster::{CallError, ClusterCalls};
 use vestibule_engine::{Event, EventRecord, Lane, TicketId, TicketNumber};
+use vestibule_notifications::{ComposeError, Composer, TurnNotification};
 
-/// Returns a lane for each queue ticket that the event calls. The part number is the ticket number.
+/// Added to an entry's counter, so that its lane differs from that of every queue ticket.
+const OFFER_LANES: u64 = 1 << 52;
+
+/// Returns the lane of an offer, or a lane for each queue ticket that the event calls, whose part number is the ticket
+/// number.
 pub(super) async fn route(cluster: &ClusterCalls, record: &EventRecord) -> Result<Vec<(Lane, u64)>, CallError> {
     let Some(showtime) = record.showtime else { return Ok(Vec::new()) };
     let mut called = Vec::new();
     match &record.event {
+        Event::WaitlistOffered { entry, .. } => {
+            return Ok(vec![(Lane { receiver: 0, showtime: record.showtime, key: OFFER_LANES + entry.counter() }, 0)]);
+        }
         Event::QueueRecalled { tickets, .. } => called.clone_from(tickets),
         &Event::QueueAdmitted { from, to, .. } => {
             let mut next = Some(from);
@@ -25,7 +34,15 @@ pub(super) async fn route(cluster: &ClusterCalls, record: &EventRecord) -> Resul
         .collect())
 }
 
-/// Returns the queue ticket of a lane created by [`route`].
-pub(super) fn ticket_of(lane: Lane) -> Option<TicketId> {
-    Some(TicketId { showtime: lane.showtime?, number: TicketNumber(lane.key) })
+/// Composes the notification for a lane created by [`route`]. `None` if the turn or the offer has ended.
+pub(super) async fn compose(
+    composer: &Composer,
+    lane: Lane,
+    delivery: &Delivery,
+) -> Result<Option<TurnNotification>, ComposeError> {
+    match (&delivery.parcel.record.event, lane.showtime) {
+        (Event::WaitlistOffered { entry, .. }, _) => composer.waitlist_offer(*entry).await,
+        (_, Some(showtime)) => composer.turn(TicketId { showtime, number: TicketNumber(lane.key) }).await,
+        (_, None) => Ok(None),
+    }
 }

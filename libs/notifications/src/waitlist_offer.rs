@@ -1,0 +1,146 @@
+//! The notification of a waitlist offer, and the signed link in it.
+
+use crate::booking_details::{BookingDetails, Show, format_money};
+use crate::composer::{Composer, TurnNotification, language_of};
+use crate::email::{Email, blank_view};
+use crate::error::ComposeError;
+use crate::links::LinkKey;
+use crate::reader::ShowtimeSeats;
+use crate::seats;
+use aws_lc_rs::constant_time::verify_slices_are_equal;
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{HoldAnswer, HoldId, HoldView, OfferId, ShardAnswer, ShardQuery, ShowtimeId, UserId};
+use vestibule_web::Words;
+use vestibule_web::views::{EmailTicketView, EmailView};
+
+/// The length of the truncated HMAC, in bytes.
+const MAC_LEN: usize = 14;
+/// The longest title in an SMS or push notification, in characters.
+const SHORT_TITLE_LEN: usize = 40;
+
+/// The contents of the link to an offer. It names the buyer, because entry and hold ids can repeat after a backup is
+/// restored.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct OfferLink {
+    /// The showtime.
+    pub showtime: ShowtimeId,
+    /// The waitlist entry.
+    pub entry: OfferId,
+    /// The hold with the offered seats.
+    pub hold: HoldId,
+    /// The buyer.
+    pub user: UserId,
+}
+
+impl OfferLink {
+    fn code(&self, key: &LinkKey) -> String {
+        let mut bytes = [self.showtime.0, self.entry.0, self.hold.0].map(u64::to_be_bytes).concat();
+        bytes.extend(self.user.0.to_be_bytes());
+        let mac = key.sign_offer(&bytes);
+        bytes.extend(mac.as_ref().iter().take(MAC_LEN));
+        BASE64_URL_SAFE_NO_PAD.encode(bytes)
+    }
+
+    /// Verifies the code of a link. The offer may have ended.
+    pub fn verify(code: &str, key: &LinkKey) -> Option<Self> {
+        let bytes = BASE64_URL_SAFE_NO_PAD.decode(code).ok()?;
+        let (payload, mac) = bytes.split_last_chunk::<MAC_LEN>()?;
+        verify_slices_are_equal(key.sign_offer(payload).as_ref().get(..MAC_LEN)?, mac).ok()?;
+        let (showtime, rest) = payload.split_first_chunk()?;
+        let (entry, rest) = rest.split_first_chunk()?;
+        let (hold, user) = rest.split_first_chunk()?;
+        Some(Self {
+            showtime: ShowtimeId(u64::from_be_bytes(*showtime)),
+            entry: OfferId(u64::from_be_bytes(*entry)),
+            hold: HoldId(u64::from_be_bytes(*hold)),
+            user: UserId(u128::from_be_bytes(user.try_into().ok()?)),
+        })
+    }
+}
+
+impl Composer {
+    /// Composes the notification of a waitlist offer, if the offer still stands.
+    pub async fn waitlist_offer(&self, id: OfferId) -> Result<Option<TurnNotification>, ComposeError> {
+        let Some((entry, index)) = self.cluster().waitlist_entry(id).await? else { return Ok(None) };
+        let Some((hold, contact)) = entry.view.hold.zip(entry.contact) else { return Ok(None) };
+        let query = ShardQuery::Hold(hold);
+        let (answer, _) = self.cluster().ask_shard(id.group(), &query, Consistency::AppliedMin(index)).await?;
+        let ShardAnswer::Hold(HoldAnswer::Live(hold)) = answer else { return Ok(None) };
+
+        let (reader, language) = (self.reader(), language_of(contact.language));
+        let seating = reader.showtime_seats(hold.showtime).await?;
+        let link = OfferLink { showtime: hold.showtime, entry: id, hold: hold.hold, user: hold.user };
+        let link = self.url(&format!("/offer/{}", link.code(&reader.keys().await?.1)));
+        let booking = BookingDetails {
+            organisation: reader.organisation(seating.house).await?,
+            language,
+            now: self.now(),
+            show: Show::new(&*reader.showtime_info(hold.showtime).await?, String::new()),
+            name: None,
+            number: None,
+            paid: None,
+            tickets: Vec::new(),
+            link: format!("{link}?lang={}", language.code()),
+        };
+        if booking.show.is_canceled {
+            return Ok(None);
+        }
+        let words = booking.words();
+        let deadline = words.date(&booking.local_time(hold.expires_at));
+        let title: String = booking.show.title.chars().take(SHORT_TITLE_LEN).collect();
+        let text = words.say("email-offer-short", &[("show", &title), ("when", &deadline), ("link", &link)]);
+        let view = email_view(&booking, &hold, &seating, &deadline);
+        let email = contact.email.clone().map(|to| Email::from_view(&view, &booking.organisation, to, booking.now));
+        Ok(Some(TurnNotification { contact, letter: email.transpose()?, title: view.head, text, link }))
+    }
+}
+
+fn email_view(booking: &BookingDetails, hold: &HoldView, seating: &ShowtimeSeats, deadline: &str) -> EmailView {
+    let (words, show) = (booking.words(), &booking.show);
+    let subject = words.say("email-offer-subject", &[("show", &show.title)]);
+    let total = format_money(hold.total, booking.language);
+    let ticket = |place| EmailTicketView { place, mark: None, picture: None };
+    EmailView {
+        head: words.word("email-offer-head"),
+        paragraphs: vec![vec![words.word("email-offer-text")]],
+        said: vec![words.say("email-offer-by", &[("amount", &total), ("when", deadline)])],
+        show: vec![show.title.clone(), booking.date(), show.location.clone()],
+        tickets: place_names(hold, seating, words).map(ticket).collect(),
+        button: Some((words.word("email-offer-button"), booking.link.clone())),
+        notes: vec![words.word("email-offer-decline"), words.word("email-offer-secret")],
+        foot: booking.contact_sentence().into_iter().collect(),
+        ..blank_view(&booking.organisation, booking.language, subject)
+    }
+}
+
+/// One line for each seat and for each standing area.
+fn place_names(hold: &HoldView, seating: &ShowtimeSeats, words: Words) -> impl Iterator<Item = String> {
+    let ShowtimeSeats { map, index, .. } = seating;
+    let mut ids = hold.places.seats.to_vec();
+    ids.sort_by_cached_key(|&seat| seats::listed_at(map, index, seat));
+    let seats = ids.into_iter().filter_map(move |seat| Some(words.seat(&seats::name_of(map, index, seat)?)));
+    let areas = hold.places.areas.iter();
+    seats.chain(areas.filter_map(|&(area, quantity)| Some(format!("{quantity} × {}", map.area(area)?.name))))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use vestibule_engine::{PassKey, Timestamp};
+
+    #[test]
+    fn offer_code_round_trips_and_tampering_is_rejected() {
+        let [key, other] =
+            [7, 8].map(|seed| LinkKey::new(&PassKey { number: 1, seed: [seed; 32], created_at: Timestamp(0) }));
+        let link = OfferLink { showtime: ShowtimeId(1), entry: OfferId(2), hold: HoldId(3), user: UserId(4) };
+        let code = link.code(&key);
+        assert_eq!([OfferLink::verify(&code, &key), OfferLink::verify(&code, &other)], [Some(link), None]);
+        for (at, letter) in code.char_indices() {
+            let changed = format!("{}{}{}", &code[..at], if letter == 'A' { 'B' } else { 'A' }, &code[at + 1..]);
+            assert_eq!([OfferLink::verify(&changed, &key), OfferLink::verify(&code[..at], &key)], [None; 2]);
+        }
+    }
+}

@@ -1,0 +1,84 @@
+# The waitlist: buyers' pages
+
+waitlist = Warteliste
+waitlist-open = Warteliste geöffnet
+waitlist-invitation = Manchmal werden Karten wieder frei. Tragen Sie sich in die Warteliste ein, dann reservieren wir sie für Sie, sobald Sie an der Reihe sind.
+waitlist-before-queue = Zurückgegebene Karten werden zuerst der Warteliste angeboten, danach der Warteschlange.
+waitlist-see = Sie stehen auf Position { $position }. Eintrag ansehen
+waitlist-join = In die Warteliste eintragen
+waitlist-join-lead = Wenn passende Plätze frei werden, reservieren wir sie bis zu { $span } für Sie. Der Eintrag ist kostenlos und verpflichtet nicht zum Kauf.
+waitlist-price = Eine Karte kostet derzeit { $amount }.
+waitlist-together = Nur Plätze nebeneinander
+waitlist-phone = Handynummer (optional)
+waitlist-privacy = Wir nutzen Ihre Angaben nur, um Ihnen ein Angebot zu senden, und löschen sie, wenn Ihr Eintrag endet.
+waitlist-no-contact = Wir können Sie nicht benachrichtigen. Bitte sehen Sie regelmäßig auf dieser Seite nach, ob ein Angebot vorliegt.
+waitlist-accessible = Rollstuhlplätze werden nicht über die Warteliste vergeben. Bitte fragen Sie den Veranstalter.
+waitlist-seats-fit = Passende Plätze sind gerade frei. Sie brauchen die Warteliste nicht.
+waitlist-back = Zurück zur Vorstellung
+waitlist-waiting-head = Sie stehen auf der Warteliste
+waitlist-position = Ihre Position
+waitlist-request = { $count ->
+    [one] { $count } Karte
+   *[other] { $count } Karten
+}
+waitlist-request-any = jeder Preis
+waitlist-request-together = nebeneinander
+waitlist-notified = Wir schreiben an { $ways }, sobald wir Plätze für Sie haben. Sie können diese Seite schließen.
+waitlist-first-fit = Freie Plätze gehen an den ersten Eintrag, zu dem sie passen. Wer weniger Plätze oder einen anderen Preis wünscht, kann deshalb vor Ihnen ein Angebot erhalten. Ihr Eintrag endet mit dem Verkauf.
+waitlist-exists = Sie haben bereits einen Eintrag. Für andere Plätze verlassen Sie die Warteliste und tragen sich neu ein.
+waitlist-paused = Der Veranstalter hat die Warteliste pausiert. Sie behalten Ihre Position, aber derzeit gibt es keine Angebote.
+waitlist-change-contact = Kontaktdaten ändern
+waitlist-leave = Warteliste verlassen
+waitlist-leave-lead = Sie verlieren Ihre Position. Ein neuer Eintrag beginnt am Ende der Liste.
+waitlist-not_yet-head = Die Warteliste ist noch nicht geöffnet
+waitlist-not_yet-lead = Sie öffnet, sobald die Vorstellung ausverkauft ist. Bis dahin erhalten Sie Karten im regulären Verkauf.
+waitlist-closed-head = Es gibt keine Warteliste
+waitlist-closed-lead = Diese Vorstellung hat keine Warteliste, oder der Verkauf ist beendet.
+waitlist-left-head = Sie haben die Warteliste verlassen
+waitlist-left-lead = Wir haben Ihren Eintrag gelöscht und senden Ihnen keine Angebote mehr für diese Vorstellung.
+waitlist-offer_ended-head = Dieses Angebot ist beendet
+waitlist-offer_ended-lead = Es ist abgelaufen, wurde abgelehnt oder bereits genutzt.
+waitlist-offer_ended-next = Wenn Sie die Karten gekauft haben, finden Sie sie in Ihrer Bestätigungs-E-Mail. Andernfalls können Sie sich auf der Seite der Vorstellung erneut eintragen.
+waitlist-offer-head = Ihr Angebot von der Warteliste
+waitlist-offer-until = Diese Plätze sind bis { $when } für Sie reserviert. Danach gehen sie an die nächste Person. Das Angebot lässt sich weder ändern noch verlängern.
+waitlist-decline = Angebot ablehnen
+waitlist-decline-lead = Die Plätze gehen an die nächste Person, und Sie verlassen die Warteliste.
+waitlist-decline-button = Ja, ablehnen
+
+# The organiser's page
+
+org-part-waitlist = Warteliste
+waitlist-org-open = Käufer können sich eintragen, wenn keine freien Plätze zu ihrem Wunsch passen.
+waitlist-org-not-open = Die Warteliste ist eingeschaltet, nimmt aber gerade keine Einträge an: Der Verkauf läuft nicht, oder es warten noch Personen in der Warteschlange.
+waitlist-org-off = Die Warteliste ist ausgeschaltet.
+waitlist-org-no-mail = Käufer erhalten keine E-Mail zu ihren Angeboten.
+waitlist-org-waiting = Wartende
+waitlist-org-seats = Gewünschte Plätze
+waitlist-org-offered = Offene Angebote
+waitlist-org-demand = Nachfrage nach Preisgruppe
+waitlist-org-empty = Niemand wartet.
+waitlist-org-settings = Einstellungen
+waitlist-org-enabled = Warteliste verwenden
+waitlist-org-enabled-hint = Frei werdende Plätze werden für den ersten passenden Eintrag reserviert. Wenn Sie das ausschalten, behalten Einträge ihre Position, erhalten aber keine Angebote.
+waitlist-org-open-early = Schon vor dem Ausverkauf öffnen
+waitlist-org-open-early-hint = Käufer können sich dann eintragen, während andere in der Warteschlange stehen, und erhalten frei werdende Plätze vor ihnen.
+form-offer-seconds = Frist für ein Angebot
+form-offer-seconds-hint = Danach gehen die Plätze an die nächste Person. Offene Angebote behalten ihre Frist.
+form-done-waitlist = Die Einstellungen der Warteliste sind gespeichert.
+
+# The erasure page
+
+privacy-records = Die Adresse wird auch aus diesen Einträgen entfernt. Ihre Wartelisteneinträge enden, und weitergegebene Karten bleiben gültig.
+privacy-record-entry = Wartelisteneintrag:
+privacy-record-transfer = Erhaltene Karte:
+
+# The offer's email, SMS and push notification
+
+email-offer-subject = Karten sind für Sie reserviert: { $show }
+email-offer-head = Wir haben Karten für Sie
+email-offer-text = Sie stehen auf der Warteliste für diese Vorstellung, und passende Karten sind frei geworden.
+email-offer-by = Kaufen Sie sie für { $amount } bis { $when } (Ortszeit des Spielorts). Danach gehen sie an die nächste Person.
+email-offer-button = Zur Kasse
+email-offer-decline = Wenn Sie die Karten nicht mehr möchten, öffnen Sie bitte den Link und lehnen Sie das Angebot ab.
+email-offer-secret = Leiten Sie diese E-Mail nicht weiter: Der Link öffnet Ihr Angebot und Ihre weiteren Karten für diese Vorstellung. Wenn Sie sich nicht eingetragen haben, ignorieren Sie diese E-Mail.
+email-offer-short = Karten für { $show } sind bis { $when } für Sie reserviert: { $link }
