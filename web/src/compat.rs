@@ -192,6 +192,7 @@ fn page_details(old: Details) -> PageDetails {
         about: old.about,
         ticket: old.ticket,
         queue: old.line,
+        waitlist: Default::default(),
         draw: old.draw,
         seats: old.seats,
         pay: old.pay,
@@ -346,6 +347,7 @@ mod tests {
     fn released_details_render_the_same_html() {
         for samples::Sample { name, view, frame, mut details } in samples::all(Language::English) {
             // The released struct has no fields for these.
+            details.waitlist = Default::default();
             (details.organiser.report.outstanding, details.organiser.finance) = Default::default();
             (details.organiser.statement, details.organiser.order.payer_ibans) = Default::default();
             details.organiser.order.corrections = Default::default();

@@ -65,6 +65,9 @@ static ENVIRONMENTS: LazyLock<[(Language, Result<Environment<'static>, RenderErr
     LazyLock::new(|| Language::OFFERED.map(|language| (language, environment(language))));
 
 fn template(view: &View, details: &PageDetails) -> &'static str {
+    if let Some(page) = &details.waitlist.page {
+        return page.template();
+    }
     match view {
         View::Home(_) => "home.html",
         View::Event(_) => "event.html",

@@ -6,7 +6,7 @@ use crate::{
     texts::{Texts, used},
     views::{
         Awaited, ClusterIssue, ClusterRefusal, EventPage, OrderHistoryEvent, OrderState, PlanStep, QueueViewState,
-        Randomness, Seats, SoldBy, Undo,
+        Randomness, Seats, SoldBy, Undo, WaitlistPage,
     },
 };
 use std::{io::Write, time::Instant};
@@ -368,6 +368,11 @@ fn details_with_texts(mut details: crate::views::PageDetails, text: &str) -> cra
         let cells = preview.headings.iter_mut().chain(preview.rows.iter_mut().flatten());
         let cells = cells.chain(preview.question.iter_mut().map(|it| &mut it.cell)).chain(preview.mapping.values_mut());
         cells.for_each(|cell| *cell = other());
+    }
+    match &mut details.waitlist.page {
+        Some(WaitlistPage::Join { prices, .. }) => prices.iter_mut().for_each(|group| group.name = other()),
+        Some(WaitlistPage::Organiser { demand, .. }) => demand.iter_mut().for_each(|row| row.category = Some(other())),
+        _ => {}
     }
     details.areas.iter_mut().for_each(|area| area.name = other());
     for block in details.organiser.blocked_seats.undo.iter_mut().chain(&mut details.organiser.blocked_seats.overlaps) {

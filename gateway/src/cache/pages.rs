@@ -91,7 +91,7 @@ impl Text {
 fn is_cacheable(view: &View, details: &PageDetails) -> bool {
     let is_public = match view {
         View::Home(_) | View::Event(_) | View::Canceled(_) => true,
-        View::Line(line) => line.ticket.is_none() && line.link.is_none(),
+        View::Line(line) => line.ticket.is_none() && line.link.is_none() && details.waitlist.position.is_none(),
         _ => false,
     };
     is_public && details.pay.bought.is_none() && details.queue.turns.as_ref().is_none_or(Vec::is_empty)

@@ -159,6 +159,9 @@ pub(super) async fn event(Id(id): Id<EventId>, mut visit: Visit) -> Result<Respo
         {
             visit.details.only_accessible.push(record.showtime.to_string());
         }
+        if let Some(status) = status.as_ref().filter(|status| available_count(&status.view) == 0) {
+            visit.add_waitlist_invitation(record.showtime, &status.view, false).await;
+        }
         let as_of = status.and_then(|status| stale_notice(&status, now, cached_event.zone(record.venue)));
         notice = notice.or(as_of);
         showtimes.push(row);

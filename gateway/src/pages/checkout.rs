@@ -17,7 +17,7 @@ use tokio::time::timeout;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
 use vestibule_engine::{BUYER_LEN_MAX, HoldView};
-use vestibule_web::views::{Checkout, FieldProblem, FormField, Notice, Pay, PaymentOptions, TestCard};
+use vestibule_web::views::{Checkout, FieldProblem, FormField, Notice, Pay, PaymentOptions, TestCard, WaitlistOffer};
 
 /// Maximum length of an email address (RFC 5321).
 const EMAIL_LEN_MAX: usize = 254;
@@ -36,6 +36,15 @@ pub(super) async fn checkout(
         Some(refused) => pay_form(Some(refused), None),
         None => prefilled_form(visit).await,
     };
+    let mut hold_view = hold_view(context, hold);
+    if let Some((entry, _)) = context.offer() {
+        let offer = WaitlistOffer::new(entry.view.entry.to_string(), context.moment(hold.expires_at));
+        (visit.details.waitlist.offer, hold_view.extend_seconds) = (Some(offer), None);
+        let is_typed = refused.is_some() || visit.saved_buyer.as_ref().is_some_and(|saved| !saved.email.is_empty());
+        if let Some(email) = entry.contact.as_ref().and_then(|contact| contact.email.clone()).filter(|_| !is_typed) {
+            pay.email.value = email;
+        }
+    }
     add_payment_methods(visit, &mut pay, &context.showtime, context.cached_event.as_deref()).await;
     visit.details.form.version = hold_fingerprint(hold);
     visit.details.pay.until = hold.expires_at.0;
@@ -44,12 +53,7 @@ pub(super) async fn checkout(
         visit.details.pay.may_insist =
             validation::parse_email(&pay.email.value).is_ok() && visit.details.pay.meant.is_some();
     }
-    Checkout {
-        show: context.show.clone(),
-        hold: hold_view(context, hold),
-        pay,
-        seats_href: path_of(context.showtime.id()),
-    }
+    Checkout { show: context.show.clone(), hold: hold_view, pay, seats_href: path_of(context.showtime.id()) }
 }
 
 /// Like [`blank_form`], but falls back to the name and email address of the visitor's account.

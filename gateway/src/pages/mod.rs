@@ -10,6 +10,8 @@
 //!   to `queue_forms`, `hold_forms` and `payment_forms`. `about` adds event and seller information.
 //! - Waiting: `position`, `estimate`, `draw`, `queue_banner`, `entry_requirements`, `contact` (turn notifications),
 //!   `device_link`.
+//! - The waitlist: `waitlist` (joining and leaving), `waitlist_offer` (the emailed link), `waitlist_access` (invitations
+//!   on other pages, and the authorisation of forms by a link).
 //! - Buying: `expired_hold`, `saved_buyer`, `payment_return`, `sandbox`, `orders`, `order_payment`, `short_link`.
 //! - Accounts, teams and entry gates: `identity`. Staff: `organiser`. Operators: `cluster`, `deliveries`.
 //! - Other: `mailbox` (demo), `email_frame`, `api_docs`.
@@ -53,6 +55,9 @@ mod tickets;
 mod upload;
 mod view_models;
 mod visit;
+mod waitlist;
+mod waitlist_access;
+mod waitlist_offer;
 
 use crate::http::table::table;
 use axum::response::{IntoResponse, Redirect, Response};
@@ -74,6 +79,10 @@ table! {
     POST "/showtimes/{showtime}/checkout" Owner => payment_forms::handle_checkout_action;
     GET "/showtimes/{showtime}/contact" Owner => contact::show_page;
     POST "/showtimes/{showtime}/contact" Owner => contact::save;
+    GET "/showtimes/{showtime}/waitlist" Anybody => waitlist::show_page;
+    POST "/showtimes/{showtime}/waitlist" Owner => waitlist::join;
+    POST "/showtimes/{showtime}/waitlist/leave" Owner => waitlist::leave;
+    GET "/offer/{code}" Anybody => waitlist_offer::open;
     GET "/turns" Anybody => queue::show_queue_banner;
     POST "/showtimes/{showtime}/hold" Owner => hold_forms::hold;
     POST "/holds/{hold}/change" Owner => hold_forms::change;
@@ -121,6 +130,8 @@ table! {
     POST "/organiser/showtimes/{showtime}/sale/addresses" Organisation(Sales, "sale") => organiser::terms::set_limit_by_email;
     POST "/organiser/showtimes/{showtime}/sale/rush" Organisation(Sales, "sale") => organiser::terms::set_dedicated_group;
     POST "/organiser/showtimes/{showtime}/sale/transfers" Organisation(Sales, "sale") => organiser::terms::offer_transfers;
+    GET "/organiser/showtimes/{showtime}/waitlist" Organisation(Sales) => organiser::waitlist::show_page;
+    POST "/organiser/showtimes/{showtime}/waitlist" Organisation(Sales, "sale") => organiser::waitlist::save;
     GET "/organiser/showtimes/{showtime}/change" Organisation(Sales) => organiser::change::show_page;
     POST "/organiser/showtimes/{showtime}/change/move" Organisation(Sales, "move") => organiser::change::reschedule;
     POST "/organiser/showtimes/{showtime}/change/prices" Organisation(Sales, "prices") => organiser::change::reprice;

@@ -26,6 +26,7 @@ pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
     let named = form.parsed::<ShowtimeId>("showtime").filter(|showtime| showtime.group() == id.group());
     if let Some(showtime) = named {
         visit.resolve_caller_for(showtime).await?;
+        visit.accept_offer_link(&form).await?;
         if visit.caller.is_none() {
             return render_checkout_error(showtime, visit, no_such_hold().into(), &form).await;
         }
@@ -91,6 +92,7 @@ pub(super) async fn handle_checkout_action(
     mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
+    visit.accept_offer_link(&form).await?;
     if form.text("go") == "seats" {
         visit.save_buyer_details(&form)?;
         return visit.redirect(&path_of(id), None, None);

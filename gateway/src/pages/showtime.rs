@@ -9,6 +9,7 @@ use super::form::Form;
 use super::orders::order_path;
 use super::showtime_context::{ShowtimeContext, available_count, load_event, path_of, pay_path_of, stale_notice};
 use super::visit::{FrameSettings, Visit, error_notice, is_transient};
+use super::waitlist_access::offer_ended_path_of;
 use super::{checkout, expired_hold, queue, queue_banner, seats, view_models};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
@@ -49,6 +50,11 @@ pub(super) async fn show(Id(id): Id<ShowtimeId>, mut visit: Visit, query: Query)
             render_page(id, visit, &query, None, error_notice(&problem)).await
         }
     }
+}
+
+/// Shows the checkout for the visitor's current hold.
+pub(super) async fn render_checkout(id: ShowtimeId, visit: Visit) -> Result<Response, Problem> {
+    render_page(id, visit, &Query::of("pay", "1"), None, None).await
 }
 
 /// Shows the page again after a rejected form, with the entered values and the reason. Redirects a visitor who has not
@@ -134,7 +140,7 @@ fn render_page<'a>(
             refused.as_ref().and_then(|refused| Some((refused.form, refused.form.parsed::<HoldId>("hold")?)));
         let is_due = |order: &&OrderView| match of_checkout {
             Some((_, hold)) => order.hold == hold,
-            None => refused.is_none() && order.state == OrderState::PendingPayment,
+            None => refused.is_none() && order.state == OrderState::PendingPayment && context.offer().is_none(),
         };
         // Do not redirect to an order that awaits a bank transfer: that takes days, and the buyer may want more seats
         // meanwhile.
@@ -142,6 +148,11 @@ fn render_page<'a>(
             && (of_checkout.is_some() || !app.bank_transfers.is_awaiting_transfer(order.order).await)
         {
             return visit.redirect(&order_path(order.order), None, None);
+        }
+        // An offer that has ended cannot be held again.
+        let is_for_offer = |form: &Form| form.has("offer") || (form.has("entry") && visit.caller.is_some());
+        if context.offer().is_none() && of_checkout.is_some_and(|(form, _)| is_for_offer(form)) {
+            return visit.redirect(&offer_ended_path_of(id), None, None);
         }
         visit.track_queue(id, queue_banner::is_in_progress(&context.standing));
         let held = context.current_hold();
@@ -157,11 +168,14 @@ fn render_page<'a>(
         if app.sales.is_only_accessible_left(&context.showtime, &context.status).await {
             visit.details.only_accessible.push(id.to_string());
         }
-        let wants_to_pay = query.text("pay").is_some() || !context.accepts_holds();
+        let wants_to_pay = query.text("pay").is_some() || !context.accepts_holds() || context.offer().is_some();
         let (view, renew_after) = match (held, lapsed) {
             (Some(hold), _) if wants_to_pay => {
                 let typed = refused.as_ref().map(|refused| (refused.form, &refused.problem));
-                visit.path = pay_path_of(id);
+                // A browser that has only opened an offer's link needs that link for every further request.
+                if visit.details.waitlist.link_code.is_none() {
+                    visit.path = pay_path_of(id);
+                }
                 (View::Checkout(checkout::checkout(&mut visit, &context, hold, typed).await), None)
             }
             (_, Some((checkout, retake))) => {
@@ -195,6 +209,10 @@ fn render_page<'a>(
             && context.standing.orders.is_empty();
         if is_new && context.status.stale_age().is_none() && context.status.view.state != QueueState::Closed {
             visit.add_entry_requirements(id).boxed().await;
+        }
+        visit.details.waitlist.position = context.standing.entry.as_ref().and_then(|it| Some(it.view.ahead? + 1));
+        if held.is_none() {
+            visit.add_waitlist_invitation(id, &context.status.view, matches!(view, View::Seats(_))).await;
         }
         visit.details.channels = app.notifications.cached_relay_capabilities(id.group()).await;
         visit.details.seats = seats::details(&app, &context, &view, query).await?;

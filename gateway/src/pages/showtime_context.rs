@@ -4,7 +4,9 @@ use super::view_models;
 use crate::cache::{CachedEvent, Showtime, Status};
 use crate::services::{AppState, BuyerState, Channel};
 use std::sync::Arc;
-use vestibule_engine::{HoldView, Method, QueueState, SeatId, ShowtimeId, ShowtimeView, TicketState, Timestamp};
+use vestibule_engine::{
+    HoldView, Method, QueueState, SeatId, ShowtimeId, ShowtimeView, TicketState, Timestamp, WaitlistEntry,
+};
 use vestibule_web::views::{Moment, Notice, Show};
 
 /// A showtime and the visitor's state in it, loaded for one request.
@@ -29,9 +31,15 @@ impl ShowtimeContext {
         view_models::moment(at, self.show.starts_at.zone.as_deref())
     }
 
-    /// The hold that was not ordered yet.
+    /// The hold that was not ordered yet. A waitlist offer takes precedence.
     pub(super) fn current_hold(&self) -> Option<&HoldView> {
-        self.standing.holds.iter().rfind(|hold| hold.order.is_none())
+        self.offer().map(|(_, hold)| hold).or_else(|| self.standing.holds.iter().rfind(|hold| hold.order.is_none()))
+    }
+
+    /// The visitor's waitlist entry with its hold, if the entry has an offer.
+    pub(super) fn offer(&self) -> Option<(&WaitlistEntry, &HoldView)> {
+        let entry = self.standing.entry.as_deref()?;
+        Some((entry, self.standing.holds.iter().find(|hold| Some(hold.hold) == entry.view.hold)?))
     }
 
     /// Whether anybody can still get a hold.

@@ -1,5 +1,6 @@
 //! API handlers for the caller's account.
 
+use super::address_records::records_body;
 use super::orders::order_body;
 use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
@@ -17,6 +18,7 @@ use http::{HeaderValue, header};
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::accounts::*;
+use vestibule_api::bodies::address_records::AccountExportBody;
 use vestibule_api::time::Time;
 use vestibule_engine::{Account, AuthLevel, OrganisationId, Session, UserId};
 use vestibule_web::Language;
@@ -137,7 +139,8 @@ pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> 
         orders: orders.items,
         queues: app.ctx.get_buyer_holdings(caller).await?.0.places.iter().map(ToString::to_string).collect(),
     };
-    let mut response = json(StatusCode::OK, &body)?;
+    let records = records_body(&app.accounts.list_own_records(caller).await?);
+    let mut response = json(StatusCode::OK, &AccountExportBody::new(body, records))?;
     response
         .headers_mut()
         .insert(header::CONTENT_DISPOSITION, HeaderValue::from_static("attachment; filename=\"account.json\""));

@@ -2,6 +2,7 @@
 
 mod about;
 mod accounts;
+mod address_records;
 mod admin;
 mod amend;
 mod areas;
@@ -31,6 +32,7 @@ mod showtimes;
 mod statements;
 mod teams;
 mod venues;
+mod waitlist;
 mod webhooks;
 
 pub(crate) use queue::cached_status_response;
@@ -95,6 +97,7 @@ table! {
     GET "/audit-log" Organisation(Audit) => teams::list_audit_log;
     GET "/retention" Organisation(Privacy) => teams::retention;
     POST "/retention" Organisation(Privacy) => teams::set_retention;
+    GET "/address-records" Organisation(Privacy) => address_records::find;
     POST "/erasures" Organisation(Privacy, "erase") => teams::erase;
     GET "/showtimes/{showtime}/entry" Anybody => entry::show;
     PATCH "/showtimes/{showtime}/entry" Organisation(Sales, "entry") => entry::change;
@@ -160,6 +163,11 @@ table! {
     POST "/showtimes/{showtime}/queue/entries/{ticket}/extend" Owner => queue::extend;
     POST "/showtimes/{showtime}/queue/entries/{ticket}/link" Owner => queue::link;
     GET "/showtimes/{showtime}/queue/entries/{ticket}/receipt" Owner => queue::receipt;
+    POST "/showtimes/{showtime}/waitlist" Owner => waitlist::join;
+    GET "/showtimes/{showtime}/waitlist/{entry}" Owner => waitlist::show_entry;
+    DELETE "/showtimes/{showtime}/waitlist/{entry}" Owner => waitlist::leave;
+    GET "/showtimes/{showtime}/waitlist" Organisation(Sales) => waitlist::show;
+    PATCH "/showtimes/{showtime}/waitlist" Organisation(Sales, "sale") => waitlist::change;
     GET "/showtimes/{showtime}/seats" Anybody => seats::show;
     GET "/showtimes/{showtime}/live" Anybody => live::seats::watch;
     POST "/showtimes/{showtime}/holds" Owner => holds::create;

@@ -27,6 +27,7 @@ mod sessions;
 mod state;
 
 pub(crate) use accounts::AccountService;
+pub(crate) use accounts::address_records::PersonalRecords;
 pub(crate) use accounts::privacy::{format_tombstone, parse_tombstones};
 pub(crate) use accounts::second_factors::{Assertion, Attestation, SecondFactorId};
 pub(crate) use back_office::box_office::{OrderSearch, parse_order_id};
@@ -84,6 +85,8 @@ pub(crate) use queue::beacons::run_beacon_delivery;
 pub(crate) use queue::draw::DrawInclusionProof;
 pub(crate) use queue::entry_gate::GateProofs;
 pub(crate) use queue::queue_contacts::ContactMethods;
+pub(crate) use queue::waitlist::{EntryWithShowtime, WaitlistRequest};
+pub(crate) use queue::waitlist_settings::{WaitlistOverview, WaitlistTermsChange};
 pub(crate) use sales::dedicated_group::{DedicatedGroupStatus, DedicatedPlacement, RelocationBlocker, is_unused};
 pub(crate) use sales::draft_outline::{Outline, PublishBlocker, recommended_sale};
 pub(crate) use sales::drafts::{Draft, DraftChange, PublishOptions};

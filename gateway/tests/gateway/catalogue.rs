@@ -106,10 +106,8 @@ async fn search_uses_venue_day_and_name_and_sorts_by_date() {
     {
         let event = post("/events", json!({"title": title})).await.expect(StatusCode::CREATED);
         let prices = json!({"Stalls": support::eur(1), "Circle": support::eur(1)});
-        let mut show = json!({"eventId": event["eventId"], "venueId": test_venue["venueId"], "startsAt": starts_at, "prices": prices});
-        post("/showtimes", show.clone()).await.expect(StatusCode::CREATED);
-        show["sale"] = json!({"waitlist": true});
-        post("/showtimes", show).await.expect_problem(422, "out_of_bounds");
+        let show = json!({"eventId": event["eventId"], "venueId": test_venue["venueId"], "startsAt": starts_at, "prices": prices});
+        post("/showtimes", show).await.expect(StatusCode::CREATED);
     }
     post("/events", json!(["A list", "is no event"])).await.expect_problem(400, "malformed_request");
     world.jump(std::time::Duration::from_secs(86_400));

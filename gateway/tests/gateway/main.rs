@@ -61,4 +61,5 @@ mod tokens;
 mod transfer_deadlines;
 mod transfers;
 mod venue_files;
+mod waitlist;
 mod webhooks;

@@ -139,6 +139,7 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str) -> Value {
         }),
         ("PATCH", "/showtimes/{showtime}/areas") => json!({"area": "Standing", "keptBack": 1}),
         ("PATCH", "/showtimes/{showtime}/sale") => json!({"holdSeconds": 60}),
+        ("PATCH", "/showtimes/{showtime}/waitlist") => json!({"offerSeconds": 3_600}),
         ("POST", "/showtimes/{showtime}/blocks") => json!({"seats": ["Stalls-A-1"], "reason": "cameras"}),
         (_, "/showtimes/{showtime}/blocks" | "/showtimes/{showtime}/blocks/release") => {
             json!({"seats": ["Stalls-A-1"]})

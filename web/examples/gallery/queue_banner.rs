@@ -6,7 +6,7 @@ use vestibule_web::views::Retake::{Free, Outside, Taken};
 use vestibule_web::views::{Bought, Delay, Loss, Notice, Place, QueueViewState, Turn};
 
 /// Adds a copy of the sample `base`, named `{base}-{suffix}`.
-fn copy_sample<'a>(samples: &'a mut Vec<Sample>, base: &str, suffix: &str) -> &'a mut Sample {
+pub(super) fn copy_sample<'a>(samples: &'a mut Vec<Sample>, base: &str, suffix: &str) -> &'a mut Sample {
     let sample = samples.iter().find(|sample| sample.name == base).unwrap_or_else(|| panic!("no sample {base}"));
     samples.push(Sample { name: format!("{base}-{suffix}"), ..sample.clone() });
     samples.last_mut().expect("it was just added")

@@ -26,6 +26,8 @@ mod queue_banner;
 mod reports;
 #[path = "seat_selection.rs"]
 mod seat_selection;
+#[path = "waitlist.rs"]
+mod waitlist;
 
 use vestibule_web::{
     Frame, Language, View,
@@ -160,6 +162,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     money::add_all(&mut samples);
     notifications::add_all(&mut samples);
     identity::add_all(&mut samples);
+    waitlist::add_all(&mut samples);
     samples
 }
 

@@ -9,15 +9,16 @@ use crate::common::{time_zones, validation};
 use crate::http::extract::{Query, day};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::view_models::moment;
+use crate::pages::showtime_context::load_event;
+use crate::pages::view_models::{moment, show};
 use crate::pages::visit::{Visit, with_retry};
-use crate::services::{ApiKeyParams, KeyId};
+use crate::services::{ApiKeyParams, AppState, KeyId};
 use crate::tokens::Caller;
 use jiff::tz::TimeZone;
 use vestibule_api::Code;
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_engine::{ApiKey, MemberRole, TeamChange, Timestamp};
-use vestibule_web::views::{Forms, KeyRow, Listed, Topic};
+use vestibule_web::views::{AddressRecord, Forms, KeyRow, Listed, Topic};
 
 const TEAM: &str = "/organiser/team";
 const KEYS: &str = "/organiser/keys";
@@ -175,7 +176,7 @@ pub(crate) async fn set_retention(caller: Caller, visit: Visit, form: Form) -> P
 }
 
 /// `POST /organiser/privacy/erase`: erases a person's data after confirmation.
-pub(crate) async fn erase(caller: Caller, visit: Visit, form: Form) -> PageResult {
+pub(crate) async fn erase(caller: Caller, mut visit: Visit, form: Form) -> PageResult {
     match validation::parse_email(form.text("email")).map_err(Problem::from) {
         Ok(email) if form.has("sure") => {
             let erased = with_retry(|| visit.app.accounts.erase_person(caller, &email)).await?;
@@ -188,11 +189,27 @@ pub(crate) async fn erase(caller: Caller, visit: Visit, form: Form) -> PageResul
             };
             visit.redirect_to(&format!("{PRIVACY}?done={written}"))
         }
-        Ok(email) => render_privacy(caller, visit, form_with_values(&[("email", &email)]), true).await,
+        Ok(email) => {
+            visit.details.waitlist.records = address_records(&visit.app, caller, &email).await;
+            render_privacy(caller, visit, form_with_values(&[("email", &email)]), true).await
+        }
         Err(problem) => {
             render_privacy(caller, visit, form_with_error(&form, &["email"], to_field_error(problem)?), false).await
         }
     }
+}
+
+/// A person's waitlist entries and received tickets. Empty if a group is unavailable, which must not prevent an erasure.
+async fn address_records(app: &AppState, caller: Caller, email: &str) -> Vec<AddressRecord> {
+    let found = app.accounts.find_personal_records(caller, email).await.unwrap_or_default();
+    let mut records = Vec::new();
+    for (_, showtime) in &found.entries {
+        records.push(AddressRecord::Entry(show(showtime, load_event(app, showtime).await.as_deref())));
+    }
+    for (_, showtime) in &found.transfers {
+        records.push(AddressRecord::Transfer(show(showtime, load_event(app, showtime).await.as_deref())));
+    }
+    records
 }
 
 async fn render_privacy(caller: Caller, mut visit: Visit, mut forms: Forms, asks: bool) -> PageResult {

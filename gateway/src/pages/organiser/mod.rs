@@ -1,8 +1,8 @@
 //! The back office pages. Organisers see only their own organisation's data.
 //!
 //! - `sign_in` exchanges a link for a session. `showtimes` is the start page, and `planner` the wizard for a new sale.
-//! - Running a sale: `console` with its `sales_chart`, `seats` (blocked seats), `terms` (settings) and `transfer_terms`
-//!   (bank transfer deadlines).
+//! - Running a sale: `console` with its `sales_chart`, `seats` (blocked seats), `terms` (settings), `transfer_terms`
+//!   (bank transfer deadlines) and `waitlist`.
 //! - Changing a showtime: `change` (reschedule, reprice, cancel), `about` (public profiles) and `cancelled`
 //!   (redirects).
 //! - Orders: `orders` (search), `order`, `order_transactions` and `refund_confirmation`.
@@ -34,3 +34,4 @@ pub(super) mod sign_in;
 mod stats;
 pub(super) mod terms;
 mod transfer_terms;
+pub(super) mod waitlist;

@@ -6,7 +6,7 @@ use crate::common::validation;
 use crate::services::organisations::team::Membership;
 use crate::services::sessions::account_store::{ShardResponses, is_refusal};
 use crate::tokens::Caller;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use vestibule_api::rights::Scope;
 use vestibule_cluster::{CallError, Consistency};
@@ -31,7 +31,7 @@ pub(crate) fn format_tombstone(at: Timestamp, erasure: Erasure) -> String {
 }
 
 /// Extracts all tombstones from arbitrary text, such as a log.
-pub(crate) fn parse_tombstones(text: &str) -> std::collections::BTreeSet<(Timestamp, Erasure)> {
+pub(crate) fn parse_tombstones(text: &str) -> BTreeSet<(Timestamp, Erasure)> {
     let read = |rest: &str| {
         let word = rest.split(|letter: char| !letter.is_ascii_alphanumeric() && !matches!(letter, ':' | '_')).next()?;
         let (at, erasure) = match word.split(':').collect::<Vec<_>>()[..] {
@@ -73,8 +73,8 @@ pub(crate) struct ErasureProgress {
 }
 
 impl AccountService {
-    /// Erases the name and email address from all orders placed with `email` at the caller's organisation. The
-    /// retention job finishes any remainder.
+    /// Erases the name and email address from all orders, waitlist entries and ticket transfers with `email` at the
+    /// caller's organisation. The retention job finishes any remainder.
     pub(crate) async fn erase_person(&self, caller: Caller, email: &str) -> Result<ErasureProgress, ServiceError> {
         let erasure = Erasure::Orders(
             caller.require_scope(Scope::Privacy)?.organisation()?,
@@ -125,6 +125,9 @@ impl AccountService {
 
     async fn erase_account(&self, user: UserId) -> Result<u64, ServiceError> {
         let account = self.sessions.read_account(user).await?;
+        if let Some(email) = account.as_ref().and_then(|account| account.confirmed()) {
+            self.end_waitlist_entries(ExactAddress::of(email)).await?;
+        }
         if let Some(account) = &account {
             self.sessions.change_account(user, AccountChange::Close).await?;
             self.sessions.evict_cached_sessions(user, account);
@@ -151,8 +154,14 @@ impl AccountService {
     ) -> Result<ErasureProgress, ServiceError> {
         let ShardResponses { answers, mut is_complete } =
             self.sessions.query_identity_shards(&PeopleQuery::Orders(address), Consistency::Linearizable).await?;
+        let with_orders = answers.into_iter().filter(|(_, answer)| *answer != PeopleAnswer::Orders(Vec::new()));
+        let mut groups: BTreeSet<GroupId> = with_orders.map(|(group, _)| group).collect();
+        for (group, records) in self.query_address_records(self.ctx.all_groups().await?.collect(), address).await {
+            is_complete &= records.is_ok();
+            groups.extend(records.is_ok_and(|it| !it.entries.is_empty() || !it.transfers.is_empty()).then_some(group));
+        }
         let mut all = 0;
-        for (group, _) in answers.into_iter().filter(|(_, answer)| *answer != PeopleAnswer::Orders(Vec::new())) {
+        for group in groups {
             loop {
                 // The clock of this gateway may be a little behind log time.
                 let batch = self

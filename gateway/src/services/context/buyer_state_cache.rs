@@ -7,7 +7,9 @@ use std::num::NonZeroUsize;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_engine::{HoldView, OrderView, QueueState, ShowtimeId, TicketState, TicketView, Timestamp, UserId};
+use vestibule_engine::{
+    HoldView, OrderView, QueueState, ShowtimeId, TicketState, TicketView, Timestamp, UserId, WaitlistEntry,
+};
 
 /// The maximum number of cached buyers. Each takes a few hundred bytes.
 const CAPACITY: usize = 100_000;
@@ -29,6 +31,8 @@ pub(crate) struct BuyerState {
     pub(crate) orders: Vec<OrderView>,
     /// The number of seats and places held and bought.
     pub(crate) taken: u32,
+    /// The waitlist entry.
+    pub(crate) entry: Option<Box<WaitlistEntry>>,
 }
 
 pub(in crate::services) struct BuyerStateCache(
@@ -54,7 +58,7 @@ impl CachedBuyerState {
     /// Whether the state cannot have changed, except by the buyer's own action through another gateway.
     pub(in crate::services) fn is_fresh(&self, status: &Status) -> bool {
         let age = self.read_at.elapsed();
-        if !self.state.holds.is_empty() {
+        if !self.state.holds.is_empty() || self.state.entry.is_some() {
             return false;
         }
         let Some(ticket) = &self.state.ticket else { return age < NOT_QUEUED_TTL };

@@ -4,6 +4,7 @@
 //! a queue position is final once drawn, and the public status shows the queue's progress.
 
 use super::service::QueueService;
+use super::waitlist::entry_owner;
 use crate::cache::{Showtime, Status};
 use crate::common::error::ServiceError;
 use crate::services::context::buyer_state_cache::{BuyerState, CachedBuyerState};
@@ -12,11 +13,17 @@ use std::sync::Arc;
 use tokio::time::Instant;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BuyerView, HoldAnswer, HoldId, OrderId, ShardAnswer, ShardQuery, ShowtimeId, Timestamp, UserId,
+    BuyerView, HoldAnswer, HoldId, OrderId, Sale, ShardAnswer, ShardQuery, ShowtimeId, Timestamp, UserId,
 };
 
 /// Only this many of the newest orders are shown.
 const ORDERS_MAX: usize = 20;
+
+/// Whether the buyer's waitlist entry is worth a query. An offer stands although the waitlist is switched off, and only
+/// an offer lasts longer than an ordinary hold.
+fn may_have_entry(state: &BuyerState, sale: &Sale, now: Timestamp) -> bool {
+    sale.waitlist || state.holds.iter().any(|hold| hold.order.is_none() && hold.expires_at > now + sale.hold_ttl)
+}
 
 impl QueueService {
     /// The caller's state as of log index `index_min` or later.
@@ -40,7 +47,12 @@ impl QueueService {
         let state = match cached {
             Some(cached) if cached.index >= index_min && cached.is_fresh(status) => cached.state,
             _ => {
-                let (state, index) = self.fetch_buyer_state(key, index_min).await?;
+                let (mut state, index) = self.fetch_buyer_state(key, index_min).await?;
+                if may_have_entry(&state, &status.view.sale, self.ctx.clock.now()) {
+                    let (owner, consistency) = (entry_owner(caller), Consistency::AppliedMin(index));
+                    let found = self.ctx.cluster.waitlist_entry_of(showtime.id(), owner, consistency).await?;
+                    state.entry = found.map(|(entry, _)| Box::new(entry));
+                }
                 let (state, read_at, at) = (Arc::new(state), Instant::now(), self.ctx.clock.now());
                 self.ctx
                     .buyer_states

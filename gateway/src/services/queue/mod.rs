@@ -1,4 +1,4 @@
-//! The waiting room: entry gates, joining, draws and admission.
+//! The waiting room: entry gates, joining, draws, admission and the waitlist.
 
 pub(super) mod admission;
 pub(super) mod beacons;
@@ -8,5 +8,7 @@ pub(super) mod entry_gate;
 mod presence;
 pub(super) mod queue_contacts;
 mod service;
+pub(super) mod waitlist;
+pub(super) mod waitlist_settings;
 
 pub(crate) use service::QueueService;

@@ -8,7 +8,7 @@ use crate::services::context::write_result::{IntoWriteResult, WriteResult};
 use crate::services::notifications::emails::to_language_code;
 use crate::tokens::Caller;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{Contact, Millis, PutContact, ShardCommand, TicketId};
+use vestibule_engine::{Contact, GroupId, Millis, PutContact, ShardCommand, TicketId};
 use vestibule_web::Language;
 
 const DAY: Millis = Millis(24 * 60 * 60_000);
@@ -32,7 +32,34 @@ fn phone(typed: &str) -> Result<String, ServiceError> {
     digits.filter(is_number).map(|digits| format!("+{digits}")).ok_or_else(wrong)
 }
 
+impl ContactMethods<'_> {
+    /// Validates the details. `None` if no contact method is given.
+    pub(super) fn parse(self, language: Language) -> Result<Option<Contact>, ServiceError> {
+        let (email, phone) = (self.email.map(validation::parse_email).transpose()?, self.phone.map(phone).transpose()?);
+        self.push.map(|push| check_line("push", push)).transpose()?;
+        let (language, push) = (to_language_code(language), self.push.map(str::to_owned));
+        let is_given = email.is_some() || phone.is_some() || push.is_some();
+        Ok(is_given.then(|| Contact { language, email, phone, push, place_code: String::new() }))
+    }
+}
+
 impl QueueService {
+    /// Rejects a contact method that no relay delivers.
+    pub(super) async fn require_relayed(
+        &self,
+        group: GroupId,
+        methods: ContactMethods<'_>,
+    ) -> Result<(), ServiceError> {
+        let relayed = self.notifications.fetch_relay_capabilities(group).await?;
+        let asked = [
+            ("mail", methods.email, relayed.mail),
+            ("SMS", methods.phone, relayed.sms),
+            ("push", methods.push, relayed.push),
+        ];
+        let unrelayed = asked.into_iter().find(|(_, given, is_sent)| given.is_some() && !is_sent);
+        unrelayed.map_or(Ok(()), |(what, ..)| Err(ServiceError::NotRelayed(what)))
+    }
+
     /// The contact details stored for the caller's queue ticket.
     pub(crate) async fn get_queue_contact(
         &self,
@@ -52,34 +79,16 @@ impl QueueService {
         methods: ContactMethods<'_>,
         language: Language,
     ) -> Result<WriteResult<Option<Contact>>, ServiceError> {
-        let (email, phone) =
-            (methods.email.map(validation::parse_email).transpose()?, methods.phone.map(phone).transpose()?);
-        methods.push.map(|push| check_line("push", push)).transpose()?;
+        let mut contact = methods.parse(language)?;
         // The notification links to the queue position, so the caller needs permission to create that link.
         let (grant, group) = (self.share_queue_ticket(caller, ticket).await?, ticket.showtime.group());
-        let relayed = self.notifications.fetch_relay_capabilities(group).await?;
-        let asked = [
-            ("mail", methods.email, relayed.mail),
-            ("SMS", methods.phone, relayed.sms),
-            ("push", methods.push, relayed.push),
-        ];
-        if let Some((what, ..)) = asked.into_iter().find(|(_, given, is_sent)| given.is_some() && !is_sent) {
-            return Err(ServiceError::NotRelayed(what));
-        }
-        let mut contact = None;
-        if asked.iter().any(|(_, given, _)| given.is_some()) {
+        self.require_relayed(group, methods).await?;
+        if let Some(contact) = &mut contact {
             // A retry must produce an identical command, on any gateway and at any time.
             let until = grant.starts_at + DAY;
             let code =
                 self.ctx.tokens.ring().await?.place_code(&crate::tokens::PlaceGrant { position: 0, ..grant }, until);
-            let place_code = code.filter(|_| until > self.ctx.clock.now()).unwrap_or_default();
-            contact = Some(Contact {
-                language: to_language_code(language),
-                email,
-                phone,
-                push: methods.push.map(str::to_owned),
-                place_code,
-            });
+            contact.place_code = code.filter(|_| until > self.ctx.clock.now()).unwrap_or_default();
         }
         let request = PutContact { showtime: ticket.showtime, user: caller.user, contact: contact.clone() };
         let applied = self

@@ -6,15 +6,23 @@ use crate::services::context::Context;
 use crate::services::notifications::NotificationService;
 use crate::services::sessions::SessionService;
 use std::sync::Arc;
-use vestibule_engine::{GateView, ShowtimeId};
+use vestibule_engine::{GateView, ShowtimeId, WaitlistTerms};
 
-/// The waiting room: entry gates, joining, draws and admission.
+/// The waiting room: entry gates, joining, draws, admission and the waitlist.
 pub(crate) struct QueueService {
     pub(super) ctx: Arc<Context>,
     pub(super) notifications: Arc<NotificationService>,
     pub(super) sessions: Arc<SessionService>,
     pub(crate) presence: Arc<Presence>,
     pub(super) gates: TtlCache<ShowtimeId, GateView>,
+    pub(super) waitlists: TtlCache<ShowtimeId, WaitlistAvailability>,
+}
+
+/// Whether buyers can join a waitlist, and on which terms.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct WaitlistAvailability {
+    pub(crate) is_accepting: bool,
+    pub(crate) terms: WaitlistTerms,
 }
 
 impl QueueService {
@@ -29,6 +37,7 @@ impl QueueService {
             sessions: Arc::clone(sessions),
             presence: Arc::default(),
             gates: TtlCache::new(1_024),
+            waitlists: TtlCache::new(1_024),
         })
     }
 }

@@ -3,7 +3,7 @@
 use super::accessible_seats::check_opens_hours;
 use super::service::SalesService;
 use crate::cache::{Showtime, Status};
-use crate::common::error::{ServiceError, out_of_bounds};
+use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::drand::with_round;
 use crate::services::context::write_result::WriteResult;
@@ -47,9 +47,6 @@ impl SaleChange {
 
     /// Builds the patch for the settings that the engine stores in [`Sale`].
     pub(crate) fn patch(self, before: &Sale) -> Result<SalePatch, ServiceError> {
-        if self.settings.waitlist == Some(true) && !before.waitlist {
-            return Err(out_of_bounds("waitlist", "waitlists are not supported yet"));
-        }
         with_round(self.settings, self.round, before)
     }
 }
@@ -80,6 +77,9 @@ impl SalesService {
         let (_, showtime) = self.ctx.get_own_showtime(caller, id).await?;
         let (hours, by_address) = (change.accessible_opens_hours, change.limit_by_address);
         let patch = change.patch(&showtime.status_now().await?.view.sale)?;
+        if patch.waitlist == Some(true) {
+            self.queue.ensure_waitlist_terms(id).await?;
+        }
         let written = self.update_sale(caller, id, key, patch).await?;
         let accessible_opens_hours = self.update_accessible_hours(caller, id, key, hours).await?;
         let limit_by_address = self.update_email_limit(caller, id, key, by_address).await?;

@@ -9,6 +9,7 @@ mod pay;
 mod queue;
 mod seats;
 mod statement;
+mod waitlist;
 
 pub use about::*;
 pub use cluster::*;
@@ -19,3 +20,4 @@ pub use pay::*;
 pub use queue::*;
 pub use seats::*;
 pub use statement::*;
+pub use waitlist::*;

@@ -2,7 +2,7 @@
 
 use super::{
     About, AreaPlaces, ClusterDetails, DrawDetails, OrganiserDetails, PayDetails, QueuePageDetails, SeatDetails,
-    TicketDetails,
+    TicketDetails, WaitlistDetails,
 };
 use crate::views::{CurrentMember, EnabledChannels, EntryRequirements, SavedField};
 use serde::Serialize;
@@ -20,6 +20,8 @@ pub struct PageDetails {
     pub ticket: TicketDetails,
     /// For the queue page and the queue banner.
     pub queue: QueuePageDetails,
+    /// For the waitlist pages, and for the pages that refer to a waitlist.
+    pub waitlist: WaitlistDetails,
     /// For the draw page.
     pub draw: DrawDetails,
     /// For the seat selection page.

@@ -1,0 +1,88 @@
+//! API handlers for the waitlist.
+
+use crate::common::idempotency::IdempotencyKey;
+use crate::http::extract::{Body, Id, NoBody};
+use crate::http::language::ReaderLanguage;
+use crate::http::problem::Problem;
+use crate::http::responses::{json, replayed};
+use crate::services::{
+    AppState, ContactMethods, EntryWithShowtime, WaitlistOverview, WaitlistRequest, WaitlistTermsChange,
+};
+use crate::tokens::Caller;
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use http::StatusCode;
+use std::sync::Arc;
+use vestibule_api::bodies::waitlist::{WaitlistBody, WaitlistChange, WaitlistEntryBody, WaitlistInput};
+use vestibule_engine::{OfferId, ShowtimeId};
+
+/// `POST /showtimes/{id}/waitlist`
+pub(super) async fn join(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    ReaderLanguage(language): ReaderLanguage,
+    Body(input): Body<WaitlistInput>,
+) -> Result<Response, Problem> {
+    let contact =
+        ContactMethods { email: input.email.as_deref(), phone: input.phone.as_deref(), push: input.push.as_deref() };
+    let (quantity, category, together) = (input.quantity, input.category.as_deref(), input.together);
+    let request = WaitlistRequest { quantity, category, together, contact, language };
+    let written = app.queue.join_waitlist(caller, id, &key, request).await?;
+    let found = app.queue.get_waitlist_entry(caller, id, written.value).await?;
+    Ok(replayed(json(StatusCode::CREATED, &entry_body(&found))?, written.replayed))
+}
+
+/// `GET /showtimes/{id}/waitlist/{entry}`
+pub(super) async fn show_entry(
+    State(app): State<Arc<AppState>>,
+    Id(showtime): Id<ShowtimeId>,
+    Id(entry): Id<OfferId>,
+    caller: Caller,
+) -> Result<Response, Problem> {
+    json(StatusCode::OK, &entry_body(&app.queue.get_waitlist_entry(caller, showtime, entry).await?))
+}
+
+/// `DELETE /showtimes/{id}/waitlist/{entry}`
+pub(super) async fn leave(
+    State(app): State<Arc<AppState>>,
+    Id(showtime): Id<ShowtimeId>,
+    Id(entry): Id<OfferId>,
+    caller: Caller,
+    _: NoBody,
+) -> Result<Response, Problem> {
+    app.queue.leave_waitlist(caller, showtime, entry).await?;
+    Ok(StatusCode::NO_CONTENT.into_response())
+}
+
+/// `GET /showtimes/{id}/waitlist`
+pub(super) async fn show(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+) -> Result<Response, Problem> {
+    json(StatusCode::OK, &waitlist_body(&app.queue.get_waitlist(caller, id).await?))
+}
+
+/// `PATCH /showtimes/{id}/waitlist`
+pub(super) async fn change(
+    State(app): State<Arc<AppState>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<WaitlistChange>,
+) -> Result<Response, Problem> {
+    let change = WaitlistTermsChange { offer_secs: input.offer_seconds, is_open_early: input.open_early };
+    let written = app.queue.update_waitlist_terms(caller, id, &key, change).await?;
+    let waitlist = app.queue.get_waitlist(caller, id).await?;
+    Ok(replayed(json(StatusCode::OK, &waitlist_body(&waitlist))?, written.replayed))
+}
+
+fn entry_body(found: &EntryWithShowtime) -> WaitlistEntryBody {
+    WaitlistEntryBody::new(&found.entry, &found.showtime.layout.map)
+}
+
+fn waitlist_body(waitlist: &WaitlistOverview) -> WaitlistBody {
+    WaitlistBody::new(waitlist.is_enabled, waitlist.terms, &waitlist.status, &waitlist.showtime.layout.map)
+}

@@ -1,0 +1,89 @@
+//! The personal data that is stored under an email address apart from its orders: waitlist entries, and the tickets
+//! that were sent to the address.
+
+use super::service::AccountService;
+use crate::cache::Showtime;
+use crate::common::error::ServiceError;
+use crate::common::validation;
+use crate::tokens::Caller;
+use futures::stream::{self, StreamExt};
+use std::sync::Arc;
+use vestibule_api::rights::Scope;
+use vestibule_cluster::CallError;
+use vestibule_engine::{
+    AddressRecords, ExactAddress, GroupId, LeaveWaitlist, ReceivedTransfer, RequestId, ShardCommand, WaitlistEntry,
+};
+
+/// How many groups are queried concurrently.
+const GROUP_CONCURRENCY: usize = 16;
+
+/// The records of one address, each with its showtime.
+#[derive(Default)]
+pub(crate) struct PersonalRecords {
+    pub(crate) entries: Vec<(WaitlistEntry, Arc<Showtime>)>,
+    pub(crate) transfers: Vec<(ReceivedTransfer, Arc<Showtime>)>,
+}
+
+impl AccountService {
+    /// The records of the caller's confirmed email address. Fails if a group is unavailable.
+    pub(crate) async fn list_own_records(&self, caller: Caller) -> Result<PersonalRecords, ServiceError> {
+        let account = self.sessions.get_own_account(caller).await?.account;
+        let Some(email) = account.confirmed() else { return Ok(PersonalRecords::default()) };
+        self.load_records(self.ctx.all_groups().await?.collect(), ExactAddress::of(email)).await
+    }
+
+    /// The records of an email address in the showtimes of the caller's organisation. Fails if a group is unavailable.
+    pub(crate) async fn find_personal_records(
+        &self,
+        caller: Caller,
+        email: &str,
+    ) -> Result<PersonalRecords, ServiceError> {
+        let organisation = caller.require_scope(Scope::Privacy)?.organisation()?;
+        let address = ExactAddress::of(&validation::parse_email(email)?);
+        let mut records = self.load_records(self.ctx.organisation_groups(organisation).await?, address).await?;
+        records.entries.retain(|(_, showtime)| showtime.info.organisation == organisation);
+        records.transfers.retain(|(_, showtime)| showtime.info.organisation == organisation);
+        Ok(records)
+    }
+
+    async fn load_records(&self, groups: Vec<GroupId>, address: ExactAddress) -> Result<PersonalRecords, ServiceError> {
+        let mut all = PersonalRecords::default();
+        for (_, records) in self.query_address_records(groups, address).await {
+            let records = records?;
+            for entry in records.entries {
+                let showtime = self.ctx.cache.showtime(entry.view.showtime).await?;
+                all.entries.push((entry, showtime));
+            }
+            for transfer in records.transfers {
+                let showtime = self.ctx.cache.showtime(transfer.showtime).await?;
+                all.transfers.push((transfer, showtime));
+            }
+        }
+        Ok(all)
+    }
+
+    /// Each group's records of an address, or the reason why the group did not answer.
+    pub(super) async fn query_address_records(
+        &self,
+        groups: Vec<GroupId>,
+        address: ExactAddress,
+    ) -> Vec<(GroupId, Result<AddressRecords, CallError>)> {
+        let query = |group| async move { (group, self.ctx.cluster.address_records(group, address).await) };
+        stream::iter(groups).map(query).buffered(GROUP_CONCURRENCY).collect().await
+    }
+
+    /// Ends the waitlist entries of an address, so that a closed account gets no offers. An entry in an unavailable
+    /// group remains until its sale closes.
+    pub(super) async fn end_waitlist_entries(&self, address: ExactAddress) -> Result<(), ServiceError> {
+        for (group, records) in self.query_address_records(self.ctx.all_groups().await?.collect(), address).await {
+            for entry in records.unwrap_or_default().entries {
+                let leave = LeaveWaitlist { entry: entry.view.entry, user: entry.view.user };
+                self.ctx
+                    .cluster
+                    .shard(group, RequestId(self.ctx.ids.draw()), ShardCommand::LeaveWaitlist(leave))
+                    .await?;
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,159 @@
+//! A buyer's waitlist entry: joining, leaving, and opening the link to an offer.
+
+use super::queue_contacts::ContactMethods;
+use super::service::QueueService;
+use crate::cache::Showtime;
+use crate::common::error::ServiceError;
+use crate::common::idempotency::IdempotencyKey;
+use crate::services::context::write_result::{IntoWriteResult, WriteResult};
+use crate::services::notifications::emails::to_language_code;
+use crate::tokens::{Caller, Grant};
+use futures::FutureExt;
+use std::sync::Arc;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    Contact, Denial, ERASED_ADDRESS, EnterWaitlist, JoinWaitlist, LeaveWaitlist, Millis, OfferId, Outcome, Refusal,
+    RequestId, ShardCommand, ShowtimeId, UserId, WaitlistEntry,
+};
+use vestibule_notifications::OfferLink;
+use vestibule_web::Language;
+
+/// How long after the order an offer's link still authorises the checkout form, which browsers resubmit if a response
+/// is lost.
+const RESUBMISSION_WINDOW: Millis = Millis::from_secs(60 * 60);
+
+/// The seats that a buyer wants to wait for, before validation.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct WaitlistRequest<'a> {
+    pub(crate) quantity: u32,
+    pub(crate) category: Option<&'a str>,
+    pub(crate) together: bool,
+    pub(crate) contact: ContactMethods<'a>,
+    pub(crate) language: Language,
+}
+
+/// An entry with its showtime, which provides the names of categories.
+pub(crate) struct EntryWithShowtime {
+    pub(crate) entry: WaitlistEntry,
+    pub(crate) showtime: Arc<Showtime>,
+    /// The log index at which the entry was read.
+    pub(crate) index: u64,
+}
+
+/// The user id under which the engine finds the caller's entry, including one made as a guest before signing in.
+pub(super) fn entry_owner(caller: Caller) -> UserId {
+    caller.session().map_or(caller.user, |(account, _)| account)
+}
+
+impl QueueService {
+    /// Adds the caller to a waitlist. Repeating the same request replaces the contact details.
+    pub(crate) async fn join_waitlist(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        key: &IdempotencyKey,
+        request: WaitlistRequest<'_>,
+    ) -> Result<WriteResult<OfferId>, ServiceError> {
+        let user = caller.buyer()?;
+        if !caller.covers_showtime(id) {
+            return Err(ServiceError::WrongToken("this token is for another showtime"));
+        }
+        // The engine requires a contact. `ClusterCalls` removes the placeholder when it reads an entry.
+        let contact = request.contact.parse(request.language)?.unwrap_or_else(|| Contact {
+            language: to_language_code(request.language),
+            email: Some(ERASED_ADDRESS.to_owned()),
+            phone: None,
+            push: None,
+            place_code: String::new(),
+        });
+        let showtime = self.ctx.cache.showtime(id).await?;
+        self.require_relayed(id.group(), request.contact).await?;
+        // A sale that was created with its waitlist switched on has no settings yet.
+        if showtime.status().await?.view.sale.waitlist {
+            self.ensure_waitlist_terms(id).await?;
+        }
+        let WaitlistRequest { quantity, category, together, .. } = request;
+        let request = JoinWaitlist { showtime: id, user, quantity, category: category.map(str::to_owned), together };
+        let command = ShardCommand::EnterWaitlist(Box::new(EnterWaitlist { request, contact }));
+        let request_id = |key: &IdempotencyKey| key.request_id(&*self.ctx.ids, user);
+        let mut applied = self.ctx.cluster.shard(id.group(), request_id(key), command.clone()).await?;
+        if caller.has_credentials() && applied.result == Err(Denial::NotEligible.into()) {
+            self.pass_gate(caller, id, Default::default()).boxed().await?;
+            applied = self.ctx.cluster.shard(id.group(), request_id(&key.step("passed")), command).await?;
+        }
+        applied.into_write_result(None, |outcome| match outcome {
+            Outcome::Waitlisted { entry, .. } => Ok(entry),
+            other => Err(other),
+        })
+    }
+
+    /// The caller's entry on a showtime's waitlist, if any.
+    pub(crate) async fn find_waitlist_entry(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<Option<EntryWithShowtime>, ServiceError> {
+        caller.buyer()?;
+        let showtime = self.ctx.cache.showtime(id).await?;
+        if !caller.covers_showtime(id) {
+            return Ok(None);
+        }
+        let found = self.ctx.cluster.waitlist_entry_of(id, entry_owner(caller), Consistency::Linearizable).await?;
+        Ok(found.map(|(entry, index)| EntryWithShowtime { entry, showtime, index }))
+    }
+
+    /// The caller's entry with this id.
+    pub(crate) async fn get_waitlist_entry(
+        &self,
+        caller: Caller,
+        showtime: ShowtimeId,
+        id: OfferId,
+    ) -> Result<EntryWithShowtime, ServiceError> {
+        let found = self.find_waitlist_entry(caller, showtime).await?;
+        Ok(found.filter(|found| found.entry.view.entry == id).ok_or(Refusal::NoSuchEntry)?)
+    }
+
+    /// Ends the caller's entry. Any offered seats go to the next entry.
+    pub(crate) async fn leave_waitlist(
+        &self,
+        caller: Caller,
+        showtime: ShowtimeId,
+        id: OfferId,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let user = self.get_waitlist_entry(caller, showtime, id).await?.entry.view.user;
+        let command = ShardCommand::LeaveWaitlist(LeaveWaitlist { entry: id, user });
+        let applied = self.ctx.cluster.shard(id.group(), RequestId(self.ctx.ids.draw()), command).await?;
+        applied.into_write_result(None, |_| Ok(()))
+    }
+
+    /// Verifies the code of an offer's link. The offer may have ended.
+    pub(crate) async fn verify_offer_link(&self, code: &str) -> Result<OfferLink, ServiceError> {
+        Ok(OfferLink::verify(code, &self.ctx.link_key().await?).ok_or(Refusal::NoSuchEntry)?)
+    }
+
+    /// The buyer of a link, restricted to its showtime. `None` if the offer has ended.
+    pub(crate) async fn open_offer_link(&self, link: OfferLink) -> Result<Option<Caller>, ServiceError> {
+        let found = self.ctx.cluster.waitlist_entry(link.entry).await?;
+        let stands = |(entry, _): &(WaitlistEntry, u64)| {
+            (entry.view.showtime, entry.view.user, entry.view.hold) == (link.showtime, link.user, Some(link.hold))
+        };
+        Ok(found.filter(stands).map(|(_, index)| self.offer_link_caller(link, index)))
+    }
+
+    /// Like [`Self::open_offer_link`], but also accepts an offer that has just been ordered.
+    pub(crate) async fn authorise_offer_form(&self, link: OfferLink) -> Result<Option<Caller>, ServiceError> {
+        if let Some(caller) = self.open_offer_link(link).await? {
+            return Ok(Some(caller));
+        }
+        let (orders, now) =
+            (self.ctx.cluster.holdings(link.hold.group(), link.user).await?.orders, self.ctx.clock.now());
+        let is_ordered = orders.iter().any(|it| it.hold == link.hold && now < it.placed_at + RESUBMISSION_WINDOW);
+        Ok(is_ordered.then(|| self.offer_link_caller(link, 0)))
+    }
+
+    fn offer_link_caller(&self, link: OfferLink, log_index: u64) -> Caller {
+        let grant = Grant::DeviceLink { showtime: link.showtime, log_index };
+        let is_guest = self.ctx.config.guests && link.user.home().is_none();
+        Caller { by_cookie: true, ..Caller::without_staff_role(link.user, grant, is_guest) }
+    }
+}

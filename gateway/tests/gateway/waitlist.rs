@@ -1,0 +1,249 @@
+//! The waitlist, from joining to the purchase of an offer, through the API, the pages and the relay.
+
+use crate::support::World;
+use crate::support::browser::{Browser, signed_in};
+use crate::support::notifications::{Receiver, RelayFixture, assert_contains_all, link_in};
+use crate::support::shop::{HOUR, ORGANISATION, Order, SECOND, text};
+use http::StatusCode;
+use serde_json::{Value, Value::Null, json};
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use vestibule_engine::{SetLimits, ShardCommand, ShowtimeId};
+use vestibule_notifications::Email;
+
+const BOB: &str = "bob@example.org";
+const CAT: &str = "cat@example.org";
+
+/// Switches the waitlist on and sells all six stalls in one order.
+async fn sell_stalls(fixture: &RelayFixture) -> Order {
+    let sale = format!("/showtimes/{}/sale", fixture.showtime);
+    fixture.staff("PATCH", &sale, json!({"waitlist": true})).await.expect(StatusCode::OK);
+    let order = fixture.order_of(json!({"best": {"quantity": 6, "category": "Stalls"}})).await;
+    fixture.pay_by(&order, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
+    order
+}
+
+/// Joins as a new guest. Returns the guest's token and the path of the entry.
+async fn join(fixture: &RelayFixture, mut request: Value) -> (String, String) {
+    request["category"] = "Stalls".into();
+    let (token, path) = (fixture.world.guest().await, format!("/showtimes/{}/waitlist", fixture.showtime));
+    let entry = fixture.world.api(&token, &format!("POST {path}"), request).await.expect(StatusCode::CREATED);
+    (token, format!("{path}/{}", text(&entry["entryId"])))
+}
+
+/// The offers that were emailed to an address, once all events are delivered.
+async fn offers_to(fixture: &RelayFixture, address: &str) -> Vec<Arc<Email>> {
+    fixture.settle().await;
+    let emails = fixture.mailbox.all().into_iter().map(|(_, email)| email);
+    emails.filter(|email| email.to == address && email.text.contains("/offer/")).collect()
+}
+
+async fn offer_to(fixture: &RelayFixture, address: &str) -> Arc<Email> {
+    fixture.until("the offer is emailed", async || !offers_to(fixture, address).await.is_empty()).await;
+    let [email] = offers_to(fixture, address).await.try_into().expect("one email");
+    email
+}
+
+#[tokio::test(start_paused = true)]
+async fn offer_is_bought_from_its_email_on_another_device() {
+    let fixture = RelayFixture::open().await;
+    let (world, order) = (&fixture.world, sell_stalls(&fixture).await);
+    let (page, form) =
+        (format!("/showtimes/{}", fixture.showtime), format!("/showtimes/{}/waitlist", fixture.showtime));
+    let mut laptop = Browser::new(world);
+    laptop.open(&form).await;
+    assert!(laptop.submit(&form, &[("quantity", "2"), ("email", BOB)]).await.contains("seats are available now"));
+    let request = |email| [("quantity", "2"), ("category", "Stalls"), ("together", "1"), ("email", email)];
+    assert_eq!(laptop.submit(&form, &request("bob")).await.status, 422);
+    laptop.submit(&form, &request("typo@example.org")).await;
+    laptop.submit(&form, &[("email", BOB)]).await;
+    assert_contains_all(&laptop.page.html, &["on the waitlist", "2 tickets", BOB, "first entry that they fit"]);
+
+    fixture.refund(&order, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
+    let email = offer_to(&fixture, BOB).await;
+    assert_contains_all(&email.text, &["row A, seat 1", "row A, seat 2", "€100"]);
+    world.advance(11 * HOUR).await;
+    assert!(!laptop.open(&page).await.expect(200, "checkout").contains("data-more"), "an offer cannot be extended");
+
+    let (mut phone, link) = (Browser::new(world), link_in(&email.text));
+    assert_contains_all(&phone.open(link).await.expect(200, "checkout").html, &[BOB, "reserved for you until"]);
+    assert!(!phone.cookies.keys().any(|name| name.contains("place-")), "opening the link signs nobody in");
+    let action = format!("/holds/{}/order", phone.page.hold());
+    let body = phone.fill(&action, &[("name", "Bob"), ("email", BOB), ("card", "tok_ok")]);
+    let mut lost_response = phone.at(world);
+    phone.send("POST", &action, body.clone()).await.expect(200, "paid");
+    lost_response.send("POST", &action, body).await.expect(200, "paid");
+    assert_eq!(lost_response.path, phone.path);
+    assert!(!phone.cookies.contains_key("__Host-session"), "the link gives access to one showtime only");
+
+    assert!(Browser::new(world).open(link).await.contains("This offer has ended"));
+    assert_eq!(Browser::new(world).open(&link.replace("/offer/A", "/offer/B")).await.status, 404);
+}
+
+#[tokio::test(start_paused = true)]
+async fn expired_and_declined_offers_pass_to_the_next_entry_that_fits() {
+    let fixture = RelayFixture::open().await;
+    let (world, order) = (&fixture.world, sell_stalls(&fixture).await);
+    let family = join(&fixture, json!({"quantity": 4, "email": "family@example.org"})).await;
+    let bob = join(&fixture, json!({"quantity": 1, "email": BOB})).await;
+    join(&fixture, json!({"quantity": 1, "email": CAT})).await;
+    // The released client sends no contact details.
+    let dan = join(&fixture, json!({"quantity": 1, "together": true})).await;
+    let read = async |(token, path): &(String, String)| world.ok(token, &format!("GET {path}"), Null).await;
+    let entry = read(&dan).await;
+    assert_eq!([&entry["state"], &entry["position"], &entry["email"]], [&json!("waiting"), &json!(4), &Null]);
+    for method in ["GET", "DELETE"] {
+        assert_eq!(world.result(&dan.0, &format!("{method} {}", bob.1)).await, "no_such_entry");
+    }
+
+    fixture.refund(&order, json!({"seats": ["Stalls-A-1"]})).await;
+    let mut late = Browser::new(world);
+    late.open(link_in(&offer_to(&fixture, BOB).await.text)).await.expect(200, "checkout");
+    world.advance(12 * HOUR + SECOND).await;
+    let action = format!("/holds/{}/order", late.page.hold());
+    late.submit(&action, &[("name", "Bob"), ("email", BOB), ("card", "tok_ok")]).await;
+    assert_contains_all(&late.page.html, &["This offer has ended"]);
+
+    let mut cat = Browser::new(world);
+    cat.open(link_in(&offer_to(&fixture, CAT).await.text)).await.expect(200, "checkout");
+    let decline = cat.fill(&format!("/holds/{}/order", cat.page.hold()), &[]);
+    cat.send("POST", &format!("/showtimes/{}/waitlist/leave", fixture.showtime), decline).await;
+    assert_contains_all(&cat.page.html, &["You have left the waitlist"]);
+
+    let entry = read(&dan).await;
+    assert_eq!((&entry["state"], &read(&family).await["position"]), (&json!("offered"), &json!(1)));
+    world.ok(&dan.0, "POST /orders", json!({"holdId": entry["holdId"], "email": "dan@example.org"})).await;
+    assert_eq!(world.result(&family.0, &format!("DELETE {}", family.1)).await, "204");
+    assert_eq!(fixture.read(&format!("/showtimes/{}/waitlist", fixture.showtime)).await["waiting"], 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn waitlist_does_not_overtake_the_queue_unless_opened_early() {
+    let fixture = RelayFixture::without_relay().await;
+    let (world, staff) = (&fixture.world, fixture.world.organizer().await);
+    let sale = json!({"opensAt": "2026-11-20T09:00:00Z", "waitlist": true, "admission": {"maxActive": 1}});
+    let showtime = world.showtime(sale).await;
+    let (path, guest) = (format!("/showtimes/{showtime}/waitlist"), world.guest().await);
+    let (_, _, admission) = world.admitted(&showtime).await;
+    let circle = json!({"seats": ["Circle-A-1", "Circle-A-2", "Circle-A-3", "Circle-A-4"]});
+    world.ok(&admission, &format!("POST /showtimes/{showtime}/holds"), circle).await;
+    world.ok(&world.guest().await, &format!("POST /showtimes/{showtime}/queue/entries"), Null).await;
+
+    let request = json!({"quantity": 6, "category": "Circle"});
+    world.api(&guest, &format!("POST {path}"), request.clone()).await.expect_problem(409, "waitlist_not_open");
+    assert_contains_all(&Browser::new(world).open(&path).await.html, &["isn’t open yet"]);
+    world.api(&staff, &format!("PATCH {path}"), json!({"offerSeconds": 0})).await.expect_problem(422, "out_of_bounds");
+    let settings = world.ok(&staff, &format!("PATCH {path}"), json!({"openEarly": true})).await;
+    assert_eq!([&settings["offerSeconds"], &settings["accepting"]], [&json!(43_200), &json!(true)]);
+    assert!(Browser::new(world).open(&format!("/showtimes/{showtime}")).await.contains("Join the waitlist"));
+
+    let with_email = json!({"quantity": 6, "category": "Circle", "email": BOB});
+    world.api(&guest, &format!("POST {path}"), with_email).await.expect_problem(409, "not_relayed");
+    assert_eq!(world.ok(&guest, &format!("POST {path}"), request).await["position"], 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn sold_out_pages_invite_once_the_organiser_enables_the_waitlist() {
+    let fixture = RelayFixture::without_relay().await;
+    let (world, page) = (&fixture.world, format!("/showtimes/{}", fixture.showtime));
+    let area = json!({"area": "Standing", "keptBack": 50});
+    fixture.staff("PATCH", &format!("{page}/areas"), area).await.expect(StatusCode::OK);
+    for (category, quantity) in [("Stalls", 6), ("Circle", 4)] {
+        let order = fixture.order_of(json!({"best": {"quantity": quantity, "category": category}})).await;
+        fixture.pay_by(&order, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
+    }
+    let (mut buyer, form) = (Browser::new(world), format!("{page}/waitlist"));
+    assert!(!buyer.open(&page).await.expect(200, "sold_out").contains("waitlist"));
+
+    let (mut organiser, settings) = (signed_in(world, ORGANISATION).await, format!("/organiser{form}"));
+    organiser.open(&settings).await;
+    organiser.submit(&settings, &[("enabled", "1"), ("offer-seconds", "7200")]).await;
+    world.advance(3 * SECOND).await;
+    let event = format!("/events/{}", text(&fixture.read(&page).await["eventId"]));
+    for path in [&event, &page] {
+        assert_eq!(buyer.open(path).await.link(&form), form);
+    }
+    assert_contains_all(&buyer.open(&form).await.html, &["up to 2 hours", "can’t notify you"]);
+    buyer.submit(&form, &[("quantity", "3"), ("category", "Circle")]).await;
+    assert!(buyer.open(&page).await.contains("You are number 1"));
+    assert!(!Browser::new(world).open(&page).await.contains("You are number"));
+    assert!(organiser.open(&settings).await.contains(r#"Circle</bdi></th><td class="n">1</td><td class="n">3</td>"#));
+    buyer.open(&form).await;
+    assert!(buyer.submit(&format!("{form}/leave"), &[]).await.contains("You have left the waitlist"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn offer_is_texted_in_the_buyers_language_and_not_sent_once_it_has_ended() {
+    let (mut fixture, service) = (RelayFixture::without_relay().await, Receiver::start().await);
+    let url = service.url("/sms");
+    let settings = format!("[sms]\nurl = '{url}'\ncountries = ['+49']\nbody = {{ to = '{{to}}', text = '{{text}}' }}");
+    fixture.start_relay(&settings).await;
+    let order = sell_stalls(&fixture).await;
+    let bob = join(&fixture, json!({"quantity": 1, "email": BOB})).await;
+    let call = fixture.world.post(&format!("/showtimes/{}/waitlist", fixture.showtime)).header("accept-language", "de");
+    let request = json!({"quantity": 1, "category": "Stalls", "email": CAT, "phone": "+4915112345678"});
+    call.token(&fixture.world.guest().await).json(request).send().await.expect(StatusCode::CREATED);
+
+    fixture.kill_relay().await;
+    fixture.refund(&order, json!({"seats": ["Stalls-A-1"]})).await;
+    fixture.world.ok(&bob.0, &format!("DELETE {}", bob.1), Null).await;
+    fixture.start_relay(&settings).await;
+    let [sms] = service.expect_requests(&fixture, "/sms").await;
+    assert_contains_all(&text(&sms.json()["text"]), &["Karten für Hamlet", "/offer/"]);
+    assert_eq!(offer_to(&fixture, CAT).await.subject, "Karten sind für Sie reserviert: Hamlet");
+    assert!(offers_to(&fixture, BOB).await.is_empty());
+}
+
+#[tokio::test(start_paused = true)]
+async fn standing_offer_is_emailed_after_its_event_was_dropped() {
+    let mut fixture = RelayFixture::open().await;
+    let order = sell_stalls(&fixture).await;
+    join(&fixture, json!({"quantity": 1, "email": BOB})).await;
+    fixture.kill_relay().await;
+    fixture.refund(&order, json!({"seats": ["Stalls-A-1"]})).await;
+    let (cluster, group) = (fixture.world.calls(), fixture.showtime.parse::<ShowtimeId>().unwrap().group());
+    fixture.world.cluster.audits.store(false, Ordering::SeqCst);
+    // Each change of the limit is an event, so the sinks lapse.
+    for round in 0..1_100 {
+        let limits = SetLimits { events_max: Some(1_000 + round % 2), ..SetLimits::default() };
+        cluster.tell_shard(group, ShardCommand::SetLimits(limits)).await.unwrap().outcome().unwrap();
+    }
+    fixture.start_relay("").await;
+    assert_contains_all(&offer_to(&fixture, BOB).await.text, &["row A, seat 1"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn entry_without_an_order_is_exported_found_and_erased() {
+    let fixture = RelayFixture::open().await;
+    let (world, staff) = (&fixture.world, fixture.world.organizer().await);
+    let (bob, cat) = (fixture.person(BOB).await, fixture.person(CAT).await);
+    sell_stalls(&fixture).await;
+    let entries = [
+        join(&fixture, json!({"quantity": 1, "email": BOB})).await,
+        join(&fixture, json!({"quantity": 1, "email": CAT})).await,
+    ];
+    let search = format!("GET /address-records?email={BOB}");
+    let found = world.ok(&staff, &search, Null).await;
+    assert_eq!(found["waitlistEntries"][0]["email"], BOB);
+    assert_eq!(world.ok(&bob.token, "GET /account/export", Null).await["waitlistEntries"], found["waitlistEntries"]);
+    let opera = world.gateway.organizer_token("Opera").await.unwrap().token;
+    assert_eq!(world.ok(&opera, &search, Null).await, json!({"waitlistEntries": [], "receivedTransfers": []}));
+    let mut organiser = signed_in(world, ORGANISATION).await;
+    organiser.open("/organiser/privacy").await;
+    assert!(organiser.submit("/organiser/privacy/erase", &[("email", BOB)]).await.contains("Waitlist entry:"));
+
+    assert_eq!(world.ok(&staff, "POST /erasures", json!({"email": BOB})).await, json!({"orders": 1, "complete": true}));
+    world.ok(&cat.token, "DELETE /account", Null).await;
+    for (token, path) in entries {
+        assert_eq!(world.result(&token, &format!("GET {path}")).await, "no_such_entry");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn waitlist_is_unavailable_until_the_cluster_is_upgraded() {
+    let world = World::at_level(3);
+    let showtime = world.showtime(json!({"method": "passthrough", "waitlist": true})).await;
+    let (path, guest) = (format!("/showtimes/{showtime}"), world.guest().await);
+    world.api(&guest, &format!("POST {path}/waitlist"), json!({"quantity": 1})).await.expect_problem(503, "upgrading");
+    assert_eq!(Browser::new(&world).open(&path).await.status, 200);
+}

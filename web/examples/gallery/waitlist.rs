@@ -1,0 +1,97 @@
+//! Samples of the waitlist pages, and of the pages that refer to a waitlist.
+
+use super::queue_banner::copy_sample;
+use super::{OPENING, Sample, moment, prices, show};
+use vestibule_web::View;
+use vestibule_web::views::{
+    AddressRecord, CategoryDemand, DescribeShow, Forms, Notice, NotificationsPage, PageDetails, ShowtimeState,
+    WaitlistOffer, WaitlistPage,
+};
+
+const ENTRY: &str = "offer_0008000000006";
+
+fn forms(values: &[(&str, &str)]) -> Forms {
+    let mut forms = Forms::default();
+    forms.values.extend(values.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())));
+    forms
+}
+
+fn add(samples: &mut Vec<Sample>, name: &str, page: WaitlistPage, forms: Forms, has_channels: bool) {
+    let view = match page {
+        WaitlistPage::Organiser { .. } => View::DescribeShow(DescribeShow { show: show(), forms, zones: Vec::new() }),
+        _ => View::Post(NotificationsPage::Contact { show: show(), ticket: String::new(), forms }),
+    };
+    let mut details = PageDetails::default();
+    (details.channels.mail, details.channels.sms, details.waitlist.page) = (has_channels, has_channels, Some(page));
+    samples.push(Sample { name: format!("waitlist-{name}"), view, frame: samples[0].frame.clone(), details });
+}
+
+pub(super) fn add_all(samples: &mut Vec<Sample>) {
+    add_buyer_pages(samples);
+    add_organiser_pages(samples);
+
+    for base in ["queue-sold-out", "queue-returns", "queue-outside-full"] {
+        copy_sample(samples, base, "waitlist").details.waitlist.invitations = vec![show().showtime];
+    }
+    copy_sample(samples, "queue-sold-out", "waitlisted").details.waitlist.position = Some(12);
+    let seats = copy_sample(samples, "seats-first", "waitlist");
+    (seats.frame.notice, seats.details.waitlist.invitations) = (Some(Notice::NoSeatsFit), vec![show().showtime]);
+    let event = copy_sample(samples, "event-one", "waitlist");
+    if let View::Event(view) = &mut event.view {
+        view.showtimes[0].state = ShowtimeState::SoldOut;
+        event.details.waitlist.invitations = vec![view.showtimes[0].show.showtime.clone()];
+    }
+    let checkout = copy_sample(samples, "checkout", "offer");
+    checkout.details.waitlist.offer = Some(WaitlistOffer::new(ENTRY.to_owned(), moment(OPENING)));
+    if let View::Checkout(view) = &mut checkout.view {
+        (view.hold.left, view.hold.extend_seconds) = (43_080, None);
+    }
+    let erasure = samples.iter().find(|sample| sample.name.ends_with("privacy-asks")).expect("a sample").name.clone();
+    copy_sample(samples, &erasure, "records").details.waitlist.records =
+        vec![AddressRecord::Entry(show()), AddressRecord::Transfer(show())];
+}
+
+fn add_buyer_pages(samples: &mut Vec<Sample>) {
+    let join = |prices| WaitlistPage::Join { prices, quantity_max: 6, offer_seconds: 43_200 };
+    let request = forms(&[("quantity", "2"), ("together", "1"), ("email", "ann@example.org")]);
+    add(samples, "join", join(prices()), request.clone(), true);
+    let mut refused = request.clone();
+    refused.wrong.insert("seats".to_owned(), "available");
+    add(samples, "join-refused", join(prices()[..1].to_vec()), refused, false);
+
+    let waiting = |is_paused| WaitlistPage::Waiting { entry: ENTRY.to_owned(), position: 12, quantity: 2, is_paused };
+    let mut entry = request;
+    entry.saved.insert("email".to_owned(), "ann@example.org".to_owned());
+    add(samples, "waiting", waiting(false), entry.clone(), true);
+    entry.wrong.insert("entry".to_owned(), "exists");
+    add(samples, "waiting-paused", waiting(true), entry, true);
+    for (name, page) in [
+        ("not-yet", WaitlistPage::NotYet),
+        ("closed", WaitlistPage::Closed),
+        ("left", WaitlistPage::Left),
+        ("offer-ended", WaitlistPage::OfferEnded),
+    ] {
+        add(samples, name, page, Forms::default(), true);
+    }
+}
+
+fn add_organiser_pages(samples: &mut Vec<Sample>) {
+    let row = |(category, entries, seats): (Option<&str>, u64, u64)| {
+        let mut row = CategoryDemand::default();
+        (row.category, row.entries, row.seats) = (category.map(str::to_owned), entries, seats);
+        row
+    };
+    for (name, enabled, demand) in [
+        ("organiser", "1", [(None, 31, 70), (Some("Stalls"), 12, 26)].map(row).to_vec()),
+        ("organiser-not-open", "1", Vec::new()),
+        ("organiser-off", "", Vec::new()),
+    ] {
+        let mut forms = forms(&[("enabled", enabled), ("open-early", ""), ("offer-seconds", "43200")]);
+        forms.saved.clone_from(&forms.values);
+        let (is_accepting, waiting) = (!demand.is_empty(), demand.iter().map(|row| row.entries).sum());
+        forms.done = is_accepting.then(|| "waitlist".to_owned());
+        let offer_choices = vec![3_600, 43_200];
+        let page = WaitlistPage::Organiser { is_accepting, waiting, offered: 2, demand, offer_choices };
+        add(samples, name, page, forms, is_accepting);
+    }
+}
