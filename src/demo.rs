@@ -4,6 +4,7 @@ use crate::cli::{DemoArgs, Nodes, SecurityArgs, is_private};
 use crate::demo_details::add_details;
 use crate::demo_nodes::{Supervisor, node_directory};
 use crate::demo_shows::create_extra_shows;
+use crate::demo_waitlist::create_sold_out_show;
 use crate::sale::{OnSale, put_on_sale};
 use crate::shutdown::shutdown_signal;
 use crate::{cluster_admin, gateway, node, open_files, payments, relay, security};
@@ -98,6 +99,14 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     let deadline = Instant::now() + SIGN_IN_TIMEOUT;
     while !relay.relay.is_ready().await && Instant::now() < deadline {
         tokio::time::sleep(Duration::from_millis(100)).await;
+    }
+    // The buyers' ticket emails need those sinks too.
+    if on_sale.is_some() {
+        let (client, token) = (Client::new([&url], Settings::default(), entropy_seed())?, Token::new(token.clone()));
+        let cluster = vestibule_relay::calls(security::cluster(&nodes_at)?);
+        if let Err(error) = create_sold_out_show(&client, &token, &cluster, args.sale.hold_seconds).await {
+            tracing::warn!(%error, "failed to create the demo's sold-out show");
+        }
     }
     let asked_to_stop = shutdown_signal()?;
     print_banner(&args, (&url, has_mailbox), &token, &state, on_sale.as_ref(), sign_in.as_ref(), root)?;
@@ -258,7 +267,7 @@ fn print_banner(
     let what = match on_sale {
         Some(on_sale) => format!(
             "Three shows are on sale: {} with {} seats has a queue, one has a draw that opens in three minutes, and one \
-             has no queue.",
+             has no queue. A fourth is sold out and has a waitlist.",
             on_sale.venue, on_sale.seats
         ),
         None => format!("Resumed the demo from the data in {}.", root.display()),

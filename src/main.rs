@@ -23,6 +23,7 @@ mod demo;
 mod demo_details;
 mod demo_nodes;
 mod demo_shows;
+mod demo_waitlist;
 mod draw;
 mod gateway;
 mod identity;

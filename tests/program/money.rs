@@ -55,8 +55,10 @@ fn demo_accepts_bank_transfers() {
     let Demo { showtime, token, client, .. } = &demo("passthrough");
     block_on(async {
         for event in client.search_events(&EventSearch::default()).await?.items {
+            // The sold-out show takes no transfers, so that a waitlist offer is paid at once.
+            let days = (event.text.title != "Eight Chairs").then_some(7);
             for listed in client.event_details(&event.event_id).await?.showtimes {
-                assert_eq!(client.transfer_terms(token, &listed.showtime_id).await?.days, Some(7));
+                assert_eq!(client.transfer_terms(token, &listed.showtime_id).await?.days, days);
             }
         }
         let access = &client.guest().await?.access_token;
@@ -77,7 +79,8 @@ fn demo_accepts_bank_transfers() {
         assert_eq!(paid.state, OrderState::Completed);
         let transactions = client.transactions(access, order).await?.items;
         assert_eq!(transactions.iter().map(|it| it.state).collect::<Vec<_>>(), [TransactionState::Done]);
-        let lines = client.ledger(token, &LedgerFilter::default()).await?.items;
+        let mut lines = client.ledger(token, &LedgerFilter::default()).await?.items;
+        lines.retain(|line| line.order_id == *order);
         assert_eq!(lines.iter().map(|it| (&*it.way, &it.amount)).collect::<Vec<_>>(), [("transfer", &transfer.amount)]);
         assert!(!client.ledger_file(token, &LedgerFilter::default(), FileFormat::Csv).await?.is_empty());
         Ok::<_, vestibule_client::Error>(())
